@@ -12,13 +12,13 @@ import {
   timeEncoding,
   Y_AXIS,
 } from './parts/layers.ts';
-import { stripData, stripName, stripsSpec } from './parts/strips.ts';
+import { stripChartCaption, stripChartData, stripChartSpec } from './parts/strips.ts';
 
 /** A node gets a label if its lowest hit ratio is at least this far below the cluster's median. */
 const MIN_DIP = 0.3;
 /** Node labels that are closer together than this would overlap. */
 const MIN_LABEL_GAP_PX = 60;
-/** A node's label stands to the right of its point, except near the end of the time axis. */
+/** A node's label is drawn to the right of its point, unless this Vega expression finds it near the axis's end. */
 const IS_AT_END = 'datum.t > from + 0.85 * (to - from)';
 
 type Hits = NonNullable<VariantData['cacheHits']>;
@@ -46,7 +46,7 @@ export const caches: Chart = {
       scale: { domain: [0, 1.04], nice: false },
       axis: { ...Y_AXIS, values: [0, 0.5, 1], format: '.0%' },
     };
-    return stripsSpec(
+    return stripChartSpec(
       page,
       [
         {
@@ -79,7 +79,7 @@ export const caches: Chart = {
         : [...lines, ...dipLabelRows(page, hits, choice), ...hoverReadoutRows(page, hits)];
       return own.map((row) => ({ ...row, variant: name }));
     });
-    return stripData(page, choice, rows, (variant) => stripName(page, variant, 48));
+    return stripChartData(page, choice, rows, (variant) => stripChartCaption(page, variant, 48));
   },
 };
 

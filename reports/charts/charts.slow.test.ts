@@ -5,8 +5,8 @@ import { arrangeTrials } from '../compare/statistics/trials.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
 import { defaultChoice, type PageData } from './data/model.ts';
+import { omittedDataNotes } from './data/omitted-data-notes.ts';
 import { pageData } from './data/page-data.ts';
-import { thinningNotes } from './data/thinning-notes.ts';
 import { heatmap } from './heatmap.ts';
 import { latencyOverTime } from './latency-over-time.ts';
 import { moves } from './moves.ts';
@@ -92,7 +92,7 @@ describe('charts', () => {
 
   it('draw equal strips once, and keep every variant in the table', () => {
     const data = page({ seeds: 1, buckets: 20 });
-    const twins = {
+    const identical = {
       ...data,
       variants: data.variants.flatMap(({ name }) => data.variants.slice(0, 1).map((first) => ({ ...first, name }))),
     };
@@ -100,8 +100,8 @@ describe('charts', () => {
       latencyOverTime
         .data(of, { ...defaultChoice(of, 900), ...more })
         ['strips']?.flatMap((row) => row['caption'] ?? []);
-    expect(captions(twins)).toEqual(['ring-hash, baseline  ·  likewise all others']);
-    expect(captions(twins, { isTable: true })).toEqual(captions(data));
+    expect(captions(identical)).toEqual(['ring-hash, baseline  ·  likewise all others']);
+    expect(captions(identical, { isTable: true })).toEqual(captions(data));
   });
 
   it('leave a dead node blank in the heatmap and hatch it', () => {
@@ -117,7 +117,7 @@ describe('charts', () => {
     expect(overlap).toEqual([]);
   });
 
-  it('show the hottest of many nodes, those a fault struck, and quantiles for the rest, and say so', () => {
+  it('show the hottest of many nodes, those a fault hit, and quantiles for the rest, and say so', () => {
     const options = { variants: ['ring-hash', 'p2c'], seeds: 1, dataNodes: 300, buckets: 400 };
     const { comparison, records } = syntheticComparison(options);
     const trials = arrangeTrials(comparison, records);
@@ -127,7 +127,7 @@ describe('charts', () => {
     expect(ids.length).toBeLessThanOrEqual(64);
     expect(ids).toEqual(expect.arrayContaining(['data-3', 'data-5', 'data-7', 'highest', 'p50']));
     expect(heat?.starts.length).toBeLessThanOrEqual(300);
-    expect(thinningNotes(data, trials).join(' ')).toMatch(/shows \d+ of 300 data nodes/);
+    expect(omittedDataNotes(data, trials).join(' ')).toMatch(/shows \d+ of 300 data nodes/);
     expect(data.time.starts).toHaveLength(100);
   });
 });

@@ -1,11 +1,11 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { binsFor, fillGapsWithZero, MAX_STEPS, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
-import type { CurveSubject, Measure } from './data/curves.ts';
-import { nameClock } from './data/names.ts';
+import { binsFor, fillGapsWithZero, MAX_TIME_BINS, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
+import type { CurveMetric, CurveSubject } from './data/curves.ts';
+import { describeTimeBasis } from './data/names.ts';
 import type { TimeAxis } from './data/time-axis.ts';
-import { legendColumns, MS_AXIS, quantitativeField, Y_AXIS } from './parts/layers.ts';
+import { LATENCY_AXIS, legendColumns, quantitativeField, Y_AXIS } from './parts/layers.ts';
 
-/** A run's series by time bucket, as it was and as it is without a cause, or with a remedy. */
+/** Two time series to compare: the original run, and its replay without a cause of harm or with a remedy. */
 export interface CurvePair extends CurveSubject {
   readonly real: { readonly name: string; readonly colour: string; readonly values: SeriesWithGaps };
   readonly changed: { readonly name: string; readonly values: SeriesWithGaps };
@@ -18,28 +18,28 @@ export interface CurvePair extends CurveSubject {
 /** The lowest latency on the logarithmic axis. */
 const FLOOR_MS = 0.01;
 
-/** The labels of the measures that are drawn as rates. */
-const RATE_LABELS: Partial<Record<Measure, string>> = {
+/** The Vega expressions that format the axis labels of the metrics that are drawn as rates. */
+const RATE_LABELS: Partial<Record<CurveMetric, string>> = {
   lost: "datum.value + '/s'",
   copied: "format(datum.value, '~s') + 'B/s'",
 };
 
-/** Whether both lines would be absent, or zero throughout. */
+/** Whether neither curve has a value other than zero, so that the chart would be empty. */
 export function isEmptyPair({ real, changed }: CurvePair): boolean {
   return !real.values.some(Boolean) && !changed.values.some(Boolean);
 }
 
-/** Only a request has two times. */
+/** The x axis title, which says whether requests are binned by send or response time. Null for other metrics. */
 function clockTitle({ measure, isBySending }: CurveSubject): string | null {
   if (measure !== 'latency' && measure !== 'lost') return null;
-  return nameClock(isBySending);
+  return describeTimeBasis(isBySending);
 }
 
 export function curvePairSpec(pair: CurvePair, widthPx: number): TopLevelSpec {
   const { real, changed, measure, bucketMs, time, limitMs } = pair;
   const labelExpr = RATE_LABELS[measure];
   const floor = measure === 'latency' ? FLOOR_MS : 0;
-  const bins = binsFor(real.values.length, MAX_STEPS);
+  const bins = binsFor(real.values.length, MAX_TIME_BINS);
   const binMs = bins.merged * bucketMs;
   const pointsOf = (values: SeriesWithGaps) =>
     labelExpr !== undefined
@@ -58,7 +58,7 @@ export function curvePairSpec(pair: CurvePair, widthPx: number): TopLevelSpec {
     ...quantitativeField('value'),
     ...(measure !== 'latency'
       ? { axis: { ...Y_AXIS, tickCount: 4, ...(labelExpr && { labelExpr }) } }
-      : { axis: MS_AXIS, scale: { type: 'log', nice: false, padding: 6 } as const }),
+      : { axis: LATENCY_AXIS, scale: { type: 'log', nice: false, padding: 6 } as const }),
   };
   const color = {
     field: 'name',

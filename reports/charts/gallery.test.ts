@@ -5,7 +5,7 @@ import { buildScorecard } from '../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../compare/statistics/trials.ts';
 import { pageStyle } from '../page/document/style.ts';
 import { drawChart } from '../page/figures/draw.ts';
-import { PATTERNS } from '../page/figures/figure.ts';
+import { NODE_STATE_PATTERNS } from '../page/figures/figure.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
 import { defaultChoice } from './data/model.ts';
@@ -17,7 +17,7 @@ const page = pageData(arrangeTrials(comparison, records), buildScorecard(compari
 
 /** `npm run generate -- gallery` rewrites the pictures and the last section of reports/README.md. */
 describe('gallery', async () => {
-  const surroundings = { style: await pageStyle(), patterns: PATTERNS.text };
+  const surroundings = { style: await pageStyle(), patterns: NODE_STATE_PATTERNS.text };
 
   it.each(CHARTS.map((chart) => ({ id: chart.id, chart })))('shows $id as it is drawn', async ({ id, chart }) => {
     resetSVGDefIds();

@@ -2,13 +2,13 @@ import { shorten } from '../answer/format.ts';
 import { type Chart, operationSwitch, type Row } from './chart.ts';
 import type { Choice, PageData, VariantData } from './data/model.ts';
 import {
-  AXIS_PX,
   CHART_CONFIG,
   horizontalRuleLayer,
-  MS_AXIS,
+  LATENCY_AXIS,
   nominalField,
   quantitativeField,
   variantColour,
+  Y_AXIS_WIDTH_PX,
 } from './parts/layers.ts';
 import { timeoutLegend, timeoutsReached } from './parts/timeouts.ts';
 
@@ -29,7 +29,7 @@ export const latencyByPercentile: Chart = {
   id: 'percentiles',
   timed: false,
   isOfAllSeeds: true,
-  marginPx: AXIS_PX + LABELS_PX,
+  marginPx: Y_AXIS_WIDTH_PX + LABELS_PX,
   absent: 'No request was answered, so there are no percentiles to show.',
   title: (_page, choice) => `How long is the tail? (${choice.operation})`,
   look: (page) =>
@@ -81,7 +81,7 @@ export const latencyByPercentile: Chart = {
           y: {
             ...quantitativeField('ms'),
             scale: { type: 'log', nice: false },
-            axis: { ...MS_AXIS, values: FINE_LOG_TICKS },
+            axis: { ...LATENCY_AXIS, values: FINE_LOG_TICKS },
           },
           stroke: variantColourEncoding(page),
         },

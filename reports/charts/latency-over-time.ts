@@ -2,25 +2,25 @@ import { figuresWhere } from '../../sim/record/schema.ts';
 import { formatMs } from '../answer/format.ts';
 import { type Chart, legendEntryIf, operationSwitch, type Row } from './chart.ts';
 import type { Choice, VariantData } from './data/model.ts';
-import { nameClock } from './data/names.ts';
+import { describeTimeBasis } from './data/names.ts';
 import {
   binMidpoint,
   filterByKind,
   horizontalRuleLayer,
+  LATENCY_AXIS,
   type Layer,
   lineMark,
   MARGIN_PX,
-  MS_AXIS,
   quantitativeField,
   timeEncoding,
   VARIANT_COLOUR,
   variantColour,
 } from './parts/layers.ts';
 import { objectiveLines } from './parts/objective-lines.ts';
-import { stripData, stripName, stripsSpec } from './parts/strips.ts';
+import { stripChartCaption, stripChartData, stripChartSpec } from './parts/strips.ts';
 import { timeoutLegend, timeoutsReached } from './parts/timeouts.ts';
 
-/** Median and 99th percentile over time, with one strip for each variant. */
+/** The chart of median and p99 latency over time, with one strip for each variant. */
 export const latencyOverTime: Chart = {
   id: 'latency',
   timed: true,
@@ -30,7 +30,7 @@ export const latencyOverTime: Chart = {
   look: () =>
     'Look for p99 rising far above p50: some requests queue at one node while most don’t. The axis is logarithmic.',
   legend: (page, choice) => [
-    ['line', 'state', `p99, ${nameClock(page.isBySending)}`],
+    ['line', 'state', `p99, ${describeTimeBasis(page.isBySending)}`],
     ['shade', 'state', 'p50 to p99'],
     ...legendEntryIf(page.variants.length > 1, 'line', 'base', 'baseline’s p99'),
     ...objectiveLines(page, latencyFigureNames(choice.operation)).legend,
@@ -45,7 +45,7 @@ export const latencyOverTime: Chart = {
   spec: (page) => {
     const x = timeEncoding(page, 't');
     const y = (field: string) =>
-      ({ ...quantitativeField(field), scale: { type: 'log', nice: false }, axis: MS_AXIS }) as const;
+      ({ ...quantitativeField(field), scale: { type: 'log', nice: false }, axis: LATENCY_AXIS }) as const;
     const layers: Layer[] = [
       horizontalRuleLayer('references', y('y'), 'bad', [2, 3]),
       {
@@ -61,7 +61,7 @@ export const latencyOverTime: Chart = {
       { transform: filterByKind('point'), mark: lineMark('base', 1.2), encoding: { x, y: y('base') } },
       { transform: filterByKind('point'), mark: lineMark(VARIANT_COLOUR, 1.6), encoding: { x, y: y('p99') } },
     ];
-    return stripsSpec(page, layers, { readout: 'datum.readout', extra: { references: [] } });
+    return stripChartSpec(page, layers, { readout: 'datum.readout', extra: { references: [] } });
   },
   data: (page, choice) => {
     const base = page.variants[page.baseline]?.operations[choice.operation];
@@ -86,7 +86,7 @@ export const latencyOverTime: Chart = {
       timeoutsOfVariant(variant, choice).map(({ ms }) => ({ kind: 'timeout', variant: variant.name, y: ms })),
     );
     return {
-      ...stripData(page, choice, [...points, ...timeouts], (variant) => stripName(page, variant, 40)),
+      ...stripChartData(page, choice, [...points, ...timeouts], (variant) => stripChartCaption(page, variant, 40)),
       references: objectiveLines(page, latencyFigureNames(choice.operation)).rows.map(({ y }) => ({ y: floor(y) })),
     };
   },

@@ -1,5 +1,5 @@
 import { type Chart, legendEntryIf } from './chart.ts';
-import { nameClock } from './data/names.ts';
+import { describeTimeBasis } from './data/names.ts';
 import {
   bandLabelLayer,
   bandLabels,
@@ -16,7 +16,7 @@ import {
 } from './parts/layers.ts';
 import { objectiveLines } from './parts/objective-lines.ts';
 
-/** The chart of answered and failed requests over the whole run. It never zooms, and frames the zoomed time window. */
+/** The chart of answered and failed requests. It always spans the whole run, and outlines the zoomed time window. */
 export const overview: Chart = {
   id: 'overview',
   timed: true,
@@ -26,8 +26,8 @@ export const overview: Chart = {
   look: (page) =>
     `Look for dips and failures where faults begin and end. Drag across any time chart to zoom all of them.${page.seeds > 1 ? ` They show seed ${page.seed}, the ${page.isWorstSeed ? 'worst' : 'median'} of ${page.sharedSeeds < page.seeds ? `the ${page.sharedSeeds} that all these variants ran` : page.seeds}.` : ''}`,
   legend: (page) => [
-    ['area', 'quiet', `answered, ${nameClock(false)}`],
-    ['area', 'bad', `lost, ${nameClock(page.isBySending)}`],
+    ['area', 'quiet', `answered, ${describeTimeBasis(false)}`],
+    ['area', 'bad', `lost, ${describeTimeBasis(page.isBySending)}`],
     ...legendEntryIf(page.time.warmup > 0, 'area', 'warmup', 'warm-up, not counted'),
     ...objectiveLines(page, ['goodputPerS']).legend,
     ...page.objectives.flatMap(({ figure, says }) =>
@@ -91,7 +91,7 @@ export const overview: Chart = {
     const variant = page.variants[choice.variant];
     const bands = variant?.bands ?? [];
     return {
-      // The last step is repeated at the end, so that its bin has a width too.
+      // The last value is repeated at the end of the axis, so that the step chart draws the last bin at full width.
       rate: [...page.time.starts, page.time.end].map((start, at, all) => {
         const i = Math.min(at, all.length - 2);
         return { t: start, answered: variant?.rates.answered[i] ?? 0, failed: variant?.rates.lost[i] ?? 0 };

@@ -1,10 +1,10 @@
 import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js';
 import { formatBytes, shorten } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
-import { type Choice, type PageData, pairOf } from './data/model.ts';
+import { type Choice, type PageData, sideBySideVariants } from './data/model.ts';
 import type { Transfer } from './data/transfers.ts';
 import { causeColour, causeLegend, moveCausesOf } from './parts/causes.ts';
-import { AXIS_PX, CHART_CONFIG, nominalField } from './parts/layers.ts';
+import { CHART_CONFIG, nominalField, Y_AXIS_WIDTH_PX } from './parts/layers.ts';
 
 const ROW_PX = 20;
 /** The width of the column that shows each sender's total. */
@@ -20,14 +20,14 @@ const MAX_BAR = 0.9;
 export const transferMatrix: Chart = {
   id: 'transfers',
   timed: false,
-  marginPx: AXIS_PX + SUMS_PX,
+  marginPx: Y_AXIS_WIDTH_PX + SUMS_PX,
   absent: 'No node sent data to another.',
   title: () => 'Where did the bytes go?',
   look: () =>
     'Rows send, columns receive, and a bar’s length is bytes, also those after the traffic. Any replica may send, ' +
     'not only the former owner. Look for a node that few senders fill, and for nodes that both send and receive.',
   legend: causeLegend,
-  variants: (page, choice) => [movingVariant(page, choice)],
+  variants: (page, choice) => [variantWithTransfers(page, choice)],
   switches: () => [],
   drawable: (page) => page.senders.length > 0,
   table: { from: 'bars', columns: { sender: 'from', receiver: 'to', cause: 'cause', bytes: 'bytes' } },
@@ -71,7 +71,7 @@ export const transferMatrix: Chart = {
     };
   },
   data: (page, choice) => {
-    const transfers = page.variants[movingVariant(page, choice)]?.transfers ?? [];
+    const transfers = page.variants[variantWithTransfers(page, choice)]?.transfers ?? [];
     const rows = page.senders.length;
     const columns = page.receivers.length;
     return {
@@ -85,9 +85,9 @@ export const transferMatrix: Chart = {
   },
 };
 
-/** The chosen variant or, if that moved nothing, the other of the pair, or any that moved data. */
-export function movingVariant(page: PageData, { variant }: Choice): number {
-  const preferred = [variant, ...pairOf(page, variant), ...page.variants.keys()];
+/** The index of the variant to draw: the chosen one if it moved data, or else its neighbour or any other that did. */
+export function variantWithTransfers(page: PageData, { variant }: Choice): number {
+  const preferred = [variant, ...sideBySideVariants(page, variant), ...page.variants.keys()];
   return preferred.find((index) => page.variants[index]?.transfers.length) ?? variant;
 }
 

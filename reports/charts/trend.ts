@@ -6,12 +6,12 @@ import { variantColour } from './parts/layers.ts';
 export interface TrendPoint {
   readonly step: string;
   readonly line: string;
-  /** A line joins only points with the same stretch number, and has a gap between stretches. */
+  /** The number of the line segment that the point belongs to. The line has a gap between segments. */
   readonly stretch?: number;
   readonly value: number;
   readonly low?: number | null;
   readonly high?: number | null;
-  /** The value is a lower bound, drawn as a triangle. */
+  /** Whether the value is only a lower bound, which is drawn as a triangle. */
   readonly atLeast?: boolean;
   /** The point's own colour, if its variant has a different colour than its line. */
   readonly colour?: string | undefined;
@@ -26,7 +26,7 @@ export interface Trend {
   readonly colours?: readonly string[];
   readonly unit: Figure['unit'];
   readonly points: readonly TrendPoint[];
-  /** Objectives, drawn as dashed lines. */
+  /** The limits of the figure's objectives, which are drawn as dashed lines. */
   readonly limits?: readonly number[];
 }
 

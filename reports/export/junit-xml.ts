@@ -10,7 +10,7 @@ export interface TestCase {
   readonly name: string;
   readonly failure?: Problem | undefined;
   readonly error?: Problem | undefined;
-  /** A text says why. */
+  /** Whether the test case was skipped. A string gives the reason. */
   readonly skipped?: boolean | string;
   readonly output?: string;
 }

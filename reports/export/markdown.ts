@@ -24,7 +24,7 @@ export function comparisonMarkdown(answer: Answer, report: string): string {
       ...describeTableFigures(answer.figures),
       ...failures.flatMap(({ kind, sentence }) => (kind === 'missed' ? sentence : [])),
       ...notes.map(({ text }) => text),
-      reportLine(report),
+      reportPathLine(report),
     ]),
   ]);
 }
@@ -44,7 +44,7 @@ export function markdownList(items: readonly (string | Markup)[]): string {
   return items.map((item) => `- ${escapeMarkdown(item)}`).join('\n');
 }
 
-/** Text that is Markdown already. */
+/** Text that is already formatted as Markdown, and so must not be escaped. */
 export interface Markup {
   readonly markup: string;
 }
@@ -54,7 +54,7 @@ export function bold(text: string): Markup {
 }
 
 /** A line with a report's path as inline code. The delimiter is longer than any run of backticks in the path. */
-export function reportLine(path: string): Markup {
+export function reportPathLine(path: string): Markup {
   const fence = '`'.repeat(Math.max(0, ...(path.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
   const space = fence.length > 1 ? ' ' : '';
   return { markup: `report: ${fence}${space}${path.replace(/\s/g, ' ')}${space}${fence}` };

@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { stateSpans } from '../charts/data/heat-rows.ts';
+import { nodeStateSpans } from '../charts/data/heat-rows.ts';
 
 /** An event of the Trace Event Format, which Perfetto and Chrome's tracing open. Times are µs. */
 interface TraceEvent {
@@ -31,7 +31,7 @@ export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; d
     events.push({ ph: 'M', pid, name: 'process_name', args: { name } });
     events.push({ ph: 'M', pid, name: 'process_sort_index', args: { sort_index: pid } });
   };
-  /** Spans of one category may overlap, so they are written as asynchronous events, which get a line each. */
+  /** Adds a time span as a pair of asynchronous events, because spans of one category may overlap. */
   const span = (pid: number, cat: string, name: string, fromMs: number, toMs: number | null, args: object): void => {
     const id = ++spans;
     events.push({ ph: 'b', pid, cat, id, name, ts: toMicroseconds(fromMs), args: { ...args } });
@@ -58,7 +58,7 @@ export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; d
     track(pid, `${node.id} (${node.zone})`);
     for (const metric of ['utilisation', 'queueMean', 'requests', 'storedBytes'] as const)
       events.push(...counterEvents(pid, metric, node.series[metric], record.buckets.widthMs));
-    for (const { state, from, to } of stateSpans([node], { count: record.buckets.count, merged: 1 }))
+    for (const { state, from, to } of nodeStateSpans([node], { count: record.buckets.count, merged: 1 }))
       span(pid, 'state', state, from * record.buckets.widthMs, to * record.buckets.widthMs, {});
   }
   for (const { subject, id, startMs, endMs: toMs, peakFactor, keys } of record.hotspots)

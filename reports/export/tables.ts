@@ -6,10 +6,10 @@ import { csvOf } from './csv.ts';
 
 export type Cell = string | number | null;
 
-/** One table of a comparison. Each row of its file begins with variant and seed. */
+/** The definition of one exported table. Each row of its file begins with the variant and the seed. */
 export interface ExportTable {
   readonly name: string;
-  /** Says what one row stands for. It is printed in the list of exported files. */
+  /** A description of what one row represents, which is printed in the list of exported files. */
   readonly row: string;
   readonly columns: readonly string[];
   /**
@@ -129,7 +129,8 @@ export const TABLES: readonly ExportTable[] = [
     name: 'durability',
     row: 'a time bucket',
     columns: ['at_ms', 'under_replicated', 'unavailable', 'lost'],
-    // A long run's short window has artificial redundancy figures. The table `course` has the real ones.
+    // A long run simulates only a short window in full, whose redundancy is artificial. The table `course` has the real
+    // values.
     rows: ({ durability, buckets, longRun }) =>
       longRun
         ? []

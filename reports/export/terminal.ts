@@ -43,7 +43,7 @@ export function bullet(text: string, mark = '-'): string {
 
 const SPAN_STYLES = { words: String, variant: pc.bold, command: (text: string) => text.replaceAll(' ', '\u00a0') };
 
-/** A line of an answer. It wraps under its text, but never within a command. */
+/** Formats one labelled line of an answer for the terminal. Long lines wrap, but never within a command. */
 export function labelledLine({ label, spans }: Line): string {
   const words = spans.map(({ text, kind }) => SPAN_STYLES[kind](text)).join('');
   const hasCommand = spans.some(({ kind }) => kind === 'command');
@@ -52,7 +52,7 @@ export function labelledLine({ label, spans }: Line): string {
 
 type Cells = readonly (readonly string[])[];
 
-/** Whether {@link fittedTable} gives each row one line. */
+/** Whether the table fits the terminal's width without wrapping any cell of its body. */
 export function fitsScreen(head: readonly string[], rows: Cells): boolean {
   return spareColumns(neededWidths(head, rows)) >= 0;
 }

@@ -8,15 +8,15 @@ import { staticPage } from './document/style.ts';
 import { type Html, html, rawHtml } from './html.ts';
 
 const summarySchema = z.object({
-  /** The scenario's name, or what a study is about. */
+  /** The scenario's name, or the subject of a study. */
   scenario: z.string(),
   question: z.string(),
   verdict: z.string(),
-  /** Violated checks and other malfunctions. Older reports also counted each objective that any variant missed. */
+  /** The number of violated checks and other malfunctions. Older reports also counted missed objectives. */
   failures: z.number().optional(),
   /** Whether every variant missed an objective. */
   isMissedByAll: z.boolean().optional(),
-  /** Absent in the page of a study, such as `what-if`. */
+  /** The number of variants compared. Absent in the page of a study, such as `what-if`. */
   variants: z.number().optional(),
   seeds: z.number().optional(),
   /** Whether some variants ran fewer seeds. Absent in older reports. */
@@ -26,7 +26,7 @@ const summarySchema = z.object({
 /** The summary that the index page reads from a JSON block in each report. */
 type ReportSummary = z.infer<typeof summarySchema>;
 
-/** The block by which a page is listed in the index. */
+/** The JSON block that a report embeds, so that the index page can list the report. */
 export function summaryBlock(summary: ReportSummary): Html {
   const json = rawHtml(JSON.stringify(summary).replaceAll('<', '\\u003c'));
   return html`<script type="application/json" id="summary">${json}</script>`;

@@ -17,6 +17,6 @@ it('leaves no id of a named node, but keeps a key that looks like one', () => {
 });
 
 it('keeps the ids of nodes that share a name', () => {
-  const twins = named(() => 'sda');
-  expect(withUserNodeNames(twins)).toBe(twins);
+  const identical = named(() => 'sda');
+  expect(withUserNodeNames(identical)).toBe(identical);
 });

@@ -3,8 +3,8 @@ import { TIE_MARGIN } from '../compare/statistics/margins.ts';
 import { cellOf, rankVariants, type Scorecard } from '../compare/statistics/scorecard.ts';
 
 /**
- * The variant to show beside the baseline: the first that the answer is about, or else the best that differs from it.
- * Undefined if all variants ran exactly like the baseline.
+ * The variant to show beside the baseline: the first one that the answer discusses, or else the best one that differs
+ * from the baseline. Undefined if all variants ran exactly like the baseline.
  */
 export function chooseRival(
   { rows, variants, baseline, alike, fitness }: Scorecard,
@@ -19,7 +19,7 @@ export function chooseRival(
     const mean = meanOf(variant);
     return mean !== null && (baselineMean === null || Math.abs(mean / baselineMean - 1) > TIE_MARGIN);
   });
-  const twins = alike.find((group) => group.includes(baseline)) ?? [baseline];
+  const identical = alike.find((group) => group.includes(baseline)) ?? [baseline];
   return [
     ...subjects,
     ...decision.best,
@@ -28,7 +28,7 @@ export function chooseRival(
     ...unlike,
     ...order,
     ...variants,
-  ].find((variant) => variants.includes(variant) && !twins.includes(variant));
+  ].find((variant) => variants.includes(variant) && !identical.includes(variant));
 }
 
 /** The label beside a variant's name in a picture: `baseline`, `recommended`, both, or ''. */

@@ -6,7 +6,7 @@ import { latencyOverTime } from '../charts/latency-over-time.ts';
 import { transferMatrix } from '../charts/transfer-matrix.ts';
 import { incident } from '../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
-import { shownPair } from './motion/playlist.ts';
+import { shownPanels } from './motion/playlist.ts';
 import { choosePageParts } from './parts.ts';
 import { phaseMatrix } from './sections/run-tables.ts';
 
@@ -22,12 +22,12 @@ function partsWith(change: (record: RunRecord) => Partial<RunRecord>, options: S
 }
 
 it('gives picture and charts the same steps among many nodes, and names the clock of older records', () => {
-  const { film, page, choice } = partsWith(() => ({}), { dataNodes: 120, seeds: 1, buckets: 100 });
-  expect(film?.frameMs).toBe(page.time.width * page.time.msPerUnit);
-  const busy = film?.nodes[0]?.busyPercent ?? [];
+  const { film: animation, page, choice } = partsWith(() => ({}), { dataNodes: 120, seeds: 1, buckets: 100 });
+  expect(animation?.frameMs).toBe(page.time.width * page.time.msPerUnit);
+  const busy = animation?.nodes[0]?.busyPercent ?? [];
   expect(busy.filter((_, frame) => frame % 2 === 1)).toEqual(busy.filter((_, frame) => frame % 2 === 0));
   expect(busy.at(-1)).toBeGreaterThan(0);
-  expect(film?.clients.p99Ms).toEqual(page.variants[0]?.operations[choice.operation]?.p99);
+  expect(animation?.clients.p99Ms).toEqual(page.variants[0]?.operations[choice.operation]?.p99);
   expect(latencyOverTime.legend?.(page, choice)[0]).toContain('p99, by the time of the answer');
 });
 
@@ -36,8 +36,10 @@ it.each([
   [0.5, true],
 ])('marks a node that is %f busy as hot: %s', (share, isMarked) => {
   const busy = { share, peersShare: 0, isSaturated: false };
-  const { film, page } = partsWith(({ hotspots }) => ({ hotspots: hotspots.map((spot) => ({ ...spot, busy })) }));
-  expect([film?.hotspots, page.variants[0]?.hotNodes].map((marks) => marks?.length !== 0)).toEqual([
+  const { film: animation, page } = partsWith(({ hotspots }) => ({
+    hotspots: hotspots.map((spot) => ({ ...spot, busy })),
+  }));
+  expect([animation?.hotspots, page.variants[0]?.hotNodes].map((marks) => marks?.length !== 0)).toEqual([
     isMarked,
     isMarked,
   ]);
@@ -62,11 +64,18 @@ it('has one name for a fault, and a row for each phase', () => {
       effects: 1,
     },
   ];
-  const { film, page, shown } = partsWith(({ phases }) => ({
+  const {
+    film: animation,
+    page,
+    shown,
+  } = partsWith(({ phases }) => ({
     faults,
     phases: phases.slice(0, 2).map((phase) => ({ ...phase, name: 'during power loss of data-3' })),
   }));
-  expect([film?.faults[0]?.label, page.variants[0]?.bands[0]?.label]).toEqual(['crash of data-3', 'crash of data-3']);
+  expect([animation?.faults[0]?.label, page.variants[0]?.bands[0]?.label]).toEqual([
+    'crash of data-3',
+    'crash of data-3',
+  ]);
   expect(phaseMatrix(shown, page).text.match(/during[^<]*/g)).toEqual([
     'during crash of data-3',
     'during crash of data-3 (2nd time)',
@@ -74,8 +83,10 @@ it('has one name for a fault, and a row for each phase', () => {
 });
 
 it('pictures the variant that the lines explain', () => {
-  const { answer, programme } = choosePageParts(incident({ plain: {}, fast: { getP99Ms: 5 }, hurt: { slow: 400 } }));
+  const { answer, programme: playlist } = choosePageParts(
+    incident({ plain: {}, fast: { getP99Ms: 5 }, hurt: { slow: 400 } }),
+  );
   expect(answer.decision.best).toEqual(['fast']);
   expect(answer.lines.find(({ label }) => label === 'harm')?.text).toContain('with hurt');
-  expect(shownPair(programme).map(({ film }) => film.variant)).toEqual(['plain', 'hurt']);
+  expect(shownPanels(playlist).map(({ film }) => film.variant)).toEqual(['plain', 'hurt']);
 });

@@ -28,7 +28,7 @@ export function asProxyRecord(record: RunRecord): RunRecord {
       .filter(({ role }) => role === 'data')
       .map((node) => ({ ...node, series: { ...node.series, storedBytes: [] } })),
     faults: record.faults.map((fault) => ({ ...fault, kind: fault.kind === 'slow-disk' ? 'slowdown' : fault.kind })),
-    // Rare URLs share keys in a replay, so the counts of keys are not the log's.
+    // A replay maps rare URLs to shared keys, so its per-key counts would not match the log.
     heat: undefined,
     resources: undefined,
     hotspots: record.hotspots

@@ -3,8 +3,8 @@ import { resetSVGDefIds } from 'vega';
 import { writeOwn } from '../../sim/files.ts';
 import { CHARTS } from '../charts/all.ts';
 import { scriptedPage } from './document/scripted-page.ts';
-import { type Drawing, drawChart } from './figures/draw.ts';
-import { PATTERNS } from './figures/figure.ts';
+import { drawChart, type RenderedChart } from './figures/draw.ts';
+import { NODE_STATE_PATTERNS } from './figures/figure.ts';
 import { html } from './html.ts';
 import { summaryBlock } from './index-page.ts';
 import { reportBody } from './layout.ts';
@@ -30,7 +30,7 @@ export async function renderReport(input: ReportInput): Promise<string> {
   const { comparison, records, scorecard, answer, page, programme } = parts;
   // Vega numbers clip paths per process. The reset makes a page's bytes independent of earlier pages.
   resetSVGDefIds();
-  const drawings = new Map<string, Drawing>();
+  const drawings = new Map<string, RenderedChart>();
   for (const chart of CHARTS) if (chart.drawable(page)) drawings.set(chart.id, await drawChart(chart, page));
 
   const content = await reportBody(parts, drawings);
@@ -48,5 +48,9 @@ export async function renderReport(input: ReportInput): Promise<string> {
     seeds: scorecard.seeds.length,
     hasDropped: scorecard.dropped.length > 0,
   });
-  return scriptedPage(comparison.scenario, html`${PATTERNS}${content}${summary}`, { page, programme, specs });
+  return scriptedPage(comparison.scenario, html`${NODE_STATE_PATTERNS}${content}${summary}`, {
+    page,
+    programme,
+    specs,
+  });
 }

@@ -9,7 +9,7 @@ import { keyFigures, studyRanking } from './first-screen/study-figures.ts';
 import { type Html, html, rawHtml } from './html.ts';
 import { summaryBlock } from './index-page.ts';
 
-/** The picture is drawn twice, so that its labels stay legible on a phone. */
+/** The two widths at which a study's picture is drawn, so that its labels stay legible on a phone. */
 const WIDTHS_PX = { desktop: 830, phone: 368 };
 /** A table with more columns than this does not fit beside the picture. */
 const MAX_COLUMNS_BESIDE = 3;

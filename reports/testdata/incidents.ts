@@ -42,8 +42,8 @@ export function incident(
 function suffer(record: RunRecord, suffering: Suffering, seconds: number): RunRecord {
   const { slow = 0, lost = 0, outageMs = 0, alwaysSlow = 0, perS = 10_000, getP99Ms = 10, settings = {} } = suffering;
   const { slowAboveMs } = record.scenario;
-  const tally = (length: number, isStruck: boolean) => {
-    const harmed = { slow: length * alwaysSlow + (isStruck ? slow : 0), lost: isStruck ? lost : 0 };
+  const tally = (length: number, isDuringFault: boolean) => {
+    const harmed = { slow: length * alwaysSlow + (isDuringFault ? slow : 0), lost: isDuringFault ? lost : 0 };
     const bins = emptyBins()
       .with(binOf(10), length * perS - harmed.slow - harmed.lost)
       .with(binOf(suffering.slowMs ?? 1_000), harmed.slow);

@@ -10,7 +10,7 @@ export interface MatrixRow {
   readonly traits: readonly MeasuredTrait[];
 }
 
-/** Each standing has a symbol, so that the matrix can be read without colour. */
+/** Each verdict has a symbol, so that the matrix can be read without colour. */
 const MARKS: Readonly<Record<TraitVerdict, { style: string; sign: string; words: string }>> = {
   well: { style: 'well', sign: '●', words: 'does well' },
   partly: { style: 'partly', sign: '◐', words: 'partly' },

@@ -14,7 +14,7 @@ const BINS = { least: 8, most: 120 };
  * @param points - The approximate limit on the number of values. If not all nodes fit, the nodes with the lowest hit
  * ratios are kept.
  */
-export function cacheHits({ nodes, buckets }: RunRecord, points: number, msPerUnit: number) {
+export function cacheHitRatios({ nodes, buckets }: RunRecord, points: number, msPerUnit: number) {
   const cached = nodes.filter(({ series }) => series.cacheHitRatio !== undefined);
   if (cached.length === 0) return null;
   const readsPerNode = sumSimple(cached.map(({ series }) => sumSimple(series.requests))) / cached.length;

@@ -2,7 +2,7 @@ import { assert, expect, it } from 'vitest';
 import { incident, type Suffering } from '../../testdata/incidents.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { curvePairSpec, isEmptyPair } from '../curve-pair.ts';
-import { binsFor, MAX_STEPS } from './bins.ts';
+import { binsFor, MAX_TIME_BINS } from './bins.ts';
 import { causeSubject, curveOf, remedySubject } from './curves.ts';
 import { latencySeries } from './latency-series.ts';
 
@@ -26,7 +26,7 @@ function pairOf(values: (number | null)[], isBySending: boolean) {
 // 200 slow requests are the p99 of their bucket, but not of their step.
 it.each([200, 2_000])('draws the p99 of the picture’s steps, with %i slow requests', (slow) => {
   const record = run({ slow }, 250);
-  const steps = latencySeries(record, 'get', 0.99, binsFor(250, MAX_STEPS)).map((value) => ({ value }));
+  const steps = latencySeries(record, 'get', 0.99, binsFor(250, MAX_TIME_BINS)).map((value) => ({ value }));
   const spec = curvePairSpec(pairOf(curveOf(record, causeSubject('getP99Ms', 100, true)), true), 800);
   expect(spec).toMatchObject({ layer: [{}, { data: { values: [...steps, ...steps] } }] });
   expect(JSON.stringify(spec)).toContain('by the time of sending');

@@ -1,16 +1,16 @@
 import { sum } from 'simple-statistics';
 import { isAbout, isMedian, type RunRecord, scopeOf, splitFigure } from '../../../sim/record/schema.ts';
 import { harmedRequests, lostFigureOf } from '../../compare/answer.ts';
-import { binsFor, MAX_STEPS } from './bins.ts';
+import { binsFor, MAX_TIME_BINS } from './bins.ts';
 import { latencySeries, lostSeries } from './latency-series.ts';
 
-export type Measure = 'latency' | 'lost' | 'under-replicated' | 'copied' | 'imbalance';
+export type CurveMetric = 'latency' | 'lost' | 'under-replicated' | 'copied' | 'imbalance';
 
-/** What both lines of a cause's or a remedy's chart show. */
+/** Selects the metric that a chart plots when it compares a run with its replay without a cause or with a remedy. */
 export interface CurveSubject {
   readonly figure: string;
-  readonly measure: Measure;
-  /** False for the curves of older results, whose requests go by the time of the answer. */
+  readonly measure: CurveMetric;
+  /** Whether requests are binned by send time. Older results bin them by response time. */
   readonly isBySending: boolean;
 }
 
@@ -25,11 +25,11 @@ export function causeSubject(figure: string, limitMs: number | null, isBySending
   return { figure, measure: limitMs === null ? 'lost' : 'latency', isBySending };
 }
 
-/** The series in which a missed figure shows. The run without the remedy chooses it for both lines. */
+/** Chooses the metric to plot for a missed objective. The run without the remedy decides for both curves. */
 export function remedySubject(untreated: RunRecord, figure: string, isBySending: boolean): CurveSubject {
-  const showing = (measure: Measure) => ({ figure, measure, isBySending });
+  const showing = (measure: CurveMetric) => ({ figure, measure, isBySending });
   if (isAbout(figure, 'losses', 'goodput') || splitFigure(figure).name === 'outageMs') {
-    // Older results stored the lost requests even where the clients only waited.
+    // An outage that only delayed requests is plotted as latency, except in older results, which stored lost requests.
     return showing(isBySending && harmedRequests(untreated, lostFigureOf(figure)) === 0 ? 'latency' : 'lost');
   }
   if (isAbout(figure, 'redundancy', 'durability')) return showing('under-replicated');
@@ -38,8 +38,8 @@ export function remedySubject(untreated: RunRecord, figure: string, isBySending:
 }
 
 /**
- * A run's curve by time bucket, over all loads. Quantiles cannot be merged later, so each bucket holds the latency of
- * the picture's step in which it lies.
+ * A run's metric in each time bucket, over all workloads. Quantiles cannot be merged later, so each bucket holds the
+ * latency of the whole chart bin that contains it.
  */
 export function curveOf(record: RunRecord, { figure, measure, isBySending }: CurveSubject): (number | null)[] {
   const run = isBySending ? record : { ...record, sent: undefined };
@@ -47,7 +47,7 @@ export function curveOf(record: RunRecord, { figure, measure, isBySending }: Cur
   const buckets = Array.from({ length: count }, (_, i) => i);
   switch (measure) {
     case 'latency': {
-      const bins = binsFor(count, isBySending ? MAX_STEPS : count);
+      const bins = binsFor(count, isBySending ? MAX_TIME_BINS : count);
       const steps = latencySeries(run, scopeOf(figure).op, isMedian(figure) ? 0.5 : 0.99, bins);
       return buckets.map((i) => steps[Math.floor(i / bins.merged)] ?? null);
     }

@@ -26,7 +26,7 @@ export function trafficPhaseLabel({
   return `${load === undefined ? 'traffic' : load}: ${nameKindOfPhase(kind)}`;
 }
 
-/** Older records know only when a request was answered. */
-export function nameClock(isBySending: boolean): string {
+/** The label that says whether a chart bins requests by send time or, as older records do, by response time. */
+export function describeTimeBasis(isBySending: boolean): string {
   return isBySending ? 'by the time of sending' : 'by the time of the answer';
 }

@@ -2,7 +2,7 @@ import { groupBy } from '../../../sim/collections.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { naturalOrder, zoneName } from './names.ts';
 
-/** Bytes that one of the page's senders sent to one of its receivers, for one cause. */
+/** The bytes moved for one cause in one cell of the transfer matrix. `from` is its row and `to` its column. */
 export interface Transfer {
   readonly from: number;
   readonly to: number;

@@ -5,7 +5,7 @@ import type { LayerSpec, UnitSpec } from 'vega-lite/types_unstable/spec/index.js
 import type { TopLevelParameter } from 'vega-lite/types_unstable/spec/toplevel.js';
 import type { Row } from '../chart.ts';
 import { binStart } from '../data/bins.ts';
-import type { Band, Choice, PageData } from '../data/model.ts';
+import type { Choice, PageData, TimeBand } from '../data/model.ts';
 import type { TimeAxis } from '../data/time-axis.ts';
 
 /**
@@ -19,9 +19,9 @@ export type Layer = LayerSpec<Field> | UnitSpec<Field>;
 /** The width of the pre-rendered charts, which equals the maximum width of the page's text column. */
 export const STATIC_WIDTH_PX = 1024;
 /** The width of the y axis in every chart. */
-export const AXIS_PX = 74;
-export const RIGHT_PX = 18;
-export const MARGIN_PX = AXIS_PX + RIGHT_PX + 2;
+export const Y_AXIS_WIDTH_PX = 74;
+export const RIGHT_MARGIN_PX = 18;
+export const MARGIN_PX = Y_AXIS_WIDTH_PX + RIGHT_MARGIN_PX + 2;
 
 const FONT = 'system-ui, sans-serif';
 
@@ -29,7 +29,7 @@ export const CHART_CONFIG: Config = {
   background: 'transparent',
   font: FONT,
   aria: false,
-  padding: { left: 0, right: RIGHT_PX, top: 4, bottom: 2 },
+  padding: { left: 0, right: RIGHT_MARGIN_PX, top: 4, bottom: 2 },
   view: { stroke: null },
   axis: {
     domain: false,
@@ -48,10 +48,10 @@ export const CHART_CONFIG: Config = {
   facet: { spacing: 26 },
 };
 
-export const Y_AXIS = { title: null, minExtent: AXIS_PX, maxExtent: AXIS_PX } as const;
+export const Y_AXIS = { title: null, minExtent: Y_AXIS_WIDTH_PX, maxExtent: Y_AXIS_WIDTH_PX } as const;
 
 /** A logarithmic axis of latency, with two ticks a decade. Ticks outside the data are not drawn. */
-export const MS_AXIS = {
+export const LATENCY_AXIS = {
   ...Y_AXIS,
   values: [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 300, 1e3, 3e3, 1e4, 3e4, 1e5, 3e5, 1e6],
   labelExpr: "datum.value >= 1000 ? format(datum.value / 1000, '.3~r') + ' s' : format(datum.value, '.3~r') + ' ms'",
@@ -65,7 +65,7 @@ export const pixelField = (field: string) => ({ ...quantitativeField(field), sca
 export const filterByKind = (kind: string) => [{ filter: `datum.kind === '${kind}'` }];
 
 /** The bold caption above a strip or panel. */
-export const CAPTION = {
+export const CAPTION_LAYER = {
   mark: { type: 'text', align: 'left', baseline: 'bottom', x: 0, y: -4, fontWeight: 600 },
   encoding: { text: nominalField('caption') },
 } as const;
@@ -108,7 +108,7 @@ export function timeEncoding(page: PageData, field: string, windowed = true, lab
       title: null,
       grid: false,
       labelExpr: `datum.label + ' ${page.time.unit}'`,
-      // Every other label is dropped, so that the steps stay equal.
+      // If labels overlap, every other one is dropped, so that they stay evenly spaced.
       labelOverlap: 'parity',
       labelSeparation: 16,
       labelFlush: true,
@@ -152,13 +152,13 @@ export const hoverLayer: Layer = {
 
 /** A Vega expression that is true if a row's bin contains the hovered time. Exactly one bin matches at a boundary. */
 export function isHoveredExpression({ time }: PageData): string {
-  // The step is found in milliseconds, as in the picture: 0.3 / 0.1 is just under 3.
+  // The hovered bin is computed in milliseconds, as in the animation. In seconds, 0.3 / 0.1 would round down to 2.
   const stepMs = Number((time.width * time.msPerUnit).toPrecision(12));
   return `floor(datum.t / ${time.width}) === floor(hover * ${time.msPerUnit} / ${stepMs})`;
 }
 
 /** The data rows for {@link bandLayer}: the warm-up and each fault. */
-export function bandRows({ time }: PageData, bands: readonly Band[]): Row[] {
+export function bandRows({ time }: PageData, bands: readonly TimeBand[]): Row[] {
   return [
     ...(time.warmup > 0 ? [{ start: 0, end: time.warmup, fill: 'var(--warmup)' }] : []),
     ...bands.map(({ start, end }) => ({ start, end, fill: 'var(--band)' })),
@@ -170,10 +170,10 @@ export const CHARACTER_PX = 5.6;
 const MAX_LANES = 4;
 
 /**
- * Places the label of each fault of the time window in the first lane where it fits, for {@link bandLabelLayer}. Faults
- * whose labels fit nowhere are only counted.
+ * Places the label of each fault in the time window on the first text line where it fits, for {@link bandLabelLayer}.
+ * Faults whose labels fit nowhere are only counted.
  */
-export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
+export function bandLabels(bands: readonly TimeBand[], choice: Choice): Row[] {
   const span = choice.to - choice.from;
   const perPx = span / Math.max(1, choice.widthPx);
   const ends: number[] = [];

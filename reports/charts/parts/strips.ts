@@ -8,7 +8,7 @@ import {
   bandLabels,
   bandLayer,
   bandRows,
-  CAPTION,
+  CAPTION_LAYER,
   CHART_CONFIG,
   filterByKind,
   hoverLayer,
@@ -20,7 +20,7 @@ import {
   variantColour,
 } from './layers.ts';
 
-/** In a strip narrower than this, the hover text would cover the caption. */
+/** The minimum chart width for showing the hover text, which would otherwise cover the caption. */
 const MIN_READOUT_PX = 500;
 
 /**
@@ -28,7 +28,7 @@ const MIN_READOUT_PX = 500;
  * the first. Each row of the data set `strips` has a `variant` and a `kind`: 'point' for plotted data, 'name' for the
  * strip's caption and 'label' for a fault's name.
  */
-export function stripsSpec(
+export function stripChartSpec(
   page: PageData,
   layers: readonly Layer[],
   options: { readout: string; height?: number; extra?: Record<string, []> },
@@ -48,7 +48,7 @@ export function stripsSpec(
         bandLayer(page),
         ...layers,
         hoverLayer,
-        { transform: filterByKind('name'), ...CAPTION, mark: { ...CAPTION.mark, fill: VARIANT_COLOUR } },
+        { transform: filterByKind('name'), ...CAPTION_LAYER, mark: { ...CAPTION_LAYER.mark, fill: VARIANT_COLOUR } },
         {
           transform: [
             { filter: `datum.kind === 'point' && ${isHoveredExpression(page)} && child_width >= ${MIN_READOUT_PX}` },
@@ -64,10 +64,10 @@ export function stripsSpec(
 }
 
 /**
- * The data sets for {@link stripsSpec}: the given rows, plus captions and faults. Variants with equal data share one
- * strip.
+ * The data sets for {@link stripChartSpec}: the given rows, plus captions and faults. Variants with equal data share
+ * one strip.
  */
-export function stripData(
+export function stripChartData(
   page: PageData,
   choice: Choice,
   rows: readonly Row[],
@@ -105,6 +105,6 @@ export function stripData(
   return { strips: [...strips, ...labels], bands: bandRows(page, bands) };
 }
 
-export function stripName({ variants, baseline }: PageData, variant: VariantData, length: number): string {
+export function stripChartCaption({ variants, baseline }: PageData, variant: VariantData, length: number): string {
   return `${shorten(variant.name, length)}${variants.length > 1 && variant === variants[baseline] ? ', baseline' : ''}`;
 }

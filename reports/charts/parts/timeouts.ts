@@ -12,7 +12,7 @@ export function timeoutsReached(timeouts: VariantData['timeouts'], operation: st
   );
 }
 
-/** Timeouts are named in the legend, because labels beside their lines would overlap. */
+/** The legend entries of the timeouts. Labels beside the timeouts' lines would overlap. */
 export function timeoutLegend(timeouts: VariantData['timeouts']): LegendEntry[] {
   const labels = new Set(timeouts.map(({ what, ms }) => `${formatMs(ms)} time-out: ${what}`));
   return [...labels].map((label) => ['dashes', 'muted', label]);

@@ -53,7 +53,7 @@ export function storedValuesOf(traits: readonly MeasuredTrait[]): StoredValues {
  *
  * A bug can score better than its fix: a rebalancer that moves too little finishes early. So if the change raises the
  * grade of a trait, it outweighs a worse trait that is still done well, and a slower call that is still short. It also
- * outweighs a start that has only become like another: a bug that struck there had hidden a weakness that is not new.
+ * outweighs a start that has only become like another: a bug at that start had hidden a weakness that is not new.
  */
 export function judgeTraits(
   before: StoredValues,

@@ -7,10 +7,10 @@ const ROUNDS = 20;
 /** Times of a machine that slows down now and then, for both sides, and hiccups for either. */
 function timing(task: string, factor: number, noise = 0.05): Timing {
   const random = seedrandom.alea(task);
-  const times = (scale: number, spells: readonly number[]) =>
-    spells.map((spell) => scale * spell * (1 + noise * random()) * (random() < 0.1 ? 1.5 : 1));
-  const spells = Array.from({ length: ROUNDS }, () => 1 + 0.1 * random());
-  return { task, unit: 'picks', base: times(1, spells), head: times(factor, spells) };
+  const times = (scale: number, slowdowns: readonly number[]) =>
+    slowdowns.map((slowdown) => scale * slowdown * (1 + noise * random()) * (random() < 0.1 ? 1.5 : 1));
+  const slowdowns = Array.from({ length: ROUNDS }, () => 1 + 0.1 * random());
+  return { task, unit: 'picks', base: times(1, slowdowns), head: times(factor, slowdowns) };
 }
 
 const judgements = (timings: Timing[]) => judgeWallClock(timings).map(({ judgement }) => judgement);

@@ -4,7 +4,7 @@ import {
   joinParagraphs,
   markdownList,
   markdownTable,
-  reportLine,
+  reportPathLine,
 } from '../../export/markdown.ts';
 import type { GateReport } from '../result.ts';
 import {
@@ -38,7 +38,7 @@ export function gateMarkdown(result: GateReport): string {
       .map(describeDivergence)
       .flatMap(({ heading, rows }) => [escapeMarkdown(heading), rows.join('\n').replace(/^/gm, '    ')]),
     markdownList(result.notes),
-    markdownList(result.reports.map(reportLine)),
+    markdownList(result.reports.map(reportPathLine)),
   ]);
 }
 

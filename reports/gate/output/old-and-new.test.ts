@@ -7,13 +7,13 @@ const regression = { variant: 'mine', figure: 'getP99Ms' };
 const now = ran([30, 90, 11, 10]);
 
 it('shows both revisions on the median of the seeds that changed', () => {
-  const { reels = [] } =
+  const { reels: panels = [] } =
     oldAndNewAnimations(regression, { before: ran([10, 10, 10, 10]).toReversed(), now }, 'main') ?? {};
-  expect(reels.map(({ film, role }) => `${role} ${film.variant} ${film.seed}`)).toEqual([
+  expect(panels.map(({ film: animation, role }) => `${role} ${animation.variant} ${animation.seed}`)).toEqual([
     'mine before 1',
     'mine now 1',
   ]);
-  expect(reels[0]?.film.command).toBe(`# in a checkout of main\n${reels[1]?.film.command}`);
+  expect(panels[0]?.film.command).toBe(`# in a checkout of main\n${panels[1]?.film.command}`);
 });
 
 it('does not take a missing value for 0 when it chooses the seed', () => {

@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { findIncident } from '../../compare/statistics/harm/incident.ts';
-import { openingShot } from '../../page/motion/moments.ts';
+import { initialPlayerPosition } from '../../page/motion/moments.ts';
 import { animationOf } from '../../page/motion/run-animation.ts';
 import type { AnimationPanel } from '../../page/motion/scene.ts';
 import { withUserNodeNames } from '../../page/node-names.ts';
@@ -15,7 +15,7 @@ export interface Runs {
 }
 
 /**
- * Films of a regressed variant under both revisions, on the seed with the median change. Undefined without the old
+ * Animations of a regressed variant under both revisions, on the seed with the median change. Undefined without the old
  * revision's records.
  */
 export function oldAndNewAnimations(
@@ -44,20 +44,20 @@ export function oldAndNewAnimations(
       variant: { ...record.variant, name },
     })),
   );
-  const reel = (record: RunRecord, name: string, command: string): AnimationPanel => ({
+  const panel = (record: RunRecord, name: string, command: string): AnimationPanel => ({
     film: { ...animationOf(withUserNodeNames(record), { figure, incident }), variant: name, command },
     role: variant,
   });
   // The old record's own command names files in a temporary worktree, which has been deleted.
   const { command } = pair.now;
-  const reels = [
-    reel(pair.before, 'before', `# in a checkout of ${revision}\n${command}`),
-    reel(pair.now, 'now', command),
+  const panels = [
+    panel(pair.before, 'before', `# in a checkout of ${revision}\n${command}`),
+    panel(pair.now, 'now', command),
   ];
   return {
-    reels,
-    shot: openingShot(
-      reels.map(({ film }) => film),
+    reels: panels,
+    shot: initialPlayerPosition(
+      panels.map(({ film }) => film),
       figure,
     ),
   };

@@ -2,7 +2,7 @@ import { formatMs, formatNumber } from '../../answer/format.ts';
 import { parseEventFilter } from '../../charts/data/events.ts';
 import type { PageControls } from './page-controls.ts';
 
-/** Without a filter the list is only a sample. With one, it has every match. */
+/** The maximum number of events listed without a filter. With a filter, every match is listed. */
 const MAX_ROWS = 200;
 
 /** The list of events, filtered by the chosen variant, the time window and the reader's search text. */

@@ -4,7 +4,7 @@ import { pageData } from '../../charts/data/page-data.ts';
 import { buildScorecard } from '../../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../../compare/statistics/trials.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
-import { fromFragment, toFragment, type View } from './link.ts';
+import { fromFragment, toFragment, type ViewState } from './link.ts';
 
 const { comparison, records } = syntheticComparison({ variants: ['a&b=c', 'p2c'], seeds: 1, buckets: 20 });
 const page = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
@@ -16,7 +16,7 @@ it('says nothing of a page as it opens', () => {
 });
 
 it('leads back to the same view', () => {
-  const view: View = {
+  const view: ViewState = {
     name: 'latency',
     choice: { ...usual, variant: 1, from: 60, to: 90.5, at: 72, heat: 'queue', role: 'gateway', operation: 'put' },
     filter: 'node:3 "partition 37" #&=',

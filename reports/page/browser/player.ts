@@ -1,42 +1,42 @@
-import { clipOf, longestDurationMs, type Shot, type Subject } from '../motion/clip.ts';
-import { eventTimes, restingMs } from '../motion/moments.ts';
+import { type AnimationSubject, clipOf, longestDurationMs, type PlayerPosition } from '../motion/clip.ts';
+import { defaultTimeMs, eventTimes } from '../motion/moments.ts';
 import { nodeCard } from '../motion/node-card.ts';
 import type { AnimationPanel } from '../motion/scene.ts';
-import { clusterPlayerHtml, type Selected, timeDependentParts } from '../motion/stage.ts';
+import { clusterPlayerHtml, type SelectedNode, timeDependentParts } from '../motion/stage.ts';
 
-/** The real time that playing a whole run takes. */
+/** The wall-clock duration of the playback of a whole run. */
 const PLAY_MS = 14_000;
-/** Long runs of two variants may differ in length by far, and would then need too many steps. */
+/** The maximum number of playback frames. Two long runs of very different lengths would otherwise need too many. */
 const MAX_STEPS = 200;
 const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
 
 /** The selected node. If the tile of a host or rack was selected, this is its busiest node. */
-export interface Selection extends Selected {
+export interface NodeSelection extends SelectedNode {
   readonly name: string;
   readonly atMs: number;
 }
 
 /** Callbacks for the reader's actions. They do not fire when the page's own code seeks or selects. */
 export interface PlayerHooks {
-  onSelect?(selection: Selection | null): void;
-  /** Reports a time on the axis of the record's series, so never one of a long run's data. */
+  onSelect?(selection: NodeSelection | null): void;
+  /** Called when the reader seeks to a time. It is not called on the separate time axis of a long run's data. */
   onTime?(atMs: number): void;
   onDraw?(): void;
-  onSubject?(subject: Subject): void;
+  onSubject?(subject: AnimationSubject): void;
   /** Returns extra controls for the card of the selected node. */
-  actions?(selection: Selection): Node;
+  actions?(selection: NodeSelection): Node;
 }
 
-/** Plays the films of one or two runs in step, inside the given element. */
+/** Plays the animations of one or two runs in sync, inside the given element. */
 export class Player {
   readonly #element: HTMLElement;
   readonly #hooks: PlayerHooks;
-  #reels: readonly AnimationPanel[] = [];
-  #subject: Subject = 'load';
-  /** The time on the axis of the record's series, and on that of a long run's data. */
+  #panels: readonly AnimationPanel[] = [];
+  #subject: AnimationSubject = 'load';
+  /** The current time on each axis: `run` for the recorded time series, and `long` for the whole of a long run. */
   readonly #times: { run?: number; long?: number } = {};
   #widthPx = 0;
-  #selected: Selected | null = null;
+  #selected: SelectedNode | null = null;
   #timer: ReturnType<typeof setInterval> | undefined;
   #hasMoved = false;
 
@@ -58,34 +58,34 @@ export class Player {
     }).observe(element);
   }
 
-  get shot(): Shot {
-    return { subject: this.#subject, atMs: this.#times[this.#axis] ?? restingMs(this.#films, this.#subject) };
+  get position(): PlayerPosition {
+    return { subject: this.#subject, atMs: this.#times[this.#axis] ?? defaultTimeMs(this.#animations, this.#subject) };
   }
 
-  /** Shows these films. What `shot` leaves out stays as it is. */
-  show(reels: readonly AnimationPanel[], { subject = this.#subject, atMs }: Partial<Shot> = {}): void {
+  /** Shows these animations. The subject and the time stay as they are, unless the second argument sets them. */
+  show(panels: readonly AnimationPanel[], { subject = this.#subject, atMs }: Partial<PlayerPosition> = {}): void {
     this.stop();
-    this.#reels = reels;
-    this.#subject = reels.every(({ film }) => film.data !== null) ? subject : 'load';
+    this.#panels = panels;
+    this.#subject = panels.every(({ film }) => film.data !== null) ? subject : 'load';
     if (atMs !== undefined) this.#times[this.#axis] = atMs;
-    this.#element.innerHTML = clusterPlayerHtml(reels, this.shot).text;
+    this.#element.innerHTML = clusterPlayerHtml(panels, this.position).text;
     this.#draw();
   }
 
-  /** Replaces the films with longer recordings of the same runs, without rebuilding the controls. */
-  update(reels: readonly AnimationPanel[], atMs: number): void {
-    if (this.#reels.length === 0) return this.show(reels, { atMs });
-    this.#reels = reels;
+  /** Replaces the animations with longer recordings of the same runs, without rebuilding the controls. */
+  update(panels: readonly AnimationPanel[], atMs: number): void {
+    if (this.#panels.length === 0) return this.show(panels, { atMs });
+    this.#panels = panels;
     this.seek(atMs);
   }
 
-  /** Goes to a time on the axis of the record's series. */
+  /** Seeks to a time on the axis of the recorded time series, which the charts share. */
   seek(atMs: number): void {
     this.#times.run = atMs;
     this.#draw();
   }
 
-  /** Leaves the data of a long run, where times of the record's series cannot be seen. */
+  /** Switches from a long run's data, which has its own time axis, to the load, which shares the charts' axis. */
   showRunAxis(): void {
     if (this.#axis === 'long') this.#switchTo('load');
   }
@@ -96,28 +96,28 @@ export class Player {
     this.#find('[data-clock="play"]')?.setAttribute('aria-pressed', 'false');
   }
 
-  get #films() {
-    return this.#reels.map(({ film }) => film);
+  get #animations() {
+    return this.#panels.map(({ film }) => film);
   }
 
   get #axis(): 'run' | 'long' {
-    return this.#films.some((film) => clipOf(film, this.#subject) !== film) ? 'long' : 'run';
+    return this.#animations.some((animation) => clipOf(animation, this.#subject) !== animation) ? 'long' : 'run';
   }
 
   get #clock() {
-    const clips = this.#films.map((film) => clipOf(film, this.#subject));
+    const clips = this.#animations.map((animation) => clipOf(animation, this.#subject));
     const endMs = longestDurationMs(clips);
     const frameMs = Math.max(endMs / MAX_STEPS, Math.min(...clips.map((clip) => clip.frameMs)));
     const last = Math.ceil(endMs / frameMs - 1e-9) - 1;
-    return { frameMs, endMs, frame: Math.min(last, Math.floor(this.shot.atMs / frameMs)), last };
+    return { frameMs, endMs, frame: Math.min(last, Math.floor(this.position.atMs / frameMs)), last };
   }
 
-  get #selection(): Selection | null {
+  get #selection(): NodeSelection | null {
     if (this.#selected === null) return null;
     const { side, id } = this.#selected;
-    const film = this.#reels[side]?.film;
-    const node = (this.#subject === 'data' ? film?.data : film)?.nodes.find((each) => each.id === id);
-    return node === undefined ? null : { side, id, name: node.name, atMs: this.shot.atMs };
+    const animation = this.#panels[side]?.film;
+    const node = (this.#subject === 'data' ? animation?.data : animation)?.nodes.find((each) => each.id === id);
+    return node === undefined ? null : { side, id, name: node.name, atMs: this.position.atMs };
   }
 
   #goToFrame(frame: number): void {
@@ -132,16 +132,16 @@ export class Player {
     if (this.#axis === 'run') this.#hooks.onTime?.(atMs);
   }
 
-  #switchTo(subject: Subject): void {
-    this.show(this.#reels, { subject });
+  #switchTo(subject: AnimationSubject): void {
+    this.show(this.#panels, { subject });
     this.#hooks.onSubject?.(subject);
   }
 
-  /** Until the reader has chosen a time, each subject opens at its own most telling moment. */
-  #onSwitch(subject: Subject): void {
+  /** Switches between load and data. Until the reader has chosen a time, each opens at its own default moment. */
+  #onSwitch(subject: AnimationSubject): void {
     if (subject === this.#subject) return;
     this.#switchTo(subject);
-    if (!this.#hasMoved) this.#goTo(restingMs(this.#films, subject));
+    if (!this.#hasMoved) this.#goTo(defaultTimeMs(this.#animations, subject));
     this.#element.querySelector<HTMLElement>(`[data-subject="${subject}"]`)?.focus();
   }
 
@@ -159,7 +159,7 @@ export class Player {
 
   #stepToEvent(isForward: boolean): void {
     const { frameMs, frame, last } = this.#clock;
-    const frames = eventTimes(this.#films, this.#subject).map((atMs) => Math.floor(atMs / frameMs));
+    const frames = eventTimes(this.#animations, this.#subject).map((atMs) => Math.floor(atMs / frameMs));
     this.stop();
     this.#goToFrame(
       isForward ? (frames.find((each) => each > frame) ?? last) : (frames.findLast((each) => each < frame) ?? 0),
@@ -201,9 +201,9 @@ export class Player {
     this.#hooks.onDraw?.();
     // A hidden element has no width but may still be printed, so the last known width is kept.
     this.#widthPx = this.#element.clientWidth || this.#widthPx;
-    if (this.#reels.length === 0 || this.#widthPx === 0) return;
+    if (this.#panels.length === 0 || this.#widthPx === 0) return;
     const focused = this.#findTiles().findIndex((tile) => tile.matches(':focus'));
-    const parts = timeDependentParts(this.#reels, this.shot, this.#widthPx, this.#selected);
+    const parts = timeDependentParts(this.#panels, this.position, this.#widthPx, this.#selected);
     for (const [name, part] of Object.entries(parts)) this.#fillPart(name, part.text);
     // All tiles together are one tab stop. The arrow keys move between them.
     for (const [i, tile] of this.#findTiles().entries()) {
@@ -219,10 +219,10 @@ export class Player {
 
   #drawCard(): void {
     const selection = this.#selection;
-    const film = selection && this.#reels[selection.side]?.film;
-    this.#find('.node-card')?.toggleAttribute('hidden', !film);
-    if (!film) return;
-    this.#fillPart('card', nodeCard(film, selection.id, this.shot)?.text ?? '');
+    const animation = selection && this.#panels[selection.side]?.film;
+    this.#find('.node-card')?.toggleAttribute('hidden', !animation);
+    if (!animation) return;
+    this.#fillPart('card', nodeCard(animation, selection.id, this.position)?.text ?? '');
     if (this.#hooks.actions) this.#find('.actions')?.replaceChildren(this.#hooks.actions(selection));
   }
 

@@ -9,7 +9,7 @@ export function showView(name: string): void {
 }
 
 /** The name of the view that contains the element with this id. */
-export function viewOf(id: string): string | undefined {
+export function viewContaining(id: string): string | undefined {
   return document.getElementById(id)?.closest('.view')?.id;
 }
 
@@ -21,8 +21,8 @@ export function scrollToAnchor(id: string): void {
   else place?.scrollIntoView();
 }
 
-/** Opens the folded lists of this variant, and closes the lists of the other variants. */
-export function unfoldVariant(variant: number): void {
+/** Expands the `<details>` elements of this variant, and collapses those of the other variants. */
+export function expandVariantDetails(variant: number): void {
   for (const list of document.querySelectorAll<HTMLDetailsElement>('details[data-variants]'))
     list.open = list.matches(`[data-variants~="${variant}"]`);
 }

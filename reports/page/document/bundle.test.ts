@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { withScratchFolder } from '../../../sim/files.ts';
-import { readScripts } from './bundle.ts';
+import { readCachedScripts } from './bundle.ts';
 
 const scripts = { boot: 'boot', application: { packed: 'packed', digest: 'digest' } };
 const whole = gzipSync(JSON.stringify(scripts));
@@ -16,6 +16,6 @@ it.each([
 ])('takes cached scripts only from a sound file: %s', (_state, contents, expected) =>
   withScratchFolder('scripts', async (folder) => {
     await writeFile(join(folder, 'scripts.gz'), contents);
-    expect(await readScripts(join(folder, 'scripts.gz'))).toEqual(expected);
+    expect(await readCachedScripts(join(folder, 'scripts.gz'))).toEqual(expected);
   }),
 );

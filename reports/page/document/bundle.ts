@@ -36,7 +36,7 @@ export function pageScripts(): Promise<PageScripts> {
 }
 
 async function cachedScripts(file: string): Promise<PageScripts> {
-  const cached = await readScripts(file);
+  const cached = await readCachedScripts(file);
   if (cached !== undefined) return cached;
   const scripts = await bundlePageScripts();
   // If the installation is read-only, the write fails and each process bundles the scripts again.
@@ -44,8 +44,8 @@ async function cachedScripts(file: string): Promise<PageScripts> {
   return scripts;
 }
 
-/** Undefined if the file is missing or damaged. The checksum of gzip finds damage within the scripts. */
-export async function readScripts(file: string): Promise<PageScripts | undefined> {
+/** Reads the cached scripts; undefined if the file is missing or corrupt, which the gzip checksum detects. */
+export async function readCachedScripts(file: string): Promise<PageScripts | undefined> {
   try {
     return scriptsSchema.parse(JSON.parse(gunzipSync(await readFile(file)).toString()));
   } catch {

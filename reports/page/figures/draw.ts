@@ -12,14 +12,14 @@ const SILENT = logger(None);
  * A chart in the two forms that the page holds: a compiled specification without data for the script, and a static SVG
  * for readers without scripts.
  */
-export interface Drawing {
+export interface RenderedChart {
   readonly chart: Chart;
   readonly spec: Spec;
   readonly svg: string;
 }
 
 /** Compiles a chart's Vega-Lite to Vega and draws its static picture. */
-export async function drawChart(chart: Chart, page: PageData): Promise<Drawing> {
+export async function drawChart(chart: Chart, page: PageData): Promise<RenderedChart> {
   const choice = defaultChoice(page, STATIC_WIDTH_PX - totalMarginPx(chart, page));
   const { spec } = compile(chart.spec(page), { logger: SILENT });
   hideFromScreenReaders(spec);

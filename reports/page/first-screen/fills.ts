@@ -3,11 +3,11 @@ import type { DiskPanel } from '../../answer/study.ts';
 import { naturalOrder } from '../../charts/data/names.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { type Column, columnChart, columnMarks, describeColumn, fillScale } from '../motion/columns.ts';
-import { legendOf } from '../motion/legend.ts';
+import { type Column, columnChart, columnLegendEntries, describeColumn, fillScale } from '../motion/columns.ts';
+import { legendOfMarks } from '../motion/legend.ts';
 
 const HEIGHT_PX = 216;
-/** The page has no script, so its labels are chosen to fit a phone. */
+/** The width for which labels are laid out. It is that of a phone, because the page has no script to adapt them. */
 const WIDTH_PX = 368;
 
 type Disk = DiskPanel['disks'][number];
@@ -23,10 +23,10 @@ export function diskFillPicture(title: Html, panels: readonly DiskPanel[]): Html
 ${shorten(fullest?.name ?? '', 24)}</p>
 ${columnChart(columnsOf(disks), { label, scale: fillScale(limit), widthPx: WIDTH_PX, heightPx: HEIGHT_PX })}</div>`;
   });
-  const marks = columnMarks(panels.map(({ disks, limit }) => ({ columns: columnsOf(disks), limit })));
+  const marks = columnLegendEntries(panels.map(({ disks, limit }) => ({ columns: columnsOf(disks), limit })));
   const note = describeColumn(Math.max(...panels.map(({ disks }) => disks.length)), 'disk');
   return html`<div class="stage"><div class="clock"><p>${title}</p></div>
-<div class="panels">${drawn}</div>${legendOf(marks, [note])}</div>`;
+<div class="panels">${drawn}</div>${legendOfMarks(marks, [note])}</div>`;
 }
 
 function columnsOf(disks: readonly Disk[]): Column[] {

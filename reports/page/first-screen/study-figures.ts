@@ -4,7 +4,7 @@ import { colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
 import { axisEndLabels, dotAxis, dotPlot } from './dots.ts';
 
-/** The key figures and the ranking that stand left of the picture on a study's first screen. */
+/** The list of key figures to the left of the picture on a study's first screen. */
 
 export function keyFigures(figures: readonly KeyFigure[] = []): Html | null {
   if (figures.length === 0) return null;

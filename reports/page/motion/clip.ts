@@ -1,20 +1,20 @@
 import type { SlowLimit } from '../../compare/statistics/harm/slow-limits.ts';
 
-/** What the picture of the cluster shows: how busy the nodes are, or the data that they hold. */
-export type Subject = 'load' | 'data';
+/** The mode of the cluster animation: how busy the nodes are, or how much data they hold. */
+export type AnimationSubject = 'load' | 'data';
 
-/** What the picture shows, and at which time on that subject's axis. */
-export interface Shot {
-  readonly subject: Subject;
+/** The player's position: whether it shows load or data, and the time on the matching axis. */
+export interface PlayerPosition {
+  readonly subject: AnimationSubject;
   readonly atMs: number;
 }
 
-export interface Span {
+export interface ClipSpan {
   readonly startMs: number;
   readonly endMs: number;
 }
 
-/** What happened on one time axis, with one value for each frame. Nodes are named by their ids. */
+/** The series and events of a run on one time axis. Series have one value for each frame, and nodes appear by id. */
 export interface Clip {
   readonly durationMs: number;
   readonly frames: number;
@@ -24,26 +24,26 @@ export interface Clip {
     readonly p99Ms: readonly (number | null)[];
     /** The requests of all operations that failed or had an unknown outcome. */
     readonly failed: readonly number[];
-    /** The other requests; present in an incident. */
+    /** The answered requests in each frame, split into good and slow. Present only if the runs had an incident. */
     readonly answered?: {
       readonly good: readonly number[];
       readonly slow: readonly number[];
       readonly limits: readonly SlowLimit[];
-      /** Requests without a limit are among the good ones, however long they took. */
+      /** Whether every request has a latency limit. A request without one counts as good, however long it took. */
       readonly haveAllLimits: boolean;
     };
     readonly objectiveMs: number | null;
   };
-  /** `label` is short, such as `crash of data-3`; `line` has the details. */
-  readonly faults: readonly (Span & {
+  /** The injected faults. `label` is short, such as `crash of data-3`, and `line` has the details. */
+  readonly faults: readonly (ClipSpan & {
     readonly kind: string;
     readonly label: string;
     readonly line: string;
     readonly nodes: readonly string[];
   })[];
-  /** Phases of the traffic. */
-  readonly phases: readonly (Span & { readonly label: string })[];
-  readonly moves: readonly (Span & { readonly from: string; readonly to: string; readonly bytes: number })[];
+  /** The phases of the workload, such as a flash crowd. */
+  readonly phases: readonly (ClipSpan & { readonly label: string })[];
+  readonly moves: readonly (ClipSpan & { readonly from: string; readonly to: string; readonly bytes: number })[];
   /** The time after which moves were left out; null if the clip has all moves. */
   readonly movesUntilMs: number | null;
   readonly movedBytesPerS: readonly number[];
@@ -53,12 +53,15 @@ export interface Clip {
   readonly lost: readonly number[];
 }
 
-/** The time axis on which a film shows this subject. Only the data of a long run has an axis of its own. */
-export function clipOf(film: Clip & { readonly data: { readonly long: Clip | null } | null }, subject: Subject): Clip {
-  return (subject === 'data' && film.data?.long) || film;
+/** The clip that shows this subject: the animation itself, except that a long run's data has a clip of its own. */
+export function clipOf(
+  animation: Clip & { readonly data: { readonly long: Clip | null } | null },
+  subject: AnimationSubject,
+): Clip {
+  return (subject === 'data' && animation.data?.long) || animation;
 }
 
-/** Whether the timeline of these clips stacks their good, slow and lost requests. */
+/** Whether the timeline should chart good, slow and lost requests: the runs had an incident that harmed requests. */
 export function showsIncident(clips: readonly Clip[]): boolean {
   const isHarmed = ({ clients }: Clip) => [...clients.failed, ...(clients.answered?.slow ?? [])].some(Boolean);
   return clips.every(({ clients }) => clients.answered !== undefined) && clips.some(isHarmed);
@@ -68,8 +71,8 @@ export function frameAt({ frames, frameMs }: Pick<Clip, 'frames' | 'frameMs'>, a
   return Math.max(0, Math.min(frames - 1, Math.floor(atMs / frameMs)));
 }
 
-/** A test of whether a span touches the frame that contains this time. */
-export function isInFrameAt(clip: Clip, atMs: number): (span: Span) => boolean {
+/** Returns a predicate that tests whether a time span overlaps the frame that contains `atMs`. */
+export function overlapsFrameAt(clip: Clip, atMs: number): (span: ClipSpan) => boolean {
   const fromMs = frameAt(clip, atMs) * clip.frameMs;
   return ({ startMs, endMs }) => startMs < fromMs + clip.frameMs && (endMs > fromMs || startMs >= fromMs);
 }
@@ -78,8 +81,8 @@ export function longestDurationMs(clips: readonly Clip[]): number {
   return Math.max(...clips.map(({ durationMs }) => durationMs));
 }
 
-/** The first `most` moves of a list, and the time until which they are complete. */
-export function firstMoves(
+/** Keeps the first `most` moves of a list, and reports the time after which moves are missing. */
+export function truncateMoves(
   list: {
     readonly entries: readonly (Omit<Clip['moves'][number], 'endMs'> & { endMs: number | null })[];
     omitted: number;

@@ -2,21 +2,21 @@ import { groupBy } from '../../../sim/collections.ts';
 import { formatPercent, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 
-/** The chart of what each node holds, which reports and the pages of studies share. */
+/** The column chart of the data stored on each node, which reports and the pages of studies share. */
 
-/** With more nodes than this, a column stands for the fullest of a few neighbours. */
+/** With more nodes than this, neighbouring nodes share a column, which shows the fullest of them. */
 const MAX_COLUMNS = 400;
-/** With more columns than this, they touch, and a few share one tooltip. */
+/** With more columns than this, the columns are drawn without gaps, and neighbours share one tooltip. */
 const MAX_TARGETS = 100;
-/** The width of the scale at the left, which must match the style sheet. */
+/** The width of the y axis, which must match the style sheet. */
 const SCALE_PX = 50;
 const CHARACTER_PX = 6.4;
 const LINE_PX = 14;
 /** The room above the columns, for arrows. */
 const TOP_PX = 22;
 
-/** The parts of a column, on the chart's scale. */
-export interface Heights {
+/** The heights of a column's segments: the data that its node kept, gained and gave up, and the node's fair share. */
+export interface ColumnHeights {
   readonly kept: number;
   readonly gained: number;
   readonly given: number;
@@ -24,12 +24,12 @@ export interface Heights {
   readonly isDown?: boolean;
 }
 
-export interface Column extends Heights {
+export interface Column extends ColumnHeights {
   readonly id: string;
   readonly name: string;
-  /** Such as a zone. The columns of a group must be neighbours. */
+  /** The node's group, such as its zone. The columns of a group must be adjacent. */
   readonly group: string;
-  /** What the tooltip says after the name. */
+  /** The tooltip's text after the node's name. */
   readonly facts: string;
 }
 
@@ -50,13 +50,13 @@ interface ChartOptions {
   readonly arrows?: readonly { readonly from: string; readonly to: string; readonly isOpen: boolean }[];
 }
 
-/** A column with its place, in units of one column's width. It stands for all nodes in `ids`. */
+/** A column with its x position, measured in column widths. The column represents all nodes in `ids`. */
 interface Placed extends Column {
   readonly x: number;
   readonly ids: readonly string[];
 }
 
-/** The scale for shares of each disk's capacity. */
+/** The y scale from 0 to 100 % of a disk's capacity, with the fill limit. */
 export function fillScale(limit: number): ColumnScale {
   return { top: 1, ticks: [0.5, 1].map((value) => ({ value, label: formatPercent(value) })), limit };
 }
@@ -97,48 +97,50 @@ export function columnChart(all: readonly Column[], options: ChartOptions): Html
  aria-label="${label}">${rule('grid', 0)}
 ${scale.ticks.map((tick) => html`${rule('grid', tick.value)}<text class="tick" x="-7" y="${y(tick.value) + 4}">${tick.label}</text>`)}
 <svg viewBox="0 0 ${slots} ${bottom}" height="${bottom}" preserveAspectRatio="none">
-${bars('given', (column) => [held(column), held(column) + column.given])}
+${bars('given', (column) => [storedAmount(column), storedAmount(column) + column.given])}
 ${bars('kept', (column) => !column.isDown && [0, column.kept])}
-${bars('gained', (column) => !column.isDown && [column.kept, held(column)])}
-${bars('unreachable', (column) => column.isDown === true && [0, held(column)])}
-${bars('over', (column) => held(column) > limit && [Math.min(column.kept, limit), held(column)])}
+${bars('gained', (column) => !column.isDown && [column.kept, storedAmount(column)])}
+${bars('unreachable', (column) => column.isDown === true && [0, storedAmount(column)])}
+${bars('over', (column) => storedAmount(column) > limit && [Math.min(column.kept, limit), storedAmount(column)])}
 ${fair.some(Boolean) && html`<path class="fair" d="${fair}"/>`}</svg>
 ${scale.limit !== null && html`${rule('objective', limit)}<text class="limit" x="100%" y="${y(limit) - 4}">${formatPercent(limit)}</text>`}
 ${arrowsAbove(columns, options.arrows ?? [], slots, width)}${labels}${targets}</svg>`;
 }
 
 /** The legend's entries for these charts, by the class of their marks. Marks that do not occur are false. */
-export function columnMarks(
-  charts: readonly { readonly columns: readonly Heights[]; readonly limit: number | null }[],
+export function columnLegendEntries(
+  charts: readonly { readonly columns: readonly ColumnHeights[]; readonly limit: number | null }[],
 ) {
-  const occurs = (test: (column: Heights, limit: number) => unknown) =>
+  const occurs = (test: (column: ColumnHeights, limit: number) => unknown) =>
     charts.some(({ columns, limit }) => columns.some((column) => test(column, limit ?? Infinity)));
   return {
     kept: 'held before',
     gained: occurs(({ gained }) => gained) && 'gained',
     given: occurs(({ given }) => given) && 'lost or moved away',
-    unreachable: occurs((column) => column.isDown && held(column)) && 'on a node that is down',
-    over: occurs((column, limit) => held(column) > limit) && 'above the limit',
+    unreachable: occurs((column) => column.isDown && storedAmount(column)) && 'on a node that is down',
+    over: occurs((column, limit) => storedAmount(column) > limit) && 'above the limit',
     fair: occurs(({ fair }) => fair) && 'fair share',
     objective: charts.some(({ limit }) => limit !== null) && 'limit',
   };
 }
 
-/** Says what a column stands for, in a chart of so many nodes or disks. */
+/** The legend's note on how many nodes or disks one column represents, given their total `count`. */
 export function describeColumn(count: number, noun: string): string {
   const size = Math.ceil(count / MAX_COLUMNS);
   return size > 1 ? `A column is the fullest of up to ${size} ${noun}s.` : `A column is a ${noun}.`;
 }
 
-export function held({ kept, gained }: Heights): number {
+export function storedAmount({ kept, gained }: ColumnHeights): number {
   return kept + gained;
 }
 
 function fullest<T extends Column>(columns: readonly [T, ...T[]]): T {
-  return columns.reduce((most, column) => (held(column) > held(most) ? column : most));
+  return columns.reduce((most, column) => (storedAmount(column) > storedAmount(most) ? column : most));
 }
 
-/** Splits columns into about `most` runs of neighbours. A run ends with its group, unless groups are smaller still. */
+/**
+ * Splits the columns into about `most` chunks of neighbours. A chunk never spans groups, unless groups are too many.
+ */
 function chunksOf<T extends Column>(columns: readonly T[], most: number): [T, ...T[]][] {
   const size = Math.ceil(columns.length / most);
   const keepsGroups = new Set(columns.map(({ group }) => group)).size <= most;
@@ -164,7 +166,7 @@ function placeColumns(all: readonly Column[]): { columns: Placed[]; slots: numbe
   return { columns, slots: Number(Math.max(1, next).toFixed(2)) };
 }
 
-/** Up to two rows of labels: the nodes by name or number if these fit, and as many groups as fit. */
+/** Up to two rows of labels below the columns: node names or numbers if they all fit, and the group names that fit. */
 function columnLabels(columns: readonly Placed[], slotPx: number, width: number) {
   const fit = (texts: readonly string[]) =>
     new Set(texts).size === texts.length && texts.every((text) => text.length * CHARACTER_PX + 2 <= slotPx);
@@ -184,7 +186,7 @@ function columnLabels(columns: readonly Placed[], slotPx: number, width: number)
   return [nodes, groups].filter((row) => row.length > 0);
 }
 
-/** Arrows run above the columns, so that they cover nothing. */
+/** Draws the moves between nodes as arrows above the columns, where they cover nothing. */
 function arrowsAbove(
   columns: readonly Placed[],
   arrows: NonNullable<ChartOptions['arrows']>,

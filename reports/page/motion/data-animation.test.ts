@@ -3,19 +3,19 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { asProxyRecord } from '../proxy.ts';
-import { type Column, columnChart, held } from './columns.ts';
+import { type Column, columnChart, storedAmount } from './columns.ts';
 import { columnsAt } from './data-panel.ts';
-import { openingShot } from './moments.ts';
+import { initialPlayerPosition } from './moments.ts';
 import { animationOf } from './run-animation.ts';
 import { clusterPlayerHtml } from './stage.ts';
 
 function dataOf(record: RunRecord) {
   const { data } = animationOf(record);
-  if (data === null) throw new Error('the film has no data');
+  if (data === null) throw new Error('the animation has no data');
   return data;
 }
 
-describe('the film of the data', () => {
+describe('the animation of the data', () => {
   const older = syntheticRecord('p2c', 1, { buckets: 2, dataNodes: 3, durationMs: 2_000 });
   const node = (id: string, gained: number) => ({
     id,
@@ -33,7 +33,7 @@ describe('the film of the data', () => {
     lastByteMs: 1_500,
   };
 
-  it('shows the recorded holdings by zone, and when the moves were done', () => {
+  it('shows the recorded ownership by zone, and when the moves were done', () => {
     const data = dataOf({ ...older, holdings });
     expect(columnsAt(data, 1).map(({ group, facts }) => `${group}: ${facts}`)).toEqual([
       'zone-a: holds 140 B, gained 40 B, fair share 100 B',
@@ -54,9 +54,9 @@ describe('the film of the data', () => {
 
   it('falls back to disk usage in an older record, and says so', () => {
     const [first] = columnsAt(dataOf(older), 1);
-    expect((first && held(first)) ?? 0).toBeCloseTo(older.nodes[0]?.series.storedBytes[1] ?? 0, -8);
-    const reels = [{ film: animationOf(older), role: '' }];
-    expect(clusterPlayerHtml(reels, { subject: 'data', atMs: 0 }).text).toContain('disk usage imbalance');
+    expect((first && storedAmount(first)) ?? 0).toBeCloseTo(older.nodes[0]?.series.storedBytes[1] ?? 0, -8);
+    const panels = [{ film: animationOf(older), role: '' }];
+    expect(clusterPlayerHtml(panels, { subject: 'data', atMs: 0 }).text).toContain('disk usage imbalance');
   });
 
   it('leaves no bytes to move before their fault in an older record', () => {
@@ -68,16 +68,18 @@ describe('the film of the data', () => {
   });
 
   it('is not offered for the backends of a proxy', () => {
-    const film = animationOf(asProxyRecord({ ...older, holdings }));
-    expect(openingShot([film], 'bytesMoved').subject).toBe('load');
-    expect(clusterPlayerHtml([{ film, role: '' }], { subject: 'load', atMs: 0 }).text).not.toContain('data-subject');
+    const animation = animationOf(asProxyRecord({ ...older, holdings }));
+    expect(initialPlayerPosition([animation], 'bytesMoved').subject).toBe('load');
+    expect(clusterPlayerHtml([{ film: animation, role: '' }], { subject: 'load', atMs: 0 }).text).not.toContain(
+      'data-subject',
+    );
   });
 
   it('plays a long run from the fills before it to those after it, and an older one with its end only', async () => {
     const record = await longRecord('heal-a-terabyte.yaml', 'random', 1);
     const { disks, holdings: _, ...rest } = record.longRun;
     const fillsAt = (data: ReturnType<typeof dataOf>, frame: number) =>
-      Object.fromEntries(columnsAt(data, frame).map((column) => [column.id, held(column)]));
+      Object.fromEntries(columnsAt(data, frame).map((column) => [column.id, storedAmount(column)]));
     const expected = (when: 'before' | 'after') =>
       Object.fromEntries(disks.map((disk) => [disk.id, expect.closeTo(disk[when] ?? 0, 2)]));
     const data = dataOf(record);

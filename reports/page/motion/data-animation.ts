@@ -13,17 +13,17 @@ import { ownershipAtTheEnd, ownershipByDiskUsage } from './older-ownership.ts';
 
 /** The data that each node holds in each frame, in bytes or as a share of its capacity. */
 export type DataAnimation = NonNullable<ReturnType<typeof dataAnimationOf>>;
-export type DataNode = DataAnimation['nodes'][number];
+export type DataNodeSeries = DataAnimation['nodes'][number];
 
 /**
- * How the moves of a run ended. `cut-short`: they were not done when the traffic ended, where the figures of time stop
- * too. `unfinished`: they cannot finish.
+ * How a run's data movement ended. `cut-short` means that moves were still running when the traffic, and with it the
+ * measurement, ended. `unfinished` means that the moves can never finish.
  */
-export type Ending =
+export type MovesOutcome =
   { readonly kind: 'done' | 'cut-short'; readonly atMs: number } | { readonly kind: 'none' | 'unfinished' };
 
 /**
- * Reduces a record to the film of its data; null if its nodes store nothing, or if the run is still playing.
+ * Builds the animation of the data on each node. Null if the nodes store nothing, or the run is still in progress.
  *
  * @param window - The time axis of the record's series. A long run's data has an axis of its own.
  */
@@ -32,59 +32,64 @@ export function dataAnimationOf(record: PartialRecord, window: Clip, limits: { f
   if (ledger === undefined) return null;
   const long = longRun && longClipOf(record, longRun, limits.frames, limits.moves, window.clients.op);
   const clip = long?.clip ?? window;
-  // If the store's own end state is known, the course of the run leads to other fills than the answer gives.
+  // If the end state under the user's real placement is known, it is drawn instead of the simulated ownership, whose
+  // disk fills would contradict the answer.
   const recorded = longRun?.endState ? undefined : (longRun ?? record).holdings;
-  const holdings = recorded ?? (longRun ? ownershipAtTheEnd(longRun) : ownershipByDiskUsage(record));
-  if (holdings.nodes.every(({ keptBytes, gainedBytes }) => ![...keptBytes, ...gainedBytes].some(Boolean))) return null;
+  const ownership = recorded ?? (longRun ? ownershipAtTheEnd(longRun) : ownershipByDiskUsage(record));
+  if (ownership.nodes.every(({ keptBytes, gainedBytes }) => ![...keptBytes, ...gainedBytes].some(Boolean))) return null;
   const samples = Array.from({ length: clip.frames }, (_, frame) =>
     Math.max(
       0,
-      holdings.atMs.findLastIndex((atMs) => Math.floor(atMs) <= (frame + 1) * clip.frameMs),
+      ownership.atMs.findLastIndex((atMs) => Math.floor(atMs) <= (frame + 1) * clip.frameMs),
     ),
   );
   const byFrame = (values: readonly number[], unit = 1) => roundSeries(samples.map((i) => (values[i] ?? 0) / unit));
   const hasCapacities = longRun !== undefined && hasFills(longRun);
-  // Without capacities, the fills of an older long run mean nothing.
-  const drawn = longRun && !hasCapacities && !recorded ? [] : placeNodes(holdings, record);
+  // An older long run without disk capacities has no meaningful fill levels, so none of its nodes are drawn.
+  const drawn = longRun && !hasCapacities && !recorded ? [] : placeNodes(ownership, record);
   return {
-    /** The time axis of a long run; null if the data shares that of the load. */
+    /** The clip of a whole long run. Null in an ordinary run, whose data and load share one time axis. */
     long: long?.clip ?? null,
     /** Where the values come from: the cluster map, the disks, or the disks at the end only. */
     source: longRun ? (recorded ? 'disks' : 'end') : recorded ? 'map' : 'disks',
-    /** If set, values are shares of each disk's capacity, which should stay below this. Otherwise they are bytes. */
+    /** The disks' fill limit, if the values are shares of each disk's capacity. Null if the values are bytes. */
     fillLimit: longRun && hasCapacities ? diskFillLimit(longRun) : null,
     hasEndState: longRun?.endState !== undefined,
-    /** Whether the user's store would fill other disks than these. */
+    /** Whether the fills are only an example, because the user's real placement would pick other disks. */
     isExample: longRun !== undefined && !hasOwnFills(longRun),
     isStandIn: record.standIn !== undefined,
-    nodes: drawn.map(({ holding, name, group }) => {
-      const unit = hasCapacities ? holding.capacityBytes : 1;
+    nodes: drawn.map(({ owned, name, group }) => {
+      const unit = hasCapacities ? owned.capacityBytes : 1;
       return {
-        id: holding.id,
+        id: owned.id,
         name,
         group,
-        kept: untilLastChange(byFrame(holding.keptBytes, unit)),
-        gained: untilLastChange(byFrame(holding.gainedBytes, unit)),
-        given: untilLastChange(byFrame(holding.givenBytes, unit)),
-        fair: untilLastChange(byFrame(holding.fairBytes, unit)),
-        state: untilLastChange(samples.map((i) => NODE_STATES[holding.state[i] ?? 0] ?? 'up')),
+        kept: untilLastChange(byFrame(owned.keptBytes, unit)),
+        gained: untilLastChange(byFrame(owned.gainedBytes, unit)),
+        given: untilLastChange(byFrame(owned.givenBytes, unit)),
+        fair: untilLastChange(byFrame(owned.fairBytes, unit)),
+        state: untilLastChange(samples.map((i) => NODE_STATES[owned.state[i] ?? 0] ?? 'up')),
       };
     }),
     imbalance: roundSeries(
-      samples.map((i) => holdings.peakToMean[i] ?? null),
+      samples.map((i) => ownership.peakToMean[i] ?? null),
       4,
     ),
-    leftBytes: long ? roundSeries(long.leftBytes) : byFrame(holdings.leftBytes ?? []),
-    ending: endingOf(holdings, record, clip),
+    leftBytes: long ? roundSeries(long.leftBytes) : byFrame(ownership.leftBytes ?? []),
+    ending: endingOf(ownership, record, clip),
   } as const;
 }
 
-/** Most of a node's series never change, or soon come to rest, so a page need not hold their ends. */
+/** Drops the repeated values at the end of a series. Most series soon stop changing, so this keeps the page small. */
 function untilLastChange<T>(values: readonly T[]): T[] {
   return values.slice(0, values.findLastIndex((value) => value !== values.at(-1)) + 2);
 }
 
-function endingOf({ lastByteMs }: OwnershipSeries, { workLeft, longRun }: PartialRecord, { durationMs }: Clip): Ending {
+function endingOf(
+  { lastByteMs }: OwnershipSeries,
+  { workLeft, longRun }: PartialRecord,
+  { durationMs }: Clip,
+): MovesOutcome {
   if (lastByteMs === null) return { kind: 'none' };
   if (lastByteMs <= durationMs && !workLeft && !longRun?.obstacle) return { kind: 'done', atMs: lastByteMs };
   const isFinal = longRun !== undefined || workLeft?.kind === 'stuck' || workLeft?.kind === 'impossible';
@@ -95,10 +100,10 @@ function endingOf({ lastByteMs }: OwnershipSeries, { workLeft, longRun }: Partia
 function placeNodes({ nodes }: OwnershipSeries, record: PartialRecord) {
   const known = new Map(record.nodes.map((node) => [node.id, node]));
   const disks = new Map(record.longRun?.disks.map((disk) => [disk.id, disk]));
-  const placed = nodes.map((holding) => {
-    const { zone = '', rack = '', ...node } = known.get(holding.id) ?? { name: undefined, host: undefined };
-    const { name = holding.id, host = name } = disks.get(holding.id) ?? node;
-    return { holding, name, path: [zoneName(zone), rack, host] };
+  const placed = nodes.map((owned) => {
+    const { zone = '', rack = '', ...node } = known.get(owned.id) ?? { name: undefined, host: undefined };
+    const { name = owned.id, host = name } = disks.get(owned.id) ?? node;
+    return { owned, name, path: [zoneName(zone), rack, host] };
   });
   const countAt = (level: number) => new Set(placed.map(({ path }) => path[level])).size;
   const level = [0, 1, 2].find((each) => countAt(each) > 1 && (each === 0 || countAt(each) < placed.length));

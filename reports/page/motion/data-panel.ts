@@ -1,9 +1,9 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, frameAt, isInFrameAt } from './clip.ts';
-import { type Column, type ColumnScale, columnChart, fillScale, type Heights, held } from './columns.ts';
-import type { DataAnimation, DataNode, Ending } from './data-animation.ts';
+import { type Clip, frameAt, overlapsFrameAt } from './clip.ts';
+import { type Column, type ColumnHeights, type ColumnScale, columnChart, fillScale, storedAmount } from './columns.ts';
+import type { DataAnimation, DataNodeSeries, MovesOutcome } from './data-animation.ts';
 
 export interface DataPanelOptions {
   readonly atMs: number;
@@ -13,14 +13,14 @@ export interface DataPanelOptions {
   readonly selected: string | undefined;
 }
 
-/** One variant's data at one time: its figures, above a column for each node. */
+/** The panel of one variant's stored data at one time: summary figures above a column for each node. */
 export function dataPanel(data: DataAnimation, clip: Clip, variant: string, options: DataPanelOptions): Html {
   const { atMs, selected } = options;
   const frame = frameAt(clip, atMs);
   const columns = columnsAt(data, frame);
   const imbalance = data.imbalance[frame] ?? null;
   const leftBytes = data.leftBytes[frame] ?? 0;
-  const fill = Math.max(0, ...columns.map(held));
+  const fill = Math.max(0, ...columns.map(storedAmount));
   const first =
     data.fillLimit === null
       ? imbalance !== null && html`imbalance <b>${formatNumber(imbalance)}</b>`
@@ -32,16 +32,16 @@ ${leftBytes > 0 && html`<span>left <b>${formatBytes(leftBytes)}</b></span>`}
 ${columns.length > 0 && columnChart(columns, { ...options, arrows, label: `Data under ${shorten(variant)}` })}`;
 }
 
-export function heightsAt({ nodes }: DataAnimation, frame: number): Heights[] {
+export function columnHeightsAt({ nodes }: DataAnimation, frame: number): ColumnHeights[] {
   return nodes.map((node) => heightsOf(node, frame));
 }
 
-/** A node's series ends at its last change. */
+/** A series' value in a frame. A series is cut off after its last change, so later frames get its last value. */
 function valueAt<T>(series: readonly T[], frame: number): T | undefined {
   return series[frame] ?? series.at(-1);
 }
 
-function heightsOf(node: DataNode, frame: number): Required<Heights> {
+function heightsOf(node: DataNodeSeries, frame: number): Required<ColumnHeights> {
   return {
     kept: valueAt(node.kept, frame) ?? 0,
     gained: valueAt(node.gained, frame) ?? 0,
@@ -70,14 +70,14 @@ export function columnsAt(data: DataAnimation, frame: number): Column[] {
 }
 
 /** One scale for all variants and frames, so that columns can be compared. */
-export function scaleOf(films: readonly DataAnimation[]): ColumnScale {
-  const fillLimit = films[0]?.fillLimit ?? null;
+export function columnScaleOf(animations: readonly DataAnimation[]): ColumnScale {
+  const fillLimit = animations[0]?.fillLimit ?? null;
   if (fillLimit !== null) return fillScale(fillLimit);
-  const tops = films.flatMap(({ nodes }) =>
+  const tops = animations.flatMap(({ nodes }) =>
     nodes.map((node) => {
       const length = Math.max(node.kept.length, node.gained.length, node.given.length);
       const columns = Array.from({ length }, (_, frame) => heightsOf(node, frame));
-      return Math.max(...node.fair, ...columns.map((column) => held(column) + column.given));
+      return Math.max(...node.fair, ...columns.map((column) => storedAmount(column) + column.given));
     }),
   );
   const top = Math.max(1, ...tops);
@@ -87,7 +87,7 @@ export function scaleOf(films: readonly DataAnimation[]): ColumnScale {
   return { top, ticks: values.map((value) => ({ value, label: formatBytes(value) })), limit: null };
 }
 
-function describeEnding(ending: Ending, nowMs: number): string {
+function describeEnding(ending: MovesOutcome, nowMs: number): string {
   switch (ending.kind) {
     case 'done':
       return `${ending.atMs <= nowMs ? 'done' : 'ends'} at ${formatMs(ending.atMs)}`;
@@ -101,14 +101,14 @@ function describeEnding(ending: Ending, nowMs: number): string {
 }
 
 /** The moves to and from a node that have begun by this time. */
-export function movesOf(clip: Clip, id: string, atMs: number): Clip['moves'] {
+export function movesOfNode(clip: Clip, id: string, atMs: number): Clip['moves'] {
   const untilMs = (frameAt(clip, atMs) + 1) * clip.frameMs;
   return clip.moves.filter(({ from, to, startMs }) => (from === id || to === id) && startMs < untilMs);
 }
 
 function arrowsOf(clip: Clip, id: string, atMs: number) {
-  const byPair = groupBy(movesOf(clip, id, atMs), ({ from, to }) => JSON.stringify([from, to]));
+  const byPair = groupBy(movesOfNode(clip, id, atMs), ({ from, to }) => JSON.stringify([from, to]));
   return [...byPair.values()].flatMap((moves) =>
-    moves.slice(0, 1).map(({ from, to }) => ({ from, to, isOpen: moves.some(isInFrameAt(clip, atMs)) })),
+    moves.slice(0, 1).map(({ from, to }) => ({ from, to, isOpen: moves.some(overlapsFrameAt(clip, atMs)) })),
   );
 }

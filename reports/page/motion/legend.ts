@@ -2,29 +2,29 @@ import { formatMs } from '../../answer/format.ts';
 import { describeSlowLimits } from '../../compare/statistics/harm/limit-words.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, clipOf, type Subject, showsIncident } from './clip.ts';
-import { columnMarks, describeColumn } from './columns.ts';
-import { heightsAt } from './data-panel.ts';
-import { BUSY_PERCENT } from './load-panel.ts';
+import { type AnimationSubject, type Clip, clipOf, showsIncident } from './clip.ts';
+import { columnLegendEntries, describeColumn } from './columns.ts';
+import { columnHeightsAt } from './data-panel.ts';
+import { BUSY_THRESHOLD_PERCENT } from './load-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
 import { type AnimationPanel, colourClassOf } from './scene.ts';
 
-/** The text of each mark, by its class; false for a mark that does not occur. */
+/** The legend text of each mark, by the mark's CSS class; false for a mark that does not occur. */
 type Marks = Readonly<Record<string, string | false>>;
 
 /** These marks get a swatch for each variant that is shown. */
 const IN_VARIANT_COLOUR = ['kept', 'gained', 'done'];
 
-/** The legend of the cluster picture. It lists only the marks that occur in these films. */
-export function playerLegend(reels: readonly AnimationPanel[], subject: Subject): Html {
-  const films = reels.map(({ film }) => film);
-  const clips = films.map((film) => clipOf(film, subject));
-  const { marks, notes } = subject === 'load' ? loadLegend(films) : dataLegend(films);
+/** The legend of the cluster picture. It lists only the marks that occur in these animations. */
+export function playerLegend(panels: readonly AnimationPanel[], subject: AnimationSubject): Html {
+  const animations = panels.map(({ film }) => film);
+  const clips = animations.map((animation) => clipOf(animation, subject));
+  const { marks, notes } = subject === 'load' ? loadLegend(animations) : dataLegend(animations);
   const shared = {
     objective: marks['objective'] || (clips.some(({ clients }) => clients.objectiveMs !== null) && 'objective'),
     ...requestMarks(clips),
   };
-  return legendOf({ ...marks, ...shared }, notes, reels.map(colourClassOf));
+  return legendOfMarks({ ...marks, ...shared }, notes, panels.map(colourClassOf));
 }
 
 function requestMarks(clips: readonly Clip[]): Marks {
@@ -38,7 +38,7 @@ function requestMarks(clips: readonly Clip[]): Marks {
   };
 }
 
-export function legendOf(marks: Marks, notes: readonly (string | false)[], colours = [colourClass(BLUE)]): Html {
+export function legendOfMarks(marks: Marks, notes: readonly (string | false)[], colours = [colourClass(BLUE)]): Html {
   const swatches = (mark: string) =>
     IN_VARIANT_COLOUR.includes(mark)
       ? colours.map((colour) => html`<i class="mark-${mark} ${colour}"></i>`)
@@ -47,36 +47,37 @@ export function legendOf(marks: Marks, notes: readonly (string | false)[], colou
   return html`<p class="marks">${entries}${notes.map((note) => note && html`<span>${note}</span>`)}</p>`;
 }
 
-function loadLegend(films: readonly RunAnimation[]): { marks: Marks; notes: (string | false)[] } {
-  const grouped = films.find(({ tileOf }) => tileOf !== 'node')?.tileOf;
-  const windowAtMs = films[0]?.windowAtMs ?? null;
+function loadLegend(animations: readonly RunAnimation[]): { marks: Marks; notes: (string | false)[] } {
+  const grouped = animations.find(({ tileOf }) => tileOf !== 'node')?.tileOf;
+  const windowAtMs = animations[0]?.windowAtMs ?? null;
   return {
     marks: {
       busy: 'how busy',
-      high: `from ${BUSY_PERCENT.high} %`,
-      full: `from ${BUSY_PERCENT.full} %`,
+      high: `from ${BUSY_THRESHOLD_PERCENT.high} %`,
+      full: `from ${BUSY_THRESHOLD_PERCENT.full} %`,
       queue: 'queued or in service',
-      hot: films.some(({ hotspots }) => hotspots.length > 0) && 'hotspot: far above its peers',
-      leader: films.some(({ leaders }) => leaders.length > 0) && 'leader of metadata',
-      moves: films.some(({ moves }) => moves.length > 0) && 'above the curves: data moves',
+      hot: animations.some(({ hotspots }) => hotspots.length > 0) && 'hotspot: far above its peers',
+      leader: animations.some(({ leaders }) => leaders.length > 0) && 'leader of metadata',
+      moves: animations.some(({ moves }) => moves.length > 0) && 'above the curves: data moves',
     },
     notes: [
       grouped !== undefined && `A tile is a ${grouped}: a column a node, figures of the busiest.`,
-      windowAtMs !== null && `This is a short window, ${formatMs(windowAtMs)} into the run of ${films[0]?.variant}.`,
+      windowAtMs !== null &&
+        `This is a short window, ${formatMs(windowAtMs)} into the run of ${animations[0]?.variant}.`,
     ],
   };
 }
 
-function dataLegend(films: readonly RunAnimation[]): { marks: Marks; notes: (string | false)[] } {
-  const all = films.flatMap(({ data }) => data ?? []);
+function dataLegend(animations: readonly RunAnimation[]): { marks: Marks; notes: (string | false)[] } {
+  const all = animations.flatMap(({ data }) => data ?? []);
   const [first] = all;
   if (first === undefined || first.nodes.length === 0) return { marks: {}, notes: [] };
   const charts = all.flatMap((data) =>
-    data.leftBytes.map((_, frame) => ({ columns: heightsAt(data, frame), limit: data.fillLimit })),
+    data.leftBytes.map((_, frame) => ({ columns: columnHeightsAt(data, frame), limit: data.fillLimit })),
   );
   return {
     marks: {
-      ...columnMarks(charts),
+      ...columnLegendEntries(charts),
       done: all.some(({ ending }) => ending.kind === 'done') && 'last byte moved',
     },
     notes: [

@@ -1,10 +1,9 @@
 import { formatMs, formatNumber, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type Box, floorPlan } from './floor-plan.ts';
 import type { RunAnimation } from './run-animation.ts';
 import {
   busiestNode,
-  describeState,
+  describeNodeState,
   isLink,
   isRunning,
   nodesOfTile,
@@ -12,11 +11,12 @@ import {
   type SceneNode,
   sceneAt,
 } from './scene.ts';
+import { type Box, layOutTiles } from './tile-layout.ts';
 
 const CHARACTER_PX = 6.4;
 const DOT_PX = 6;
-/** A node's colour shows only its utilisation. From `high` on queues grow quickly; from `full` on it is saturated. */
-export const BUSY_PERCENT = { high: 85, full: 95 };
+/** The utilisation levels at which a node changes colour. Above `high` queues grow fast; at `full` it is saturated. */
+export const BUSY_THRESHOLD_PERCENT = { high: 85, full: 95 };
 
 interface PanelOptions {
   readonly atMs: number;
@@ -25,12 +25,12 @@ interface PanelOptions {
   readonly selected: string | undefined;
 }
 
-/** One variant's load at one time: its clients' latency and failures, above a tile for each node. */
-export function loadPanel(film: RunAnimation, options: PanelOptions): Html {
-  if (options.atMs > Math.max(film.durationMs, film.frames * film.frameMs))
-    return html`<p class="felt">This run ended at ${formatMs(film.durationMs)}.</p>`;
-  const scene = sceneAt(film, options.atMs);
-  return html`<p class="felt">${formatClientImpact(scene)}</p>${nodesSvg(film, scene, options)}`;
+/** The panel of one variant's load at one time: client latency and failures above a tile for each node. */
+export function loadPanel(animation: RunAnimation, options: PanelOptions): Html {
+  if (options.atMs > Math.max(animation.durationMs, animation.frames * animation.frameMs))
+    return html`<p class="felt">This run ended at ${formatMs(animation.durationMs)}.</p>`;
+  const scene = sceneAt(animation, options.atMs);
+  return html`<p class="felt">${formatClientImpact(scene)}</p>${nodesSvg(animation, scene, options)}`;
 }
 
 function formatClientImpact({ p99Ms, failed, slow, nodes }: Scene): Html {
@@ -41,8 +41,12 @@ ${slow > 0 && html`<span class="slow">${formatNumber(slow, 9)} slow</span>`}
 <span>longest queue${nodes.some(isLink) && ' at a node'} <b>${queue}</b></span>`;
 }
 
-function nodesSvg(film: RunAnimation, scene: Scene, { atMs, widthPx, heightPx: roomPx, selected }: PanelOptions): Html {
-  const { blocks, heightPx } = floorPlan(film.blocks, widthPx, roomPx);
+function nodesSvg(
+  animation: RunAnimation,
+  scene: Scene,
+  { atMs, widthPx, heightPx: roomPx, selected }: PanelOptions,
+): Html {
+  const { blocks, heightPx } = layOutTiles(animation.blocks, widthPx, roomPx);
   const tiles = blocks.flatMap((block) => block.tiles).map((tile) => ({ ...tile, members: nodesOfTile(tile, scene) }));
   const boxes = new Map(tiles.flatMap(({ members, box }) => members.map(({ id }) => [id, box])));
   const arcs = scene.moves
@@ -51,8 +55,9 @@ function nodesSvg(film: RunAnimation, scene: Scene, { atMs, widthPx, heightPx: r
       const done = (atMs - startMs) / Math.max(1, endMs - startMs);
       return moveArrow(boxes.get(from), boxes.get(to), Math.max(0.15, Math.min(0.9, done)));
     });
-  // Arrows lie above the tiles' bars and below their figures.
-  return html`<svg viewBox="0 0 ${widthPx} ${heightPx}" role="group" aria-label="Nodes under ${shorten(film.variant)}">
+  const label = `Nodes under ${shorten(animation.variant)}`;
+  // The arrows of moves are painted over the tiles' utilisation bars, but under the tiles' text.
+  return html`<svg viewBox="0 0 ${widthPx} ${heightPx}" role="group" aria-label="${label}">
 ${blocks.map(({ name, x, y, width }) => html`<text class="zone" x="${x}" y="${y + 11}">${shortenToWidth(name, width)}</text>`)}
 ${tiles.map(({ members, box }) => tileGround(members, box))}<g class="arcs">${arcs}</g>
 ${tiles.map(({ name, members, box }) => tileSvg(name, members, box, selected))}</svg>`;
@@ -71,7 +76,7 @@ function tileSvg(name: string, members: readonly SceneNode[], box: Box, selected
   const isHot = members.some((node) => node.hotspot !== undefined && isRunning(node));
   const isLeader = members.length === 1 && lead.isLeader;
   const fault = members.flatMap(({ faults }) => faults).at(-1)?.kind;
-  const label = [`${shorten(name)}: ${describeState(lead)}`, isLeader && 'leader', isHot && 'hotspot', fault]
+  const label = [`${shorten(name)}: ${describeNodeState(lead)}`, isLeader && 'leader', isHot && 'hotspot', fault]
     .filter(Boolean)
     .join(', ');
   const kind = isRunning(lead) ? isHot && ' hot' : ` off ${lead.state}`;
@@ -98,8 +103,8 @@ function utilisationBars(members: readonly SceneNode[], { width, height }: Box):
 }
 
 function levelOf({ busyPercent }: SceneNode): string {
-  if (busyPercent >= BUSY_PERCENT.full) return 'full';
-  return busyPercent >= BUSY_PERCENT.high ? 'high' : 'low';
+  if (busyPercent >= BUSY_THRESHOLD_PERCENT.full) return 'full';
+  return busyPercent >= BUSY_THRESHOLD_PERCENT.high ? 'high' : 'low';
 }
 
 /**
@@ -108,7 +113,7 @@ function levelOf({ busyPercent }: SceneNode): string {
 function loadLabels(node: SceneNode, { width, height }: Box, inset: number): Html {
   const hasLine = height >= 48;
   if (!isRunning(node)) {
-    const state = height >= 34 && shortenToWidth(describeState(node), width);
+    const state = height >= 34 && shortenToWidth(describeNodeState(node), width);
     return html`<text x="${inset}" y="${hasLine ? 35 : 30}">${state}</text>`;
   }
   const perRow = Math.max(1, Math.floor((width - 2 * inset) / DOT_PX));

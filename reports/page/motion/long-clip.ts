@@ -2,12 +2,12 @@ import type { LongRunRecord, PartialRecord } from '../../../sim/record/schema.ts
 import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
-import { type Clip, firstMoves, frameAt } from './clip.ts';
+import { type Clip, frameAt, truncateMoves } from './clip.ts';
 
-/** The clip goes on a little after the run, so that the final state can be seen. */
+/** The clip's duration as a multiple of the run's. The extra time lets the reader see the final state. */
 const OVERRUN = 1.04;
 
-/** The whole of a long run. The rest of its record covers only a short window. */
+/** Builds the clip that spans a whole long run. The record's ordinary time series cover only a short window of it. */
 export function longClipOf(
   { figures = {}, scenario }: PartialRecord,
   run: LongRunRecord,
@@ -39,7 +39,7 @@ export function longClipOf(
       nodes: [],
     })),
     phases: [],
-    ...firstMoves(run.moves ?? { entries: [], omitted: 0 }, maxMoves, durationMs),
+    ...truncateMoves(run.moves ?? { entries: [], omitted: 0 }, maxMoves, durationMs),
     movedBytesPerS: roundSeries(course.map(({ movedBytes }) => (SECOND_MS * movedBytes) / axis.frameMs)),
     degraded: course.map(({ degraded }) => degraded),
     unavailable: course.map(({ unavailable }) => unavailable),
@@ -48,13 +48,15 @@ export function longClipOf(
   return { clip, leftBytes: course.map(({ leftBytes }) => leftBytes) };
 }
 
-/** The bytes left at the end of each frame, the bytes moved in it, and its peaks of damaged partitions. */
+/**
+ * For each frame: the bytes left to move at its end, the bytes moved in it, and the peak counts of damaged partitions.
+ */
 function courseByFrame(course: LongRunRecord['course'], { frames, frameMs }: Pick<Clip, 'frames' | 'frameMs'>) {
   const pointAt = (atMs: number) => {
     const i = course.findLastIndex((point) => point.atMs <= atMs);
     const last = course[i] ?? { atMs, leftBytes: 0, underReplicated: 0 };
     const next = course[i + 1];
-    // Work is done steadily, but new work appears at once.
+    // The backlog is interpolated linearly while it shrinks, but grows in a single step.
     const doneBytes =
       next && (Math.max(0, last.leftBytes - next.leftBytes) * (atMs - last.atMs)) / (next.atMs - last.atMs || 1);
     return { ...last, atMs, leftBytes: last.leftBytes - (doneBytes ?? 0) };

@@ -2,7 +2,15 @@ import { sum } from 'simple-statistics';
 import { meanOf } from '../../../sim/collections.ts';
 import { likelySubject } from '../../../sim/record/schema.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
-import { type Clip, clipOf, frameAt, longestDurationMs, type Shot, type Subject, showsIncident } from './clip.ts';
+import {
+  type AnimationSubject,
+  type Clip,
+  clipOf,
+  frameAt,
+  longestDurationMs,
+  type PlayerPosition,
+  showsIncident,
+} from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
 
 const MEASURES = {
@@ -12,46 +20,47 @@ const MEASURES = {
     const busy = nodes.filter(({ role }) => role === 'data').map(({ busyPercent }) => busyPercent[frame] ?? 0);
     return Math.max(0, ...busy) - (meanOf(busy) ?? 0);
   },
-} satisfies Record<string, (film: RunAnimation, frame: number) => number | null>;
+} satisfies Record<string, (animation: RunAnimation, frame: number) => number | null>;
 
-/** A quantity of a film that stands for the deciding figure when the opening moment is chosen. */
+/** A per-frame metric that approximates the deciding figure, for choosing the animation's initial moment. */
 type Measure = keyof typeof MEASURES;
 
 /**
  * Differences are averaged with this many frames on each side, so that one outlier request does not decide the moment.
  */
 const NEIGHBOURS = 2;
-/** A stretch of differences lasts while they have this share of the largest. */
+/** A frame belongs to a period of high scores if its score is at least this share of the peak. */
 const STRETCH_SHARE = 0.25;
 
 /** When the worst moment is chosen, a lost request counts as this many slow ones. */
 const LOST_WEIGHT = 10;
 
-/** Data moves at about its top speed from this share of the peak on. */
+/** A transfer rate of at least this share of the peak rate counts as near the peak. */
 const NEAR_PEAK_SHARE = 0.75;
 
-/** Whether a figure is about data or about load. */
-export function subjectOfFigure(figure: string): Subject {
+/** Whether the animation should show stored data or load to illustrate this figure. */
+export function subjectOfFigure(figure: string): AnimationSubject {
   return ['moves', 'fill', 'redundancy'].includes(likelySubject(figure)) ? 'data' : 'load';
 }
 
-/** The subject and the moment with which the picture opens. A long run is always about its data. */
-export function openingShot(films: readonly RunAnimation[], figure: string): Shot {
-  const isAboutData = subjectOfFigure(figure) === 'data' || films.some(({ data }) => data?.long);
-  const subject = isAboutData && films.every(({ data }) => data !== null) ? 'data' : 'load';
-  return { subject, atMs: restingMs(films, subject, figure) };
+/** The subject and the time that the player shows at first. A long run opens on its data. */
+export function initialPlayerPosition(animations: readonly RunAnimation[], figure: string): PlayerPosition {
+  const isAboutData = subjectOfFigure(figure) === 'data' || animations.some(({ data }) => data?.long);
+  const subject = isAboutData && animations.every(({ data }) => data !== null) ? 'data' : 'load';
+  return { subject, atMs: defaultTimeMs(animations, subject, figure) };
 }
 
-/** The most telling moment of a subject, on that subject's time axis. */
-export function restingMs(films: readonly RunAnimation[], subject: Subject, figure = ''): number {
-  if (subject === 'load') return worstMomentMs(films) ?? momentOfLargestDifference(films, measureForFigure(figure));
-  const clips = films.map((film) => clipOf(film, subject));
+/** The time that the player shows by default: the peak of harm or difference for load, or of movement for data. */
+export function defaultTimeMs(animations: readonly RunAnimation[], subject: AnimationSubject, figure = ''): number {
+  if (subject === 'load')
+    return worstMomentMs(animations) ?? momentOfLargestDifference(animations, measureForFigure(figure));
+  const clips = animations.map((animation) => clipOf(animation, subject));
   return busiestMovesMs(clips) ?? longestDurationMs(clips);
 }
 
 /**
- * The moment after `fromMs` at which the most data moves; undefined if none does. Where the rate stays near its peak,
- * it is the end of that stretch, when the columns show best where the data goes.
+ * The last time after `fromMs` at which data moves at nearly its peak rate; undefined if no data moves. By then the
+ * columns show best where the data goes.
  */
 export function busiestMovesMs(clips: readonly Clip[], fromMs = 0): number | undefined {
   const totalAt = (atMs: number) =>
@@ -66,9 +75,9 @@ export function busiestMovesMs(clips: readonly Clip[], fromMs = 0): number | und
 }
 
 /** The moment at which the most requests are harmed, in the run that suffers most; undefined without an incident. */
-function worstMomentMs(films: readonly RunAnimation[]): number | undefined {
-  if (!showsIncident(films)) return undefined;
-  const runs = films.map(({ clients: { failed, answered }, frameMs, warmupMs }) => ({
+function worstMomentMs(animations: readonly RunAnimation[]): number | undefined {
+  if (!showsIncident(animations)) return undefined;
+  const runs = animations.map(({ clients: { failed, answered }, frameMs, warmupMs }) => ({
     frameMs,
     harm: failed.map((lost, frame) =>
       frame * frameMs < warmupMs ? 0 : LOST_WEIGHT * lost + (answered?.slow[frame] ?? 0),
@@ -88,21 +97,21 @@ function measureForFigure(figure: string): Measure {
  * The moment after warm-up at which the worse of two runs is furthest above the other in this measure. For a single run
  * it is the peak. If the measure is zero throughout, latency is used instead.
  */
-function momentOfLargestDifference(films: readonly RunAnimation[], measure: Measure = 'latency'): number {
-  const [film, other] = films;
-  if (film === undefined) return 0;
-  const endMs = Math.min(film.durationMs, other?.durationMs ?? Number.POSITIVE_INFINITY);
-  const times = Array.from({ length: film.frames }, (_, frame) => (frame + 0.5) * film.frameMs).filter(
-    (atMs) => atMs >= film.warmupMs && atMs < endMs,
+function momentOfLargestDifference(animations: readonly RunAnimation[], measure: Measure = 'latency'): number {
+  const [animation, other] = animations;
+  if (animation === undefined) return 0;
+  const endMs = Math.min(animation.durationMs, other?.durationMs ?? Number.POSITIVE_INFINITY);
+  const times = Array.from({ length: animation.frames }, (_, frame) => (frame + 0.5) * animation.frameMs).filter(
+    (atMs) => atMs >= animation.warmupMs && atMs < endMs,
   );
   const gaps = times.map((atMs) => {
-    const [ours, theirs] = [film, other].map((each) => (each ? MEASURES[measure](each, frameAt(each, atMs)) : 0));
+    const [ours, theirs] = [animation, other].map((each) => (each ? MEASURES[measure](each, frameAt(each, atMs)) : 0));
     return ours == null || theirs == null ? 0 : ours - theirs;
   });
   if (gaps.every((gap) => gap === 0)) {
-    const isAbsent = times.every((atMs) => !MEASURES[measure](film, frameAt(film, atMs)));
-    if (isAbsent && measure !== 'latency') return momentOfLargestDifference(films);
-    if (other !== undefined) return momentOfLargestDifference([film], measure);
+    const isAbsent = times.every((atMs) => !MEASURES[measure](animation, frameAt(animation, atMs)));
+    if (isAbsent && measure !== 'latency') return momentOfLargestDifference(animations);
+    if (other !== undefined) return momentOfLargestDifference([animation], measure);
   }
   const sign = Math.sign(meanOf(gaps) ?? 0) || 1;
   const scores = gaps.map((gap, i) => {
@@ -112,7 +121,10 @@ function momentOfLargestDifference(films: readonly RunAnimation[], measure: Meas
   return times[peakOfLargestStretch(scores)] ?? 0;
 }
 
-/** The index of the highest score in the stretch with the largest sum, so that lasting harm outweighs a short spike. */
+/**
+ * The index of the peak within the period of high scores that has the largest sum, so that lasting harm outweighs a
+ * short spike.
+ */
 function peakOfLargestStretch(scores: readonly number[]): number {
   const peak = Math.max(...scores);
   const [largest] = runsOfEqualValues(scores.map((score) => score >= STRETCH_SHARE * peak))
@@ -123,14 +135,14 @@ function peakOfLargestStretch(scores: readonly number[]): number {
 }
 
 /** The times to which the player can step: where faults, phases and moves start and end, and where hotspots start. */
-export function eventTimes(films: readonly RunAnimation[], subject: Subject): number[] {
-  return films
-    .flatMap((film) => {
-      const { faults, phases, moves, durationMs } = clipOf(film, subject);
-      const ending = film.data?.ending;
+export function eventTimes(animations: readonly RunAnimation[], subject: AnimationSubject): number[] {
+  return animations
+    .flatMap((animation) => {
+      const { faults, phases, moves, durationMs } = clipOf(animation, subject);
+      const ending = animation.data?.ending;
       return [
         ...[...faults, ...phases].flatMap(({ startMs, endMs }) => [startMs, endMs]),
-        ...[...(subject === 'load' ? film.hotspots : []), ...moves.slice(0, 1)].map(({ startMs }) => startMs),
+        ...[...(subject === 'load' ? animation.hotspots : []), ...moves.slice(0, 1)].map(({ startMs }) => startMs),
         ...(subject === 'data' && ending?.kind === 'done' ? [ending.atMs] : []),
       ].filter((atMs) => atMs < durationMs);
     })

@@ -3,13 +3,13 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { findIncident } from '../../compare/statistics/harm/incident.ts';
 import { incident } from '../../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
-import { floorPlan } from './floor-plan.ts';
-import { legendOf } from './legend.ts';
-import { openingShot, restingMs, subjectOfFigure } from './moments.ts';
+import { legendOfMarks } from './legend.ts';
+import { defaultTimeMs, initialPlayerPosition, subjectOfFigure } from './moments.ts';
 import { nodeCard } from './node-card.ts';
 import { animationOf, type RunAnimation } from './run-animation.ts';
 import { sceneAt } from './scene.ts';
 import { clusterPlayerHtml, timeDependentParts } from './stage.ts';
+import { layOutTiles } from './tile-layout.ts';
 
 function recorded(options: SyntheticOptions = {}): RunRecord {
   const [record] = syntheticComparison({ variants: ['p2c'], seeds: 1, buckets: 60, ...options }).records;
@@ -18,16 +18,16 @@ function recorded(options: SyntheticOptions = {}): RunRecord {
 }
 
 const record = recorded();
-const film = animationOf(record);
-const drawn = (atMs: number, ...films: RunAnimation[]) =>
+const animation = animationOf(record);
+const drawn = (atMs: number, ...animations: RunAnimation[]) =>
   clusterPlayerHtml(
-    films.map((each) => ({ film: each, role: '' })),
+    animations.map((each) => ({ film: each, role: '' })),
     { subject: 'load', atMs },
   ).text;
 
 describe('the picture of the cluster', () => {
   it('shows loads, queues, faults and moves as the record has them', () => {
-    const { nodes, moves, p99Ms } = sceneAt(film, 72_500);
+    const { nodes, moves, p99Ms } = sceneAt(animation, 72_500);
     expect(nodes.map(({ id, busyPercent, queue }) => [id, busyPercent, queue])).toEqual(
       record.nodes
         .filter(({ role }) => role === 'data')
@@ -41,8 +41,8 @@ describe('the picture of the cluster', () => {
     const open = record.ledger.entries.filter(({ startMs, endMs }) => startMs < 75_000 && (endMs ?? 0) > 70_000);
     expect(open.length).toBeGreaterThan(0);
     expect(moves.map(({ to }) => to)).toEqual(open.map(({ to }) => to));
-    expect(drawn(72_500, film)).toContain('data-3: down, crash');
-    expect(drawn(2_500, film)).not.toContain(': down');
+    expect(drawn(72_500, animation)).toContain('data-3: down, crash');
+    expect(drawn(2_500, animation)).not.toContain(': down');
   });
 
   it.each([
@@ -55,7 +55,7 @@ describe('the picture of the cluster', () => {
       .filter(({ role }) => role === 'data')
       .map((node, i) => ({ ...node, zone: `z${(i >> 5) % 3}`, rack: `r${Math.floor(i / 96)}`, host: `h${i >> 2}` }));
     const grouped = animationOf({ ...large, nodes });
-    const { blocks, heightPx } = floorPlan(grouped.blocks, 400, 306);
+    const { blocks, heightPx } = layOutTiles(grouped.blocks, 400, 306);
     const tiles = blocks.flatMap((block) => block.tiles);
     expect([grouped.tileOf, tiles.length]).toEqual([tileOf, count]);
     expect(tiles.flatMap((tile) => tile.nodes).sort((a, b) => a - b)).toEqual([...nodes.keys()]);
@@ -64,12 +64,12 @@ describe('the picture of the cluster', () => {
   });
 
   it('draws arrows only for the selected node', () => {
-    const { moves } = sceneAt(film, 72_500);
+    const { moves } = sceneAt(animation, 72_500);
     const own = moves.filter(({ from, to }) => [from, to].includes('data-1')).length;
     expect([own, moves.length > own]).toEqual([2, true]);
     const arrows = (subject: 'load' | 'data', id?: string) =>
       timeDependentParts(
-        [{ film, role: '' }],
+        [{ film: animation, role: '' }],
         { subject, atMs: 72_500 },
         800,
         id ? { side: 0, id } : null,
@@ -83,8 +83,13 @@ describe('the picture of the cluster', () => {
   });
 
   it('colours a node by its utilisation alone, and marks a hotspot beside that', () => {
-    const nodes = film.nodes.map((node, i) => ({ ...node, busyPercent: [[100, 92][i] ?? 10] }));
-    const page = drawn(0, { ...film, nodes, states: [], hotspots: [{ startMs: 0, endMs: 1, node: 1, cause: '' }] });
+    const nodes = animation.nodes.map((node, i) => ({ ...node, busyPercent: [[100, 92][i] ?? 10] }));
+    const page = drawn(0, {
+      ...animation,
+      nodes,
+      states: [],
+      hotspots: [{ startMs: 0, endMs: 1, node: 1, cause: '' }],
+    });
     expect(page.match(/level (full|high)/g)).toEqual(['level full', 'level high']);
     expect(page.match(/"tile hot" data-node="[^"]*"/g)).toEqual(['"tile hot" data-node="data-2"']);
   });
@@ -97,12 +102,14 @@ describe('the picture of the cluster', () => {
 
   it('draws gateways only if something happens to one', () => {
     const faults = record.faults.map((fault) => ({ ...fault, targets: ['gateway-1'] }));
-    expect(drawn(0, film)).not.toContain('gateway-1');
+    expect(drawn(0, animation)).not.toContain('gateway-1');
     expect(drawn(0, animationOf({ ...record, faults }))).toContain('gateway-1: ');
   });
 
   it('says where a run has ended, or its list of moves', () => {
-    expect(drawn(200_000, film, animationOf(recorded({ durationMs: 60_000 })))).toContain('This run ended at 60 s');
+    expect(drawn(200_000, animation, animationOf(recorded({ durationMs: 60_000 })))).toContain(
+      'This run ended at 60 s',
+    );
     const ledger = { ...record.ledger, entries: record.ledger.entries.slice(0, 1), omitted: 9 };
     const cut = animationOf({ ...record, ledger });
     expect(nodeCard(cut, 'data-1', { subject: 'data', atMs: 200_000 })?.text).toContain('holds none after 69 s');
@@ -111,19 +118,19 @@ describe('the picture of the cluster', () => {
   it('draws a run without requests or keys', () => {
     const bare = animationOf({ ...record, operations: [], heat: undefined });
     expect(
-      drawn(restingMs([bare], 'load'), bare) + nodeCard(bare, 'data-1', { subject: 'load', atMs: 0 })?.text,
+      drawn(defaultTimeMs([bare], 'load'), bare) + nodeCard(bare, 'data-1', { subject: 'load', atMs: 0 })?.text,
     ).not.toMatch(/NaN|undefined|Infinity/);
   });
 });
 
 describe('an incident', () => {
   const { records } = incident({ hurt: { slow: 2_000, lost: 500 }, spared: {} }, { seeds: 1 });
-  const films = records.map((each) => animationOf(each, { incident: findIncident(records) }));
+  const animations = records.map((each) => animationOf(each, { incident: findIncident(records) }));
 
   it('is stacked for each variant, with its limit, and is where the picture opens', () => {
-    const { atMs } = openingShot(films.toReversed(), 'peakToMean');
-    const page = drawn(atMs, ...films);
-    expect(films.map((each) => sceneAt(each, atMs))).toMatchObject([
+    const { atMs } = initialPlayerPosition(animations.toReversed(), 'peakToMean');
+    const page = drawn(atMs, ...animations);
+    expect(animations.map((each) => sceneAt(each, atMs))).toMatchObject([
       { slow: 2_000, failed: 500, p99Ms: 1_000 },
       { slow: 0, failed: 0, p99Ms: 10 },
     ]);
@@ -136,36 +143,37 @@ describe('an incident', () => {
   });
 
   it('shows who leads metadata, and nobody between two terms', () => {
-    const nodes = film.nodes.slice(0, 3).map((node, i) => ({ ...node, id: `m${i}`, role: 'metadata' as const }));
+    const nodes = animation.nodes.slice(0, 3).map((node, i) => ({ ...node, id: `m${i}`, role: 'metadata' as const }));
     const leaders = [0, 3].map((frame, i) => ({
-      atMs: frame * film.frameMs,
-      untilMs: (frame + 2) * film.frameMs,
+      atMs: frame * animation.frameMs,
+      untilMs: (frame + 2) * animation.frameMs,
       node: `m${i}`,
     }));
-    const struck = { ...film, nodes, leaders };
-    const leaderIn = (frame: number) => sceneAt(struck, frame * film.frameMs).nodes.find((node) => node.isLeader)?.id;
+    const withLeaders = { ...animation, nodes, leaders };
+    const leaderIn = (frame: number) =>
+      sceneAt(withLeaders, frame * animation.frameMs).nodes.find((node) => node.isLeader)?.id;
     expect([0, 2, 4, 6].map(leaderIn)).toEqual(['m0', undefined, 'm1', undefined]);
   });
 });
 
 describe('the moment at which it rests', () => {
   const withP99 = (peaks: Record<number, number>): RunAnimation => ({
-    ...film,
+    ...animation,
     warmupMs: 20_000,
-    clients: { ...film.clients, p99Ms: film.clients.p99Ms.map((_, frame) => peaks[frame] ?? 10) },
+    clients: { ...animation.clients, p99Ms: animation.clients.p99Ms.map((_, frame) => peaks[frame] ?? 10) },
   });
 
   it('is the lasting gap: not the warm-up, a stray peak, or what both suffer', () => {
     const slow = withP99({ 1: 9_000, 10: 900, 20: 5_000, 38: 400, 39: 400, 40: 500, 41: 400, 42: 400 });
     const fast = withP99({ 20: 5_000 });
-    expect([restingMs([slow, fast], 'load'), restingMs([fast, slow], 'load')]).toEqual([202_500, 202_500]);
-    expect(restingMs([fast, fast], 'load')).toBe(102_500);
+    expect([defaultTimeMs([slow, fast], 'load'), defaultTimeMs([fast, slow], 'load')]).toEqual([202_500, 202_500]);
+    expect(defaultTimeMs([fast, fast], 'load')).toBe(102_500);
   });
 
-  it('is in a long spell of slow answers, rather than in a short one that is a little slower', () => {
-    const spell = (from: number, length: number, ms: number) => Array.from({ length }, (_, i) => [from + i, ms]);
-    const slow = withP99(Object.fromEntries([...spell(10, 6, 1_000), ...spell(30, 20, 800)]));
-    expect(restingMs([slow, withP99({})], 'load')).toBe(162_500);
+  it('is in a long period of slow answers, rather than in a short one that is a little slower', () => {
+    const period = (from: number, length: number, ms: number) => Array.from({ length }, (_, i) => [from + i, ms]);
+    const slow = withP99(Object.fromEntries([...period(10, 6, 1_000), ...period(30, 20, 800)]));
+    expect(defaultTimeMs([slow, withP99({})], 'load')).toBe(162_500);
   });
 
   it('follows the figure that decides', () => {
@@ -173,16 +181,16 @@ describe('the moment at which it rests', () => {
     const ofLoad = ['putP99Ms', 'availability', 'busyPeakToMean', ''];
     expect([...ofLoad, ...ofData].filter((figure) => subjectOfFigure(figure) === 'data')).toEqual(ofData);
     const failing = {
-      ...film,
-      clients: { ...film.clients, failed: film.clients.failed.map((_, i) => Number(i === 50)) },
+      ...animation,
+      clients: { ...animation.clients, failed: animation.clients.failed.map((_, i) => Number(i === 50)) },
     };
-    expect(openingShot([failing], 'availability')).toEqual({ subject: 'load', atMs: 252_500 });
+    expect(initialPlayerPosition([failing], 'availability')).toEqual({ subject: 'load', atMs: 252_500 });
   });
 
   it('is, for data, the end of the stretch in which most is moving', () => {
     const rates: Record<number, number> = { 10: 100, 11: 95, 12: 90, 13: 30, 40: 20 };
-    const moving = { ...film, movedBytesPerS: film.movedBytesPerS.map((_, frame) => rates[frame] ?? 0) };
-    expect(openingShot([moving], 'bytesMoved')).toEqual({ subject: 'data', atMs: 62_500 });
+    const moving = { ...animation, movedBytesPerS: animation.movedBytesPerS.map((_, frame) => rates[frame] ?? 0) };
+    expect(initialPlayerPosition([moving], 'bytesMoved')).toEqual({ subject: 'data', atMs: 62_500 });
   });
 });
 
@@ -203,6 +211,6 @@ it('gives a node its own decisions, and the command that stops at the moment', (
 });
 
 it('shows a mark in the colour of each variant, if it is drawn so', () => {
-  const { text } = legendOf({ gained: 'gained', fair: 'fair share' }, [], ['v0', 'v1']);
+  const { text } = legendOfMarks({ gained: 'gained', fair: 'fair share' }, [], ['v0', 'v1']);
   expect(text.match(/mark-[^"]+/g)).toEqual(['mark-gained v0', 'mark-gained v1', 'mark-fair']);
 });

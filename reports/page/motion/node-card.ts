@@ -2,46 +2,48 @@ import { groupBy } from '../../../sim/collections.ts';
 import { momentWord } from '../../../sim/units.ts';
 import { counted, formatBytes, formatMs, formatPercent, formatSome, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, clipOf, frameAt, type Shot } from './clip.ts';
+import { type Clip, clipOf, frameAt, type PlayerPosition } from './clip.ts';
 import type { DataAnimation } from './data-animation.ts';
-import { columnsAt, movesOf } from './data-panel.ts';
+import { columnsAt, movesOfNode } from './data-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
-import { describeState, type SceneNode, sceneAt } from './scene.ts';
+import { describeNodeState, type SceneNode, sceneAt } from './scene.ts';
 
 const MAX_DECISIONS = 2;
 const MAX_PARTNERS = 5;
 
 /**
- * The card of a selected node at one time: its load and busiest keys, or its data and moves; decisions about it; and
- * the command that replays the run to that time.
+ * The details box of a selected node at one time: its load and busiest keys, or its data and moves; decisions about it;
+ * and the command that replays the run to that time.
  */
-export function nodeCard(film: RunAnimation, id: string, { subject, atMs }: Shot): Html | null {
-  const clip = clipOf(film, subject);
-  const node = sceneAt(film, atMs).nodes.find((each) => each.id === id);
-  const card =
-    subject === 'data' && film.data ? dataFacts(film.data, clip, id, atMs) : node && loadFacts(film, node, atMs);
-  if (card === undefined) return null;
-  const stopMs = clip === film ? (film.windowAtMs ?? atMs) : Math.round(atMs);
-  return html`<p><b>${shorten(card.name)}</b> under ${shorten(film.variant)}: ${card.facts}.</p>
-<div class="lists">${card.list}${node && decisionList(film, node, atMs)}</div>
-<pre>${film.command}${film.canStop && ` --at ${momentWord(stopMs)}`}</pre>`;
+export function nodeCard(animation: RunAnimation, id: string, { subject, atMs }: PlayerPosition): Html | null {
+  const clip = clipOf(animation, subject);
+  const node = sceneAt(animation, atMs).nodes.find((each) => each.id === id);
+  const details =
+    subject === 'data' && animation.data
+      ? dataFacts(animation.data, clip, id, atMs)
+      : node && loadFacts(animation, node, atMs);
+  if (details === undefined) return null;
+  const stopMs = clip === animation ? (animation.windowAtMs ?? atMs) : Math.round(atMs);
+  return html`<p><b>${shorten(details.name)}</b> under ${shorten(animation.variant)}: ${details.facts}.</p>
+<div class="lists">${details.list}${node && decisionList(animation, node, atMs)}</div>
+<pre>${animation.command}${animation.canStop && ` --at ${momentWord(stopMs)}`}</pre>`;
 }
 
-function loadFacts(film: RunAnimation, node: SceneNode, atMs: number) {
+function loadFacts(animation: RunAnimation, node: SceneNode, atMs: number) {
   const { name, hotspot, faults, index } = node;
   const facts = [
-    describeState(node),
+    describeNodeState(node),
     hotspot && `hot${hotspot.cause && ` from ${hotspot.cause}`}`,
     ...faults.map(({ line }) => line),
   ];
-  const hasKeys = film.nodes[index]?.role === 'data' && film.keys.length > 0;
-  return { name, facts: facts.filter(Boolean).join('; '), list: hasKeys ? keyList(film, node, atMs) : null };
+  const hasKeys = animation.nodes[index]?.role === 'data' && animation.keys.length > 0;
+  return { name, facts: facts.filter(Boolean).join('; '), list: hasKeys ? keyList(animation, node, atMs) : null };
 }
 
 function dataFacts(data: DataAnimation, clip: Clip, id: string, atMs: number) {
   const column = columnsAt(data, frameAt(clip, atMs)).find((each) => each.id === id);
   if (column === undefined) return undefined;
-  const moves = movesOf(clip, id, atMs);
+  const moves = movesOfNode(clip, id, atMs);
   const partners = (side: 'from' | 'to') => {
     const byPartner = groupBy(
       moves.filter((move) => move[side] !== id),
@@ -65,8 +67,8 @@ function dataFacts(data: DataAnimation, clip: Clip, id: string, atMs: number) {
   return { name: column.name, facts: column.facts, list };
 }
 
-function keyList(film: RunAnimation, { id }: SceneNode, atMs: number): Html {
-  const window = film.keys.findLast(({ startMs }) => startMs <= atMs);
+function keyList(animation: RunAnimation, { id }: SceneNode, atMs: number): Html {
+  const window = animation.keys.findLast(({ startMs }) => startMs <= atMs);
   if (window === undefined) return titledList('Keys', ['The record holds none of this time.']);
   const title = `Keys, ${formatMs(window.startMs)} to ${formatMs(window.endMs)}`;
   const found = window.nodes.find((node) => node.id === id);
@@ -80,13 +82,13 @@ function keyList(film: RunAnimation, { id }: SceneNode, atMs: number): Html {
   );
 }
 
-function decisionList(film: RunAnimation, { index }: SceneNode, untilMs: number): Html | null {
-  if (film.decisions.length === 0) return null;
-  const own = film.decisions.filter(({ nodes }) => nodes.includes(index));
+function decisionList(animation: RunAnimation, { index }: SceneNode, untilMs: number): Html | null {
+  if (animation.decisions.length === 0) return null;
+  const own = animation.decisions.filter(({ nodes }) => nodes.includes(index));
   const line = ({ atMs, text }: (typeof own)[number]) => `${formatMs(atMs)}: ${text}`;
   const past = own.filter(({ atMs }) => atMs <= untilMs).slice(-MAX_DECISIONS);
   const next = own.find(({ atMs }) => atMs > untilMs);
-  const { decisionsUntilMs } = film;
+  const { decisionsUntilMs } = animation;
   const isCut = decisionsUntilMs !== null && decisionsUntilMs < untilMs;
   return titledList('Decisions about it', [
     ...past.map(line),

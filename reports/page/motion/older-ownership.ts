@@ -8,12 +8,12 @@ import {
   type PartialRecord,
 } from '../../../sim/record/schema.ts';
 
-/** Stand-ins for the holdings that older records, and those of real processes, lack. */
+/** Estimates of each node's data over time, for older records and those of real processes, which lack that series. */
 
 const UP = NODE_STATES.indexOf('up');
 const DOWN = NODE_STATES.indexOf('down');
 
-/** Holdings from the disk usage of each time bucket. */
+/** Estimates each node's data over time from its disk usage in each time bucket. */
 export function ownershipByDiskUsage({ nodes, buckets, imbalance, ledger, faults }: PartialRecord): OwnershipSeries {
   const data = nodes.filter(({ role }) => role === 'data');
   const atMs = Array.from({ length: buckets.count }, (_, i) => (i + 1) * buckets.widthMs);
@@ -26,7 +26,7 @@ export function ownershipByDiskUsage({ nodes, buckets, imbalance, ledger, faults
   const moved = atMs.map((_, i) => sumSimple(byCause.map((bytes) => bytes[i] ?? 0)));
   const lateBytes = Math.max(0, sumSimple((ledger?.flows ?? []).map(({ bytes }) => bytes)) - sumSimple(moved));
   const causesMs = faults.flatMap((fault) => (isQuestion(fault) || GRAY_FAULTS.has(fault.kind) ? [] : fault.startMs));
-  // These records do not say which fault moved a byte, so it counts from the latest one before it arrived.
+  // These records do not say which fault caused a move, so each byte is charged to the last fault before it arrived.
   const leftAt = (nowMs: number) => {
     const nextCauseMs = Math.min(...causesMs.filter((ms) => ms >= nowMs));
     const bytes = sumSimple(atMs.map((ms, i) => (nowMs < ms && ms <= nextCauseMs ? (moved[i] ?? 0) : 0)));
@@ -47,7 +47,7 @@ export function ownershipByDiskUsage({ nodes, buckets, imbalance, ledger, faults
   };
 }
 
-/** The holdings at the end of a long run, from its fills, as if each disk had a capacity of 1. */
+/** Each disk's data at the end of a long run, derived from its fill level as if its capacity were 1. */
 export function ownershipAtTheEnd({ disks, endMs, course }: LongRunRecord): OwnershipSeries {
   return {
     atMs: [endMs],

@@ -1,17 +1,20 @@
-import { pairOf } from '../../charts/data/model.ts';
-import type { Subject } from './clip.ts';
+import { sideBySideVariants } from '../../charts/data/model.ts';
+import type { AnimationSubject } from './clip.ts';
 import type { AnimationPanel } from './scene.ts';
 
-/** The films of a report, in the order of its variants. */
+/** The animations of a report, one panel for each variant in order, and which of them are shown at first. */
 export interface Playlist {
   readonly reels: readonly AnimationPanel[];
   readonly baseline: number;
   /** The index of the variant that is shown beside the baseline until the reader chooses another; -1 for none. */
   readonly rival: number;
-  /** What the picture shows at first. */
-  readonly subject: Subject;
+  /** Whether the player shows load or data at first. */
+  readonly subject: AnimationSubject;
 }
 
-export function shownPair({ reels, baseline, rival }: Omit<Playlist, 'subject'>, chosen = baseline): AnimationPanel[] {
-  return pairOf({ baseline, rival }, chosen).flatMap((variant) => reels[variant] ?? []);
+export function shownPanels(
+  { reels: panels, baseline, rival }: Omit<Playlist, 'subject'>,
+  chosen = baseline,
+): AnimationPanel[] {
+  return sideBySideVariants({ baseline, rival }, chosen).flatMap((variant) => panels[variant] ?? []);
 }

@@ -4,35 +4,37 @@ import type { Clip } from './clip.ts';
 import { type AnimationPanel, colourClassOf } from './scene.ts';
 
 const TITLE_PX = 17;
-/** One harmed request among thousands must still be seen. */
+/** The minimum height of a non-empty layer, so that one failed request among thousands is still visible. */
 const MIN_LAYER_PX = 3;
 
 interface Place {
   readonly top: number;
-  /** Of one stack, with its title. */
+  /** The height of one run's stacked chart, including its title. */
   readonly heightPx: number;
   readonly endMs: number;
 }
 
 /**
- * A lane for each film, which stacks its lost, slow and good requests. Harm lies on the axis, where it is read best.
+ * A stacked area chart of lost, slow and good requests for each run. Lost requests are at the bottom, where they are
+ * easiest to read.
  */
-export function requestStacks(reels: readonly AnimationPanel[], { top, heightPx, endMs }: Place): Html[] {
-  const peakPerS = Math.max(1, ...reels.flatMap(({ film }) => upperEdges(film).good));
+export function requestOutcomeCharts(panels: readonly AnimationPanel[], { top, heightPx, endMs }: Place): Html[] {
+  const peakPerS = Math.max(1, ...panels.flatMap(({ film }) => upperEdges(film).good));
   const plotPx = heightPx - TITLE_PX;
-  return reels.map((reel, side) => {
-    const { film } = reel;
+  return panels.map((panel, side) => {
+    const { film: animation } = panel;
     const plotTop = top + side * heightPx + TITLE_PX;
-    const layers = Object.entries(upperEdges(film)).map(([kind, rates]) => {
+    const layers = Object.entries(upperEdges(animation)).map(([kind, rates]) => {
       const steps = rates.map((perS, frame) => {
         const px = perS === 0 ? 0 : Math.max(MIN_LAYER_PX, (plotPx * perS) / peakPerS);
-        return `V${Number((plotPx - px).toFixed(1))}H${Math.min(frame + 1, film.durationMs / film.frameMs)}`;
+        return `V${Number((plotPx - px).toFixed(1))}H${Math.min(frame + 1, animation.durationMs / animation.frameMs)}`;
       });
       return rates.some(Boolean) && html`<path class="sent-${kind}" d="M0,${plotPx}${steps}V${plotPx}"/>`;
     });
-    const name = reels.length > 1 && html`<tspan>${shorten(film.variant, 24)}</tspan>: `;
-    return html`<g class="stack ${colourClassOf(reel, side)}">
-<svg y="${plotTop}" height="${plotPx}" viewBox="0 0 ${endMs / film.frameMs} ${plotPx}" preserveAspectRatio="none">${layers}</svg>
+    const name = panels.length > 1 && html`<tspan>${shorten(animation.variant, 24)}</tspan>: `;
+    const viewBox = `0 0 ${endMs / animation.frameMs} ${plotPx}`;
+    return html`<g class="stack ${colourClassOf(panel, side)}">
+<svg y="${plotTop}" height="${plotPx}" viewBox="${viewBox}" preserveAspectRatio="none">${layers}</svg>
 <text x="-7" y="${plotTop + 8}" text-anchor="end">${formatNumber(peakPerS, 2)}/s</text>
 <text class="title" x="100%" y="${plotTop - 3}">${name}requests sent</text></g>`;
   });

@@ -8,42 +8,42 @@ import {
 import { shorten } from '../../answer/format.ts';
 import { describeCause, formatKey } from '../../answer/messages/hotspot.ts';
 import { nameFault, nameKindOfFault } from '../../answer/messages/script.ts';
-import { type Bins, binsFor, fillGapsWithZero, MAX_STEPS, maxPerBin, meanPerBin } from '../../charts/data/bins.ts';
-import { stateSpans } from '../../charts/data/heat-rows.ts';
-import { busierDirection } from '../../charts/data/link-series.ts';
+import { type Bins, binsFor, fillGapsWithZero, MAX_TIME_BINS, maxPerBin, meanPerBin } from '../../charts/data/bins.ts';
+import { nodeStateSpans } from '../../charts/data/heat-rows.ts';
+import { peakLinkUtilisation } from '../../charts/data/link-series.ts';
 import { trafficPhaseLabel } from '../../charts/data/names.ts';
 import { findNotableBottlenecks } from '../../compare/answer.ts';
 import type { Incident } from '../../compare/statistics/harm/incident.ts';
 import { type MainOperation, mainOperationOf } from '../../compare/statistics/main-operation.ts';
 import { clientSeries } from './client-series.ts';
-import { type Clip, firstMoves } from './clip.ts';
+import { type Clip, truncateMoves } from './clip.ts';
 import { dataAnimationOf } from './data-animation.ts';
 import { arrangeTiles } from './tiles.ts';
 
 const MIN_FRAMES = 25;
-/** Limits for all films of a page together, which keep the page small. */
+/** Size limits that all animations of a page share, which keep the page small. */
 const MAX_IN_PAGE = { nodeFrames: 16_000, moves: 6_000, decisions: 1_800, nodesWithKeys: 144 };
-/** Nodes of the other roles are drawn only if one of them has a fault, is deposed, or reaches this utilisation. */
+/**
+ * A role other than data is drawn only if one of its nodes has a fault, loses leadership, or reaches this utilisation.
+ */
 const MIN_NOTABLE_BUSY = 0.8;
 
 const NONE = { entries: [], omitted: 0 };
 
-/**
- * A film is one run, reduced for the animated cluster picture. It is plain JSON with one value for each frame.
- */
+/** One run, reduced for the animated cluster picture. It is plain JSON with one value for each frame. */
 export type RunAnimation = ReturnType<typeof animationOf>;
 
 interface AnimationOptions {
-  /** The number of films on the page. Frames and lists are reduced so that all films fit. */
+  /** The number of animations on the page. Frames and lists are reduced so that all of them fit. */
   readonly films?: number;
-  /** The deciding figure. The film shows the latency of that figure's operation, or else that of `operation`. */
+  /** The deciding figure. The animation shows the latency of that figure's operation, or else that of `operation`. */
   readonly figure?: string;
   readonly operation?: MainOperation;
-  /** That of all the runs that are compared, so that their films call the same requests slow. */
+  /** The incident found across all compared runs, so that all animations use the same limits for slow requests. */
   readonly incident?: Incident | null;
 }
 
-/** Reduces a record to a film. */
+/** Reduces a run's record to the frames of the cluster animation. */
 export function animationOf(
   record: PartialRecord,
   { films = 2, figure = '', incident = null, operation = mainOperationOf([record]) }: AnimationOptions = {},
@@ -54,9 +54,9 @@ export function animationOf(
   const links = fullLinks(record);
   const maxFrames = Math.max(
     MIN_FRAMES,
-    Math.min(MAX_STEPS, Math.floor(most('nodeFrames') / (nodes.length + links.length))),
+    Math.min(MAX_TIME_BINS, Math.floor(most('nodeFrames') / (nodes.length + links.length))),
   );
-  const bins = binsFor(buckets.count, MAX_STEPS);
+  const bins = binsFor(buckets.count, MAX_TIME_BINS);
   const nodeBins = binsFor(bins.count, maxFrames);
   const indexes = new Map(nodes.map(({ id }, i) => [id, i]));
   const indexOf = (id: string) => indexes.get(id) ?? -1;
@@ -64,7 +64,7 @@ export function animationOf(
     startMs: Math.round(startMs),
     endMs: Math.round(endMs ?? scenario.durationMs),
   });
-  // A long run's decisions are timed from the start of the whole run, so they do not fit the film of its short window.
+  // A long run's decisions are timed from the start of the whole run, so they do not fit the axis of its short window.
   const decisions = longRun === undefined ? log.entries.slice(0, most('decisions')) : [];
   const clip: Clip = {
     durationMs: scenario.durationMs,
@@ -75,7 +75,7 @@ export function animationOf(
       .filter((fault) => !isQuestion(fault))
       .map((fault) => ({ ...spanOf(fault), ...describeFault(fault, nodes) })),
     phases: (scenario.trafficPhases ?? []).map((phase) => ({ ...spanOf(phase), label: trafficPhaseLabel(phase) })),
-    ...firstMoves(ledger, most('moves'), scenario.durationMs),
+    ...truncateMoves(ledger, most('moves'), scenario.durationMs),
     movedBytesPerS: movedBytesPerS(record, bins),
     degraded: fillGapsWithZero(maxPerBin(record.durability?.underReplicated ?? [], bins)),
     unavailable: fillGapsWithZero(maxPerBin(record.durability?.unavailable ?? [], bins)),
@@ -88,18 +88,18 @@ export function animationOf(
     command: record.command,
     /** Whether the replay command accepts `--at`. */
     canStop: true,
-    /** For a long run, the point in the whole run at which the filmed window was taken. */
+    /** For a long run, the time in the whole run at which the animated window was simulated; otherwise null. */
     windowAtMs: longRun?.windowAtMs ?? null,
     isBySending: record.sent !== undefined,
     warmupMs: scenario.warmupMs,
-    /** Full links have tiles as nodes do, and follow them in this list. */
+    /** The series of the drawn nodes, followed by those of saturated links, which get tiles too. */
     nodes: [
       ...nodes.map((node) => nodeSeries(node, bins, nodeBins)),
       ...links.map((link) => linkSeries(link, bins, nodeBins)),
     ],
     ...arrangeTiles(nodes, links),
     leaders: leadersOf(record, nodes),
-    states: stateSpans(nodes, bins),
+    states: nodeStateSpans(nodes, bins),
     data: dataAnimationOf(record, clip, { frames: maxFrames, moves: most('moves') }),
     hotspots: hotspots
       .filter(isBusyNode)
@@ -109,7 +109,7 @@ export function animationOf(
       nodes: `${subject} ${chose}`.split(/,? /).flatMap((word) => indexes.get(word) ?? []),
       text: shorten(`${by}, ${subject}: ${chose}; ${why}`, 200),
     })),
-    /** The time after which decisions were left out of the film; null if the film has all decisions. */
+    /** The time after which decisions were left out of the animation; null if it has all decisions. */
     decisionsUntilMs: log.entries.length + log.omitted > decisions.length ? (decisions.at(-1)?.atMs ?? 0) : null,
     keys: busiestKeysByWindow(record, most('nodesWithKeys')),
   };
@@ -117,17 +117,17 @@ export function animationOf(
 
 function describeFault(fault: FaultRecord, drawn: readonly NodeRecord[]) {
   const refused = fault.refused === undefined ? '' : ', refused';
-  const struck = drawn.filter(({ id }) => fault.targets.includes(id));
-  const targets = fault.targets.map((target) => struck.find(({ id }) => id === target)?.name ?? target);
+  const targeted = drawn.filter(({ id }) => fault.targets.includes(id));
+  const targets = fault.targets.map((target) => targeted.find(({ id }) => id === target)?.name ?? target);
   return {
     kind: `${nameKindOfFault(fault.kind)}${refused}`,
     label: `${nameFault({ ...fault, targets })}${refused}`,
     line: shorten(fault.line, 160),
-    nodes: struck.map(({ id }) => id),
+    nodes: targeted.map(({ id }) => id),
   };
 }
 
-/** Among many nodes a value lasts for several frames, which keeps the page small and the clock the same. */
+/** The mean of a series in each frame. In a large cluster several frames share one mean, which keeps the page small. */
 function meansByFrame(values: readonly number[], bins: Bins, { count, merged }: Bins): number[] {
   const coarse = meanPerBin(values, { count, merged: merged * bins.merged });
   return Array.from({ length: bins.count }, (_, frame) => coarse[Math.floor(frame / merged)] ?? 0);
@@ -144,7 +144,7 @@ function nodeSeries({ id, name = id, role, series }: NodeRecord, bins: Bins, coa
 }
 
 function linkSeries({ name, role, directions }: ReturnType<typeof fullLinks>[number], bins: Bins, coarse: Bins) {
-  const shares = busierDirection(directions, bins.count, (values) => meansByFrame(values, bins, coarse));
+  const shares = peakLinkUtilisation(directions, bins.count, (values) => meansByFrame(values, bins, coarse));
   return {
     id: `${role} of ${name}`,
     name,
@@ -174,16 +174,16 @@ function movedBytesPerS({ ledger, buckets }: PartialRecord, bins: Bins): number[
   );
 }
 
-/** The elections, if the picture has several members of metadata. */
+/** The history of metadata leaders. Empty unless several metadata nodes are drawn. */
 function leadersOf({ leaders = [] }: PartialRecord, drawn: readonly NodeRecord[]) {
   return drawn.filter(({ role }) => role === 'metadata').length > 1 ? leaders : [];
 }
 
 function nodesToDraw({ nodes, faults, leaders = [] }: PartialRecord): NodeRecord[] {
   const deposed = leaders.slice(0, -1).map(({ node }) => node);
-  const struck = new Set([...faults.flatMap(({ targets }) => targets), ...deposed]);
+  const targeted = new Set([...faults.flatMap(({ targets }) => targets), ...deposed]);
   const isNotable = ({ id, role, series }: NodeRecord) =>
-    (struck.has(id) && role !== 'client') || series.utilisation.some((share) => share >= MIN_NOTABLE_BUSY);
+    (targeted.has(id) && role !== 'client') || series.utilisation.some((share) => share >= MIN_NOTABLE_BUSY);
   const roles = new Set(nodes.filter(isNotable).map(({ role }) => role));
   return nodes.filter(({ role }) => role === 'data' || roles.has(role));
 }

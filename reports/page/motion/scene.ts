@@ -1,13 +1,13 @@
 import { BLUE, colourClass, PAIR_COLOURS } from '../colours.ts';
-import { frameAt, isInFrameAt } from './clip.ts';
+import { frameAt, overlapsFrameAt } from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
 import type { Tile } from './tiles.ts';
 
-/** A film with the labels of its panel. `role` is the variant's role in the answer, such as `baseline`. */
+/** A run's animation (`film`) with the labels of its panel. `role` is the variant's role, such as `baseline`. */
 export interface AnimationPanel {
   readonly film: RunAnimation;
   readonly role: string;
-  /** The colour index. By default the first film of a pair is black and the second is blue. */
+  /** The colour index. By default the first panel of a pair is black and the second is blue. */
   readonly colour?: number;
 }
 
@@ -19,19 +19,19 @@ export type Scene = ReturnType<typeof sceneAt>;
 export type SceneNode = Scene['nodes'][number];
 
 /** The load of the cluster in the frame that contains this time. */
-export function sceneAt(film: RunAnimation, atMs: number) {
-  const frame = frameAt(film, atMs);
-  const isNow = isInFrameAt(film, atMs);
-  const faults = film.faults.filter(isNow);
-  const hotspots = film.hotspots.filter(isNow);
-  const states = film.states.filter(({ from, to }) => from <= frame && frame < to);
-  const leader = leaderIn(film, frame);
+export function sceneAt(animation: RunAnimation, atMs: number) {
+  const frame = frameAt(animation, atMs);
+  const isNow = overlapsFrameAt(animation, atMs);
+  const faults = animation.faults.filter(isNow);
+  const hotspots = animation.hotspots.filter(isNow);
+  const states = animation.states.filter(({ from, to }) => from <= frame && frame < to);
+  const leader = leaderIn(animation, frame);
   return {
-    moves: film.moves.filter(isNow),
-    p99Ms: film.clients.p99Ms[frame] ?? null,
-    failed: film.clients.failed[frame] ?? 0,
-    slow: film.clients.answered?.slow[frame] ?? 0,
-    nodes: film.nodes.map(({ id, name, role, busyPercent, queue }, index) => ({
+    moves: animation.moves.filter(isNow),
+    p99Ms: animation.clients.p99Ms[frame] ?? null,
+    failed: animation.clients.failed[frame] ?? 0,
+    slow: animation.clients.answered?.slow[frame] ?? 0,
+    nodes: animation.nodes.map(({ id, name, role, busyPercent, queue }, index) => ({
       index,
       id,
       name,
@@ -46,7 +46,7 @@ export function sceneAt(film: RunAnimation, atMs: number) {
   };
 }
 
-/** The member that leads metadata at the end of a frame, if any does. */
+/** The id of the metadata leader at the end of a frame; undefined if there is no leader. */
 function leaderIn({ leaders, frameMs }: RunAnimation, frame: number): string | undefined {
   const endMs = (frame + 1) * frameMs;
   const { node, untilMs = endMs } = leaders.findLast(({ atMs }) => atMs < endMs) ?? {};
@@ -57,7 +57,7 @@ export function isRunning({ state }: SceneNode): boolean {
   return !['down', 'absent', 'left'].includes(state);
 }
 
-/** A link has a tile as a node does, but its queue is not measured. */
+/** Whether this entry is a network link. A link is drawn like a node, but its queue is not measured. */
 export function isLink({ role }: SceneNode): boolean {
   return role === 'link' || role === 'uplink';
 }
@@ -73,7 +73,7 @@ export function busiestNode(nodes: readonly SceneNode[]): SceneNode | undefined 
   )[0];
 }
 
-export function describeState(node: SceneNode): string {
+export function describeNodeState(node: SceneNode): string {
   if (isLink(node)) return `${node.role} ${node.busyPercent} % busy`;
   if (!isRunning(node)) return node.state === 'absent' ? 'not joined' : node.state;
   return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy, queue ${node.queue}`;

@@ -1,7 +1,7 @@
 import { formatBytes, formatMs, formatNumber, formatSome, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, clipOf, frameAt, isInFrameAt, type Shot, showsIncident } from './clip.ts';
-import { dataPanel, scaleOf } from './data-panel.ts';
+import { type Clip, clipOf, frameAt, overlapsFrameAt, type PlayerPosition, showsIncident } from './clip.ts';
+import { columnScaleOf, dataPanel } from './data-panel.ts';
 import { playerLegend } from './legend.ts';
 import { loadPanel } from './load-panel.ts';
 import { type AnimationPanel, colourClassOf } from './scene.ts';
@@ -13,11 +13,11 @@ const PANEL_GAP_PX = 28;
 const STACKED_BELOW_PX = 560;
 /** The height available for a panel's nodes, chosen so that the whole picture fits on one screen. */
 const ROOM_PX = { load: { beside: 292, stacked: 240 }, data: { beside: 150, stacked: 120 } };
-/** The nodes give up this much of it where the timeline has to stack requests. */
+/** The height taken from a panel's nodes when the timeline also shows the stacked charts of requests. */
 const GIVEN_TO_STACKS_PX = { load: 54, data: 40 };
 
-/** A node by its id, and the index of the panel that shows it. */
-export interface Selected {
+/** The selected node's id, and the index of the panel that shows it. */
+export interface SelectedNode {
   readonly side: number;
   readonly id: string;
 }
@@ -25,13 +25,13 @@ export interface Selected {
 /**
  * The animated cluster picture, paused at one time. It can be read without scripts; `browser/player.ts` animates it.
  */
-export function clusterPlayerHtml(reels: readonly AnimationPanel[], shot: Shot): Html {
-  const parts = timeDependentParts(reels, shot, STATIC_WIDTH_PX, null);
+export function clusterPlayerHtml(panels: readonly AnimationPanel[], position: PlayerPosition): Html {
+  const parts = timeDependentParts(panels, position, STATIC_WIDTH_PX, null);
   const subjects = (['load', 'data'] as const).map(
     (subject) => html`<button type="button" data-subject="${subject}"
- aria-pressed="${String(subject === shot.subject)}">${subject === 'load' ? 'Load' : 'Data'}</button>`,
+ aria-pressed="${String(subject === position.subject)}">${subject === 'load' ? 'Load' : 'Data'}</button>`,
   );
-  const hasData = reels.every(({ film }) => film.data !== null);
+  const hasData = panels.every(({ film }) => film.data !== null);
   return html`<div class="stage"><div class="clock">
 <button type="button" data-clock="play" aria-pressed="false">Play</button>
 <button type="button" data-clock="before" aria-label="To the event before" title="To the event before">‹</button>
@@ -41,41 +41,45 @@ ${hasData && html`<div class="subjects" role="group" aria-label="Show">${subject
 <div class="panels" data-part="panels">${parts.panels}</div>
 <div class="timeline"><div data-part="timeline">${parts.timeline}</div><input type="range" aria-label="Moment"></div>
 <div class="node-card" hidden><div data-part="card"></div><div class="actions"></div></div>
-${playerLegend(reels, shot.subject)}</div>`;
+${playerLegend(panels, position.subject)}</div>`;
 }
 
 /** The parts of the picture that change with time, keyed by the `data-part` attribute of their elements. */
 export function timeDependentParts(
-  reels: readonly AnimationPanel[],
-  shot: Shot,
+  panels: readonly AnimationPanel[],
+  position: PlayerPosition,
   widthPx: number,
-  selected: Selected | null,
+  selected: SelectedNode | null,
 ) {
-  const { subject, atMs } = shot;
-  const across = widthPx < STACKED_BELOW_PX ? 1 : reels.length;
+  const { subject, atMs } = position;
+  const across = widthPx < STACKED_BELOW_PX ? 1 : panels.length;
   const size = {
     widthPx: Math.floor((widthPx + PANEL_GAP_PX) / across - PANEL_GAP_PX),
     heightPx:
-      ROOM_PX[subject][across < reels.length ? 'stacked' : 'beside'] -
-      (showsIncident(reels.map(({ film }) => clipOf(film, subject))) ? GIVEN_TO_STACKS_PX[subject] : 0),
+      ROOM_PX[subject][across < panels.length ? 'stacked' : 'beside'] -
+      (showsIncident(panels.map(({ film }) => clipOf(film, subject))) ? GIVEN_TO_STACKS_PX[subject] : 0),
   };
-  const scale = subject === 'data' ? scaleOf(reels.flatMap(({ film }) => film.data ?? [])) : null;
-  const panels = reels.map((reel, side) => {
-    const { film, role } = reel;
-    const clip = clipOf(film, subject);
+  const scale = subject === 'data' ? columnScaleOf(panels.flatMap(({ film }) => film.data ?? [])) : null;
+  const drawn = panels.map((panel, side) => {
+    const { film: animation, role } = panel;
+    const clip = clipOf(animation, subject);
     const options = { ...size, atMs, selected: selected?.side === side ? selected.id : undefined };
     const body =
-      scale && film.data ? dataPanel(film.data, clip, film.variant, { ...options, scale }) : loadPanel(film, options);
-    return html`<div class="panel ${colourClassOf(reel, side)}" data-side="${side}">
-<p class="who"><b>${shorten(film.variant, 40)}</b><span>${role}</span>${formatDataMovement(clip, atMs)}</p>${body}</div>`;
+      scale && animation.data
+        ? dataPanel(animation.data, clip, animation.variant, { ...options, scale })
+        : loadPanel(animation, options);
+    const name = shorten(animation.variant, 40);
+    return html`<div class="panel ${colourClassOf(panel, side)}" data-side="${side}">
+<p class="who"><b>${name}</b><span>${role}</span>${formatDataMovement(clip, atMs)}</p>${body}</div>`;
   });
-  const now = reels
+  const now = panels
     .map(({ film }) => clipOf(film, subject))
-    .flatMap((clip) => [...clip.faults, ...clip.phases].filter(isInFrameAt(clip, atMs)).map(({ label }) => label));
+    .flatMap((clip) => [...clip.faults, ...clip.phases].filter(overlapsFrameAt(clip, atMs)).map(({ label }) => label));
+  const seed = panels[0]?.film.seed;
   return {
-    moment: html`<b>${formatMs(atMs)}</b> of seed ${reels[0]?.film.seed} <span>${formatSome([...new Set(now)], 4)}</span>`,
-    panels: html`${panels}`,
-    timeline: timelineSvg(reels, subject, atMs, widthPx),
+    moment: html`<b>${formatMs(atMs)}</b> of seed ${seed} <span>${formatSome([...new Set(now)], 4)}</span>`,
+    panels: html`${drawn}`,
+    timeline: timelineSvg(panels, subject, atMs, widthPx),
   };
 }
 

@@ -13,8 +13,8 @@ export interface Tile {
   readonly nodes: readonly number[];
 }
 
-/** A labelled group of tiles: a failure domain, the nodes of another role, or the full links. */
-export interface Block {
+/** A labelled group of tiles: a failure domain, the nodes of a role other than data, or the saturated links. */
+export interface TileGroup {
   readonly name: string;
   readonly tiles: readonly Tile[];
 }
@@ -26,13 +26,13 @@ interface Member {
 }
 
 /**
- * Arranges nodes into tiles and blocks. Tiles use the finest topology level that fits, and blocks use the highest level
- * that splits the tiles into groups.
+ * Arranges nodes into tiles and tile groups (`blocks`). Tiles use the finest topology level that fits, and groups use
+ * the highest level that splits the tiles.
  */
 export function arrangeTiles(
   nodes: readonly NodeRecord[],
   links: readonly { readonly name: string; readonly role: string }[] = [],
-): { tileOf: (typeof LEVELS)[number]; blocks: Block[] } {
+): { tileOf: (typeof LEVELS)[number]; blocks: TileGroup[] } {
   const ofRole = (wanted: NodeRecord['role']): Member[] =>
     nodes.flatMap(({ role, id, name = id, zone, rack, host = name }, index) =>
       role === wanted ? { index, path: ['all', zoneName(zone), rack, host, name] } : [],

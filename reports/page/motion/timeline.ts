@@ -2,16 +2,16 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
 import { formatMs, shorten } from '../../answer/format.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, clipOf, longestDurationMs, type Subject, showsIncident } from './clip.ts';
-import { type Lane, lanesOf } from './lanes.ts';
-import { requestStacks } from './request-stacks.ts';
+import { type AnimationSubject, type Clip, clipOf, longestDurationMs, showsIncident } from './clip.ts';
+import { type TimelineLane, timelineLanes } from './lanes.ts';
+import { requestOutcomeCharts } from './request-stacks.ts';
 import type { RunAnimation } from './run-animation.ts';
 import { type AnimationPanel, colourClassOf } from './scene.ts';
 
 const TOP_PX = 18;
-/** All lanes together have about this height, with their titles. */
+/** The approximate total height of the timeline's lanes, including their titles. */
 const LANES_PX = { load: 112, data: 216 };
-/** In an incident, the stacks of requests take this height, and the other lanes give up some of theirs. */
+/** In an incident, the request charts are `stacks` pixels high, and the other lanes shrink by `given` pixels in all. */
 const INCIDENT_PX = { stacks: 96, given: 36 };
 const MIN_LANE_PX = 38;
 const MAX_LANE_PX = 112;
@@ -36,25 +36,30 @@ const CHARACTER_PX = 6.4;
 /** The time axis that all lanes share. */
 interface Axis {
   readonly endMs: number;
-  /** A time as a percentage of the width. */
+  /** Maps a time to its x position, as a percentage of the width. */
   readonly x: (ms: number) => string;
 }
 
 /** The timeline below the cluster picture: lanes of curves, with faults, phases of traffic and the current time. */
-export function timelineSvg(reels: readonly AnimationPanel[], subject: Subject, atMs: number, widthPx: number): Html {
-  const films = reels.map(({ film }) => film);
-  const clips = films.map((film) => clipOf(film, subject));
+export function timelineSvg(
+  panels: readonly AnimationPanel[],
+  subject: AnimationSubject,
+  atMs: number,
+  widthPx: number,
+): Html {
+  const animations = panels.map(({ film }) => film);
+  const clips = animations.map((animation) => clipOf(animation, subject));
   const endMs = longestDurationMs(clips);
   const x = (ms: number) => `${((100 * Math.min(ms, endMs)) / endMs).toFixed(2)}%`;
   const axis = { endMs, x };
-  const lanes = lanesOf(films, subject);
+  const lanes = timelineLanes(animations, subject);
   const isIncident = showsIncident(clips);
-  const stackPx = INCIDENT_PX.stacks / reels.length;
+  const stackPx = INCIDENT_PX.stacks / panels.length;
   const lanesTop = TOP_PX + (isIncident ? INCIDENT_PX.stacks : 0);
   const lanesPx = LANES_PX[subject] - (isIncident ? INCIDENT_PX.given : 0);
   const lanePx = Math.max(MIN_LANE_PX, Math.min(MAX_LANE_PX, Math.floor(lanesPx / Math.max(1, lanes.length))));
   const bottom = lanesTop + lanes.length * lanePx;
-  const bands = labelledBands(films, subject, widthPx).map(({ kind, startMs, endMs: untilMs, label, labelMs }) => {
+  const bands = labelledBands(animations, subject, widthPx).map(({ kind, startMs, endMs: untilMs, label, labelMs }) => {
     const area = html`<rect class="band" x="${x(startMs)}" width="${x(Math.min(untilMs, endMs) - startMs)}"
  y="${TOP_PX}" height="${bottom - TOP_PX}"/>`;
     return html`<g class="${kind}">${untilMs > startMs && area}
@@ -65,26 +70,26 @@ ${label !== '' && html`<text x="${x(labelMs)}" y="12">${label}</text>`}</g>`;
     const anchor = ms > 0.95 * endMs ? 'end' : 'middle';
     return html`<text x="${x(ms)}" y="${bottom + 22}" text-anchor="${anchor}">${ms && formatMs(ms)}</text>`;
   });
-  const below = reels.map((reel, side) => {
-    const clip = clipOf(reel.film, subject);
+  const below = panels.map((panel, side) => {
+    const clip = clipOf(panel.film, subject);
     const movesTop = TOP_PX + (isIncident ? stackPx * side + 2 : 5 * side);
     const failed = !isIncident && bars('failed', clip, clip.clients.failed, bottom + 2 + 4 * side, axis);
-    return html`<g class="${colourClassOf(reel, side)}">${failed}</g>
+    return html`<g class="${colourClassOf(panel, side)}">${failed}</g>
 ${subject === 'load' && bars('moves', clip, clip.movedBytesPerS, movesTop, axis)}`;
   });
   const titles = [...(isIncident ? ['good, slow and lost requests'] : []), ...lanes.map(({ title }) => title)];
   return html`<svg width="100%" height="${bottom + 26}" role="img"
  aria-label="Over time: ${titles.join('; ')}">${bands}${times}${below}
-${isIncident && requestStacks(reels, { top: TOP_PX, heightPx: stackPx, endMs })}
-${lanes.map((lane, i) => laneSvg(lane, reels, subject, { top: lanesTop + i * lanePx, heightPx: lanePx }, axis))}
+${isIncident && requestOutcomeCharts(panels, { top: TOP_PX, heightPx: stackPx, endMs })}
+${lanes.map((lane, i) => laneSvg(lane, panels, subject, { top: lanesTop + i * lanePx, heightPx: lanePx }, axis))}
 <line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${TOP_PX}" y2="${bottom}"/>
 <circle class="now" cx="${x(atMs)}" cy="${bottom}" r="5"/></svg>`;
 }
 
 function laneSvg(
-  lane: Lane,
-  reels: readonly AnimationPanel[],
-  subject: Subject,
+  lane: TimelineLane,
+  panels: readonly AnimationPanel[],
+  subject: AnimationSubject,
   { top, heightPx }: { readonly top: number; readonly heightPx: number },
   { endMs, x }: Axis,
 ): Html {
@@ -97,8 +102,8 @@ function laneSvg(
     freePx = y(value) - MIN_LABEL_GAP_PX;
     return html`${level('grid', y(value))}<text x="-7" y="${y(value) + 3}" text-anchor="end">${label}</text>`;
   });
-  const curves = reels.map((reel, side) => {
-    const { frameMs } = clipOf(reel.film, subject);
+  const curves = panels.map((panel, side) => {
+    const { frameMs } = clipOf(panel.film, subject);
     const at = (frame: number) =>
       Math.min(VIEW_BOX_WIDTH, Math.round((VIEW_BOX_WIDTH * (frame + 0.5) * frameMs) / endMs));
     const values = lane.curves[side] ?? [];
@@ -108,13 +113,13 @@ function laneSvg(
         if (value === null || isAlone(i) !== wanted) return '';
         return values[i - 1] == null ? `M${at(i)},${y(value)}h0` : `L${at(i)},${y(value)}`;
       });
-    return html`<g class="${colourClassOf(reel, side)}"><path class="curve ${lane.kind}" d="${points(false)}"/>
+    return html`<g class="${colourClassOf(panel, side)}"><path class="curve ${lane.kind}" d="${points(false)}"/>
 ${points(true).some(Boolean) && html`<path class="dots" d="${points(true)}"/>`}</g>`;
   });
-  const ends = reels.map((reel, side) => {
-    const ending = reel.film.data?.ending;
+  const ends = panels.map((panel, side) => {
+    const ending = panel.film.data?.ending;
     if (lane.kind !== 'left' || ending?.kind !== 'done') return null;
-    return html`<circle class="done ${colourClassOf(reel, side)}" cx="${x(ending.atMs)}" cy="${bottom}" r="3.5"/>`;
+    return html`<circle class="done ${colourClassOf(panel, side)}" cx="${x(ending.atMs)}" cy="${bottom}" r="3.5"/>`;
   });
   return html`${level('grid', bottom)}${ticks}${lane.objective != null && level('objective', y(lane.objective))}
 <svg viewBox="0 0 ${VIEW_BOX_WIDTH} ${bottom}" height="${bottom}" preserveAspectRatio="none">${curves}</svg>${ends}
@@ -136,20 +141,20 @@ function timeTicks(endMs: number, widthPx: number): number[] {
 }
 
 /**
- * The faults and phases of all films, with labels. One that not all films share names its variant. A label that would
- * overlap moves right by up to its own length, or else is left out.
+ * The faults and traffic phases of all runs, with labels. A label names its variant unless all runs share the event. A
+ * label that would overlap moves right by up to its own length, or else is left out.
  */
-function labelledBands(films: readonly RunAnimation[], subject: Subject, widthPx: number) {
-  const clips = films.map((film) => clipOf(film, subject));
+function labelledBands(animations: readonly RunAnimation[], subject: AnimationSubject, widthPx: number) {
+  const clips = animations.map((animation) => clipOf(animation, subject));
   const endMs = longestDurationMs(clips);
   const bands = clips.map(({ faults, phases }) => [
     ...faults.map((fault) => ({ ...fault, kind: 'fault', key: `${fault.line} ${fault.startMs}` })),
     ...phases.map((phase) => ({ ...phase, kind: 'phase', key: JSON.stringify(phase) })),
   ]);
-  const all = films.flatMap((film, side) =>
+  const all = animations.flatMap((animation, side) =>
     (bands[side] ?? []).flatMap((band) => {
       const isShared = bands.every((others) => others.some(({ key }) => key === band.key));
-      const label = `${band.label}${isShared ? '' : ` (${shorten(film.variant, 20)})`}`;
+      const label = `${band.label}${isShared ? '' : ` (${shorten(animation.variant, 20)})`}`;
       return (isShared && side > 0) || band.startMs >= endMs ? [] : { ...band, label: shorten(label, 44) };
     }),
   );

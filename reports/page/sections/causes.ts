@@ -39,7 +39,10 @@ const ROLES: Readonly<Record<EntryEffect['role'], string>> = {
   unproven: 'not known',
 };
 
-/** For each harmed figure, the curve without the cause beside the real one, and what each replay showed. */
+/**
+ * The root-cause section: for each harmed figure, a chart of the run with and without the cause, and a table of
+ * replays.
+ */
 export async function causesSection(parts: PageParts): Promise<Html | null> {
   const replays = parts.comparison.causes;
   if (replays === undefined || replays.entries.length === 0) return null;
@@ -56,14 +59,14 @@ function causePicture(finding: CauseFinding, replays: Replays, parts: PageParts)
   const record = parts.records.find((each) => each.variant.name === variant && each.seed === seed);
   if (record === undefined || curve === undefined) return undefined;
   const [first] = effects;
-  const muted =
+  const omitted =
     withoutAll === undefined && first !== undefined ? shorten(nameOmitted(first, replays), 32) : 'any entry';
   const under = parts.scorecard.variants.length > 1 ? ` under ${shorten(variant)}` : '';
   const subject = causeSubject(figure, limitMs, finding.isBySending === true);
   const pair = {
     ...subject,
     real: { name: 'as it ran', colour: variantColour(parts.colourOf(variant)), values: curveOf(record, subject) },
-    changed: { name: `without ${finding.curveWithout ? 'the causes' : muted}`, values: curve },
+    changed: { name: `without ${finding.curveWithout ? 'the causes' : omitted}`, values: curve },
     bucketMs: record.buckets.widthMs,
     time: parts.page.time,
     limitMs,

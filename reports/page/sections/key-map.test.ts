@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
-import { busiestKeys, keyMapFigures } from './key-map.ts';
+import { busiestKeysMap, keyMapFigures } from './key-map.ts';
 
 const served = (id: string, requests: number, hot: number) => ({
   id,
@@ -22,7 +22,7 @@ const record: RunRecord = {
 };
 
 it('gives each of the busiest hashed keys its rate over all nodes, in windows of any length', () => {
-  const { rows, columnMs } = busiestKeys(record);
+  const { rows, columnMs } = busiestKeysMap(record);
   const rates = rows.map(({ prefix, requests }) => [prefix, ...new Set(requests.map((n) => (1_000 * n) / columnMs))]);
   expect(rates).toEqual([
     ['logo.png', 10, 300],

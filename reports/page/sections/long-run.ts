@@ -11,7 +11,7 @@ import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
 import { studyTable } from '../study.ts';
 
-/** How each variant of a long run ends, and its disks by name, on the seed that the answer describes. */
+/** The section on how each variant's long run ended, with a table of disks, on the seed that the answer describes. */
 export function longRunSection({ records, answer, drawn: { variants } }: PageParts): Html | null {
   const lead = answer.featuredLongRun;
   if (lead === undefined) return null;

@@ -11,7 +11,7 @@ import {
 import { cellsByRank } from '../first-screen/ranking.ts';
 import { type Html, html } from '../html.ts';
 
-/** More columns than this cannot be read at a glance. */
+/** The maximum number of figure columns. A wider table cannot be read at a glance. */
 const MAX_OTHER_FIGURES = 3;
 
 /**

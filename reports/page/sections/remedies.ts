@@ -24,7 +24,9 @@ import {
   textHeadings,
 } from './table.ts';
 
-/** For each missed figure, the curve with the remedy beside the real one; then every change that was tried. */
+/**
+ * The remedies section: a chart of each missed figure with and without the remedy, and a table of the changes tried.
+ */
 export async function remediesSection(parts: PageParts): Promise<Html | null> {
   const search = parts.comparison.remedies;
   const record = parts.records.find(({ variant, seed }) => variant.name === search?.variant && seed === search.seed);

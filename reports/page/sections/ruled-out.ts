@@ -12,13 +12,13 @@ const STEP_NAMES = {
   'other-figures': 'Other figures',
 };
 
-/** The variants that are out, in the order of the steps that ruled them out. */
+/** The table of eliminated variants with the reason for each, in the order of the decision's steps. */
 export function ruledOutSection({
   scorecard,
   comparison: { sweep },
   decision: { ruledOut = [] },
 }: Answer): Html | null {
-  // Variants that are crossed with a sweep have a winner at each value.
+  // A sweep over several variants has a winner at each swept value, so it gets no table of eliminated variants.
   if (ruledOut.length === 0 || (sweep?.lines.length ?? 1) > 1) return null;
   const rows = VERDICT_STEPS.flatMap((step, i) =>
     ruledOut

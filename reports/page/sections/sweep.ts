@@ -15,7 +15,7 @@ const MAX_LEADING = 4;
  * Charts of each figure against the swept setting: the leading figures for the first screen, and the rest. Null without
  * a sweep.
  */
-export async function sweepParts(parts: PageParts) {
+export async function sweepCharts(parts: PageParts) {
   const { scorecard } = parts;
   const { sweep } = parts.comparison;
   if (sweep === undefined || scorecard.variants.length === 1) return null;
@@ -39,8 +39,8 @@ A triangle is a lower bound.</p></div>`;
 
 function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, { scorecard, page }: PageParts): Trend {
   const colourOf = (variant: string | undefined) => page.variants.find(({ name }) => name === variant)?.colour;
-  // With one line, each point keeps its variant's colour. With several, each line takes the colour of its leading
-  // variant.
+  // With one line, each point keeps its variant's colour. With several, each line takes the lowest colour index of its
+  // variants.
   const colourOfLine = (variants: readonly string[], i: number) => {
     const own = variants.flatMap((variant) => colourOf(variant) ?? []);
     return variantColour(own.length === 0 ? i : Math.min(...own));

@@ -5,8 +5,11 @@ import type { Trials } from '../../compare/statistics/trials.ts';
 import { type Html, html } from '../html.ts';
 import { numberHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
 
-/** The work of each role for one operation, by variant. Null if the records hold no counts. */
-export function workSection(trials: Trials): Html | null {
+/**
+ * The table of the work, such as messages and disk I/O, that each node role does per client operation. Null if the
+ * records hold no such counts.
+ */
+export function workPerOperationSection(trials: Trials): Html | null {
   const { variants } = trials;
   const rows = WORK_COUNTS.flatMap(({ name, title, about }) => {
     const means = variants.map((variant) => meanOf(trials.ran(variant).map((record) => workCountIn(record, name))));

@@ -16,7 +16,7 @@ import { loadProfile } from '../../traffic/profile/profile-file.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
 import type { Choice, PlaygroundConfig, Timing } from './model/config.ts';
 import { toYaml, trialInputKey, variantResolver, type WrittenScenario, withValue } from './model/written.ts';
-import { PartFiles } from './part-files.ts';
+import { PluginFiles } from './plugin-files.ts';
 import { sortByPurpose } from './purposes.ts';
 import { findUnsupportedReason, type UnsupportedReason } from './unsupported.ts';
 
@@ -35,7 +35,7 @@ export interface Question {
 
 export interface Plan {
   readonly config: PlaygroundConfig;
-  readonly files: PartFiles;
+  readonly files: PluginFiles;
   readonly leftOut: readonly { readonly variant: string; readonly unsupported: UnsupportedReason }[];
 }
 
@@ -48,13 +48,13 @@ export async function planPlayground(question: Question): Promise<Plan | Unsuppo
   const [unsupported] = needed.flatMap((variant) => findUnsupportedReason(variant) ?? []);
   if (unsupported !== undefined) return unsupported;
 
-  const files = new PartFiles(root, folder);
+  const files = new PluginFiles(root, folder);
   const written = toWrittenScenario(loaded, needed, files);
-  const external = [...files.parts.values()].find(({ origin }) => origin.program !== undefined);
+  const external = [...files.plugins.values()].find(({ origin }) => origin.program !== undefined);
   if (external !== undefined) return { kind: 'program', name: external.origin.name };
   if (holdsCode(written)) return { kind: 'not-yaml' };
   const yaml = toYaml(written);
-  const readBack = variantResolver(yaml, files.parts);
+  const readBack = variantResolver(yaml, files.plugins);
   const leftOut = compared.flatMap((variant): Plan['leftOut'] => {
     if (variant.defect ?? variant.pilot?.defect) return [{ variant: variant.name, unsupported: { kind: 'defect' } }];
     return survivesYamlRoundTrip(variant, readBack)
@@ -69,7 +69,7 @@ export async function planPlayground(question: Question): Promise<Plan | Unsuppo
     name: written.name,
     yaml,
     profiles: await profilesOf(needed, root),
-    parts: files.partInfos,
+    parts: files.pluginInfos,
     choices: [...offered.map((name) => ({ name, shellWord: quoted(name), variant: name })), ...others],
     pilot: pilot?.name,
     hasImportedBytes: needed.some(({ scenario }) => importedBytes(scenario.cluster) > 0),
@@ -85,20 +85,20 @@ export async function planPlayground(question: Question): Promise<Plan | Unsuppo
 function toWrittenScenario(
   loaded: LoadedScenario,
   variants: readonly ResolvedVariant[],
-  files: PartFiles,
+  files: PluginFiles,
 ): WrittenScenario {
   const { variants: own, sweep, predictions, ...rest } = Object(loaded.raw);
-  const top = Object(files.replacePartsWithPaths(rest));
+  const top = Object(files.replacePluginsWithPaths(rest));
   const variantOf = ({ name, scenario }: ResolvedVariant) => {
     const axis = loaded.sweep?.axis;
     const line = axis?.lines.find((each) => each.variants.includes(name));
     const base = line?.name ?? name;
-    const variant = Object(files.replacePartsWithPaths(own[base], ['variants', base]));
+    const variant = Object(files.replacePluginsWithPaths(own[base], ['variants', base]));
     if (axis === undefined || line === undefined) return variant;
     // Sweeping an algorithm's option needs the algorithm written as `{ name, options }`, so the whole choice is set.
     const algorithm = families.map((family) => `cluster.${family}`).find((path) => isAt(axis, path));
     if (algorithm !== undefined)
-      return withValue(variant, algorithm, files.replacePartsWithPaths(valueAt(scenario, algorithm)));
+      return withValue(variant, algorithm, files.replacePluginsWithPaths(valueAt(scenario, algorithm)));
     return withValue(variant, axis.path, sweep[axis.path][line.variants.indexOf(name)]);
   };
   const entries = variants.map((variant) => [variant.name, variantOf(variant)]);

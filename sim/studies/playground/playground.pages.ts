@@ -64,12 +64,12 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     expect((await readFile(report, 'utf8')).includes('href="playground.html"')).toBe(true);
   });
 
-  it('runs custom parts, and copies a scenario whose command repeats the edited runs', { tags: 'full' }, async () => {
+  it('runs plugins, and copies a scenario whose command repeats the edited runs', { tags: 'full' }, async () => {
     const { page, complaints, inNode } = await opened([OWN_PARTS], { width: 400, dark: true });
     expect(await fingerprintsOn(page)).toEqual(inNode);
     expect(await page.innerText('h1')).toBe('Does </script><b>text</b> stay text?');
 
-    const strike = (verb: string, tile: number) => async () => {
+    const injectFault = (verb: string, tile: number) => async () => {
       await page.locator('.tile').nth(tile).click();
       await page.getByRole('button', { name: `${verb} data-` }).click();
     };
@@ -80,10 +80,10 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
       },
       () => enter(page, 'load', '150'),
       () => enter(page, 'seed', '7'),
-      strike('Slow', 0),
+      injectFault('Slow', 0),
       () => enter(page, 'for', '0.25'),
-      strike('Crash', 2),
-      strike('Drain', 4),
+      injectFault('Crash', 2),
+      injectFault('Drain', 4),
       () => enter(page, 'duration', '5'),
     ];
     let shown = inNode;

@@ -116,7 +116,7 @@ it('says how long a run must be to hold a repair, and that run holds it', async 
   expect(busiestMovesMs([animationOf(long)], 2_000)).toBeGreaterThan(15_000);
 });
 
-it('sends footage while a first trial plays, which is the beginning of its record and changes nothing', async () => {
+it('sends partial records during a first trial, which match the start of its record and change nothing', async () => {
   const { plan } = await planned('web-day', SMALL);
   if ('kind' in plan) throw new Error(plan.kind);
   const { config } = plan;
@@ -125,7 +125,7 @@ it('sends footage while a first trial plays, which is the beginning of its recor
   await runSide(request, [], (each) => message.push(structuredClone(each)));
   const record = message.find((each) => each.kind === 'done')?.record;
   const early = message.find((each) => each.kind === 'partial-record' && each.untilMs >= 1_000);
-  if (record === undefined || early?.kind !== 'partial-record') throw new Error('no record, or no footage');
+  if (record === undefined || early?.kind !== 'partial-record') throw new Error('no record, or no partial record');
   const busy = ({ nodes, buckets }: PartialRecord) =>
     nodes.map(({ series }) => series.utilisation.slice(0, Math.floor(900 / buckets.widthMs)));
   expect(early.untilMs).toBeLessThan(1_500);

@@ -33,8 +33,8 @@ export async function buildPlayground(
   const kind = 'part of a playground' as const;
   // The extracts import by relative paths, so the bundler must find them where they will be published.
   for (const [file, text] of extracts) await writeOwn(file, kind, text);
-  const parts = plan.config.parts.map(({ file }) => resolve(root, file));
-  const custom = await bundleCustomCode(parts, root);
+  const plugins = plan.config.parts.map(({ file }) => resolve(root, file));
+  const custom = await bundleCustomCode(plugins, root);
   if ('kind' in custom) return custom;
   const bundle = await sharedBundle(trialLimits(root, options).cache);
   return [

@@ -1,10 +1,10 @@
 import { findIncident } from '../../../../reports/compare/statistics/harm/incident.ts';
-import { busiestMovesMs, openingShot } from '../../../../reports/page/motion/moments.ts';
+import { busiestMovesMs, initialPlayerPosition } from '../../../../reports/page/motion/moments.ts';
 import { withUserNodeNames } from '../../../../reports/page/node-names.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import './without-eval.ts';
 import { readPackedBlock } from '../../../../reports/page/browser/payload.ts';
-import { Player, type Selection } from '../../../../reports/page/browser/player.ts';
+import { type NodeSelection, Player } from '../../../../reports/page/browser/player.ts';
 import { BLUE, PAIR_COLOURS } from '../../../../reports/page/colours.ts';
 import { html } from '../../../../reports/page/html.ts';
 import { animationOf, type RunAnimation } from '../../../../reports/page/motion/run-animation.ts';
@@ -37,9 +37,9 @@ class Playground {
     },
   });
   #trials = new Map<string, TrialState>();
-  /** The runs that the player shows. `#films` holds their animations. */
+  /** The runs that the player shows. `#animations` holds their animations. */
   #records: readonly PartialRecord[] = [];
-  #films: readonly RunAnimation[] = [];
+  #animations: readonly RunAnimation[] = [];
   /** The partial recording of each side, shown while the first trials are still running. */
   readonly #partialRecord = new Map<string, { readonly partialRecord: PartialRecord; readonly untilMs: number }>();
   #hasResults = false;
@@ -78,7 +78,7 @@ class Playground {
     this.#stop();
     const edits = this.#form.read();
     this.#trials = new Map(edits?.sides.map((side) => [side, { kind: 'running', activity: 'starting' }]));
-    this.#isStale = this.#films.length > 0;
+    this.#isStale = this.#animations.length > 0;
     this.#partialRecord.clear();
     this.#copyBox.show(undefined);
     this.#showTrials();
@@ -137,17 +137,23 @@ class Playground {
     if (this.#isPressed) return;
     const sides = [...this.#trials.keys()].flatMap((each) => this.#partialRecord.get(each) ?? []);
     this.#records = sides.map(({ partialRecord }) => partialRecord);
-    this.#films = this.#records.map((partialRecord) => animationOf(partialRecord, { figure: this.#config.figure }));
-    const ends = this.#films.map(
+    this.#animations = this.#records.map((partialRecord) =>
+      animationOf(partialRecord, { figure: this.#config.figure }),
+    );
+    const ends = this.#animations.map(
       ({ durationMs, frameMs }, i) => Math.min(durationMs, sides[i]?.untilMs ?? 0) - frameMs,
     );
     const lastMs = Math.max(0, Math.min(...ends));
-    this.#player.update(this.#reels, this.#keepsPlayerTime ? Math.min(this.#player.shot.atMs, lastMs) : lastMs);
+    this.#player.update(this.#panels, this.#keepsPlayerTime ? Math.min(this.#player.position.atMs, lastMs) : lastMs);
     this.#isStale = false;
   }
 
-  get #reels(): AnimationPanel[] {
-    return this.#films.map((film) => ({ film, role: '', colour: this.#colourOf(film.variant) }));
+  get #panels(): AnimationPanel[] {
+    return this.#animations.map((animation) => ({
+      film: animation,
+      role: '',
+      colour: this.#colourOf(animation.variant),
+    }));
   }
 
   #showResults({ faults }: Edits): void {
@@ -156,11 +162,13 @@ class Playground {
     const { figure } = this.#config;
     this.#records = records;
     const incident = findIncident(records);
-    this.#films = records.map((record) => animationOf(withUserNodeNames(record), { figure, incident }));
-    const { subject, atMs } = this.#keepsPlayerTime ? this.#player.shot : openingShot(this.#films, figure);
-    const repairMs = this.#repair && busiestMovesMs(this.#films, this.#nextMs);
+    this.#animations = records.map((record) => animationOf(withUserNodeNames(record), { figure, incident }));
+    const { subject, atMs } = this.#keepsPlayerTime
+      ? this.#player.position
+      : initialPlayerPosition(this.#animations, figure);
+    const repairMs = this.#repair && busiestMovesMs(this.#animations, this.#nextMs);
     this.#player.show(
-      this.#reels,
+      this.#panels,
       repairMs === undefined ? { subject, atMs: this.#nextMs ?? atMs } : { subject: 'data', atMs: repairMs },
     );
     findElement('#figures', HTMLElement).innerHTML = figuresTable(records, faults, (side) => this.#colourOf(side)).text;
@@ -170,20 +178,20 @@ class Playground {
     this.#isStale = false;
   }
 
-  #actionButtons({ side, id, name, atMs }: Selection): Node {
+  #actionButtons({ side, id, name, atMs }: NodeSelection): Node {
     const buttons = document.createDocumentFragment();
-    const film = this.#films[side];
+    const animation = this.#animations[side];
     // The picture identifies a node by the user's name for it, but a fault needs the node's id.
     const nodes = this.#records[side]?.nodes ?? [];
     const node = nodes.find((each) => each.name === id) ?? nodes.find((each) => each.id === id);
-    if (film === undefined || node === undefined) return buttons;
+    if (animation === undefined || node === undefined) return buttons;
     for (const action of node.role === 'data' ? DATA_NODE_ACTIONS : OTHER_NODE_ACTIONS) {
       const button = Object.assign(document.createElement('button'), { textContent: `${action.verb} ${name}` });
       button.addEventListener('click', () => {
-        this.#form.addFault(action, { id: node.id, name }, Math.min(atMs, film.durationMs - 1));
+        this.#form.addFault(action, { id: node.id, name }, Math.min(atMs, animation.durationMs - 1));
         if (isMachineLoss(action)) this.#repair = 'unmeasured';
         // Jump one frame ahead, to the first frame that lies wholly after the fault.
-        this.#nextMs = Math.min(atMs + film.frameMs, film.durationMs - 1);
+        this.#nextMs = Math.min(atMs + animation.frameMs, animation.durationMs - 1);
         this.#keepsPlayerTime = true;
       });
       buttons.append(button, ' ');

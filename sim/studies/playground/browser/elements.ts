@@ -4,6 +4,6 @@ export function findElement<Kind extends Element>(selector: string, kind: new ()
   return element;
 }
 
-export function onClick(id: string, act: () => void): void {
-  findElement(`#${id}`, HTMLButtonElement).addEventListener('click', act);
+export function onClick(id: string, listener: () => void): void {
+  findElement(`#${id}`, HTMLButtonElement).addEventListener('click', listener);
 }

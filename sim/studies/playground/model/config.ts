@@ -8,7 +8,7 @@ export interface PlaygroundConfig {
   /** The scenario as YAML, with the command line's settings, its imported cluster and its outages written out. */
   readonly yaml: string;
   readonly profiles: Readonly<Record<string, Profile>>;
-  readonly parts: readonly CustomPartInfo[];
+  readonly parts: readonly PluginInfo[];
   readonly choices: readonly Choice[];
   /** The variant whose run decided, in the comparison, which nodes the fault target `hottest` stands for. */
   readonly pilot: string | undefined;
@@ -30,8 +30,8 @@ export interface Timing {
   readonly replaceAfterMs: number;
 }
 
-/** Describes a custom algorithm or other custom part. `file` is the path by which the YAML refers to it. */
-export interface CustomPartInfo extends Pick<PluginOrigin, 'kind' | 'name' | 'file' | 'label'> {
+/** Describes a plugin, such as a custom algorithm. `file` is the path by which the YAML refers to it. */
+export interface PluginInfo extends Pick<PluginOrigin, 'kind' | 'name' | 'file' | 'label'> {
   readonly namesNodes: boolean;
 }
 

@@ -7,7 +7,7 @@ import type { TrialWatcher } from '../../../experiment/observation/watcher.ts';
 import { runTrialOn } from '../../../experiment/play.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import type { Recordings } from '../../../traffic/plan-traffic.ts';
-import { type CustomPartInfo, type Edits, findProfile, type PlaygroundConfig } from './config.ts';
+import { type Edits, findProfile, type PlaygroundConfig, type PluginInfo } from './config.ts';
 import { type EditedScenario, editedScenarioOf } from './edit.ts';
 import { trialInputKey, variantResolver } from './written.ts';
 
@@ -31,7 +31,7 @@ export type WorkerMessage =
   | { readonly kind: 'copy'; readonly copy: EditedScenario }
   | { readonly kind: 'partial-record'; readonly partialRecord: PartialRecord; readonly untilMs: number };
 
-/** The exports of each custom part's module, in the order of the config's `parts`. */
+/** The exports of each plugin's module, in the order of the config's `parts`. */
 export type CustomModules = readonly Readonly<Record<string, unknown>>[];
 
 /** Recent trials are cached, so editing only the other side, or undoing an edit, needs no new run. */
@@ -50,8 +50,8 @@ export async function runSide(
   try {
     const copy = editedScenarioOf(config, edits);
     send({ kind: 'copy', copy });
-    const parts = new Map(config.parts.map((part, i) => [part.file, loadCustomPart(part, modules[i])]));
-    const variant = variantResolver(copy.yaml, parts)(side);
+    const plugins = new Map(config.parts.map((plugin, i) => [plugin.file, loadPlugin(plugin, modules[i])]));
+    const variant = variantResolver(copy.yaml, plugins)(side);
     const { seed } = edits;
     const key = JSON.stringify([side, seed, trialInputKey(variant)]);
     const trial = { root: '', variant, seed, command: editedScenarioOf(config, { ...edits, sides: [side] }).command };
@@ -91,7 +91,7 @@ function progressWatcher({ wantsPartialRecords }: TrialRequest, send: (message: 
 }
 
 /** The scenario loader has already checked that the default export, or exactly one other export, is a definition. */
-function loadCustomPart({ namesNodes, ...origin }: CustomPartInfo, module: CustomModules[number] = {}): object {
+function loadPlugin({ namesNodes, ...origin }: PluginInfo, module: CustomModules[number] = {}): object {
   const main = Object(module['default']);
   const definition = [main, main.default, ...Object.values(module), ...Object.values(main)].find(isDefinition);
   if (definition === undefined) throw new Error(`${origin.file} exports no definition in a browser`);

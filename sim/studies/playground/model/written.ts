@@ -6,22 +6,22 @@ import { parseScenario, parseVariant, withPilot } from '../../../experiment/scen
 import type { ScenarioInput } from '../../../experiment/schema/scenario-schema.ts';
 import { isObject } from '../../../input/fields.ts';
 
-/** Scenarios as plain data, in which file paths stand for custom parts. */
+/** Scenarios as plain data, in which file paths stand for plugins. */
 
 export type WrittenVariant = ScenarioInput['variants'][string];
 export type WrittenScenario = Readonly<Record<string, unknown>> & Pick<ScenarioInput, 'name' | 'variants'>;
 
-/** The loaded custom parts, by file path. */
-export type PartsByPath = ReadonlyMap<string, object>;
+/** The loaded plugins, by file path. */
+export type PluginsByPath = ReadonlyMap<string, object>;
 
 export function toYaml(scenario: WrittenScenario): string {
   return stringify(scenario, { aliasDuplicateObjects: false, lineWidth: 100 });
 }
 
 /** Parses a scenario's YAML, and returns a function that resolves its variants as the loader does. @throws UserError */
-export function variantResolver(yaml: string, parts: PartsByPath): (name: string) => ResolvedVariant {
+export function variantResolver(yaml: string, plugins: PluginsByPath): (name: string) => ResolvedVariant {
   const replacePathsWithCustomCode = (value: unknown): unknown => {
-    if (typeof value === 'string') return parts.get(value) ?? value;
+    if (typeof value === 'string') return plugins.get(value) ?? value;
     if (Array.isArray(value)) return value.map(replacePathsWithCustomCode);
     return isObject(value) ? mapValues(value, replacePathsWithCustomCode) : value;
   };

@@ -1,4 +1,4 @@
-import type { Block } from './tiles.ts';
+import type { TileGroup } from './tiles.ts';
 
 const LABEL_PX = 22;
 const GAP_PX = 7;
@@ -13,10 +13,10 @@ export interface Box {
 }
 
 /**
- * Lays out the blocks and their tiles. It tries every grid, and picks the grid with the largest well-proportioned
- * tiles.
+ * Lays out the tile groups (`blocks`) and their tiles. It tries every grid, and picks the grid with the largest
+ * well-proportioned tiles.
  */
-export function floorPlan(blocks: readonly Block[], widthPx: number, heightPx: number) {
+export function layOutTiles(blocks: readonly TileGroup[], widthPx: number, heightPx: number) {
   const largest = Math.max(1, ...blocks.map(({ tiles }) => tiles.length));
   const grids = rangeFromOne(blocks.length).flatMap((across) =>
     rangeFromOne(largest).map((columns) => candidateGrid(blocks, widthPx, heightPx, across, columns)),
@@ -39,8 +39,14 @@ export function floorPlan(blocks: readonly Block[], widthPx: number, heightPx: n
   return { blocks: placed, heightPx: topOf(rows.length) };
 }
 
-/** Sizes and scores one layout, with `across` blocks side by side and `columns` tiles in each row of a block. */
-function candidateGrid(blocks: readonly Block[], widthPx: number, heightPx: number, across: number, columns: number) {
+/** Sizes and scores one layout, with `across` tile groups side by side and `columns` tiles in each row of a group. */
+function candidateGrid(
+  blocks: readonly TileGroup[],
+  widthPx: number,
+  heightPx: number,
+  across: number,
+  columns: number,
+) {
   const blockPx = Math.floor((widthPx + BLOCK_GAP_PX) / across - BLOCK_GAP_PX);
   const width = Math.floor((blockPx + GAP_PX) / columns - GAP_PX);
   const rows = rangeFromOne(Math.ceil(blocks.length / across)).map((shelf) =>
@@ -51,7 +57,7 @@ function candidateGrid(blocks: readonly Block[], widthPx: number, heightPx: numb
   const allRows = rows.reduce((sum, count) => sum + count, 0);
   const room = Math.min(TILE_PX.maxHeight, Math.floor((heightPx - rows.length * LABEL_PX) / allRows - GAP_PX));
   const filledShare = blocks.flatMap(({ tiles }) => tiles).length / (allRows * across * columns);
-  // The score favours a single column of blocks, which is easiest to read, and rows without gaps.
+  // The score favours a single column of tile groups, which is easiest to read, and rows without gaps.
   const score = Math.min(width / TILE_PX.aspect, room) * (across === 1 ? 1.1 : 1) * filledShare;
   return { across, columns, blockPx, width, height: Math.max(TILE_PX.minHeight, room), rows, score };
 }

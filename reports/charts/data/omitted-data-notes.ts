@@ -3,7 +3,7 @@ import type { Trials } from '../../compare/statistics/trials.ts';
 import type { PageData } from './model.ts';
 
 /** The notes that tell the reader which seed the charts show, and which data they merge or leave out. */
-export function thinningNotes(page: PageData, trials: Trials): string[] {
+export function omittedDataNotes(page: PageData, trials: Trials): string[] {
   return [
     ...seedNotes(page),
     ...page.roles.flatMap((role) => heatmapNotes(page, role)),
