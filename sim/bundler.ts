@@ -13,9 +13,9 @@ export async function build<Options extends BuildOptions>(
   try {
     return await buildOnce<Options>(options);
   } catch (error) {
-    // A build that failed by itself lists its errors.
+    // An ordinary build failure has a list of errors. Any other failure suggests that esbuild's process died.
     if (error instanceof Error && 'errors' in error) throw error;
-    // Builds that failed together share one restart, since a second would end the retry of the first.
+    // Builds that failed together share one restart of esbuild, since a second restart would abort the first retry.
     if (restarts === restartsBefore) {
       restarts += 1;
       await stop();

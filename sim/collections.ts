@@ -12,13 +12,13 @@ export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): Ma
   return groups;
 }
 
-/** `items.at(-1)`, which calls into V8's runtime on trial threads. */
+/** Returns the last item. It avoids `items.at(-1)`, which makes a slow call into V8's runtime on worker threads. */
 export function lastOf<T>(items: readonly T[]): T | undefined {
   return items.length === 0 ? undefined : items[items.length - 1];
 }
 
 /**
- * An item that must exist. A default in its place would turn a wrong index into a plausible figure.
+ * Returns an item that must exist. Falling back to a default would turn a wrong index into a plausible figure.
  *
  * @throws RangeError if there is no such item.
  */
@@ -46,13 +46,15 @@ export function meanOf(values: readonly (number | null)[]): number | null {
   return present.length === 0 ? null : present.reduce((sum, value) => sum + value, 0) / present.length;
 }
 
-/** Its multiples fall evenly between 0 and 1, and keep step with no period of the input. */
+/** The fractional parts of the golden ratio's multiples spread evenly over [0, 1), and match no period in the input. */
 const GOLDEN_RATIO = 0.6180339887498949;
 
-/** An even sample of a stream of any length: all of it at first, and half as much each time the limit is reached. */
+/**
+ * A uniform sample of a stream of any length. It keeps every item at first, and halves its rate whenever it is full.
+ */
 export class Sample<T> {
   items: T[] = [];
-  /** Of the stream that it holds. */
+  /** The fraction of the stream's items that the sample holds. */
   share = 1;
   readonly #limit: number;
   #lots: number[] = [];
@@ -62,7 +64,7 @@ export class Sample<T> {
     this.#limit = limit;
   }
 
-  /** Whether the stream's next item is to be added. Asked first, so that the others need not be made. */
+  /** Whether to add the stream's next item. Callers ask first, so that they need not build items that are skipped. */
   takesNext(): boolean {
     this.#lot += this.#lot < 1 - GOLDEN_RATIO ? GOLDEN_RATIO : GOLDEN_RATIO - 1;
     return this.#lot < this.share;
@@ -78,7 +80,9 @@ export class Sample<T> {
   }
 }
 
-/** The median, or the lower of the two middle values, so that one outlier among two does not set what is usual. */
+/**
+ * The median, or the lower of the two middle values, so that a high outlier among two values does not count as typical.
+ */
 export function lowerMedian(values: Iterable<number>): number | undefined {
   const copy = [...values];
   if (copy.length === 0) return undefined;

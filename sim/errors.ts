@@ -15,9 +15,7 @@ export interface FieldIssue {
   readonly problem: string;
 }
 
-/**
- * A user error that keeps each mistake's path, so that a caller can report the path in terms of its own input format.
- */
+/** A user error that keeps each issue's path, so that a caller can report the path in terms of its own input format. */
 export class FieldError extends UserError {
   readonly issues: readonly FieldIssue[];
 

@@ -9,9 +9,12 @@ import { threadId } from 'node:worker_threads';
 import { constants, gunzipSync } from 'node:zlib';
 import { ExpectedError } from './errors.ts';
 
-/** All removing, renaming and overwriting of files. evenkeel does these only to what it wrote, or what a flag names. */
+/**
+ * Every removal, rename and overwrite of a file goes through this module. evenkeel does these only to files that it
+ * wrote, or that a flag names.
+ */
 
-/** A file that can't be written, such as on a full disk: names it and the cause. */
+/** The error for a file that cannot be written, such as on a full disk. The message names the file and the cause. */
 export class WriteError extends ExpectedError {
   override readonly name = 'WriteError';
 }
@@ -30,7 +33,7 @@ process.on('exit', () => {
  * Writes a file atomically, creating its parent folders. It replaces whatever is there, so it is for paths that the
  * user named and for new folders; other paths take {@link writeOwn}. An iterable is written part by part.
  *
- * @param options.sync - Whether it must survive a power loss.
+ * @param options.sync - Whether the file must survive a power loss.
  * @throws WriteError
  */
 export async function writeAtomically(
@@ -41,7 +44,7 @@ export async function writeAtomically(
   try {
     const path = await realpath(file).catch(() => resolve(file));
     const earlier = await stat(path).catch(() => undefined);
-    // A device or pipe, such as /dev/stdout, holds nothing that could be lost, and must stay what it is.
+    // A device or pipe, such as /dev/stdout, is written directly: it has no content to lose, and must not be replaced.
     if (earlier !== undefined && !earlier.isFile()) return await writeFile(path, contents);
     await makeFolder(dirname(path));
     const part = `${path}.${process.pid}-${threadId}-${written++}`;
@@ -87,12 +90,15 @@ export async function makeFolder(folder: string): Promise<string | undefined> {
   }
 }
 
-/** How each kind of file begins, in every release. A file of another content is the user's, whatever its name. */
+/**
+ * Patterns that recognise each kind of file that any release of evenkeel writes, by how it begins. A file that does not
+ * match belongs to the user, whatever its name.
+ */
 const MARKS = {
   page: /<title>[^<]* · evenkeel<\/title>/,
   record: /^\{"version":\d+,"scenario":\{/,
   comparison: /^\{\s*"version": \d+,\s*"scenario": "/,
-  // A baseline that a merge has spoilt must be replaceable too.
+  // A baseline with merge conflict markers must be replaceable too.
   baseline: /^\W*"version": ?\d+,\s*"digest": ?"|^<{7} /m,
   'entry of the cache': /^[0-9a-f]+ [0-9a-f]{64}\n/,
   table: /^(variant,seed,|\[\n(\{"variant":|\]\n$))/,
@@ -162,18 +168,26 @@ export async function checkWritable(file: string): Promise<void> {
   if (isNew) await rm(file);
 }
 
-/** Like {@link writeAtomically}, for a name that evenkeel chose. @throws WriteError if a file of the user's is in the way */
+/**
+ * Atomically writes a file whose name evenkeel chose, without overwriting a user's file.
+ *
+ * @throws WriteError if a file of the user's is in the way
+ */
 export async function writeOwn(file: string, kind: FileKind, contents: string | Iterable<string>): Promise<void> {
   requireReplaceable(file, kind);
   await writeAtomically(file, contents);
 }
 
-/** Removes a file of this kind, and leaves any other. */
+/** Removes a file if evenkeel wrote it as this kind of file, and leaves any other file alone. */
 export function removeOwn(file: string, kind: FileKind): void {
   if (isReplaceable(file, kind)) fs.rmSync(file, { force: true });
 }
 
-/** Moves a file of this kind, also to another file system. @throws WriteError if either path holds another file */
+/**
+ * Moves a file that evenkeel wrote, even across file systems.
+ *
+ * @throws WriteError if either path holds a file of the user's
+ */
 export function moveOwn(from: string, to: string, kind: FileKind): void {
   for (const file of [from, to]) requireReplaceable(file, kind);
   try {
@@ -195,7 +209,7 @@ export function removeEmptyFolders(folder: string, outermost = folder): void {
   if (resolve(folder) !== resolve(outermost)) removeEmptyFolders(dirname(folder), outermost);
 }
 
-/** A process id means the same process only on one host, and in one container of it. */
+/** Identifies this host and PID namespace, since a process id is unique only within them. */
 const PROCESS_SPACE = createHash('sha256')
   .update(hostname() + (fs.existsSync('/proc/self/ns/pid') ? fs.readlinkSync('/proc/self/ns/pid') : ''))
   .digest('hex')
@@ -206,11 +220,14 @@ const SCRATCH_NAME = /^\.?evenkeel-[\w-]+-(?<space>[0-9a-f]{8})-(?<pid>\d+)-\w{6
 /** The scratch folder of another host counts as abandoned after a week without a change. */
 const ABANDONED_AFTER_MS = 7 * 24 * 60 * 60 * 1_000;
 
-/** A new, empty folder. It is removed when the process ends, or after a kill by the next command that works there. */
+/**
+ * A temporary folder that is removed when the process exits. If the process is killed, the next command that creates a
+ * scratch folder beside it removes it.
+ */
 export class ScratchFolder {
   readonly path: string;
 
-  /** @param parent - An existing folder. Outside the system's temporary folder, the name is a hidden one. */
+  /** @param parent - An existing folder. The scratch folder is hidden unless this is the system's temporary folder. */
   constructor(purpose: string, parent = tmpdir()) {
     for (const name of fs.readdirSync(parent)) removeIfAbandoned(parent, name);
     const dot = parent === tmpdir() ? '' : '.';
@@ -218,12 +235,12 @@ export class ScratchFolder {
     unfinished.add(this.path);
   }
 
-  /** Gives it a lasting name, which must be free. */
+  /** Keeps the scratch folder by renaming it to `path`, which must not exist. */
   keepAs(path: string): void {
     fs.renameSync(this.path, path);
   }
 
-  /** Moves a folder that evenkeel wrote into it, to be removed with it. */
+  /** Moves a folder that evenkeel wrote into the scratch folder, so that both are removed together. */
   takeIn(folder: string): void {
     fs.renameSync(folder, join(this.path, basename(folder)));
   }
@@ -243,7 +260,7 @@ export async function withScratchFolder<T>(purpose: string, work: (folder: strin
   }
 }
 
-/** A lock is held for milliseconds. One of this age belongs to a stopped process, or to a dead one of another host. */
+/** Locks are held for milliseconds, so one this old belongs to a suspended process, or a dead one on another host. */
 const STALE_LOCK_MS = 60_000;
 const MAX_LOCK_RETRY_MS = 100;
 
@@ -279,7 +296,7 @@ function removeIfAbandoned(parent: string, name: string): void {
         : fs.statSync(folder).mtimeMs < Date.now() - ABANDONED_AFTER_MS;
     if (isAbandoned) fs.rmSync(folder, WHOLE_TREE);
   } catch {
-    // It is another user's, or another command is removing it.
+    // The folder belongs to another user, or another command is removing it.
   }
 }
 

@@ -1,12 +1,12 @@
 /**
- * The ports: all that store code sees of the world.
+ * The ports: the only interfaces through which the store's code reaches the outside world.
  *
- * `sim/simulator` implements them on virtual time, `sim/live` on sockets, files and the wall clock. One
- * conformance suite (`sim/simulator/`) states what each port promises and runs against both.
+ * `sim/simulator` implements them on virtual time, `sim/live` on sockets, files and the wall clock. One conformance
+ * suite (`sim/simulator/`) states what each port promises and runs against both.
  *
- * Completions arrive by handler and tag, never by promise or closure: an operation that spans several
- * messages is a small class with named states that implements the handlers, so it can be listed,
- * inspected and cancelled, and costs no allocation per step.
+ * Completions arrive by handler and tag, never by promise or closure: an operation that spans several messages is a
+ * small class with named states that implements the handlers, so it can be listed, inspected and cancelled, and costs
+ * no allocation per step.
  */
 
 /**
@@ -17,13 +17,13 @@
 export type NodeId = string;
 
 /**
- * The content of a block or an object as a scale model: network, disk and capacity are charged for
+ * The content of a block or an object, scaled down to save memory: network, disk and capacity are charged for
  * `sizeBytes`; checksums, corruption, repair and read-back work on `bytes`, which may be shorter.
  */
 export interface Body {
   /** Declared size, in bytes: what the body costs to send and to store. */
   readonly sizeBytes: number;
-  /** The real bytes. Never longer than `sizeBytes`; never mutated once handed over. */
+  /** The bytes that are actually stored. They are never longer than `sizeBytes`, and never mutated once handed over. */
   readonly bytes: Uint8Array;
 }
 
@@ -33,19 +33,21 @@ export interface Body {
  */
 export interface Message {
   readonly kind: string;
-  /** Charged to the network beside a fixed header. */
+  /** The message's payload. The network is charged for its declared size, plus a fixed header. */
   readonly body?: Body | undefined;
   /** Size of bulky control data (a map, a listing, an inventory), charged like a body. */
   readonly controlBytes?: number | undefined;
 }
 
-/** Time. Everything is in milliseconds, fractions allowed. */
+/** A node's clocks. All times are in milliseconds, and may have fractions. */
 export interface Clock {
-  /** Monotonic, never skewed by a jump; comparable only on the same node and incarnation. */
+  /** Returns monotonic time, which never jumps. Values are comparable only within one run of one node's process. */
   nowMs(): number;
   /** Wall clock, in ms since the Unix epoch; may be skewed, may drift, may jump. */
   wallMs(): number;
-  /** Only in a simulation, from its time 0 on: the time as its report shows it. It is for the authors of algorithms. */
+  /**
+   * Returns the time as the report shows it, for authors of algorithms. It exists only in a simulation, from time 0 on.
+   */
   reportMs?(): number | undefined;
 }
 
@@ -59,7 +61,7 @@ export interface TimerHandler {
 export interface Timers {
   /** Calls `handler.onTimer(tag)` once, `delayMs` from now (0 or more), unless cancelled or the process ends. */
   after(delayMs: number, handler: TimerHandler, tag: number): TimerId;
-  /** Does nothing for a timer that has fired, was cancelled, or is 0. */
+  /** Cancels a timer. It does nothing if the timer has fired or was cancelled, or if the id is 0. */
   cancel(timer: TimerId): void;
 }
 
@@ -80,7 +82,7 @@ export interface RandomStream {
 }
 
 export interface Random {
-  /** The node's stream for one purpose; the same purpose gives the same stream. */
+  /** Returns the node's random stream for one purpose. The same purpose always gives the same stream. */
   stream(purpose: string): RandomStream;
 }
 
@@ -92,7 +94,7 @@ export interface Random {
 export type CallFailure = 'timeout' | 'refused' | 'reset';
 
 export interface CallHandler {
-  /** The reply to the call made with `tag`. At most one of the two is called, once. */
+  /** Receives the reply to the call made with `tag`. Each call gets at most one `onReply` or `onCallFailed`. */
   onReply(tag: number, response: Message): void;
   onCallFailed(tag: number, failure: CallFailure): void;
 }
@@ -103,11 +105,11 @@ export type CallId = number;
 /** The server's side of one call. */
 export interface Exchange {
   readonly from: NodeId;
-  /** When the caller gives up, on this node's monotonic clock. */
+  /** The time at which the caller will give up, on this node's monotonic clock. */
   readonly deadlineMs: number;
   /** True once the caller has cancelled or its process has ended: work for it may stop. */
   readonly aborted: boolean;
-  /** Called once when the caller cancels, if it has no reply by then. */
+  /** Registers a handler that is called once if the caller cancels before the call is answered. */
   onAbort(handler: AbortHandler): void;
   /** Answers the call. A second answer is a programming error and throws. */
   reply(response: Message): void;
@@ -125,13 +127,13 @@ export interface Service {
 }
 
 export interface Network {
-  /** One-way: may be lost, and the sender never knows. */
+  /** Sends a one-way message, which may be lost without the sender knowing. */
   send(to: NodeId, message: Message): void;
   /** Sends a request and waits at most `timeoutMs` for its reply. The handler is never called before this returns. */
   call(to: NodeId, request: Message, timeoutMs: number, handler: CallHandler, tag: number): CallId;
   /** Cancels the call: neither handler is called, and the server's exchange is aborted when the notice reaches it. */
   cancel(call: CallId): void;
-  /** Starts to listen. Before it, calls to this node are refused. */
+  /** Starts to accept calls and messages. Until then, calls to this node are refused. */
   serve(service: Service): void;
 }
 
@@ -143,9 +145,9 @@ export type DiskError = 'no-space' | 'io-error' | 'not-found' | 'out-of-range';
 
 export interface FileInfo {
   readonly name: string;
-  /** Real length: the range of offsets that can be read. */
+  /** The number of bytes that the file really holds, and that can be read. */
   readonly lengthBytes: number;
-  /** Space that it takes up, as it was declared. */
+  /** The disk space that the file is charged for: the sum of the declared sizes of its data. */
   readonly chargedBytes: number;
 }
 
@@ -154,15 +156,15 @@ export type DiskResult =
       readonly ok: true;
       readonly bytes?: Uint8Array;
       readonly files?: readonly FileInfo[];
-      /** Set if the host knows that memory has served this read. */
+      /** True if the host knows that the read was served from a cache in memory. */
       readonly isCached?: boolean;
     }
   | { readonly ok: false; readonly error: DiskError };
 
 export interface DiskHandler {
-  /** Advice for a cache: the operation is part of a client's get or put of this many bytes in all. */
+  /** A hint for caches: the total size of the client's get or put that this disk operation is part of. */
   readonly requestBytes?: number | undefined;
-  /** Advice for a cache: the read only verifies what is stored. */
+  /** A hint for caches: the read is a scrub, which only verifies stored data. */
   readonly isScrub?: boolean;
   onDisk(tag: number, result: DiskResult): void;
 }
@@ -183,8 +185,8 @@ export interface Disk {
    * Appends to `file`, creating it, and returns at once the offset of the bytes. `chargedBytes` is the declared size
    * that costs time and space. The handler is called when a later read would see it (not yet durable).
    *
-   * @param records - Divides the charge, so that a cut frees exactly that of the records behind it. Without it all
-   * bytes cost the same.
+   * @param records - Divides the charged size among records, so that a truncation frees exactly the space of the
+   * records that it removes. By default the charge is spread evenly over the bytes.
    */
   append(
     file: string,
@@ -210,7 +212,7 @@ export interface Disk {
   ): void;
   /** Makes everything appended to `file` before this call durable. */
   sync(file: string, handler: DiskHandler, tag: number): void;
-  /** Cuts `file` to `lengthBytes`. Durable when the handler is called. */
+  /** Truncates `file` to `lengthBytes`. Durable when the handler is called. */
   truncate(file: string, lengthBytes: number, handler: DiskHandler, tag: number): void;
   /** Lists all files by name, ascending. */
   list(handler: DiskHandler, tag: number): void;
@@ -218,12 +220,15 @@ export interface Disk {
   remove(file: string, handler: DiskHandler, tag: number): void;
   readonly usedBytes: number;
   readonly capacityBytes: number;
-  /** Where the disk is a folder: its file system, which others may fill long before `capacityBytes` is reached. */
+  /**
+   * The underlying file system, if the disk is a real folder. Other programs may fill it before `capacityBytes` is
+   * reached.
+   */
   readonly fileSystem?: FileSystemSpace | undefined;
 }
 
 export interface Resources {
-  /** For how long each resource, such as processor and disk, has been in use. Half of its cores count half. */
+  /** Returns the total busy time of each resource, such as CPU and disk. Time with half the cores busy counts half. */
   busyMs(): readonly number[];
 }
 
@@ -244,7 +249,7 @@ export interface Trace {
 /** One incarnation of one node's process, as that process sees the world. */
 export interface Host {
   readonly id: NodeId;
-  /** 1 at the first start of this node, one more at each restart; survives on the node, not on its disk. */
+  /** Counts the starts of this node's process, from 1. The count is not stored on the disk, so it survives its loss. */
   readonly incarnation: number;
   readonly clock: Clock;
   readonly timers: Timers;
@@ -252,7 +257,7 @@ export interface Host {
   readonly network: Network;
   readonly disk: Disk;
   readonly trace: Trace;
-  /** Absent where the machine cannot tell. */
+  /** Reports how busy the machine's resources are; undefined if the machine cannot measure that. */
   readonly resources?: Resources | undefined;
   /**
    * Crashes this process at once, as after a failed sync or a broken invariant. None of its handlers runs afterwards.

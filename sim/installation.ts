@@ -8,7 +8,7 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
  * package.
  */
 
-/** Set by the build: the path from the program's folder to {@link HOME}. */
+/** The build sets this to the path from the program's folder to {@link HOME}. */
 declare const BUILT_HOME: string;
 
 const here = resolve(fileURLToPath(import.meta.url), '..');
@@ -17,11 +17,14 @@ const builtHome = typeof BUILT_HOME === 'string' ? BUILT_HOME : undefined;
 /** Folder of the built program that this process runs. Undefined where the sources run as they are. */
 export const programFolder: string | undefined = builtHome === undefined ? undefined : here;
 
-/** Folder of evenkeel's package.json. Threads inherit it, since their code may be bundled into a temporary folder. */
+/**
+ * The folder of evenkeel's package.json. Worker threads inherit it, since their code may be bundled into a temporary
+ * folder.
+ */
 export const HOME = String(getEnvironmentData('evenkeel-home') ?? resolve(here, builtHome ?? '..'));
 setEnvironmentData('evenkeel-home', HOME);
 
-/** The built program of a package, which has no sources beside it. */
+/** The folder of the built program in an installed package, which ships without the source tree. */
 export const PACKAGED_PROGRAM = join(HOME, '.built');
 export const isPackaged = programFolder === PACKAGED_PROGRAM;
 
@@ -47,13 +50,16 @@ export function isCheckout(root: string): boolean {
  * @param script - The checkout's npm script for the command, if it has one.
  */
 export function commandLine(command: string, script?: string): string {
-  // Under Yarn's Plug'n'Play there is no folder in which npx could find it.
+  // Yarn's Plug'n'Play has no node_modules folder in which npx could find evenkeel.
   if (process.versions['pnp'] !== undefined) return `yarn evenkeel ${command}`;
   if (!isCheckout(process.cwd())) return `npx --no-install evenkeel ${command}`;
   return script === undefined ? `npm run evenkeel -- ${command}` : `npm run ${script} --`;
 }
 
-/** The built file of an entry point that `cli/package/build.mjs` lists, by its source's path from {@link HOME}. */
+/**
+ * Returns the built file for an entry point that `cli/package/build.mjs` lists, given its source path from
+ * {@link HOME}. Undefined if this process runs from the sources.
+ */
 export function builtEntry(entry: string): string | undefined {
   return programFolder && join(programFolder, entry.replaceAll('/', '-').replace(/\.\w+$/, '.mjs'));
 }

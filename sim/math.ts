@@ -21,7 +21,7 @@ export const cbrt: (x: number) => number = stdCbrt;
 /** The cosine of an angle in radians. */
 export const cos: (x: number) => number = stdCos;
 
-/** 2 to the powers of -64 to 64. */
+/** A lookup table of the powers of two from 2^-64 to 2^64. */
 const POWERS_OF_TWO = Float64Array.from({ length: 129 }, (_, i) => stdPow(2, i - 64));
 
 /**

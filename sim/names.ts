@@ -1,6 +1,6 @@
 import { closest, distance } from 'fastest-levenshtein';
 
-/** Total order of names by UTF-16 unit: the same on every machine and in every locale. */
+/** Compares names by UTF-16 code unit, which gives the same order on every machine and in every locale. */
 export function byName(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
@@ -12,21 +12,21 @@ export function closestName(found: string, known: readonly string[]): string | u
   return distance(found, nearest) <= Math.max(2, found.length / 3) ? nearest : undefined;
 }
 
-/** `, did you mean 'web-day'?` for a misspelt name, else nothing. */
+/** Returns a suffix such as `, did you mean 'web-day'?` for a misspelt name, or '' if no known name is close. */
 export function didYouMean(found: string, known: readonly string[]): string {
   return suggestion(closestName(found, known));
 }
 
-/** The end of a message that suggests `name`, in that message's punctuation; empty without a name. */
+/** Formats the "did you mean" suffix of an error message with the given punctuation; '' if there is no name. */
 export function suggestion(name: string | undefined, separator = ',', quote = "'"): string {
   return name === undefined ? '' : `${separator} did you mean ${quote}${name}${quote}?`;
 }
 
 /**
- * The first piece of a text: the longest of `names` that stands there whole, or else all up to a separator. Names are
- * the user's own and may hold any separator, so they are matched before anything is split.
+ * Returns the first token of a text: the longest of `names` that is a whole token there, or else everything up to the
+ * first separator. Users' names may contain separators, so they are matched before the text is split.
  *
- * @param separators - Each of these characters ends a piece.
+ * @param separators - Each of these characters ends a token.
  */
 export function firstPiece(text: string, separators: string, names: readonly string[]): string {
   const isEnd = (at: number) => at === text.length || separators.includes(text.charAt(at));
@@ -49,8 +49,8 @@ export function splitNames(list: string, known: readonly string[] = []): string[
 }
 
 /**
- * The list that {@link splitNames} reads as these names. A doubled comma tells `a` and `b` from a name `a,b`, and is
- * also used if the other names are not known.
+ * Joins names into a list that {@link splitNames} can split again. The comma is doubled if `a` and `b` could be
+ * mistaken for a known name `a,b`, or if the known names are not given.
  */
 export function joinNames(names: readonly string[], known?: readonly string[]): string {
   const read = known && splitNames(names.join(), known);

@@ -6,10 +6,15 @@ import type { Plugin } from 'esbuild';
 import { ScratchFolder } from './files.ts';
 import { HOME, isPackaged, PACKAGED_PROGRAM } from './installation.ts';
 
-/** In a package: the sources of trials and of pages' scripts and styles, as pairs of path and text. */
+/**
+ * The file in which an installed package ships the sources that it bundles at run time: the code of trials, and the
+ * scripts and styles of report pages. It holds pairs of path and text.
+ */
 export const PACKED_SOURCES = join(PACKAGED_PROGRAM, 'sources.json');
 
-/** The math module is built with its libraries, which users do not install. The program and the sources share it. */
+/**
+ * The source and built paths of the math module, which is bundled with its libraries since users do not install them.
+ */
 export const MATH = { source: 'sim/math.ts', built: join(PACKAGED_PROGRAM, 'math.mjs') };
 
 let packed: ReadonlyMap<string, string> | undefined;
@@ -22,7 +27,7 @@ export async function readSource(file: string): Promise<string> {
   return text;
 }
 
-/** A folder with these sources. A package unpacks them for as long as this process runs. */
+/** Returns the root folder of evenkeel's sources. An installed package unpacks them into a temporary folder. */
 export function sourceFolder(): string {
   if (!isPackaged) return HOME;
   unpacked ??= unpack();
@@ -30,8 +35,9 @@ export function sourceFolder(): string {
 }
 
 /**
- * The options with which esbuild finds the packages that these sources import. Yarn's Plug'n'Play has no folders to
- * link: esbuild reads its manifest in the working folder, and that knows only the installed evenkeel as an importer.
+ * Returns the esbuild options that resolve the packages that evenkeel's sources import. Yarn's Plug'n'Play has no
+ * folders to link: esbuild reads Yarn's manifest in the working folder, which accepts only the installed evenkeel as an
+ * importer.
  */
 export function sourceResolution(plugins: readonly Plugin[]): { absWorkingDir: string; plugins: Plugin[] } {
   if (process.versions['pnp'] === undefined) return { absWorkingDir: sourceFolder(), plugins: [...plugins] };

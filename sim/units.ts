@@ -1,4 +1,4 @@
-/** Times, sizes and shares as text, in both directions. Inside the project a time is ms and a size is bytes. */
+/** Parses and formats times, sizes and percentages. Internally, times are in milliseconds and sizes in bytes. */
 
 export const SECOND_MS = 1_000;
 export const MINUTE_MS = 60_000;
@@ -22,19 +22,20 @@ export const TIME_WORDS: readonly string[] = [...MS_PER.keys()];
 const PREFIXES = 'kmgtp';
 const UNIT = /^(?:b|bytes?|([kmgtp])(i?b?))$/i;
 
-// What settings accept. Without flags, which JSON Schema lacks.
+// The formats that settings accept. The patterns use no regex flags, since JSON Schema has none.
 export const durationText = /^\d+(\.\d+)? ?([uµ]s|ms|s|sec|m|min|h|hr|d|days?)$/;
 export const byteSizeText = /^\d+(\.\d+)? ?([bB]ytes|BYTES|[bB]|[kmgtpKMGTP]([iI]?[bB])?)$/;
 const bitRateText = /^(\d+(?:\.\d+)?) ?([kmgtKMGT]?)(?:bps|[bB]its?(?:\/s|\/sec)?)$/;
 export const bandwidthText = new RegExp(`${byteSizeText.source.slice(0, -1)}(/s)?$|${bitRateText.source}`);
 
-/** Milliseconds in a unit; NaN for an unknown one. */
+/** Returns the number of milliseconds in a unit of time; NaN for an unknown unit. */
 export function msPer(unit: string): number {
   return MS_PER.get(unit.toLowerCase()) ?? Number.NaN;
 }
 
 /**
- * Bytes in a unit; NaN for an unknown one. `TiB` and the `T` of df count in 1,024s.
+ * Returns the number of bytes in a unit of size; NaN for an unknown unit. `TiB`, and a bare `T` as df prints it, are
+ * powers of 1,024.
  *
  * @param kilo - What `kB` means: 1,000 on a disk's label, 1,024 to some tools.
  */
@@ -52,35 +53,38 @@ export function splitSize(text: string): readonly [count: string, unit: string] 
   return [text.slice(0, at).trim(), text.slice(at)];
 }
 
-/** Milliseconds of `60s`, `1.5m`, `250ms`, `2h`, `1d`; undefined for any other text. */
+/** Parses a duration such as `60s`, `1.5m`, `250ms`, `2h` or `1d` into milliseconds; undefined for any other text. */
 export function parseDuration(text: string): number | undefined {
   const [count, unit] = splitSize(text);
   return durationText.test(text) ? Number(count) * msPer(unit) : undefined;
 }
 
-/** Bytes of `512b`, `64kb`, `64 KiB`, `64K`, `1.5mb`; undefined for any other text. To settings, 1 kb is 1 KiB. */
+/**
+ * Parses a size such as `512b`, `64kb`, `64 KiB`, `64K` or `1.5mb` into bytes; undefined for any other text. By
+ * default, as in settings, 1 kb is 1,024 bytes.
+ */
 export function parseByteSize(text: string, kilo: 1000 | 1024 = 1024): number | undefined {
   const [count, unit] = splitSize(text);
   return byteSizeText.test(text) ? Math.floor(Number(count) * bytesPer(unit, kilo)) : undefined;
 }
 
-/** Bytes a second of `25Gbps` or `10 Gbit/s`, which count bits in 1,000s; undefined for any other text. */
+/** Parses a decimal bit rate such as `25Gbps` or `10 Gbit/s` into bytes per second; undefined for any other text. */
 export function parseBitRate(text: string): number | undefined {
   const [, count, prefix] = bitRateText.exec(text) ?? [];
   return count === undefined ? undefined : Math.round((Number(count) * bytesPer(`${prefix}b`, 1000)) / 8);
 }
 
-/** Bytes a second of a bit rate, or of a size with or without `/s`. Even `10Gb` is a size, in bytes. */
+/** Parses a bit rate, or a size with or without `/s`, into bytes per second. `10Gb` counts as bytes, not bits. */
 export function parseBandwidth(text: string): number | undefined {
   return parseBitRate(text) ?? parseByteSize(text.replace(/\/s$/, ''));
 }
 
-/** The speed of a link as it is sold: `10 Gbit/s`. */
+/** Formats a bandwidth in bits, as network links are sold: `10 Gbit/s`. */
 export function formatBitRate(bytesPerS: number): string {
   return formatBytes(8 * bytesPerS).replace(/B$/, 'bit/s');
 }
 
-/** Says how a setting reads a bandwidth that looks like bits, such as `10Gb/s`; undefined for others. */
+/** Returns a hint that a bandwidth such as `10Gb/s` is read as bytes, not bits; undefined if it is unambiguous. */
 export function bytesReading(text: string): string | undefined {
   const [, bits] = /^([\d.]+ ?[MG]b)(\/s)?$/.exec(text) ?? [];
   const bytesPerS = parseBandwidth(text);
@@ -88,7 +92,7 @@ export function bytesReading(text: string): string | undefined {
   return `${text} is read as bytes, which is ${formatBitRate(bytesPerS)}; write ${bits}ps for bits`;
 }
 
-/** Says how a setting reads a size that is written as on a disk's label; undefined for others, such as `16mb`. */
+/** Returns a hint that a decimal-looking size such as `4TB` is read as binary; undefined for others, such as `16mb`. */
 export function binaryReading(text: string): string | undefined {
   const size = text.replace(/\/s$/, '');
   const [count, unit] = splitSize(size);
@@ -98,10 +102,13 @@ export function binaryReading(text: string): string | undefined {
   return `${size} is read as ${binary}, which is ${formatBytes(bytes)}`;
 }
 
-/** Printed for a figure without a sample; the page never shows NaN. */
+/** The text that is printed in place of NaN for a figure that has no sample. */
 export const NO_SAMPLE = 'no sample';
 
-/** To `digits` significant digits, without exponent or trailing zeros, with thin spaces between thousands. */
+/**
+ * Formats a number to `digits` significant digits, with no exponent or trailing zeros, and with thin spaces between
+ * thousands.
+ */
 export function formatNumber(value: number, digits = 3): string {
   if (!Number.isFinite(value)) return NO_SAMPLE;
   if (value === 0) return '0';
@@ -116,7 +123,7 @@ export function formatNumber(value: number, digits = 3): string {
   return `${value < 0 && Number(fixed) !== 0 ? '−' : ''}${grouped}${fraction === undefined ? '' : `.${fraction}`}`;
 }
 
-/** `12.3 MB`, as figures are printed; in 1,024s `64 KiB`, as settings are written. */
+/** Formats a size in decimal units, `12.3 MB`, as figures are printed, or in binary ones, `64 KiB`, as settings are. */
 export function formatBytes(bytes: number, kilo: 1000 | 1024 = 1000): string {
   if (!Number.isFinite(bytes)) return NO_SAMPLE;
   const units = kilo === 1000 ? ['B', 'kB', 'MB', 'GB', 'TB', 'PB'] : ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
@@ -126,11 +133,11 @@ export function formatBytes(bytes: number, kilo: 1000 | 1024 = 1000): string {
   return `${formatNumber(scaled)} ${units[step]}`;
 }
 
-/** A length or a point of virtual time, in the unit a person would say: `340 ms`, `63.2 s`, `14 min`, `3.1 h`. */
+/** Formats a duration or a point in time in a natural unit: `340 ms`, `63.2 s`, `14 min`, `3.1 h`. */
 export function formatMs(ms: number): string {
   if (!Number.isFinite(ms)) return NO_SAMPLE;
   const size = Math.abs(ms);
-  // What rounds to a second is one.
+  // A value that rounds to 1,000 ms is printed as 1 s.
   if (Math.round(size) < SECOND_MS) return `${formatNumber(ms)} ms`;
   if (size < 5 * MINUTE_MS) return `${formatNumber(ms / SECOND_MS)} s`;
   if (size < 2 * HOUR_MS) return `${formatNumber(ms / MINUTE_MS)} min`;
@@ -138,19 +145,19 @@ export function formatMs(ms: number): string {
   return `${formatNumber(ms / DAY_MS)} days`;
 }
 
-/** A time that somebody chose, without rounding it: `250 ms`, `61.25 s`, `5 min`. */
+/** Formats a configured time without visible rounding: `250 ms`, `61.25 s`, `5 min`. */
 export function formatExactMs(ms: number): string {
   if (ms < SECOND_MS && ms > 0) return `${Number(ms.toPrecision(4))} ms`;
   return ms >= 2 * MINUTE_MS && ms % MINUTE_MS === 0 ? `${ms / MINUTE_MS} min` : seconds(ms);
 }
 
-/** A size that somebody chose, without rounding it: `4 MB`, `16 MiB`, `1 234 567 B`. */
+/** Formats a configured size without rounding it: `4 MB`, `16 MiB`, `1 234 567 B`. */
 export function formatExactBytes(bytes: number): string {
   const texts = [formatBytes(bytes), formatBytes(bytes, 1024)];
   return texts.find((text) => parseByteSize(text, 1000) === bytes) ?? `${formatNumber(bytes, 16)} B`;
 }
 
-/** The shortest text that a setting reads as exactly this time or size: `90s`, `16mb`; else the plain number. */
+/** Formats a time or size as a setting's value, in the largest exact unit: `90s`, `16mb`, or else a plain number. */
 export function settingWord(value: number, kind: 'time' | 'size'): string {
   const [units, per] =
     kind === 'time'
@@ -160,17 +167,19 @@ export function settingWord(value: number, kind: 'time' | 'size'): string {
   return unit === undefined ? String(value) : `${value / per(unit)}${unit}`;
 }
 
-/** For times that the reader compares with each other: to the millisecond, `12.345 s`, or with fixed decimals. */
+/** Formats a time in seconds, so that times are easy to compare: to the millisecond, or with fixed `decimals`. */
 export function seconds(ms: number, decimals?: number): string {
   return `${decimals === undefined ? Math.round(ms) / SECOND_MS : (ms / SECOND_MS).toFixed(decimals)} s`;
 }
 
-/** The time of a call, rounded up to a microsecond so that `run --at` finds the call: `12.000413s`. */
+/**
+ * Formats the time of a call to an algorithm, rounded up to a microsecond so that `run --at` finds it: `12.000413s`.
+ */
 export function momentWord(ms: number, gap = ''): string {
   return `${Math.max(0, Math.ceil(1_000 * ms - 1e-4)) / 1e6}${gap}s`;
 }
 
-/** A share of one as text, to so many significant digits without trailing zeros, or with fixed decimals. */
+/** Formats a fraction as a percentage, to significant digits without trailing zeros, or with fixed decimals. */
 export function percent(
   share: number,
   precision: { readonly digits: number } | { readonly decimals: number } = { digits: 4 },

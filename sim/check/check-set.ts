@@ -3,14 +3,14 @@ import { ReplicaTruth } from '../record/cluster/replica-truth.ts';
 import { ReportedLosses } from '../record/cluster/reported-losses.ts';
 import type { Check } from './check.ts';
 import type { CheckerInput } from './checker-input.ts';
-import { DisruptionCheck } from './consensus/disruption.ts';
+import { LeaderDisruptionCheck } from './consensus/disruption.ts';
 import { ElectionsCheck } from './consensus/elections.ts';
 import { FencingCheck } from './consensus/fencing.ts';
 import { LeaseCheck } from './consensus/lease.ts';
 import { LogAgreementCheck } from './consensus/log-agreement.ts';
-import { OneContentCheck } from './consensus/one-content.ts';
-import { MapsByEpoch, OneMapCheck } from './consensus/one-map.ts';
-import { WatchCheck } from './consensus/watch.ts';
+import { SplitBrainCheck } from './consensus/one-content.ts';
+import { MapAgreementCheck, MapsByEpoch } from './consensus/one-map.ts';
+import { MapWatchCheck } from './consensus/watch.ts';
 import { ConservationCheck } from './conservation.ts';
 import { AvailabilityCheck } from './consistency/availability.ts';
 import { DurabilityCheck } from './consistency/durability.ts';
@@ -29,8 +29,8 @@ import { LeftoversCheck } from './redundancy/leftovers.ts';
 import { NeedlessCopiesCheck } from './redundancy/needless-copies.ts';
 import { PartitionBytes } from './redundancy/partition-bytes.ts';
 import { RebalanceProgressCheck } from './redundancy/rebalance-progress.ts';
-import { RestraintCheck } from './redundancy/restraint.ts';
-import { RevivalCheck } from './redundancy/revival.ts';
+import { MassFailureCheck } from './redundancy/restraint.ts';
+import { BlockResurrectionCheck } from './redundancy/revival.ts';
 import { ShardsCheck } from './redundancy/shards.ts';
 import { ZonesCheck } from './redundancy/zones.ts';
 
@@ -40,41 +40,44 @@ const MAP_WITHIN_MS = 15_000;
 const HYSTERESIS_MS = 10_000;
 
 /**
- * All checks of a run, and the state that several of them share. A new check is a field here, and a place in {@link
- * inOrder}.
+ * All checks of a run, and the state that several of them share. To add a check, give it a field here and list it in
+ * {@link inOrder}.
  */
 export class CheckSet {
   readonly stored: PartitionBytes;
   readonly model: KeyModel;
   readonly missing: MissingCopies;
   readonly deadline: ConvergenceDeadline;
-  /** Without silent damage: the store need repair only what it has found, and I11-found limits the search. */
+  /**
+   * The true state of all replicas, ignoring silent corruption: the store must repair only damage that it has found.
+   * The check I11-found limits how long finding it may take.
+   */
   readonly truth = new ReplicaTruth();
   readonly losses = new ReportedLosses();
   readonly maps = new MapsByEpoch();
 
   readonly availability = new AvailabilityCheck();
   readonly resurrection = new ResurrectionCheck();
-  readonly oneContent = new OneContentCheck();
+  readonly splitBrain = new SplitBrainCheck();
   readonly fencing = new FencingCheck();
-  readonly oneMap = new OneMapCheck(this.maps);
+  readonly mapAgreement = new MapAgreementCheck(this.maps);
   readonly log = new LogAgreementCheck();
   readonly elections = new ElectionsCheck();
-  readonly disruption = new DisruptionCheck();
+  readonly disruption = new LeaderDisruptionCheck();
   readonly capacity = new CapacityCheck();
   readonly zones = new ZonesCheck();
   readonly faultsFired = new FaultsFiredCheck();
   readonly conservation = new ConservationCheck();
   readonly durability: DurabilityCheck;
   readonly needlessCopies: NeedlessCopiesCheck;
-  readonly restraint: RestraintCheck;
+  readonly restraint: MassFailureCheck;
   readonly rebalance: RebalanceProgressCheck;
-  readonly revival: RevivalCheck;
+  readonly revival: BlockResurrectionCheck;
   readonly lastCopy: LastCopyCheck;
-  /** Only under an erasure code. */
+  /** The check of shards; undefined unless the cluster uses an erasure code. */
   readonly shards: ShardsCheck | undefined;
   readonly lease: LeaseCheck;
-  readonly watch: WatchCheck;
+  readonly watch: MapWatchCheck;
   readonly corruption: CorruptionCheck;
   readonly gateway: GatewayCheck;
   readonly convergence: ConvergenceCheck;
@@ -90,9 +93,9 @@ export class CheckSet {
     this.stored = new PartitionBytes(input.blocksOf, dataShards);
     this.lease = new LeaseCheck(input.trueMs);
     this.needlessCopies = new NeedlessCopiesCheck(this.stored, input.placementDisruption, input.followsPlacement);
-    this.restraint = new RestraintCheck(input.restraint);
+    this.restraint = new MassFailureCheck(input.restraint);
     this.gateway = new GatewayCheck(input.limits ?? {});
-    this.revival = new RevivalCheck(blocksOn);
+    this.revival = new BlockResurrectionCheck(blocksOn);
     this.lastCopy = new LastCopyCheck(blocksOn);
     const { model, truth, losses, availability, resurrection } = this;
     this.durability = new DurabilityCheck(model, truth, losses, availability, resurrection, this.missing, this.stored);
@@ -101,7 +104,7 @@ export class CheckSet {
       { hysteresisMs: input.hysteresisMs ?? HYSTERESIS_MS, holdMs: input.holdMs ?? 0 },
       input.targetBy,
     );
-    this.watch = new WatchCheck(input.mapWithinMs ?? MAP_WITHIN_MS);
+    this.watch = new MapWatchCheck(input.mapWithinMs ?? MAP_WITHIN_MS);
     this.corruption = new CorruptionCheck(input.foundWithinMs ?? (() => Number.POSITIVE_INFINITY));
     this.deadline = new ConvergenceDeadline(input);
     this.convergence = new ConvergenceCheck(truth, this.deadline);
@@ -109,7 +112,7 @@ export class CheckSet {
     this.operations = new OperationChecks({
       model,
       stored: this.stored,
-      oneContent: this.oneContent,
+      splitBrain: this.splitBrain,
       gateway: this.gateway,
       capacity: this.capacity,
       resurrection,
@@ -118,7 +121,7 @@ export class CheckSet {
     });
   }
 
-  /** In the order of the record. */
+  /** Returns all checks, in the order in which a run's record lists them. */
   inOrder(): readonly Check[] {
     const { session, linearizability, listing, integrity } = this.operations;
     return [
@@ -129,10 +132,10 @@ export class CheckSet {
       this.log,
       this.elections,
       this.disruption,
-      this.oneContent,
+      this.splitBrain,
       ...(this.shards === undefined ? [] : [this.shards]),
       this.fencing,
-      this.oneMap,
+      this.mapAgreement,
       this.convergence,
       this.zones,
       this.leftovers,
@@ -155,10 +158,10 @@ export class CheckSet {
   }
 }
 
-/** Building the checks is costly, and each variant of each scenario asks for their ids. */
+/** Caches the check ids: building the checks is costly, and every variant of every scenario asks for the ids. */
 let allIds: readonly string[] | undefined;
 
-/** Ids of all checks that a record may hold: those of a set, and the one that compares several runs. */
+/** Returns the ids of all checks that a record may hold, including I17, which compares repeated runs. */
 export function checkIds(): readonly string[] {
   const nowhere = { writeQuorum: 3, dataShards: 2, convergeWithinMs: 0, blocksOf: () => [] };
   allIds ??= [...new CheckSet(nowhere).inOrder().map(({ id }) => id), 'I17'];

@@ -4,29 +4,29 @@ import { seconds } from '../units.ts';
 
 /** An invariant that must hold in every run. */
 export abstract class Check {
-  /** As `README.md` lists it: "I1" to "I18", or a name. */
+  /** The check's id as the manual lists it: "I1" to "I18", perhaps with a suffix, or a name. */
   abstract readonly id: string;
   abstract readonly statement: string;
   /** A violated `correctness` check means wrong answers; `liveness`: right answers that come too late. */
   readonly kind: CheckResult['kind'] = 'correctness';
   protected readonly tally = new Tally(this);
 
-  /** The verdict so far. `originMs` is the scenario's time 0 on the checks' clock. */
+  /** Returns the verdict so far. `originMs` is the time on the checker's clock at which the scenario starts. */
   result(originMs?: number): CheckResult {
     return this.tally.result(...this.details(), originMs);
   }
 
-  /** The verdict's text if the check held, and if it was never evaluated. */
+  /** Returns two texts for the verdict: one for when the check held, and one for when it was never evaluated. */
   protected abstract details(): [held: string, notJudged: string];
 }
 
 /** Formats a time as "12.345 s" on the scenario's clock, whose origin is known only once the run has begun. */
-export type At = (ms: number) => string;
-export type Sentence = string | ((at: At) => string);
+export type TimeFormatter = (ms: number) => string;
+export type ViolationText = string | ((at: TimeFormatter) => string);
 
-/** The event that violates a check, to be found again when the run is repeated. */
+/** Identifies the event that violated a check, so that it can be found again when the run is repeated. */
 export interface Witness {
-  /** On the clock of the checks; null if it has no single time. */
+  /** The time of the event on the checker's clock; null if the violation has no single time. */
   readonly timeMs: number | null;
   readonly node?: NodeId | undefined;
   readonly key?: string | undefined;
@@ -34,11 +34,11 @@ export interface Witness {
 }
 
 export interface Violation {
-  readonly what: Sentence;
+  readonly what: ViolationText;
   readonly witness: Witness;
 }
 
-/** Violations that a verdict describes; the others are only counted. */
+/** A verdict describes this many violations, and only counts the rest. */
 const NAMED = 3;
 
 /** Counts evaluations and violations of one check, and writes its verdict. */
@@ -60,32 +60,30 @@ export class Tally {
     return this.#violations;
   }
 
-  /** The check was evaluated this many times, and held. */
+  /** Records that the check was evaluated this many times and held. */
   pass(times = 1): void {
     this.#evaluated += times;
   }
 
-  /**
-   * The check was evaluated, and violated. `what`: a sentence with time, place, what was found and what was accepted.
-   */
-  fail(what: Sentence, witness: Witness): void {
+  /** Records a violation. `what` states the time, the place, what was found and what was expected. */
+  fail(what: ViolationText, witness: Witness): void {
     this.#evaluated++;
     this.#violations++;
     if (this.#named.length < NAMED) this.#named.push({ what, witness });
   }
 
-  /** Like {@link fail}, with the time of the witness before the sentence. */
-  failAt(witness: Witness & { readonly timeMs: number }, what: Sentence): void {
+  /** Records a violation like {@link fail}, and prefixes its text with the time of the witness. */
+  failAt(witness: Witness & { readonly timeMs: number }, what: ViolationText): void {
     this.fail((at) => `${at(witness.timeMs)}: ${typeof what === 'string' ? what : what(at)}`, witness);
   }
 
-  /** `held`: the detail if there is no violation. A check that was never evaluated is not judged. */
+  /** Builds the verdict. Its text is `held` if there was no violation, or `notJudged` if nothing was evaluated. */
   result(held = '', notJudged = 'it was never evaluated', originMs = 0): CheckResult {
     const { id, statement, kind } = this.#check;
     const base = { id, statement, kind, evaluated: this.#evaluated };
     const [first] = this.#named;
     if (first !== undefined) {
-      const at: At = (ms) => seconds(ms - originMs);
+      const at: TimeFormatter = (ms) => seconds(ms - originMs);
       const named = this.#named.map(({ what }) => (typeof what === 'string' ? what : what(at)));
       const more = this.#violations - this.#named.length;
       const detail = named.join('; ') + (more > 0 ? `; and ${more} more` : '');
@@ -98,7 +96,7 @@ export class Tally {
   }
 }
 
-/** Maximum rate of a node's clock relative to true time. Its timeouts are shorter by this factor. */
+/** A node's clock runs at most this much faster than true time, which shortens its timeouts by the same factor. */
 export const MAX_CLOCK_DRIFT = 1.1;
 
 /** Tolerance for comparing times, which are differences of floats. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { ABC, crash, stage } from './testdata/check-stage.ts';
+import { ABC, checkerFixture, crash } from './testdata/checker-fixture.ts';
 
 describe('Checker', () => {
   it('judges nothing of a run without events', () => {
-    const results = [...stage().finish().values()];
+    const results = [...checkerFixture().finish().values()];
     expect(results.map(({ id }) => id)).toEqual([
       'I1',
       'I2',
@@ -38,7 +38,7 @@ describe('Checker', () => {
   });
 
   it('accepts a correct history', () => {
-    const { checker, put, get, remove, map, finish } = stage({
+    const { checker, put, get, remove, map, finish } = checkerFixture({
       diskOf: () => ({ usedBytes: 5, reservedBytes: 5, capacityBytes: 10 }),
     });
     map(0, 1, [ABC, ABC]);
@@ -69,20 +69,20 @@ describe('Checker', () => {
 
 describe('checks that need facts from the harness', () => {
   it('catches a disk that is more than full', () => {
-    const full = stage({ diskOf: () => ({ usedBytes: 11, reservedBytes: 0, capacityBytes: 10 }) });
+    const full = checkerFixture({ diskOf: () => ({ usedBytes: 11, reservedBytes: 0, capacityBytes: 10 }) });
     full.checker.disk('a', 100);
     expect(full.verdict('I10')).toBe('violated: 0.1 s: a holds 11 bytes; its capacity is 10');
   });
 
   it('catches counters that do not balance', () => {
-    expect(stage().verdict('I18', { balances: [{ what: 'messages sent = delivered', left: 3, right: 2 }] })).toBe(
-      'violated: messages sent = delivered: 3 against 2',
-    );
+    expect(
+      checkerFixture().verdict('I18', { balances: [{ what: 'messages sent = delivered', left: 3, right: 2 }] }),
+    ).toBe('violated: messages sent = delivered: 3 against 2');
   });
 
   it('catches faults that touched nothing or never started', () => {
     const idle = { ...crash, effects: 0 };
-    expect(stage().verdict('faults-fired', { faults: [idle], faultsPlanned: 2 })).toBe(
+    expect(checkerFixture().verdict('faults-fired', { faults: [idle], faultsPlanned: 2 })).toBe(
       'violated: "crash b at 20 s" touched nothing; 1 of 2 faults never started',
     );
   });

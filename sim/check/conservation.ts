@@ -2,16 +2,16 @@ import { Check } from './check.ts';
 
 /** Two sums of counters that must be equal, or of which the left one is at most the right one. */
 export interface Balance {
-  /** "messages sent = delivered + dropped + in flight" */
+  /** The equation in words, such as "messages sent = delivered + dropped + in flight". */
   readonly what: string;
   readonly left: number;
   readonly right: number;
   readonly atMost?: boolean;
-  /** Where they were counted, if that is one node. */
+  /** The node on which the counters were read; undefined if they cover more than one node. */
   readonly node?: string;
 }
 
-/** I18: the simulator neither loses nor invents messages, bytes and the like. */
+/** Checks invariant I18: the simulator neither loses nor invents messages, bytes and the like. */
 export class ConservationCheck extends Check {
   readonly id = 'I18';
   readonly statement = 'Every named counter balances: input equals output plus drops plus what is still in flight.';

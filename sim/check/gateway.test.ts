@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StoreEvent } from '../store/events.ts';
 import { mapOf } from './testdata/check-events.ts';
-import { ABC, crash, stage } from './testdata/check-stage.ts';
+import { ABC, checkerFixture, crash } from './testdata/checker-fixture.ts';
 
 describe('I15 gateways', () => {
   it('catches a pick that is not eligible, but allows for a map that was replaced lately', () => {
@@ -13,7 +13,7 @@ describe('I15 gateways', () => {
       latencyMs: 1,
       retry: false,
     });
-    const late = stage();
+    const late = checkerFixture();
     late.map(0, 1, [ABC, ABC]);
     late.map(10_000, 2, [['a', 'b', 'd'], ABC]);
     late.checker.onEvent('gateway-0', attempt('c'), 40_000);
@@ -29,7 +29,7 @@ describe('I15 gateways', () => {
     ['got its map from a follower first', 3, 'gateway-0', 'held'],
     ['never had that map', 1, 'gateway-1', 'violated'],
   ])('judges a gateway by its own map if it %s', (_, epoch, holder, expected) => {
-    const { checker, map, finish } = stage();
+    const { checker, map, finish } = checkerFixture();
     map(0, 2, [ABC, ABC]);
     checker.onEvent(holder, { kind: 'map-seen', epoch, via: 'refresh', map: mapOf(epoch, [['d'], ABC]) }, 1);
     const attempt = { backend: 'd', partition: 0, outcome: 'ok', latencyMs: 1, retry: false } as const;
@@ -39,10 +39,10 @@ describe('I15 gateways', () => {
 
   it('catches attempts and retries beyond their budget, and answers without request', () => {
     const limits = { clientAttempts: 3, retries: { ratio: 0.1, burst: 1 } };
-    const greedy = stage({ limits });
+    const greedy = checkerFixture({ limits });
     greedy.get(100, 0, 0, { attempts: 4 });
     expect(greedy.verdict('I15')).toBe('violated: 0.1 s: a get of k took 4 attempts; 3 are allowed');
-    const retrying = stage({ limits });
+    const retrying = checkerFixture({ limits });
     for (let i = 0; i < 22; i++) {
       const retry = i >= 20;
       retrying.checker.onEvent(
@@ -62,12 +62,14 @@ describe('I15 gateways', () => {
     expect(retrying.verdict('I15')).toBe(
       'violated: gateway-0 made 4 retries on 20 first attempts; its budget allows 3',
     );
-    expect(stage().verdict('I15', { sent: 10, answered: 11 })).toBe('violated: 11 answers came to 10 requests');
+    expect(checkerFixture().verdict('I15', { sent: 10, answered: 11 })).toBe(
+      'violated: 11 answers came to 10 requests',
+    );
   });
 
   it('gives a gateway its burst again after a restart', () => {
     const run = (restarts: boolean) => {
-      const { checker, finish } = stage({ limits: { retries: { ratio: 0.1, burst: 1 } } });
+      const { checker, finish } = checkerFixture({ limits: { retries: { ratio: 0.1, burst: 1 } } });
       const attempt = (retry: boolean) =>
         checker.onEvent(
           'gateway-0',
@@ -84,7 +86,7 @@ describe('I15 gateways', () => {
 
   it('refills the burst of a gateway after the time of its budget', () => {
     const run = (everyMs: number) => {
-      const { checker, finish } = stage({ limits: { retries: { ratio: 0, burst: 2, everyMs } } });
+      const { checker, finish } = checkerFixture({ limits: { retries: { ratio: 0, burst: 2, everyMs } } });
       for (const ms of [0, 1, 1_000, 1_001]) {
         const event = {
           kind: 'attempt',
@@ -103,7 +105,7 @@ describe('I15 gateways', () => {
 
   it('limits the attempts of a client in every case, but not its requests to metadata', () => {
     const run = (change: object) => {
-      const { checker, operation, finish } = stage({ limits: { clientAttempts: 3 } });
+      const { checker, operation, finish } = checkerFixture({ limits: { clientAttempts: 3 } });
       for (let term = 1; term <= 3; term++) {
         checker.onEvent('metadata-0', { kind: 'election', term, leader: 'metadata-0' }, term);
       }
@@ -116,7 +118,7 @@ describe('I15 gateways', () => {
 
   it('compares the counters of gateways with their events and limits', () => {
     const verdict = (counts: object) => {
-      const { checker, verdict } = stage({ limits: { gatewayAttempts: (owners) => 2 * owners } });
+      const { checker, verdict } = checkerFixture({ limits: { gatewayAttempts: (owners) => 2 * owners } });
       checker.onEvent('m', { kind: 'epoch', map: mapOf(1, [['a', 'b']]), why: '' }, 0);
       for (let i = 0; i < 5; i++) {
         const attempt = { kind: 'attempt', backend: 'a', partition: 0, outcome: 'ok', latencyMs: 1 } as const;

@@ -5,28 +5,28 @@ import type { OperationEvent } from '../record/operations.ts';
 import type { StoreEvent } from '../store/events.ts';
 import { Check } from './check.ts';
 
-/** A gateway ended one attempt at a data node. */
-export type Attempt = Extract<StoreEvent, { kind: 'attempt' }>;
+/** The event that a gateway finished one attempt to read from or write to a data node. */
+export type AttemptEvent = Extract<StoreEvent, { kind: 'attempt' }>;
 
 /** Counters of one gateway process at the end of a run. */
 export interface GatewayCounts {
   readonly node: NodeId;
-  /** Well-formed requests. */
+  /** The number of well-formed requests that the gateway received. */
   readonly requests: number;
-  /** Answers to them. */
+  /** The number of answers that the gateway sent to well-formed requests. */
   readonly answers: number;
-  /** Attempts at data nodes that have ended, and the retries among them. */
+  /** The number of finished attempts at data nodes, including retries. */
   readonly attempts: number;
   readonly retries: number;
 }
 
 export interface GatewayLimits {
-  /** Most attempts of a client at one block. Requests to metadata are retried until the deadline. */
+  /** Maximum number of attempts that a client makes per block. Metadata requests are retried until their deadline. */
   readonly clientAttempts?: number | undefined;
-  /** Most attempts of a gateway at data nodes per client request, for a partition with this many owners. */
+  /** Returns a gateway's maximum number of attempts per client request, for a partition with this many owners. */
   readonly gatewayAttempts?: ((owners: number) => number) | undefined;
   /**
-   * Retries of gateways: at most `ratio` of the first attempts, plus a `burst` per process, which refills `everyMs`.
+   * A gateway's retry budget: `ratio` of its first attempts, plus a `burst` per process that refills every `everyMs`.
    */
   readonly retries?: { readonly ratio: number; readonly burst: number; readonly everyMs?: number } | undefined;
 }
@@ -37,8 +37,8 @@ const MAX_MAPS = 64;
 const METADATA = '';
 
 /**
- * I15: gateways pick only eligible replicas, answer each request once, and keep their attempts within the budgets,
- * where limits are given.
+ * Checks invariant I15: gateways pick only eligible replicas, answer each request once, and keep their attempts within
+ * the budgets, where limits are given.
  */
 export class GatewayCheck extends Check {
   readonly id = 'I15';
@@ -46,8 +46,8 @@ export class GatewayCheck extends Check {
     'Each request is answered at most once, and a gateway picks only nodes that hold or receive the partition.';
   readonly #limits: GatewayLimits;
   /**
-   * The maps of metadata and of each gateway, newest last. A gateway may be cut off, or get a map from a follower
-   * first.
+   * The recent cluster maps of metadata and of each gateway, newest last. They may differ, since a gateway may be cut
+   * off, or get a map from a follower first.
    */
   readonly #maps = new Map<NodeId, { readonly map: ClusterMap; replacedMs: number }[]>();
   #newest: ClusterMap | undefined;
@@ -55,7 +55,7 @@ export class GatewayCheck extends Check {
     NodeId,
     { first: number; retries: number; afterMiss: number; processes: number; sinceMs: number; untilMs: number }
   >();
-  /** The most owners that a partition ever had. */
+  /** The largest number of owners that any partition has had. */
   #owners = 0;
 
   constructor(limits: GatewayLimits) {
@@ -63,7 +63,7 @@ export class GatewayCheck extends Check {
     this.#limits = limits;
   }
 
-  /** Requests that the traffic sent, and answers that it received: there must not be more answers than requests. */
+  /** Checks at the end of the run that there were no more answers than requests, and that budgets were kept. */
   close(sent: number, answered: number, gateways: readonly GatewayCounts[] = []): void {
     if (answered > sent)
       this.tally.fail(`${answered} answers came to ${sent} requests`, { timeMs: null, event: 'answer' });
@@ -73,7 +73,7 @@ export class GatewayCheck extends Check {
     if (budget === undefined) return;
     for (const [node, { first, retries: all, afterMiss, processes, sinceMs, untilMs }] of this.#attempts) {
       const retries = all - afterMiss;
-      // The budget accumulates up to the burst; without one, a single retry can still accumulate.
+      // The retry budget accumulates up to the burst size, or up to one retry if the burst is 0.
       const bursts = processes + Math.floor((untilMs - sinceMs) / (budget.everyMs ?? Number.POSITIVE_INFINITY));
       const most = Math.floor(budget.ratio * first + bursts * Math.max(1, budget.burst));
       if (retries > most)
@@ -86,7 +86,7 @@ export class GatewayCheck extends Check {
     }
   }
 
-  /** A gateway that restarts has its full burst. */
+  /** Grants a restarted gateway another full burst of retries. */
   onRestart(node: NodeId): void {
     const attempts = this.#attempts.get(node);
     if (attempts !== undefined) attempts.processes++;
@@ -96,7 +96,7 @@ export class GatewayCheck extends Check {
     return [`${this.tally.evaluated} attempts and answers`, 'no attempt was seen'];
   }
 
-  onAttempt(gateway: NodeId, event: Attempt, nowMs: number): void {
+  onAttempt(gateway: NodeId, event: AttemptEvent, nowMs: number): void {
     let attempts = this.#attempts.get(gateway);
     if (attempts === undefined) {
       attempts = { first: 0, retries: 0, afterMiss: 0, processes: 1, sinceMs: nowMs, untilMs: nowMs };
@@ -139,7 +139,7 @@ export class GatewayCheck extends Check {
     this.#newest = map;
   }
 
-  /** A process answers each request at most once, and its attempts at data nodes are within its limits. */
+  /** Checks that a gateway process sent no more answers than it had requests, and kept its limit of attempts. */
   #closeProcess({ node, requests, answers, attempts }: GatewayCounts): void {
     const witness = { timeMs: null, node, event: 'end of the run' };
     if (answers > requests) this.tally.fail(`${node} gave ${answers} answers to ${requests} requests`, witness);
@@ -152,7 +152,7 @@ export class GatewayCheck extends Check {
     );
   }
 
-  /** The counters of a node's processes must match the events that they reported. */
+  /** Checks that each gateway's counters of attempts and retries match the events that it reported. */
   #closeCounts(gateways: readonly GatewayCounts[]): void {
     for (const node of new Set(gateways.map((counts) => counts.node))) {
       const counted = { attempts: 0, retries: 0 };
@@ -171,7 +171,7 @@ export class GatewayCheck extends Check {
     }
   }
 
-  #heldLately(gateway: NodeId, { partition, backend }: Attempt, nowMs: number): boolean {
+  #heldLately(gateway: NodeId, { partition, backend }: AttemptEvent, nowMs: number): boolean {
     return [gateway, METADATA].some((holder) =>
       this.#maps
         .get(holder)

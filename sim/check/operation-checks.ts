@@ -1,12 +1,12 @@
 import type { NodeId } from '../host.ts';
 import type { OperationEvent } from '../record/operations.ts';
-import type { OneContentCheck } from './consensus/one-content.ts';
+import type { SplitBrainCheck } from './consensus/one-content.ts';
 import { IntegrityCheck } from './consistency/integrity.ts';
 import type { KeyModel } from './consistency/key-model.ts';
 import { LinearizabilityCheck, type LinearizabilityScope } from './consistency/linearizability-check.ts';
 import { ListingCheck } from './consistency/listing.ts';
 import type { ResurrectionCheck } from './consistency/resurrection.ts';
-import { SessionCheck } from './consistency/session.ts';
+import { SessionGuaranteesCheck } from './consistency/session.ts';
 import type { GatewayCheck } from './gateway.ts';
 import type { CapacityCheck } from './redundancy/capacity.ts';
 import type { PartitionBytes } from './redundancy/partition-bytes.ts';
@@ -14,7 +14,7 @@ import type { PartitionBytes } from './redundancy/partition-bytes.ts';
 interface OperationChecksInput {
   readonly model: KeyModel;
   readonly stored: PartitionBytes;
-  readonly oneContent: OneContentCheck;
+  readonly splitBrain: SplitBrainCheck;
   readonly gateway: GatewayCheck;
   readonly capacity: CapacityCheck;
   readonly resurrection: ResurrectionCheck;
@@ -24,11 +24,11 @@ interface OperationChecksInput {
 }
 
 /**
- * Passes each answer that a client got to every check that it concerns. It is the most frequent event, so the key is
- * looked up once, and a read of the newest version, as nearly all are, ends after a few comparisons.
+ * Passes each answer that a client got to every check that it concerns. Such answers are the most frequent event, so
+ * the key is looked up once, and a read of the newest version, as nearly all are, ends after a few comparisons.
  */
 export class OperationChecks {
-  readonly session = new SessionCheck();
+  readonly session = new SessionGuaranteesCheck();
   readonly integrity = new IntegrityCheck();
   readonly linearizability: LinearizabilityCheck | undefined;
   readonly listing: ListingCheck;
@@ -57,13 +57,13 @@ export class OperationChecks {
     }
   }
 
-  /** A version was stored without an operation. */
+  /** Records an object version that was loaded into the store directly, without a client operation. */
   preload(key: string, generation: number, checksum: number, sizeBytes: number): void {
     this.#input.model.preload(key, generation, checksum, sizeBytes);
     this.linearizability?.preload(key, generation, checksum);
   }
 
-  /** No more operations end; `unfinished` never did. */
+  /** Finishes the checks at the end of the run. `unfinished` counts the operations that never ended. */
   close(unfinished: number): void {
     this.session.close(unfinished);
     this.linearizability?.close(unfinished);
@@ -92,7 +92,7 @@ export class OperationChecks {
       resurrection.onSeen(event.key, event.generation, floor, event.op, nodeId, nowMs);
   }
 
-  /** A copy that completes an upload also deletes the parts, if it takes effect. */
+  /** Handles a copy as a write. A copy that completes a multipart upload also deletes the parts, if it takes effect. */
   #onCopy(event: OperationEvent, nodeId: NodeId, nowMs: number): void {
     this.#onWrite(event, nodeId, nowMs);
     if (event.generation === 0 && event.status !== 'unknown') return;
@@ -101,13 +101,13 @@ export class OperationChecks {
   }
 
   #onWrite(event: OperationEvent, nodeId: NodeId, nowMs: number): void {
-    const { model, stored, oneContent, capacity } = this.#input;
+    const { model, stored, splitBrain, capacity } = this.#input;
     const { op, key, status, generation, checksum } = event;
     const calledMs = nowMs - event.latencyMs;
     if (op === 'delete') capacity.onDelete(event, nodeId, nowMs);
     if (status === 'unknown' || generation > 0) stored.onWrite(key, nowMs);
     if (status === 'ok' && generation > 0) {
-      if (op === 'put') oneContent.onPut(event, nodeId, nowMs);
+      if (op === 'put') splitBrain.onPut(event, nodeId, nowMs);
       this.listing.onWrite(event, calledMs, nodeId, nowMs);
     }
     const history = model.of(key);

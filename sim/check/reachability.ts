@@ -3,12 +3,12 @@ import type { NodeId } from '../host.ts';
 import { type FaultRecord, GRAY_FAULTS } from '../record/schema.ts';
 
 /** The nodes without which the store cannot answer. */
-export interface Services {
+export interface ServiceNodes {
   readonly gateways: readonly NodeId[];
   readonly metadata: readonly NodeId[];
 }
 
-/** Faults that cut off a running process. */
+/** The kinds of network faults that cut a running process off from others. */
 const CUTS: ReadonlySet<string> = new Set([
   'isolate',
   'partition',
@@ -22,20 +22,20 @@ const CUTS: ReadonlySet<string> = new Set([
 const READ_ONLY: ReadonlySet<string> = new Set(['full-disk', 'sync-failure']);
 
 /**
- * The nodes that take part when a run is over: those that run and are not cut off by a fault without an end. Data on
- * the other nodes does not count as lost, and failures due to their absence are excused.
+ * Tells which nodes are reachable at the end of a run: those that are running and not permanently cut off. Data on the
+ * other nodes does not count as lost, and failures due to their absence are excused.
  */
 export class Reachability {
-  /** Unreachable nodes, and since when. */
+  /** Maps each unreachable node to the time at which it became unreachable. */
   readonly #lost = new Map<NodeId, number>();
   readonly #readOnly: ReadonlySet<NodeId>;
-  readonly #services: Services;
-  /** True if a permanent fault separates nodes that others can reach. */
+  readonly #services: ServiceNodes;
+  /** True if a permanent network partition separates some nodes from each other, beyond isolating single nodes. */
   readonly divided: boolean;
   /** Kind of a permanent fault that may fail or delay requests; undefined if there is none. */
   readonly hindrance: string | undefined;
 
-  constructor(stopped: ReadonlyMap<NodeId, number>, faults: readonly FaultRecord[], services: Services) {
+  constructor(stopped: ReadonlyMap<NodeId, number>, faults: readonly FaultRecord[], services: ServiceNodes) {
     const forGood = faults.filter(({ kind, endMs }) => endMs === null && CUTS.has(kind));
     const cutOff = forGood.flatMap(({ targets, startMs }) => targets.map((id) => [id, startMs] as const));
     for (const [id, sinceMs] of [...stopped, ...cutOff]) this.#lost.set(id, Math.min(sinceMs, this.lostMs(id)));
@@ -57,14 +57,14 @@ export class Reachability {
   }
 
   /**
-   * Whether metadata can decide anything. A member with a full disk votes for no entry, and without a majority of the
-   * others no lease is renewed. Then data nodes refuse requests, as they must, though all their data is there.
+   * Whether a majority of the metadata nodes is reachable and can write to disk. Without one, no log entry commits and
+   * no lease is renewed, so data nodes rightly refuse requests even though their data is intact.
    */
   get decides(): boolean {
     return this.#isMajority((id) => this.has(id) && !this.#readOnly.has(id));
   }
 
-  /** Why no key can be read; undefined if keys can. */
+  /** The reason why no key at all can be read; undefined if the store can serve reads. */
   get blocker(): string | undefined {
     if (!this.#services.gateways.some((id) => this.has(id))) return 'no gateway can be reached';
     if (!this.#isMajority((id) => this.has(id))) return 'no majority of metadata can be reached';
@@ -77,7 +77,7 @@ export class Reachability {
   }
 }
 
-/** A node that is being drained takes no replicas. */
+/** Returns an excuse if fewer nodes can take replicas than the replication factor needs. Draining nodes take none. */
 export function whyTooFewNodes({ nodes, replication }: ClusterMap, reach: Reachability): string | undefined {
   const { length } = nodes.filter(({ id, membership }) => ['active', 'joining'].includes(membership) && reach.has(id));
   return length < replication ? `${length} data nodes can take replicas, too few for ${replication}` : undefined;

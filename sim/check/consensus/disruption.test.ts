@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
 import { verdictLine } from '../testdata/check-events.ts';
-import { DisruptionCheck } from './disruption.ts';
+import { LeaderDisruptionCheck } from './disruption.ts';
 
 const MEMBERS = ['m1', 'm2', 'm3'];
 
@@ -11,7 +11,7 @@ function fault(kind: string, targets: string[], startMs: number, endMs: number |
 
 /** m1 led, and m2 leads from 20 s on. */
 function deposed(...faults: FaultRecord[]): string {
-  const check = new DisruptionCheck();
+  const check = new LeaderDisruptionCheck();
   check.onElection(1, 'm1', 1_000);
   check.onElection(2, 'm2', 20_000);
   check.close(MEMBERS, faults);
@@ -27,8 +27,8 @@ describe('I5 disruption', () => {
   });
 
   it.each([
-    ['that was struck', fault('pause', ['m1'], 18_000, 19_500)],
-    ['whose majority was struck', fault('delay', ['m2', 'm3'], 18_000, null)],
+    ['that a fault hit', fault('pause', ['m1'], 18_000, 19_500)],
+    ['whose majority a fault hit', fault('delay', ['m2', 'm3'], 18_000, null)],
     ['that hands over', fault('transfer-leader', ['m2'], 19_900, null)],
   ])('lets a leader go %s', (_why, its) => {
     expect(deposed(its)).toBe('held: 1 changes of leaders');
@@ -36,7 +36,7 @@ describe('I5 disruption', () => {
 
   it('goes by the faults from when the leader stepped down, however late the next one leads', () => {
     const judged = (steppedDownMs: number) => {
-      const check = new DisruptionCheck();
+      const check = new LeaderDisruptionCheck();
       check.onElection(1, 'm1', 1_000);
       check.onState('m1', 'leader', 1_000);
       check.onState('m2', 'follower', 1_000);
@@ -51,7 +51,7 @@ describe('I5 disruption', () => {
   });
 
   it('excuses a leader that crashed long before the group had a quorum again', () => {
-    const check = new DisruptionCheck();
+    const check = new LeaderDisruptionCheck();
     check.onElection(1, 'm1', 1_000);
     check.onEnded('m1', 5_000);
     check.onElection(2, 'm3', 20_000);
@@ -60,7 +60,7 @@ describe('I5 disruption', () => {
   });
 
   it('ignores the first leader, and late events', () => {
-    const check = new DisruptionCheck();
+    const check = new LeaderDisruptionCheck();
     check.onElection(3, 'm1', 1_000);
     check.onElection(2, 'm2', 2_000);
     check.close(MEMBERS, []);

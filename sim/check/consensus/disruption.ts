@@ -3,11 +3,11 @@ import type { FaultRecord } from '../../record/schema.ts';
 import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
 
-/** Maximum number of elections; they are judged at the end, when all faults are known. */
+/** Maximum number of elections that are kept to be judged at the end of the run, when all faults are known. */
 const MAX_ELECTIONS = 1_024;
-/** How long a fault counts after its end, while delayed messages arrive and queues drain. */
+/** A fault still excuses an election this long after its end, while delayed messages arrive and queues drain. */
 const AFTERMATH_MS = 5_000;
-/** Changes by operators: only a transfer of leadership concerns the metadata group. */
+/** The operator action that transfers leadership, and so excuses an election. */
 const HANDED_OVER = 'transfer-leader';
 const DATA_OPERATIONS: ReadonlySet<string> = new Set(['add-nodes', 'drain', 'leave', 'set-weight', 'pause-moves']);
 
@@ -15,17 +15,16 @@ interface Election {
   readonly term: number;
   readonly leader: NodeId;
   readonly before: NodeId;
-  /** When the previous leader was known to have stepped down, and when the next one was elected. */
+  /** The time at which the previous leader stepped down, or the time of the election if that is unknown. */
   readonly vacantMs: number;
   readonly atMs: number;
 }
 
 /**
- * I5, without disruption: a member that was cut off does not depose, on its return, a leader that has had its majority
- * all the time (Ongaro's thesis, 2014, §4.2.3 and §9.6: PreVote and CheckQuorum). A violation causes a pause, not wrong
- * answers.
+ * Checks that a Raft member that returns from a network partition does not depose a leader that never lost its majority
+ * (Ongaro's thesis, 2014, §4.2.3 and §9.6: PreVote and CheckQuorum). A violation causes a pause, not wrong answers.
  */
-export class DisruptionCheck extends Check {
+export class LeaderDisruptionCheck extends Check {
   readonly id = 'I5-disruption';
   readonly statement = 'The metadata leader is not deposed unless a fault recently struck it or its majority.';
   override readonly kind = 'liveness';
@@ -38,7 +37,7 @@ export class DisruptionCheck extends Check {
     if (node === this.#leader && role !== 'leader') this.#vacantMs ??= nowMs;
   }
 
-  /** A leader whose process ends reports no change of role. */
+  /** Treats the end of a process as stepping down, since a leader that crashes reports no change of role. */
   onEnded(node: NodeId, nowMs: number): void {
     this.onState(node, 'follower', nowMs);
   }
@@ -53,7 +52,7 @@ export class DisruptionCheck extends Check {
     this.#term = term;
   }
 
-  /** `members`: the metadata nodes. */
+  /** Judges all elections at the end of the run. `members` are the metadata nodes. */
   close(members: readonly NodeId[], faults: readonly FaultRecord[]): void {
     for (const election of this.#elections) {
       const { term, leader, before, vacantMs, atMs } = election;

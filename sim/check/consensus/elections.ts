@@ -2,31 +2,31 @@ import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { Check } from '../check.ts';
 
-/** A member of the metadata group changed its term, vote or role. */
+/** The event that a member of the metadata Raft group changed its term, vote or role. */
 export type RaftState = Extract<StoreEvent, { kind: 'raft-state' }>;
 
-/** A member carried out a change of the group's members. */
+/** The event that a member applied a change of the Raft group's membership. */
 export type RaftMembers = Extract<StoreEvent, { kind: 'raft-members' }>;
 
 /** Number of newest terms whose leaders are remembered. */
 const REMEMBERED = 4_096;
 
 /**
- * I5: election safety and leader completeness (Ongaro and Ousterhout 2014, figure 3), and the rules that they depend
- * on.
+ * Checks invariant I5: Raft's election safety and leader completeness (Ongaro and Ousterhout 2014, figure 3), and the
+ * rules that they depend on.
  */
 export class ElectionsCheck extends Check {
   readonly id = 'I5';
   readonly statement =
     'At most one leader a term; no member goes back in its term or votes twice in one, across restarts; a leader holds all committed entries, and changes the members one at a time.';
   readonly #leaders = new Map<number, NodeId>();
-  /** By the id with which they vote, which outlives their processes but not their disks. */
+  /** Each member's latest term and vote, keyed by its voter id, which survives a restart but not a lost disk. */
   readonly #members = new Map<NodeId, { term: number; vote: NodeId }>();
 
-  /** By leader: its term, and the end of its log when it carried out the last change of members. */
+  /** Each leader's term and last log index at the time when it last applied a membership change. */
   readonly #changes = new Map<NodeId, { term: number; lastIndex: number }>();
 
-  /** `committed`: the newest entry that any member has applied so far. */
+  /** Checks a member's new term, vote and role. `committed` is the newest entry that any member has applied. */
   onState(
     event: RaftState,
     node: NodeId,
@@ -49,7 +49,7 @@ export class ElectionsCheck extends Check {
     this.#members.set(member, { term, vote });
     if (role !== 'leader') return;
     this.onLeader(term, node, nowMs);
-    // Delayed votes may elect a leader of a term that is already over. It can commit nothing.
+    // Delayed votes may elect a leader for a term that is already over. Such a leader can commit nothing.
     if (term < committed.term) return;
     if (lastIndex >= committed.index && lastTerm >= committed.term) return this.tally.pass();
     this.tally.failAt(
@@ -59,9 +59,9 @@ export class ElectionsCheck extends Check {
   }
 
   /**
-   * A change of members was applied. A leader may append the next one only after that: otherwise both are open at once,
-   * and their majorities need not overlap (Ongaro's thesis, 2014, §4.1). Changes that were in its log when it was
-   * elected are ignored: former leaders may have applied each before the next.
+   * Checks that a leader appends a membership change only after it has applied the previous one. Otherwise both are
+   * pending at once, and their majorities need not overlap (Ongaro's thesis, 2014, §4.1). Changes that the leader
+   * inherited are ignored, since former leaders may have applied each before the next.
    */
   onMembers({ index, lastIndex, term, entryTerm }: RaftMembers, node: NodeId, nowMs: number): void {
     if (term === 0) return;
@@ -76,7 +76,7 @@ export class ElectionsCheck extends Check {
     );
   }
 
-  /** A node reports that it is the leader. */
+  /** Checks that a node that reports itself as leader is the only leader of its term. */
   onLeader(term: number, node: NodeId, nowMs: number): void {
     const other = this.#leaders.get(term);
     if (other === undefined) {

@@ -2,15 +2,15 @@ import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { Check } from '../check.ts';
 
-/** A data node made a write durable. */
+/** The event that a data node made a write durable. */
 export type BlockAccepted = Extract<StoreEvent, { kind: 'block-accepted' }>;
 
-/** I6, epochs: a writer with an old map is fenced off as soon as one with a newer map has written. */
+/** Checks epoch fencing: a replica rejects writers with an old map once a writer with a newer map has written to it. */
 export class FencingCheck extends Check {
   readonly id = 'I6-fencing';
   readonly statement =
     'No replica accepts a write under an older epoch after one under a newer epoch, nor under an epoch that it has not received.';
-  /** By node: the newest epoch of a write, by partition. */
+  /** The newest map epoch under which each node has accepted a write, by partition. */
   readonly #newest = new Map<NodeId, Map<number, number>>();
 
   onBlock({ id, partition, writerEpoch, nodeEpoch }: BlockAccepted, node: NodeId, nowMs: number): void {
@@ -32,7 +32,7 @@ export class FencingCheck extends Check {
     this.tally.failAt(witness, `${node} accepted block ${id} ${how}`);
   }
 
-  /** The disk is gone, and with it the replica that had accepted the writes. */
+  /** Forgets the epochs that a node has accepted, since its replicas were destroyed with its disk. */
   onDestroyed(node: NodeId): void {
     this.#newest.delete(node);
   }

@@ -4,19 +4,19 @@ import { Check } from '../check.ts';
 
 export type LeaseRevoked = Extract<StoreEvent, { kind: 'lease-revoked' }>;
 
-/** Times of a drifting clock are converted, and come back a little rounded. */
+/** Tolerance for the rounding error of converting times to and from a drifting clock. */
 const ROUNDING_MS = 0.001;
 
 /** A lease, as its holder sees it. */
 interface Holding {
-  /** Expiry on its holder's clock. The true time of that changes with the clock's rate. */
+  /** The lease's expiry on its holder's clock. The true time of expiry changes with that clock's rate. */
   untilLocalMs: number;
   incarnation: number;
 }
 
 /**
- * I13: while a node believes its lease to be valid, metadata must not believe that it has run out (Gray and Cheriton,
- * "Leases", 1989). The simulator knows true time, which neither of the two does.
+ * Checks invariant I13: while a node considers its lease valid, metadata must not consider it expired (Gray and
+ * Cheriton, "Leases", 1989). The check uses the simulator's true time, which neither side knows.
  */
 export class LeaseCheck extends Check {
   readonly id = 'I13';
@@ -25,10 +25,10 @@ export class LeaseCheck extends Check {
   readonly #trueMsOf: (node: NodeId, localMs: number) => number;
   readonly #held = new Map<NodeId, Holding>();
   #newestTerm = 0;
-  /** The last entry that a member applied when a later term had already begun. */
+  /** The most recent case of a member applying a log entry after a later term had already begun. */
   #appliedLate: { readonly member: NodeId; readonly term: number; readonly atMs: number } | undefined;
 
-  /** `trueMs`: converts a time on a node's clock to true time, at its current rate; clocks are exact by default. */
+  /** @param trueMs - Converts a time on a node's clock to true time; by default clocks do not drift. */
   constructor(trueMs: (node: NodeId, localMs: number) => number = (_, localMs) => localMs) {
     super();
     this.#trueMsOf = trueMs;
@@ -51,7 +51,7 @@ export class LeaseCheck extends Check {
     else holding.untilLocalMs = untilLocalMs;
   }
 
-  /** A member has applied an entry of this term, so all earlier leaders are deposed. */
+  /** Records that a member applied a log entry of this term, which proves that all earlier leaders are deposed. */
   onApplied(term: number, member: NodeId, nowMs: number): void {
     if (term < this.#newestTerm) this.#appliedLate = { member, term, atMs: nowMs };
     else this.#newestTerm = term;
@@ -72,7 +72,7 @@ export class LeaseCheck extends Check {
   }
 
   onRevoked({ node, incarnation, term }: LeaseRevoked, leader: NodeId, nowMs: number): void {
-    // A leader that hung applies late what it had committed. That revocation took effect before its successor led.
+    // A paused leader applies its committed entries late. Such a revocation took effect before its successor led.
     const late = this.#appliedLate;
     if (late?.member === leader && late.term === term && late.atMs === nowMs) return;
     const witness = { timeMs: nowMs, node, event: 'lease-revoked' };

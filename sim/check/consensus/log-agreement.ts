@@ -2,12 +2,15 @@ import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { Check } from '../check.ts';
 
-/** A member of the metadata group applied a committed entry. */
+/** The event that a member of the metadata Raft group applied a committed log entry. */
 export type RaftApplied = Extract<StoreEvent, { kind: 'raft-applied' }>;
 
-/** Number of newest entries that are all remembered. A power of two. */
+/** Size of the ring buffer that holds the newest log entries. It must be a power of two. */
 const WINDOW = 65_536;
-/** Of older entries every n-th is remembered; n doubles each time that there are {@link MAX_MARKS}. */
+/**
+ * Beyond the ring buffer, only every n-th entry is remembered. n starts here, and doubles whenever more than
+ * {@link MAX_MARKS} are kept.
+ */
 const FIRST_STRIDE = 256;
 const MAX_MARKS = 4_096;
 
@@ -18,9 +21,9 @@ interface Position {
 }
 
 /**
- * I4: state machine safety (Ongaro and Ousterhout, "In search of an understandable consensus algorithm", 2014, section
- * 5.4). Each entry's digest is folded into a running one, as in a hash chain. So members that agree once agree on
- * everything before, and the memory stays bounded.
+ * Checks invariant I4: Raft's state machine safety (Ongaro and Ousterhout, "In search of an understandable consensus
+ * algorithm", 2014, section 5.4). Each entry's digest is folded into a running one, as in a hash chain. So members that
+ * agree once agree on everything before, and the memory stays bounded.
  */
 export class LogAgreementCheck extends Check {
   readonly id = 'I4';
@@ -33,11 +36,11 @@ export class LogAgreementCheck extends Check {
   readonly #marks = new Map<number, number>();
   #stride = FIRST_STRIDE;
   readonly #positions = new Map<NodeId, Position>();
-  /** The newest entry that any member has applied. */
+  /** The index of the newest log entry that any member has applied. */
   #lastIndex = 0;
   #lastTerm = 0;
 
-  /** The newest entry that is surely committed. */
+  /** The index and term of the newest log entry that is known to be committed. */
   get committed(): { readonly index: number; readonly term: number } {
     return { index: this.#lastIndex, term: this.#lastTerm };
   }
@@ -76,7 +79,7 @@ export class LogAgreementCheck extends Check {
     this.tally.pass();
   }
 
-  /** A member installed a snapshot: it continues after `index`. */
+  /** Records that a member installed a snapshot, and will next apply the entry after `index`. */
   onSnapshot(node: NodeId, index: number): void {
     const position = this.#positions.get(node);
     // The member may have taken the snapshot itself, of entries that it has applied.
@@ -84,7 +87,7 @@ export class LogAgreementCheck extends Check {
     this.#positions.set(node, { index, chain: this.#chainAt(index) });
   }
 
-  /** A restarted process applies its log again from its snapshot on. */
+  /** Forgets a member's position, since a restarted process replays its log from its last snapshot. */
   onRestart(node: NodeId): void {
     this.#positions.delete(node);
   }
@@ -107,7 +110,7 @@ export class LogAgreementCheck extends Check {
 
   #append(index: number, term: number, digest: number, chain: number | undefined, node: NodeId, nowMs: number): void {
     const lastTerm = this.#lastTerm;
-    // After a snapshot of entries that no member was seen to apply, a new chain begins.
+    // The digest is unknown after a snapshot of entries that no member was seen to apply, so a new hash chain begins.
     const link = chain ?? fold(fold(0, term), digest);
     const position = this.#positions.get(node);
     if (position !== undefined) position.chain = link;
@@ -140,7 +143,7 @@ export class LogAgreementCheck extends Check {
   }
 }
 
-/** One step of a running digest, 32 bits: FNV-1a by words with a final mix. */
+/** Mixes a value into a running 32-bit digest, using word-wise FNV-1a with a final mix. */
 function fold(digest: number, value: number): number {
   let hash = Math.imul(digest ^ (value | 0), 0x01000193) ^ Math.imul(Math.floor(value / 4_294_967_296), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 15), 0x735a2d97);

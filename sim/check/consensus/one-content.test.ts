@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { stage } from '../testdata/check-stage.ts';
+import { checkerFixture } from '../testdata/checker-fixture.ts';
 
 describe('I6 one content', () => {
   it('catches one generation for two writes', () => {
-    const { put, verdict } = stage();
+    const { put, verdict } = checkerFixture();
     put(100, 7, 11, { key: 'a' });
     put(200, 7, 12, { key: 'b' });
     expect(verdict('I6')).toContain(
@@ -12,7 +12,7 @@ describe('I6 one content', () => {
   });
 
   it('does not count a failed condition as a write', () => {
-    const { put, finish } = stage();
+    const { put, finish } = checkerFixture();
     put(100, 7, 11);
     put(200, 0, 0);
     put(300, 0, 0, { key: 'other' });

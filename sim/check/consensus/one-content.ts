@@ -3,21 +3,21 @@ import type { OperationEvent } from '../../record/operations.ts';
 import { Check } from '../check.ts';
 import type { BlockAccepted } from './fencing.ts';
 
-/** Number of newest generations and blocks that are remembered. A power of two. */
+/** The number of recent generations, and of recent blocks, that are remembered. It must be a power of two. */
 const REMEMBERED = 8_192;
 
 /**
- * I6, contents: with two leaders that both commit, two writes would get the same generation, and one block two
- * contents.
+ * Detects split brain (invariant I6): if two leaders both committed, two writes would get the same generation, and one
+ * block would have two contents.
  */
-export class OneContentCheck extends Check {
+export class SplitBrainCheck extends Check {
   readonly id = 'I6';
   readonly statement = 'No generation is given to two writes, and no block has two contents under one generation.';
-  /** The write of each generation, at the slot of its remainder. */
+  /** A ring buffer of recent writes, indexed by generation modulo its size. */
   readonly #generations = new Float64Array(REMEMBERED);
   readonly #checksums = new Float64Array(REMEMBERED);
   readonly #keys: string[] = new Array<string>(REMEMBERED).fill('');
-  /** Blocks by their hash; a block replaces the one in its slot. */
+  /** A direct-mapped cache of recent blocks, indexed by the hash of the block id. */
   readonly #blockIds: string[] = new Array<string>(REMEMBERED).fill('');
   readonly #blockGenerations = new Float64Array(REMEMBERED);
   readonly #blockChecksums = new Float64Array(REMEMBERED);
@@ -38,7 +38,7 @@ export class OneContentCheck extends Check {
     );
   }
 
-  /** A replica of a block was made durable. */
+  /** Checks that a newly stored replica of a block has the same checksum as the previous one. */
   onBlock({ id, partition, generation, checksum }: BlockAccepted, node: NodeId, nowMs: number): void {
     const slot = slotOf(id);
     const same = this.#blockIds[slot] === id && this.#blockGenerations[slot] === generation;
@@ -58,7 +58,7 @@ export class OneContentCheck extends Check {
   }
 }
 
-/** FNV-1a. */
+/** Maps a block id to its cache slot with the FNV-1a hash. */
 function slotOf(id: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < id.length; i++) hash = Math.imul(hash ^ id.charCodeAt(i), 0x01000193);

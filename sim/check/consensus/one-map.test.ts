@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { mapOf } from '../testdata/check-events.ts';
-import { ABC, stage } from '../testdata/check-stage.ts';
+import { ABC, checkerFixture } from '../testdata/checker-fixture.ts';
 
 describe('I7 one map', () => {
   it('catches two maps of one epoch', () => {
-    const { map, verdict } = stage();
+    const { map, verdict } = checkerFixture();
     map(100, 1, [ABC, ABC]);
     map(200, 1, [ABC, ['a', 'b', 'd']], 'metadata-1');
     expect(verdict('I7')).toContain('metadata-1 installed a map for epoch 1 that differs');
   });
 
   it('catches epochs that go back, but not after a restart', () => {
-    const back = stage();
+    const back = checkerFixture();
     back.map(100, 2, [ABC, ABC]);
     back.map(200, 1, [ABC, ABC]);
     expect(back.verdict('I7')).toBe('violated: 0.2 s: metadata-0 went back from epoch 2 to 1');
-    const restarted = stage();
+    const restarted = checkerFixture();
     restarted.map(100, 2, [ABC, ABC]);
     restarted.checker.nodeState('metadata-0', 'down', 150);
     restarted.map(200, 1, [ABC, ABC]);
@@ -23,7 +23,7 @@ describe('I7 one map', () => {
   });
 
   it('catches a process that installs a map other than that of its epoch', () => {
-    const { checker, finish } = stage();
+    const { checker, finish } = checkerFixture();
     checker.onEvent('m', { kind: 'epoch', map: mapOf(4, [['a', 'b']]), why: '' }, 0);
     const seen = (node: string, map: ReturnType<typeof mapOf>) =>
       checker.onEvent(node, { kind: 'map-seen', epoch: 4, via: 'push', map }, 1);

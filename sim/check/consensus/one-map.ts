@@ -4,8 +4,11 @@ import { changedPartitions } from '../../algorithms/map-changes.ts';
 import type { NodeId } from '../../host.ts';
 import { Check } from '../check.ts';
 
-/** I7: an epoch names one map, and epochs only rise on each node that installs them. I14 covers other processes. */
-export class OneMapCheck extends Check {
+/**
+ * Checks invariant I7: each epoch has exactly one cluster map, and no metadata node goes back to an older epoch. I14
+ * covers the other processes.
+ */
+export class MapAgreementCheck extends Check {
   readonly id = 'I7';
   readonly statement =
     'Each epoch has one cluster map wherever it is installed, and no node goes back to an older epoch.';
@@ -34,7 +37,7 @@ export class OneMapCheck extends Check {
     );
   }
 
-  /** A restarted process may read its log from the beginning. */
+  /** Forgets a node's last epoch, since a restarted process may replay its log from the beginning. */
   onRestart(node: NodeId): void {
     this.#seen.delete(node);
   }
@@ -44,16 +47,16 @@ export class OneMapCheck extends Check {
   }
 }
 
-/** Epochs whose maps are remembered. */
+/** The number of recent epochs whose maps are remembered. */
 const REMEMBERED = 256;
 
-/** Maps never change, and all processes share the same object, so each is digested once. */
+/** Caches each map's digest. Maps are immutable and all processes share the same object, so one digest suffices. */
 const digests = new WeakMap<ClusterMap, string>();
 
-/** The map of each epoch: the first that any process has shown under its number. */
+/** Remembers the first cluster map that was seen for each epoch, to compare later ones with it. */
 export class MapsByEpoch {
   readonly #digests = new Map<number, string>();
-  /** The entries that were digested last, and the XOR of their hashes under two seeds. */
+  /** The partition entries of the last digested map. `#hashes` is the XOR of their hashes, under two seeds. */
   #entries: readonly PartitionEntry[] = [];
   #hashes = [0, 0];
 
@@ -86,7 +89,7 @@ export class MapsByEpoch {
   }
 }
 
-/** In a fixed order: maps from a snapshot have their fields in another order. */
+/** Serialises a map's nodes with a fixed field order, since maps restored from a snapshot order fields differently. */
 function textOfNodes({ replication, nodes }: ClusterMap): string {
   const places = nodes.map(({ id, zone, rack, host, weight, liveness, membership, gray, fullness }) =>
     [id, zone, rack, host, weight, liveness, membership, gray, fullness].join(),

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
 import { verdictLine } from '../testdata/check-events.ts';
-import { WatchCheck } from './watch.ts';
+import { MapWatchCheck } from './watch.ts';
 
 const cut: FaultRecord = { kind: 'isolate', line: '', targets: ['g'], startMs: 5_000, endMs: 30_000, effects: 1 };
 
 /** Epochs 1 to 4, a second apart; maps must be seen within 10 s. */
 function stage() {
-  const check = new WatchCheck(10_000);
+  const check = new MapWatchCheck(10_000);
   for (let epoch = 1; epoch <= 4; epoch++) check.onInstalled(epoch, 1_000 * epoch);
   const verdict = (faults: readonly FaultRecord[] = [], nowMs = 60_000) => {
     check.close(faults, nowMs);
@@ -59,10 +59,10 @@ describe('I14 watches', () => {
   });
 
   it('excuses processes under a fault, stopped ones, and those that had no time', () => {
-    const struck = stage();
-    struck.check.onSeen('g', 3, 3_100);
-    struck.check.onSeen('g', 4, 31_000);
-    expect(struck.verdict([cut])).toContain('held');
+    const cutOff = stage();
+    cutOff.check.onSeen('g', 3, 3_100);
+    cutOff.check.onSeen('g', 4, 31_000);
+    expect(cutOff.verdict([cut])).toContain('held');
     const operated = stage();
     operated.check.onSeen('g', 3, 3_100);
     operated.check.onSeen('g', 4, 31_000);

@@ -3,12 +3,12 @@ import type { FaultRecord } from '../../record/schema.ts';
 import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
 
-/** Epochs whose time is remembered. */
+/** The number of recent epochs whose time of installation is remembered. */
 const REMEMBERED = 4_096;
-/** Maximum number of delays; they are judged at the end, when all faults are known. */
+/** Maximum number of late map deliveries that are kept to be judged at the end, when all faults are known. */
 const MAX_DELAYS = 1_024;
 
-/** Operations of operators, which excuse no delay. */
+/** The kinds of faults that are planned operator actions, and so do not excuse a late map. */
 const OPERATIONS: ReadonlySet<string> = new Set([
   'add-nodes',
   'drain',
@@ -26,36 +26,36 @@ interface Delay {
   readonly node: NodeId;
   readonly epoch: number;
   readonly installedMs: number;
-  /** Infinity: never. */
+  /** The time at which the process received the epoch; infinity if it never did. */
   readonly seenMs: number;
 }
 
 interface Watcher {
-  /** The newest map that this process has; 0 for none. */
+  /** The epoch of the newest map that this process has; 0 if it has none. */
   epoch: number;
-  /** The newest map that any process of this node ever had. */
+  /** The newest epoch that this node has ever had, across restarts. */
   newest: number;
   running: boolean;
-  /** Since when it runs without interruption. */
+  /** The time since which the process has run without interruption. */
   sinceMs: number;
 }
 
 /**
- * I14: the guarantees of a watch on the cluster map, as in etcd: events are ordered, unique and reliable (only events
- * that a later one supersedes are skipped), atomic (each is the whole map of its epoch), and the watch resumes where it
- * was after a restart.
+ * Checks invariant I14, the guarantees of a watch on the cluster map, as in etcd: events are ordered, unique and
+ * reliable (only events that a later one supersedes are skipped), atomic (each is the whole map of its epoch), and the
+ * watch resumes where it was after a restart.
  */
-export class WatchCheck extends Check {
+export class MapWatchCheck extends Check {
   readonly id = 'I14';
   readonly statement: string;
   readonly #withinMs: number;
   readonly #watchers = new Map<NodeId, Watcher>();
-  /** When epochs were installed, by epoch, oldest first. */
+  /** Maps each epoch to the time at which metadata installed it, oldest first. */
   readonly #installed = new Map<number, number>();
   readonly #delays: Delay[] = [];
   #newest = 0;
 
-  /** `withinMs`: how long a running process that can be reached may go without a newer map. */
+  /** @param withinMs - How long a running, reachable process may take to receive a new map. */
   constructor(withinMs: number) {
     super();
     this.#withinMs = withinMs;
@@ -66,11 +66,11 @@ export class WatchCheck extends Check {
     if (epoch <= this.#newest) return;
     this.#newest = epoch;
     this.#installed.set(epoch, nowMs);
-    // Epochs are consecutive.
+    // Epochs are consecutive, so this drops the oldest one.
     this.#installed.delete(epoch - REMEMBERED);
   }
 
-  /** `isWhole`: it installed exactly the map of that epoch. */
+  /** Checks a map that a process received. `isWhole` says whether it equals metadata's map of that epoch. */
   onSeen(node: NodeId, epoch: number, nowMs: number, isWhole = true): void {
     const watcher = this.#watcherOf(node);
     const witness = { timeMs: nowMs, node, event: 'map-seen' };
@@ -89,7 +89,7 @@ export class WatchCheck extends Check {
     watcher.newest = Math.max(newest, epoch);
   }
 
-  /** A process started, resumed, was paused or ended; after an end the next one has no map. */
+  /** Records that a process started, resumed, was paused or ended. A restarted process begins without a map. */
   onProcess(node: NodeId, state: 'up' | 'paused' | 'down' | 'absent', nowMs: number): void {
     const watcher = this.#watchers.get(node);
     if (watcher === undefined) return;
@@ -98,20 +98,20 @@ export class WatchCheck extends Check {
     if (state === 'down' || state === 'absent') watcher.epoch = 0;
   }
 
-  /** A map that came late is excused if a fault struck the process at the time. */
+  /** Judges the late map deliveries. A delay is excused if any fault was active during it or shortly before. */
   close(faults: readonly FaultRecord[], nowMs: number): void {
     for (const [node, watcher] of this.#watchers) {
       if (watcher.running && watcher.epoch > 0 && watcher.epoch < this.#newest)
         this.#noteDelay(node, watcher, nowMs, true);
     }
     for (const { node, epoch, installedMs, seenMs } of this.#delays) {
-      const struck = faults.some(
+      const isExcused = faults.some(
         ({ kind, startMs, endMs }) =>
           !OPERATIONS.has(kind) &&
           startMs <= seenMs &&
           (endMs ?? Number.POSITIVE_INFINITY) + this.#withinMs >= installedMs,
       );
-      if (struck) continue;
+      if (isExcused) continue;
       const seen = seenMs === Number.POSITIVE_INFINITY ? 'never' : `only ${seconds(seenMs - installedMs)} later`;
       this.tally.failAt(
         { timeMs: installedMs, node, event: 'epoch' },
@@ -133,7 +133,7 @@ export class WatchCheck extends Check {
     return watcher;
   }
 
-  /** Notes a delay if the first epoch that the process had not seen is too old. */
+  /** Records a late delivery if the first epoch that the process has not seen was installed too long ago. */
   #noteDelay(node: NodeId, { epoch, sinceMs }: Watcher, nowMs: number, never = false): void {
     const installedMs = this.#installed.get(epoch + 1);
     if (installedMs === undefined || this.#delays.length >= MAX_DELAYS) return;

@@ -1,6 +1,6 @@
 import { Check } from '../check.ts';
 
-/** I8, requests: after the faults the store answers again. */
+/** Checks that the store answers reads again once the faults are over (part of invariant I8). */
 export class AvailabilityCheck extends Check {
   readonly id = 'I8-answers';
   readonly statement =
@@ -13,7 +13,7 @@ export class AvailabilityCheck extends Check {
     this.tally.pass();
   }
 
-  /** `why`: the obstacle, undefined if there was none. */
+  /** Records a read that got no answer. That is a violation unless `why` names something that blocked the read. */
   unanswered(key: string, error: string, why: string | undefined): void {
     if (why === undefined)
       this.tally.fail(`a read of ${key} got no answer (${error})`, { timeMs: null, key, event: 'read-back' });

@@ -4,18 +4,19 @@
  */
 export interface Configuration<State> {
   readonly state: State;
-  /** The model's key of the state. */
+  /** A string that identifies the state, from the model's `keyOf`. */
   readonly stateKey: string;
-  /** Operations that will return and have taken effect. */
+  /** A bit mask of the operations that have taken effect and have yet to return. */
   readonly taken: bigint;
-  /** Operations of unknown outcome that are assumed to have taken effect. */
+  /** A bit mask of the operations of unknown outcome that are assumed to have taken effect. */
   readonly spent: bigint;
 }
 
 /**
- * The cache of Lowe ("Testing for linearizability", 2017), sharpened: of two configurations that differ only in
- * operations of unknown outcome, the one that spent fewer allows all that the other does, so only minimal ones are
- * kept. Without this a history with n such operations can have 2^n redundant configurations.
+ * The set of visited search configurations (Lowe, "Testing for linearizability", 2017), with dominance pruning. If two
+ * configurations differ only in the operations of unknown outcome that they used, and one used a subset of the other's,
+ * only that one is kept: it allows all that the other does. Without pruning, a history with n such operations can have
+ * 2^n redundant configurations.
  */
 export class ConfigurationSet<State> {
   readonly #bySituation = new Map<string, Configuration<State>[]>();
@@ -25,7 +26,7 @@ export class ConfigurationSet<State> {
     return this.#size;
   }
 
-  /** False if it, or a better one, is there already. */
+  /** Adds a configuration. Returns false if the set already holds it, or one that dominates it. */
   add(configuration: Configuration<State>): boolean {
     const { stateKey, taken, spent } = configuration;
     const situation = taken === 0n ? stateKey : `${stateKey}\n${taken.toString(36)}`;
@@ -43,7 +44,7 @@ export class ConfigurationSet<State> {
     return true;
   }
 
-  /** In the order in which their situations were met. */
+  /** Returns all configurations, grouped by state and `taken` mask, in the order in which each group was added. */
   all(): Configuration<State>[] {
     return [...this.#bySituation.values()].flat();
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { ABC, crash, stage } from '../testdata/check-stage.ts';
+import { ABC, checkerFixture, crash } from '../testdata/checker-fixture.ts';
 
 describe('I1 durability', () => {
   it('catches an acknowledged version that is missing, unreadable, older, or other than what was written', () => {
@@ -17,7 +17,7 @@ describe('I1 durability', () => {
         'k, generation 6, has content that was never written; last acknowledged: generation 5',
       ],
     ] as const) {
-      const { checker, put, verdict } = stage();
+      const { checker, put, verdict } = checkerFixture();
       put(100, 4, 14);
       put(200, 5, 15);
       checker.verifyReadBack('k', found);
@@ -30,14 +30,14 @@ describe('I1 durability', () => {
     [{ generation: 0, checksum: 0 }, /^violated: k is missing/],
     [{ generation: 4, checksum: 99 }, /^violated: .* content that was never written/],
   ])('judges an empty object that is read back as %j', (found, expected) => {
-    const { checker, put, verdict } = stage();
+    const { checker, put, verdict } = checkerFixture();
     put(100, 4, 0, { sizeBytes: 0 });
     checker.verifyReadBack('k', found);
     expect(verdict('I1')).toMatch(expected);
   });
 
   it('accepts what a write of unknown outcome may have done, and catches a deleted key that came back', () => {
-    const { checker, put, remove, verdict } = stage();
+    const { checker, put, remove, verdict } = checkerFixture();
     put(100, 1, 11, { key: 'a' });
     put(200, 0, 12, { key: 'a', status: 'unknown' });
     checker.verifyReadBack('a', { generation: 2, checksum: 12 });
@@ -57,7 +57,7 @@ describe('I1 durability', () => {
       { destroyed: ['a', 'b'], reported: false, expected: 'violated' },
       { destroyed: ['a', 'b'], reported: true, expected: 'held' },
     ]) {
-      const { checker, put, map, finish } = stage();
+      const { checker, put, map, finish } = checkerFixture();
       map(0, 1, [ABC, ABC]);
       put(100, 1, 11);
       for (const node of destroyed) checker.diskDestroyed(node, 200);
@@ -71,7 +71,7 @@ describe('I1 durability', () => {
     [false, 'held'],
     [true, 'violated'],
   ])('believes that a destroyed replica is restored only if its node has registered: %s', (registered, expected) => {
-    const { checker, put, map, finish } = stage();
+    const { checker, put, map, finish } = checkerFixture();
     map(0, 1, [ABC, ABC]);
     put(100, 1, 11);
     checker.diskDestroyed('a', 200);
@@ -87,7 +87,7 @@ describe('I1 durability', () => {
     ['before the wiped disk is restored', 220, 'held'],
     ['afterwards', 400, 'violated'],
   ])('adds a node that dies %s to that disk', (_, deadMs, expected) => {
-    const { checker, put, map, finish } = stage();
+    const { checker, put, map, finish } = checkerFixture();
     map(0, 1, [ABC, ABC]);
     put(100, 1, 11);
     checker.diskDestroyed('a', 200);
@@ -106,7 +106,9 @@ describe('I1 durability', () => {
     ['the only copy that the store kept', { id: 'k', damaged: ['a'], spared: [] }, 'violated'],
   ])('judges an unreadable key after rot in %s, whatever the store reports', (_, { id, damaged, spared }, expected) => {
     const block = { partition: 1, id, damaged: new Set(damaged), spared: new Set(spared) };
-    const { checker, put, map, finish } = stage({ damage: { failingDisks: new Map(), blocksIn: () => [block] } });
+    const { checker, put, map, finish } = checkerFixture({
+      damage: { failingDisks: new Map(), blocksIn: () => [block] },
+    });
     map(0, 1, [ABC, ABC]);
     put(100, 1, 11);
     for (const node of ABC)
@@ -122,7 +124,7 @@ describe('I1 durability', () => {
     ['always', false, 'violated'],
   ] as const)('counts replaced disks only if they never read again: %s, mended: %s', (failure, readAgain, expected) => {
     const failingDisks = new Map(['a', 'b'].map((id) => [id, failure]));
-    const { checker, put, map, finish } = stage({ damage: { failingDisks, blocksIn: () => [] } });
+    const { checker, put, map, finish } = checkerFixture({ damage: { failingDisks, blocksIn: () => [] } });
     map(0, 1, [ABC, ABC]);
     put(100, 1, 11);
     map(200, 2, [ABC, ['b', 'c', 'd']]);
@@ -136,7 +138,7 @@ describe('I1 durability', () => {
     [true, 'violated'],
   ])('puts a failed read down to failing disks, unless the store has given the block up: %s', (isGivenUp, expected) => {
     const failingDisks = new Map(ABC.map((id) => [id, 'always'] as const));
-    const { checker, put, map, finish } = stage({ damage: { failingDisks, blocksIn: () => [] } });
+    const { checker, put, map, finish } = checkerFixture({ damage: { failingDisks, blocksIn: () => [] } });
     map(0, 1, [ABC, ABC]);
     put(100, 1, 11);
     if (isGivenUp) checker.onEvent('metadata-0', { kind: 'lost', id: 'k', partition: 1 }, 300);
@@ -149,7 +151,7 @@ describe('I1 durability', () => {
       ['copy', 'held'],
       ['put', 'violated'],
     ] as const) {
-      const { checker, put, map, finish } = stage({
+      const { checker, put, map, finish } = checkerFixture({
         blocksOf: () => [{ id: 'x', partition: op === 'copy' ? 1 : 0, sizeBytes: 1 }],
       });
       map(0, 1, [ABC, ABC]);
@@ -166,7 +168,7 @@ describe('I1 durability', () => {
       [[0, 1], 'held'],
       [[0], 'violated'],
     ] as const) {
-      const { checker, put, map, finish } = stage({
+      const { checker, put, map, finish } = checkerFixture({
         blocksOf: () => partitions.map((partition) => ({ id: `k/${partition}`, partition, sizeBytes: 100 })),
       });
       map(0, 1, [
@@ -183,7 +185,7 @@ describe('I1 durability', () => {
 
   it('does not count a missing answer as a loss', () => {
     const silent = (stop: readonly string[], error: string, faults: readonly FaultRecord[] = []) => {
-      const { checker, put, remove, map, finish } = stage();
+      const { checker, put, remove, map, finish } = checkerFixture();
       map(0, 1, [ABC, ABC]);
       put(100, 1, 11);
       put(100, 2, 12, { key: 'gone' });
@@ -223,7 +225,7 @@ describe('I1 durability', () => {
       [['a'], 'bad-gateway'],
       [[], 'bad-gateway'],
     ] as const) {
-      const { checker, put, map, verdict } = stage();
+      const { checker, put, map, verdict } = checkerFixture();
       map(0, 1, [ABC, ABC]);
       put(100, 1, 11);
       for (const id of stop) checker.nodeState(id, 'down', 300);
@@ -234,7 +236,7 @@ describe('I1 durability', () => {
 
   it('counts the time of orphans from when the last one was found', () => {
     const judged = (foundMs: number) => {
-      const { checker, map, verdict } = stage({ orphanWithinMs: 10_000 });
+      const { checker, map, verdict } = checkerFixture({ orphanWithinMs: 10_000 });
       map(0, 1, [ABC, ABC]);
       const verdictLine = { by: 'inventory', subject: 'partition 0 on a', chose: 'condemn', why: '', rejected: [] };
       checker.onEvent('metadata-0', { kind: 'decision', ...verdictLine }, foundMs);
@@ -248,7 +250,7 @@ describe('I1 durability', () => {
   });
 
   it('knows versions that existed before the first operation', () => {
-    const { checker, verdict } = stage();
+    const { checker, verdict } = checkerFixture();
     checker.preload('k', 3, 13);
     checker.verifyReadBack('k', { generation: 2, checksum: 12 });
     expect(verdict('I1')).toContain('k is back at generation 2');

@@ -8,36 +8,36 @@ export interface SearchLimits {
   readonly steps: number;
 }
 
-/** Ample for recorded histories of tens of clients; some megabytes at most. */
+/** The default limits suffice for histories of tens of clients, and need at most a few megabytes. */
 export const SEARCH_LIMITS: SearchLimits = { configurations: 10_000, steps: 1_000_000 };
 
 /** An operation that was called and has not returned yet. */
 export interface OpenOperation<Op> {
   readonly op: Op;
-  /** Its bit in a mask; free for another once it is over. */
+  /** The position of the operation's bit in the masks. The slot is reused once the operation has returned. */
   readonly slot: number;
   readonly bit: bigint;
   readonly read: boolean;
-  /** Ranked operations take effect in rank order. Infinity if the model gives this one no rank. */
+  /** Operations with a rank take effect in rank order. The rank is infinite if the model gives none. */
   readonly rank: number;
 }
 
 /**
- * All ways in which the history of an object can be explained so far, event by event. The history is linearizable
- * (Herlihy and Wing 1990) as long as one is left.
+ * Tracks, event by event, all valid linearizations of one object's history so far. The history is linearizable (Herlihy
+ * and Wing 1990) as long as one is left.
  *
  * The search is that of Wing and Gong ("Testing and verifying concurrent objects", 1993) with the cache of Lowe (2017),
  * in the order that Lowe calls just-in-time: an operation takes effect no earlier than the next return needs it to. So
  * only open operations must be remembered, a history of any length needs bounded memory, and a return that cannot be
  * explained is found at once.
  */
-export class Frontier<State, Op> {
+export class LinearizationFrontier<State, Op> {
   readonly #model: SequentialModel<State, Op>;
   readonly #limits: SearchLimits;
   #configurations: readonly Configuration<State>[];
-  /** In the order of their calls. */
+  /** The operations that were called and have not returned, in the order of their calls. */
   readonly #open = new Set<OpenOperation<Op>>();
-  /** Operations of unknown outcome, those with the same effect together, in the order of their calls. */
+  /** The operations of unknown outcome, grouped by their effect, each group in the order of the calls. */
   readonly #doubtful = new Map<string, OpenOperation<Op>[]>();
   readonly #freeSlots: number[] = [];
   #slots = 0;
@@ -58,17 +58,17 @@ export class Frontier<State, Op> {
     return this.#configurations.length;
   }
 
-  /** Steps of the model taken so far. */
+  /** The number of model steps that the search has taken so far. */
   get steps(): number {
     return this.#steps;
   }
 
-  /** Operations of unknown outcome that may still take effect. */
+  /** The number of operations of unknown outcome that may still take effect. */
   get doubts(): number {
     return this.#doubts;
   }
 
-  /** States that the object may be in, each once, in words. */
+  /** Describes each distinct state that the object may be in. */
   states(): string[] {
     return [...new Set(this.#configurations.map(({ state }) => this.#model.describeState(state)))];
   }
@@ -79,7 +79,7 @@ export class Frontier<State, Op> {
     return operation;
   }
 
-  /** An operation of unknown outcome was called. It may take effect at any time from now on, or never. */
+  /** Adds an operation of unknown outcome, which may take effect at any time from now on, or never. */
   doubt(op: Op): void {
     // A read without an answer proves nothing.
     if (this.#model.isRead(op)) return;
@@ -92,14 +92,14 @@ export class Frontier<State, Op> {
   }
 
   /**
-   * An operation returned, so it has taken effect by now. `placed`: that is possible in at least one configuration, and
-   * only those are kept. `refused`: it is possible in none. `undecided`: the limits were reached first. In the last two
-   * cases nothing changes, and the caller can only continue with {@link restart}.
+   * Linearizes an operation that has returned, and so must have taken effect. Returns `placed` if some configurations
+   * allow that, and keeps only those. Returns `refused` if none does, or `undecided` if the search hit its limits. In
+   * these two cases nothing changes, and the caller can only continue with {@link restart}.
    */
   place(operation: OpenOperation<Op>): 'placed' | 'refused' | 'undecided' {
     let configs = this.#placeAtOnce(operation) ?? this.#search(operation, true);
     if (configs === 'undecided') return configs;
-    // The history is not linearizable, but another open operation may be the one that does not fit.
+    // The history is not linearizable, but another open operation may be to blame. Search again, ignoring the others.
     if (configs.length === 0) configs = this.#search(operation, false);
     if (configs === 'undecided' || configs.length === 0) return 'refused';
     this.#configurations = configs;
@@ -109,7 +109,10 @@ export class Frontier<State, Op> {
     return 'placed';
   }
 
-  /** Continues from a state, without open operations; operations of unknown outcome stay unless `forgetDoubts`. */
+  /**
+   * Restarts the search from `state`, dropping all open operations. Operations of unknown outcome are kept unless
+   * `forgetDoubts` is set.
+   */
   restart(state: State, forgetDoubts: boolean): void {
     for (const { slot } of this.#open) this.#freeSlots.push(slot);
     this.#open.clear();
@@ -121,7 +124,10 @@ export class Frontier<State, Op> {
     this.#configurations = [{ state, stateKey: this.#model.keyOf(state), taken: 0n, spent: 0n }];
   }
 
-  /** Needs no search if there is no choice: for a read that fits all configurations, or for a single open operation. */
+  /**
+   * The fast path: linearizes a read that fits all configurations, or the only open operation, without a search.
+   * Returns undefined if a search is needed.
+   */
   #placeAtOnce({ op, bit, read }: OpenOperation<Op>): readonly Configuration<State>[] | undefined {
     const isAlone = this.#open.size === 1 && this.#doubts === 0;
     if (!read && !isAlone) return undefined;
@@ -183,21 +189,21 @@ export class Frontier<State, Op> {
       const doubt = same.find(({ bit }) => (spent & bit) === 0n);
       if (doubt === undefined || (byDoubt && this.#model.isOverwrite?.(doubt.op))) continue;
       const next = this.#step(config, doubt.op);
-      // An operation without effect never helps.
+      // An operation that leaves the state unchanged cannot help to explain a result.
       if (next === undefined || next.stateKey === stateKey) continue;
       yield { config: { state: next.state, stateKey: next.stateKey, taken, spent: spent | doubt.bit }, byDoubt: true };
     }
   }
 
   /**
-   * Linearizes all open reads that match the state. Reads change nothing, so this loses no configuration. Undefined if
-   * `complete` is set and another operation would be too late.
+   * Linearizes all open reads that match the state. Reads change nothing, so this loses no configuration. Returns
+   * undefined if `complete` is set and some open operation can no longer take effect.
    */
   #answerReads(from: Configuration<State>, complete: boolean): Configuration<State> | undefined {
     let { taken } = from;
     for (const { op, bit, read } of this.#open) {
       if ((taken & bit) !== 0n) continue;
-      // A read that narrows a symbolic state is a choice, and left to the search.
+      // A read that narrows a symbolic state rules out other states, so the search must try it as a separate branch.
       if (read && this.#step(from, op)?.stateKey === from.stateKey) taken |= bit;
       else if (complete && this.#model.isTooLate?.(from.state, op)) return undefined;
     }
@@ -234,7 +240,10 @@ export class Frontier<State, Op> {
   }
 }
 
-/** A copy by spread would get a hidden class of its own in V8, and slow down all code that reads configurations. */
+/**
+ * Copies a configuration field by field. A spread would create another hidden class in V8, and slow down all code that
+ * reads configurations.
+ */
 function withTaken<State>({ state, stateKey, spent }: Configuration<State>, taken: bigint): Configuration<State> {
   return { state, stateKey, taken, spent };
 }

@@ -1,9 +1,9 @@
 import type { OperationEvent } from '../../record/operations.ts';
 import { Check, type Violation } from '../check.ts';
-import { EMPTY, type KeyHistory } from './key-history.ts';
+import { EMPTY_CHECKSUM, type KeyHistory } from './key-history.ts';
 import { type ExplainingWrite, PendingReads } from './pending-reads.ts';
 
-/** I11: no client ever gets bytes that no client wrote. */
+/** Checks invariant I11: no client ever gets bytes that no client wrote. */
 export class IntegrityCheck extends Check {
   readonly id = 'I11';
   readonly statement =
@@ -11,17 +11,20 @@ export class IntegrityCheck extends Check {
   readonly #pending = new PendingReads();
   #unjudged = 0;
 
-  /** A write ended `ok` or `unknown`. Called before the model is updated. */
+  /**
+   * Resolves the pending reads that a successful or indeterminate write explains. Call it before the key's history is
+   * updated.
+   */
   onWrite(event: OperationEvent, write: ExplainingWrite, calledMs: number): void {
     if (!write.deletes) this.tally.pass(this.#pending.resolve(event.key, write, calledMs));
   }
 
-  /** A get ended as most do: `KeyHistory.isPlainGet`. */
+  /** Counts a get that returned the newest acknowledged version, and so needs no further check. */
   onPlainGet(): void {
     this.tally.pass();
   }
 
-  /** A get ended. Called before the model is updated. */
+  /** Checks that a get returned content that was written. Call it before the key's history is updated. */
   onGet(event: OperationEvent, history: KeyHistory, node: string, nowMs: number): void {
     const { key, status, generation, checksum } = event;
     if (status !== 'ok' || event.missing || checksum === 0) return;
@@ -30,11 +33,11 @@ export class IntegrityCheck extends Check {
       if (known.checksum === checksum) return this.tally.pass();
       return this.tally.failAt(
         { timeMs: nowMs, node, key, event: 'get' },
-        `a read of ${key}, generation ${generation}, gave bytes with checksum ${checksum}; written was ${known.checksum === EMPTY ? 'an empty body' : known.checksum}`,
+        `a read of ${key}, generation ${generation}, gave bytes with checksum ${checksum}; written was ${known.checksum === EMPTY_CHECKSUM ? 'an empty body' : known.checksum}`,
       );
     }
     if (history.mayHold(checksum) || (generation === 0 && history.held(checksum))) return this.tally.pass();
-    // A copy: no event reports its content, which is known from its first read on.
+    // No event reports the content of a copied object, so its checksum is unknown until it is first read.
     if (known !== undefined && known.checksum === 0 && !known.deleted) return this.#skip();
     if (!history.remembers(generation)) return this.#skip();
     const violation: Violation = {
@@ -47,7 +50,7 @@ export class IntegrityCheck extends Check {
     if (!this.#pending.add({ key, readMs: nowMs, violation, explains })) this.#skip();
   }
 
-  /** No more operations end; `unfinished` never did. */
+  /** Reports the reads that no write explains, unless some operations are `unfinished` and might explain them. */
   close(unfinished: number): void {
     const unexplained = this.#pending.unexplained();
     if (unfinished === 0) for (const { what, witness } of unexplained) this.tally.fail(what, witness);

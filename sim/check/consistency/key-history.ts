@@ -1,40 +1,40 @@
 import { lastOf } from '../../collections.ts';
 import { SAME_INSTANT_MS } from '../check.ts';
-import type { KeyWatch } from './key-watch.ts';
+import type { LinearizabilityMonitor } from './linearizability-monitor.ts';
 
-/** Stands for the checksum of an empty object, which is 0 and would mean unknown. */
-export const EMPTY = -1;
+/** A sentinel for the checksum of an empty object. Its real checksum is 0, which here means unknown. */
+export const EMPTY_CHECKSUM = -1;
 
 /** A version that surely existed: acknowledged, or returned by a read. */
 export interface KnownVersion {
   readonly generation: number;
-  /** 0: unknown (a copy or a put of a range that was not read yet), or deleted. */
+  /** The content's checksum; 0 for a deletion, or if it is unknown because a copy or ranged put was not read yet. */
   readonly checksum: number;
   readonly deleted: boolean;
-  /** Reads that start later must see it or a newer one. */
+  /** The time at which the version became certain. Reads that start later must see it or a newer one. */
   readonly sinceMs: number;
-  /** Acknowledged to its writer, not only read. */
+  /** True if the version was acknowledged to its writer; false if it was only seen by a read. */
   readonly acknowledged: boolean;
 }
 
-/** Versions remembered of one key. A read older than all of them is not judged. */
+/** The number of versions that are remembered per key. A read older than all of them is not judged. */
 const VERSIONS = 24;
-/** Writes of unknown outcome remembered of one key. */
+/** The number of puts of unknown outcome whose checksums are remembered per key. */
 const UNKNOWNS = 24;
 
 /** The possible and certain versions of one key, derived from the answers to clients. */
 export class KeyHistory {
-  /** Cached by `WatchedKeys`: the key's watch, if linearizability is checked for it. */
-  watch: KeyWatch | undefined = undefined;
-  /** Cached by `WatchedKeys`: the key is not in its sample, and never will be. */
+  /** The key's linearizability monitor, if it has one. `MonitoredKeys` caches it here. */
+  monitor: LinearizabilityMonitor | undefined = undefined;
+  /** True once the key is known to be outside the sample that is checked for linearizability. */
   unsampled = false;
-  /** Operations on the key since then. */
+  /** The number of operations since the key was found to be outside the sample, used to detect hot keys. */
   unsampledOperations = 0;
-  /** A write is in doubt, and its blocks may be in any partition. */
+  /** True once a write of the key has an unknown outcome, since that write's blocks may be in any partition. */
   scattered = false;
-  /** Oldest first; generations rise. */
+  /** The remembered versions of the key, in ascending order of generation. */
   readonly #versions: KnownVersion[] = [];
-  /** The last of them, which nearly every operation reads: saves access to the rest of the history. */
+  /** Caches the newest version, which is all that most operations need. */
   #newest: KnownVersion | undefined = undefined;
   readonly #unknownPuts: number[] = [];
   #forgotten = false;
@@ -56,17 +56,17 @@ export class KeyHistory {
     return version ?? (this.#forgotten ? 'forgotten' : 'none');
   }
 
-  /** A write of unknown outcome may have made a version. */
+  /** Whether a write of unknown outcome may have created a version of the key. */
   get mayBeWritten(): boolean {
     return this.#forgottenPuts || this.#unknownPuts.length > 0;
   }
 
-  /** A delete of unknown outcome may take effect at any later time. */
+  /** Whether the key had a delete of unknown outcome, which may take effect at any later time. */
   get mayBeDeleted(): boolean {
     return this.#unknownDeletes > 0;
   }
 
-  /** A write of unknown outcome had this content, so such a version may exist. */
+  /** Whether a write of unknown outcome may have created a version with this checksum. */
   mayHold(checksum: number): boolean {
     return this.#forgottenPuts || this.#unknownPuts.includes(checksum);
   }
@@ -90,7 +90,7 @@ export class KeyHistory {
 
   /**
    * Whether a get called at `calledMs` returned the newest acknowledged version, which was certain by then. Nearly all
-   * do, and need no further checks.
+   * gets do, and need no further checks.
    */
   isPlainGet(generation: number, checksum: number, calledMs: number): boolean {
     const newest = this.#newest;
@@ -98,7 +98,7 @@ export class KeyHistory {
     return checksum !== 0 && newest.acknowledged && isCertain(newest, calledMs);
   }
 
-  /** False where the generation may be one of those that were forgotten. */
+  /** False if the generation is older than all remembered versions and may have been dropped from the history. */
   remembers(generation: number): boolean {
     return !this.#forgotten || generation >= (this.#versions[0]?.generation ?? 0);
   }
@@ -116,12 +116,12 @@ export class KeyHistory {
     return this.#forgotten ? 'forgotten' : 'none';
   }
 
-  /** A version newer than `generation` that deleted the key, if one is known. */
+  /** Whether a deletion newer than `generation` is known. */
   deletedAfter(generation: number): boolean {
     return this.#versions.some((version) => version.deleted && version.generation > generation);
   }
 
-  /** A version was acknowledged or read. Keeps what is already known, unless it becomes more certain. */
+  /** Records a version that was acknowledged or read. A known version is only updated with new information. */
   learn(version: KnownVersion): void {
     let place = this.#versions.length;
     while (place > 0 && (this.#versions[place - 1]?.generation ?? 0) >= version.generation) place--;
@@ -141,7 +141,7 @@ export class KeyHistory {
     this.#newest = lastOf(this.#versions);
   }
 
-  /** A write ended with unknown outcome. Checksum 0: its content is unknown, too. */
+  /** Records a put of unknown outcome. A checksum of 0 means that its content is unknown too. */
   doubtPut(checksum: number): void {
     if (checksum !== 0 && this.#unknownPuts.length < UNKNOWNS) this.#unknownPuts.push(checksum);
     else this.#forgottenPuts = true;

@@ -1,5 +1,5 @@
 import type { OperationEvent } from '../../record/operations.ts';
-import { EMPTY, KeyHistory } from './key-history.ts';
+import { EMPTY_CHECKSUM, KeyHistory } from './key-history.ts';
 
 export interface KeyListener {
   onKey(key: string): void;
@@ -12,11 +12,11 @@ export interface KeyListener {
  * accepted: adaptive sampling (Wegman 1984; Flajolet, "On adaptive sampling", Computing 1990).
  */
 export class KeyModel {
-  /** Notified of keys that are followed from now on, or no longer. */
+  /** The listener is told when a key enters the sample or is dropped from it. */
   listener: KeyListener | undefined;
   readonly #most: number;
   readonly #histories = new Map<string, KeyHistory>();
-  /** Keys with a hash below it are in the sample. */
+  /** A key is in the sample if its hash is below this threshold. */
   #below = 4294967296;
 
   constructor(mostKeys: number) {
@@ -26,7 +26,7 @@ export class KeyModel {
     this.#most = mostKeys;
   }
 
-  /** Share of all keys in the sample. */
+  /** The fraction of all keys that the sample covers. */
   get share(): number {
     return this.#below / 4294967296;
   }
@@ -47,7 +47,7 @@ export class KeyModel {
     return this.#histories.get(key);
   }
 
-  /** A version existed before the first operation. */
+  /** Records a version that existed before the first client operation. */
   preload(key: string, generation: number, checksum: number, sizeBytes = 0): void {
     const history = this.of(key);
     if (history === undefined) return;
@@ -114,10 +114,10 @@ export class KeyModel {
 }
 
 function contentOf(checksum: number, sizeBytes: number): number {
-  return checksum === 0 && sizeBytes === 0 ? EMPTY : checksum;
+  return checksum === 0 && sizeBytes === 0 ? EMPTY_CHECKSUM : checksum;
 }
 
-/** FNV-1a with a final mix, 32 bits. */
+/** Hashes a key to 32 bits, using FNV-1a with a final mix. */
 function hashOf(key: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);

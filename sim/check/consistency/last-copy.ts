@@ -5,7 +5,7 @@ import { Check } from '../check.ts';
 
 type Missed = Extract<StoreEvent, { kind: 'read-missed' }>;
 
-/** I8, reads: replicas that lack a block do not keep a read from the one that has it. */
+/** Checks that a read does not fail on replicas that lack a block while another replica holds it (invariant I8). */
 export class LastCopyCheck extends Check {
   readonly id = 'I8-last-copy';
   readonly statement = 'No read fails for a missing block while a healthy replica of the newest map holds it.';
@@ -17,7 +17,7 @@ export class LastCopyCheck extends Check {
     this.#blocksOn = blocksOn;
   }
 
-  /** A read went on to the next replica. */
+  /** Counts a read that tried another replica after one lacked the block. */
   onContinued(): void {
     this.tally.pass();
   }

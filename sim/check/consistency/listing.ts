@@ -2,16 +2,19 @@ import type { NodeId } from '../../host.ts';
 import type { OperationEvent } from '../../record/operations.ts';
 import type { Listing } from '../../store/events.ts';
 import { SortedKeys } from '../../store/metadata/state/sorted-keys.ts';
-import { Check, SAME_INSTANT_MS, type Sentence } from '../check.ts';
+import { Check, SAME_INSTANT_MS, type ViolationText } from '../check.ts';
 import type { KeyHistory } from './key-history.ts';
 import type { KeyModel } from './key-model.ts';
 import type { ResurrectionCheck } from './resurrection.ts';
 
-/** How long a page waits for the ends of concurrent writes: longer than the timeout of clients. */
+/**
+ * How long a page of a listing waits for concurrent writes to end before it is judged. This exceeds the clients'
+ * timeout.
+ */
 const WAIT_MS = 15_000;
 /** Maximum number of waiting pages; if there are more, the oldest is judged early. */
 const MAX_PENDING = 200;
-/** Number of pages whose ends are remembered, for the pages that continue them. */
+/** The number of truncated pages whose last keys are remembered, to match them with their continuations. */
 const MAX_PAGES = 1_024;
 /** Maximum number of keys that are looked up to judge one page. */
 const MAX_KEYS = 20_000;
@@ -23,8 +26,9 @@ interface Page {
 }
 
 /**
- * I3: a page of a list shows the keys as they were at one revision within its interval, and the pages that continue it
- * show the same. A version's generation is the revision that made it, so the model knows the keys at each revision.
+ * Checks invariant I3: a page of a listing shows the keys as of one revision between its call and its answer, and the
+ * following pages show the same revision. A version's generation is the revision that made it, so the model knows the
+ * keys at each revision.
  */
 export class ListingCheck extends Check {
   readonly id = 'I3';
@@ -34,10 +38,10 @@ export class ListingCheck extends Check {
   readonly #resurrection: ResurrectionCheck;
   readonly #clock = new RevisionClock();
   readonly #pending: Page[] = [];
-  /** Revisions of truncated pages, by their end. */
+  /** The revisions that truncated pages showed, keyed by the query and the page's last key. */
   readonly #ends = new Map<string, number[]>();
   #endsForgotten = false;
-  /** Maintained from the first listing on. */
+  /** A sorted index of the tracked keys, built when a listing first needs it. */
   #keys: SortedKeys | undefined;
   #unjudged = 0;
 
@@ -47,7 +51,7 @@ export class ListingCheck extends Check {
     this.#resurrection = resurrection;
   }
 
-  /** A write was acknowledged that made a generation. */
+  /** Checks that an acknowledged write got a generation above every revision that was visible before its call. */
   onWrite({ op, key, generation }: OperationEvent, calledMs: number, node: NodeId, nowMs: number): void {
     const before = this.#clock.before(calledMs);
     this.#clock.note(generation, nowMs);
@@ -71,7 +75,7 @@ export class ListingCheck extends Check {
     if (this.#pending.length > MAX_PENDING) this.#judgeNext(false);
   }
 
-  /** No more operations end; `unfinished` never did. */
+  /** Judges the remaining pages at the end of the run. `unfinished` counts the operations that never ended. */
   close(unfinished: number): void {
     while (this.#pending.length > 0) this.#judgeNext(unfinished === 0);
   }
@@ -99,7 +103,7 @@ export class ListingCheck extends Check {
     );
   }
 
-  /** Checks the page alone: order, prefix, limit, groups. */
+  /** Checks that a page is well formed: sorted, within its prefix and limit, and grouped by its delimiter. */
   #judgeOrder(page: Page): void {
     const { prefix, delimiter, after, limit, entries, prefixes, revision } = page.listing;
     let last = '';
@@ -122,7 +126,7 @@ export class ListingCheck extends Check {
     else this.tally.pass();
   }
 
-  /** `complete`: no operation is still open that may have taken effect before the page. */
+  /** Judges the oldest waiting page. `complete` says that all operations that may have affected it have ended. */
   #judgeNext(complete: boolean): void {
     const page = this.#pending.shift();
     if (page === undefined) return;
@@ -165,7 +169,7 @@ export class ListingCheck extends Check {
       }
       if (key <= after || shown.has(key)) continue;
       const group = groupOf(key, prefix, delimiter);
-      // The page before ended with this group.
+      // The previous page ended with this common prefix, so its keys are already covered.
       if (group !== undefined && group === after) continue;
       if (more && (group ?? key) > last) break;
       if (++looked > MAX_KEYS) return this.#skip();
@@ -219,7 +223,7 @@ export class ListingCheck extends Check {
     this.#unjudged++;
   }
 
-  #fail({ listing: { prefix, after }, node, endMs }: Page, what: Sentence, key = prefix): void {
+  #fail({ listing: { prefix, after }, node, endMs }: Page, what: ViolationText, key = prefix): void {
     const from = after === '' ? '' : ` after ${after}`;
     this.tally.failAt(
       { timeMs: endMs, node, key, event: 'list' },
@@ -240,7 +244,7 @@ function groupOf(key: string, prefix: string, delimiter: string): string | undef
   return at < 0 ? undefined : key.slice(0, at + delimiter.length);
 }
 
-/** Where a page ends. */
+/** Returns the last key or common prefix on a page of a listing. */
 function lastOf({ entries, prefixes }: Listing): string {
   const key = entries.at(-1)?.key ?? '';
   const group = prefixes.at(-1) ?? '';
@@ -251,20 +255,17 @@ function placeOf({ prefix, delimiter }: Listing, last: string): string {
   return JSON.stringify([prefix, delimiter, last]);
 }
 
-/** Number of remembered revisions. A power of two. */
+/** Size of the ring buffer of recent revisions. It must be a power of two. */
 const REMEMBERED = 1_024;
 
-/**
- * The revision that the metadata's log had certainly reached at each time. It only grows, and every answer with a
- * revision adds to it.
- */
+/** Tracks a lower bound on the metadata's revision over time, from the revisions that clients saw in answers. */
 class RevisionClock {
   readonly #timesMs = new Float64Array(REMEMBERED);
   readonly #revisions = new Float64Array(REMEMBERED);
   #count = 0;
   #newest = 0;
 
-  /** At `nowMs` the revision was `revision`, or higher. */
+  /** Records that the revision was at least `revision` at `nowMs`. */
   note(revision: number, nowMs: number): void {
     if (revision <= this.#newest) return;
     this.#newest = revision;

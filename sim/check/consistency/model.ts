@@ -8,25 +8,25 @@ export interface SequentialModel<State, Op> {
   readonly initial: State;
   /** The state after `op`, or undefined if `op` can't have had its outcome in `state`. */
   step(state: State, op: Op): State | undefined;
-  /** Equal for equal states only. */
+  /** Returns a string that identifies a state: two states have the same key only if they are equal. */
   keyOf(state: State): string;
-  /** An operation that changes no object, whatever its state. */
+  /** Whether the operation leaves the object unchanged in every state. */
   isRead(op: Op): boolean;
   /**
-   * An operation that overwrites the effect of one of unknown outcome right before it. Saves the search such pairs;
-   * optional.
+   * Whether the operation erases the effect of the one before it. This optional hint lets the search skip such pairs
+   * among operations of unknown outcome.
    */
   isOverwrite?(op: Op): boolean;
-  /** Operations of unknown outcome with the same text have the same effect. */
+  /** Describes an operation's effect. Operations of unknown outcome with the same description are interchangeable. */
   effectOf(op: Op): string;
   /**
-   * True only if `op` can't have had its outcome in `state` nor in any that may follow. Saves the search all
-   * configurations in which an open operation could no longer take effect; optional.
+   * True only if `op` can't have had its outcome in `state` nor in any that may follow. This optional hint lets the
+   * search drop configurations in which an open operation can no longer take effect.
    */
   isTooLate?(state: State, op: Op): boolean;
   /**
-   * Two operations that have a rank take effect in order of rank in every legal sequence. Saves the search all other
-   * orders; optional.
+   * Returns an operation's rank, if it has one. Ranked operations take effect in rank order in every legal sequence, so
+   * this optional hint lets the search skip all other orders.
    */
   rankOf?(op: Op): number | undefined;
   describe(op: Op): string;

@@ -3,15 +3,15 @@ import type { Violation } from '../check.ts';
 /** A read whose result only a write that has not ended yet can explain. */
 export interface PendingRead {
   readonly key: string;
-  /** A write called after this explains nothing. */
+  /** The time at which the read ended. A write that was called later cannot explain its result. */
   readonly readMs: number;
-  /** The violation, if no write explains the read. */
+  /** The violation to report if no write ever explains the read. */
   readonly violation: Violation;
-  /** Whether the write that just ended is the explanation. */
+  /** Whether a write that has just ended explains the read's result. */
   readonly explains: (write: ExplainingWrite) => boolean;
 }
 
-/** A write that ended. A checksum of 0 is not known. */
+/** A finished write that may explain a pending read. A checksum of 0 means that its content is unknown. */
 export interface ExplainingWrite {
   readonly deletes: boolean;
   readonly checksum: number;
@@ -19,12 +19,12 @@ export interface ExplainingWrite {
 
 const MAX_OPEN = 10_000;
 
-/** Reads that wait for the end of the write that explains them. */
+/** Holds reads whose results are unexplained so far, until a concurrent write ends and explains them. */
 export class PendingReads {
   readonly #byKey = new Map<string, PendingRead[]>();
   #size = 0;
 
-  /** Returns false if there are too many. */
+  /** Adds a pending read. Returns false, and drops the read, if too many are pending. */
   add(read: PendingRead): boolean {
     if (this.#size >= MAX_OPEN) return false;
     this.#size++;
@@ -34,7 +34,7 @@ export class PendingReads {
     return true;
   }
 
-  /** A write ended `ok` or `unknown`. Returns the number of reads that it explains. */
+  /** Removes the pending reads that a successful or indeterminate write explains, and returns their number. */
   resolve(key: string, write: ExplainingWrite, calledMs: number): number {
     if (this.#size === 0) return 0;
     const open = this.#byKey.get(key);

@@ -1,13 +1,16 @@
 import { Check } from '../check.ts';
 import type { KnownVersion } from './key-history.ts';
 
-/** I16: no replica, repair or late message brings deleted data back. */
+/** Checks invariant I16: no replica, repair or late message brings deleted data back. */
 export class ResurrectionCheck extends Check {
   readonly id = 'I16';
   readonly statement =
     'A deleted key stays deleted until it is put again: no read or listing shows a version older than a deletion that was certain before.';
 
-  /** A read, a read-back or a listing returned generation `found` (0: none) of a key that `deletion` had deleted. */
+  /**
+   * Checks the generation that a read or listing `found` for a deleted key: it must be 0 (missing) or newer than the
+   * deletion.
+   */
   onSeen(key: string, found: number, deletion: KnownVersion, how: string, node: string, nowMs: number | null): void {
     if (found === 0 || found > deletion.generation) return this.tally.pass();
     this.tally.fail(

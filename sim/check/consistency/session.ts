@@ -4,10 +4,10 @@ import type { KeyHistory, KnownVersion } from './key-history.ts';
 import { type ExplainingWrite, PendingReads } from './pending-reads.ts';
 
 /**
- * I2, the cheap part: a read sees everything that was certain before it was called. This implies read-your-writes and
- * monotonic reads across all clients.
+ * Checks the cheap part of invariant I2: a read sees every version that was acknowledged or read before its call. This
+ * implies read-your-writes and monotonic reads across all clients.
  */
-export class SessionCheck extends Check {
+export class SessionGuaranteesCheck extends Check {
   readonly id = 'I2';
   readonly statement =
     'A read returns a version no older than any that was acknowledged or read before the read was called; what is there stays until it is deleted.';
@@ -15,17 +15,17 @@ export class SessionCheck extends Check {
   #unjudged = 0;
   #unfinished = 0;
 
-  /** A write ended `ok` or `unknown`. */
+  /** Resolves the pending reads of a missing key that a successful or indeterminate delete explains. */
   onWrite(event: OperationEvent, write: ExplainingWrite, calledMs: number): void {
     if (write.deletes) this.tally.pass(this.#pending.resolve(event.key, write, calledMs));
   }
 
-  /** A read ended as most do: `KeyHistory.isPlainGet`. */
+  /** Counts a read that returned the newest acknowledged version, and so needs no further check. */
   onPlainRead(): void {
     this.tally.pass();
   }
 
-  /** A read ended `ok`. `floor`: the newest version that was certain when it was called. */
+  /** Checks a successful read against `floor`, the newest version that was certain when the read was called. */
   onRead(
     event: OperationEvent,
     history: KeyHistory,
@@ -57,7 +57,7 @@ export class SessionCheck extends Check {
     );
   }
 
-  /** No more operations end; `unfinished` never did. */
+  /** Reports the reads that no delete explains, unless some operations are `unfinished` and might explain them. */
   close(unfinished: number): void {
     this.#unfinished = unfinished;
     const unexplained = this.#pending.unexplained();

@@ -2,8 +2,8 @@ import type { OperationEvent } from '../../record/operations.ts';
 import type { SequentialModel } from './model.ts';
 
 /**
- * An operation on one key with its outcome. `generation` undefined: the outcome is unknown. A checksum of 0 is unknown.
- * `onlyIf`: its condition, that this was the current generation, 0 for none.
+ * An operation on one key, with its outcome. An undefined `generation` means that the outcome is unknown, and a
+ * checksum of 0 that the content is. `onlyIf` is the generation that a conditional write expects, 0 for an absent key.
  */
 export type StoreOp =
   | {
@@ -20,20 +20,19 @@ export type StoreOp =
 
 /**
  * The possible state of a key. Generations of a key only rise, also across deletions. If an operation of unknown
- * outcome made the last one, only a lower bound is known. A generation plus one half means that this generation was
- * deleted.
+ * outcome made the last one, only a lower bound is known. Adding 0.5 marks a generation as deleted.
  */
 export type KeyState =
   | { readonly kind: 'absent'; readonly generation: number }
   | { readonly kind: 'version'; readonly generation: number; readonly exact: boolean; readonly checksum: number }
-  /** Nothing is known but that no later version is below `generation`. */
+  /** The key may be absent or hold any version whose generation is at least `generation`. */
   | { readonly kind: 'anything'; readonly generation: number };
 
 export const NEVER_WRITTEN: KeyState = { kind: 'absent', generation: 0 };
 
 /**
- * One key of the store. A read returns the newest write, by generation and content. A deleted key is missing until it
- * is written again.
+ * The sequential specification of one key of the store. A read returns the newest write, by generation and content. A
+ * deleted key is missing until it is written again.
  */
 export const storeModel: SequentialModel<KeyState, StoreOp> = {
   initial: NEVER_WRITTEN,
@@ -65,7 +64,7 @@ export const storeModel: SequentialModel<KeyState, StoreOp> = {
   isTooLate,
   rankOf(op) {
     if (op.kind === 'missing' || op.kind === 'refused') return undefined;
-    // A version is read after it was written and before the next is.
+    // A read ranks after the write of its version, and before the next write.
     return op.kind === 'found' ? op.generation + 0.5 : op.generation;
   },
   describe(op) {
@@ -82,7 +81,10 @@ export const storeModel: SequentialModel<KeyState, StoreOp> = {
   },
 };
 
-/** The operation for the model, and whether it surely took effect; undefined if it says nothing about the key. */
+/**
+ * Converts a client's operation to the model's form, and says whether it certainly took effect. Returns undefined if
+ * the operation says nothing about the key.
+ */
 export function storeOpOf(event: OperationEvent): { readonly op: StoreOp; readonly certain: boolean } | undefined {
   const { op, status, generation, checksum } = event;
   const onlyIf = expectationOf(event);
@@ -94,7 +96,7 @@ export function storeOpOf(event: OperationEvent): { readonly op: StoreOp; readon
   }
   const certain = status === 'ok';
   if (certain && generation === 0) {
-    // A delete of a missing key is a read of that; a copy without a source says nothing about the new key.
+    // Deleting a missing key counts as reading it as missing. A copy without a source says nothing about its target.
     if (event.missing) return op === 'delete' ? { op: { kind: 'missing' }, certain } : undefined;
     return onlyIf === undefined ? undefined : { op: { kind: 'refused', onlyIf }, certain };
   }
@@ -152,7 +154,7 @@ function written(state: KeyState, generation: number | undefined, checksum: numb
 }
 
 function deleted(state: KeyState, generation: number | undefined): KeyState | undefined {
-  // A delete that found nothing makes no generation.
+  // Deleting an absent key creates no generation.
   if (state.kind === 'absent') return generation === undefined ? state : undefined;
   if (generation === undefined) return { kind: 'absent', generation: state.generation };
   return generation > state.generation ? { kind: 'absent', generation } : undefined;
@@ -167,7 +169,7 @@ function found(state: KeyState, generation: number, checksum: number): KeyState 
     case 'version': {
       if (state.checksum !== checksum && state.checksum !== 0 && checksum !== 0) return undefined;
       if (state.exact ? generation !== state.generation : generation <= state.generation) return undefined;
-      // A head returns the generation only, so the known content stays.
+      // A HEAD request returns only the generation, so the known checksum is kept.
       const known = state.checksum === 0 ? checksum : state.checksum;
       return state.exact && known === state.checksum
         ? state

@@ -4,19 +4,22 @@ import { Check } from '../check.ts';
 
 export interface DiskFill {
   readonly usedBytes: number;
-  /** Reserved for incoming copies and for segments that are being rewritten, and not written yet. */
+  /** Bytes that are reserved, but not yet written, for incoming copies and for segments that are being rewritten. */
   readonly reservedBytes: number;
   readonly capacityBytes: number;
 }
 
-/** I10: no disk holds or has reserved more than its capacity, and data can always be deleted from a full one. */
+/**
+ * Checks invariant I10: no disk holds or has reserved more than its capacity, and data can always be deleted from a
+ * full one.
+ */
 export class CapacityCheck extends Check {
   readonly id = 'I10';
   readonly statement =
     'No disk holds more bytes than its capacity, including reservations, and no delete is refused for lack of space.';
   #fullest = 0;
 
-  /** @param event - After which the disk was read. */
+  /** Checks a disk's usage against its capacity. `event` names the event that prompted the check. */
   onDisk(node: NodeId, { usedBytes, reservedBytes, capacityBytes }: DiskFill, nowMs: number, event = 'look'): void {
     const fullness = usedBytes / capacityBytes;
     if (fullness > this.#fullest) this.#fullest = fullness;

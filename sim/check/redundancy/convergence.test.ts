@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { RunFacts } from '../checker-input.ts';
-import { ABC, crash, stage } from '../testdata/check-stage.ts';
+import { ABC, checkerFixture, crash } from '../testdata/checker-fixture.ts';
 
 describe('I8 convergence', () => {
-  const run = (script: (staged: ReturnType<typeof stage>) => void, facts: Partial<RunFacts> = {}) => {
-    const staged = stage();
+  const run = (script: (staged: ReturnType<typeof checkerFixture>) => void, facts: Partial<RunFacts> = {}) => {
+    const staged = checkerFixture();
     staged.map(0, 1, [ABC, ABC]);
     staged.checker.nodeState('b', 'down', 20_000);
     script(staged);
@@ -54,7 +54,7 @@ describe('I8 convergence', () => {
     expect(run(() => {}, { nowMs: 50_000 })).toBe(
       'not-judged: the run ended 20 s after the last fault and the end of traffic; it has 60 s',
     );
-    const stopMore = ({ checker }: ReturnType<typeof stage>) => {
+    const stopMore = ({ checker }: ReturnType<typeof checkerFixture>) => {
       for (const id of ['a', 'c']) checker.nodeState(id, 'down', 25_000);
     };
     expect(run(stopMore)).toBe('not-judged: 1 data nodes are left running and in reach, too few for 3 replicas');

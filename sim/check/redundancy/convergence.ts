@@ -5,7 +5,7 @@ import { Check } from '../check.ts';
 import type { Reachability } from '../reachability.ts';
 import type { ConvergenceDeadline } from './deadline.ts';
 
-/** I8, replicas: after the faults the store restores full redundancy in time. */
+/** Checks invariant I8: after the faults, the store restores full redundancy in time. */
 export class ConvergenceCheck extends Check {
   readonly id = 'I8';
   readonly statement =
@@ -30,7 +30,7 @@ export class ConvergenceCheck extends Check {
     return this.#dueMs;
   }
 
-  /** Replicas may have changed. */
+  /** Notes whether the cluster is fully replicated now. Call it whenever replicas may have changed. */
   note(nowMs: number): void {
     const whole = this.#truth.underReplicated === 0;
     if (whole && !this.#whole) this.#wholeSinceMs = nowMs;
@@ -38,9 +38,11 @@ export class ConvergenceCheck extends Check {
   }
 
   /**
-   * The run ends. `dataNodes`: number of reachable members. The time counts from `trafficEndedMs` if that is later than
-   * the last fault: during writes some replica is always slightly behind. `excuse`: why metadata may leave replicas
-   * missing, if it may.
+   * Judges convergence at the end of the run. The allowed time starts at the last fault, or at `trafficEndedMs` if that
+   * is later, since some replica always lags during writes.
+   *
+   * @param dataNodes - The number of reachable data nodes.
+   * @param excuse - Why metadata may leave replicas missing, if it may.
    */
   close(
     faults: readonly FaultRecord[],

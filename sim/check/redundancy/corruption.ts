@@ -6,22 +6,22 @@ import { Check } from '../check.ts';
 /** Maximum number of corruptions that are tracked at a time. */
 const MAX_OPEN = 10_000;
 
-/** The faults that corrupt data. They have no end and do not delay its discovery. */
+/** The kinds of faults that corrupt data. They never end, so their duration must not extend the time to detect it. */
 const DAMAGE: ReadonlySet<string> = new Set(['bit-rot', 'misdirected-write']);
 
 interface Injected {
   readonly node: NodeId;
   readonly file: string;
-  /** From then on it can be found. */
+  /** The time from which the corruption can be found: its injection, or the node's last restart. */
   atMs: number;
-  /** Scrub passes that have ended since: the first may have been past the place already. */
+  /** The number of scrub passes that ended since `atMs`. The first may already have been past the corrupt spot. */
   passes: number;
 }
 
 /**
- * I11, detection: corruption that a fault has injected is found by a read, a copy, a start or the scrub, within two
- * rounds of the scrub. A place without a live block is never read again, so a full pass over all blocks settles it as
- * well. Time that other faults take from the node or its disk is added.
+ * Checks that injected corruption is detected within two scrub passes, by a read, a copy, a restart or the scrubber.
+ * Corruption outside any live block is never read again, so two full passes also count as resolving it. The limit is
+ * extended by the time for which other faults affect the node or its disk.
  */
 export class CorruptionCheck extends Check {
   readonly id = 'I11-found';
@@ -29,12 +29,12 @@ export class CorruptionCheck extends Check {
   override readonly kind = 'liveness';
   readonly #withinMs: (node: NodeId) => number;
   #open: Injected[] = [];
-  /** Settled, but later than allowed without other faults. */
+  /** Corruptions that were resolved after the limit. They are judged at the end, since other faults may excuse that. */
   readonly #late: (Injected & { readonly foundMs: number; readonly withinMs: number })[] = [];
   #injected = 0;
   #unjudged = 0;
 
-  /** `withinMs`: longest time for two scrub passes of a node, as full as it is now; Infinity if it does not scrub. */
+  /** @param withinMs - Returns the longest time for two scrub passes of a node; infinity if it does not scrub. */
   constructor(withinMs: (node: NodeId) => number) {
     super();
     this.#withinMs = withinMs;
@@ -50,7 +50,7 @@ export class CorruptionCheck extends Check {
     else this.#unjudged++;
   }
 
-  /** A node found a corrupt block: that may be any of the open ones on this node. */
+  /** Records that a node found a corrupt block, and credits that to the oldest undetected corruption on the node. */
   onFound(node: NodeId, nowMs: number): void {
     this.#settle((injected) => injected.node === node, nowMs, 1);
   }
@@ -60,7 +60,7 @@ export class CorruptionCheck extends Check {
     this.#settle((injected) => injected.node === node && injected.passes >= 2, nowMs);
   }
 
-  /** A restarted process starts its scrub from the beginning. */
+  /** Restarts the detection time of a node's corruptions, since a new process scrubs from the beginning. */
   onStarted(node: NodeId, nowMs: number): void {
     for (const injected of this.#open) {
       if (injected.node !== node) continue;
@@ -69,7 +69,7 @@ export class CorruptionCheck extends Check {
     }
   }
 
-  /** The disk is gone, and with it its corruptions. */
+  /** Forgets a node's corruptions, since they were destroyed with its disk. */
   onDestroyed(node: NodeId): void {
     this.#open = this.#open.filter((injected) => injected.node !== node);
   }
@@ -108,7 +108,7 @@ export class CorruptionCheck extends Check {
     ];
   }
 
-  /** `isSettled` selects corruptions of one node. */
+  /** Resolves up to `most` undetected corruptions that `isSettled` selects, which must all be on the same node. */
   #settle(isSettled: (injected: Injected) => boolean, nowMs: number, most = Number.POSITIVE_INFINITY): void {
     if (this.#open.length === 0) return;
     let settled = 0;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import type { Copied } from './needless-copies.ts';
+import type { CopiedEvent } from './needless-copies.ts';
 
 export interface DeadlineInput {
   /** Within this time after the last fault, redundancy must be restored. */
@@ -7,13 +7,13 @@ export interface DeadlineInput {
   /** How long metadata may hold a healthy node suspect, as after flapping; 0 by default. */
   readonly mostSuspectMs?: number;
   /**
-   * How long a working store may copy nothing after a block of this size. If given, the deadline binds only a store
-   * that has stalled.
+   * Returns how long a healthy store may pause after copying a block of this size. If this is given, the deadline
+   * applies only to a store that has stalled.
    */
   readonly stallMs?: (blockBytes: number) => number;
 }
 
-/** A time for which metadata held a running node suspect. */
+/** A period during which metadata considered a running node suspect. */
 interface Hold {
   readonly startMs: number;
   endMs: number;
@@ -21,8 +21,8 @@ interface Hold {
 
 /**
  * The deadline by which repairs and moves must be done. It is extended while metadata holds a running node suspect,
- * since it sends that node no data. A deadline that the user did not write knows neither the data's size nor the
- * throttle, so it is also extended while the store makes progress.
+ * since it sends that node no data. The default deadline accounts for neither the data size nor the throttle, so it is
+ * also extended while the store makes progress.
  */
 export class ConvergenceDeadline {
   readonly withinMs: number;
@@ -30,12 +30,12 @@ export class ConvergenceDeadline {
   readonly #stallMs: DeadlineInput['stallMs'];
   readonly #suspects = new Set<NodeId>();
   readonly #stopped = new Set<NodeId>();
-  /** In order. Holds of several nodes at once are merged. */
+  /** The periods in which some running node was suspect, in time order. Overlapping periods are merged. */
   readonly #holds: Hold[] = [];
   #lastFaultMs = 0;
-  /** By node: the blocks that were copied to it since the last fault. To copy one of them again is no progress. */
+  /** The blocks that were copied to each node since the last fault. Copying one of them again is not progress. */
   readonly #copied = new Map<NodeId, Set<string>>();
-  /** By node and block: how long the store may stall after that copy, which is not stored yet. */
+  /** For each node and each block that it is about to store, how long the store may pause after that copy. */
   readonly #arriving = new Map<NodeId, Map<string, number>>();
   #progressMs = Number.NEGATIVE_INFINITY;
   #stalledMs = Number.NEGATIVE_INFINITY;
@@ -46,7 +46,7 @@ export class ConvergenceDeadline {
     this.#stallMs = input.stallMs;
   }
 
-  /** Until then a fault may undo a copy, which must then be made again. */
+  /** Announces the time of the last fault. Before it, a fault may undo a copy, so repeating one counts as progress. */
   expectLastFault(atMs: number): void {
     this.#lastFaultMs = atMs;
   }
@@ -63,12 +63,12 @@ export class ConvergenceDeadline {
     this.#noteHold(nowMs);
   }
 
-  onCopied(node: NodeId, { id, sizeBytes }: Pick<Copied, 'id' | 'sizeBytes'>): void {
+  onCopied(node: NodeId, { id, sizeBytes }: Pick<CopiedEvent, 'id' | 'sizeBytes'>): void {
     if (this.#stallMs === undefined || this.#copied.get(node)?.has(id)) return;
     this.#arriving.set(node, (this.#arriving.get(node) ?? new Map<string, number>()).set(id, this.#stallMs(sizeBytes)));
   }
 
-  /** A copy is progress only once it is stored. */
+  /** Counts a copied block as progress, now that its target has stored it. */
   onStored(node: NodeId, id: string, nowMs: number): void {
     const arriving = this.#arriving.get(node);
     const stallMs = arriving?.get(id);
@@ -90,8 +90,8 @@ export class ConvergenceDeadline {
   }
 
   /**
-   * Whether a run that has waited for `withinMs` since `waitedFromMs` must go on: to make up for a hold, or until the
-   * next copy shows that the store is slow and not stuck.
+   * Whether a run that has waited for `withinMs` since `waitedFromMs` must continue: to make up for time in which a
+   * node was suspect, or until the next copy shows that the store is slow rather than stuck.
    */
   needsOvertime(waitedFromMs: number, calmMs: number, nowMs: number): boolean {
     if (nowMs < waitedFromMs + this.withinMs + this.#heldMs(calmMs, nowMs)) return true;
@@ -102,7 +102,10 @@ export class ConvergenceDeadline {
     return calmMs + this.withinMs + this.#heldMs(calmMs, nowMs);
   }
 
-  /** A node that stays suspect for longer than metadata's longest hold-down is not held on purpose. */
+  /**
+   * Returns how long running nodes were suspect in a period. The result is capped at metadata's longest hold-down,
+   * since any longer suspicion is not deliberate.
+   */
   #heldMs(fromMs: number, toMs: number): number {
     const overlapMs = ({ startMs, endMs }: Hold) => Math.max(0, Math.min(endMs, toMs) - Math.max(startMs, fromMs));
     const heldMs = this.#holds.reduce((sum, hold) => sum + overlapMs(hold), 0);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { verdictLine } from '../testdata/check-events.ts';
-import { type Leftovers, LeftoversCheck, type LeftoversDue } from './leftovers.ts';
+import { type LeftoverDeadlines, type Leftovers, LeftoversCheck } from './leftovers.ts';
 
 const IDLE = { leader: 'm', repairs: 0, moves: 0, transfers: 0 };
-const CALM: LeftoversDue = {
+const CALM: LeftoverDeadlines = {
   nowMs: 500_000,
   workDueMs: 60_000,
   disturbedMs: 30_000,
@@ -11,7 +11,7 @@ const CALM: LeftoversDue = {
   canBeReached: () => true,
 };
 
-function judge(left: Partial<Leftovers>, due: Partial<LeftoversDue> = {}, hasOrders = false): string {
+function judge(left: Partial<Leftovers>, due: Partial<LeftoverDeadlines> = {}, hasOrders = false): string {
   const check = new LeftoversCheck(200_000);
   const unknown = [
     { id: 'old', partition: 3, ageMs: 300_000 },

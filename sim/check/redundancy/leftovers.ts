@@ -2,7 +2,7 @@ import type { NodeId } from '../../host.ts';
 import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
 
-/** Open work of the metadata leader. */
+/** The numbers of repairs, moves and transfers that the metadata leader has not finished. */
 export interface OpenWork {
   readonly leader: NodeId;
   readonly repairs: number;
@@ -14,31 +14,31 @@ export interface OpenWork {
 export interface UnknownBlock {
   readonly id: string;
   readonly partition: number;
-  /** Time since it was stored, or found at the start of the process. */
+  /** The time since the node stored the block, or found it at startup. */
   readonly ageMs: number;
 }
 
-/** Blocks of one running data node at the end. */
+/** The blocks that one running data node holds at the end of a run. */
 export interface NodeInventory {
   readonly node: NodeId;
   readonly blocks: number;
   readonly unknown: readonly UnknownBlock[];
-  /** It has orders that it has not carried out, so the blocks that they delete are on their way out. */
+  /** Whether the node has pending orders from metadata, which may still delete some of its blocks. */
   readonly hasOrders: boolean;
 }
 
-/** Open work and blocks after a run. */
+/** The unfinished repairs and moves, and the blocks on each node, at the end of a run. */
 export interface Leftovers {
-  /** Undefined if no leader could be inspected. */
+  /** The metadata leader's unfinished work; undefined if no leader could be inspected. */
   readonly work: OpenWork | undefined;
-  /** Only nodes that could be compared with the leader's state. */
+  /** The block inventories of the data nodes that could be compared with the leader's state. */
   readonly inventories: readonly NodeInventory[];
 }
 
-/** Until when work and blocks must be gone, and whether they can be. */
-export interface LeftoversDue {
+/** The deadlines for finishing repairs and moves and for deleting orphaned blocks, and what may excuse missing them. */
+export interface LeftoverDeadlines {
   readonly nowMs: number;
-  /** When the queues had to be empty. */
+  /** The time by which all repairs, moves and transfers had to be finished. */
   readonly workDueMs: number;
   /** Time of the last disturbance: a fault, traffic, an election, or a found orphan. */
   readonly disturbedMs: number;
@@ -47,14 +47,14 @@ export interface LeftoversDue {
   readonly canBeReached: (node: NodeId) => boolean;
 }
 
-/** I8, leftovers: repairs and moves come to an end, and blocks without an object are found and deleted. */
+/** Checks that repairs and moves finish, and that orphaned blocks are found and deleted (part of invariant I8). */
 export class LeftoversCheck extends Check {
   readonly id = 'I8-leftovers';
   readonly statement: string;
   override readonly kind = 'liveness';
   readonly #orphanWithinMs: number;
   readonly #mostSuspectMs: number;
-  /** Until when a node was suspect, or may stay so. Metadata asks it for no inventory meanwhile. */
+  /** The time until which each node was, or may remain, suspect. Metadata requests no inventory from a suspect node. */
   readonly #suspectUntilMs = new Map<NodeId, number>();
   #detail = '';
   #notJudged = 'the cluster was not inspected';
@@ -76,7 +76,7 @@ export class LeftoversCheck extends Check {
     else if (untilMs !== undefined && untilMs > nowMs) this.#suspectUntilMs.set(node, nowMs);
   }
 
-  close({ work, inventories }: Leftovers, due: LeftoversDue): void {
+  close({ work, inventories }: Leftovers, due: LeftoverDeadlines): void {
     if (work === undefined) {
       this.#notJudged = 'there was no metadata leader to inspect';
       return;
@@ -96,7 +96,7 @@ export class LeftoversCheck extends Check {
     return [this.#detail, this.#notJudged];
   }
 
-  #closeWork({ leader, repairs, moves, transfers }: OpenWork, { nowMs, workDueMs, blocker }: LeftoversDue): void {
+  #closeWork({ leader, repairs, moves, transfers }: OpenWork, { nowMs, workDueMs, blocker }: LeftoverDeadlines): void {
     const open = `${repairs} repairs, ${moves} moves and ${transfers} transfers`;
     if (repairs + moves + transfers === 0) return this.tally.pass();
     if (blocker !== undefined) this.#notJudged = `${open} are open, but ${blocker}`;
@@ -111,7 +111,7 @@ export class LeftoversCheck extends Check {
   /** Returns the number of unknown blocks that are not yet due for deletion. */
   #closeInventory(
     { node, blocks, unknown, hasOrders }: NodeInventory,
-    { nowMs, disturbedMs, blocker }: LeftoversDue,
+    { nowMs, disturbedMs, blocker }: LeftoverDeadlines,
   ): number {
     const calmSinceMs = Math.max(disturbedMs, this.#suspectUntilMs.get(node) ?? disturbedMs);
     const calm = blocker === undefined && nowMs - calmSinceMs > this.#orphanWithinMs && !hasOrders;

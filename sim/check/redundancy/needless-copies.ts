@@ -4,21 +4,21 @@ import type { StoreEvent } from '../../store/events.ts';
 import { Check } from '../check.ts';
 import type { PartitionBytes } from './partition-bytes.ts';
 
-export type Copied = Extract<StoreEvent, { kind: 'copied' }>;
+export type CopiedEvent = Extract<StoreEvent, { kind: 'copied' }>;
 type MoveEnded = Extract<StoreEvent, { kind: 'move-ended' }>;
 
-/** Multiple of the minimum that is always accepted: a placement moves a little more to keep zones apart. */
+/** This multiple of the minimum data movement is always accepted, since keeping zones apart moves a little more. */
 const LITTLE_MORE = 1.25;
 /**
- * The minimum assumes exact fair shares. Placement by hashing gives a node a binomially distributed share, whose
- * standard deviation is at most the root of the number of replicas: so many of them are accepted. Replicas of unequal
- * sizes count as fewer of equal ones.
+ * The number of standard deviations by which the data moved may exceed the minimum, which assumes exact fair shares.
+ * Placement by hashing gives a node a binomial share, whose standard deviation is at most the square root of the number
+ * of replicas. Replicas of unequal sizes count as a smaller number of equal ones.
  */
 const DEVIATIONS = 3;
 
 /**
- * I9: a change of membership moves what it must, and not much more. Only finished moves count. Copies for repairs, and
- * moves that were cancelled, have other causes than a change of membership.
+ * Checks invariant I9: a membership change moves little more data than the minimum. Only finished moves count. Copies
+ * for repairs, and moves that were cancelled, have other causes than a change of membership.
  */
 export class NeedlessCopiesCheck extends Check {
   readonly id = 'I9';
@@ -27,7 +27,7 @@ export class NeedlessCopiesCheck extends Check {
   readonly #stored: PartitionBytes;
   readonly #disruption: Disruption;
   readonly #followsPlacement: boolean;
-  /** Bytes of the transfers that have not ended. */
+  /** The partition and the bytes copied so far of each unfinished transfer, by transfer id. */
   readonly #open = new Map<number, { readonly partition: number; sizeBytes: number }>();
   /** Number of completed transfers with data, by partition. */
   readonly #done = new Map<number, number>();
@@ -36,7 +36,7 @@ export class NeedlessCopiesCheck extends Check {
   #notJudged = 'the run has not ended';
 
   /**
-   * @param stored - Must count turnover from the first fault on.
+   * @param stored - The partitions' sizes, which must count turnover from the first fault on.
    * @param disruption - How much more than the minimum the placement moves by design.
    * @param followsPlacement - Whether replicas move only to the nodes that placement chooses; if not, moves for balance
    * are not counted.
@@ -48,8 +48,8 @@ export class NeedlessCopiesCheck extends Check {
     this.#followsPlacement = followsPlacement;
   }
 
-  onCopied({ cause, partition, transferId, sizeBytes }: Copied): void {
-    // These copies do not depend on membership: missing blocks, and partitions that clients read most.
+  onCopied({ cause, partition, transferId, sizeBytes }: CopiedEvent): void {
+    // Ignore copies that no membership change caused: repairs, moves of hot partitions, and independent balancing.
     if (cause === 'repair' || cause === 'heat' || (cause === 'load' && !this.#followsPlacement)) return;
     const open = this.#open.get(transferId);
     if (open === undefined) this.#open.set(transferId, { partition, sizeBytes });
@@ -64,7 +64,7 @@ export class NeedlessCopiesCheck extends Check {
     this.#done.set(ended.partition, (this.#done.get(ended.partition) ?? 0) + 1);
   }
 
-  /** `leastBytes`: minimum that the changes of membership had to move; null without such changes. */
+  /** Judges the bytes moved against `leastBytes`, the minimum for the membership changes; null if there were none. */
   close(leastBytes: number | null, faults: readonly FaultRecord[]): void {
     if (leastBytes === null) this.#notJudged = 'no node joined, left or changed its weight';
     else if (this.#factor(faults) === Number.POSITIVE_INFINITY) this.#notJudged = 'the placement promises nothing';
@@ -75,7 +75,7 @@ export class NeedlessCopiesCheck extends Check {
     return [this.#detail, this.#notJudged];
   }
 
-  /** Accepted multiple of the minimum, without the allowance for chance. */
+  /** Returns the accepted multiple of the minimum data movement, before the allowance for random variation. */
   #factor(faults: readonly FaultRecord[]): number {
     const { disruption = LITTLE_MORE, weightDisruption = disruption } = this.#disruption;
     const others = faults.some(({ kind }) => kind === 'set-weight') ? weightDisruption : disruption;
@@ -98,11 +98,10 @@ export class NeedlessCopiesCheck extends Check {
   }
 
   /**
-   * Bytes that a new owner of a partition must get, but that the least possible does not include, since that counts
-   * only the newest versions when a node began to leave and at the end: replaced versions that were not collected yet,
-   * and versions written since. They count once for each transfer of their partition, and not for partitions that
-   * stayed. They count for no more transfers than are accepted, or needless ones would earn their own allowance. It is
-   * unknown which transfers were needless, so the largest ones are allowed.
+   * Returns the allowance for bytes that a partition's new owner must receive but that the minimum leaves out: replaced
+   * versions that were not yet collected, and versions written during the run. These bytes count once per transfer of
+   * their partition, but for at most `acceptedTransfers`, or needless transfers would earn their own allowance. Since
+   * it is unknown which transfers were needless, the largest ones count.
    */
   #unseenBytes(acceptedTransfers: number): number {
     const unseen: number[] = [];

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { mapOf, verdictLine } from '../testdata/check-events.ts';
-import { RestraintCheck } from './restraint.ts';
+import { MassFailureCheck } from './restraint.ts';
 
 const IDS = ['a', 'b', 'c', 'd'];
 const limits = {
@@ -22,7 +22,7 @@ function mapWith(down: readonly string[]): ClusterMap {
 }
 
 function stage(down: readonly string[] = []) {
-  const check = new RestraintCheck(limits);
+  const check = new MassFailureCheck(limits);
   for (const id of IDS) check.onProcess(id, true, 0);
   check.onMap(mapWith(down));
   check.onElection('metadata-1', 1_000);

@@ -4,24 +4,24 @@ import type { FaultRecord } from '../../record/schema.ts';
 import { Check, MAX_CLOCK_DRIFT, type Violation } from '../check.ts';
 import type { ZoneGuard } from './zone-losses.ts';
 
-/** How long a new leader judges no node, unless it has enough of their heartbeats by then. */
+/** Safe mode: a new leader declares no node down until enough nodes have sent heartbeats, or a time limit passes. */
 export interface SafeMode {
-  /** Share of the nodes that were up. */
+  /** Safe mode ends once this fraction of the nodes that were up has sent a heartbeat. */
   readonly share: number;
   readonly limitMs: number;
 }
 
-/** The limits within which metadata takes nodes out of use by itself. */
-export interface Restraint {
+/** The limits on metadata's taking nodes out of service automatically. */
+export interface MassFailureLimits {
   readonly zoneGuard: ZoneGuard;
   readonly safeMode: SafeMode;
 }
 
-/** Messages of a node may arrive so long after its end, or later if faults delay them. */
+/** A node's messages may still arrive this long after its process ended, or later if faults delay them. */
 const IN_FLIGHT_MS = 1_000;
 const DELAYING: ReadonlySet<string> = new Set(['clog', 'swizzle-clog', 'delay', 'reorder', 'duplicate', 'pause']);
 
-/** The nodes that ran when a leader was elected, and those that may have sent it a heartbeat since. */
+/** An election: the nodes whose heartbeats the new leader awaits, and those that may have sent one since. */
 interface Election {
   readonly atMs: number;
   readonly awaited: ReadonlySet<NodeId>;
@@ -29,23 +29,24 @@ interface Election {
 }
 
 /**
- * I9, restraint: if many nodes stop responding at once, the network or a restart is the likely cause, and copying all
- * their data would overload the other nodes (Amazon EBS, April 2011; the safe mode of HDFS).
+ * Checks that metadata does not overreact to mass failures. If many nodes stop responding at once, the network or a
+ * restart is the likely cause, and copying all their data would overload the other nodes (Amazon EBS, April 2011; the
+ * safe mode of HDFS).
  */
-export class RestraintCheck extends Check {
+export class MassFailureCheck extends Check {
   readonly id = 'I9-restraint';
   readonly statement =
     'Metadata gives up neither a whole zone nor more than the stated share of the nodes at once, and after an election declares no node down before enough nodes had time to report.';
-  readonly #limits: Restraint | undefined;
+  readonly #limits: MassFailureLimits | undefined;
   readonly #running = new Set<NodeId>();
   readonly #endedMs = new Map<NodeId, number>();
-  /** Kept until it is known whether a fault delayed heartbeats. */
+  /** Nodes that were declared down too early. They are judged at the end, since a fault may have delayed heartbeats. */
   readonly #premature: (Violation & { readonly sinceMs: number; readonly untilMs: number })[] = [];
   #map: ClusterMap | undefined;
   #leader: NodeId | undefined;
   #election: Election | undefined;
 
-  constructor(limits: Restraint | undefined) {
+  constructor(limits: MassFailureLimits | undefined) {
     super();
     this.#limits = limits;
   }
@@ -71,7 +72,7 @@ export class RestraintCheck extends Check {
     this.#election = { atMs: nowMs, awaited: new Set(there), reported: new Set(there.filter(mayReport)) };
   }
 
-  /** A leader declared a node down. */
+  /** Checks that a leader that declares a node down has left safe mode. */
   onDown(node: NodeId, leader: NodeId, nowMs: number): void {
     const election = this.#election;
     if (this.#limits === undefined || election === undefined || leader !== this.#leader) return;
@@ -88,7 +89,7 @@ export class RestraintCheck extends Check {
     });
   }
 
-  /** A leader replaces a node: its replicas are rebuilt elsewhere. */
+  /** Checks that the zone guard allows a leader to replace a node, which rebuilds its replicas elsewhere. */
   onReplaced(node: NodeId, leader: NodeId, nowMs: number): void {
     const map = this.#map;
     if (this.#limits === undefined || map === undefined || leader !== this.#leader) return;
@@ -112,7 +113,10 @@ export class RestraintCheck extends Check {
   }
 }
 
-/** Nodes whose replicas have all been rebuilt no longer count. */
+/**
+ * Returns why the guard forbids replacing a node, or undefined if it does not. Down nodes whose replicas have all been
+ * rebuilt do not count against the limits.
+ */
 function whyGuarded(node: NodeId, map: ClusterMap, guard: ZoneGuard): string | undefined {
   const members = map.nodes.filter(({ membership }) => membership !== 'left');
   const owners = new Set(map.partitions.flatMap(({ replicas }) => replicas));

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
 import { verdictLine } from '../testdata/check-events.ts';
-import { RevivalCheck } from './revival.ts';
+import { BlockResurrectionCheck } from './revival.ts';
 
 /** Node a holds `held`, has removed x, and starts again at 9 s with `found` on its disk. */
 function restart(
   found: readonly string[],
-  meanwhile: (check: RevivalCheck) => void = () => {},
+  meanwhile: (check: BlockResurrectionCheck) => void = () => {},
   held: string[] = [],
   faults: readonly FaultRecord[] = [],
 ) {
   const blocks = new Map([['a', held]]);
-  const check = new RevivalCheck((node) => blocks.get(node) ?? []);
+  const check = new BlockResurrectionCheck((node) => blocks.get(node) ?? []);
   check.onStarted('a');
   check.onServing('a', 1_000);
   check.onRemoved('a', 'x');
@@ -35,7 +35,7 @@ describe('I16 blocks', () => {
 
   it('looks once, when the node serves: later blocks may have been copied there', () => {
     const blocks: string[] = [];
-    const check = new RevivalCheck(() => blocks);
+    const check = new BlockResurrectionCheck(() => blocks);
     check.onStarted('a');
     check.onServing('a', 1_000);
     check.onRemoved('a', 'x');
@@ -50,7 +50,7 @@ describe('I16 blocks', () => {
   });
 
   it('forgets the oldest removals of a long run, and still catches a recent one', () => {
-    const removeMany = (check: RevivalCheck) => {
+    const removeMany = (check: BlockResurrectionCheck) => {
       for (let i = 0; i < 250_000; i++) check.onRemoved('a', `b${i}`);
     };
     expect(restart(['x', 'b0', 'b50000'], removeMany)).toMatch(/^violated: [^;]*holds block b50000 again[^;]*$/);

@@ -2,11 +2,11 @@ import type { NodeId } from '../../host.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { Check } from '../check.ts';
 
-/** Number of newest removals that are remembered at most, shared evenly among the nodes. */
+/** Maximum number of recent block removals that are remembered, divided evenly among the nodes. */
 const MAX_REMOVED = 240_000;
 /**
- * Many are forgotten at once, since V8 finds the first element of a set by walking past all that were deleted before
- * it.
+ * The fraction of a full set that is kept when old removals are evicted. Eviction is batched, since V8 finds a set's
+ * first element by walking past all deleted ones.
  */
 const KEPT_SHARE = 7 / 8;
 
@@ -21,17 +21,17 @@ interface Revived {
 export type BlocksOn = (node: NodeId) => Iterable<string>;
 
 /**
- * I16, blocks: a block that a data node has removed from its log is not there again after a restart. Clients need not
+ * Checks that a block that a data node has removed from its log does not reappear after a restart. Clients need not
  * notice, since ids are never used twice, but the space is lost, and later code might refer to the block.
  */
-export class RevivalCheck extends Check {
+export class BlockResurrectionCheck extends Check {
   readonly id = 'I16-blocks';
   readonly statement = 'A block that a data node has removed does not reappear after a restart.';
   readonly #blocksOn: BlocksOn;
   readonly #removed = new Map<NodeId, Set<string>>();
   /** Nodes whose process has not read its log yet. */
   readonly #starting = new Set<NodeId>();
-  /** Nodes with corrupted data, which may include tombstones. */
+  /** Nodes with corrupted disks. They are not judged, since the corruption may have destroyed tombstones. */
   readonly #corrupted = new Set<NodeId>();
   readonly #revived: Revived[] = [];
 
@@ -55,7 +55,7 @@ export class RevivalCheck extends Check {
     }
   }
 
-  /** The block was stored again, durably. */
+  /** Forgets a block's removal, since the node has durably stored the block again. */
   onAccepted(node: NodeId, id: string): void {
     this.#removed.get(node)?.delete(id);
   }
@@ -64,14 +64,16 @@ export class RevivalCheck extends Check {
     this.#starting.add(node);
   }
 
-  /** Blocks that were stored again, but not durably, may survive the crash. */
+  /**
+   * Forgets the removals of blocks that an ending process holds again, since even unsynced writes may survive a crash.
+   */
   onEnded(node: NodeId): void {
     this.#starting.delete(node);
     const removed = this.#removed.get(node);
     if (removed !== undefined) for (const id of this.#blocksOn(node)) removed.delete(id);
   }
 
-  /** It has a lease, so it has read its log. */
+  /** Looks for removed blocks on a restarted node. The node has a lease now, so it has finished reading its log. */
   onServing(node: NodeId, nowMs: number): void {
     if (!this.#starting.delete(node)) return;
     const removed = this.#removed.get(node);
@@ -80,7 +82,7 @@ export class RevivalCheck extends Check {
     for (const id of this.#blocksOn(node)) if (removed.has(id)) this.#revived.push({ node, id, atMs: nowMs });
   }
 
-  /** The run is over, and all faults are known: a disk that lied about its syncs may never have had the tombstones. */
+  /** Reports the blocks that reappeared, except on disks that lied about syncs and so may have lost the tombstones. */
   close(faults: readonly FaultRecord[]): void {
     const liars = new Set(faults.flatMap(({ kind, targets }) => (kind === 'lying-sync' ? targets : [])));
     for (const { node, id, atMs } of this.#revived) {

@@ -6,18 +6,20 @@ import { Check, type Witness } from '../check.ts';
 type Accepted = Extract<StoreEvent, { kind: 'block-accepted' }>;
 type Stored = Extract<StoreEvent, { kind: 'stripe-stored' }>;
 
-/** The newest stripes are remembered: at least this many, at most twice as many. */
+/** The checksums of at least this many recent stripes are remembered, and of at most twice as many. */
 const MIN_STRIPES = 8_192;
 
-/** I6, under an erasure code: shards are told apart by their position in the map. */
+/** Checks invariant I6 under an erasure code: each node stores the shard that belongs to its position in the map. */
 export class ShardsCheck extends Check {
   readonly id = 'I6-shards';
   readonly statement = 'A node stores the shard of its position, and a write is acknowledged by W distinct positions.';
   readonly #writeQuorum: number;
-  /** By partition: the last position of each node. Former owners still get writes that older maps have routed. */
+  /**
+   * Each node's last shard position, by partition. Former owners are kept, since older maps still route writes to them.
+   */
   readonly #positions: Map<NodeId, number>[] = [];
   #map: ClusterMap | undefined;
-  /** Checksums by block and position. */
+  /** The shard checksums of recent blocks, by block id and position. When full, this map replaces `#older`. */
   #newer = new Map<string, number[]>();
   #older = new Map<string, number[]>();
 

@@ -1,14 +1,14 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 
-/** The most that metadata takes out of use by itself. */
+/** Limits how much of the cluster metadata may take out of service without an operator. */
 export interface ZoneGuard {
-  /** Share of the nodes. */
+  /** The largest fraction of the nodes that metadata may take out of service at once. */
   readonly maxFraction: number;
-  /** Whether it may take out all nodes of a zone with several. */
+  /** Whether metadata may take a whole zone out of service, if that zone has several nodes. */
   readonly wholeZone: boolean;
   readonly wholeRack?: boolean;
-  /** It takes none out while less than this share of the nodes is in. */
+  /** Metadata takes no node out of service while less than this fraction of the nodes is in service. */
   readonly minInShare?: number;
 }
 

@@ -4,7 +4,7 @@ import { domainLimitOf } from '../../algorithms/codes/domain-limit.ts';
 import { crowdedPartitions } from '../../algorithms/codes/exposure.ts';
 import { Check } from '../check.ts';
 
-/** I8, zones: replicas are in distinct zones, since those in one zone fail together. */
+/** Checks that each partition's replicas end up in distinct zones, since replicas in one zone fail together. */
 export class ZonesCheck extends Check {
   readonly id = 'I8-zones';
   readonly statement =
@@ -13,8 +13,10 @@ export class ZonesCheck extends Check {
   #notJudged = 'the run has not ended';
 
   /**
-   * `canTake`: whether a node can hold a partition; `early`: why the store had too little time or too few nodes to
-   * separate replicas, or need not do so; undefined if it must.
+   * Judges the final map's spread over zones.
+   *
+   * @param canTake - Whether a node can hold a partition.
+   * @param early - Why the store is excused from separating replicas, such as too little time; undefined if it is not.
    */
   close(
     map: ClusterMap | undefined,
@@ -53,7 +55,10 @@ export class ZonesCheck extends Check {
     );
   }
 
-  /** No failure domain holds more than m shards, at the widest level that the fit nodes allow. */
+  /**
+   * Checks that no failure domain holds more shards than the code can lose, at the widest level that the usable nodes
+   * allow.
+   */
   #judgeShards(map: ClusterMap, canTake: (node: MapNode, partition: number) => boolean, nowMs: number): void {
     const code = codeIn(map);
     if (!code.striped) return;

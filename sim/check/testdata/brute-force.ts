@@ -1,9 +1,7 @@
 import type { SequentialModel } from '../consistency/model.ts';
 import type { RecordedOperation } from './history-judge.ts';
 
-/**
- * Tries all orders, with no cache and no trick: the definition of linearizability, for histories of a few operations.
- */
+/** Decides linearizability from its definition, by trying all orders. It suits only histories of a few operations. */
 export function isLinearizable<State, Op>(
   model: SequentialModel<State, Op>,
   history: readonly RecordedOperation<Op>[],

@@ -2,13 +2,13 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { OperationEvent } from '../../record/operations.ts';
 import type { Check } from '../check.ts';
 
-/** A verdict in one line. */
+/** Formats a check's verdict and detail as one line. */
 export function verdictLine(check: Pick<Check, 'result'>): string {
   const { verdict, detail } = check.result();
   return `${verdict}: ${detail}`;
 }
 
-/** A get of a missing key that took 10 ms, with these changes. */
+/** Builds an operation event: a successful get of key `k` that took 10 ms, with `change` applied. */
 export function operation(change: Partial<OperationEvent>): OperationEvent {
   return {
     kind: 'operation',
@@ -28,7 +28,7 @@ export function operation(change: Partial<OperationEvent>): OperationEvent {
   };
 }
 
-/** A map of nodes a, b, … in a zone each, all with one weight, that hold what `partitions` says. */
+/** Builds a cluster map of four equal nodes, a to d, each in its own zone. `partitions` lists the replica sets. */
 export function mapOf(epoch: number, partitions: readonly (readonly string[])[], replication = 1): ClusterMap {
   const ids = ['a', 'b', 'c', 'd'];
   return {

@@ -1,11 +1,19 @@
-import { Frontier, type OpenOperation, SEARCH_LIMITS, type SearchLimits } from '../consistency/frontier.ts';
+import {
+  LinearizationFrontier,
+  type OpenOperation,
+  SEARCH_LIMITS,
+  type SearchLimits,
+} from '../consistency/frontier.ts';
 import type { SequentialModel } from '../consistency/model.ts';
 
-/** An operation of a recorded history. Times are of any unit, as long as it is one. */
+/** An operation of a recorded history. Times may be in any unit, as long as all use the same. */
 export interface RecordedOperation<Op> {
   readonly op: Op;
   readonly called: number;
-  /** Undefined if the outcome is unknown: the operation may take effect any time after its call, or never. */
+  /**
+   * The time of the return; undefined if the outcome is unknown. Then the operation may take effect any time after its
+   * call, or never.
+   */
   readonly returned: number | undefined;
 }
 
@@ -14,7 +22,7 @@ export interface UnexplainedReturn<Op> {
   readonly operation: RecordedOperation<Op>;
   /** Operations of known outcome that were under way at that return. */
   readonly concurrent: readonly RecordedOperation<Op>[];
-  /** States that the object may have been in before, in words. */
+  /** Descriptions of the states that the object may have been in before the operation. */
   readonly states: readonly string[];
 }
 
@@ -30,15 +38,15 @@ export type Verdict<Op> =
 
 /**
  * Whether a history of one object is linearizable: whether each operation can have taken effect at one instant between
- * its call and its return. A call at the instant of a return counts as concurrent. Never wrong: a search beyond the
- * limits is `undecided`.
+ * its call and its return. A call at the instant of a return counts as concurrent. A search that exceeds the limits
+ * gives `undecided`, never a wrong verdict.
  */
 export function judge<State, Op>(
   model: SequentialModel<State, Op>,
   history: readonly RecordedOperation<Op>[],
   limits: SearchLimits = SEARCH_LIMITS,
 ): Verdict<Op> {
-  const frontier = new Frontier(model, limits);
+  const frontier = new LinearizationFrontier(model, limits);
   const open = new Map<RecordedOperation<Op>, OpenOperation<Op>>();
   let mostConfigurations = 1;
   for (const { operation, isReturn } of inOrder(history)) {
@@ -82,7 +90,7 @@ export function judgeByKey<State, Op>(
   return new Map([...parts].map(([key, part]) => [key, judge(model, part, limits)]));
 }
 
-/** States and concurrent operations that an explanation spells out. */
+/** An explanation lists at most this many states, and this many concurrent operations. */
 const NAMED = 3;
 
 /**
@@ -107,7 +115,7 @@ interface HistoryEvent<Op> {
   readonly operation: RecordedOperation<Op>;
 }
 
-/** Calls and returns by time, at the same time calls first. */
+/** Returns the history's calls and returns in time order, with calls first on a tie. */
 function inOrder<Op>(history: readonly RecordedOperation<Op>[]): HistoryEvent<Op>[] {
   const events: HistoryEvent<Op>[] = [];
   for (const operation of history) {

@@ -3,17 +3,15 @@ import { join, resolve } from 'node:path';
 import type { SequentialModel } from '../consistency/model.ts';
 import type { RecordedOperation } from './history-judge.ts';
 
-/**
- * Histories with published verdicts, from the test data of Porcupine (A. Athalye, MIT licence). Not in the repository.
- */
+/** The folder of Porcupine's test histories and their verdicts (A. Athalye, MIT licence), outside the repository. */
 const FOLDER = resolve('../shared/external/porcupine');
 
-/** Published verdicts: is the history in this file linearizable? */
+/** Reads the published verdicts, which say for each history file whether it is linearizable. */
 export function verdicts(): { readonly file: string; readonly linearizable: boolean }[] {
   return JSON.parse(readFileSync(join(FOLDER, 'verdicts.json'), 'utf8'));
 }
 
-/** All history files of the folder. */
+/** Lists the files of all of Porcupine's test histories. */
 export function historyFiles(): string[] {
   return ['jepsen', 'kv'].flatMap((folder) => readdirSync(join(FOLDER, folder)).map((name) => `${folder}/${name}`));
 }
@@ -45,7 +43,7 @@ export interface TextOp {
   readonly value: string;
 }
 
-/** One key of a store of texts, empty at first. */
+/** The model of one key in a key-value store of strings, whose value is initially empty. */
 export const textModel: SequentialModel<string, TextOp> = {
   initial: '',
   step(state, { kind, value }) {
@@ -63,7 +61,7 @@ export const textModel: SequentialModel<string, TextOp> = {
 const ETCD_LINE = /^INFO +jepsen\.util - (\d+)\s+:(\w+)\s+:(\w+)\s+(.*)$/;
 const TEXT_LINE = /^\{:process (\d+), :type :(\w+), :f :(\w+), :key "(.*)", :value (?:nil|"(.*)")\}$/;
 
-/** A history of etcd under Jepsen; what failed is left out, what timed out is of unknown outcome. */
+/** Reads a Jepsen history of etcd. Failed operations are left out, and timed-out ones have an unknown outcome. */
 export function etcdHistory(file: string): RecordedOperation<RegisterOp>[] {
   return paired(file, ETCD_LINE, ([, process = '', type = '', name = '', value = '']) => ({
     process,
@@ -86,7 +84,10 @@ function registerOp(name: string, value: string): RegisterOp {
   throw new Error(`unknown operation ${name}`);
 }
 
-/** Line numbers are times. A return with a known outcome replaces what was called, as only it knows what was read. */
+/**
+ * Pairs the calls and returns in a history file, with line numbers as times. A successful operation is taken from its
+ * return, since only that line has the value that was read.
+ */
 function paired<Op>(
   file: string,
   pattern: RegExp,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { NEVER_WRITTEN, type StoreOp } from '../consistency/store-model.ts';
 
 /** An operation on one key as it was reported. */
-export interface Report {
+export interface ReportedOperation {
   readonly op: StoreOp;
   readonly certain: boolean;
   readonly calledMs: number;
@@ -15,7 +15,7 @@ interface Draw {
   readonly beforeMs: number;
   readonly afterMs: number;
   readonly content: number;
-  readonly fate: 'answered' | 'lost' | 'never';
+  readonly outcome: 'answered' | 'lost' | 'never';
 }
 
 const draw: fc.Arbitrary<Draw> = fc.record({
@@ -24,18 +24,18 @@ const draw: fc.Arbitrary<Draw> = fc.record({
   beforeMs: fc.nat(30),
   afterMs: fc.nat(30),
   content: fc.integer({ min: 1, max: 4 }),
-  fate: fc.constantFrom('answered', 'answered', 'answered', 'answered', 'answered', 'answered', 'lost', 'never'),
+  outcome: fc.constantFrom('answered', 'answered', 'answered', 'answered', 'answered', 'answered', 'lost', 'never'),
 });
 
 /**
- * Histories that a correct store could have had: each operation is carried out on a plain register at one instant
- * between call and return. Writes may lose their answer, carried out or not; then their return is long after.
+ * Generates histories of a correct store: each operation takes effect on a plain register at one instant between its
+ * call and return. A write may get no answer, whether or not it took effect, and then ends much later.
  */
-export function linearizableHistory(maxLength: number): fc.Arbitrary<Report[]> {
+export function linearizableHistory(maxLength: number): fc.Arbitrary<ReportedOperation[]> {
   return fc.array(draw, { minLength: 1, maxLength, size: 'max' }).map(carryOut);
 }
 
-function carryOut(draws: readonly Draw[]): Report[] {
+function carryOut(draws: readonly Draw[]): ReportedOperation[] {
   let clockMs = 0;
   const planned = draws.map((plan) => {
     clockMs += plan.pauseMs;
@@ -45,13 +45,13 @@ function carryOut(draws: readonly Draw[]): Report[] {
   });
   let held: { readonly generation: number; readonly checksum: number } | undefined;
   let revision = NEVER_WRITTEN.generation;
-  const reports: Report[] = [];
-  for (const { kind, calledMs, returnedMs, content, fate } of planned.sort((a, b) => a.effectMs - b.effectMs)) {
+  const reports: ReportedOperation[] = [];
+  for (const { kind, calledMs, returnedMs, content, outcome } of planned.sort((a, b) => a.effectMs - b.effectMs)) {
     revision += 1;
     const isRead = kind === 'get' || kind === 'head';
-    if (isRead && fate !== 'answered') continue;
+    if (isRead && outcome !== 'answered') continue;
     const existed = held !== undefined;
-    // Half of the conditions name what is there.
+    // Half of the conditional puts expect the current generation, and so succeed.
     const current: number = held?.generation ?? 0;
     const onlyIf = content % 2 === 0 ? current : current === 0 || revision % 2 === 0 ? current + 1 : current - 1;
     const writes = kind === 'put' || (kind === 'put-if' && onlyIf === current);
@@ -62,11 +62,11 @@ function carryOut(draws: readonly Draw[]): Report[] {
     else if (kind === 'delete' && existed) op = { kind: 'delete', generation: revision };
     else if (held === undefined) op = { kind: 'missing' };
     else op = { kind: 'found', generation: held.generation, checksum: kind === 'head' ? 0 : held.checksum };
-    if (fate !== 'never') {
+    if (outcome !== 'never') {
       if (writes) held = { generation: revision, checksum: content };
       if (kind === 'delete') held = undefined;
     }
-    if (fate === 'answered') reports.push({ op, certain: true, calledMs, returnedMs });
+    if (outcome === 'answered') reports.push({ op, certain: true, calledMs, returnedMs });
     else {
       const unknown: StoreOp =
         kind === 'delete'

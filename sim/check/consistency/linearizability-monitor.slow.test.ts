@@ -4,8 +4,8 @@ import { seconds } from '../../units.ts';
 import type { Violation } from '../check.ts';
 import { isLinearizable } from '../testdata/brute-force.ts';
 import { judge } from '../testdata/history-judge.ts';
-import { linearizableHistory, type Report } from '../testdata/reference-register.ts';
-import { KeyWatch, WATCH_LIMITS, type WatchLimits } from './key-watch.ts';
+import { linearizableHistory, type ReportedOperation } from '../testdata/reference-register.ts';
+import { LinearizabilityMonitor, MONITOR_LIMITS, type MonitorLimits } from './linearizability-monitor.ts';
 import { type KeyState, type StoreOp, storeModel } from './store-model.ts';
 
 const put = (generation: number, checksum = generation): StoreOp => ({ kind: 'write', generation, checksum });
@@ -15,8 +15,8 @@ const MISSING: StoreOp = { kind: 'missing' };
 const LOST_DELETE: StoreOp = { kind: 'delete', generation: undefined };
 const lostPut = (checksum: number): StoreOp => ({ kind: 'write', generation: undefined, checksum });
 
-/** A watch whose findings can be looked at. */
-function stage(limits: Partial<WatchLimits> = {}, start?: KeyState, sinceMs?: number) {
+/** A monitor whose findings can be looked at. */
+function stage(limits: Partial<MonitorLimits> = {}, start?: KeyState, sinceMs?: number) {
   const found = { fits: 0, notJudged: 0, violated: [] as string[] };
   const listener = {
     fits: () => {
@@ -29,16 +29,19 @@ function stage(limits: Partial<WatchLimits> = {}, start?: KeyState, sinceMs?: nu
       found.notJudged += operations;
     },
   };
-  return { watch: new KeyWatch('k', listener, { ...WATCH_LIMITS, ...limits }, start, sinceMs), found };
+  return {
+    monitor: new LinearizabilityMonitor('k', listener, { ...MONITOR_LIMITS, ...limits }, start, sinceMs),
+    found,
+  };
 }
 
 type Line = readonly [calledMs: number, returnedMs: number, op: StoreOp];
 
 /** Operations in order of their returns; without a generation their outcome is unknown. */
-function findingsOf(lines: readonly Line[], complete = true, limits: Partial<WatchLimits> = {}) {
-  const { watch, found } = stage(limits);
-  for (const [calledMs, returnedMs, op] of lines) watch.report(op, isCertain(op), calledMs, returnedMs);
-  watch.close(complete);
+function findingsOf(lines: readonly Line[], complete = true, limits: Partial<MonitorLimits> = {}) {
+  const { monitor, found } = stage(limits);
+  for (const [calledMs, returnedMs, op] of lines) monitor.report(op, isCertain(op), calledMs, returnedMs);
+  monitor.close(complete);
   return found;
 }
 
@@ -46,14 +49,14 @@ function isCertain(op: StoreOp): boolean {
   return op.kind === 'missing' || op.kind === 'refused' || op.generation !== undefined;
 }
 
-const asHistory = (reports: readonly Report[]) =>
+const asHistory = (reports: readonly ReportedOperation[]) =>
   reports.map(({ op, certain, calledMs, returnedMs }) => ({
     op,
     called: calledMs,
     returned: certain ? returnedMs : undefined,
   }));
 
-describe('KeyWatch on planted faults', () => {
+describe('LinearizabilityMonitor on planted faults', () => {
   it.each<[string, Line[], string]>([
     [
       'a stale read',
@@ -158,7 +161,7 @@ describe('KeyWatch on planted faults', () => {
   });
 });
 
-describe('KeyWatch on unknown outcomes', () => {
+describe('LinearizabilityMonitor on unknown outcomes', () => {
   it('lets a write take effect late, or never', () => {
     const lost: Line = [0, 60, lostPut(7)];
     expect(findingsOf([[10, 20, MISSING], lost]).violated).toEqual([]);
@@ -248,56 +251,56 @@ describe('KeyWatch on unknown outcomes', () => {
   });
 });
 
-describe('KeyWatch on reads that need not be reported', () => {
+describe('LinearizabilityMonitor on reads that need not be reported', () => {
   it('treats only reads of the newest version as plain', () => {
-    const { watch, found } = stage();
-    watch.report(put(3, 7), true, 0, 10);
-    expect([watch.isPlain(3, 7), watch.isPlain(3, 0)]).toEqual([true, true]);
-    expect([watch.isPlain(2, 7), watch.isPlain(4, 7), watch.isPlain(3, 8)]).toEqual([false, false, false]);
-    watch.report(remove(4), true, 20, 30);
-    expect(watch.isPlain(3, 7)).toBe(false);
+    const { monitor, found } = stage();
+    monitor.report(put(3, 7), true, 0, 10);
+    expect([monitor.isPlain(3, 7), monitor.isPlain(3, 0)]).toEqual([true, true]);
+    expect([monitor.isPlain(2, 7), monitor.isPlain(4, 7), monitor.isPlain(3, 8)]).toEqual([false, false, false]);
+    monitor.report(remove(4), true, 20, 30);
+    expect(monitor.isPlain(3, 7)).toBe(false);
     expect(found.fits).toBe(2);
   });
 
   it('runs the full search while a missing key may be the reason', () => {
-    const { watch, found } = stage();
-    watch.report(put(2), true, 30, 50);
-    watch.report(MISSING, true, 55, 80);
+    const { monitor, found } = stage();
+    monitor.report(put(2), true, 30, 50);
+    monitor.report(MISSING, true, 55, 80);
     for (const [calledMs, returnedMs] of [
       [75, 90],
       [85, 95],
     ] as const) {
-      if (!watch.isPlain(2, 2)) watch.report(got(2), true, calledMs, returnedMs);
+      if (!monitor.isPlain(2, 2)) monitor.report(got(2), true, calledMs, returnedMs);
     }
-    watch.report(LOST_DELETE, false, 52, 200);
-    watch.close(true);
+    monitor.report(LOST_DELETE, false, 52, 200);
+    monitor.close(true);
     expect(found.violated).toHaveLength(1);
   });
 });
 
-describe('KeyWatch in bounded memory', () => {
+describe('LinearizabilityMonitor in bounded memory', () => {
   it('settles the past of a key that is never at rest', () => {
-    const { watch, found } = stage({ longestMs: 50 });
+    const { monitor, found } = stage({ longestMs: 50 });
     let most = 0;
     for (let i = 1; i <= 20_000; i++) {
       // Each write is under way when the one before it ends.
-      watch.report(put(i), true, 10 * i - 15, 10 * i);
-      most = Math.max(most, watch.kept);
+      monitor.report(put(i), true, 10 * i - 15, 10 * i);
+      most = Math.max(most, monitor.kept);
     }
-    watch.close(true);
+    monitor.close(true);
     expect(most).toBeLessThanOrEqual(40);
     expect(found).toEqual({ fits: 20_000, notJudged: 0, violated: [] });
   });
 
   it('settles earlier where a key is too busy, and leaves unjudged what comes too late for that', () => {
-    const { watch, found } = stage({ mostOperations: 100 });
-    watch.report(put(1), true, 0, 1);
+    const { monitor, found } = stage({ mostOperations: 100 });
+    monitor.report(put(1), true, 0, 1);
     for (let i = 0; i < 1_000; i++) {
-      watch.report(i < 500 ? got(1) : got(2), true, 2 + i, 2.5 + i);
-      expect(watch.kept).toBeLessThanOrEqual(100);
+      monitor.report(i < 500 ? got(1) : got(2), true, 2 + i, 2.5 + i);
+      expect(monitor.kept).toBeLessThanOrEqual(100);
     }
-    watch.report(put(2), true, 450, 1_100);
-    watch.close(true);
+    monitor.report(put(2), true, 450, 1_100);
+    monitor.close(true);
     expect(found).toEqual({ fits: 1_000, notJudged: 2, violated: [] });
   });
 
@@ -315,27 +318,27 @@ describe('KeyWatch in bounded memory', () => {
   });
 
   it('joins a history midway', () => {
-    const { watch, found } = stage({}, { kind: 'anything', generation: 0 }, 100);
-    watch.report(got(3), true, 90, 110);
-    watch.report(put(5), true, 95, 120);
-    watch.report(got(4), true, 130, 140);
-    watch.report(got(5), true, 150, 160);
-    watch.report(got(4), true, 170, 180);
-    watch.close(true);
+    const { monitor, found } = stage({}, { kind: 'anything', generation: 0 }, 100);
+    monitor.report(got(3), true, 90, 110);
+    monitor.report(put(5), true, 95, 120);
+    monitor.report(got(4), true, 130, 140);
+    monitor.report(got(5), true, 150, 160);
+    monitor.report(got(4), true, 170, 180);
+    monitor.close(true);
     expect(found).toMatchObject({ fits: 2, notJudged: 2, violated: { length: 1 } });
   });
 });
 
-describe('KeyWatch on random histories', () => {
+describe('LinearizabilityMonitor on random histories', () => {
   const RUN = { seed: 1, numRuns: 100 };
   const LIMITS = { longestMs: 200 };
-  const findingsOn = (reports: readonly Report[]) => {
-    const { watch, found } = stage(LIMITS);
+  const findingsOn = (reports: readonly ReportedOperation[]) => {
+    const { monitor, found } = stage(LIMITS);
     for (const { op, certain, calledMs, returnedMs } of reports) {
-      if (op.kind === 'found' && watch.isPlain(op.generation, op.checksum)) continue;
-      watch.report(op, certain, calledMs, returnedMs);
+      if (op.kind === 'found' && monitor.isPlain(op.generation, op.checksum)) continue;
+      monitor.report(op, certain, calledMs, returnedMs);
     }
-    watch.close(true);
+    monitor.close(true);
     return found;
   };
 
@@ -383,7 +386,7 @@ describe('KeyWatch on random histories', () => {
 });
 
 /** The same history with the generation of one read shifted, if it has a read of one. */
-function withWrongRead(reports: readonly Report[], choice: number, shift: number): Report[] {
+function withWrongRead(reports: readonly ReportedOperation[], choice: number, shift: number): ReportedOperation[] {
   const reads = reports.filter(({ op }) => op.kind === 'found');
   const chosen = reads[choice % Math.max(1, reads.length)];
   return reports.map((report) => {

@@ -1,34 +1,34 @@
 import { SAME_INSTANT_MS, type Violation } from '../check.ts';
-import { Frontier, type OpenOperation, type SearchLimits } from './frontier.ts';
+import { LinearizationFrontier, type OpenOperation, type SearchLimits } from './frontier.ts';
 import { type KeyState, NEVER_WRITTEN, type StoreOp, storeModel } from './store-model.ts';
 
-export interface WatchListener {
-  /** An operation fits. */
+export interface MonitorListener {
+  /** Called for an operation that can be linearized. */
   fits(): void;
-  /** An operation fits nowhere. */
+  /** Called for an operation that cannot be linearized. */
   violated(violation: Violation): void;
-  /** A number of operations can't be judged. */
+  /** Called with a number of operations that cannot be judged. */
   notJudged(operations: number): void;
 }
 
-export interface WatchLimits {
-  /** Operations that took longer are not judged: the time of their call is already settled. */
+export interface MonitorLimits {
+  /** Operations that take longer may not be judged, since the history at their call has already been checked. */
   readonly longestMs: number;
-  /** Operations kept, called and not settled. Where there are more, the past is settled earlier. */
+  /** Maximum number of buffered operations. When it is reached, the older half is checked early. */
   readonly mostOperations: number;
-  /** Writes of unknown outcome that may be pending. Where there are more, only generations are judged. */
+  /** Maximum number of pending writes of unknown outcome. Beyond it, only the order of generations is checked. */
   readonly mostDoubts: number;
   readonly search: SearchLimits;
 }
 
-export const WATCH_LIMITS: WatchLimits = {
+export const MONITOR_LIMITS: MonitorLimits = {
   longestMs: 10_000,
   mostOperations: 2_000,
   mostDoubts: 24,
   search: { configurations: 64, steps: 2_000 },
 };
 
-/** Number of operations that are settled together. */
+/** The minimum number of operations that are buffered and then checked as one batch. */
 const BATCH = 16;
 
 interface Reported {
@@ -37,50 +37,50 @@ interface Reported {
   readonly calledMs: number;
   readonly returnedMs: number;
   handle: OpenOperation<StoreOp> | undefined;
-  /** The lowest generation that can be current at its call. A generation plus one half means that it was deleted. */
+  /** The lowest generation that can be current at the operation's call. Adding 0.5 marks a generation as deleted. */
   floor: number;
   done: boolean;
 }
 
 /**
- * Judges the history of one key during the run, in bounded memory. Operations are reported when they end, so calls and
- * returns are settled only up to the time before which no open operation can have started.
+ * Checks one key's history for linearizability during the run, in bounded memory. Operations are reported when they
+ * end, so they are buffered, and checked only up to a time before which no unfinished operation can have started.
  */
-export class KeyWatch {
+export class LinearizabilityMonitor {
   readonly #key: string;
-  readonly #listener: WatchListener;
-  readonly #limits: WatchLimits;
-  readonly #frontier: Frontier<KeyState, StoreOp>;
-  /** By their ends. */
+  readonly #listener: MonitorListener;
+  readonly #limits: MonitorLimits;
+  readonly #frontier: LinearizationFrontier<KeyState, StoreOp>;
+  /** The buffered operations, in the order in which they ended. */
   #reported: Reported[] = [];
   #look = BATCH;
-  /** Everything up to here is settled. */
+  /** The history up to this time has been checked. */
   #settledMs: number;
-  /** The floor after all finished operations; see {@link Reported.floor}. */
+  /** The lowest generation that can be current after all checked operations. Adding 0.5 marks it as deleted. */
   #floor = 0;
-  /** There may have been writes that were not reported. */
+  /** True if the search has dropped some writes, so that an unexplained result proves nothing. */
   #incomplete = false;
-  /** Results that only an unreported write can explain: violations, unless such a write is reported later. */
+  /** Results that only an unreported write can explain. They are violations unless such a write is reported later. */
   #unexplained: Violation[] = [];
-  /** See {@link isPlain}: the newest version that was reported, 0 for none. */
+  /** The newest reported generation, whose reads skip the search in {@link isPlain}; 0 if there is none. */
   #plainGeneration = 0;
   #plainChecksum = 0;
   #newest = 0;
-  /** The key was missing at this time, so earlier results need the search. */
+  /** The last time at which a read found the key missing. Operations called before it cannot enable the fast path. */
   #missingUntilMs = Number.NEGATIVE_INFINITY;
 
-  /** `sinceMs`: from when on all operations on the key will be reported; `start`: what it holds then. */
+  /** All operations on the key will be reported from `sinceMs` on, and `start` is the key's state at that time. */
   constructor(
     key: string,
-    listener: WatchListener,
-    limits: WatchLimits = WATCH_LIMITS,
+    listener: MonitorListener,
+    limits: MonitorLimits = MONITOR_LIMITS,
     start: KeyState = NEVER_WRITTEN,
     sinceMs: number = Number.NEGATIVE_INFINITY,
   ) {
     this.#key = key;
     this.#listener = listener;
     this.#limits = limits;
-    this.#frontier = new Frontier(storeModel, limits.search, start);
+    this.#frontier = new LinearizationFrontier(storeModel, limits.search, start);
     this.#settledMs = sinceMs;
     if (start.kind === 'version' && start.exact) {
       this.#plainGeneration = start.generation;
@@ -88,7 +88,7 @@ export class KeyWatch {
     }
   }
 
-  /** True when the key is no longer watched. */
+  /** True when the key is no longer monitored. */
   dropped = false;
 
   get kept(): number {
@@ -96,9 +96,9 @@ export class KeyWatch {
   }
 
   /**
-   * A read of the newest version in any report so far. It need not be recorded, since it fits right after the last of
-   * those reports: all open operations end later, and generations only rise. Nearly all reads are of this kind, which
-   * keeps the check cheap.
+   * The fast path: accepts a read of the newest version reported so far, and returns false for any other read. Such a
+   * read need not be buffered: it can be linearized right after the last report, since all open operations end later
+   * and generations only rise. Nearly all reads take this path, which keeps the check cheap.
    */
   isPlain(generation: number, checksum: number): boolean {
     if (generation !== this.#plainGeneration || generation === 0) return false;
@@ -107,7 +107,7 @@ export class KeyWatch {
     return true;
   }
 
-  /** An operation ended. Report operations in the order of their ends. */
+  /** Records a finished operation. Operations must be reported in the order in which they ended. */
   report(op: StoreOp, certain: boolean, calledMs: number, returnedMs: number): void {
     const from = calledMs - SAME_INSTANT_MS;
     if (certain) this.#notePlain(op, from, returnedMs);
@@ -127,7 +127,7 @@ export class KeyWatch {
     );
   }
 
-  /** No more is reported. `complete`: no write can have gone unreported. */
+  /** Checks the remaining operations at the end of the run. `complete` says that every write has been reported. */
   close(complete: boolean): void {
     this.#settle(Number.POSITIVE_INFINITY);
     if (complete) for (const violation of this.#unexplained) this.#listener.violated(violation);
@@ -184,14 +184,17 @@ export class KeyWatch {
     this.#startAfresh(operation.returnedMs, placed === 'undecided');
   }
 
-  /** Generations that go back are always wrong. Otherwise a write that was not reported yet may be the reason. */
+  /**
+   * Handles an operation that cannot be linearized. A generation that goes backwards is always a violation; anything
+   * else may be explained by a write that has not been reported yet.
+   */
   #refuse(operation: Reported): void {
     if (goesBack(operation)) this.#listener.violated(this.#explain(operation));
     else if (this.#incomplete) this.#listener.notJudged(1);
     else this.#unexplained.push(this.#explain(operation));
   }
 
-  /** Judges everything that follows independently, so that one fault is reported once. */
+  /** Restarts the search from an unknown state, so that one defect is reported only once. */
   #startAfresh(nowMs: number, forgetDoubts: boolean): void {
     this.#frontier.restart({ kind: 'anything', generation: this.#floor }, forgetDoubts);
     if (forgetDoubts) this.#becomeIncomplete();
@@ -203,13 +206,16 @@ export class KeyWatch {
     }
   }
 
-  /** A write that is reported late may explain earlier results. */
+  /**
+   * Handles an operation that began before the already checked part of the history ended. A write that is reported this
+   * late may explain earlier results.
+   */
   #reportLate(op: StoreOp): void {
     this.#leaveOut(op);
     if (!storeModel.isRead(op)) this.#forgive();
   }
 
-  /** It was called in the settled past: it may have taken effect there, or still may. */
+  /** Skips an operation whose call lies in the already checked history. A write is kept as one of unknown outcome. */
   #leaveOut(op: StoreOp): void {
     this.#listener.notJudged(1);
     if (op.kind === 'write') this.#doubt({ kind: 'write', generation: undefined, checksum: op.checksum });
@@ -248,14 +254,14 @@ export class KeyWatch {
   }
 }
 
-/** The floor after an operation: its generation, plus one half if it saw a deletion. */
+/** The lowest generation that can be current after an operation. Adding 0.5 marks a generation as deleted. */
 function floorAfter({ op, floor }: Reported): number {
   if (op.kind === 'refused') return floor;
   if (op.kind === 'missing') return floor > 0 ? Math.floor(floor) + 0.5 : 0;
   return (op.generation ?? 0) + (op.kind === 'delete' ? 0.5 : 0);
 }
 
-/** Whether it reports a generation older than what was certain at its call. */
+/** Whether an operation reports a generation older than the one that was certain at its call. */
 function goesBack({ op, floor }: Reported): boolean {
   if (op.kind === 'missing' || op.kind === 'refused' || op.generation === undefined) return false;
   return op.kind === 'found' ? op.generation < floor : op.generation <= floor;
@@ -267,7 +273,7 @@ interface WatchEvent {
   readonly operation: Reported;
 }
 
-/** Calls and returns up to a time that are not settled, in order; at the same time calls first. */
+/** Returns the unchecked calls and returns up to `untilMs` in time order, with calls first on a tie. */
 function eventsUntil(reported: readonly Reported[], untilMs: number): WatchEvent[] {
   const events: WatchEvent[] = [];
   for (const operation of reported) {

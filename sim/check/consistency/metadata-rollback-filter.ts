@@ -2,19 +2,25 @@ import type { NodeId, TraceEvent } from '../../host.ts';
 import type { OperationEvent } from '../../record/operations.ts';
 import type { CheckResult } from '../../record/schema.ts';
 
-/** These follow pages of listings and maps, which clients and gateways may carry from one history into the other. */
+/**
+ * The checks of listings and cluster maps. They cannot be judged across a rollback of metadata, since clients and
+ * gateways may carry pages and maps from one history into the other.
+ */
 const NEED_ONE_HISTORY: readonly string[] = ['I3', 'I7', 'I14'];
 
 /**
- * What metadata does on older disks is void once the right ones are back. This keeps it from the checks, so that I1
- * demands every object that was acknowledged before or after that time.
+ * Hides from the checks what metadata does while it runs on rolled-back disks, since that history is discarded when the
+ * original disks return. The durability check then demands every object that was acknowledged before or after.
  */
-export class VoidHistory {
+export class MetadataRollbackFilter {
   readonly #members = new Set<NodeId>();
   #isVoid = false;
   #untilMs = Number.NEGATIVE_INFINITY;
 
-  /** With only some of the members on older disks there is still one history, and it is judged as it is. */
+  /**
+   * Records that a metadata member switched to an older disk or back. The history is discarded only while all members
+   * are on older disks.
+   */
   onSwapped(member: NodeId, members: number, to: 'older' | 'original', nowMs: number): void {
     if (to === 'older') this.#members.add(member);
     else this.#members.delete(member);
@@ -23,12 +29,14 @@ export class VoidHistory {
     if (this.#isVoid) this.#untilMs = Number.POSITIVE_INFINITY;
   }
 
-  /** Decisions stay, since they tell the reader that metadata has halted. */
+  /**
+   * Whether an event belongs to the discarded history. Decisions are kept, since they show that metadata has halted.
+   */
   hides(node: NodeId, { kind }: TraceEvent): boolean {
     return this.#isVoid && this.#members.has(node) && kind !== 'decision';
   }
 
-  /** An operation that overlaps that time may have reached either metadata, so its outcome is unknown. */
+  /** Marks an operation's outcome as unknown if it overlaps the rollback, since it may have reached either history. */
   asJudged(event: OperationEvent, nowMs: number): OperationEvent {
     if (nowMs - event.latencyMs > this.#untilMs) return event;
     return { ...event, status: 'unknown', generation: 0 };

@@ -15,7 +15,7 @@ export const crash: FaultRecord = {
 };
 
 /** A checker over two partitions on nodes a, b, c with N = 3 and W = 2. Keys "0…" are in partition 0, others in 1. */
-export function stage(change: Partial<CheckerInput> = {}) {
+export function checkerFixture(change: Partial<CheckerInput> = {}) {
   const checker = new Checker({
     writeQuorum: 2,
     convergeWithinMs: 60_000,
