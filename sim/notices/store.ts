@@ -1,7 +1,7 @@
 /** The scope of a notice: its variants (empty if all), and the seed of its figures (null if only one seed ran). */
 export type Under = { variants: readonly string[]; seed: number | null };
 
-/** The zones and racks that faults strike, as written, such as `zone:a`. */
+/** The zones and racks that faults target, as written, such as `zone:a`. */
 type AtDomains = Pick<Under, 'variants'> & { domains: readonly string[] };
 
 type AtNodes = Under & { nodes: readonly string[]; moreNodes: number };

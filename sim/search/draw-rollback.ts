@@ -15,7 +15,7 @@ const MIN_AGE_MS = 3_500;
 
 /**
  * Scripts a rollback in which all metadata members run on older disks for a while. Before it, only moves and one absent
- * node disturb the cluster, so some data node is sure to know a newer state. The `others` strike after the rollback.
+ * node disturb the cluster, so some data node is sure to know a newer state. The `others` start after the rollback.
  */
 export function withOlderMetadata(
   others: readonly FaultInput[],

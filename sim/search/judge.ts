@@ -60,14 +60,14 @@ export function verdictWithoutRecord(failures: readonly Failure[]): Verdict {
 
 function verdictOf({ checks, faults, operations, fingerprint }: RunRecord, { mode }: FuzzTrial): Verdict {
   const counted = checks.filter(({ id, kind }) => id !== SCRIPT_CHECK && (mode === 'all' || kind === 'correctness'));
-  const struck: Record<string, number> = {};
-  for (const { kind, effects } of faults) if (effects > 0) struck[kind] = (struck[kind] ?? 0) + 1;
+  const countsByKind: Record<string, number> = {};
+  for (const { kind, effects } of faults) if (effects > 0) countsByKind[kind] = (countsByKind[kind] ?? 0) + 1;
   return {
     failures: counted.flatMap(({ id, kind, verdict, detail }) =>
       verdict === 'violated' ? [{ check: id, kind, detail }] : [],
     ),
     requests: operations.find(({ op }) => op === 'all')?.requests ?? 0,
-    faults: struck,
+    faults: countsByKind,
     checks: Object.fromEntries(counted.map(({ id, verdict }) => [id, verdict])),
     fingerprint,
   };

@@ -142,7 +142,7 @@ function scenarioReducer(name: string, changes: (input: ScenarioInput) => Iterab
 
 /** Shortens the trial and drops the faults after its new end. */
 function withDuration(input: ScenarioInput, duration: number): ScenarioInput {
-  const faults = (input.faults ?? []).filter(({ at: strikes }) => typeof strikes === 'number' && strikes < duration);
+  const faults = (input.faults ?? []).filter(({ at: startMs }) => typeof startMs === 'number' && startMs < duration);
   return { ...input, duration, faults };
 }
 

@@ -27,7 +27,7 @@ describe('a trial of the search', () => {
     expect(first.requests).toBeGreaterThan(100);
   });
 
-  it('that can not be run is a mistake, not a failure of the store', async () => {
+  it('that can not be run is a user error, not a failure of the store', async () => {
     const trial = drawTrial(3);
     const wrong = { ...trial, input: { ...trial.input, cluster: { ...trial.input.cluster, writeQuorum: 99 } } };
     await expect(judgeTrial(ROOT, wrong)).rejects.toThrow(/writeQuorum: found 99/);

@@ -26,13 +26,13 @@ const recorded = vectors(
 describe('recorded from the authors’ cpp-anchorhash', () => {
   it('200 keys after each of 40 joins and leaves', () => {
     const { keys, cases } = recorded;
-    const draws = new CrcSequence();
+    const sequence = new CrcSequence();
     for (const { anchor_a: capacity, working_w: working, variant_minimal_memory: steps } of cases) {
       const anchor = new Anchor(capacity, working);
       for (const { op, bucket, buckets } of steps) {
         if (op === 'add') expect(anchor.add()).toBe(bucket);
         if (op === 'remove') anchor.remove(bucket);
-        const found = keys.map(([a, b]) => anchor.bucketOf(draws.key(word64(BigInt(a)), word64(BigInt(b)))));
+        const found = keys.map(([a, b]) => anchor.bucketOf(sequence.key(word64(BigInt(a)), word64(BigInt(b)))));
         expect(found, `${capacity} ${op} ${bucket}`).toEqual(buckets);
       }
     }
@@ -40,7 +40,7 @@ describe('recorded from the authors’ cpp-anchorhash', () => {
 });
 
 describe('anchor', () => {
-  const draws = new CrcSequence();
+  const sequence = new CrcSequence();
   const state = new Word64();
   const keys = Array.from({ length: 2000 }, (_, i) => {
     const pair = [new Word64(), new Word64()] as const;
@@ -48,7 +48,7 @@ describe('anchor', () => {
     for (const word of pair) splitMix64(state, word);
     return pair;
   });
-  const owners = (anchor: Anchor) => keys.map(([a, b]) => anchor.bucketOf(draws.key(a, b)));
+  const owners = (anchor: Anchor) => keys.map(([a, b]) => anchor.bucketOf(sequence.key(a, b)));
 
   it('moves keys of the removed bucket only, and gives them back as it returns', () => {
     fc.assert(
@@ -87,15 +87,15 @@ describe('anchor', () => {
     const counted: HashSequence = {
       first(bound) {
         hashes++;
-        return draws.first(bound);
+        return sequence.first(bound);
       },
       again(bucket, bound) {
         hashes++;
-        return draws.again(bucket, bound);
+        return sequence.again(bucket, bound);
       },
     };
     for (const [a, b] of keys) {
-      draws.key(a, b);
+      sequence.key(a, b);
       anchor.bucketOf(counted);
     }
     // A standard deviation of √(ln(a / w)) a key at most.

@@ -74,13 +74,13 @@ export class Anchor {
   }
 
   /** The working bucket of a key. */
-  bucketOf(draws: HashSequence): number {
+  bucketOf(sequence: HashSequence): number {
     const workingAfter = this.#workingAfter;
-    let bucket = draws.first(this.capacity);
+    let bucket = sequence.first(this.capacity);
     for (;;) {
       const bound = workingAfter[bucket] ?? 0;
       if (bound === 0) return bucket;
-      let next = draws.again(bucket, bound);
+      let next = sequence.again(bucket, bound);
       while ((workingAfter[next] ?? 0) >= bound) next = this.#successor[next] ?? 0;
       bucket = next;
     }
@@ -146,12 +146,12 @@ export const anchorHash: PlacementDefinition<z.infer<typeof options>> = {
     checkBucketLimit('anchor', 'capacity', capacity, assignment);
     const anchor = new Anchor(capacity, places.length);
     for (const bucket of vacant) anchor.remove(bucket);
-    const draws = new CrcSequence();
+    const sequence = new CrcSequence();
     const state = new Word64();
     const second = new Word64();
     const placement = placementByHash(assignment.nodes, (hash) => {
       splitMix64(state.copy(hash), second);
-      return places[anchor.bucketOf(draws.key(hash, second))] ?? 0;
+      return places[anchor.bucketOf(sequence.key(hash, second))] ?? 0;
     });
     return Object.assign(placement, { table: () => bucketTable(assignment) });
   },

@@ -46,9 +46,9 @@ describe('recorded from the authors’ DxHash', () => {
           dx.add(node);
         }
         const found = nodes.map((_, i) => {
-          const draws = new CountedSequence();
-          const slot = dx.slotOf(draws.key((i * 2654435761 + 12345) % 0x100000000));
-          return [slot, draws.count];
+          const sequence = new CountedSequence();
+          const slot = dx.slotOf(sequence.key((i * 2654435761 + 12345) % 0x100000000));
+          return [slot, sequence.count];
         });
         expect(found, `${op} ${node}`).toEqual(nodes);
       }
@@ -59,11 +59,11 @@ describe('recorded from the authors’ DxHash', () => {
 describe('dx', () => {
   it('takes slots / working probes on average', () => {
     const dx = new DxSlots(1024, 256);
-    const draws = new CountedSequence();
+    const sequence = new CountedSequence();
     const keys = 4000;
-    for (let key = 0; key < keys; key++) dx.slotOf(draws.key(Math.imul(key, 2654435761)));
+    for (let key = 0; key < keys; key++) dx.slotOf(sequence.key(Math.imul(key, 2654435761)));
     // Geometric with p = 1/4: a standard deviation of √12 a key.
-    expect(Math.abs(draws.count / keys - 4)).toBeLessThan(4 * Math.sqrt(12 / keys));
+    expect(Math.abs(sequence.count / keys - 4)).toBeLessThan(4 * Math.sqrt(12 / keys));
   });
 
   it('finds a slot where the sequence runs in a circle that misses it', () => {

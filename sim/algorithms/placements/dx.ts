@@ -39,20 +39,20 @@ export class DxSlots {
    *
    * @param after - The slot that the walk came to before; −1 for the start.
    */
-  slotOf(draws: HashSequence, after = -1): number {
-    return this.#walk(draws, after, 1);
+  slotOf(sequence: HashSequence, after = -1): number {
+    return this.#walk(sequence, after, 1);
   }
 
   /** The slot for a new node: the first vacant one on a walk. There must be one. */
-  vacantSlotOf(draws: HashSequence): number {
-    return this.#walk(draws, -1, 0);
+  vacantSlotOf(sequence: HashSequence): number {
+    return this.#walk(sequence, -1, 0);
   }
 
-  #walk(draws: HashSequence, after: number, wanted: 0 | 1): number {
+  #walk(sequence: HashSequence, after: number, wanted: 0 | 1): number {
     const slots = this.#works.length;
-    let slot = after === -1 ? draws.first(slots) : draws.again(after, slots);
+    let slot = after === -1 ? sequence.first(slots) : sequence.again(after, slots);
     for (let left = slots * drawsPerSlot; this.#works[slot] !== wanted; left--) {
-      slot = left > 0 ? draws.again(slot, slots) : (slot + 1) % slots;
+      slot = left > 0 ? sequence.again(slot, slots) : (slot + 1) % slots;
     }
     return slot;
   }
@@ -115,15 +115,15 @@ export const dxHash: PlacementDefinition<z.infer<typeof options>> = {
     const working = new DxSlots(chosen, places.length);
     for (const slot of vacant) working.remove(slot);
     const hashes = new PartitionHashes();
-    const draws = new DxSequence();
+    const sequence = new DxSequence();
     let slot = -1;
     const placement = new StreamPlacement(assignment.nodes, nodes.length * hashesPerNode, {
       start(partition) {
-        draws.key(hashes.start(partition).next().low);
+        sequence.key(hashes.start(partition).next().low);
         slot = -1;
       },
       next() {
-        slot = working.slotOf(draws, slot);
+        slot = working.slotOf(sequence, slot);
         return places[slot] ?? 0;
       },
     });

@@ -8,7 +8,7 @@ export interface Share {
   readonly fair: number;
 }
 
-/** What was shared out among which nodes. It gives the readings that balancers and placements have in common. */
+/** What was shared out among which nodes. It gives the results that balancers and placements have in common. */
 export class Shares {
   readonly nodes: readonly Share[];
   readonly count: number;

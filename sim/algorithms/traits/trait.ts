@@ -116,7 +116,7 @@ export function highest<T>(items: readonly T[], score: (item: T) => number): T {
   return items.reduce((best, item) => (score(item) > score(best) ? item : best), itemAt(items, 0));
 }
 
-/** The mean value of several readings, with the example and the picture of the worst. */
-export function averaged(readings: readonly TraitResult[]): TraitResult {
-  return { ...highest(readings, ({ value }) => value), value: sumOf(readings, ({ value }) => value) / readings.length };
+/** The mean value of several results, with the example and the picture of the worst. */
+export function averaged(results: readonly TraitResult[]): TraitResult {
+  return { ...highest(results, ({ value }) => value), value: sumOf(results, ({ value }) => value) / results.length };
 }

@@ -8,8 +8,8 @@ import type { Property, Run } from './property.ts';
 export type Play = (input: ScenarioInput, variant: string) => Promise<Run>;
 
 /**
- * Checks a drawn scenario against the laws. Each violation comes with the scenario that reproduces it, including its
- * twin variant.
+ * Checks a drawn scenario against the properties. Each violation comes with the scenario that reproduces it, including
+ * its follow-up run.
  */
 export async function audit({ seed, input }: FuzzTrial, properties: readonly Property[], play: Play): Promise<Verdict> {
   const run = await play(input, 'drawn');

@@ -166,6 +166,6 @@ function drawFaults(draws: RandomChoices, { count, racks, duration, isLong }: Fa
           duration - draws.integer(10, 1_000),
         ]);
   const times = faults.map(time).sort((a, b) => a - b);
-  // Give each fault its own time. Simultaneous faults strike in list order, and one law reverses the list.
+  // Give each fault its own time. Simultaneous faults start in list order, and one property reverses the list.
   return faults.map((fault, i) => ({ ...fault, at: (times[i] ?? 0) + i }));
 }

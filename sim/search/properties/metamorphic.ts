@@ -20,7 +20,8 @@ const MOVE_FIGURES = figuresWhere(({ better }) => better !== 'neither')
   .map(([name]) => name)
   .filter((name) => isAbout(name, 'moves', 'redundancy', 'durability'));
 /**
- * These figures must be exact once the cluster has come to rest. Otherwise a recorder could pass any law with bounds.
+ * These figures must be exact once the cluster has come to rest. Otherwise a recorder could pass any property with
+ * bounds.
  */
 const MUST_SETTLE = ['bytesMoved', 'timeToBalanceMs', 'timeToFullRedundancyMs'];
 /** These rebalancers react to requests, so longer traffic changes what they move. */
@@ -32,7 +33,9 @@ const TRAFFIC_DRIVEN_REBALANCERS: readonly unknown[] = [
   'weighted-move',
 ];
 
-/** Laws that compare a run with a twin run, which differs only in something that must not affect the figures. */
+/**
+ * Properties that compare a run with a follow-up run, which differs only in something that must not affect the figures.
+ */
 export const METAMORPHIC_PROPERTIES: readonly Property[] = [
   {
     name: 'fair-variants',
@@ -58,7 +61,7 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
     name: 'hottest-runs',
     judge({ scenario, truth }) {
       const times = scenario.faults.filter(({ target }) => target === 'hottest').map(({ at }) => ` at ${at}`);
-      // If every data node is down, the fault has no node to strike.
+      // If every data node is down, the fault has no node to target.
       if (times.length === 0 || truth.stops.length >= scenario.cluster.data.count) return undefined;
       return times.map((time) => !truth.stops.some((stop) => stop.endsWith(time)) && `hottest stopped no node${time}`);
     },
@@ -100,7 +103,7 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
     share: 0.7,
     async judge(run) {
       const { duration, cluster } = run.scenario;
-      // A long run lasts until its work is done, so it has no longer twin.
+      // A long run lasts until its work is done, so a longer duration changes nothing.
       if (run.record.longRun || hasWrites(run) || TRAFFIC_DRIVEN_REBALANCERS.includes(cluster.rebalancer.name))
         return undefined;
       const followUp = await run.followUp({ duration: duration + run.draws.pick([15_000, 30_000, 80_000]) });
@@ -174,8 +177,8 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
     name: 'steps-apart',
     async judge(run) {
       const { faults } = run.scenario;
-      // This law repeats the fault 30 days later. So the fault must be temporary, and the rebalancing after it must
-      // have finished, or it would run on into the rebalancing after the second fault.
+      // This property repeats the fault 30 days later. So the fault must be temporary, and the rebalancing after it
+      // must have finished, or it would run on into the rebalancing after the second fault.
       const isOver = faults.length === 1 && faults[0]?.['duration'] !== undefined && isExact(run, 'timeToBalanceMs');
       if (run.record.longRun === undefined || !isOver) return undefined;
       const gapMs = 30 * DAY_MS;
@@ -204,7 +207,7 @@ export function checkSameFigures(
 
 /**
  * Whether a long run has exactly one permanent change. A second fault, a node's return or a load-driven move would hit
- * a scaled twin at another stage of its moves.
+ * a scaled follow-up run at another stage of its moves.
  */
 function isOneChange(run: Run): boolean {
   const [fault, ...others] = run.scenario.faults;

@@ -21,7 +21,7 @@ const DISK = machineOf('data').disk;
 /** The resolution of a histogram of latencies. */
 const HISTOGRAM_TOLERANCE = 0.02;
 
-/** Laws that check one record against what really happened in its run. */
+/** Properties that check one record against what really happened in its run. */
 export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
   {
     name: 'bytes-moved',

@@ -17,19 +17,21 @@ export interface Run {
 export interface Subject extends Run {
   readonly input: ScenarioInput;
   readonly draws: RandomChoices;
-  /** Plays the scenario again as a second variant, the twin, with these settings changed. */
+  /** Plays the scenario again as a follow-up run: a second variant with these settings changed. */
   followUp(set: Readonly<Record<string, unknown>>): Promise<Run>;
 }
 
 /**
- * A law's result. Each string describes a violation, and `false` is a check that passed. Undefined means that the law
- * does not apply.
+ * A property's result. Each string describes a violation, and `false` is a check that passed. Undefined means that the
+ * property does not apply.
  */
 export type Findings = readonly (string | false)[] | undefined;
 
 export interface Property {
   readonly name: string;
-  /** The share of drawn scenarios to which the law is applied. Laws that need extra runs set it to save time. */
+  /**
+   * The share of drawn scenarios to which the property is applied. Properties that need extra runs set it to save time.
+   */
   readonly share?: number;
   judge(subject: Subject): Findings | Promise<Findings>;
 }
@@ -43,8 +45,8 @@ export async function playWithTruth(root: string, input: ScenarioInput, name: st
 }
 
 /**
- * Returns a figure's value and whether it is a bound. Its reason is hidden, so that no wording can excuse it from a
- * law.
+ * Returns a figure's value and whether it is a bound. Its reason is hidden, so that no explanation can excuse it from a
+ * property.
  */
 export function figureValueOf({ record }: Pick<Run, 'record'>, name: string): Omit<FigureValue, 'why'> {
   return record.figures[name] ?? { value: null };

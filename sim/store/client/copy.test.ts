@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Condition } from '../model.ts';
 import { bytesOf, Rig } from '../testdata/rig.ts';
 
-function stocked(options: ConstructorParameters<typeof Rig>[0] = {}): Rig {
+function rigWithObjects(options: ConstructorParameters<typeof Rig>[0] = {}): Rig {
   const rig = new Rig(options);
   for (const key of ['a', 'b']) {
     const body = { sizeBytes: 30, bytes: bytesOf(key, 30) };
@@ -18,7 +18,7 @@ const read = (rig: Rig, key: string) => rig.perform((client, handler) => client.
 
 describe('a copy', () => {
   it('gives a key the content of another, without moving a byte, and is kept when the other goes', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     for (const node of rig.data) node.received.length = 0;
     expect(copy(rig, 'a', 'c')).toEqual({ status: 'ok', result: { kind: 'copied', generation: 3 }, attempts: 1 });
     expect(rig.data.flatMap(({ received }) => received)).toEqual([]);
@@ -36,14 +36,14 @@ describe('a copy', () => {
   });
 
   it('of what is not there is ok and missing, and changes nothing', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     expect(copy(rig, 'x', 'a')).toMatchObject({ status: 'ok', result: { kind: 'missing' } });
     expect(rig.eventsOf('operation')).toMatchObject([{ op: 'copy', missing: true, generation: 0 }]);
     expect(read(rig, 'a')).toMatchObject({ result: { generation: 1 } });
   });
 
   it('holds its condition on the key that it writes', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     expect(copy(rig, 'a', 'b', { kind: 'if-absent' })).toMatchObject({
       result: { kind: 'precondition-failed', generation: 2 },
     });
@@ -56,7 +56,7 @@ describe('a copy', () => {
   });
 
   it('is made once, however often it is sent, and unknown if no answer comes', () => {
-    const rig = stocked({ client: { metadataTimeoutMs: 50, deadlineMs: 500 } });
+    const rig = rigWithObjects({ client: { metadataTimeoutMs: 50, deadlineMs: 500 } });
     let lost = 1;
     rig.metadata.script = (request) => {
       if (request.kind !== 'object.copy' || lost === 0) return undefined;
@@ -70,7 +70,7 @@ describe('a copy', () => {
   });
 
   it('has failed when it reached nobody', () => {
-    const rig = stocked({ client: { deadlineMs: 200 } });
+    const rig = rigWithObjects({ client: { deadlineMs: 200 } });
     rig.world.crash('metadata-1', { mode: 'process' });
     expect(copy(rig, 'a', 'c')).toMatchObject({ status: 'failed', error: 'metadata-unavailable' });
   });

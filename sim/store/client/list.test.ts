@@ -8,7 +8,7 @@ type Page = Extract<Result, { kind: 'page' }>;
 
 const KEYS = ['a/1', 'a/2', 'a/b/1', 'a/b/2', 'a/c', 'b', 'b/1', 'c'];
 
-function stocked(keys: readonly string[] = KEYS): Rig {
+function rigWithObjects(keys: readonly string[] = KEYS): Rig {
   const rig = new Rig();
   for (const key of keys) put(rig, key);
   rig.events.length = 0;
@@ -42,7 +42,7 @@ function all(rig: Rig, query: ListQuery, between = () => {}): { readonly items: 
 
 describe('a listing', () => {
   it('is the same in pages of any size, with and without a delimiter', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     for (let limit = 1; limit <= KEYS.length + 1; limit++) {
       expect(all(rig, { limit }).items).toEqual(KEYS);
       expect(all(rig, { prefix: 'a/', limit }).items).toEqual(KEYS.slice(0, 5));
@@ -53,7 +53,7 @@ describe('a listing', () => {
   });
 
   it('shows one revision to its end, whatever is written meanwhile', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     let n = 0;
     const { items, pages } = all(rig, { limit: 2 }, () => {
       put(rig, `a/new${n++}`);
@@ -65,7 +65,7 @@ describe('a listing', () => {
   });
 
   it('says to start again when its revision is kept no more, and then shows what there is now', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     const first = page(rig, { limit: 3 });
     put(rig, 'a/later');
     rig.metadata.oldestRevision = first.revision + 1;
@@ -80,7 +80,7 @@ describe('a listing', () => {
   });
 
   it('reports to the recorder all that a check needs', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     const { next } = page(rig, { prefix: 'a/', delimiter: '/', limit: 2 });
     page(rig, { prefix: 'a/', delimiter: '/', limit: 2, token: next });
     const common = { prefix: 'a/', delimiter: '/', limit: 2, revision: KEYS.length };
@@ -107,7 +107,7 @@ describe('a listing', () => {
 
 describe('the token of a listing', () => {
   it('is refused before anything is sent if it was cut, changed, made up, or belongs to another listing', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     const { next = '' } = page(rig, { prefix: 'a/', limit: 1 });
     rig.metadata.received.length = 0;
     const received = new OutcomeLog();

@@ -16,7 +16,7 @@ const writes: readonly [string, string, Begin][] = [
   ['copy', 'object.copy', (client, handler) => client.copy('k', 'to', handler, 0)],
 ];
 
-function stocked(options: RigOptions = {}): Rig {
+function rigWithObjects(options: RigOptions = {}): Rig {
   const rig = new Rig(options);
   rig.perform((client, handler) => client.put('k', body, handler, 0));
   return rig;
@@ -40,7 +40,7 @@ describe.each(writes)('a %s', (_name, kind, begin) => {
   const unknown: MetadataReply = { kind: 'metadata.unknown', detail: 'lost sight of' };
 
   it('is asked for again with the same token when metadata lost sight of it', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     script(rig, kind, [unknown], true);
     const before = rig.metadata.objects.get('k')?.generation ?? 0;
     expect(rig.perform(begin)).toMatchObject({ status: 'ok', result: { generation: before + 1 }, attempts: 2 });
@@ -49,7 +49,7 @@ describe.each(writes)('a %s', (_name, kind, begin) => {
   });
 
   it('has a token of its own, unlike that of any other write', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     for (let i = 0; i < 5; i++) rig.perform(begin);
     const tokens = tokensOf(rig, kind);
     expect(new Set(tokens).size).toBe(tokens.length);
@@ -57,7 +57,7 @@ describe.each(writes)('a %s', (_name, kind, begin) => {
   });
 
   it('is unknown if metadata never says what became of it', () => {
-    const rig = stocked({ client: { deadlineMs: 300 } });
+    const rig = rigWithObjects({ client: { deadlineMs: 300 } });
     script(
       rig,
       kind,
@@ -67,13 +67,13 @@ describe.each(writes)('a %s', (_name, kind, begin) => {
   });
 
   it('is unknown if an attempt before the refusal has no answer', () => {
-    const rig = stocked({ client: { metadataTimeoutMs: 50 } });
+    const rig = rigWithObjects({ client: { metadataTimeoutMs: 50 } });
     script(rig, kind, ['silent', conflict]);
     expect(rig.perform(begin)).toMatchObject({ status: 'unknown', error: 'upload took longer than the grace' });
   });
 
   it('ends by its deadline, and hands on what is left of it', () => {
-    const rig = stocked({ client: { deadlineMs: 400, metadataTimeoutMs: 150 } });
+    const rig = rigWithObjects({ client: { deadlineMs: 400, metadataTimeoutMs: 150 } });
     script(
       rig,
       kind,
@@ -88,7 +88,7 @@ describe.each(writes)('a %s', (_name, kind, begin) => {
   });
 
   it('reports its condition only if it has one', () => {
-    const rig = stocked();
+    const rig = rigWithObjects();
     rig.events.length = 0;
     rig.perform(begin);
     expect(rig.eventsOf('operation').map(({ condition }) => condition)).toEqual([undefined]);

@@ -228,7 +228,7 @@ export class ReadProxy
     const { lateReplicas } = this.#request;
     if (lateReplicas === undefined) return unlikely;
     const others = this.#replicasBut(unlikely).filter(({ id }) => !lateReplicas.includes(id));
-    return others.some((each) => each.standing !== 'down' && !this.#isBarred(each))
+    return others.some((each) => each.health !== 'down' && !this.#isBarred(each))
       ? this.#replicasBut(others)
       : unlikely;
   }

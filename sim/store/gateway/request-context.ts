@@ -47,7 +47,7 @@ export class RequestContext {
     return this.#answered;
   }
 
-  /** The replicas that the directors of the layers keep, outermost first. */
+  /** The replicas that the `director` hooks of the layers keep, outermost first. */
   direct<Replica extends Backend>(replicas: readonly Replica[]): readonly Replica[] {
     let left = replicas;
     for (const layer of this.#layers) {

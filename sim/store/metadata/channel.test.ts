@@ -154,9 +154,9 @@ describe('a metadata channel', () => {
         rig.script = (member, exchange) => exchange.reply(member === 'metadata-3' ? UNAVAILABLE : MISSING);
       },
     ],
-  ])('reads past a member that %s, and tries it with one read every two seconds', (_what, strike) => {
+  ])('reads past a member that %s, and tries it with one read every two seconds', (_what, injectFault) => {
     const rig = new Rig(answering, 'any');
-    strike(rig);
+    injectFault(rig);
     const reads = 600;
     for (let i = 0; i < reads; i++) {
       rig.ask(1_000);

@@ -20,14 +20,14 @@ const SLOW: Fault = { slowness: 10 };
 const FAILING: Fault = { outcome: 'failed' };
 const SILENT: Fault = { outcome: 'timeout' };
 
-/** Plays requests, turns the fault of one backend on and off, and returns the shares of some spells. */
-type Script<Spell extends string> = (pool: Pool, setIll: (isIll: boolean) => void) => Record<Spell, Shares>;
+/** Plays requests, turns the fault of one backend on and off, and returns the shares of some periods. */
+type Script<Period extends string> = (pool: Pool, setIll: (isIll: boolean) => void) => Record<Period, Shares>;
 
 /**
  * Compares a run in which one of five backends has a fault with the same run without it. A fair share alone would not
  * do as the measure: a balancer that never picks the backend would seem to avoid it.
  */
-function againstHealthyRun<Spell extends string>(script: Script<Spell>, settings?: PoolSettings) {
+function againstHealthyRun<Period extends string>(script: Script<Period>, settings?: PoolSettings) {
   const poolOf = (subject: BalancerSubject, seed: number) => new Pool(subject, seed, equalWeights(5), settings);
   const healthyRun = sharedRun((subject: BalancerSubject, seed) => script(poolOf(subject, seed), () => {}));
   return (fault: Fault) =>
@@ -36,19 +36,19 @@ function againstHealthyRun<Spell extends string>(script: Script<Spell>, settings
       const pool = poolOf(subject, seed);
       const ill = backendInUse(rotated(pool.servers, seed), Object.values(healthy));
       const faulty = script(pool, (isIll) => Object.assign(ill, isIll ? fault : HEALTHY));
-      const readingOf = (measure: (counts: Counts) => number) => (spell: Spell, situation: string) =>
-        compareSpell(ill, faulty[spell], healthy[spell], situation, measure);
+      const resultBy = (measure: (counts: Counts) => number) => (period: Period, situation: string) =>
+        comparePeriod(ill, faulty[period], healthy[period], situation, measure);
       return {
-        portion: readingOf(portionOf),
-        shortfall: readingOf((counts) => Math.max(0, 1 - portionOf(counts))),
-        growth: readingOf(({ got, usual }) => got / usual),
+        portion: resultBy(portionOf),
+        shortfall: resultBy((counts) => Math.max(0, 1 - portionOf(counts))),
+        growth: resultBy(({ got, usual }) => got / usual),
       };
     });
 }
 
-/** The first backend that gets half of its fair share in every spell, or else the one that comes closest. */
-function backendInUse(servers: readonly Server[], spells: readonly Shares[]): Server {
-  return highest(servers, ({ id }) => Math.min(0.5, ...spells.map((each) => each.of(id).got / each.of(id).fair)));
+/** The first backend that gets half of its fair share in every period, or else the one that comes closest. */
+function backendInUse(servers: readonly Server[], periods: readonly Shares[]): Server {
+  return highest(servers, ({ id }) => Math.min(0.5, ...periods.map((each) => each.of(id).got / each.of(id).fair)));
 }
 
 /** The requests of the ill backend: with the fault, without it, and by weight. */
@@ -63,7 +63,7 @@ function portionOf({ got, usual, fair }: Counts): number {
   return got / Math.min(usual, fair);
 }
 
-function compareSpell(
+function comparePeriod(
   { id }: Server,
   faulty: Shares,
   healthy: Shares,

@@ -46,8 +46,8 @@ export const EVEN_SHARES: TraitGroup<BalancerSubject> = {
     ),
     trait('similar names get equal shares', { ...MISPLACED, good: 0.06, poor: 0.1 }, (subject, seed) => {
       const pools = SIMILAR_NAMINGS.map((naming) => new Pool(subject, seed, equalWeights(12), { naming }));
-      const readings = pools.map((pool) => pool.shares(720, IDLE).byLengthOfName());
-      return highest(readings, ({ value }) => value);
+      const results = pools.map((pool) => pool.shares(720, IDLE).byLengthOfName());
+      return highest(results, ({ value }) => value);
     }),
     trait('similar keys are spread', MISPLACED, (subject, seed) => {
       const pool = new Pool(subject, seed, equalWeights(8));

@@ -104,7 +104,7 @@ function wantedReplicas(tree: TierTree, weighted: Float64Array, replicas: number
   return wanted;
 }
 
-/** Pours replicas into sibling tiers by weight, repeatedly over those that still have room, until all are placed. */
+/** Distributes replicas over sibling tiers by weight, and repeats over those with room until all are placed. */
 function waterFill(
   siblings: readonly Tier[],
   replicanths: number,

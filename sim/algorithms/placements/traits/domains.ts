@@ -68,8 +68,8 @@ export const DOMAINS: TraitGroup<PlacementSubject> = {
         3,
         (i) => new Layout(subject, seed, nodesOf(subject.start, seed, equalWeights(i + 1)), i + 1),
       );
-      const readings = layouts.map((layout) => layout.shares().misplaced('with as many replicas as nodes'));
-      return { ...itemAt(readings, 2), value: sumOf(readings, ({ value }) => value) };
+      const results = layouts.map((layout) => layout.shares().misplaced('with as many replicas as nodes'));
+      return { ...itemAt(results, 2), value: sumOf(results, ({ value }) => value) };
     }),
   ],
 };

@@ -32,8 +32,8 @@ export const EVEN_SHARES: TraitGroup<PlacementSubject> = {
       const layouts = SIMILAR_NAMINGS.map(
         (naming) => new Layout(subject, seed, nodesOf(subject.start, seed, equalWeights(48), naming)),
       );
-      const readings = layouts.map((layout) => layout.shares(layout.moreSets(2)).byLengthOfName());
-      return highest(readings, ({ value }) => value);
+      const results = layouts.map((layout) => layout.shares(layout.moreSets(2)).byLengthOfName());
+      return highest(results, ({ value }) => value);
     }),
     trait('a large cluster is used whole', { ...MISPLACED, allowance: 0.025 }, (subject, seed) => {
       const nodes = nodesOf(subject.start, seed, equalWeights(300), NAMINGS.ports);

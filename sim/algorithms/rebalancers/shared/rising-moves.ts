@@ -43,21 +43,21 @@ function addFilling(
   rising: Map<PlannedMove, string>,
 ): void {
   if (!rises(prediction)) return;
-  const holdings = new BytesPerNode(view);
+  const bytesPerNode = new BytesPerNode(view);
   for (const move of plan) {
     if (followsPlacement(view, move)) {
-      holdings.carryOut(move);
+      bytesPerNode.carryOut(move);
       continue;
     }
     if (move.cause === 'load') {
       rising.set(move, whyRising('fullest', prediction));
       continue;
     }
-    const most = holdings.balance().max;
-    holdings.carryOut(move);
-    const reached = holdings.relative(move.to);
+    const most = bytesPerNode.balance().max;
+    bytesPerNode.carryOut(move);
+    const reached = bytesPerNode.relative(move.to);
     if (move.cause !== 'join' || reached <= most * (1 + tolerance)) continue;
-    holdings.carryOut({ ...move, from: move.to, to: move.from });
+    bytesPerNode.carryOut({ ...move, from: move.to, to: move.from });
     rising.set(
       move,
       `it would raise ${move.to} to ${reached.toFixed(3)} of its share, over the fullest, ${most.toFixed(3)}`,

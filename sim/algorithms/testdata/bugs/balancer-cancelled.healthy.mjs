@@ -1,4 +1,4 @@
-// The healthy twin of balancer-cancelled.faulty.mjs.
+// The correct version of balancer-cancelled.faulty.mjs.
 
 export default {
   name: 'mine',

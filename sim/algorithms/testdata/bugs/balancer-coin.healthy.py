@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# The healthy twin of balancer-coin.faulty.py.
+# The correct version of balancer-coin.faulty.py.
 import json
 import random
 import sys

@@ -1,4 +1,4 @@
-// The healthy twin of balancer-leak.faulty.mjs.
+// The correct version of balancer-leak.faulty.mjs.
 
 export default {
   name: 'mine',

@@ -1,4 +1,4 @@
-// The healthy twin of balancer-penalty.faulty.mjs.
+// The correct version of balancer-penalty.faulty.mjs.
 const FADE_MS = 10_000;
 const UNKNOWN = 2 ** 47;
 export default {

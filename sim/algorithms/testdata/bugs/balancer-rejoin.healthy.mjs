@@ -1,4 +1,4 @@
-// The healthy twin of balancer-rejoin.faulty.mjs.
+// The correct version of balancer-rejoin.faulty.mjs.
 
 export default {
   name: 'mine',

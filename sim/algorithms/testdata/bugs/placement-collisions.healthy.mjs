@@ -1,4 +1,4 @@
-// The healthy twin of placement-collisions.faulty.mjs.
+// The correct version of placement-collisions.faulty.mjs.
 
 function hash(text) {
   let word = 0x811c9dc5;

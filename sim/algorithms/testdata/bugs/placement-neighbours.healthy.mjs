@@ -1,4 +1,4 @@
-// The healthy twin of placement-neighbours.faulty.mjs.
+// The correct version of placement-neighbours.faulty.mjs.
 
 function hash(text) {
   let word = 0x811c9dc5;

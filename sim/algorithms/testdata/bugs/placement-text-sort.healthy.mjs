@@ -1,4 +1,4 @@
-// The healthy twin of placement-text-sort.faulty.mjs.
+// The correct version of placement-text-sort.faulty.mjs.
 import { hashFraction } from 'evenkeel';
 
 const sortKey = (id) => id.replace(/\d+/g, (digits) => digits.padStart(12, '0'));

@@ -1,4 +1,4 @@
-// The healthy twin of placement-wrap.faulty.mjs.
+// The correct version of placement-wrap.faulty.mjs.
 
 function hash(text) {
   let word = 0x811c9dc5;

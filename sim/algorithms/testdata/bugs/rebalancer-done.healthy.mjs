@@ -1,4 +1,4 @@
-// The healthy twin of rebalancer-done.faulty.mjs.
+// The correct version of rebalancer-done.faulty.mjs.
 import { planMoves } from 'evenkeel';
 
 const REST_MS = 10_000;

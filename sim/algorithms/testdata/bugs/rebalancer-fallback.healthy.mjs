@@ -1,4 +1,4 @@
-// The healthy twin of rebalancer-fallback.faulty.mjs.
+// The correct version of rebalancer-fallback.faulty.mjs.
 import { planMoves } from 'evenkeel';
 
 function balance(draft) {

@@ -1,4 +1,4 @@
-// The healthy twin of rebalancer-flip-flop.faulty.mjs.
+// The correct version of rebalancer-flip-flop.faulty.mjs.
 import { planMoves } from 'evenkeel';
 
 const LIMIT = 0.8;

@@ -1,4 +1,4 @@
-// The healthy twin of rebalancer-open-moves.faulty.mjs.
+// The correct version of rebalancer-open-moves.faulty.mjs.
 import { planMoves } from 'evenkeel';
 
 function balance(draft) {

@@ -1,4 +1,4 @@
-// The healthy twin of rebalancer-overshoot.faulty.mjs.
+// The correct version of rebalancer-overshoot.faulty.mjs.
 import { planMoves } from 'evenkeel';
 
 const fill = (node, moreBytes = 0) => (node.bytes + moreBytes) / node.share;

@@ -1,4 +1,4 @@
-// The healthy twin of rebalancer-zone-share.faulty.mjs.
+// The correct version of rebalancer-zone-share.faulty.mjs.
 import { planMoves } from 'evenkeel';
 
 function balance(draft) {

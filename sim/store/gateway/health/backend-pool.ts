@@ -25,7 +25,7 @@ export class PooledBackend implements Backend, PeerHealth {
   inFlight = 0;
   /** Retries among the requests in flight. */
   retriesInFlight = 0;
-  standing: BackendHealth;
+  health: BackendHealth;
   /** If it is degraded: whether for a gray failure, and not as a suspect. */
   isGray = false;
   /** Why it is left out, as bits; 0 if it is not. */
@@ -48,7 +48,7 @@ export class PooledBackend implements Backend, PeerHealth {
     this.id = node.id;
     this.zone = node.zone;
     this.weight = node.weight;
-    this.standing = standingOf(node);
+    this.health = healthOf(node);
   }
 
   /** Disables may overlap: the backend is back when each has been undone. */
@@ -59,7 +59,7 @@ export class PooledBackend implements Backend, PeerHealth {
 
   /** True if both the map and all policies consider it healthy. */
   get isHealthy(): boolean {
-    return this.standing === 'healthy' && this.exclusions === 0;
+    return this.health === 'healthy' && this.exclusions === 0;
   }
 }
 
@@ -107,7 +107,7 @@ export class BackendPool {
         this.#byId.set(node.id, backend);
       }
       backend.zone = node.zone;
-      backend.standing = this.#healthChecks ? standingOf(node) : 'healthy';
+      backend.health = this.#healthChecks ? healthOf(node) : 'healthy';
       backend.isGray = node.gray;
       backend.index = table.length;
       table.push(backend);
@@ -124,7 +124,7 @@ export class BackendPool {
   }
 }
 
-function standingOf({ liveness, gray }: MapNode): BackendHealth {
+function healthOf({ liveness, gray }: MapNode): BackendHealth {
   if (liveness === 'down') return 'down';
   return liveness === 'suspect' || gray ? 'degraded' : 'healthy';
 }

@@ -18,8 +18,8 @@ import { SlowStart } from './slow-start.ts';
 export type WriteAdmission = 'all' | 'overloaded' | readonly boolean[];
 
 /**
- * Applies the health policies that the settings name, between director and balancer. With none of them on, a pick reads
- * only two numbers per replica.
+ * Applies the health policies that the settings name, between replica selector and balancer. With none of them on, a
+ * pick reads only two numbers per replica.
  */
 export class BackendGuard implements PolicyContext {
   readonly clock: Clock;
@@ -165,8 +165,8 @@ export class BackendGuard implements PolicyContext {
   }
 
   #whyAvoided(backend: PooledBackend): Intervention | undefined {
-    if (backend.standing === 'down') return undefined;
-    if (backend.standing === 'degraded') return backend.isGray ? 'gray' : 'suspect';
+    if (backend.health === 'down') return undefined;
+    if (backend.health === 'degraded') return backend.isGray ? 'gray' : 'suspect';
     if ((backend.exclusions & CIRCUIT_OPEN) !== 0) return 'circuit-open';
     if ((backend.exclusions & EJECTED) !== 0) return 'ejected';
     return this.isLeftOut(backend) ? 'passive-health' : undefined;

@@ -13,7 +13,7 @@ const unconcerned: Balancer = {
   onDone: () => {},
 };
 
-function directed(map: ClusterMap): ReplicaSelector {
+function selectorFor(map: ClusterMap): ReplicaSelector {
   const pool = new BackendPool(unconcerned);
   const replicaSelector = new ReplicaSelector(pool);
   pool.update(map);
@@ -28,11 +28,11 @@ function withNodes(change: (node: MapNode) => Partial<MapNode>): ClusterMap {
 
 const ids = (backends: readonly PooledBackend[]) => backends.map(({ id }) => id);
 
-describe('the director', () => {
+describe('the replica selector', () => {
   it('sends reads to replicas that are up, writes also to suspects and joining nodes', () => {
     const map = mapOf(5, { 'data-2': 'suspect', 'data-3': 'down' });
     const partitions = map.partitions.map(({ replicas }) => ({ replicas, joining: ['data-4', 'data-5'] }));
-    const route = directed({ ...map, partitions }).route(0);
+    const route = selectorFor({ ...map, partitions }).route(0);
     expect(ids(route.healthy)).toEqual(['data-1']);
     expect(ids(route.degraded)).toEqual(['data-2']);
     expect(ids(route.down)).toEqual(['data-3']);
@@ -44,14 +44,14 @@ describe('the director', () => {
   it('has readers serve reads beside the replicas, and keeps them up to date without a vote', () => {
     const map = mapOf(5, { 'data-5': 'down' });
     const partitions = map.partitions.map(({ replicas }) => ({ replicas, joining: [], readers: ['data-4', 'data-5'] }));
-    const route = directed({ ...map, partitions }).route(0);
+    const route = selectorFor({ ...map, partitions }).route(0);
     expect(ids(route.healthy)).toEqual(['data-1', 'data-2', 'data-3', 'data-4']);
     expect(ids(route.writers)).toEqual(['data-1', 'data-2', 'data-3', 'data-4']);
     expect([route.voters, route.full]).toEqual([3, 0]);
   });
 
   it('takes a gray node for degraded, and leaves writes to it', () => {
-    const route = directed(withNodes(({ id }) => (id === 'data-2' ? { gray: true } : {}))).route(0);
+    const route = selectorFor(withNodes(({ id }) => (id === 'data-2' ? { gray: true } : {}))).route(0);
     expect(ids(route.healthy)).toEqual(['data-1', 'data-3']);
     expect(ids(route.degraded)).toEqual(['data-2']);
     expect(route.voters).toBe(3);
@@ -59,7 +59,7 @@ describe('the director', () => {
 
   it('sends no writes to nodes that take no more data, and reads as before', () => {
     const fullness = { 'data-1': 'read-only', 'data-2': 'no-backfill', 'data-3': 'near-full' } as const;
-    const route = directed(
+    const route = selectorFor(
       withNodes(({ id }) => (id in fullness ? { fullness: fullness[id as keyof typeof fullness] } : {})),
     ).route(0);
     expect(ids(route.writers)).toEqual(['data-2', 'data-3']);
@@ -68,7 +68,7 @@ describe('the director', () => {
   });
 
   it('has no route to an unknown partition', () => {
-    const replicaSelector = directed(mapOf(3));
+    const replicaSelector = selectorFor(mapOf(3));
     expect([
       replicaSelector.has(7),
       replicaSelector.has(8),
@@ -80,7 +80,7 @@ describe('the director', () => {
 
   it('passes over nodes that left', () => {
     const map = withNodes(({ id }) => (id === 'data-1' ? { membership: 'left' } : {}));
-    expect(ids(directed(map).route(0).replicas)).toEqual(['data-2', 'data-3']);
+    expect(ids(selectorFor(map).route(0).replicas)).toEqual(['data-2', 'data-3']);
   });
 });
 

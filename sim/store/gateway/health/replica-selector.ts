@@ -47,7 +47,7 @@ const NOWHERE: Route = {
 export class ReplicaSelector {
   readonly #pool: BackendPool;
   readonly #routes: Route[] = [];
-  /** What the routes depend on beside their own entries: each node's backend, standing and room. */
+  /** What the routes depend on beside their own entries: each node's backend, health and room. */
   #conditions: readonly unknown[] = [];
   #entries: ClusterMap['partitions'] = [];
 
@@ -87,7 +87,7 @@ export class ReplicaSelector {
 
   #conditionOf({ id, fullness }: MapNode): readonly unknown[] {
     const backend = this.#pool.get(id);
-    return [backend, backend?.standing, fullness];
+    return [backend, backend?.health, fullness];
   }
 
   #routeOf({ replicas, joining, readers = [] }: PartitionEntry, hasRoom: (backend: PooledBackend) => boolean): Route {
@@ -116,10 +116,10 @@ export class ReplicaSelector {
 }
 
 const isKnown = (backend: PooledBackend | undefined): backend is PooledBackend => backend !== undefined;
-const isHealthy = ({ standing }: PooledBackend): boolean => standing === 'healthy';
-const isDegraded = ({ standing }: PooledBackend): boolean => standing === 'degraded';
-const isDown = ({ standing }: PooledBackend): boolean => standing === 'down';
-const isNotDown = ({ standing }: PooledBackend): boolean => standing !== 'down';
+const isHealthy = ({ health }: PooledBackend): boolean => health === 'healthy';
+const isDegraded = ({ health }: PooledBackend): boolean => health === 'degraded';
+const isDown = ({ health }: PooledBackend): boolean => health === 'down';
+const isNotDown = ({ health }: PooledBackend): boolean => health !== 'down';
 
 /**
  * As `filter`, but shares the array where all or none are kept: there are as many routes as partitions, at each

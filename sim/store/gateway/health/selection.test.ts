@@ -7,17 +7,17 @@ import type { Route } from './replica-selector.ts';
 import { Selection } from './selection.ts';
 
 interface State {
-  readonly standing: BackendHealth;
+  readonly health: BackendHealth;
   readonly exclusions: number;
   readonly fails: number;
   readonly inFlight: number;
 }
 
-const SOUND: State = { standing: 'healthy', exclusions: 0, fails: 0, inFlight: 0 };
+const SOUND: State = { health: 'healthy', exclusions: 0, fails: 0, inFlight: 0 };
 
 function routeOf(states: readonly State[]): Route {
   const replicas = states.map((state, i) => Object.assign(new PooledBackend(nodeOf(`data-${i + 1}`)), state));
-  const of = (standing: BackendHealth) => replicas.filter((backend) => backend.standing === standing);
+  const of = (health: BackendHealth) => replicas.filter((backend) => backend.health === health);
   return {
     healthy: of('healthy'),
     degraded: of('degraded'),
@@ -47,15 +47,15 @@ function eligible(states: readonly Partial<State>[], tried: readonly number[] = 
 describe('the selection', () => {
   it.each<[string, Partial<State>[], number[]]>([
     ['healthy ones', [{}, {}, {}], [1, 2, 3]],
-    ['healthy ones before degraded and down ones', [{ standing: 'degraded' }, {}, { standing: 'down' }], [2]],
-    ['degraded ones before such as were ejected', [{ standing: 'degraded' }, { exclusions: EJECTED }], [1]],
-    ['degraded ones before such as have just failed', [{ standing: 'degraded' }, { fails: 1 }], [1]],
+    ['healthy ones before degraded and down ones', [{ health: 'degraded' }, {}, { health: 'down' }], [2]],
+    ['degraded ones before such as were ejected', [{ health: 'degraded' }, { exclusions: EJECTED }], [1]],
+    ['degraded ones before such as have just failed', [{ health: 'degraded' }, { fails: 1 }], [1]],
     [
       'those that were ejected or failed before such as are down',
-      [{ exclusions: EJECTED }, { fails: 1 }, { standing: 'down' }],
+      [{ exclusions: EJECTED }, { fails: 1 }, { health: 'down' }],
       [1, 2],
     ],
-    ['those that are down where nothing else is', [{ standing: 'down' }, { standing: 'down' }], [1, 2]],
+    ['those that are down where nothing else is', [{ health: 'down' }, { health: 'down' }], [1, 2]],
     ['never one whose circuit is open', [{ exclusions: CIRCUIT_OPEN }, { exclusions: EJECTED }], [2]],
     ['nobody where all circuits are open', [{ exclusions: CIRCUIT_OPEN }, { exclusions: CIRCUIT_OPEN | EJECTED }], []],
   ])('gives %s', (_what, states, expected) => {
@@ -63,8 +63,8 @@ describe('the selection', () => {
   });
 
   it('gives none that was tried', () => {
-    expect(eligible([{}, {}, { standing: 'degraded' }], [1])).toEqual([2]);
-    expect(eligible([{}, {}, { standing: 'degraded' }], [1, 2])).toEqual([3]);
+    expect(eligible([{}, {}, { health: 'degraded' }], [1])).toEqual([2]);
+    expect(eligible([{}, {}, { health: 'degraded' }], [1, 2])).toEqual([3]);
     expect(eligible([{}, {}], [1, 2])).toEqual([]);
   });
 
@@ -78,7 +78,7 @@ describe('the selection', () => {
     panicking.panic = true;
     const states: Partial<State>[] = [
       { exclusions: CIRCUIT_OPEN },
-      { standing: 'down' },
+      { health: 'down' },
       {},
       { inFlight: 5 },
       { fails: 1 },
@@ -88,7 +88,7 @@ describe('the selection', () => {
 
   it('always gives untried replicas, and some as long as one circuit among them is not open', () => {
     const state = fc.record({
-      standing: fc.constantFrom<BackendHealth>('healthy', 'degraded', 'down'),
+      health: fc.constantFrom<BackendHealth>('healthy', 'degraded', 'down'),
       exclusions: fc.constantFrom(0, EJECTED, CIRCUIT_OPEN),
       fails: fc.nat(2),
       inFlight: fc.constant(0),

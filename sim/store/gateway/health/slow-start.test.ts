@@ -33,9 +33,9 @@ describe('slow start', () => {
   it('restarts the ramp of a backend that was down, suspect or excluded', () => {
     const rig = new PolicyRig(2);
     const policy = rig.start(new SlowStart(rig, config));
-    rig.backend(1).standing = 'down';
+    rig.backend(1).health = 'down';
     policy.update(rig.backends);
-    rig.backend(1).standing = 'healthy';
+    rig.backend(1).health = 'healthy';
     policy.update(rig.backends);
     rig.run(5_000);
     expect(rig.backend(1).ramp).toBe(0.5);
@@ -52,9 +52,9 @@ describe('slow start after failures', () => {
   it('waits until passive health lets the backend be picked', () => {
     const rig = new PolicyRig(2);
     const policy = rig.start(new SlowStart(rig, config));
-    rig.backend(1).standing = 'down';
+    rig.backend(1).health = 'down';
     policy.update(rig.backends);
-    rig.backend(1).standing = 'healthy';
+    rig.backend(1).health = 'healthy';
     rig.leftOut = rig.backend(1);
     policy.update(rig.backends);
     rig.run(20_000);

@@ -19,8 +19,8 @@ export class SlowStart implements BackendPolicy, TimerHandler {
   readonly name = 'slow-start';
   readonly #context: PolicyContext;
   readonly #config: SlowStartConfig;
-  /** Standings by the last map; empty before the first, whose backends start together and need no ramp. */
-  #standings = new Map<PooledBackend, BackendHealth>();
+  /** Each backend's health in the last map. Empty before the first map, whose backends all start without a ramp. */
+  #lastHealth = new Map<PooledBackend, BackendHealth>();
   /** The start time of each backend that is ramping up. */
   readonly #starts = new Map<PooledBackend, number>();
   #ticking = false;
@@ -31,12 +31,12 @@ export class SlowStart implements BackendPolicy, TimerHandler {
   }
 
   update(table: readonly PooledBackend[]): void {
-    const before = this.#standings;
-    this.#standings = new Map(table.map((backend) => [backend, backend.standing]));
-    for (const backend of [...this.#starts.keys()]) if (!this.#standings.has(backend)) this.#starts.delete(backend);
+    const before = this.#lastHealth;
+    this.#lastHealth = new Map(table.map((backend) => [backend, backend.health]));
+    for (const backend of [...this.#starts.keys()]) if (!this.#lastHealth.has(backend)) this.#starts.delete(backend);
     if (before.size === 0) return;
     for (const backend of table)
-      if (backend.standing === 'healthy' && before.get(backend) !== 'healthy') this.#start(backend, 'it has come up');
+      if (backend.health === 'healthy' && before.get(backend) !== 'healthy') this.#start(backend, 'it has come up');
   }
 
   returned(backend: PooledBackend): void {

@@ -91,16 +91,16 @@ export class Upkeep {
     if (lost.length > 0) this.#leader.propose({ kind: 'blocks.lost', atMs: clock.nowMs(), blocks: lost });
   }
 
-  /** Copies of former owners that are old enough, and whose twins are all alive, complete and readable. */
+  /** Former owners' copies that are old enough, and whose equivalent replicas are all alive, complete and readable. */
   copiesToDrop(): PartitionCopy[] {
     const { state, clock, settings, unreadable } = this.#leader;
     const drops: PartitionCopy[] = [];
     for (const partition of state.unsettled()) {
       for (const [node, sinceMs] of partition.former) {
         if (clock.nowMs() - sinceMs < settings.dropGraceMs || !state.nodes.isUp(node)) continue;
-        const isUnusable = (twin: NodeId) =>
-          state.nodes.get(twin)?.liveness === 'down' || unreadable.sinceMs(partition, twin) !== undefined;
-        if (partition.twinsOf(node).some(isUnusable)) continue;
+        const isUnusable = (replica: NodeId) =>
+          state.nodes.get(replica)?.liveness === 'down' || unreadable.sinceMs(partition, replica) !== undefined;
+        if (partition.equivalentReplicas(node).some(isUnusable)) continue;
         if (isSuperseded(partition, node)) drops.push({ partition: partition.number, node });
       }
     }
@@ -203,6 +203,6 @@ function lostIn(
 
 function hasWhatReplicasLack(partition: Partition, node: NodeId): boolean {
   return partition
-    .twinsOf(node)
+    .equivalentReplicas(node)
     .some((replica) => [...(partition.missing.get(replica)?.keys() ?? [])].some((id) => !partition.lacks(node, id)));
 }

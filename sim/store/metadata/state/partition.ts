@@ -93,8 +93,8 @@ export class Partition {
 
   /** The first of some holders that suffice to make a shard: one that has it, or else k others. None if too few. */
   readsFor(position: number, nodes: readonly NodeId[]): readonly NodeId[] {
-    const twin = nodes.find((node) => this.positionOf(node) === position);
-    if (twin !== undefined) return [twin];
+    const holder = nodes.find((node) => this.positionOf(node) === position);
+    if (holder !== undefined) return [holder];
     const others = this.distinct(nodes);
     return others.length < this.#code.dataShards ? [] : others.slice(0, this.#code.dataShards);
   }
@@ -106,7 +106,7 @@ export class Partition {
   }
 
   /** The replicas that hold the same bytes as this holder. */
-  twinsOf(node: NodeId): readonly NodeId[] {
+  equivalentReplicas(node: NodeId): readonly NodeId[] {
     const position = this.positionOf(node);
     return this.replicas.filter((replica) => this.positionOf(replica) === position);
   }
