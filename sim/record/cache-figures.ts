@@ -8,7 +8,7 @@ export interface CacheReads {
   cached: number;
 }
 
-/** Only the runs of a scenario that sets `cacheBytes` for data nodes have these figures. */
+/** Returns the cache hit ratio, or no figure if the scenario does not set `cacheBytes` for data nodes. */
 export function cacheFigures(nodes: readonly CacheReads[]): Record<string, Figure> {
   if (!nodes.some(({ hasCache }) => hasCache)) return {};
   const all = nodes.reduce((sum, node) => sum + node.all, 0);

@@ -8,7 +8,7 @@ interface CodeCosts {
   readonly stripeReads: { readonly all: number; readonly degraded: number };
 }
 
-/** What a redundancy code costs. Only the runs of a scenario that names a code have these figures. */
+/** Returns the figures for the cost of replication or erasure coding. Only scenarios that name a code have them. */
 export function codeFigures(code: Code, costs: CodeCosts) {
   const { storageOverhead, repairBytesRead, degradedReads } = FIGURES;
   const { all, degraded } = costs.stripeReads;

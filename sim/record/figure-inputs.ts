@@ -1,5 +1,5 @@
 import type { Buckets } from './buckets.ts';
-import type { ReducedTimes } from './cluster/durability.ts';
+import type { ReducedRedundancyTimes } from './cluster/durability.ts';
 import type { WholeRunEvenness } from './cluster/whole-run.ts';
 import type { FigureValue } from './figure-value.ts';
 import type { HarmValues } from './harm/client-harm.ts';
@@ -26,15 +26,15 @@ export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 
   readonly timeToRepair: FigureValue;
   /** Sum over nodes of the measured time in which each was hot. */
   readonly hotNodeMs: number;
-  readonly redundancy: ReducedTimes;
-  /** Leaders of metadata that were elected after warm-up. */
+  readonly redundancy: ReducedRedundancyTimes;
+  /** The number of metadata leader elections after warm-up. */
   readonly elections: number;
   /**
    * Attempts after warm-up. Each operation counts the client's attempts at its most retried step, and each retry of a
    * gateway counts too.
    */
   readonly attempts: number;
-  /** Operations that ended after warm-up. */
+  /** The number of operations that ended after warm-up. */
   readonly endedOperations: number;
   /** Counts of the gets and heads that ended after warm-up: in all, and without a request to metadata. */
   readonly lookups: { readonly reads: number; readonly cached: number };

@@ -7,11 +7,11 @@ import type { Figure, FigureDefinition } from './schema.ts';
  */
 export type FigureValue = Omit<Figure, 'label' | 'unit' | 'better'>;
 
-export const OUTLASTS_TRAFFIC = 'it went on when the traffic ended';
+export const OUTLASTS_TRAFFIC_REASON = 'it went on when the traffic ended';
 
-/** A figure as a record stores it. */
-export function storedFigure({ label, unit, better }: FigureDefinition, reading: FigureValue): Figure {
-  return { label, unit, better, ...reading };
+/** Combines a figure's definition and value into the form that a record stores. */
+export function storedFigure({ label, unit, better }: FigureDefinition, figureValue: FigureValue): Figure {
+  return { label, unit, better, ...figureValue };
 }
 
 export function exact(value: number): FigureValue {

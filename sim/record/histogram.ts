@@ -69,12 +69,12 @@ export class Histogram {
     return this.#count;
   }
 
-  /** The exact value, not that of a bucket; null while the histogram is empty. */
+  /** The exact minimum, not rounded to a bucket; null while the histogram is empty. */
   get minMs(): number | null {
     return this.#count === 0 ? null : this.#minMs;
   }
 
-  /** The exact value, not that of a bucket; null while the histogram is empty. */
+  /** The exact maximum, not rounded to a bucket; null while the histogram is empty. */
   get maxMs(): number | null {
     return this.#count === 0 ? null : this.#maxMs;
   }

@@ -23,9 +23,12 @@ export function figureLabels(loads: readonly string[]): ReadonlyMap<string, stri
 /** Computes figures for each named load of a scenario, which show whether one load suffers from another. */
 export class LoadFigures {
   readonly #operations = new Map<string, Operations>();
-  /** By load; empty without read caches. */
+  /** The block reads and cache hits of each load; empty without read caches. */
   readonly #cacheReads = new Map<string, CacheReads>();
-  /** Data nodes know no loads, so their reads wait here, by key, until a get of that key ends. */
+  /**
+   * Block reads by key that are not yet attributed to a load. Data nodes do not know a read's load, so the next get of
+   * that key to finish claims them.
+   */
   readonly #unclaimedReads = new Map<string, CacheReads>();
   readonly #warmupMs: number;
   readonly #endMs: number;
@@ -42,7 +45,7 @@ export class LoadFigures {
     this.#endMs = durationMs;
   }
 
-  /** A data node has read a block of this key for a client. */
+  /** Counts a block of this key that a data node has read for a client. */
   onBlockRead(key: string, isCached: boolean, nowMs: number): void {
     if (this.#cacheReads.size === 0 || nowMs < this.#warmupMs) return;
     const reads = this.#unclaimedReads.get(key) ?? noReads();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loggedTimes } from './operations.ts';
-import { loggedSchema } from './schema/clients.ts';
+import { loggedTimesSchema } from './schema/clients.ts';
 
 const timesOf = (...tookMs: readonly number[]) => loggedTimes([{ op: 'get', tookMs }]);
 
@@ -11,7 +11,7 @@ describe('logged times in a record', () => {
       { op: 'put', tookMs: [3.25] },
     ]);
     const whole = { timeScale: 20, covers: 'all', ...logged };
-    expect(loggedSchema.parse(whole)).toEqual(whole);
+    expect(loggedTimesSchema.parse(whole)).toEqual(whole);
     const [get, put] = logged.operations;
     expect(get?.latency).toMatchObject({ count: 1_000, meanMs: 500.5, maxMs: 1_000 });
     expect(new Map(get?.latency.percentiles).get(0.99)).toBeCloseTo(990, -1);

@@ -1,6 +1,6 @@
 /**
- * The names that a custom figure may not take. Never add one: a user may already have a figure of that name. Any other
- * built-in figure gives way to a custom one, so read it with `builtInFigure`.
+ * The names that a custom figure may not take. Never add one: a user may already have a figure of that name. A custom
+ * figure may shadow any other built-in figure, so read those with `builtInFigure`.
  */
 export const RESERVED_FIGURES: readonly string[] = [
   'goodputPerS',

@@ -44,7 +44,7 @@ describe('run state', () => {
   });
 
   it.each<[string, ReturnType<typeof stateOf>]>([
-    ['nothing struck', stateOf(until(30), { faults: [] })],
+    ['no fault was injected', stateOf(until(30), { faults: [] })],
     ['the fault lasts', stateOf(until(30), { faults: [fault(5_000, null)] })],
     ['the load is higher than before', stateOf(until(30), { perS: Array.from({ length: 30 }, (_, i) => 100 + 5 * i) })],
     ['the run ends too soon', stateOf(until(30), { faults: [fault(5_000, 24_500)] })],

@@ -9,7 +9,7 @@ const MAX_LOAD_RATIO = 1.1;
 const MIN_OPERATIONS = 100;
 
 export interface RunStateInput extends Pick<FigureInputs, 'faults' | 'buckets' | 'durationMs' | 'warmupMs'> {
-  /** All kinds of operations together. */
+  /** The results of all kinds of operations together. */
   readonly all: OperationRecord | undefined;
   /** How long an operation may take. */
   readonly deadlineMs: number;
@@ -42,7 +42,7 @@ export function runStateOf(run: RunStateInput): RunState | null {
   const before = resultsBetween(run, warmupMs, firstMs);
   const after = {
     ...resultsBetween(run, settledMs, settledMs + deadlineMs),
-    // Operations that a fault delayed end in a burst, so the load is averaged since its start.
+    // Operations that a fault delayed end in a burst, so the load is averaged from the first fault's start.
     perMs: resultsBetween(run, firstMs, settledMs + deadlineMs).perMs,
   };
   const last = resultsBetween(run, durationMs - deadlineMs, durationMs);

@@ -1,13 +1,13 @@
 import { meanOf } from '../collections.ts';
 import type { Buckets } from './buckets.ts';
-import type { ReducedTimes } from './cluster/durability.ts';
+import type { ReducedRedundancyTimes } from './cluster/durability.ts';
 import { absent, exactOrLowerBound, type FigureValue } from './figure-value.ts';
-import { BEFORE_A_RACE } from './moves/late-race.ts';
+import { TRANSFER_RACE_REASON } from './moves/late-race.ts';
 import type { MoveTimeline } from './moves/timeline.ts';
 import type { FaultRecord, NodeRecord, WorkLeft } from './schema.ts';
 
 interface RepairFacts {
-  readonly redundancy: ReducedTimes;
+  readonly redundancy: ReducedRedundancyTimes;
   readonly workLeft: WorkLeft | undefined;
   readonly timeline: MoveTimeline;
   readonly nodes: readonly NodeRecord[];
@@ -27,14 +27,14 @@ interface RepairFacts {
  */
 const MAX_CLIENT_DELAY_SHARE = 0.05;
 
-/** The time to repair of an ordinary trial. */
+/** Returns the longest time until full redundancy was restored, for a trial that is not a long run. */
 export function timeToRepair(repair: RepairFacts): FigureValue {
   const { longestUnderReplicatedMs, longestInTrafficMs, endedUnderReplicated } = repair.redundancy;
   if (longestUnderReplicatedMs === null) return absent('no partition was under-replicated');
   const late = endedUnderReplicated ? metadataFaultAfterTraffic(repair) : undefined;
   if (late !== undefined)
     return exactOrLowerBound(longestInTrafficMs, `both the repair and "${late.line}" outlasted the traffic`);
-  if (endedUnderReplicated && repair.hasRaced) return exactOrLowerBound(longestInTrafficMs, BEFORE_A_RACE);
+  if (endedUnderReplicated && repair.hasRaced) return exactOrLowerBound(longestInTrafficMs, TRANSFER_RACE_REASON);
   return exactOrLowerBound(longestUnderReplicatedMs, lowerBoundReason(repair, longestUnderReplicatedMs));
 }
 

@@ -4,7 +4,7 @@ import { writeAtomically } from '../files.ts';
 import { checkRecord } from './read.ts';
 import type { RunRecord } from './schema.ts';
 
-/** File systems take names of 255 bytes, and the seed and a temporary ending need room. */
+/** File names are limited to 255 bytes, and the seed and a temporary suffix need room after the stem. */
 const MAX_STEM_BYTES = 210;
 
 /**
@@ -26,7 +26,9 @@ function stemOf(variant: string): string {
   return variant.replace(/[^\p{L}\p{N}._-]+/gu, '-');
 }
 
-/** The file systems of macOS and Windows ignore case, and some the way in which a letter is composed. */
+/**
+ * Normalises a name as file systems may: those of macOS and Windows ignore case, and some ignore Unicode composition.
+ */
 function foldCaseAndAccents(stem: string): string {
   return stem.toLowerCase().toUpperCase().normalize('NFD');
 }

@@ -9,16 +9,16 @@ const MAX_KEYS = 10_000;
 const MAX_ATTEMPTS_PER_KEY = 32;
 /** Absorbs the rounding of times that were computed from latencies. */
 const SLACK_MS = 1e-6;
-/** A gateway gives up later than its client, by the time that the request took to reach it. This is the most. */
+/** A gateway times out later than its client, by the request's transit time. This constant bounds that lag. */
 const MAX_LAG_MS = 250;
 
-/** The attempts of an operation that has ended. More may be added until `untilMs`. */
-export interface Trail {
+/** The slow or failed attempts of a finished operation. Gateways may still report more until `untilMs`. */
+export interface AttemptTrail {
   readonly attempts: BadAttempt[];
   readonly untilMs: number;
 }
 
-interface OpenTrail extends Trail {
+interface OpenTrail extends AttemptTrail {
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -58,8 +58,8 @@ export class BadAttempts {
     this.#remember(key, { role: 'gateway', how, node: gateway, gateway, fromMs: nowMs - waitedMs, toMs: nowMs });
   }
 
-  /** The attempts on a key that began during an operation, which has just ended. */
-  trailOf(key: string, calledMs: number, nowMs: number): Trail {
+  /** Returns the slow or failed attempts on a key that began during an operation that has just ended. */
+  trailOf(key: string, calledMs: number, nowMs: number): AttemptTrail {
     const ofKey = this.#ofKey(key);
     const fromMs = calledMs - SLACK_MS;
     const attempts = ofKey.attempts.filter((attempt) => attempt.fromMs >= fromMs);

@@ -7,7 +7,7 @@ export interface BadAttempt {
   readonly role: 'data' | 'gateway';
   readonly how: 'slow' | 'timeout' | 'error';
   readonly node: NodeId;
-  /** The gateway that made the attempt, or at which it was made. */
+  /** The gateway that sent the attempt to a data node, or that received it from a client. */
   readonly gateway: NodeId;
   readonly fromMs: number;
   readonly toMs: number;
@@ -30,7 +30,7 @@ const REFUSALS = new Map<string, Blame>([
 /**
  * Finds the step at which an operation was lost, or that took most of its time.
  *
- * @param trail - The slow or failed attempts on its key that began while it was open, ordered by their ends.
+ * @param trail - The slow or failed attempts on the operation's key that began during it, ordered by their ends.
  */
 export function blameOf(operation: OperationEvent, trail: readonly BadAttempt[]): Blame {
   const attempts = trail.map((attempt) => innermost(attempt, trail));
@@ -48,7 +48,7 @@ export function blameOf(operation: OperationEvent, trail: readonly BadAttempt[])
   return isPassedOn ? { ...failure, how: refusal.how } : refusal;
 }
 
-/** A call to a gateway that timed out is the doing of the data node for which that gateway was waiting, if any. */
+/** Blames a timed-out call to a gateway on the data node for which that gateway was waiting, if any. */
 function innermost(call: BadAttempt, trail: readonly BadAttempt[]): BadAttempt {
   if (call.role !== 'gateway' || call.how !== 'timeout') return call;
   const inner = trail

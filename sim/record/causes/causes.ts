@@ -9,7 +9,7 @@ import { HarmedOperations } from './harmed-operations.ts';
 import { Interventions } from './interventions.ts';
 
 /** Records the causes behind a run's figures: what harmed requests, and when the store's policies intervened. */
-export class Causes {
+export class CauseRecorder {
   readonly harmed: HarmedOperations;
   /** Data nodes that clients cannot reach over the network. */
   cutOff: ReadonlySet<NodeId> = new Set();

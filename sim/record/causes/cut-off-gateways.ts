@@ -1,23 +1,26 @@
 import type { NodeId } from '../../host.ts';
 
-/** One silent data node says nothing about the gateway that called it. */
+/** A gateway counts as cut off only if at least this many data nodes leave its attempts unanswered. */
 const MIN_SILENT_NODES = 2;
-/** Attempts that were sent together differ by the rounding of their latencies. */
+/** Send times closer than this count as equal, because they are computed from rounded latencies. */
 const SAME_TIME_MS = 1e-3;
 
-/** All times are those at which attempts were sent. */
+/** What is known of one gateway's connectivity to data nodes. All times are the send times of attempts. */
 interface Contact {
   servedMs: number;
   /** The data nodes that have left later attempts unanswered. */
   silent: Set<NodeId> | undefined;
-  /** The latest time in which the gateway was cut off. */
+  /** The latest period in which the gateway was cut off. */
   gap: { readonly fromMs: number; toMs: number } | undefined;
 }
 
-/** Tells a gateway that hears from no data node, while they serve others, from data nodes that answer nobody. */
+/**
+ * Detects gateways that are cut off from the data nodes: their attempts go unanswered while those nodes serve other
+ * gateways.
+ */
 export class CutOffGateways {
   readonly #gateways = new Map<NodeId, Contact>();
-  /** By data node, when the attempt that it served last was sent. Kept only while some gateway hears nothing. */
+  /** The send time of the attempt that each data node served last. Updated only while some gateway gets no answers. */
   readonly #servedMs = new Map<NodeId, number>();
   #unheard = 0;
 

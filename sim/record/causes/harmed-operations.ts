@@ -2,10 +2,10 @@ import { sumSimple } from 'simple-statistics';
 import { itemAt } from '../../collections.ts';
 import type { NodeId } from '../../host.ts';
 import type { Buckets } from '../buckets.ts';
-import type { WrittenLimits } from '../harm/slow-limit.ts';
+import type { ScenarioLatencyLimits } from '../harm/slow-limit.ts';
 import type { OperationEvent } from '../operations.ts';
 import { figureOfLoad, type HarmCause, type Harmed, type HarmSpan, isAbout, isLatency, scopeOf } from '../schema.ts';
-import { BadAttempts, type Trail } from './bad-attempts.ts';
+import { type AttemptTrail, BadAttempts } from './bad-attempts.ts';
 import { type Blame, blameOf } from './blame.ts';
 import { CountsByNode } from './counts-by-node.ts';
 
@@ -39,8 +39,8 @@ interface CauseCount extends Pick<HarmCause, 'role' | 'how'> {
 interface HarmedOperation {
   readonly event: OperationEvent;
   readonly calledMs: number;
-  readonly trail: Trail;
-  /** The figures that it counts against. */
+  readonly trail: AttemptTrail;
+  /** The figures that the harmed operation counts against. */
   readonly figures: string[];
 }
 
@@ -50,7 +50,7 @@ export class HarmedOperations {
   readonly #buckets: Buckets;
   readonly #limits: readonly LatencyLimit[];
   readonly #strictestMs: number;
-  /** Operations whose gateways may still report what they waited for, the oldest first. */
+  /** Harmed operations that await blame, oldest first, because their gateways may still report slow attempts. */
   readonly #unblamed: HarmedOperation[] = [];
   /** Counts of harmed requests, by figure and then by cause. */
   readonly #counts = new Map<string, Map<string, CauseCount>>();
@@ -59,7 +59,7 @@ export class HarmedOperations {
   /** The kind of the latest operation, if it was measured and succeeded. */
   #answeredOp: string | undefined;
 
-  constructor({ slo, slowAboveMs }: WrittenLimits, buckets: Buckets, timeoutsMs: readonly number[] = []) {
+  constructor({ slo, slowAboveMs }: ScenarioLatencyLimits, buckets: Buckets, timeoutsMs: readonly number[] = []) {
     this.#buckets = buckets;
     const loads = slo.flatMap(({ figure }) => (isAbout(figure, 'harm') ? scopeOf(figure).load : []));
     const counts = [...new Set(['', ...loads])].map((load) => ({

@@ -4,13 +4,13 @@ import type { NodeId } from '../../host.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
-import { LateRace } from '../moves/late-race.ts';
+import { LateRaceDetector } from '../moves/late-race.ts';
 import type { MoveTimeline, Transfer } from '../moves/timeline.ts';
 import { roundTime } from '../round.ts';
 import { type DecisionRecord, OPERATOR, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
 import { crowdingBetween } from './crowding.ts';
-import { Durability } from './durability.ts';
+import { RedundancyTracker } from './durability.ts';
 import type { InjectedDamage } from './injected-damage.ts';
 import type { Ledger } from './ledger.ts';
 import type { NodeChange, NodeTable, ProcessState } from './node-table.ts';
@@ -28,8 +28,8 @@ export class ClusterHistory {
   readonly #table: NodeTable;
   readonly #ledger: Ledger;
   readonly truth = new ReplicaTruth();
-  readonly lateRace: LateRace;
-  readonly #durability: Durability;
+  readonly lateRace: LateRaceDetector;
+  readonly #durability: RedundancyTracker;
   readonly #decisions = new CappedList<DecisionRecord>(2_000);
   readonly #leaders = new CappedList<{ atMs: number; node: NodeId; untilMs?: number }>(2_000);
   readonly #epochs = new CappedList<RunRecord['epochs'][number]>(2_000);
@@ -58,8 +58,8 @@ export class ClusterHistory {
     this.#ledger = ledger;
     this.#timeline = timeline;
     this.#run = run;
-    this.lateRace = new LateRace(run.durationMs);
-    this.#durability = new Durability(this.truth, buckets, run.durationMs);
+    this.lateRace = new LateRaceDetector(run.durationMs);
+    this.#durability = new RedundancyTracker(this.truth, buckets, run.durationMs);
     for (const node of table.all) this.truth.setRunning(node.info.id, node.process === 'up');
   }
 
@@ -239,7 +239,7 @@ export class ClusterHistory {
   }
 
   #onElection(term: number, leader: NodeId, nowMs: number): void {
-    // The first leader is reported at time 0.
+    // The initial leader is reported at time 0, and does not count as an election.
     if (nowMs > this.#run.warmupMs && nowMs < this.#run.durationMs) this.#elections++;
     this.#leaders.add({ atMs: Math.round(nowMs), node: leader });
     this.#addDecision(

@@ -1,14 +1,14 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { codeIn } from '../../algorithms/codes/code.ts';
 import { DOMAIN_LEVELS, type DomainLevel, domainSizes } from '../../algorithms/codes/domain-limit.ts';
-import type { Crowding } from '../schema.ts';
+import type { DomainCrowding } from '../schema.ts';
 
 /**
  * Finds the levels (zone, rack, host) at which some partition ends with more replicas in one failure domain than any
  * partition had at the start, the widest level first. Under an erasure code, a domain may hold as many shards as the
  * code has parity shards.
  */
-export function crowdingBetween(first: ClusterMap, last: ClusterMap): Crowding[] {
+export function crowdingBetween(first: ClusterMap, last: ClusterMap): DomainCrowding[] {
   if (first.partitions === last.partitions) return [];
   const { striped, parityShards } = codeIn(last);
   const maxOf = (sizes: readonly number[]) => sizes.reduce((a, b) => Math.max(a, b), 1);

@@ -7,8 +7,8 @@ import type { ReplicaTruth } from './replica-truth.ts';
 
 type Span = RunRecord['durability']['spans'][number];
 
-/** How long redundancy was reduced: input of the figures. */
-export type ReducedTimes = ReturnType<Durability['finish']>['redundancy'];
+/** The durations of reduced redundancy, from which the redundancy figures are computed. */
+export type ReducedRedundancyTimes = ReturnType<RedundancyTracker['finish']>['redundancy'];
 
 const LEVELS = ['underReplicated', 'unavailable', 'lost'] as const;
 
@@ -27,7 +27,7 @@ interface LevelTrack {
 }
 
 /** Series and spans of reduced redundancy, updated after each change of replicas and at the end of each bucket. */
-export class Durability {
+export class RedundancyTracker {
   readonly #truth: ReplicaTruth;
   readonly #buckets: Buckets;
   readonly #durationMs: number;

@@ -21,7 +21,7 @@ export interface InjectedDamage {
 
 export const NO_DAMAGE: InjectedDamage = { failingDisks: new Map(), blocksIn: () => [] };
 
-/** The nodes from whose disks the block can ever be read again. */
+/** Returns the nodes that hold an undamaged copy of the block on a disk that has not failed permanently. */
 export function goodCopiesOf({ spared }: DamagedBlock, { failingDisks }: InjectedDamage): NodeId[] {
   return [...spared].filter((node) => failingDisks.get(node) !== 'for-good');
 }

@@ -3,7 +3,7 @@ import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import { exactOrLowerBound, type FigureValue } from '../figure-value.ts';
-import { BEFORE_A_RACE } from '../moves/late-race.ts';
+import { TRANSFER_RACE_REASON } from '../moves/late-race.ts';
 import { roundTime, roundValue } from '../round.ts';
 import { type LedgerEntry, MOVE_CAUSES, type MoveCause, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
@@ -28,7 +28,7 @@ export class Ledger {
   /** Bytes that repairs have read. Rebuilding a shard counts the reads from all its sources. */
   readonly #repairReads = { inTraffic: 0, later: 0 };
 
-  /** `measureImbalance` returns the current data imbalance, to show whether a move helped. */
+  /** @param measureImbalance - Returns the current data imbalance, which shows whether a move helped. */
   constructor(buckets: Buckets, measureImbalance: () => number | null) {
     this.#buckets = buckets;
     this.#measureImbalance = measureImbalance;
@@ -63,7 +63,7 @@ export class Ledger {
   repairBytesRead(lowerBoundReason: string | undefined, hasRaced: boolean): FigureValue {
     const { inTraffic, later } = this.#repairReads;
     return hasRaced
-      ? exactOrLowerBound(inTraffic, BEFORE_A_RACE)
+      ? exactOrLowerBound(inTraffic, TRANSFER_RACE_REASON)
       : exactOrLowerBound(inTraffic + later, lowerBoundReason);
   }
 

@@ -25,9 +25,9 @@ type Counters = Pick<NodeGauges, keyof typeof ZERO_COUNTERS>;
 
 /** The series of one node, from its gauges at the end of each bucket. */
 export class NodeSeries {
-  /** Totals over the buckets that begin after warm-up. */
+  /** The node's block reads and cache hits in the buckets that begin after warm-up. */
   readonly cacheReads: CacheReads;
-  /** The two parts of the node's utilisation. */
+  /** The utilisation of the node's CPU and of its disk in each bucket. */
   readonly busy: Record<'cpu' | 'disk', number[]>;
   readonly #gauges: GaugeSource;
   readonly #node: TrackedNode;

@@ -128,7 +128,7 @@ export class TrackedNode {
   }
 }
 
-/** All nodes of a run, in the order in which they were named. */
+/** All nodes of a run, in the order in which the recorder's input lists them. */
 export class NodeTable {
   readonly all: TrackedNode[] = [];
   readonly data: TrackedNode[] = [];

@@ -22,7 +22,10 @@ export class OwnedData {
   readonly #timeline: MoveTimeline;
   readonly #buckets: Buckets;
   readonly #samples: Sample[] = [];
-  /** The partitions that had data while their first owners held them. One that moved empty took nothing from them. */
+  /**
+   * Partitions that held data while on their initial owners. A partition that moved while empty adds nothing to those
+   * owners' `givenBytes`.
+   */
   readonly #hadData = new Set<number>();
 
   constructor(
@@ -46,10 +49,10 @@ export class OwnedData {
     const { partitions } = this.#history;
     const bytesByDueMs = new Map(this.#timeline.bytesByDueMs);
     const peakToMean = ownedPeakToMean(this.#nodes, this.#gauges, partitions);
-    this.#samples.push({ atMs: nowMs, nodes: this.#holdings(partitions), peakToMean, bytesByDueMs });
+    this.#samples.push({ atMs: nowMs, nodes: this.#ownershipByNode(partitions), peakToMean, bytesByDueMs });
   }
 
-  /** There are no samples on real processes, where the sizes of partitions are unknown. */
+  /** Returns the ownership series, or nothing for real processes, where the sizes of partitions are unknown. */
   finish(): Pick<RunRecord, 'holdings'> {
     if (this.#samples.length === 0) return {};
     const nodes = this.#nodes.map(({ info }) => ({ id: info.id }));
@@ -57,7 +60,7 @@ export class OwnedData {
     return { holdings: { ...ownershipSeriesOf(nodes, this.#samples, this.#timeline), leftBytes } };
   }
 
-  #holdings(partitions: readonly PartitionEntry[]) {
+  #ownershipByNode(partitions: readonly PartitionEntry[]) {
     const byId = new Map(
       this.#nodes.map(({ info, dataWeight, state }) => [
         info.id,
@@ -65,8 +68,8 @@ export class OwnedData {
       ]),
     );
     const add = (id: NodeId, part: 'keptBytes' | 'gainedBytes' | 'givenBytes', bytes: number) => {
-      const holding = byId.get(id);
-      if (holding !== undefined) holding[part] += bytes;
+      const owned = byId.get(id);
+      if (owned !== undefined) owned[part] += bytes;
     };
     const first = this.#history.firstMap?.partitions ?? partitions;
     for (const [partition, entry] of partitions.entries()) {
@@ -82,7 +85,7 @@ export class OwnedData {
     return [...byId.values()];
   }
 
-  /** The bytes that were due by this time, and were copied later. */
+  /** Returns the backlog at a sample's time: bytes that already had to move, but were copied only later. */
   #bytesLeftAt({ atMs, bytesByDueMs: arrived }: Sample): number {
     const due = [...this.#timeline.bytesByDueMs].filter(([dueMs]) => dueMs < atMs);
     return due.reduce((left, [dueMs, bytes]) => left + bytes - (arrived.get(dueMs) ?? 0), 0);

@@ -23,8 +23,8 @@ export class ReportedLosses {
   }
 
   /**
-   * Retracts the losses that a returning node's old disk makes good. Returns the partitions that have no lost block
-   * left.
+   * Retracts the reports of lost blocks that a node brings back on its old disk. Returns the partitions that have no
+   * lost block left.
    */
   onRegistered(node: NodeId, disk: 'same' | 'new'): number[] {
     const recovered: number[] = [];

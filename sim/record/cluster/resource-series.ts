@@ -5,7 +5,7 @@ import type { GaugeSource, LinkGauge } from './gauges.ts';
 import type { NodeSeries } from './node-series.ts';
 import type { NodeInfo } from './node-table.ts';
 
-/** Most resources of a run never reach this utilisation, and would only make its record larger. */
+/** A resource that never reaches this utilisation is left out of the record, to keep the record small. */
 const MIN_RECORDED_BUSY = 0.01;
 
 type Series = Omit<ResourceRecord, 'owners'>;

@@ -22,7 +22,7 @@ export class TopK {
   readonly #keys: string[] = [];
   readonly #weights: Float64Array;
   readonly #errors: Float64Array;
-  /** Slots in heap order. */
+  /** The counters' slots as a min-heap by weight. */
   readonly #heap: Int32Array;
   /** Position of each slot in the heap. */
   readonly #position: Int32Array;
@@ -40,7 +40,7 @@ export class TopK {
     this.#position = new Int32Array(capacity);
   }
 
-  /** Weight of the whole stream, exact. */
+  /** The exact total weight of all items added. */
   get total(): number {
     return this.#total;
   }

@@ -25,7 +25,8 @@ export interface WholeRunEvenness {
 }
 
 /**
- * Bytes are measured per weight, but busy time is not: a node with twice the weight and twice the load is equally busy.
+ * Measures evenness over the whole run. Bytes are divided by weight, but busy time is not: a node with twice the weight
+ * and twice the load is equally busy.
  */
 export function wholeRunEvenness(totals: readonly NodeTotal[]): WholeRunEvenness {
   const live = (role: string) =>

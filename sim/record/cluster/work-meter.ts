@@ -4,28 +4,30 @@ import { type Figure, type RunRecord, WORK_COUNTS } from '../schema.ts';
 import type { GaugeSource } from './gauges.ts';
 import type { NodeInfo } from './node-table.ts';
 
-/** Counts the work of each role from the end of warm-up to the end of the traffic, and the operations that end then. */
+/**
+ * Measures each role's network and disk work per client operation, from the end of warm-up to the end of the traffic.
+ */
 export class WorkMeter {
   readonly #nodes: readonly NodeInfo[];
   readonly #gauges: GaugeSource;
-  readonly #readingTimesMs: readonly number[];
-  /** For each of those times that has passed, the totals in the order of {@link WORK_COUNTS}. */
-  readonly #readings: (readonly number[])[] = [];
+  readonly #snapshotTimesMs: readonly number[];
+  /** The counter totals at each snapshot time that has passed, in the order of {@link WORK_COUNTS}. */
+  readonly #snapshots: (readonly number[])[] = [];
   #operations = 0;
 
   constructor({ warmupMs, durationMs }: RunRecord['scenario'], nodes: readonly NodeInfo[], gauges: GaugeSource) {
     this.#nodes = nodes;
     this.#gauges = gauges;
-    this.#readingTimesMs = gauges.work === undefined ? [] : [warmupMs, durationMs];
+    this.#snapshotTimesMs = gauges.work === undefined ? [] : [warmupMs, durationMs];
   }
 
-  get nextReadingMs(): number {
-    return this.#readingTimesMs[this.#readings.length] ?? Number.POSITIVE_INFINITY;
+  get nextSnapshotMs(): number {
+    return this.#snapshotTimesMs[this.#snapshots.length] ?? Number.POSITIVE_INFINITY;
   }
 
   read(): void {
     const nodes = this.#nodes.map(({ id, role }) => ({ role, work: this.#gauges.work?.(id) }));
-    this.#readings.push(
+    this.#snapshots.push(
       WORK_COUNTS.map(({ role, counter }) =>
         nodes.filter((node) => node.role === role).reduce((sum, { work }) => sum + (work?.[counter] ?? 0), 0),
       ),
@@ -33,11 +35,11 @@ export class WorkMeter {
   }
 
   countOperation(): void {
-    if (this.#readings.length === 1) this.#operations++;
+    if (this.#snapshots.length === 1) this.#operations++;
   }
 
   figures(): Record<string, Figure> {
-    const [first, last] = this.#readings;
+    const [first, last] = this.#snapshots;
     if (first === undefined || last === undefined) return {};
     return Object.fromEntries(
       WORK_COUNTS.map(({ name, about }, i) => {

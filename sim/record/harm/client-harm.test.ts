@@ -4,18 +4,18 @@ import type { EndedOperation } from '../operations.ts';
 import { coarseQuantileMs, countLatencies } from '../schema.ts';
 import { ClientHarm } from './client-harm.ts';
 
-type Fate = Partial<EndedOperation> & { readonly load?: string };
+type Outcome = Partial<EndedOperation> & { readonly load?: string };
 type Run = Partial<ConstructorParameters<typeof ClientHarm>[0]>;
 
-/** Sends a get every 10 ms, which succeeds in 5 ms unless its fate says otherwise. A fate of null is not sent. */
-function play(fateOf: (sentMs: number) => Fate | null, run: Run = {}) {
+/** Sends a get every 10 ms, which succeeds in 5 ms unless `outcomeOf` says otherwise. Null skips the request. */
+function play(outcomeOf: (sentMs: number) => Outcome | null, run: Run = {}) {
   const { durationMs = 10_000 } = run;
   const defaults = { durationMs, warmupMs: 1_000, slo: [], loads: [], isClosedLoop: false, disturbedAtMs: 3_000 };
   const harm = new ClientHarm({ ...defaults, ...run }, new Buckets(durationMs));
   const requests = Array.from({ length: durationMs / 10 }, (_, i) => 10 * i).flatMap((sentMs) => {
-    const fate = fateOf(sentMs);
-    const ended = { op: 'get', status: 'ok', latencyMs: 5, ...fate } as const;
-    return fate === null ? [] : { ended, nowMs: sentMs + ended.latencyMs };
+    const outcome = outcomeOf(sentMs);
+    const ended = { op: 'get', status: 'ok', latencyMs: 5, ...outcome } as const;
+    return outcome === null ? [] : { ended, nowMs: sentMs + ended.latencyMs };
   });
   for (const { ended, nowMs } of requests.sort((a, b) => a.nowMs - b.nowMs)) {
     harm.onOperation(ended, nowMs);
@@ -24,14 +24,14 @@ function play(fateOf: (sentMs: number) => Fate | null, run: Run = {}) {
   return harm;
 }
 
-const isStruck = (sentMs: number) => sentMs >= 3_000 && sentMs < 5_000;
-const FAILED: Fate = { status: 'failed' };
-const stalled = (sentMs: number): Fate => (isStruck(sentMs) ? { latencyMs: 5_000 - sentMs } : {});
+const isDuringFault = (sentMs: number) => sentMs >= 3_000 && sentMs < 5_000;
+const FAILED: Outcome = { status: 'failed' };
+const stalled = (sentMs: number): Outcome => (isDuringFault(sentMs) ? { latencyMs: 5_000 - sentMs } : {});
 
 describe('harmed requests', () => {
   it.each([10_000, 200_000])('are the same in a run of %i ms, as is the outage', (durationMs) => {
-    const readings = play(stalled, { durationMs, slowAboveMs: 500 }).readings(0);
-    expect(readings).toEqual({ harmedRequests: { value: 150 }, outageMs: { value: 2_000 } });
+    const values = play(stalled, { durationMs, slowAboveMs: 500 }).readings(0);
+    expect(values).toEqual({ harmedRequests: { value: 150 }, outageMs: { value: 2_000 } });
   });
 
   it('include lost and unanswered requests, but not the warm-up', () => {
@@ -74,19 +74,23 @@ describe('harmed requests', () => {
 });
 
 describe('an outage', () => {
-  const thin = (fate: (ms: number) => Fate) => (ms: number) => (ms % 500 === 0 ? fate(ms) : null);
-  it.each<[string, (sentMs: number) => Fate | null, number]>([
-    ['fast errors', (ms) => (isStruck(ms) ? FAILED : {}), 2_000],
-    ['errors with a success in fifty', (ms) => (isStruck(ms) && ms % 500 !== 250 ? FAILED : {}), 2_000],
-    ['two spells with a short recovery', (ms) => (isStruck(ms) || isStruck(ms - 2_080) ? FAILED : {}), 2_000],
-    ['errors in thin traffic', thin((ms) => (isStruck(ms) ? FAILED : {})), 1_510],
+  const thin = (outcome: (ms: number) => Outcome) => (ms: number) => (ms % 500 === 0 ? outcome(ms) : null);
+  it.each<[string, (sentMs: number) => Outcome | null, number]>([
+    ['fast errors', (ms) => (isDuringFault(ms) ? FAILED : {}), 2_000],
+    ['errors with a success in fifty', (ms) => (isDuringFault(ms) && ms % 500 !== 250 ? FAILED : {}), 2_000],
+    [
+      'two outages with a short recovery',
+      (ms) => (isDuringFault(ms) || isDuringFault(ms - 2_080) ? FAILED : {}),
+      2_000,
+    ],
+    ['errors in thin traffic', thin((ms) => (isDuringFault(ms) ? FAILED : {})), 1_510],
     ['a third of the requests succeeding', (ms) => (ms % 30 ? FAILED : {}), 0],
-    ['a pause of the traffic', (ms) => (isStruck(ms) ? null : {}), 0],
+    ['a pause of the traffic', (ms) => (isDuringFault(ms) ? null : {}), 0],
     ['a long queue that is served', (ms) => ({ latencyMs: 5 + ms }), 0],
-    ['large objects', (ms) => (isStruck(ms) ? { latencyMs: 800 } : null), 0],
+    ['large objects', (ms) => (isDuringFault(ms) ? { latencyMs: 800 } : null), 0],
     ['one slow request in thin traffic', thin((ms) => (ms === 3_000 ? { latencyMs: 400 } : {})), 0],
-  ])('is measured under %s', (_, fate, value) => {
-    expect(play(fate).readings(0).outageMs).toEqual({ value });
+  ])('is measured under %s', (_, outcome, value) => {
+    expect(play(outcome).readings(0).outageMs).toEqual({ value });
   });
 
   it('shows in a closed loop, which sends nothing meanwhile', () => {

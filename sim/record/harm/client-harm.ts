@@ -1,18 +1,18 @@
 import { sumSimple } from 'simple-statistics';
 import { itemAt } from '../../collections.ts';
 import type { Buckets } from '../buckets.ts';
-import { absent, exact, exactOrLowerBound, type FigureValue, OUTLASTS_TRAFFIC } from '../figure-value.ts';
+import { absent, exact, exactOrLowerBound, type FigureValue, OUTLASTS_TRAFFIC_REASON } from '../figure-value.ts';
 import type { EndedOperation } from '../operations.ts';
 import type { RunRecord } from '../schema.ts';
-import { GroupCounter } from './group-counter.ts';
+import { RequestGroupCounter } from './group-counter.ts';
 import { Outages, outageLengthMs } from './outages.ts';
-import { hasSlowLimit, slowLimitMs, type WrittenLimits } from './slow-limit.ts';
+import { hasSlowLimit, type ScenarioLatencyLimits, slowLimitMs } from './slow-limit.ts';
 
 const NO_LIMIT = 'the scenario has neither slowAbove nor an objective on a p99';
 const CLIENT_DOWN = 'it leaves out the requests of clients that were down';
 
-interface Run extends WrittenLimits, Pick<RunRecord['scenario'], 'warmupMs' | 'durationMs'> {
-  /** Empty if the traffic has no named loads. */
+interface Run extends ScenarioLatencyLimits, Pick<RunRecord['scenario'], 'warmupMs' | 'durationMs'> {
+  /** The names of the traffic's loads; empty if they are unnamed. */
   readonly loads: readonly string[];
   readonly isClosedLoop: boolean;
   readonly disturbedAtMs: number | null;
@@ -23,14 +23,14 @@ export interface HarmValues {
   readonly outageMs: FigureValue;
 }
 
-/** Measures what an incident did to the clients, in figures that calm time before or after it does not change. */
+/** Measures an incident's impact on clients, in figures that healthy time before or after it does not dilute. */
 export class ClientHarm {
   readonly #run: Run;
   readonly #buckets: Buckets;
   readonly #outages: Outages;
   readonly #outagesByLoad: ReadonlyMap<string, Outages>;
-  /** By load, then by operation. */
-  readonly #groups: ReadonlyMap<string, Map<string, GroupCounter>>;
+  /** The request counters, by load and then by kind of operation. */
+  readonly #groups: ReadonlyMap<string, Map<string, RequestGroupCounter>>;
   readonly #unanswered: number[];
 
   constructor(run: Run, buckets: Buckets) {
@@ -42,7 +42,7 @@ export class ClientHarm {
     this.#unanswered = buckets.zeros();
   }
 
-  /** Counts an operation that has ended. That of a named load is reported to {@link onLoadOperation} as well. */
+  /** Counts a finished operation. An operation of a named load must also be reported to {@link onLoadOperation}. */
   onOperation(ended: EndedOperation, nowMs: number): void {
     this.#record('', this.#outages, ended, nowMs);
   }
@@ -59,9 +59,9 @@ export class ClientHarm {
   }
 
   /**
-   * The figures of one load, or by default of all.
+   * Returns the harm figures of one load, or by default of all loads.
    *
-   * @param unanswered - Its requests that never ended, which count as lost.
+   * @param unanswered - The number of requests that never ended, which count as lost.
    */
   readings(unanswered: number, load?: string): HarmValues {
     const loads = load === undefined ? [...this.#groups.keys()] : [load];
@@ -71,7 +71,7 @@ export class ClientHarm {
     const whyPartial = load !== undefined && unanswered > 0 ? CLIENT_DOWN : undefined;
     return {
       harmedRequests: hasSlowLimit(this.#run, loads) ? exact(harmed) : absent(NO_LIMIT),
-      outageMs: exactOrLowerBound(outageLengthMs(longest), isOngoing ? OUTLASTS_TRAFFIC : whyPartial),
+      outageMs: exactOrLowerBound(outageLengthMs(longest), isOngoing ? OUTLASTS_TRAFFIC_REASON : whyPartial),
     };
   }
 
@@ -92,7 +92,7 @@ export class ClientHarm {
     if (byOp === undefined) return;
     let group = byOp.get(op);
     if (group === undefined) {
-      group = new GroupCounter(this.#run, this.#buckets, slowLimitMs(this.#run, load, op));
+      group = new RequestGroupCounter(this.#run, this.#buckets, slowLimitMs(this.#run, load, op));
       byOp.set(op, group);
     }
     group.record(ended, nowMs);

@@ -2,7 +2,7 @@ import type { Buckets } from '../buckets.ts';
 import type { EndedOperation } from '../operations.ts';
 import { binOf, emptyBins, packBins, type RequestGroup, type RequestTally } from '../schema.ts';
 
-/** The bin of a request that has no latency. */
+/** The placeholder for the latency bin of a request that did not succeed. */
 const LOST = -1;
 
 interface Run {
@@ -11,7 +11,7 @@ interface Run {
 }
 
 /** Counts the requests of one load and operation, by the time at which they were sent. */
-export class GroupCounter {
+export class RequestGroupCounter {
   readonly #buckets: Buckets;
   readonly #warmupMs: number;
   readonly #disturbedAtMs: number;
@@ -41,7 +41,7 @@ export class GroupCounter {
     const tally = this.#byBucket[bucket] ?? new Tally();
     this.#byBucket[bucket] = tally;
     tally.add(bin, isSlow);
-    // A request that was under way when the disturbance struck may have suffered from it.
+    // A request that was in flight when the first disturbance began may have been affected, so it counts as "after".
     if (sentMs >= this.#warmupMs) (nowMs < this.#disturbedAtMs ? this.#before : this.#after).add(bin, isSlow);
   }
 

@@ -1,20 +1,28 @@
 import type { Outage } from '../schema.ts';
 
-/** The resolution of an outage. Time buckets do not serve, because a longer run has wider ones. */
+/**
+ * The time resolution of outage detection. The record's buckets would not do, because they widen with the run's length.
+ */
 const SLOT_MS = 10;
 /**
- * Only a request's answer tells when it was sent, so a slot is judged this many slots later: after 164 s. A request
- * that took longer counts as sent then.
+ * The size of the ring of time slots (164 s). A request's send time is known only when it ends, so a slot is evaluated
+ * this many slots later. An older request counts as sent in the oldest slot.
  */
 const KEPT_SLOTS = 1 << 14;
-/** "Next to none": a cache may answer one request in twenty while the store is down. */
+/** An outage tolerates one success per this many requests, because a cache may answer some while the store is down. */
 const SENT_PER_SUCCESS = 20;
-/** This many successes beyond that share end an outage, however long it has been. */
+/** An outage ends, however long it has lasted, once successes exceed the tolerated share by more than this number. */
 const MAX_EXTRA_SUCCESSES = 5;
 const MIN_OUTAGE_MS = 100;
-/** Large objects take their time, so mere waiting must last this many times as long as the fastest success. */
+/**
+ * A period without failures is an outage only if it lasts this many times as long as the fastest success, because large
+ * objects are slow anyway.
+ */
 const MIN_WAIT_RATIO = 10;
-/** In thin traffic, one slow request is no outage. A closed loop is exempt, since its users send no further ones. */
+/**
+ * An outage needs this many requests, so that one slow request in sparse traffic is not one. Closed-loop traffic is
+ * exempt, because its users send nothing while they wait.
+ */
 const MIN_REQUESTS = 3;
 
 interface Run {
@@ -24,7 +32,7 @@ interface Run {
 }
 
 /** A stretch of time that may turn out to be an outage. */
-interface Spell {
+interface CandidatePeriod {
   readonly fromMs: number;
   requests: number;
   ok: number;
@@ -32,31 +40,31 @@ interface Spell {
   /** Requests that were sent, less {@link SENT_PER_SUCCESS} for each success. The outage ends where this peaks. */
   score: number;
   peakScore: number;
-  /** Whether it has become long enough to count. */
+  /** Whether the period has become long enough to count as an outage. */
   isOutage: boolean;
 }
 
 /**
- * Finds the longest time in which requests were waiting or failing, and next to none succeeded, in constant memory.
- * The scan is that for a maximum subarray (Kadane).
+ * Finds the longest period in which requests were waiting or failing and almost none succeeded. It uses Kadane's
+ * maximum-subarray scan, in constant memory.
  */
 export class Outages {
   readonly #run: Run;
   readonly #sent = new Uint32Array(KEPT_SLOTS);
   readonly #ok = new Uint32Array(KEPT_SLOTS);
   readonly #failed = new Uint32Array(KEPT_SLOTS);
-  /** The first slot that has not been judged. */
+  /** The first time slot that has not been evaluated yet. */
   #slot = 0;
   #waiting = 0;
   #fastestMs = Number.POSITIVE_INFINITY;
-  #spell: Spell | undefined;
+  #period: CandidatePeriod | undefined;
   #longest: Outage | undefined;
 
   constructor(run: Run) {
     this.#run = run;
   }
 
-  /** Counts requests that have just ended. Call it in order of time. */
+  /** Counts requests that have just ended. Calls must come in order of time. */
   record(isOk: boolean, latencyMs: number, nowMs: number, requests = 1): void {
     const ended = Math.floor(nowMs / SLOT_MS);
     while (this.#slot <= ended - KEPT_SLOTS) this.#judgeSlot();
@@ -68,7 +76,7 @@ export class Outages {
   /** The longest outage, and whether any outage went on when the traffic ended. */
   finish(): { readonly longest: Outage | undefined; readonly isOngoing: boolean } {
     while (this.#slot * SLOT_MS < this.#run.durationMs) this.#judgeSlot();
-    return { longest: this.#longest, isOngoing: this.#spell?.isOutage === true };
+    return { longest: this.#longest, isOngoing: this.#period?.isOutage === true };
   }
 
   #judgeSlot(): void {
@@ -80,27 +88,27 @@ export class Outages {
     this.#waiting += sent - ok - failed;
     const fromMs = slot * SLOT_MS;
     if (waiting + sent === 0 || fromMs < this.#run.warmupMs || fromMs >= this.#run.durationMs) return;
-    this.#spell ??= { fromMs, requests: waiting, ok: 0, failed: 0, score: 0, peakScore: 0, isOutage: false };
-    const spell = this.#spell;
-    spell.requests += sent;
-    spell.ok += ok;
-    spell.failed += failed;
-    spell.score += sent - SENT_PER_SUCCESS * ok;
-    if (spell.score >= spell.peakScore) this.#extend(spell, Math.min(this.#run.durationMs, fromMs + SLOT_MS));
-    else if (spell.score < Math.max(0, spell.peakScore - SENT_PER_SUCCESS * MAX_EXTRA_SUCCESSES))
-      this.#spell = undefined;
+    this.#period ??= { fromMs, requests: waiting, ok: 0, failed: 0, score: 0, peakScore: 0, isOutage: false };
+    const period = this.#period;
+    period.requests += sent;
+    period.ok += ok;
+    period.failed += failed;
+    period.score += sent - SENT_PER_SUCCESS * ok;
+    if (period.score >= period.peakScore) this.#extend(period, Math.min(this.#run.durationMs, fromMs + SLOT_MS));
+    else if (period.score < Math.max(0, period.peakScore - SENT_PER_SUCCESS * MAX_EXTRA_SUCCESSES))
+      this.#period = undefined;
   }
 
-  #extend(spell: Spell, toMs: number): void {
-    const { fromMs, requests, ok, failed } = spell;
+  #extend(period: CandidatePeriod, toMs: number): void {
+    const { fromMs, requests, ok, failed } = period;
     const lengthMs = toMs - fromMs;
     const hasAnySuccess = Number.isFinite(this.#fastestMs);
-    spell.peakScore = spell.score;
-    spell.isOutage ||=
+    period.peakScore = period.score;
+    period.isOutage ||=
       lengthMs >= MIN_OUTAGE_MS &&
       (failed > 0 || !hasAnySuccess || lengthMs >= MIN_WAIT_RATIO * this.#fastestMs) &&
       (requests >= MIN_REQUESTS || this.#run.isClosedLoop);
-    if (spell.isOutage && lengthMs > outageLengthMs(this.#longest)) this.#longest = { fromMs, toMs, ok };
+    if (period.isOutage && lengthMs > outageLengthMs(this.#longest)) this.#longest = { fromMs, toMs, ok };
   }
 }
 

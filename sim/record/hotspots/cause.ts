@@ -1,12 +1,12 @@
 import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import type { HotspotCause } from '../schema.ts';
-import type { WorkItem } from './node-work.ts';
+import type { RequestWorkSample } from './node-work.ts';
 
 /**
  * Measurements of a hot node during its episode. Work is the share of the time that it would take on a healthy node.
  */
-export interface Evidence {
+export interface HotNodeEvidence {
   readonly busyShare: number;
   readonly clientWork: { readonly own: number; readonly peers: number };
   readonly copyWork: { readonly own: number; readonly peers: number };
@@ -18,8 +18,8 @@ export interface Evidence {
   readonly dataRatio: number;
   readonly readTimeRatio: number;
   readonly hasDeviceFault: boolean;
-  readonly items: readonly WorkItem[];
-  peersItems(): readonly WorkItem[];
+  readonly items: readonly RequestWorkSample[];
+  peersItems(): readonly RequestWorkSample[];
 }
 
 /** A cause must explain at least this share of the work that a node does beyond its peers. */
@@ -39,12 +39,12 @@ const MIN_TENANT_EXCESS = 0.2;
 const MIN_ITEMS = 10;
 
 /** Returns the most specific cause that explains a hot node. */
-export function causeOfNode(evidence: Evidence, rangeLength: number | undefined): HotspotCause {
+export function causeOfNode(evidence: HotNodeEvidence, rangeLength: number | undefined): HotspotCause {
   const { busyShare, clientWork, copyWork, compactionWork, coldWork } = evidence;
   const { dataRatio, readTimeRatio, hasDeviceFault, items } = evidence;
   const work = clientWork.own + copyWork.own + compactionWork.own;
   const peersWork = clientWork.peers + copyWork.peers + compactionWork.peers;
-  // Busy time is load times slowness: the greater factor is the cause.
+  // Busy time is load × slowness, so the device is the cause if its slowness exceeds the node's relative load.
   const slowness = readTimeRatio * (hasDeviceFault ? busyShare / work : 1);
   if (slowness >= Math.max(MIN_SLOWNESS, work / readTimeRatio / peersWork || 0)) return { kind: 'slow-device' };
   if (!hasDeviceFault && work < MIN_EXPLAINED_SHARE * busyShare) return { kind: 'unknown' };
@@ -58,28 +58,28 @@ export function causeOfNode(evidence: Evidence, rangeLength: number | undefined)
   const surplus = dataRatio * readTimeRatio - 1;
   if (surplus >= MIN_DATA_SURPLUS && surplus * clientWork.peers > needed) return { kind: 'data' };
   const { tenant } = dominantTenant(items);
-  const shareIn = (all: readonly WorkItem[]) =>
+  const shareIn = (all: readonly RequestWorkSample[]) =>
     totalWorkMs(all.filter((item) => item.tenant === tenant)) / totalWorkMs(all) || 0;
   const isTenant = tenant !== undefined && shareIn(items) - shareIn(evidence.peersItems()) >= MIN_TENANT_EXCESS;
   return isTenant ? { kind: 'tenant', tenant } : { kind: 'requests' };
 }
 
-export function causeOfPartition(items: readonly WorkItem[], rangeLength: number | undefined): HotspotCause {
+export function causeOfPartition(items: readonly RequestWorkSample[], rangeLength: number | undefined): HotspotCause {
   if (dominantGroup(items, ({ isPlaced }) => isPlaced, MIN_EXPLAINED_SHARE)[0]?.isPlaced) return { kind: 'new-data' };
   return dominantKeys(items, MIN_EXPLAINED_SHARE, rangeLength) ?? { kind: 'requests', ...dominantTenant(items) };
 }
 
-export function dominantTenant(items: readonly WorkItem[]): Pick<HotspotCause, 'tenant'> {
+export function dominantTenant(items: readonly RequestWorkSample[]): Pick<HotspotCause, 'tenant'> {
   const tenant = dominantGroup(items, (item) => item.tenant, MIN_SHARE.tenant)[0]?.tenant;
   return tenant === undefined ? {} : { tenant };
 }
 
 function dominantKeys(
-  items: readonly WorkItem[],
+  items: readonly RequestWorkSample[],
   minShare: number,
   rangeLength: number | undefined,
 ): HotspotCause | undefined {
-  // A placed write would have come here under any key.
+  // A write that a placement policy sent to this node would have come under any key, so it is not grouped by key.
   const ofKey = dominantGroup(items, (item) => (item.isPlaced ? item : item.key), minShare);
   if (ofKey[0] !== undefined) return { kind: 'key', firstKey: ofKey[0].key, ...dominantTenant(ofKey) };
   if (rangeLength === undefined) return undefined;
@@ -96,12 +96,16 @@ function dominantKeys(
  * Returns the group of requests with the most work, or nothing if it has less than `minShare` of the work or too few
  * samples.
  */
-function dominantGroup(items: readonly WorkItem[], groupOf: (item: WorkItem) => unknown, minShare: number): WorkItem[] {
+function dominantGroup(
+  items: readonly RequestWorkSample[],
+  groupOf: (item: RequestWorkSample) => unknown,
+  minShare: number,
+): RequestWorkSample[] {
   const groups = Array.from(groupBy(items, groupOf).values(), (group) => ({ group, workMs: totalWorkMs(group) }));
   const [most] = groups.sort((a, b) => b.workMs - a.workMs);
   return most && most.group.length >= MIN_ITEMS && most.workMs >= minShare * totalWorkMs(items) ? most.group : [];
 }
 
-function totalWorkMs(items: readonly WorkItem[]): number {
+function totalWorkMs(items: readonly RequestWorkSample[]): number {
   return sumSimple(items.map(({ workMs }) => workMs));
 }

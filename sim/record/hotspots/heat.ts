@@ -11,7 +11,7 @@ const MAX_LISTED = 3;
 const MAX_CACHED_KEYS = 4_096;
 
 /** The busiest partitions and keys of each data node, in a few windows of time, whether or not anything is hot. */
-export class Heat {
+export class HeatTracker {
   readonly windows: HeatWindow[] = [];
   readonly #windowEnds: ReadonlySet<number>;
   readonly #counts = new Map<TrackedNode, { readonly partitions: Map<number, number>; readonly keys: TopK }>();

@@ -18,10 +18,10 @@ import {
 import { dominantTenant } from './cause.ts';
 import { Diagnosis } from './diagnosis.ts';
 import { HarmedRequests } from './harm.ts';
-import { type HotEpisode, type RunContext, toHotspot } from './hot-subject.ts';
+import { type EpisodeEndContext, type HotEpisode, toHotspot } from './hotspot-candidate.ts';
 import { mergeOverlapping, type NodeEpisode, saturatedEpisode } from './node-episodes.ts';
 import { type KeyFacts, NodeWork, type Served } from './node-work.ts';
-import { OverShare } from './over-share.ts';
+import { OverShareDetector } from './over-share.ts';
 import { runningBuckets } from './peers.ts';
 import { findLinkSaturation, findSaturation } from './saturation.ts';
 
@@ -34,7 +34,7 @@ const SAMPLE_SIZE = { cluster: 32_768, node: 256 };
  * requests.
  */
 export class Hotspots {
-  readonly overShare: OverShare;
+  readonly overShare: OverShareDetector;
   readonly harmed: HarmedRequests;
   readonly #scenario: RunRecord['scenario'];
   readonly #buckets: Buckets;
@@ -43,7 +43,7 @@ export class Hotspots {
 
   constructor(scenario: RunRecord['scenario'], data: readonly TrackedNode[], buckets: Buckets, keys: KeyFacts = {}) {
     const { hotspot, durationMs, partitions, warmupMs } = scenario;
-    this.overShare = new OverShare(hotspot, durationMs, partitions, data, warmupMs);
+    this.overShare = new OverShareDetector(hotspot, durationMs, partitions, data, warmupMs);
     this.harmed = new HarmedRequests(scenario, buckets);
     this.#scenario = scenario;
     this.#buckets = buckets;
@@ -70,7 +70,7 @@ export class Hotspots {
    * Ranks the hotspots by harm. `hotNodeMs` sums the time after warm-up for which nodes were hot, including episodes
    * that the record omits.
    */
-  finish(all: readonly NodeRecord[], context: RunContext, recorded: readonly ResourceRecord[] = []) {
+  finish(all: readonly NodeRecord[], context: EpisodeEndContext, recorded: readonly ResourceRecord[] = []) {
     const resources = new NodeResources(recorded);
     const nodes = all.filter(({ role }) => role === 'data');
     const buckets = this.#buckets;
@@ -105,14 +105,14 @@ export class Hotspots {
     };
   }
 
-  #nodeHotspot(node: NodeRecord, episode: NodeEpisode, diagnosis: Diagnosis, context: RunContext) {
+  #nodeHotspot(node: NodeRecord, episode: NodeEpisode, diagnosis: Diagnosis, context: EpisodeEndContext) {
     const span = this.#spanOf(episode);
     const found = diagnosis.diagnoseNode(node, span, episode.isSaturated === true);
     return { ...toHotspot(episode, context), ...found, harm: this.harmed.at(node.id, span) };
   }
 
-  /** Returns undefined for the episode of a node. */
-  #keyOrPartitionHotspot(episode: HotEpisode, diagnosis: Diagnosis, context: RunContext) {
+  /** Converts the episode of a key or partition to a hotspot. Returns undefined for a node's episode. */
+  #keyOrPartitionHotspot(episode: HotEpisode, diagnosis: Diagnosis, context: EpisodeEndContext) {
     const { subject, id, partition } = episode;
     if (partition === undefined) return undefined;
     const span = this.#spanOf(episode);

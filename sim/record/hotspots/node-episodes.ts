@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import type { Buckets } from '../buckets.ts';
 import type { BucketSpan, NodeRecord } from '../schema.ts';
-import type { HotEpisode } from './hot-subject.ts';
+import type { HotEpisode } from './hotspot-candidate.ts';
 import { runningBuckets, sumOver } from './peers.ts';
 
 export interface NodeEpisode extends HotEpisode {

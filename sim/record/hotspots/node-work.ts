@@ -14,17 +14,17 @@ export interface KeyFacts {
   readonly rangeLength?: number | undefined;
   /** Whether a policy, and not its key, decides where a new block goes. */
   readonly placesNewData?: boolean;
-  /** The load that asked for a key, if there are several. */
+  /** Returns the name of the load that requested a key, if the traffic has several loads. */
   tenantOf?(key: string, op: Served['op']): string | undefined;
 }
 
-export interface WorkItem {
+export interface RequestWorkSample {
   readonly bucket: number;
   readonly key: string;
   readonly partition: number;
   readonly tenant: string | undefined;
   readonly workMs: number;
-  /** A write that a policy sent here. */
+  /** Whether the request is a write whose node a placement policy chose, regardless of its key. */
   readonly isPlaced: boolean;
 }
 
@@ -34,7 +34,9 @@ export class NodeWork {
   readonly clientMs: number[];
   readonly copyMs: number[];
   readonly compactionMs: number[];
-  /** The clients' work for blocks that a policy placed: all writes, and the reads of partitions that began empty. */
+  /**
+   * The work for new data that a placement policy directed here: all writes, and reads of partitions that began empty.
+   */
   readonly newDataMs: number[];
   /**
    * The extra time over cache hits that clients' reads would take if all of them missed. `missMs` is that of the actual
@@ -43,7 +45,7 @@ export class NodeWork {
   readonly diskReadMs: number[];
   readonly missMs: number[];
   readonly workMs: NonNullable<NodeInfo['workMs']>;
-  readonly #sample: Sample<WorkItem>;
+  readonly #sample: Sample<RequestWorkSample>;
   readonly #keys: KeyFacts;
   readonly #hasCache: boolean;
 
@@ -77,7 +79,7 @@ export class NodeWork {
   }
 
   compacted({ readBytes, writtenBytes }: Compacted, bucket: number): void {
-    // A segment is synced once, so a step pays only for the bytes that it writes.
+    // A segment is synced only once, so a compaction step is costed as a read of all its bytes, without a sync.
     const workMs = this.workMs('read', readBytes + writtenBytes);
     this.compactionMs[bucket] = (this.compactionMs[bucket] ?? 0) + workMs;
   }
@@ -90,7 +92,7 @@ export class NodeWork {
    * Returns the sampled client requests of a span. Their work is scaled up to stand for the requests that were not
    * sampled.
    */
-  sampledRequests({ from, to }: BucketSpan, only?: number): WorkItem[] {
+  sampledRequests({ from, to }: BucketSpan, only?: number): RequestWorkSample[] {
     const { items, share } = this.#sample;
     return items
       .filter(({ bucket, partition }) => bucket >= from && bucket < to && partition === (only ?? partition))

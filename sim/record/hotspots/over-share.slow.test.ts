@@ -1,8 +1,8 @@
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
 import { NodeTable } from '../cluster/node-table.ts';
-import { endReason, type HotEpisode } from './hot-subject.ts';
-import { OverShare } from './over-share.ts';
+import { endReason, type HotEpisode } from './hotspot-candidate.ts';
+import { OverShareDetector } from './over-share.ts';
 
 interface Play {
   readonly nodes?: number;
@@ -36,7 +36,7 @@ function play({
       weight: weights[i] ?? 1,
     })),
   );
-  const hotspots = new OverShare({ factor, forMs }, seconds * 1000, 64, table.data);
+  const hotspots = new OverShareDetector({ factor, forMs }, seconds * 1000, 64, table.data);
   const random = seedrandom.alea('hotspots');
   let nowMs = 0;
   let step = 0;
@@ -63,7 +63,7 @@ describe('Hotspots', () => {
     const cycles = 1_010;
     const ids = ['data-0', 'data-1', 'data-2', 'data-3'];
     const table = new NodeTable(ids.map((id) => ({ id, role: 'data', zone: 'a', rack: 'r', weight: 1 })));
-    const hotspots = new OverShare({ factor: 2, forMs: 80 }, cycles * 300, 64, table.data, 3_000);
+    const hotspots = new OverShareDetector({ factor: 2, forMs: 80 }, cycles * 300, 64, table.data, 3_000);
     let request = 0;
     for (let window = 0; window < cycles * 30; window++) {
       for (let i = 0; i < 12; i++) {

@@ -1,11 +1,11 @@
 import { itemAt } from '../../collections.ts';
 import { byName } from '../../names.ts';
 import { CappedList } from '../cluster/capped-list.ts';
-import { LoadSpan, type NodeLoad } from '../cluster/load-span.ts';
+import { type NodeLoad, NodeLoadCounter } from '../cluster/node-load-counter.ts';
 import type { TrackedNode } from '../cluster/node-table.ts';
 import { TopK } from '../cluster/top-k.ts';
-import { type HotEpisode, HotSubject } from './hot-subject.ts';
-import type { HotRule } from './hot-track.ts';
+import type { HotspotRule } from './hot-episode-detector.ts';
+import { type HotEpisode, HotspotCandidate } from './hotspot-candidate.ts';
 
 /** The minimum duration of a hotspot is divided into this many windows. */
 const WINDOWS_PER_MIN_DURATION = 8;
@@ -26,12 +26,12 @@ const MAX_CANDIDATE_KEYS = 8;
  * Keys are counted only on nodes and in partitions that are hot or recently were, since a key cannot be hotter than its
  * partition. So without hotspots a request costs one addition.
  */
-export class OverShare {
-  readonly #rule: HotRule;
-  readonly #span: LoadSpan;
-  readonly #nodes: (HotSubject | undefined)[] = [];
-  readonly #partitions = new Map<number, { readonly subject: HotSubject; readonly window: TopK }>();
-  readonly #keys = new Map<string, { readonly subject: HotSubject; readonly partition: number }>();
+export class OverShareDetector {
+  readonly #rule: HotspotRule;
+  readonly #span: NodeLoadCounter;
+  readonly #nodes: (HotspotCandidate | undefined)[] = [];
+  readonly #partitions = new Map<number, { readonly subject: HotspotCandidate; readonly window: TopK }>();
+  readonly #keys = new Map<string, { readonly subject: HotspotCandidate; readonly partition: number }>();
   /** This window's requests for the top key of each open episode, counted over all nodes. */
   #topKeyRequests = new Map<string, number>();
   readonly #counts: Uint32Array;
@@ -59,7 +59,7 @@ export class OverShare {
     );
     this.#rule = { factor: hotspot.factor, windowMs, windows: Math.max(1, Math.ceil(hotspot.forMs / windowMs)) };
     this.#counts = new Uint32Array(partitions);
-    this.#span = new LoadSpan(dataNodes);
+    this.#span = new NodeLoadCounter(dataNodes);
   }
 
   /** End of the current window. */
@@ -121,7 +121,7 @@ export class OverShare {
     const live = new Map(loads.map((load) => [load.node.index, load]));
     for (const { node, requests, weight: own } of loads) {
       if (requests > (this.#rule.factor * total * own) / weight) {
-        this.#nodes[node.index] ??= new HotSubject('node', node.info.id, this.#rule);
+        this.#nodes[node.index] ??= new HotspotCandidate('node', node.info.id, this.#rule);
       }
     }
     for (const [index, subject] of this.#nodes.entries()) {
@@ -137,7 +137,7 @@ export class OverShare {
     for (const partition of this.#touched) {
       const load = itemAt(this.#counts, partition);
       if (load > this.#rule.factor * fair && !this.#partitions.has(partition)) {
-        const subject = new HotSubject('partition', String(partition), this.#rule, partition);
+        const subject = new HotspotCandidate('partition', String(partition), this.#rule, partition);
         this.#partitions.set(partition, { subject, window: new TopK(MAX_TRACKED_KEYS) });
       }
     }
@@ -150,7 +150,7 @@ export class OverShare {
     for (const [partition, { window }] of this.#partitions) {
       for (const { key, weight, error } of window.top(MAX_CANDIDATE_KEYS)) {
         if (weight - error <= this.#rule.factor * fair || this.#keys.has(key)) continue;
-        this.#keys.set(key, { subject: new HotSubject('key', key, this.#rule, partition), partition });
+        this.#keys.set(key, { subject: new HotspotCandidate('key', key, this.#rule, partition), partition });
       }
     }
     for (const [key, { subject, partition }] of this.#keys) {
@@ -159,7 +159,7 @@ export class OverShare {
     }
   }
 
-  #pushWindow(subject: HotSubject, load: number, fair: number, total: number, nowMs: number): void {
+  #pushWindow(subject: HotspotCandidate, load: number, fair: number, total: number, nowMs: number): void {
     const topKey = subject.topKey;
     const topKeyLoad = topKey === null ? 0 : (this.#topKeyRequests.get(topKey) ?? 0);
     this.#addEpisode(subject.push(load, fair, total, topKeyLoad, nowMs));
@@ -187,7 +187,7 @@ export class OverShare {
     while (this.nextEndMs <= nowMs) this.#window++;
   }
 
-  #subjects(): HotSubject[] {
+  #subjects(): HotspotCandidate[] {
     const others = [...this.#partitions.values(), ...this.#keys.values()].map(({ subject }) => subject);
     return [...this.#nodes.filter((subject) => subject !== undefined), ...others];
   }

@@ -3,7 +3,10 @@ import { itemAt } from '../../collections.ts';
 import { type BucketSpan, NODE_STATES, type NodeRecord } from '../schema.ts';
 
 /** Returns a node's mean over a span, and the mean of the other data nodes, which is null if none of them ran. */
-export type Comparer = (node: NodeRecord, span: BucketSpan) => { readonly own: number; readonly peers: number | null };
+export type PeerComparer = (
+  node: NodeRecord,
+  span: BucketSpan,
+) => { readonly own: number; readonly peers: number | null };
 
 const RUNNING = [NODE_STATES.indexOf('up'), NODE_STATES.indexOf('draining')];
 
@@ -11,11 +14,11 @@ export function sumOver(series: readonly number[], { from, to }: BucketSpan): nu
   return sumSimple(series.slice(from, to));
 }
 
-/** Compares a series among data nodes. A peer counts only while it runs. */
+/** Builds a function that compares one data node's series with its peers' mean. A peer counts only while it runs. */
 export function peerComparer(
   nodes: readonly NodeRecord[],
   seriesOf: (node: NodeRecord) => readonly number[],
-): Comparer {
+): PeerComparer {
   const runs = (node: NodeRecord, bucket: number) => Number(RUNNING.includes(itemAt(node.series.state, bucket)));
   const sums: number[] = [];
   const counts: number[] = [];

@@ -8,9 +8,11 @@ export type InjectedFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { 
 /** Times each drain, from the operator's order until the node owns no partition. */
 export class Drains {
   readonly #faults: () => readonly InjectedFault[];
-  /** By drained node: the times at which it became empty. */
+  /** The times at which each drained node became empty. */
   readonly #emptiedMs = new Map<NodeId, number[]>();
-  /** By node that is leaving: a partition that it owns, or -1. Looking there first spares a search in most maps. */
+  /**
+   * One partition that each leaving node still owns, or -1 if it owns none. Checking it first avoids most full scans.
+   */
   readonly #lastOwned = new Map<NodeId, number>();
 
   constructor(faults: () => readonly InjectedFault[]) {
@@ -25,8 +27,8 @@ export class Drains {
   }
 
   /**
-   * The longest drain. After `untilMs` no clients competed with it, so later time does not count. A drain that was
-   * taken back unfinished would have taken at least as long as it ran.
+   * Returns the duration of the longest drain. Time after `untilMs` does not count, because no clients competed with
+   * it. A drain that was cancelled before it finished gives a lower bound.
    */
   longest(untilMs: number, whyUnfinished = 'a drained node still owned data when the traffic ended'): FigureValue {
     const drains = this.#faults()

@@ -4,13 +4,13 @@ import { type FaultRecord, GRAY_FAULTS } from '../schema.ts';
 import type { Span } from './spans.ts';
 import type { MoveTimeline, Transfer } from './timeline.ts';
 
-/** The reason given by a figure that leaves out the transfers after the traffic, because they raced. */
-export const BEFORE_A_RACE =
+/** The reason for a lower bound that omits transfers after the traffic, because their outcome depended on timing. */
+export const TRANSFER_RACE_REASON =
   'it counts only until the traffic ended, since clients would have changed the later repairs';
 
 export type MovedBytes = Pick<MoveTimeline, 'chargedBytes' | 'unchargedBytes' | 'relocatedBytes'>;
 
-export interface Race {
+export interface TransferRace {
   readonly why: string;
   /**
    * The bytes that had moved when the traffic ended. A longer run would move these too, but perhaps none of the later
@@ -25,11 +25,11 @@ export interface Race {
 }
 
 /**
- * Detects whether transfers after the end of the traffic raced with something. A lone repair or rebalancing moves the
- * same bytes with or without clients. If it competes with a fault or with other transfers, client load decides which
- * comes first, and so how many bytes move.
+ * Detects whether transfers after the end of the traffic raced with a fault or with each other. A lone repair or
+ * rebalancing moves the same bytes with or without clients. In a race, client load decides which side comes first, and
+ * so how many bytes move.
  */
-export class LateRace {
+export class LateRaceDetector {
   readonly #untilMs: number;
   /**
    * The distinct causes of transfers after the traffic: the time of the fault for a repair, and undefined for any other
@@ -71,7 +71,7 @@ export class LateRace {
     this.#bytesInTraffic = { chargedBytes, unchargedBytes, relocatedBytes };
   }
 
-  finish(faults: readonly FaultRecord[]): Race | undefined {
+  finish(faults: readonly FaultRecord[]): TransferRace | undefined {
     const rival = this.#causes.size === 0 ? undefined : this.#describeRival(faults);
     if (rival === undefined) return undefined;
     const mayUndo =

@@ -4,18 +4,18 @@ import type { CopyLimit, RunRecord } from '../schema.ts';
 import type { Span, Spans } from './spans.ts';
 import type { Loss, MoveTimeline } from './timeline.ts';
 
-/** What an observer of the transfers and their devices has found. */
+/** Measurements of what limited the transfers' speed. */
 export interface Copying {
-  /** The time of the transfers by what limited them. Transfers that run together share their time. */
+  /** The transfer time attributed to each bottleneck. Concurrent transfers split their time. */
   readonly limitedMs: ReadonlyMap<CopyLimit, number>;
   readonly boundMs: number;
   /** The end of the traffic in an ordinary run. `limitedMs` and `boundMs` stop there, as the time to balance does. */
   readonly untilMs?: number;
-  /** `limitedMs` for the repair of each loss, also after the traffic, as the time to repair counts it. */
+  /** The transfer time by bottleneck for the repair of each node loss, including time after the traffic. */
   readonly byLoss?: ReadonlyMap<Loss, Copying['limitedMs']>;
 }
 
-/** Divides the time of repair and rebalancing, in ordinary and long runs alike. */
+/** Breaks the time of repair and rebalancing down into waiting and copying, each by its cause. */
 export function moveTimeOf(timeline: MoveTimeline, found: Copying): Pick<RunRecord, 'moveTime'> {
   if (timeline.periods.length === 0) return {};
   const { untilMs = Infinity } = found;

@@ -8,7 +8,7 @@ import type { MoveTimeline } from './timeline.ts';
 export const MAX_OWNERSHIP_SAMPLES = 100;
 
 /** The data of one node at one time. */
-interface Holding {
+interface NodeOwnership {
   readonly keptBytes: number;
   readonly gainedBytes: number;
   readonly givenBytes: number;
@@ -18,12 +18,12 @@ interface Holding {
 
 export interface OwnershipSample {
   readonly atMs: number;
-  /** In the same order in each sample. */
-  readonly nodes: readonly Holding[];
+  /** The data of each node. All samples list the same nodes in the same order. */
+  readonly nodes: readonly NodeOwnership[];
   readonly peakToMean: number | null;
 }
 
-/** Turns samples into a record's holdings, in ordinary and long runs alike. */
+/** Converts samples to the record's ownership series, for ordinary and long runs alike. */
 export function ownershipSeriesOf(
   nodes: readonly Pick<OwnershipSeries['nodes'][number], 'id' | 'capacityBytes'>[],
   samples: readonly OwnershipSample[],
@@ -48,14 +48,14 @@ export function ownershipSeriesOf(
   };
 }
 
-/** Shares all data by weight among the nodes that are in service and stay so. */
-function fairBytesOf(nodes: readonly Holding[]): number[] {
+/** Returns each node's fair share of all data, by weight. Only nodes that are up or paused get a share. */
+function fairBytesOf(nodes: readonly NodeOwnership[]): number[] {
   const weights = nodes.map(({ weight, state }) => (state === 'up' || state === 'paused' ? weight : 0));
   const bytesPerWeight = sum(nodes.map(({ keptBytes, gainedBytes }) => keptBytes + gainedBytes)) / sum(weights);
   return weights.map((weight) => (weight > 0 ? weight * bytesPerWeight : 0));
 }
 
-/** A node's data by its net change, where only totals are known. */
+/** Derives a node's kept, gained and given bytes from its net change, for runs that know only totals. */
 export function netChange(beforeBytes: number, nowBytes: number) {
   const keptBytes = Math.min(beforeBytes, nowBytes);
   return { keptBytes, gainedBytes: nowBytes - keptBytes, givenBytes: beforeBytes - keptBytes };

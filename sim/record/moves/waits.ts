@@ -13,7 +13,7 @@ interface Outage {
   readonly startMs: number;
   downMs: number;
   endMs: number;
-  /** `other`: the node returned, or an operator drained it. */
+  /** What ended the outage. `other` means that the node returned, or that an operator drained it. */
   endedBy?: 'repair' | 'other';
 }
 
@@ -60,7 +60,7 @@ export class Waits {
   }
 
   /**
-   * Divides idle periods among their reasons. Where several hold at once, the one that overrides the others counts.
+   * Attributes idle time to the reasons for waiting. If several apply at once, the one of highest priority counts.
    *
    * @param lossMs - Set for the repair of one loss, which does not wait for the timers of other losses.
    */
@@ -70,7 +70,7 @@ export class Waits {
     const reasons: readonly WaitSpan[] = [
       ...this.#leaderless,
       ...this.#ofPlanner.filter(({ by }) => holdsRepairs(by)),
-      // A repair does not wait for what holds the rebalancer back.
+      // Repair timers outrank the planner's other waits, which delay only the rebalancer.
       ...outages.filter(({ endedBy }) => endedBy === 'repair').flatMap(timersOf),
       ...this.#ofPlanner,
       ...this.#outages.filter(({ endedBy }) => endedBy === 'other').map((span) => ({ ...span, by: 'outage' as const })),

@@ -41,7 +41,10 @@ const forecast = figures.extend({
   surelyBetterIn: z.array(z.string()).describe('the figures in which it beats the current policy beyond chance'),
 });
 
-/** The fitted model of a proxy's whole log, or of its worst stretch. The comparison's baseline is the policy in use. */
+/**
+ * The backend model fitted to a proxy's whole log, or to its worst interval. The comparison's baseline is the policy in
+ * use.
+ */
 export const loggedBackendsSchema = stretch.extend({
   proxy: z.string(),
   section: z.string().describe('the part of its configuration that chooses the policy'),

@@ -32,7 +32,7 @@ export const operationSchema = z.strictObject({
 });
 
 /** Response times in the recorded log, of the requests that were replayed after warm-up. */
-export const loggedSchema = z.strictObject({
+export const loggedTimesSchema = z.strictObject({
   timeScale: z.number().positive().describe('replay speed relative to the log'),
   covers: z.string().describe('the part of a request that the logged times cover'),
   gridMs: z.number().nonnegative().describe('resolution of the logged times; 0 if finer than 1 ms'),
@@ -47,7 +47,7 @@ export const trafficPhaseSchema = z.strictObject({
   endMs: ms,
 });
 
-/** A stretch of the run between changes of its faults. */
+/** The results of one phase: an interval of the run in which the set of active faults does not change. */
 export const phaseSchema = z.strictObject({
   name: z.string().describe('"warm-up", "before", "during crash data-3", "after …"'),
   startMs: ms,
@@ -64,7 +64,7 @@ export const phaseSchema = z.strictObject({
 });
 
 /** The trace of one request through the nodes of the cluster. */
-export const requestSchema = z.strictObject({
+export const requestTraceSchema = z.strictObject({
   op: z.string(),
   key: z.string(),
   status: z.string(),
@@ -87,6 +87,6 @@ export const requestSchema = z.strictObject({
     .describe('calls, handlers and disk operations, in order of start'),
 });
 
-export type LoggedTimes = z.infer<typeof loggedSchema>;
+export type LoggedTimes = z.infer<typeof loggedTimesSchema>;
 export type OperationRecord = z.infer<typeof operationSchema>;
 export type PhaseRecord = z.infer<typeof phaseSchema>;

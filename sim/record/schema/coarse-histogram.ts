@@ -1,11 +1,13 @@
 import { z } from 'zod';
 import { count } from './fields.ts';
 
-/** Round steps, so that the requests over a round limit such as 45 ms can be counted exactly. */
+/**
+ * The bin boundaries within a decade. They are round, so that requests over a limit such as 45 ms are counted exactly.
+ */
 const STEPS = [10, 11, 12, 14, 16, 18, 20, 22, 25, 28, 30, 35, 40, 45, 50, 55, 60, 70, 80, 90];
 const DECADES = [1, 10, 100, 1_000, 10_000, 100_000, 1_000_000];
 
-/** The inclusive upper end of each bin, from 0.1 ms to 15 min. Stored records depend on these. */
+/** The inclusive upper end of each bin, from 0.1 ms to 15 min. Changing them would misread stored records. */
 const BIN_ENDS_MS = DECADES.flatMap((decade) => STEPS.map((step) => (step * decade) / 100));
 
 export const coarseHistogramSchema = z
@@ -14,7 +16,9 @@ export const coarseHistogramSchema = z
     `the number of its first bin, then the count of each bin from there; empty without values. Bins end at 0.1 ms, and in each decade at ${STEPS.join(', ')}`,
   );
 
-/** Latencies in so few bins that a record can keep a histogram for each time bucket. */
+/**
+ * A latency histogram small enough to store for each time bucket: the first bin's index, then the counts from there.
+ */
 export type CoarseHistogram = readonly number[];
 
 export function binOf(latencyMs: number): number {
@@ -32,7 +36,7 @@ function binEndMs(bin: number): number {
   return BIN_ENDS_MS[bin] ?? 0;
 }
 
-/** A count of 0 for each bin. */
+/** Returns a zero count for each latency bin. */
 export function emptyBins(): number[] {
   return BIN_ENDS_MS.map(() => 0);
 }
@@ -42,14 +46,14 @@ export function packBins(bins: readonly number[]): number[] {
   return first < 0 ? [] : [first, ...bins.slice(first, bins.findLastIndex(Boolean) + 1)];
 }
 
-/** The nearest latency at which a bin ends. */
+/** Rounds a latency to the nearest bin boundary. */
 export function roundToBinEnd(latencyMs: number): number {
   const bin = binOf(latencyMs);
   const isNearerBelow = bin > 0 && latencyMs - binEndMs(bin - 1) < binEndMs(bin) - latencyMs;
   return binEndMs(isNearerBelow ? bin - 1 : bin);
 }
 
-/** The number of latencies over a limit at which a bin ends; by default of all. */
+/** Counts the latencies above `overMs`, which must be a bin boundary. By default it counts all. */
 export function countLatencies(histogram: CoarseHistogram, overMs = 0): number {
   const first = histogram[0] ?? 0;
   return histogram.reduce((sum, values, i) => (i > 0 && binEndMs(first + i - 1) > overMs ? sum + values : sum), 0);

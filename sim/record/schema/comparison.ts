@@ -110,7 +110,10 @@ const sweepSchema = z.strictObject({
 
 export type SweepAxis = z.infer<typeof sweepSchema>;
 
-/** `comparison.json`, which a comparison writes beside its records. Only this file describes the machine. */
+/**
+ * The schema of `comparison.json`, which is written beside the records. Unlike them, it describes the machine it ran
+ * on.
+ */
 export const comparisonSchema = z.strictObject({
   version: z.literal(RECORD_VERSION),
   scenario: z.string(),

@@ -1,6 +1,6 @@
 import { definitionOf, type FigureDefinition, type FigureSubject } from './figures.ts';
 
-/** Users do not declare what their figures are about, so a name is the only hint. The first match counts. */
+/** Patterns that guess a custom figure's subject from its name, since users declare none. The first match counts. */
 const HINTS: readonly (readonly [RegExp, Partial<FigureDefinition>])[] = [
   [/p99(?!\d)/i, { subject: 'latency', quantile: 0.99 }],
   [/P\d+Ms$/, { subject: 'latency' }],
@@ -12,7 +12,9 @@ const HINTS: readonly (readonly [RegExp, Partial<FigureDefinition>])[] = [
   [/goodput|throughput/i, { subject: 'goodput' }],
 ];
 
-/** The definition of a built-in figure, or what a custom figure's name suggests. No cause may rest on it. */
+/**
+ * Returns a built-in figure's definition, or a guess from a custom figure's name. Never infer a cause from the guess.
+ */
 export function likelyDefinition(figure: string): Partial<FigureDefinition> {
   const builtIn = definitionOf(figure);
   return builtIn.subject ? builtIn : (HINTS.find(([pattern]) => pattern.test(figure))?.[1] ?? {});

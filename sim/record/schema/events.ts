@@ -11,7 +11,7 @@ export const faultSchema = z.strictObject({
   refused: z.string().optional().describe("why metadata refused an operator's order"),
 });
 
-/** A fault's line without its times, as the names of phases quote it: "crash data-3". */
+/** Returns a fault's description without its times, as phase names quote it: "crash data-3". */
 export function faultName({ line }: { readonly line: string }): string {
   return line.replace(/^(.*) at .*/, '$1');
 }

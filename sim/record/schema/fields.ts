@@ -16,7 +16,7 @@ const anyNotice = z.strictObject({ kind: z.string(), severity: z.enum(SEVERITIES
 export const notice = anyNotice as z.ZodType as z.ZodType<Notice>;
 export const notices = z.array(notice).describe('doubts, as data');
 
-/** Marks the stored curve of a cause or a remedy. */
+/** A flag on the stored curve of a cause or remedy: its requests are bucketed by send time, not by completion time. */
 export const isBySending = z
   .literal(true)
   .optional()

@@ -4,10 +4,10 @@ import { WORK_COUNTS } from './work.ts';
 /**
  * What a figure is about.
  *
- * - Of clients: `latency` of successful requests, `losses` of requests, `goodput`, and `harm`, which calm time does not
- *   dilute.
- * - Of nodes: how evenly `load` is spread, and how evenly disks `fill`.
- * - Of data: its `moves`, the time with reduced `redundancy`, and the `durability` of what has too few copies left.
+ * - Clients: `latency` of successful requests, `losses` of requests, `goodput`, and an incident's `harm`, which healthy
+ *   time does not dilute.
+ * - Nodes: how evenly `load` is spread, and how evenly disks `fill`.
+ * - Data: its `moves`, the time with reduced `redundancy`, and the `durability` of what has too few copies left.
  */
 export type FigureSubject =
   | 'latency'
@@ -24,26 +24,28 @@ export type FigureSubject =
 
 export interface FigureDefinition extends Pick<Figure, 'label' | 'unit' | 'better'> {
   readonly subject: FigureSubject;
-  /** Every latency has an operation and a quantile. */
+  /** The operation that a latency figure covers. Every latency figure also has a `quantile`. */
   readonly op?: 'get' | 'put' | 'all';
   readonly quantile?: number;
-  /** The time that it covers, if not the whole run. `calm` is a window before or after the moves of a long run. */
+  /** The time that the figure covers, if not the whole run. `calm` is a window before or after a long run's moves. */
   readonly span?: 'worst' | 'calm';
-  /** The runs that have it, if not all do. That of a `comparison` depends on all variants, so no record has it. */
+  /** What a run needs to have the figure. A `comparison` figure depends on all variants, so no record has it. */
   readonly needs?: 'code' | 'cache' | 'long-run' | 'simulation' | 'comparison';
-  /** Each named load has it too, as in `users.getP99Ms`. */
+  /** The figure also exists for each named load, as in `users.getP99Ms`. */
   readonly isPerLoad?: true;
-  /** It is a peak over a mean, and so at least 1. */
+  /** The figure is a peak-to-mean ratio, and so at least 1. */
   readonly isPeak?: true;
-  /** It is measured in windows of time if the run has enough requests, and else over the whole run. */
+  /** The figure is measured in time windows if the run has enough requests, and otherwise over the whole run. */
   readonly isWindowed?: true;
-  /** It is about gateways, where its subject is usually about data nodes. */
+  /** The figure measures gateways, whereas others of its subject measure data nodes. */
   readonly isOfGateways?: true;
-  /** It is a part of another figure. */
+  /** The figure is a component of another figure, as waiting time is of the time to balance. */
   readonly isPart?: true;
-  /** It follows from the settings, so no seed changes it. */
+  /** The figure follows from the settings alone, so it is the same on every seed. */
   readonly isFixed?: true;
-  /** It counts only while the traffic runs. For that span it is exact, even if the state went on. */
+  /**
+   * The figure counts only while the traffic runs. It is exact for that span, even if the measured state lasted longer.
+   */
   readonly isWithinTraffic?: true;
   /** The smallest value above 0, for a figure that is often 0 and varies by orders of magnitude. */
   readonly step?: number;
@@ -167,12 +169,12 @@ const DEFINITIONS = new Map<string, FigureDefinition>([
   ),
 ]);
 
-/** The scorecard's name for a latency under stress. */
+/** Returns the name of the scorecard's figure for a latency measured while the cluster is under stress. */
 export function underStress(figure: string): string {
   return `${figure}UnderStress`;
 }
 
-/** The built-in figures that pass a test, by name. */
+/** Returns the name and definition of each built-in figure that matches a predicate. */
 export function figuresWhere(passes: (definition: FigureDefinition) => unknown): [name: string, FigureDefinition][] {
   return [...DEFINITIONS].filter(([, definition]) => passes(definition));
 }
@@ -187,7 +189,7 @@ export function figureOfLoad(load: string, name: string): string {
   return load === '' ? name : `${load}.${name}`;
 }
 
-/** The definition of a built-in figure, also that of one load. Empty for any other name. */
+/** Returns the definition of a built-in figure, overall or per load. It is empty for any other name. */
 export function definitionOf(figure: string): Partial<FigureDefinition> {
   return DEFINITIONS.get(splitFigure(figure).name) ?? {};
 }
@@ -226,8 +228,8 @@ export function wholeRunQuantile(figure: string): number | undefined {
 }
 
 /**
- * Whether a figure can prove that it stays below a maximum. A lower bound usually cannot, since the true value may be
- * higher.
+ * Whether a figure's value can prove that an objective's maximum is met. A lower bound usually cannot, since the true
+ * value may be higher.
  */
 export function canKeepMaximum(name: string, found: Pick<Figure, 'atLeast' | 'isEndless'> | undefined): boolean {
   return found?.atLeast !== true || (definitionOf(name).isWithinTraffic === true && found.isEndless !== true);

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { count, ms } from './fields.ts';
 
-/** Why no data was being copied. Those in camel case are settings. */
+/** The reasons for which repair or rebalancing can be idle. The camel-case reasons are names of settings. */
 export const WAITS = [
   'downAfterMs',
   'replaceAfterMs',
@@ -20,7 +20,9 @@ export const WAITS = [
   'plan',
 ] as const;
 
-/** Why copying was not faster: a setting of `transfers`, the latency limit, or a piece of hardware. */
+/**
+ * The bottlenecks that can limit copying: a setting of `transfers`, the client latency limit, or a piece of hardware.
+ */
 export const COPY_LIMITS = [
   'repairs',
   'moves',
@@ -43,8 +45,8 @@ const timePartsSchema = z.strictObject({
 });
 
 /**
- * What the time of repair and rebalancing went on, from each fault to the last byte that it moved. Like the time to
- * balance it stops when the traffic ends; in older records it goes on.
+ * A breakdown of the time of repair and rebalancing, from each fault to the last byte that it moved. Like the time to
+ * balance, it stops when the traffic ends; in older records it continues.
  */
 export const moveTimeSchema = timePartsSchema.extend({
   boundMs: z.number().describe('the time that the busiest disk or link needs for its part of the copies alone'),

@@ -21,7 +21,7 @@ const figureChangeSchema = z.strictObject({
 
 const seed = z.number().int();
 
-/** Why a change is no remedy. */
+/** The reason why a tried change was rejected as a remedy. */
 const rejectionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['misses', 'loses-requests']), seed, ...figureChangeSchema.shape }),
   z.strictObject({ kind: z.literal('postpones'), seed }),
@@ -35,7 +35,10 @@ const triedChangeSchema = changeSchema.extend({
   rejection: rejectionSchema.nullable(),
 });
 
-/** Figures that only a price has: the requests that are answered after a long wait. A bin ends at each limit. */
+/**
+ * Figures that count requests slower than 1, 4 and 16 s, used only for the cost of a remedy. Each limit is a bin
+ * boundary of the coarse histogram.
+ */
 export const STALLS = [1, 4, 16].map((seconds) => ({ figure: `requestsOver${seconds}s`, overMs: 1_000 * seconds }));
 
 const remedySchema = changeSchema.extend({
@@ -71,7 +74,7 @@ export const remedySearchSchema = z.strictObject({
     .describe('by bucket, with the best remedy on the seed of the search'),
 });
 
-/** Whether a change's trial ran. One that did not says nothing about the change, and does not count as tried. */
+/** Whether the trial of a candidate remedy ran. If it did not, the change does not count as tried. */
 export function wasPlayed({ figures, rejection }: Pick<TriedChange, 'figures' | 'rejection'>): boolean {
   return rejection?.kind !== 'fails' || figures.length > 0;
 }

@@ -15,7 +15,7 @@ const measuredHarmSchema = z.strictObject({
   allowed: count.optional().describe('slow requests that the objective’s percentile allows'),
 });
 
-/** What muting one entry, or one group of entries, did to a figure. */
+/** The effect on a figure of omitting one script entry, or one group of entries, from a replay. */
 const entryEffectSchema = z.strictObject({
   entries: z.array(z.string()).describe('a cause is a single entry, unless the budget of replays ended first'),
   dependents: z.array(z.string()).describe('entries that need these, and were muted with them'),
@@ -29,7 +29,10 @@ const entryEffectSchema = z.strictObject({
   failure: z.string().optional(),
 });
 
-/** Whether a load that begins late does harm, where the figure counts its own requests. */
+/**
+ * The role of a load that starts during the run, for a figure that includes the load's own requests: whether it causes
+ * harm or only suffers it.
+ */
 const lateLoadSchema = z.strictObject({
   entry: z.string(),
   role: z.enum(['harms-others', 'harms-itself', 'suffers']).describe('suffers: it is no suspect, and has no effect'),
@@ -61,7 +64,7 @@ const findingSchema = z.strictObject({
   curveWithout: z.array(z.string()).optional().describe('the entries that the curve leaves out, if causes hid others'),
 });
 
-/** What lifting safeguards of the store did to the lost requests of a variant. */
+/** The effect on a variant's lost requests of disabling safeguards of the store, such as retry budgets. */
 const liftedSafeguardSchema = z.strictObject({
   variant: z.string(),
   kinds: z.array(z.enum(['gateway-budget', 'client-budget', 'all-out'])),
@@ -70,7 +73,9 @@ const liftedSafeguardSchema = z.strictObject({
   without: measuredHarmSchema,
 });
 
-/** The results of replaying one harmed trial with entries of its script muted. */
+/**
+ * The results of replaying one harmed trial with entries of its script omitted, to find which entries caused the harm.
+ */
 export const replaysSchema = z.strictObject({
   variant: z.string(),
   seed: z.number().int(),
@@ -93,7 +98,10 @@ export function excessHarm({ harmed, allowed = 0 }: MeasuredHarm): number {
   return Math.max(0, harmed - allowed);
 }
 
-/** The entries among which a figure's causes are sought. A load that only suffers plays on in all those replays. */
+/**
+ * Returns the script entries that may be a figure's cause. A load that only suffers harm is no suspect, and stays in
+ * every replay.
+ */
 export function suspectsAmong<T extends ScriptEntry>(entries: readonly T[], lateLoads: readonly LateLoad[] = []): T[] {
   return entries.filter(({ path }) => !lateLoads.some(({ entry, role }) => entry === path && role === 'suffers'));
 }

@@ -43,7 +43,7 @@ export class NodeResources {
     this.#byNode = groupBy(uses, ({ id }) => id);
   }
 
-  /** A link has a record for each direction, and an idle resource has none. */
+  /** Returns the records of a node's resource. A link has one for each direction, and an idle resource has none. */
   of(id: string, resource: Resource): ResourceRecord[] {
     return (this.#byNode.get(id) ?? []).flatMap(({ record }) => (record.resource === resource ? record : []));
   }
@@ -54,8 +54,8 @@ export class NodeResources {
   }
 
   /**
-   * The resource for which requests wait at these nodes; undefined if none is busy. Their own full hardware comes
-   * before a link, which their neighbours may have filled.
+   * Returns the bottleneck resource of these nodes; undefined if none is busy. A nearly saturated CPU or disk outranks
+   * a link, which neighbours on the host may have filled.
    */
   busiest(ids: readonly string[], span: BucketSpan): Exclude<Resource, 'uplink'> | undefined {
     const cpu = this.busyShare(ids, 'cpu', span);
@@ -68,7 +68,7 @@ export class NodeResources {
   }
 }
 
-/** The stretches of buckets that have a mark. */
+/** Returns the spans of consecutive buckets whose mark is not 0. */
 export function markedSpans(marks: readonly number[]): BucketSpan[] {
   return marks.flatMap((mark, from) => (mark && !marks[from - 1] ? { from, to: [...marks, 0].indexOf(0, from) } : []));
 }

@@ -18,15 +18,17 @@ const groupSchema = z.strictObject({
   series: z.strictObject({ lost: series, slow: series, latencies: z.array(coarseHistogramSchema) }),
 });
 
-/** What became of the requests. Its series go by the time of sending, unlike those of `operations`. */
-export const sentSchema = z.strictObject({
+/**
+ * The outcomes of requests. The series are bucketed by send time, whereas those of `operations` use completion time.
+ */
+export const sentRequestsSchema = z.strictObject({
   disturbedAtMs: ms.nullable().describe('the start of the first fault, operation or phase of traffic'),
   isClosedLoop: z.boolean().describe('whether any load waits for answers before it sends more'),
   groups: z.array(groupSchema),
   unanswered: series.describe('requests of clients that were down, which are in no group'),
 });
 
-/** The time behind `outageMs`. */
+/** The period of the longest outage, whose length is the figure `outageMs`. */
 export const outageSchema = z.strictObject({
   fromMs: ms,
   toMs: ms,

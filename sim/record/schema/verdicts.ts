@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { count } from './fields.ts';
 
-/** A number that scorecard and gate compare. */
+/** One metric of a run, which the scorecard and the regression gate compare. */
 export const figureSchema = z.strictObject({
   label: z.string(),
   unit: z.enum(['ms', 's', 'bytes', 'ratio', 'fraction', 'count', 'per-second']),
@@ -13,7 +13,7 @@ export const figureSchema = z.strictObject({
   isCustom: z.literal(true).optional().describe("the scenario's own figure; absent in older records"),
 });
 
-/** A figure as evenkeel defines it. Undefined if the record lacks it, or a custom figure has taken its name. */
+/** Returns a built-in figure of a record. Undefined if the record lacks it, or a custom figure has taken its name. */
 export function builtInFigure({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
   const figure = figures[name];
   return figure?.isCustom ? undefined : figure;
@@ -26,7 +26,10 @@ export const limitsSchema = z.strictObject({
   min: z.number().optional(),
 });
 
-/** Holds a figure against its limits. A lower bound can miss a maximum and meet a minimum, and decides nothing else. */
+/**
+ * Checks a figure against an objective's limits. A lower bound can miss a maximum or meet a minimum; otherwise it is
+ * not judged.
+ */
 export function judgeObjective(
   figure: Pick<Figure, 'value' | 'atLeast'> | undefined,
   { max = Infinity, min = -Infinity }: Omit<z.infer<typeof limitsSchema>, 'figure'>,

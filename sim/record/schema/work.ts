@@ -13,7 +13,7 @@ const DISK = [
 
 const WORK_KINDS = [...NETWORK, ...DISK];
 
-/** Clients and gateways keep nothing on a disk. */
+/** The kinds of work that are counted for each role. Clients and gateways do no disk work. */
 const ROLES = [
   { role: 'client', title: 'Client', kinds: NETWORK },
   { role: 'gateway', title: 'Gateway', kinds: NETWORK },
@@ -21,10 +21,10 @@ const ROLES = [
   { role: 'data', title: 'Data node', kinds: WORK_KINDS },
 ] as const;
 
-/** What a node has sent, and asked of its disk, since its first start. */
+/** A node's network and disk counters since its first start. */
 export type WorkCounters = Readonly<Record<(typeof WORK_KINDS)[number]['counter'], number>>;
 
-/** Each kind of work that each role does. */
+/** The per-operation work figures: one for each role and each kind of network or disk work that it does. */
 export const WORK_COUNTS = ROLES.flatMap(({ role, title, kinds }) =>
   kinds.map(({ counter, suffix, noun, unit }) => ({
     name: `${role}${suffix}`,
@@ -35,17 +35,17 @@ export const WORK_COUNTS = ROLES.flatMap(({ role, title, kinds }) =>
   })),
 );
 
-/** The counts as figures. Runs on real processes and older records lack them. */
+/** The label, unit and direction of each work figure. Runs on real processes and older records lack these figures. */
 const WORK_FIGURES: Readonly<Record<string, Omit<Figure, 'value'>>> = Object.fromEntries(
   WORK_COUNTS.map(({ name, about }) => [name, about]),
 );
 
-/** Whether a figure is a count of work. The label tells it from a custom figure of that name, in older records too. */
+/** Whether a figure is a built-in work counter. Older records lack `isCustom`, so the label must match too. */
 export function isWorkCount(name: string, figure: Pick<Figure, 'label' | 'isCustom'> | undefined): boolean {
   return figure !== undefined && !figure.isCustom && WORK_FIGURES[name]?.label === figure.label;
 }
 
-/** A record's count of work; null if it has none of this name. */
+/** Returns the value of a work counter in a record; null if the record has none of this name. */
 export function workCountIn({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
   return isWorkCount(name, figures[name]) ? (figures[name]?.value ?? null) : null;
 }

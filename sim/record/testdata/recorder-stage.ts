@@ -2,7 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { GaugeSource, NodeGauges } from '../cluster/gauges.ts';
 import { checkRecord } from '../read.ts';
-import { Recorder, type RecorderEnd, type RecorderInput } from '../recorder.ts';
+import { Recorder, type RecorderEndInput, type RecorderInput } from '../recorder.ts';
 import type { RunRecord } from '../schema.ts';
 
 export const NODES = ['data-0', 'data-1', 'data-2', 'data-3'];
@@ -65,7 +65,7 @@ export function input(change: Partial<RunRecord['scenario']> = {}, more: Partial
   };
 }
 
-export const end = (change: Partial<RecorderEnd> = {}): RecorderEnd => ({
+export const end = (change: Partial<RecorderEndInput> = {}): RecorderEndInput => ({
   faults: [],
   checks: [],
   fingerprint: 'f',
@@ -127,7 +127,7 @@ export function stage(recorderInput = input()) {
     tickTo(atMs);
     recorder.onEvent(nodeId, event, atMs);
   };
-  const finish = (change: Partial<RecorderEnd> = {}) => {
+  const finish = (change: Partial<RecorderEndInput> = {}) => {
     tickTo(10_000);
     const record = recorder.finish(end(change));
     checkRecord(record, 'record');

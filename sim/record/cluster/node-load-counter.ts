@@ -16,7 +16,7 @@ export interface NodeLoad {
  * Counts each data node's requests over a span of time, such as a bucket, window or phase. It subtracts running totals,
  * so additional spans cost nothing per request.
  */
-export class LoadSpan {
+export class NodeLoadCounter {
   readonly #nodes: readonly TrackedNode[];
   #startMs = 0;
   readonly #requests: Float64Array;

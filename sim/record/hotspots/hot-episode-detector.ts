@@ -2,7 +2,7 @@ import { sumSimple } from 'simple-statistics';
 import { itemAt } from '../../collections.ts';
 
 /** The rule by which a load counts as a hotspot. */
-export interface HotRule {
+export interface HotspotRule {
   /** The ratio of load to fair share above which a window is hot. */
   readonly factor: number;
   /** The number of windows for which the load must stay hot. */
@@ -45,8 +45,8 @@ function isSignificant(load: number, fair: number): boolean {
  * threshold (a cumulative sum test, Page 1954), or when the fair share is 0. With a weaker test for the end, a steady
  * load near the threshold would flicker.
  */
-export class HotTrack {
-  readonly #rule: HotRule;
+export class HotEpisodeDetector {
+  readonly #rule: HotspotRule;
   readonly #loads: number[] = [];
   readonly #fairShares: number[] = [];
   #pendingLoad = 0;
@@ -58,7 +58,7 @@ export class HotTrack {
   #dip = { load: 0, fair: 0 };
   #episode: Episode | null = null;
 
-  constructor(rule: HotRule) {
+  constructor(rule: HotspotRule) {
     this.#rule = rule;
   }
 
@@ -66,7 +66,7 @@ export class HotTrack {
     return this.#episode;
   }
 
-  /** True if no episode is open and no recent window is hot, so that the track can be dropped. */
+  /** True if no episode is open and no recent window is hot, so that the detector can be dropped. */
   get isIdle(): boolean {
     return this.#episode === null && !this.#loads.some((_, i) => this.#isHotAt(i));
   }

@@ -2,7 +2,7 @@ import type { NodeChange } from '../cluster/node-table.ts';
 import { TopK } from '../cluster/top-k.ts';
 import { roundTime, roundValue } from '../round.ts';
 import type { FaultRecord, Hotspot } from '../schema.ts';
-import { type Episode, type HotRule, HotTrack } from './hot-track.ts';
+import { type Episode, HotEpisodeDetector, type HotspotRule } from './hot-episode-detector.ts';
 
 /** The number of keys whose requests are counted for each hot node or partition. */
 const MAX_TRACKED_KEYS = 64;
@@ -13,7 +13,7 @@ const MIN_LISTED_SHARE = 0.01;
 /** The top key needs this share of the load for its cooling to be named as the end of an episode. */
 const MIN_TOP_KEY_SHARE = 0.3;
 
-/** A finished episode with what is known of its end; {@link endReason} puts it into words. */
+/** A finished hotspot episode, with the facts from which {@link endReason} explains its end. */
 export interface HotEpisode extends Omit<Hotspot, 'ended'> {
   /** The partition of a hot key, or the hot partition itself. Undefined for a node. */
   readonly partition?: number | undefined;
@@ -24,13 +24,13 @@ export interface HotEpisode extends Omit<Hotspot, 'ended'> {
 }
 
 /** Tracks one node, partition or key that is a hotspot or a candidate for one. */
-export class HotSubject {
+export class HotspotCandidate {
   readonly subject: Hotspot['subject'];
   readonly id: string;
   /** The subject's requests by key since tracking began. Null if the subject is itself a key. */
   readonly keys: TopK | null;
   readonly #partition: number | undefined;
-  readonly #track: HotTrack;
+  readonly #track: HotEpisodeDetector;
   #topKeys: Hotspot['keys'];
   #topKeyRate = 0;
   #hotTotal = 0;
@@ -39,11 +39,11 @@ export class HotSubject {
   #totalAfter = 0;
   #windowsAfter = 0;
 
-  constructor(subject: Hotspot['subject'], id: string, rule: HotRule, partition?: number) {
+  constructor(subject: Hotspot['subject'], id: string, rule: HotspotRule, partition?: number) {
     this.#partition = partition;
     this.subject = subject;
     this.id = id;
-    this.#track = new HotTrack(rule);
+    this.#track = new HotEpisodeDetector(rule);
     this.keys = subject === 'key' ? null : new TopK(MAX_TRACKED_KEYS);
     this.#topKeys = subject === 'key' ? [{ key: id, share: 1 }] : [];
   }
@@ -124,7 +124,7 @@ export class HotSubject {
 }
 
 /** Other events of the run, which may have ended an episode. */
-export interface RunContext {
+export interface EpisodeEndContext {
   readonly faults: readonly FaultRecord[];
   readonly changes: readonly NodeChange[];
   /**
@@ -135,7 +135,7 @@ export interface RunContext {
 }
 
 /** Converts an episode to the record's form. */
-export function toHotspot(episode: HotEpisode, context: RunContext): Hotspot {
+export function toHotspot(episode: HotEpisode, context: EpisodeEndContext): Hotspot {
   const { subject, id, startMs, endMs, keys } = episode;
   return {
     subject,
@@ -153,7 +153,7 @@ export function toHotspot(episode: HotEpisode, context: RunContext): Hotspot {
  * Says what ended an episode. The candidates, strongest first: the node itself stopped; the top key cooled; a fault
  * ended or another node changed at that time; the total load fell; the load evened out.
  */
-export function endReason(episode: HotEpisode, context: RunContext): string {
+export function endReason(episode: HotEpisode, context: EpisodeEndContext): string {
   const { endMs } = episode;
   if (endMs === null) return 'still hot at the end';
   const near = (atMs: number) => atMs > endMs - context.withinMs && atMs <= endMs + context.withinMs / 4;
