@@ -1,3 +1,4 @@
+import { itemAt } from '../../../../sim/collections.ts';
 import { countLatencies, type RequestGroup, type RequestTally } from '../../../../sim/record/schema.ts';
 import { countSlow, limitOf, type RequestHistory, type SlowLimit } from './slow-limits.ts';
 
@@ -41,7 +42,7 @@ export function outcomesByBucket(
   if (sent === undefined) {
     const { requests = [], failed = [], unknown = [] } = operations.find(({ op }) => op === 'all')?.series ?? {};
     return requests.map((all, i) => {
-      const lost = (failed[i] ?? 0) + (unknown[i] ?? 0);
+      const lost = itemAt(failed, i) + itemAt(unknown, i);
       return { good: all - lost, slow: 0, lost };
     });
   }
