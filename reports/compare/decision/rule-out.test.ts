@@ -28,7 +28,13 @@ it('gives each variant that is out its step and reason', () => {
     { variant: 'strained', step: 'stress', reason: 'calm-time' },
     { variant: 'late', step: 'requirements', reason: 'unfit' },
   ]);
-  expect(ruledOutSection(answer)?.text).toMatch(/late.*limit on get p99.*strained.*rough.*time lost is.*plain/s);
+  const [, ...rows] = ruledOutSection(answer)?.text.match(/<tr.*?<\/tr>/gs) ?? [];
+  expect(rows).toEqual([
+    expect.stringMatching(/>late<.*>1\.\s.*limit on get p99/s),
+    expect.stringMatching(/>strained<.*>2\.\s/s),
+    expect.stringMatching(/>rough<.*>4\.\s.*time lost is/s),
+    expect.stringMatching(/>plain<.*>5\.\s/s),
+  ]);
 });
 
 describe('an objective that only calm time meets', () => {

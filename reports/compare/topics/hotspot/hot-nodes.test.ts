@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Hotspot, RunRecord } from '../../../../sim/record/schema.ts';
+import { hotspotsSection } from '../../../page/sections/hotspot-table.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { answerComparison } from '../../answer.ts';
 import { withDecision } from '../../decision/compared.ts';
@@ -78,6 +79,20 @@ it.each([
 it('names the time that a share of busy time is of', () => {
   const hotspots = [{ ...hot('n1', 0.5, 'a', 'b'), startMs: 100, endMs: 300 }];
   expect(answerComparison(compared({ hotspots })).why.join()).toContain('100 % busy from 100 ms to 300 ms');
+});
+
+it.each([
+  [0.2, true],
+  [0.5, false],
+  [1, false],
+])('says of a hot node with utilisation %d that it is only uneven: %s', (share, isOnlyUneven) => {
+  const input = compared({ hotspots: [{ ...hot('n1', 0.5, 'a', 'b'), busy: { share, isSaturated: true } }] });
+  // Without a winner, the state of the hot node is the verdict.
+  const topic = summariseHotspot({ ...input, decision: { ...input.decision, best: [] } });
+  const place = topic?.findings.find(({ kind }) => kind === 'hot-nodes');
+  expect(hotspotsSection({ shown: [...input.records] })?.text.includes('so only uneven')).toBe(isOnlyUneven);
+  expect(topic?.verdict?.kind).toBe(isOnlyUneven ? 'uneven' : 'heat');
+  expect(String(place?.format())).toContain(isOnlyUneven ? 'n1 is unevenly loaded by' : 'n1 is hot from');
 });
 
 it('says nothing of a hotspot that hurts nobody', () => {
