@@ -52,7 +52,7 @@ const GOLDEN_RATIO = 0.6180339887498949;
 /**
  * A uniform sample of a stream of any length. It keeps every item at first, and halves its rate whenever it is full.
  */
-export class Sample<T> {
+export class StreamSample<T> {
   items: T[] = [];
   /** The fraction of the stream's items that the sample holds. */
   share = 1;

@@ -31,7 +31,7 @@ process.on('exit', () => {
 
 /**
  * Writes a file atomically, creating its parent folders. It replaces whatever is there, so it is for paths that the
- * user named and for new folders; other paths take {@link writeOwn}. An iterable is written part by part.
+ * user named and for new folders; other paths take {@link writeGeneratedFile}. An iterable is written part by part.
  *
  * @param options.sync - Whether the file must survive a power loss.
  * @throws WriteError
@@ -149,7 +149,7 @@ export const STUDY_FILES = { 'report.html': 'page', 'result.json': 'result of a 
  *
  * @throws WriteError
  */
-export async function claimFolder(folder: string, files: Readonly<Record<string, FileKind>>): Promise<void> {
+export async function checkOutputFolder(folder: string, files: Readonly<Record<string, FileKind>>): Promise<void> {
   try {
     const firstMade = await makeFolder(folder);
     new ScratchFolder('probe', folder).remove();
@@ -173,13 +173,17 @@ export async function checkWritable(file: string): Promise<void> {
  *
  * @throws WriteError if a file of the user's is in the way
  */
-export async function writeOwn(file: string, kind: FileKind, contents: string | Iterable<string>): Promise<void> {
+export async function writeGeneratedFile(
+  file: string,
+  kind: FileKind,
+  contents: string | Iterable<string>,
+): Promise<void> {
   requireReplaceable(file, kind);
   await writeAtomically(file, contents);
 }
 
 /** Removes a file if evenkeel wrote it as this kind of file, and leaves any other file alone. */
-export function removeOwn(file: string, kind: FileKind): void {
+export function removeGeneratedFile(file: string, kind: FileKind): void {
   if (isReplaceable(file, kind)) fs.rmSync(file, { force: true });
 }
 
@@ -188,7 +192,7 @@ export function removeOwn(file: string, kind: FileKind): void {
  *
  * @throws WriteError if either path holds a file of the user's
  */
-export function moveOwn(from: string, to: string, kind: FileKind): void {
+export function moveGeneratedFile(from: string, to: string, kind: FileKind): void {
   for (const file of [from, to]) requireReplaceable(file, kind);
   try {
     fs.renameSync(from, to);

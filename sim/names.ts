@@ -14,11 +14,11 @@ export function closestName(found: string, known: readonly string[]): string | u
 
 /** Returns a suffix such as `, did you mean 'web-day'?` for a misspelt name, or '' if no known name is close. */
 export function didYouMean(found: string, known: readonly string[]): string {
-  return suggestion(closestName(found, known));
+  return formatSuggestion(closestName(found, known));
 }
 
 /** Formats the "did you mean" suffix of an error message with the given punctuation; '' if there is no name. */
-export function suggestion(name: string | undefined, separator = ',', quote = "'"): string {
+export function formatSuggestion(name: string | undefined, separator = ',', quote = "'"): string {
   return name === undefined ? '' : `${separator} did you mean ${quote}${name}${quote}?`;
 }
 
@@ -28,7 +28,7 @@ export function suggestion(name: string | undefined, separator = ',', quote = "'
  *
  * @param separators - Each of these characters ends a token.
  */
-export function firstPiece(text: string, separators: string, names: readonly string[]): string {
+export function firstToken(text: string, separators: string, names: readonly string[]): string {
   const isEnd = (at: number) => at === text.length || separators.includes(text.charAt(at));
   let end = 0;
   for (const name of names) if (name.length > end && text.startsWith(name) && isEnd(name.length)) end = name.length;
@@ -40,8 +40,8 @@ export function firstPiece(text: string, separators: string, names: readonly str
 export function splitNames(list: string, known: readonly string[] = []): string[] {
   const names = new Set<string>();
   for (let rest = list; rest !== ''; ) {
-    if (!known.includes(firstPiece(rest, ',', known))) rest = rest.trimStart();
-    const piece = firstPiece(rest, ',', known);
+    if (!known.includes(firstToken(rest, ',', known))) rest = rest.trimStart();
+    const piece = firstToken(rest, ',', known);
     names.add(known.includes(piece) ? piece : piece.trim());
     rest = rest.slice(piece.length + 1);
   }

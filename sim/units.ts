@@ -17,16 +17,16 @@ const TIMES: readonly (readonly [ms: number, names: string])[] = [
 const MS_PER = new Map(TIMES.flatMap(([ms, names]) => names.split(' ').map((name) => [name, ms])));
 
 /** Every spelling of a unit of time. */
-export const TIME_WORDS: readonly string[] = [...MS_PER.keys()];
+export const TIME_UNIT_NAMES: readonly string[] = [...MS_PER.keys()];
 
 const PREFIXES = 'kmgtp';
 const UNIT = /^(?:b|bytes?|([kmgtp])(i?b?))$/i;
 
 // The formats that settings accept. The patterns use no regex flags, since JSON Schema has none.
-export const durationText = /^\d+(\.\d+)? ?([uµ]s|ms|s|sec|m|min|h|hr|d|days?)$/;
-export const byteSizeText = /^\d+(\.\d+)? ?([bB]ytes|BYTES|[bB]|[kmgtpKMGTP]([iI]?[bB])?)$/;
+export const DURATION_PATTERN = /^\d+(\.\d+)? ?([uµ]s|ms|s|sec|m|min|h|hr|d|days?)$/;
+export const BYTE_SIZE_PATTERN = /^\d+(\.\d+)? ?([bB]ytes|BYTES|[bB]|[kmgtpKMGTP]([iI]?[bB])?)$/;
 const bitRateText = /^(\d+(?:\.\d+)?) ?([kmgtKMGT]?)(?:bps|[bB]its?(?:\/s|\/sec)?)$/;
-export const bandwidthText = new RegExp(`${byteSizeText.source.slice(0, -1)}(/s)?$|${bitRateText.source}`);
+export const BANDWIDTH_PATTERN = new RegExp(`${BYTE_SIZE_PATTERN.source.slice(0, -1)}(/s)?$|${bitRateText.source}`);
 
 /** Returns the number of milliseconds in a unit of time; NaN for an unknown unit. */
 export function msPer(unit: string): number {
@@ -56,7 +56,7 @@ export function splitSize(text: string): readonly [count: string, unit: string] 
 /** Parses a duration such as `60s`, `1.5m`, `250ms`, `2h` or `1d` into milliseconds; undefined for any other text. */
 export function parseDuration(text: string): number | undefined {
   const [count, unit] = splitSize(text);
-  return durationText.test(text) ? Number(count) * msPer(unit) : undefined;
+  return DURATION_PATTERN.test(text) ? Number(count) * msPer(unit) : undefined;
 }
 
 /**
@@ -65,7 +65,7 @@ export function parseDuration(text: string): number | undefined {
  */
 export function parseByteSize(text: string, kilo: 1000 | 1024 = 1024): number | undefined {
   const [count, unit] = splitSize(text);
-  return byteSizeText.test(text) ? Math.floor(Number(count) * bytesPer(unit, kilo)) : undefined;
+  return BYTE_SIZE_PATTERN.test(text) ? Math.floor(Number(count) * bytesPer(unit, kilo)) : undefined;
 }
 
 /** Parses a decimal bit rate such as `25Gbps` or `10 Gbit/s` into bytes per second; undefined for any other text. */
@@ -85,7 +85,7 @@ export function formatBitRate(bytesPerS: number): string {
 }
 
 /** Returns a hint that a bandwidth such as `10Gb/s` is read as bytes, not bits; undefined if it is unambiguous. */
-export function bytesReading(text: string): string | undefined {
+export function bytesNotBitsHint(text: string): string | undefined {
   const [, bits] = /^([\d.]+ ?[MG]b)(\/s)?$/.exec(text) ?? [];
   const bytesPerS = parseBandwidth(text);
   if (bits === undefined || !bytesPerS) return undefined;
@@ -93,7 +93,7 @@ export function bytesReading(text: string): string | undefined {
 }
 
 /** Returns a hint that a decimal-looking size such as `4TB` is read as binary; undefined for others, such as `16mb`. */
-export function binaryReading(text: string): string | undefined {
+export function binarySizeHint(text: string): string | undefined {
   const size = text.replace(/\/s$/, '');
   const [count, unit] = splitSize(size);
   const bytes = parseByteSize(size);
@@ -158,7 +158,7 @@ export function formatExactBytes(bytes: number): string {
 }
 
 /** Formats a time or size as a setting's value, in the largest exact unit: `90s`, `16mb`, or else a plain number. */
-export function settingWord(value: number, kind: 'time' | 'size'): string {
+export function formatSettingValue(value: number, kind: 'time' | 'size'): string {
   const [units, per] =
     kind === 'time'
       ? [['h', 'min', 's', 'ms'], msPer]
@@ -175,7 +175,7 @@ export function seconds(ms: number, decimals?: number): string {
 /**
  * Formats the time of a call to an algorithm, rounded up to a microsecond so that `run --at` finds it: `12.000413s`.
  */
-export function momentWord(ms: number, gap = ''): string {
+export function formatCallTime(ms: number, gap = ''): string {
   return `${Math.max(0, Math.ceil(1_000 * ms - 1e-4)) / 1e6}${gap}s`;
 }
 

@@ -32,13 +32,13 @@ export const MAX_COLUMNS = 100;
  *
  * @param hard - Whether to break a word that is longer than a line.
  */
-export function wrapped(text: string, width = MAX_COLUMNS, prefix = '', hard = true): string {
+export function wrapText(text: string, width = MAX_COLUMNS, prefix = '', hard = true): string {
   const lines = wrapAnsi(withWholeQuantities(text), width - widthOf(prefix), { hard });
   return prefix + lines.replaceAll('\u00a0', ' ').replaceAll('\n', `\n${' '.repeat(widthOf(prefix))}`);
 }
 
 export function bullet(text: string, mark = '-'): string {
-  return wrapped(text, MAX_COLUMNS, `${mark} `);
+  return wrapText(text, MAX_COLUMNS, `${mark} `);
 }
 
 const SPAN_STYLES = { words: String, variant: pc.bold, command: (text: string) => text.replaceAll(' ', '\u00a0') };
@@ -47,7 +47,7 @@ const SPAN_STYLES = { words: String, variant: pc.bold, command: (text: string) =
 export function labelledLine({ label, spans }: Line): string {
   const words = spans.map(({ text, kind }) => SPAN_STYLES[kind](text)).join('');
   const hasCommand = spans.some(({ kind }) => kind === 'command');
-  return wrapped(words, MAX_COLUMNS, `  ${(label === 'alarm' ? pc.red : pc.dim)(label.padEnd(6))}  `, !hasCommand);
+  return wrapText(words, MAX_COLUMNS, `  ${(label === 'alarm' ? pc.red : pc.dim)(label.padEnd(6))}  `, !hasCommand);
 }
 
 type Cells = readonly (readonly string[])[];
@@ -66,7 +66,7 @@ export function fittedTable(head: readonly string[], rows: Cells): string {
     if (spare < 0 && widest && widest.width > 1) widest.width--;
     if (spare > 0 && tightest) tightest.width++;
   }
-  const wrapRow = (cells: readonly string[]) => cells.map((text, i) => wrapped(text, columns[i]?.width));
+  const wrapRow = (cells: readonly string[]) => cells.map((text, i) => wrapText(text, columns[i]?.width));
   return compactTable(wrapRow(head), rows.map(wrapRow));
 }
 

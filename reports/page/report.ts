@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { resetSVGDefIds } from 'vega';
-import { writeOwn } from '../../sim/files.ts';
+import { writeGeneratedFile } from '../../sim/files.ts';
 import { CHARTS } from '../charts/all.ts';
 import { scriptedPage } from './document/scripted-page.ts';
 import { drawChart, type RenderedChart } from './figures/draw.ts';
@@ -20,7 +20,7 @@ import { choosePageParts, type ReportInput } from './parts.ts';
 export async function writeReport(input: ReportInput, outFile: string): Promise<{ path: string; bytes: number }> {
   const path = resolve(outFile);
   const page = await renderReport(input);
-  await writeOwn(path, 'page', page);
+  await writeGeneratedFile(path, 'page', page);
   return { path, bytes: Buffer.byteLength(page) };
 }
 

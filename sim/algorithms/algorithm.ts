@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ExpectedError } from '../errors.ts';
-import { closestName, suggestion } from '../names.ts';
+import { closestName, formatSuggestion } from '../names.ts';
 
 /**
  * For custom algorithms in projects that do not have zod.
@@ -109,7 +109,7 @@ export class AlgorithmError extends ExpectedError {
   constructor(fault: AlgorithmFault) {
     const subject = fault.algorithm === undefined ? fault.family : `${fault.family} "${fault.algorithm}"`;
     const path = fault.path === undefined ? '' : `${fault.path}: `;
-    const hint = suggestion(fault.didYouMean, ';', '"');
+    const hint = formatSuggestion(fault.didYouMean, ';', '"');
     const problem = `${path}found ${inWords(fault.found)}, accepted: ${fault.accepted}${hint}`;
     super(`${subject}: ${problem}`);
     this.problem = problem;

@@ -1,7 +1,7 @@
 import { Check } from './check.ts';
 
 /** Two sums of counters that must be equal, or of which the left one is at most the right one. */
-export interface Balance {
+export interface ConservationEquation {
   /** The equation in words, such as "messages sent = delivered + dropped + in flight". */
   readonly what: string;
   readonly left: number;
@@ -17,7 +17,7 @@ export class ConservationCheck extends Check {
   readonly statement = 'Every named counter balances: input equals output plus drops plus what is still in flight.';
   #held = '';
 
-  close(balances: readonly Balance[]): void {
+  close(balances: readonly ConservationEquation[]): void {
     for (const { what, left, right, node, atMost = false } of balances) {
       const where = node === undefined ? '' : `${node}: `;
       if (atMost ? left <= right : left === right) this.tally.pass();

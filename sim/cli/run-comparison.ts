@@ -3,22 +3,22 @@ import pc from 'picocolors';
 import { earlyWarnings } from '../../reports/answer/warnings.ts';
 import { describeReplay } from '../../reports/compare/statistics/load.ts';
 import { bullet } from '../../reports/export/terminal.ts';
-import { PLAYGROUND } from '../../reports/page/playground-link.ts';
-import { wasPlayed } from '../record/schema.ts';
+import { PLAYGROUND_FILE } from '../../reports/page/playground-link.ts';
+import { hasTrialRun } from '../record/schema.ts';
 import { measureCauses, type ReplayPlan } from '../studies/causes/study.ts';
 import type { ComparisonPlan } from '../studies/compare/plan.ts';
 import {
   type ComparisonResult,
   type ComparisonTrials,
   runComparisonTrials,
-  trialLimits,
+  runnerOptionsOf,
   writeReports,
 } from '../studies/compare/run.ts';
 import { describeUnsupported, type UnsupportedReason } from '../studies/playground/unsupported.ts';
 import { outcomeOf, setExitCode } from './failure.ts';
 import { interruptible } from './interrupt.ts';
 import type { RunOptions } from './options.ts';
-import { progressLogger, progressOf } from './output/progress.ts';
+import { batchProgressOf, progressLogger } from './output/progress.ts';
 import { whilePreparingPages } from './prepare-pages.ts';
 
 export interface PlaygroundOption {
@@ -31,19 +31,19 @@ export async function runComparison(
   planned: ComparisonPlan,
   options: RunOptions & PlaygroundOption,
 ): Promise<ComparisonResult> {
-  const plan = { root, ...planned, ...trialLimits(root, options) };
+  const plan = { root, ...planned, ...runnerOptionsOf(root, options) };
   const trials = await whilePreparingPages(
     runTrials(root, planned, options, earlyWarnings(planned.warnings))
       .then((played) => (options.causes ? withCauses(plan, played, options) : played))
       .then((played) => (options.remedies && played.complete ? withRemedies(plan, played, options) : played)),
-    options.playground ? trialLimits(root, options) : undefined,
+    options.playground ? runnerOptionsOf(root, options) : undefined,
   );
   const playground = options.playground
     ? await (await import('../studies/playground/playground.ts')).buildPlayground(root, planned, trials, options)
     : undefined;
   if (Array.isArray(playground)) {
     const report = await writeReports(root, trials, options, playground);
-    return { ...trials, report, playground: join(trials.folder, PLAYGROUND) };
+    return { ...trials, report, playground: join(trials.folder, PLAYGROUND_FILE) };
   }
   if (playground !== undefined) sayNoPlayground(playground);
   return { ...trials, report: await writeReports(root, trials, options) };
@@ -77,7 +77,7 @@ async function withRemedies(
       onTried: (change, count) => {
         const words = change.changes.join(' and ');
         const verdict = change.rejection === null ? 'confirmed' : 'no remedy';
-        say(wasPlayed(change) ? `${count}. ${words}: ${verdict}` : `${words}: could not be played`);
+        say(hasTrialRun(change) ? `${count}. ${words}: ${verdict}` : `${words}: could not be played`);
       },
     }),
   );
@@ -121,7 +121,7 @@ export async function runTrials(
     process.stderr.write(`${bullet(`${planned.loaded.file}: ${path}: ${message}`, pc.yellow('warning'))}\n`);
   for (const text of planned.loaded.scenario.outages?.played ?? []) say(text);
   return interruptible(async (interrupt) => {
-    const progress = progressOf(planned.loaded.scenario.name, isSilent);
+    const progress = batchProgressOf(planned.loaded.scenario.name, isSilent);
     const result = await runComparisonTrials(root, planned, options, progress, interrupt);
     const { trials, interrupted } = result.comparison;
     if (interrupted !== undefined) {

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { closestName, suggestion } from '../names.ts';
+import { closestName, formatSuggestion } from '../names.ts';
 
 export interface ReadableIssue {
   readonly path: PropertyKey[];
@@ -62,5 +62,5 @@ function describeAccepted(issue: z.core.$ZodIssue): string {
 /** A message suffix that suggests the closest known name, or else lists all known names. It starts with a semicolon. */
 export function knownNames(found: string, known: readonly string[]): string {
   if (known.length === 0) return '';
-  return suggestion(closestName(found, known), ';', '"') || `; known: ${known.join(', ')}`;
+  return formatSuggestion(closestName(found, known), ';', '"') || `; known: ${known.join(', ')}`;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bandwidthText, bytesReading, parseBandwidth } from '../units.ts';
+import { BANDWIDTH_PATTERN, bytesNotBitsHint, parseBandwidth } from '../units.ts';
 import { byteSize, duration } from './units.ts';
 
 describe('units', () => {
@@ -53,10 +53,10 @@ it.each([
   ['Gbps', undefined],
 ])('reads the bandwidth %s as %s bytes a second', (text, bytesPerS) => {
   expect(parseBandwidth(text)).toBe(bytesPerS);
-  expect(bandwidthText.test(text)).toBe(bytesPerS !== undefined);
+  expect(BANDWIDTH_PATTERN.test(text)).toBe(bytesPerS !== undefined);
 });
 
 it('says that 10Gb/s is read as bytes', () => {
-  expect(bytesReading('10Gb/s')).toBe('10Gb/s is read as bytes, which is 85.9 Gbit/s; write 10Gbps for bits');
-  expect(['10Gbps', '10gb', '10GB/s'].map(bytesReading)).toEqual([undefined, undefined, undefined]);
+  expect(bytesNotBitsHint('10Gb/s')).toBe('10Gb/s is read as bytes, which is 85.9 Gbit/s; write 10Gbps for bits');
+  expect(['10Gbps', '10gb', '10GB/s'].map(bytesNotBitsHint)).toEqual([undefined, undefined, undefined]);
 });

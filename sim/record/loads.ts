@@ -68,7 +68,7 @@ export class LoadFigures {
       const stillOpen = open.get(load) ?? 0;
       operations.addUnanswered({ clientEnded: 0, stillOpen, byOp: {} });
       const run = { operations: operations.finish(), warmupMs: this.#warmupMs, durationMs: this.#endMs };
-      const all = figuresOfLoad({ ...run, harm: harm.readings(stillOpen, load) });
+      const all = figuresOfLoad({ ...run, harm: harm.figureValues(stillOpen, load) });
       const reads = this.#cacheReads.get(load);
       for (const [name, figure] of Object.entries({ ...all, ...cacheFigures(reads ? [reads] : []) }))
         figures[`${load}.${name}`] = { ...figure, label: `${figure.label} (${load})` };

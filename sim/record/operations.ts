@@ -18,7 +18,7 @@ const COUNTS = ['requests', 'failed', 'unknown'] as const;
 const LATENCIES = ['p50Ms', 'p99Ms', 'maxMs'] as const;
 
 /** Requests that neither got an answer nor timed out at their client. */
-export interface Unanswered {
+export interface UnansweredRequests {
   /** Requests that were lost because their client's process ended. */
   readonly clientEnded: number;
   /** Requests that were still waiting for an answer when the run ended. */
@@ -65,7 +65,7 @@ export class Operations {
   }
 
   /** Adds unanswered requests to the totals, as operations of unknown outcome. */
-  addUnanswered({ clientEnded, stillOpen, byOp }: Unanswered): void {
+  addUnanswered({ clientEnded, stillOpen, byOp }: UnansweredRequests): void {
     let rest = clientEnded + stillOpen;
     for (const op of OPS) {
       const requests = byOp[op] ?? 0;

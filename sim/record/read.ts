@@ -21,7 +21,7 @@ export async function readRecord(file: string): Promise<RunRecord> {
 }
 
 /** Reads a record without validating it. Only for records that a worker of this process validated as it wrote them. */
-export async function readOwnRecord<Own = RunRecord>(file: string): Promise<Own> {
+export async function readUncheckedRecord<Own = RunRecord>(file: string): Promise<Own> {
   return JSON.parse(await readFile(file, 'utf8'));
 }
 

@@ -2,7 +2,7 @@ import type { StoreEvent } from '../store/events.ts';
 import type { RefusedMoves, RunRecord } from './schema.ts';
 
 /** Counts the moves of the rebalancer that metadata refused, by rule. */
-export class Refusals {
+export class RefusedMoveCounter {
   count = 0;
   readonly #byRule = new Map<string, RefusedMoves>();
 

@@ -8,14 +8,14 @@ const CACHED_TRIAL_SHARE = 0.2;
  * Gives the data nodes of some trials a read cache, whose size ranges from less than one block to more than all data.
  */
 export function withReadCache(input: ScenarioInput, seed: number): ScenarioInput {
-  const draws = new RandomChoices(seed, 'read cache');
-  if (!draws.flipCoin(CACHED_TRIAL_SHARE)) return input;
+  const random = new RandomChoices(seed, 'read cache');
+  if (!random.flipCoin(CACHED_TRIAL_SHARE)) return input;
   const cache = {
-    cacheBytes: draws.logUniform(4_096, 16_777_216),
-    ...(draws.flipCoin() && { cacheSurvivesRestart: true }),
-    ...(draws.flipCoin() && { cachePolicy: 'segmented-lru' as const }),
-    ...(draws.flipCoin() && { cacheMaxObjectBytes: draws.logUniform(1_024, 262_144) }),
-    ...(draws.flipCoin() && { cacheCoalescesMisses: false }),
+    cacheBytes: random.logUniform(4_096, 16_777_216),
+    ...(random.flipCoin() && { cacheSurvivesRestart: true }),
+    ...(random.flipCoin() && { cachePolicy: 'segmented-lru' as const }),
+    ...(random.flipCoin() && { cacheMaxObjectBytes: random.logUniform(1_024, 262_144) }),
+    ...(random.flipCoin() && { cacheCoalescesMisses: false }),
   };
   return withCluster(input, { data: { ...input.cluster.data, ...cache } });
 }

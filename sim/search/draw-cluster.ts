@@ -28,64 +28,64 @@ type Feature = (typeof FEATURES)[number];
  * other.
  */
 export function drawCluster(seed: number): ClusterInput {
-  const draws = new RandomChoices(seed, 'cluster');
-  const features = new Set<Feature>(draws.subset(FEATURES));
+  const random = new RandomChoices(seed, 'cluster');
+  const features = new Set<Feature>(random.subset(FEATURES));
   const ifEnabled = <T extends object>(feature: Feature, part: () => T): T | Record<string, never> =>
     features.has(feature) ? part() : {};
-  const zones = draws.pick([
+  const zones = random.pick([
     ['a', 'b', 'c'],
     ['a', 'b', 'c'],
     ['a', 'b'],
     ['a', 'b', 'c', 'd'],
   ]);
-  const replication = draws.pick([3, 3, 3, 2, 1]);
-  const count = draws.integer(Math.max(3, replication), draws.pick([5, 8, 12]));
-  const writeQuorum = draws.pick([Math.min(2, replication), Math.min(2, replication), replication, 1]);
+  const replication = random.pick([3, 3, 3, 2, 1]);
+  const count = random.integer(Math.max(3, replication), random.pick([5, 8, 12]));
+  const writeQuorum = random.pick([Math.min(2, replication), Math.min(2, replication), replication, 1]);
   return {
     zones: [...zones],
-    ...ifEnabled('racks', () => ({ racksPerZone: draws.integer(2, 3) })),
+    ...ifEnabled('racks', () => ({ racksPerZone: random.integer(2, 3) })),
     data: {
       count,
       disk: {
         capacity: 4 * 1024 * 1024 * 1024,
-        ...ifEnabled('deep-disk', () => ({ queueDepth: draws.pick([4, 16]) })),
+        ...ifEnabled('deep-disk', () => ({ queueDepth: random.pick([4, 16]) })),
       },
-      ...ifEnabled('standby', () => ({ standby: draws.integer(1, 3) })),
-      ...drawWeights(draws, count, features),
+      ...ifEnabled('standby', () => ({ standby: random.integer(1, 3) })),
+      ...drawWeights(random, count, features),
     },
-    gateways: { count: draws.integer(1, 3) },
-    metadata: { count: draws.pick([1, 3, 3, 3, 5]) },
-    clients: { count: draws.integer(1, 4) },
+    gateways: { count: random.integer(1, 3) },
+    metadata: { count: random.pick([1, 3, 3, 3, 5]) },
+    clients: { count: random.integer(1, 4) },
     ...(features.has('loss') || features.has('slow-network')
       ? {
           network: {
-            ...ifEnabled('loss', () => ({ lossRate: draws.pick([0.0005, 0.005, 0.02]) })),
+            ...ifEnabled('loss', () => ({ lossRate: random.pick([0.0005, 0.005, 0.02]) })),
             ...ifEnabled('slow-network', () => ({
-              latency: { 'cross-zone': { kind: 'lognormal' as const, meanMs: draws.pick([3, 15]), sigma: 1 } },
+              latency: { 'cross-zone': { kind: 'lognormal' as const, meanMs: random.pick([3, 15]), sigma: 1 } },
             })),
           },
         }
       : {}),
     replication,
     writeQuorum,
-    partitions: draws.pick([4, 8, 16, 32]),
+    partitions: random.pick([4, 8, 16, 32]),
     // Drawn clusters differ anyway, and recorded seeds must replay the same trial.
     layout: 'fixed',
-    ...ifEnabled('balancer', () => ({ balancer: draws.pick(namesOf(balancers)) })),
-    ...ifEnabled('placement', () => ({ placement: placementIgnoringWeights(draws.pick(namesOf(placements))) })),
-    ...ifEnabled('rebalancer', () => ({ rebalancer: draws.pick(namesOf(rebalancers)) })),
-    settings: drawSettings(draws, features),
+    ...ifEnabled('balancer', () => ({ balancer: random.pick(namesOf(balancers)) })),
+    ...ifEnabled('placement', () => ({ placement: placementIgnoringWeights(random.pick(namesOf(placements))) })),
+    ...ifEnabled('rebalancer', () => ({ rebalancer: random.pick(namesOf(rebalancers)) })),
+    settings: drawSettings(random, features),
   };
 }
 
 function drawWeights(
-  draws: RandomChoices,
+  random: RandomChoices,
   count: number,
   features: ReadonlySet<Feature>,
 ): Pick<ClusterInput['data'], 'overrides'> {
   const odd: Record<string, { weight: number }> = {};
   if (features.has('weights')) {
-    for (let i = 1; i <= count; i++) if (draws.flipCoin()) odd[`data-${i}`] = { weight: draws.pick([0.5, 2, 3]) };
+    for (let i = 1; i <= count; i++) if (random.flipCoin()) odd[`data-${i}`] = { weight: random.pick([0.5, 2, 3]) };
   }
   return Object.keys(odd).length === 0 ? {} : { overrides: odd };
 }

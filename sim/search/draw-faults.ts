@@ -26,33 +26,33 @@ export function drawFaults(
   mode: Mode,
   only?: readonly FaultSource[],
 ): FaultInput[] {
-  const draws = new RandomChoices(seed, 'faults');
-  const sources = only ?? draws.subset(FAULT_SOURCES);
-  const mayBePermanent = mode === 'safety' && draws.flipCoin();
+  const random = new RandomChoices(seed, 'faults');
+  const sources = only ?? random.subset(FAULT_SOURCES);
+  const mayBePermanent = mode === 'safety' && random.flipCoin();
   const tolerance = new Tolerance(cluster, mode === 'all' ? 'promise' : mayBePermanent ? 'nothing' : 'no limit');
-  const count = draws.flipCoin(0.1) ? 0 : draws.integer(1, MAX_FAULTS);
+  const count = random.flipCoin(0.1) ? 0 : random.integer(1, MAX_FAULTS);
   const times = Array.from({ length: count }, () =>
     Math.round(
-      (draws.integer(0, 1_000) / 1_000) * (MAX_START_SHARE - MIN_START_SHARE) * durationMs +
+      (random.integer(0, 1_000) / 1_000) * (MAX_START_SHARE - MIN_START_SHARE) * durationMs +
         MIN_START_SHARE * durationMs,
     ),
   );
   const faults: FaultInput[] = [];
-  const context = { draws, cluster, tolerance, mayBePermanent };
+  const context = { random, cluster, tolerance, mayBePermanent };
   // Few faults cause rebalancing, but a change of weight does.
   const weightChange =
-    only === undefined && draws.flipCoin(WEIGHT_CHANGE_SHARE)
+    only === undefined && random.flipCoin(WEIGHT_CHANGE_SHARE)
       ? CHANGED_WEIGHT.draw({ ...context, leftMs: durationMs })
       : [];
   for (const fault of [weightChange ?? []].flat()) faults.push({ ...fault, at: 0 });
   for (const at of times.sort((a, b) => a - b)) {
-    const [source] = draws.sample(sources, 1);
+    const [source] = random.sample(sources, 1);
     const drawn = source?.draw({ ...context, leftMs: durationMs - at }) ?? [];
     for (const fault of [drawn].flat())
       faults.push({ ...withEndOnDataNodes(fault, durationMs - at), at: at + Number(fault['at'] ?? 0) });
   }
-  if (only === undefined && draws.flipCoin(OLDER_DISK_SHARE)) {
-    const at = draws.integer(0, Math.floor(MAX_START_SHARE * durationMs));
+  if (only === undefined && random.flipCoin(OLDER_DISK_SHARE)) {
+    const at = random.integer(0, Math.floor(MAX_START_SHARE * durationMs));
     for (const fault of [OLDER_DISK.draw({ ...context, leftMs: durationMs - at }) ?? []].flat())
       faults.push({ ...fault, at });
   }

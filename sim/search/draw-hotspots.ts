@@ -9,17 +9,17 @@ const HOTSPOT_TRIAL_SHARE = 0.15;
  * connections, or a tenant with its own clients.
  */
 export function withHotspotSettings(input: ScenarioInput, seed: number): ScenarioInput {
-  const draws = new RandomChoices(seed, 'keys');
-  if (!draws.flipCoin(HOTSPOT_TRIAL_SHARE)) return input;
+  const random = new RandomChoices(seed, 'keys');
+  if (!random.flipCoin(HOTSPOT_TRIAL_SHARE)) return input;
   const changes: readonly ((each: ScenarioInput) => ScenarioInput)[] = [
     withOrderedKeys,
     withSequentialKeys,
-    (each) => withTraffic(each, { salt: draws.integer(2, 4) }),
+    (each) => withTraffic(each, { salt: random.integer(2, 4) }),
     (each) => withSettings(each, 'metadata', { primaries: 'stay' }),
-    (each) => withSettings(each, 'client', { connectionMs: draws.logUniform(100, 60_000) }),
-    ...(draws.flipCoin() ? [withTenant] : []),
+    (each) => withSettings(each, 'client', { connectionMs: random.logUniform(100, 60_000) }),
+    ...(random.flipCoin() ? [withTenant] : []),
   ];
-  return draws.subset(changes).reduce((each, change) => change(each), input);
+  return random.subset(changes).reduce((each, change) => change(each), input);
 }
 
 function withOrderedKeys(input: ScenarioInput): ScenarioInput {

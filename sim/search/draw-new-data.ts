@@ -7,10 +7,10 @@ const NEW_DATA_TRIAL_SHARE = 0.1;
 
 /** Lets a policy place the new data of some trials. Half of them keep their rebalancer, which may move old data too. */
 export function withNewDataPolicy(input: ScenarioInput, seed: number): ScenarioInput {
-  const draws = new RandomChoices(seed, 'new-data');
-  if (!draws.flipCoin(NEW_DATA_TRIAL_SHARE) || input.cluster.keyLayout === 'ordered') return input;
+  const random = new RandomChoices(seed, 'new-data');
+  if (!random.flipCoin(NEW_DATA_TRIAL_SHARE) || input.cluster.keyLayout === 'ordered') return input;
   const { rebalancer: _drawn, ...cluster } = input.cluster;
-  return withSettings(draws.flipCoin() ? input : { ...input, cluster }, 'client', {
-    newData: draws.pick(NEW_DATA_NAMES),
+  return withSettings(random.flipCoin() ? input : { ...input, cluster }, 'client', {
+    newData: random.pick(NEW_DATA_NAMES),
   });
 }

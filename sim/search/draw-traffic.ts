@@ -18,34 +18,34 @@ type Weights = Partial<Record<ShapeName, number>>;
 
 /** A fifth of the trials write ranges, upload in parts, or both, with blocks so small that objects have several. */
 export function drawBlockWrites(seed: number): { mix: Weights; blockBytes: number } | undefined {
-  const draws = new RandomChoices(seed, 'parts');
-  if (!draws.flipCoin(0.2)) return undefined;
-  const mix = draws.pick([{ putRange: 4 }, { putMultipart: 2 }, { putRange: 3, putMultipart: 1 }]);
-  return { mix, blockBytes: draws.pick([16_384, 65_536]) };
+  const random = new RandomChoices(seed, 'parts');
+  if (!random.flipCoin(0.2)) return undefined;
+  const mix = random.pick([{ putRange: 4 }, { putMultipart: 2 }, { putRange: 3, putMultipart: 1 }]);
+  return { mix, blockBytes: random.pick([16_384, 65_536]) };
 }
 
 /** Draws light traffic on a few hot keys, with hundreds to thousands of requests. */
 export function drawTraffic(seed: number, durationMs: number, blockWrites: Weights = {}): ScenarioInput['traffic'] {
-  const draws = new RandomChoices(seed, 'traffic');
-  const requests = draws.logUniform(200, 3_000);
-  const extra = draws.subset(OPTIONAL_OPERATIONS);
+  const random = new RandomChoices(seed, 'traffic');
+  const requests = random.logUniform(200, 3_000);
+  const extra = random.subset(OPTIONAL_OPERATIONS);
   const mix: Weights = {
     ...blockWrites,
-    get: draws.integer(1, 6),
-    put: draws.integer(1, 6),
+    get: random.integer(1, 6),
+    put: random.integer(1, 6),
   };
-  for (const op of extra) mix[op] = draws.integer(1, 3);
+  for (const op of extra) mix[op] = random.integer(1, 3);
   return {
     rate: Math.max(1, Math.round((requests * 1_000) / durationMs)),
-    ...(draws.flipCoin(0.2) ? { arrivals: { kind: 'constant' as const } } : {}),
+    ...(random.flipCoin(0.2) ? { arrivals: { kind: 'constant' as const } } : {}),
     keys: {
-      count: draws.logUniform(1, MAX_KEYS),
-      popularity: draws.flipCoin() ? { kind: 'uniform' } : { kind: 'zipf', exponent: draws.pick([0.9, 1.3]) },
+      count: random.logUniform(1, MAX_KEYS),
+      popularity: random.flipCoin() ? { kind: 'uniform' } : { kind: 'zipf', exponent: random.pick([0.9, 1.3]) },
     },
-    sizes: draws.flipCoin()
-      ? { kind: 'fixed', bytes: draws.logUniform(1, 262_144) }
-      : { kind: 'lognormal', medianBytes: draws.logUniform(64, 65_536), sigma: 1.5, maxBytes: 262_144 },
+    sizes: random.flipCoin()
+      ? { kind: 'fixed', bytes: random.logUniform(1, 262_144) }
+      : { kind: 'lognormal', medianBytes: random.logUniform(64, 65_536), sigma: 1.5, maxBytes: 262_144 },
     mix,
-    clients: draws.integer(1, 16),
+    clients: random.integer(1, 16),
   };
 }

@@ -10,7 +10,7 @@ export type Mode = 'all' | 'safety';
 
 /** The trial that a fault is drawn for. */
 export interface DrawContext {
-  readonly draws: RandomChoices;
+  readonly random: RandomChoices;
   readonly cluster: Scenario['cluster'];
   readonly tolerance: Tolerance;
   /** Time from the start of the fault to the end of the trial. */
@@ -29,9 +29,9 @@ export interface FaultSource {
 }
 
 /** Draws a fault's duration, from 20 ms to most of the remaining trial. Undefined means that the fault never ends. */
-export function drawDurationOrForever({ draws, leftMs, mayBePermanent }: DrawContext): number | undefined {
-  if (mayBePermanent && draws.flipCoin(0.3)) return undefined;
-  return draws.logUniform(20, Math.max(20, Math.floor(leftMs * 0.8)));
+export function drawDurationOrForever({ random, leftMs, mayBePermanent }: DrawContext): number | undefined {
+  if (mayBePermanent && random.flipCoin(0.3)) return undefined;
+  return random.logUniform(20, Math.max(20, Math.floor(leftMs * 0.8)));
 }
 
 /** Draws the duration of a fault that must end by the end of the trial. */
@@ -44,7 +44,7 @@ export function timedFault(
   kind: string,
   target: (context: DrawContext) => string | readonly string[],
   duration: (context: DrawContext) => number | undefined,
-  parameters: (draws: RandomChoices) => Readonly<Record<string, unknown>> = () => ({}),
+  parameters: (random: RandomChoices) => Readonly<Record<string, unknown>> = () => ({}),
 ): FaultSource {
   return {
     kind,
@@ -52,25 +52,25 @@ export function timedFault(
       kind,
       target: target(context),
       duration: duration(context),
-      ...parameters(context.draws),
+      ...parameters(context.random),
     }),
   };
 }
 
 /** Draws a fault's target: a few nodes, a zone, all nodes of a role, or the metadata leader. */
 export function drawAnyTargets(context: DrawContext): string | string[] {
-  const { draws, cluster } = context;
+  const { random, cluster } = context;
   const all = serverNodes(context);
-  const [group] = draws.sample<() => string | string[]>(
+  const [group] = random.sample<() => string | string[]>(
     [
-      () => draws.sample(context.tolerance.dataNodes, draws.integer(1, 2)),
-      () => draws.sample(nodeIds('metadata', cluster.metadata.count), 1),
-      () => draws.sample(nodeIds('metadata', cluster.metadata.count), draws.integer(1, cluster.metadata.count)),
-      () => draws.sample(nodeIds('gateway', cluster.gateways.count), 1),
-      () => draws.sample(all, draws.integer(1, 3)),
+      () => random.sample(context.tolerance.dataNodes, random.integer(1, 2)),
+      () => random.sample(nodeIds('metadata', cluster.metadata.count), 1),
+      () => random.sample(nodeIds('metadata', cluster.metadata.count), random.integer(1, cluster.metadata.count)),
+      () => random.sample(nodeIds('gateway', cluster.gateways.count), 1),
+      () => random.sample(all, random.integer(1, 3)),
       // Nodes are assigned to zones round-robin, so the last zones may be empty.
-      () => `zone:${draws.sample(cluster.zones.slice(0, cluster.data.count), 1)[0] ?? ''}`,
-      () => draws.pick(['role:data', 'role:metadata', 'role:gateway']),
+      () => `zone:${random.sample(cluster.zones.slice(0, cluster.data.count), 1)[0] ?? ''}`,
+      () => random.pick(['role:data', 'role:metadata', 'role:gateway']),
       () => 'leader',
       () => 'leader',
     ],
@@ -81,11 +81,11 @@ export function drawAnyTargets(context: DrawContext): string | string[] {
 }
 
 export function drawNodesWithDisks(context: DrawContext): string | string[] {
-  const { draws, cluster } = context;
+  const { random, cluster } = context;
   const nodes = context.tolerance.dataNodes;
-  return draws.flipCoin(0.7) && nodes.length > 0
-    ? draws.sample(nodes, draws.integer(1, 3))
-    : draws.sample(nodeIds('metadata', cluster.metadata.count), draws.integer(1, cluster.metadata.count));
+  return random.flipCoin(0.7) && nodes.length > 0
+    ? random.sample(nodes, random.integer(1, 3))
+    : random.sample(nodeIds('metadata', cluster.metadata.count), random.integer(1, cluster.metadata.count));
 }
 
 /**
@@ -102,9 +102,9 @@ export function permanentFault(
   return {
     kind,
     draw: (context) => {
-      const { draws, tolerance } = context;
-      const isMember = draws.flipCoin(share);
-      const [target] = draws.sample(isMember ? tolerance.members : tolerance.dataNodes, 1);
+      const { random, tolerance } = context;
+      const isMember = random.flipCoin(share);
+      const [target] = random.sample(isMember ? tolerance.members : tolerance.dataNodes, 1);
       if (target === undefined || !tolerance[isMember ? ofMember : ofDataNode](target)) return undefined;
       return { kind, target, ...parameters(context) };
     },
@@ -113,10 +113,10 @@ export function permanentFault(
 
 /** Draws two disjoint groups of nodes, as the sides of a network partition. */
 export function drawPartitionSides(context: DrawContext): [string[], string[]] {
-  const { draws } = context;
-  const all = draws.sample([...serverNodes(context), ...clientNodes(context)], 1_000);
-  const here = draws.integer(1, Math.max(1, all.length - 1));
-  const there = draws.flipCoin() ? all.length : Math.min(all.length, here + draws.integer(1, 3));
+  const { random } = context;
+  const all = random.sample([...serverNodes(context), ...clientNodes(context)], 1_000);
+  const here = random.integer(1, Math.max(1, all.length - 1));
+  const there = random.flipCoin() ? all.length : Math.min(all.length, here + random.integer(1, 3));
   return [all.slice(0, here), all.slice(here, Math.max(here + 1, there))];
 }
 

@@ -9,43 +9,43 @@ export const OPERATIONS = sourcesOfKinds('add-nodes', 'drain', 'set-weight', 'pa
 /** Machines lose power, one after another or all of them, and come back. */
 export const POWER_CUT: FaultSource = {
   kind: 'crash',
-  draw: ({ draws, cluster, leftMs }) => {
-    const target: FaultInput[string] = draws.pick([
+  draw: ({ random, cluster, leftMs }) => {
+    const target: FaultInput[string] = random.pick([
       ['role:data'],
       ['role:metadata'],
       ['role:metadata', 'role:data'],
-      draws.sample(nodeIds('data', cluster.data.count), draws.integer(1, cluster.data.count)),
-      draws.sample(nodeIds('metadata', cluster.metadata.count), draws.integer(1, cluster.metadata.count)),
+      random.sample(nodeIds('data', cluster.data.count), random.integer(1, cluster.data.count)),
+      random.sample(nodeIds('metadata', cluster.metadata.count), random.integer(1, cluster.metadata.count)),
     ]);
-    return { kind: 'crash', target, duration: draws.logUniform(20, Math.max(20, leftMs >> 1)), mode: 'machine' };
+    return { kind: 'crash', target, duration: random.logUniform(20, Math.max(20, leftMs >> 1)), mode: 'machine' };
   },
 };
 
 /** All metadata nodes lose power for a moment. */
 export const FLICKERING_POWER: FaultSource = {
   kind: 'crash',
-  draw: ({ draws }) => ({ kind: 'crash', target: 'role:metadata', duration: draws.integer(5, 20), mode: 'machine' }),
+  draw: ({ random }) => ({ kind: 'crash', target: 'role:metadata', duration: random.integer(5, 20), mode: 'machine' }),
 };
 
 /** Data nodes restart and recover from their disks. */
 export const RESTARTED_NODES: FaultSource = {
   kind: 'crash',
-  draw: ({ draws, cluster }) => {
-    const target = draws.sample(nodeIds('data', cluster.data.count), draws.integer(1, 2));
-    return { kind: 'crash', target, duration: draws.logUniform(20, 500), mode: draws.pick(['process', 'machine']) };
+  draw: ({ random, cluster }) => {
+    const target = random.sample(nodeIds('data', cluster.data.count), random.integer(1, 2));
+    return { kind: 'crash', target, duration: random.logUniform(20, 500), mode: random.pick(['process', 'machine']) };
   },
 };
 
 /** All data nodes but one are unreachable, and then that one loses its disk, with every block that only it had. */
 export const LOST_SOLE_REPLICA: FaultSource = {
   kind: 'wipe-disk',
-  draw: ({ draws, cluster, tolerance }) => {
-    const [alone, ...others] = draws.sample(nodeIds('data', cluster.data.count), cluster.data.count);
+  draw: ({ random, cluster, tolerance }) => {
+    const [alone, ...others] = random.sample(nodeIds('data', cluster.data.count), cluster.data.count);
     if (alone === undefined || !tolerance.tryDestroyDisk(alone)) return undefined;
-    const awayMs = draws.logUniform(500, 3_000);
+    const awayMs = random.logUniform(500, 3_000);
     return [
-      { kind: draws.pick(['isolate', 'crash']), target: others, duration: awayMs },
-      { kind: 'wipe-disk', target: alone, duration: draws.logUniform(20, 500), at: draws.integer(0, awayMs) },
+      { kind: random.pick(['isolate', 'crash']), target: others, duration: awayMs },
+      { kind: 'wipe-disk', target: alone, duration: random.logUniform(20, 500), at: random.integer(0, awayMs) },
     ];
   },
 };
@@ -53,29 +53,29 @@ export const LOST_SOLE_REPLICA: FaultSource = {
 /** A data node comes back with an empty disk, before metadata has replaced it. */
 export const LOST_DISK: FaultSource = {
   kind: 'wipe-disk',
-  draw: ({ draws, tolerance }) => {
-    const [victim] = draws.sample(tolerance.dataNodes, 1);
+  draw: ({ random, tolerance }) => {
+    const [victim] = random.sample(tolerance.dataNodes, 1);
     if (victim === undefined || !tolerance.tryDestroyDisk(victim)) return undefined;
-    return { kind: 'wipe-disk', target: victim, duration: draws.logUniform(20, 500) };
+    return { kind: 'wipe-disk', target: victim, duration: random.logUniform(20, 500) };
   },
 };
 
 /** Syncs of all data nodes fail for a while. */
 export const FAILING_SYNCS: FaultSource = {
   kind: 'sync-failure',
-  draw: ({ draws }) => ({ kind: 'sync-failure', target: 'role:data', duration: draws.logUniform(100, 4_000) }),
+  draw: ({ random }) => ({ kind: 'sync-failure', target: 'role:data', duration: random.logUniform(100, 4_000) }),
 };
 
 /** Disks are full, and meanwhile their syncs or writes fail too. */
 export const FULL_AND_FAILING: FaultSource = {
   kind: 'full-disk',
-  draw: ({ draws }) => {
-    const target = draws.pick(['role:metadata', 'role:data']);
-    const fullMs = draws.logUniform(200, 1_000);
-    const error = draws.flipCoin() ? { kind: 'sync-failure' } : { kind: 'write-errors', rate: 0.5 };
+  draw: ({ random }) => {
+    const target = random.pick(['role:metadata', 'role:data']);
+    const fullMs = random.logUniform(200, 1_000);
+    const error = random.flipCoin() ? { kind: 'sync-failure' } : { kind: 'write-errors', rate: 0.5 };
     return [
-      { kind: 'full-disk', target, duration: fullMs, freeBytes: draws.pick([0, 500, 20_000]) },
-      { ...error, target, duration: draws.logUniform(20, 200), at: draws.integer(0, fullMs) },
+      { kind: 'full-disk', target, duration: fullMs, freeBytes: random.pick([0, 500, 20_000]) },
+      { ...error, target, duration: random.logUniform(20, 200), at: random.integer(0, fullMs) },
     ];
   },
 };
@@ -83,25 +83,25 @@ export const FULL_AND_FAILING: FaultSource = {
 /** Members of the metadata group restart, some or all at once. */
 export const RESTARTED_MEMBERS: FaultSource = {
   kind: 'crash',
-  draw: ({ draws }) => {
-    const target = draws.pick(['leader', 'leader', 'role:metadata']);
-    return { kind: 'crash', target, duration: draws.logUniform(20, 800), mode: draws.pick(['process', 'machine']) };
+  draw: ({ random }) => {
+    const target = random.pick(['leader', 'leader', 'role:metadata']);
+    return { kind: 'crash', target, duration: random.logUniform(20, 800), mode: random.pick(['process', 'machine']) };
   },
 };
 
 /** Metadata members, most often the leader, crash, pause or are cut off. */
 export const DISRUPTED_MEMBERS: FaultSource = {
   kind: 'pause',
-  draw: ({ draws, cluster, leftMs }) => {
-    const members = draws.sample(nodeIds('metadata', cluster.metadata.count), cluster.metadata.count);
-    const target: FaultInput[string] = draws.flipCoin(0.6)
+  draw: ({ random, cluster, leftMs }) => {
+    const members = random.sample(nodeIds('metadata', cluster.metadata.count), cluster.metadata.count);
+    const target: FaultInput[string] = random.flipCoin(0.6)
       ? 'leader'
-      : draws.sample(members, draws.integer(1, members.length - 1));
-    const duration = draws.logUniform(300, Math.max(300, leftMs >> 1));
-    const kind = draws.pick(['pause', 'isolate', 'crash', 'packet-loss', 'partition', 'partition']);
+      : random.sample(members, random.integer(1, members.length - 1));
+    const duration = random.logUniform(300, Math.max(300, leftMs >> 1));
+    const kind = random.pick(['pause', 'isolate', 'crash', 'packet-loss', 'partition', 'partition']);
     // Clients still reach both sides, so a deposed leader that has not noticed goes on answering.
     if (kind === 'partition') return { kind, target: members.slice(0, 1), other: members.slice(1), duration };
-    if (kind === 'crash') return { kind, target, duration, mode: draws.pick(['process', 'machine']) };
+    if (kind === 'crash') return { kind, target, duration, mode: random.pick(['process', 'machine']) };
     return kind === 'packet-loss' ? { kind, target, duration, rate: 0.5 } : { kind, target, duration };
   },
 };
@@ -109,43 +109,43 @@ export const DISRUPTED_MEMBERS: FaultSource = {
 /** A disk sync of the metadata leader takes seconds, so it learns late that it was deposed. */
 export const HUNG_LEADER: FaultSource = {
   kind: 'slow-disk',
-  draw: ({ draws }) => ({
+  draw: ({ random }) => ({
     kind: 'slow-disk',
     target: 'leader',
-    factor: draws.integer(20_000, 40_000),
-    duration: draws.integer(4_000, 7_000),
+    factor: random.integer(20_000, 40_000),
+    duration: random.integer(4_000, 7_000),
   }),
 };
 
 /** Data nodes or gateways are cut off from metadata alone. */
 export const CUT_OFF: FaultSource = {
   kind: 'partition',
-  draw: ({ draws, cluster, leftMs }) => {
-    const target = draws.flipCoin()
-      ? draws.sample(nodeIds('data', cluster.data.count), draws.integer(1, 2))
-      : draws.sample(nodeIds('gateway', cluster.gateways.count), draws.integer(1, 2));
+  draw: ({ random, cluster, leftMs }) => {
+    const target = random.flipCoin()
+      ? random.sample(nodeIds('data', cluster.data.count), random.integer(1, 2))
+      : random.sample(nodeIds('gateway', cluster.gateways.count), random.integer(1, 2));
     const other = nodeIds('metadata', cluster.metadata.count);
-    return { kind: 'partition', target, other, duration: draws.logUniform(1_000, Math.max(1_000, leftMs)) };
+    return { kind: 'partition', target, other, duration: random.logUniform(1_000, Math.max(1_000, leftMs)) };
   },
 };
 
 /** Bit rot corrupts nearly every block on one disk. */
 export const ROTTEN_DISK: FaultSource = {
   kind: 'bit-rot',
-  draw: ({ draws, tolerance }) => {
-    const [victim] = draws.sample(tolerance.dataNodes, 1);
+  draw: ({ random, tolerance }) => {
+    const [victim] = random.sample(tolerance.dataNodes, 1);
     if (victim === undefined || !tolerance.tryCorruptDisk(victim)) return undefined;
-    return { kind: 'bit-rot', target: victim, flips: draws.logUniform(200, 2_000) };
+    return { kind: 'bit-rot', target: victim, flips: random.logUniform(200, 2_000) };
   },
 };
 
 /** One metadata node after another comes back with an empty disk: at most a minority in all, so nothing may be lost. */
 export const LOST_MEMBER: FaultSource = {
   kind: 'wipe-disk',
-  draw: ({ draws, tolerance, leftMs }) => {
-    const [victim] = draws.sample(tolerance.members, 1);
+  draw: ({ random, tolerance, leftMs }) => {
+    const [victim] = random.sample(tolerance.members, 1);
     if (victim === undefined || !tolerance.tryLoseLog()) return undefined;
-    return { kind: 'wipe-disk', target: victim, duration: draws.logUniform(20, Math.max(20, leftMs >> 2)) };
+    return { kind: 'wipe-disk', target: victim, duration: random.logUniform(20, Math.max(20, leftMs >> 2)) };
   },
 };
 

@@ -37,10 +37,10 @@ const REPEATED_SHARE = 0.05;
 /** Draws the cluster, traffic and faults of a trial. The same seed and focus always give the same trial. */
 export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
   const { faults: sources, mode: only, shape, script } = focus === undefined ? {} : FOCI[focus];
-  const draws = new RandomChoices(seed, 'trial');
-  const drawnMode: Mode = draws.flipCoin(SAFETY_SHARE) ? 'safety' : 'all';
+  const random = new RandomChoices(seed, 'trial');
+  const drawnMode: Mode = random.flipCoin(SAFETY_SHARE) ? 'safety' : 'all';
   const mode = only ?? drawnMode;
-  const duration = draws.pick([8_000, 15_000, 25_000]);
+  const duration = random.pick([8_000, 15_000, 25_000]);
   const blockWrites = focus === undefined ? drawBlockWrites(seed) : undefined;
   const drawn: ScenarioInput = {
     name: focus === undefined ? `fuzz-${seed}` : `fuzz-${focus}-${seed}`,
@@ -55,7 +55,7 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
     variants: { [mode]: {} },
     seeds: 1,
     convergeWithin: 120_000,
-    ...(draws.flipCoin(REPEATED_SHARE) ? { checks: { determinism: true } } : {}),
+    ...(random.flipCoin(REPEATED_SHARE) ? { checks: { determinism: true } } : {}),
   };
   const shaped =
     shape?.(drawn, seed) ?? (blockWrites === undefined ? drawn : withBlockSize(blockWrites.blockBytes, drawn));

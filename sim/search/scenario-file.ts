@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { stringify } from 'yaml';
-import { FOUND, placeOf } from '../experiment/scenario/file/find.ts';
-import { writeOwn } from '../files.ts';
+import { displayPath, FUZZ_FINDINGS_DIR } from '../experiment/scenario/file/find.ts';
+import { writeGeneratedFile } from '../files.ts';
 import { commandLine } from '../installation.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import type { Failure } from './judge.ts';
@@ -13,8 +13,8 @@ export function scenarioText({ input }: FuzzTrial, comment: readonly string[]): 
 
 /** The command that replays a saved trial. A file in the search's default folder is referred to by its name alone. */
 export function replayCommand(root: string, file: string, { seed, input }: FuzzTrial): string {
-  const isFound = file === resolve(root, FOUND, `${input.name}.yaml`);
-  return `${commandLine('run', 'scenario')} ${isFound ? input.name : placeOf(root, file)} --seeds ${seed},`;
+  const isFound = file === resolve(root, FUZZ_FINDINGS_DIR, `${input.name}.yaml`);
+  return `${commandLine('run', 'scenario')} ${isFound ? input.name : displayPath(root, file)} --seeds ${seed},`;
 }
 
 /**
@@ -30,6 +30,10 @@ export async function writeScenario(
 ): Promise<string> {
   const file = join(outDir, `${trial.input.name}.yaml`);
   const why = failures.map(({ check, detail }) => `${check}: ${detail.replaceAll('\n', ' ')}`);
-  await writeOwn(file, 'scenario of a search', scenarioText(trial, [...why, replayCommand(root, file, trial)]));
+  await writeGeneratedFile(
+    file,
+    'scenario of a search',
+    scenarioText(trial, [...why, replayCommand(root, file, trial)]),
+  );
   return file;
 }

@@ -1,5 +1,5 @@
-import type { BatchSubject } from '../experiment/runner/batch-plan.ts';
-import { isAt, parseOverride } from '../experiment/scenario/file/override.ts';
+import type { BatchScenario } from '../experiment/runner/batch-plan.ts';
+import { isAtOrBelow, parseOverride } from '../experiment/scenario/file/override.ts';
 import { settingText } from '../experiment/scenario/file/set-path.ts';
 import { loadScenario } from '../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../experiment/scenario/loaded-scenario.ts';
@@ -31,7 +31,7 @@ export function writtenName({ sweep }: LoadedScenario, variant: string): string 
 
 /** Whether a path is one of these, or lies above or below one. */
 export function overlaps(path: string, others: readonly string[]): boolean {
-  return others.some((other) => isAt({ path }, other) || isAt({ path: other }, path));
+  return others.some((other) => isAtOrBelow({ path }, other) || isAtOrBelow({ path: other }, path));
 }
 
 /**
@@ -39,7 +39,7 @@ export function overlaps(path: string, others: readonly string[]): boolean {
  *
  * @throws UserError if they make the scenario invalid
  */
-export async function withSetArguments(subject: BatchSubject, set: readonly string[]): Promise<BatchSubject> {
+export async function withSetArguments(subject: BatchScenario, set: readonly string[]): Promise<BatchScenario> {
   const { root, reference, loaded } = subject;
   return { ...subject, loaded: await loadScenario(root, reference, [...loaded.overrides, ...set.map(parseOverride)]) };
 }

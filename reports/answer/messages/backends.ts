@@ -11,7 +11,7 @@ import {
   formatSome,
   shorten,
 } from '../format.ts';
-import { firstThatFits } from '../headline.ts';
+import { firstFittingHeadline } from '../headline.ts';
 import { line } from '../lines.ts';
 import type { Messages } from './messages.ts';
 
@@ -99,7 +99,7 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
 /** The headline for a problem found in a proxy's log. */
 export function describeDiagnosis(facts: SignFacts): string {
   const { headlines, found } = describeSign(facts);
-  return firstThatFits(...headlines, found);
+  return firstFittingHeadline(...headlines, found);
 }
 
 interface SignText {

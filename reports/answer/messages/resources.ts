@@ -41,7 +41,7 @@ export function nameOwners({ names, owners, nodes, ...pool }: OwnedResources): s
 }
 
 /** Names resources as a sentence's subject, with its verb: `the links of both gateways are`. */
-export function resourcesAre(owned: OwnedResources): string {
+export function formatResourcesAsSubject(owned: OwnedResources): string {
   const count = owned.names.length;
   return `the ${nameResource(owned.resource, count)} of ${nameOwners(owned)} ${count === 1 ? 'is' : 'are'}`;
 }

@@ -1,6 +1,6 @@
 import { settingOf } from '../../../sim/notices/resources.ts';
 import type { Exposure, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
-import { percent, settingWord } from '../../../sim/units.ts';
+import { formatSettingValue, percent } from '../../../sim/units.ts';
 import { formatList, formatNumber } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeDefaultsOf, namePool } from './resources.ts';
@@ -64,7 +64,7 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `set cluster.data.standby, and add ${firstStandby} or later`,
   'many-requests': ({ requests, shorterMs, canRunLong }) =>
     `a trial plays about ${formatNumber(requests / 1e6)} million requests, which takes long to compute; ` +
-    `shorten it with --set duration=${settingWord(shorterMs, 'time')} and keep any faults within that time` +
+    `shorten it with --set duration=${formatSettingValue(shorterMs, 'time')} and keep any faults within that time` +
     (canRunLong ? ', or set cluster.stored, which moves your data for hours and samples the requests' : ''),
   'few-partitions': ({ nodes, partitions, replicas, enough }) =>
     `${nodes} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: ` +

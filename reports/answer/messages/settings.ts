@@ -1,4 +1,4 @@
-import { suggestion } from '../../../sim/names.ts';
+import { formatSuggestion } from '../../../sim/names.ts';
 import type { SettingFacts, SettingNeed } from '../../../sim/notices/settings.ts';
 import { formatExactMs } from '../../../sim/units.ts';
 import { formatBytes, formatSome } from '../format.ts';
@@ -36,7 +36,7 @@ export const SETTING_MESSAGES: Messages<SettingFacts> = {
   'setting-cannot-act': ({ setting, need }) => `${setting} ${UNMET[need]}`,
   'unknown-cost': ({ kind, nearest, kinds }) =>
     `these nodes get no message of the kind ${kind}, so its cost is ignored; ` +
-    `the kinds of request are ${kinds.join(', ')}${suggestion(nearest ?? undefined, ';')}`,
+    `the kinds of request are ${kinds.join(', ')}${formatSuggestion(nearest ?? undefined, ';')}`,
   'timers-follow': ({ timers, variant }) => {
     const values = timers.map(({ name, ms }) => `${name} ${formatExactMs(ms)}`).join(', ');
     if (variant === null) return `unwritten timers follow the written ones: ${values}`;

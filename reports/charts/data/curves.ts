@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
 import { isAbout, isMedian, type RunRecord, scopeOf, splitFigure } from '../../../sim/record/schema.ts';
-import { harmedRequests, lostFigureOf } from '../../compare/answer.ts';
+import { availabilityFigureOf, harmedRequests } from '../../compare/answer.ts';
 import { binsFor, MAX_TIME_BINS } from './bins.ts';
 import { latencySeries, lostSeries } from './latency-series.ts';
 
@@ -21,16 +21,16 @@ const MEASURES = {
   imbalance: 'requests of the busiest data node over the mean',
 };
 
-export function causeSubject(figure: string, limitMs: number | null, isBySending: boolean): CurveSubject {
+export function curveSubjectForCause(figure: string, limitMs: number | null, isBySending: boolean): CurveSubject {
   return { figure, measure: limitMs === null ? 'lost' : 'latency', isBySending };
 }
 
 /** Chooses the metric to plot for a missed objective. The run without the remedy decides for both curves. */
-export function remedySubject(untreated: RunRecord, figure: string, isBySending: boolean): CurveSubject {
+export function curveSubjectForRemedy(untreated: RunRecord, figure: string, isBySending: boolean): CurveSubject {
   const showing = (measure: CurveMetric) => ({ figure, measure, isBySending });
   if (isAbout(figure, 'losses', 'goodput') || splitFigure(figure).name === 'outageMs') {
     // An outage that only delayed requests is plotted as latency, except in older results, which stored lost requests.
-    return showing(isBySending && harmedRequests(untreated, lostFigureOf(figure)) === 0 ? 'latency' : 'lost');
+    return showing(isBySending && harmedRequests(untreated, availabilityFigureOf(figure)) === 0 ? 'latency' : 'lost');
   }
   if (isAbout(figure, 'redundancy', 'durability')) return showing('under-replicated');
   if (isAbout(figure, 'moves')) return showing('copied');

@@ -6,7 +6,7 @@ import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { chanceOfNeverFailing } from '../statistics/fitness.ts';
 import { buildScorecard } from '../statistics/scorecard.ts';
 import { decide } from './decide.ts';
-import { variantsFastByFailing } from './flattered.ts';
+import { variantsFastByFailing } from './misleading-values.ts';
 import { evennessNotices } from './random-imbalance.ts';
 
 const answer = (...made: Parameters<typeof comparing>) => {

@@ -1,7 +1,7 @@
 import type { HarmGap } from '../statistics/harm/gaps.ts';
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { behindInHarm, behindInLaterFigures, comesBeforeHarm, harmGapsAmongTied, isStepOfHarm } from './by-harm.ts';
-import { gapsUnderStress, variantsFastByFailing, variantsSentMore } from './flattered.ts';
+import { gapsUnderStress, variantsFastByFailing, variantsSentMore } from './misleading-values.ts';
 import { variantsMovingTooLittle, wastefulMoves } from './movement.ts';
 import { asksForBaselineRank } from './ranking.ts';
 import { leadersInFigure } from './ties.ts';

@@ -1,6 +1,6 @@
 import { isLatency } from '../../../sim/record/schema.ts';
 import { capitalised, formatList, formatValue, inSentence } from '../../answer/format.ts';
-import { defineTimeLost } from '../statistics/harm/limit-words.ts';
+import { defineTimeLost } from '../statistics/harm/limit-text.ts';
 import type { TimeLostWindow } from '../statistics/harm/time-lost.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import type { Scorecard, ScorecardRow } from '../statistics/scorecard.ts';

@@ -1,4 +1,4 @@
-import { type CheckResult, canKeepMaximum, type Figure, type RunRecord } from '../../../sim/record/schema.ts';
+import { type CheckResult, canProveMaximum, type Figure, type RunRecord } from '../../../sim/record/schema.ts';
 import { formatLimits, formatList, formatValue, inSentence, shorten } from '../../answer/format.ts';
 import { comparableValueReader } from './evenness.ts';
 import type { Trials } from './trials.ts';
@@ -116,7 +116,7 @@ function isWithinLimits(
 ): boolean {
   const { value } = figure;
   if (value === null || value < min || value > max) return false;
-  return canKeepMaximum(name, figure) || max === Number.POSITIVE_INFINITY;
+  return canProveMaximum(name, figure) || max === Number.POSITIVE_INFINITY;
 }
 
 /** An expectation or prediction of the scenario, and how often it came true. */

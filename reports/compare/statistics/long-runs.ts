@@ -29,12 +29,12 @@ export function usesSubstitutePlacement({ assumed: { listing } }: LongRunRecord)
 }
 
 /** Whether the run's fills are those that the user's disks would have, and not just an estimate of their range. */
-export function hasOwnFills(run: LongRunRecord): boolean {
+export function hasExactFills(run: LongRunRecord): boolean {
   return run.endState !== undefined || !usesSubstitutePlacement(run) || run.bounds.length === 0;
 }
 
 /** Whether the disks' fills mean anything. They do not if the run only assumed ample room. */
-export function hasFills({ endState, assumed }: LongRunRecord): boolean {
+export function hasMeaningfulFills({ endState, assumed }: LongRunRecord): boolean {
   return endState !== undefined || !assumed.listing?.isRoomAssumed;
 }
 

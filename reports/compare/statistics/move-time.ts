@@ -1,13 +1,19 @@
 import { mean, sum } from 'simple-statistics';
 import { groupBy } from '../../../sim/collections.ts';
-import { type CopyLimit, type RunRecord, type TimeParts, WAITS, type Wait } from '../../../sim/record/schema.ts';
+import {
+  type CopyLimit,
+  type MoveTimeBreakdown,
+  type RunRecord,
+  WAIT_REASONS,
+  type WaitReason,
+} from '../../../sim/record/schema.ts';
 import { bytesMovedInTraffic } from './rebalancing.ts';
 
 export const MOVE_PHASES = ['detecting', 'waiting', 'copying'] as const;
 
 export interface TimePart {
   readonly phase: (typeof MOVE_PHASES)[number];
-  readonly by: Wait | CopyLimit;
+  readonly by: WaitReason | CopyLimit;
   readonly ms: number;
 }
 
@@ -35,7 +41,7 @@ export function meanMoveTime(runs: readonly RunRecord[]): MeanMoveTime | undefin
 }
 
 /** Averages each part of the move time over the seeds, and sorts the longest part first. */
-export function meanParts(times: readonly TimeParts[], seeds = times.length): TimePart[] {
+export function meanParts(times: readonly MoveTimeBreakdown[], seeds = times.length): TimePart[] {
   const all = times.flatMap(({ waiting, copying }) => [...waiting, ...copying]);
   return Array.from(
     groupBy(all, ({ by }) => by),
@@ -56,7 +62,7 @@ function exceedsTimeToBalance({ moveTime, figures }: RunRecord): boolean {
  * The mean bytes that had moved when the end of the traffic cut the time to balance short. Null if "Data moved" counts
  * no later bytes, and so fits that time.
  */
-export function meanBytesAtCut(runs: readonly RunRecord[]): number | null {
+export function meanBytesAtTrafficEnd(runs: readonly RunRecord[]): number | null {
   const isCut = runs.some(
     ({ figures, ledger, longRun }) =>
       longRun === undefined &&
@@ -77,5 +83,5 @@ export function totalMs(parts: readonly Pick<TimePart, 'ms'>[]): number {
 
 function phaseOf(by: TimePart['by']): TimePart['phase'] {
   if (by === 'downAfterMs') return 'detecting';
-  return WAITS.some((wait) => wait === by) ? 'waiting' : 'copying';
+  return WAIT_REASONS.some((wait) => wait === by) ? 'waiting' : 'copying';
 }

@@ -2,7 +2,7 @@ import { definitionOf, figureOfLoad, type RunRecord, splitFigure } from '../../.
 import { isLarge } from './harm/gaps.ts';
 
 /** The name of the availability figure for the same load as the given figure. */
-export function lostFigureOf(figure: string): string {
+export function availabilityFigureOf(figure: string): string {
   return figureOfLoad(splitFigure(figure).load, 'availability');
 }
 
@@ -13,8 +13,8 @@ export function isLossFigure(figure: string): boolean {
 
 /** Whether an objective says how many requests of this figure's load may be lost. */
 export function hasLossObjective(figure: string, objectives: readonly { readonly figure: string }[]): boolean {
-  const covering = [lostFigureOf(figure), 'availability'];
-  return objectives.some((each) => isLossFigure(each.figure) && covering.includes(lostFigureOf(each.figure)));
+  const covering = [availabilityFigureOf(figure), 'availability'];
+  return objectives.some((each) => isLossFigure(each.figure) && covering.includes(availabilityFigureOf(each.figure)));
 }
 
 /**
@@ -28,7 +28,7 @@ export function meetsLatencyByLosingRequests(record: RunRecord, rivals: readonly
     const { quantile } = definitionOf(figure);
     if (quantile === undefined || hasLossObjective(figure, slo)) return false;
     const leftOut = 1 - quantile;
-    const answered = (run: RunRecord) => read(run, lostFigureOf(figure));
+    const answered = (run: RunRecord) => read(run, availabilityFigureOf(figure));
     const answering = rivals.filter(
       (rival) => answered(rival) - answered(record) > leftOut || answersLate(rival, record, figure),
     );
@@ -42,7 +42,7 @@ export function meetsLatencyByLosingRequests(record: RunRecord, rivals: readonly
 function answersLate(rival: RunRecord, record: RunRecord, latency: string): boolean {
   const count = ({ harmed }: RunRecord, figure: string) =>
     harmed?.find((each) => each.figure === figure)?.requests ?? 0;
-  const lost = (run: RunRecord) => count(run, lostFigureOf(latency));
+  const lost = (run: RunRecord) => count(run, availabilityFigureOf(latency));
   const spared = count(rival, latency) - count(record, latency);
   return isLarge('lost', lost(rival), lost(record)) && !isLarge('harmed', lost(record) - lost(rival), spared);
 }

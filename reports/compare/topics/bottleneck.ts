@@ -1,9 +1,9 @@
 import { isDataHardware } from '../../../sim/notices/resources.ts';
-import { type HotspotCause, isAbout, MIN_HARMFUL_BUSY, type RunRecord } from '../../../sim/record/schema.ts';
+import { type HotspotCause, isAbout, QUEUEING_UTILISATION, type RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings, nameTrial, type TrialLabel } from '../../answer/findings.ts';
 import { formatPercent } from '../../answer/format.ts';
 import { describeCause, formatSpan } from '../../answer/messages/hotspot.ts';
-import { resourcesAre } from '../../answer/messages/resources.ts';
+import { formatResourcesAsSubject } from '../../answer/messages/resources.ts';
 import type { Symptom } from './causes/harm.ts';
 import { chooseHarms } from './causes/topic.ts';
 import { type Bottleneck, findBottlenecks, isLasting, type RunBottlenecks } from './hotspot/bottlenecks.ts';
@@ -27,7 +27,7 @@ const finding = defineFindings({
       const parts = bottlenecks.slice(0, MAX_IN_LINE).map((each) => {
         const when = hasTimes ? ` ${formatSpan(each.span)}` : '';
         const why = each.cause === null ? '' : `, mostly with ${describeCause(each.cause)}`;
-        return `${resourcesAre(each)} ${formatPercent(each.busyShare)} busy${when}${why}`;
+        return `${formatResourcesAsSubject(each)} ${formatPercent(each.busyShare)} busy${when}${why}`;
       });
       return [parts.join('; '), nameTrial(trial)];
     },
@@ -96,7 +96,7 @@ function causeOf({ role, nodes, names }: Bottleneck, record: RunRecord): Hotspot
   if (role !== 'data') return null;
   const group = groupHotspots(record).find(({ episodes, busyShare }) => {
     const hot = nodes.filter((node) => episodes.some(({ id }) => id === node));
-    return 2 * hot.length >= names.length && (busyShare ?? 0) >= MIN_HARMFUL_BUSY;
+    return 2 * hot.length >= names.length && (busyShare ?? 0) >= QUEUEING_UTILISATION;
   });
   return group?.cause !== undefined && isCausedByRequests(group.cause) ? group.cause : null;
 }

@@ -2,7 +2,7 @@ import { sum } from 'simple-statistics';
 import { groupBy } from '../../../sim/collections.ts';
 import { type Notice, notice, type Severity } from '../../../sim/notices/notice.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
-import { momentWord } from '../../../sim/units.ts';
+import { formatCallTime } from '../../../sim/units.ts';
 
 /** The refused moves of a variant, on the seed with the most. */
 export interface RefusalFinding {
@@ -33,5 +33,5 @@ export function refusalNotice(
 
 /** The command that shows the first plan which broke the commonest rule. */
 export function refusalCommand({ record, commonest }: RefusalFinding): string {
-  return `${record.command} --at ${momentWord(commonest.firstAtMs)} --algorithm rebalancer`;
+  return `${record.command} --at ${formatCallTime(commonest.firstAtMs)} --algorithm rebalancer`;
 }

@@ -1,4 +1,4 @@
-import { momentWord } from '../../../sim/units.ts';
+import { formatCallTime } from '../../../sim/units.ts';
 import { firstDifference, type LoggedEvent } from './divergence.ts';
 
 /** The first point at which two revisions behave differently, with a short description for each revision. */
@@ -63,7 +63,7 @@ function formatEventRow(logged: LoggedEvent | undefined, other: LoggedEvent | un
   );
   const differing = isAlike ? differingField(event, other.event, []) : undefined;
   const what = (differing ? [...fields.slice(0, 1), differing] : fields).join(', ');
-  const row = `${atMs < 0 ? '−' : ''}${momentWord(Math.abs(atMs), ' ')}, ${node} ${event.kind}${what && `: ${what}`}`;
+  const row = `${atMs < 0 ? '−' : ''}${formatCallTime(Math.abs(atMs), ' ')}, ${node} ${event.kind}${what && `: ${what}`}`;
   return row.length > MAX_ROW_LENGTH ? `${row.slice(0, MAX_ROW_LENGTH - 1)}…` : row;
 }
 

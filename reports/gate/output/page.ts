@@ -1,6 +1,6 @@
 import { meanOf } from '../../../sim/collections.ts';
 import { capitalised, counted, formatValue, inSentence, shorten, withWholeQuantities } from '../../answer/format.ts';
-import { firstThatFits } from '../../answer/headline.ts';
+import { firstFittingHeadline } from '../../answer/headline.ts';
 import type { Study, StudyPicture } from '../../answer/study.ts';
 import { trendSpec } from '../../charts/trend.ts';
 import { scriptedPage } from '../../page/document/scripted-page.ts';
@@ -68,7 +68,7 @@ export async function failurePage(result: GateReport, sides: Sides, reportFile: 
     ...result.notes.map((text) => html`<p>${text}</p>`),
   ];
   const checks = new Set(result.violated.filter(isOwn).map(({ id }) => id)).size;
-  const headline = firstThatFits(first, ...shorterHeadlines(checks, judged.slice(0, regressed.length)));
+  const headline = firstFittingHeadline(first, ...shorterHeadlines(checks, judged.slice(0, regressed.length)));
   // Steps are counted on one seed, outside the records.
   const drawn = countsFirst(regressed).filter(({ variant, figure }) => sides.now.variants[variant]?.figures[figure]);
   const [worst] = drawn;
@@ -112,7 +112,7 @@ export function traitsPage(
     return [flawList(`The worst changes of ${algorithm}`, flaws), traitMatrix('All traits', rows, own[0]?.trait)];
   });
   const all = `${counted(lost.length, 'trait')} regressed`;
-  const headline = firstThatFits(`${all}${lost.length > 1 ? ', most of all' : ':'} "${lost[0]?.trait}"`, all);
+  const headline = firstFittingHeadline(`${all}${lost.length > 1 ? ', most of all' : ':'} "${lost[0]?.trait}"`, all);
   const advice = [...weighChanges(result), ...adviceOnTraits(result)].map(capitalised);
   const body = html`<p class="answer">${headline}</p><p class="lede">${advice.join('. ')}.</p>${sections.flat()}
 <section><h2>What regressed</h2><ul>${lost.map((row) => html`<li>${describeTrait(row)}</li>`)}</ul></section>`;

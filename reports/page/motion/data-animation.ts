@@ -6,7 +6,7 @@ import {
 } from '../../../sim/record/schema.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
 import { naturalOrder, zoneName } from '../../charts/data/names.ts';
-import { hasFills, hasOwnFills } from '../../compare/statistics/long-runs.ts';
+import { hasExactFills, hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
 import type { Clip } from './clip.ts';
 import { longClipOf } from './long-clip.ts';
 import { ownershipAtTheEnd, ownershipByDiskUsage } from './older-ownership.ts';
@@ -44,7 +44,7 @@ export function dataAnimationOf(record: PartialRecord, window: Clip, limits: { f
     ),
   );
   const byFrame = (values: readonly number[], unit = 1) => roundSeries(samples.map((i) => (values[i] ?? 0) / unit));
-  const hasCapacities = longRun !== undefined && hasFills(longRun);
+  const hasCapacities = longRun !== undefined && hasMeaningfulFills(longRun);
   // An older long run without disk capacities has no meaningful fill levels, so none of its nodes are drawn.
   const drawn = longRun && !hasCapacities && !recorded ? [] : placeNodes(ownership, record);
   return {
@@ -56,7 +56,7 @@ export function dataAnimationOf(record: PartialRecord, window: Clip, limits: { f
     fillLimit: longRun && hasCapacities ? diskFillLimit(longRun) : null,
     hasEndState: longRun?.endState !== undefined,
     /** Whether the fills are only an example, because the user's real placement would pick other disks. */
-    isExample: longRun !== undefined && !hasOwnFills(longRun),
+    isExample: longRun !== undefined && !hasExactFills(longRun),
     isStandIn: record.standIn !== undefined,
     nodes: drawn.map(({ owned, name, group }) => {
       const unit = hasCapacities ? owned.capacityBytes : 1;

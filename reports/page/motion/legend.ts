@@ -1,5 +1,5 @@
 import { formatMs } from '../../answer/format.ts';
-import { describeSlowLimits } from '../../compare/statistics/harm/limit-words.ts';
+import { describeSlowLimits } from '../../compare/statistics/harm/limit-text.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationSubject, type Clip, clipOf, showsIncident } from './clip.ts';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../sim/collections.ts';
-import { momentWord } from '../../../sim/units.ts';
+import { formatCallTime } from '../../../sim/units.ts';
 import { counted, formatBytes, formatMs, formatPercent, formatSome, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import { type Clip, clipOf, frameAt, type PlayerPosition } from './clip.ts';
@@ -26,7 +26,7 @@ export function nodeCard(animation: RunAnimation, id: string, { subject, atMs }:
   const stopMs = clip === animation ? (animation.windowAtMs ?? atMs) : Math.round(atMs);
   return html`<p><b>${shorten(details.name)}</b> under ${shorten(animation.variant)}: ${details.facts}.</p>
 <div class="lists">${details.list}${node && decisionList(animation, node, atMs)}</div>
-<pre>${animation.command}${animation.canStop && ` --at ${momentWord(stopMs)}`}</pre>`;
+<pre>${animation.command}${animation.canStop && ` --at ${formatCallTime(stopMs)}`}</pre>`;
 }
 
 function loadFacts(animation: RunAnimation, node: SceneNode, atMs: number) {

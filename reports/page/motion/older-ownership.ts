@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import {
   GRAY_FAULTS,
-  isQuestion,
+  isOperatorQuery,
   type LongRunRecord,
   NODE_STATES,
   type OwnershipSeries,
@@ -25,7 +25,9 @@ export function ownershipByDiskUsage({ nodes, buckets, imbalance, ledger, faults
   const byCause = Object.values<readonly number[]>(ledger?.movedBytes ?? {});
   const moved = atMs.map((_, i) => sumSimple(byCause.map((bytes) => bytes[i] ?? 0)));
   const lateBytes = Math.max(0, sumSimple((ledger?.flows ?? []).map(({ bytes }) => bytes)) - sumSimple(moved));
-  const causesMs = faults.flatMap((fault) => (isQuestion(fault) || GRAY_FAULTS.has(fault.kind) ? [] : fault.startMs));
+  const causesMs = faults.flatMap((fault) =>
+    isOperatorQuery(fault) || GRAY_FAULTS.has(fault.kind) ? [] : fault.startMs,
+  );
   // These records do not say which fault caused a move, so each byte is charged to the last fault before it arrived.
   const leftAt = (nowMs: number) => {
     const nextCauseMs = Math.min(...causesMs.filter((ms) => ms >= nowMs));

@@ -1,7 +1,7 @@
 import {
   type FaultRecord,
   isBusyNode,
-  isQuestion,
+  isOperatorQuery,
   type NodeRecord,
   type PartialRecord,
 } from '../../../sim/record/schema.ts';
@@ -35,7 +35,7 @@ export type RunAnimation = ReturnType<typeof animationOf>;
 
 interface AnimationOptions {
   /** The number of animations on the page. Frames and lists are reduced so that all of them fit. */
-  readonly films?: number;
+  readonly animationCount?: number;
   /** The deciding figure. The animation shows the latency of that figure's operation, or else that of `operation`. */
   readonly figure?: string;
   readonly operation?: MainOperation;
@@ -46,10 +46,10 @@ interface AnimationOptions {
 /** Reduces a run's record to the frames of the cluster animation. */
 export function animationOf(
   record: PartialRecord,
-  { films = 2, figure = '', incident = null, operation = mainOperationOf([record]) }: AnimationOptions = {},
+  { animationCount = 2, figure = '', incident = null, operation = mainOperationOf([record]) }: AnimationOptions = {},
 ) {
   const { scenario, buckets, ledger = NONE, hotspots = [], decisions: log = NONE, longRun } = record;
-  const most = (what: keyof typeof MAX_IN_PAGE) => Math.floor(MAX_IN_PAGE[what] / films);
+  const most = (what: keyof typeof MAX_IN_PAGE) => Math.floor(MAX_IN_PAGE[what] / animationCount);
   const nodes = nodesToDraw(record);
   const links = fullLinks(record);
   const maxFrames = Math.max(
@@ -72,7 +72,7 @@ export function animationOf(
     frameMs: bins.merged * buckets.widthMs,
     clients: clientSeries(record, figure, bins, incident, operation),
     faults: record.faults
-      .filter((fault) => !isQuestion(fault))
+      .filter((fault) => !isOperatorQuery(fault))
       .map((fault) => ({ ...spanOf(fault), ...describeFault(fault, nodes) })),
     phases: (scenario.trafficPhases ?? []).map((phase) => ({ ...spanOf(phase), label: trafficPhaseLabel(phase) })),
     ...truncateMoves(ledger, most('moves'), scenario.durationMs),

@@ -1,20 +1,20 @@
 import {
   type CauseFinding,
+  type CauseReplays,
   type EntryEffect,
   type MeasuredHarm,
-  type Replays,
   suspectsAmong,
 } from '../../../sim/record/schema.ts';
 import { capitalised, formatNumber, inSentence, shorten } from '../../answer/format.ts';
 import { nameSafeguards } from '../../answer/messages/store.ts';
 import type { StudyPicture } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
-import { causeSubject, curveOf, describeCurve } from '../../charts/data/curves.ts';
+import { curveOf, curveSubjectForCause, describeCurve } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import {
   areHarmless,
   describeHarmedRequests,
-  figureTerms,
+  figureLabelAndFormat,
   isPlayedAlone,
   nameEntries,
   nameOmitted,
@@ -53,7 +53,7 @@ export async function causesSection(parts: PageParts): Promise<Html | null> {
   return html`${await Promise.all(findings)}`;
 }
 
-function causePicture(finding: CauseFinding, replays: Replays, parts: PageParts): StudyPicture | undefined {
+function causePicture(finding: CauseFinding, replays: CauseReplays, parts: PageParts): StudyPicture | undefined {
   const { figure, limitMs, curve, effects, withoutAll } = finding;
   const { variant, seed } = replays;
   const record = parts.records.find((each) => each.variant.name === variant && each.seed === seed);
@@ -62,7 +62,7 @@ function causePicture(finding: CauseFinding, replays: Replays, parts: PageParts)
   const omitted =
     withoutAll === undefined && first !== undefined ? shorten(nameOmitted(first, replays), 32) : 'any entry';
   const under = parts.scorecard.variants.length > 1 ? ` under ${shorten(variant)}` : '';
-  const subject = causeSubject(figure, limitMs, finding.isBySending === true);
+  const subject = curveSubjectForCause(figure, limitMs, finding.isBySending === true);
   const pair = {
     ...subject,
     real: { name: 'as it ran', colour: variantColour(parts.colourOf(variant)), values: curveOf(record, subject) },
@@ -81,7 +81,7 @@ function causePicture(finding: CauseFinding, replays: Replays, parts: PageParts)
   };
 }
 
-function describeRole(effect: EntryEffect, replays: Replays): string {
+function describeRole(effect: EntryEffect, replays: CauseReplays): string {
   const { role, failure, dependents } = effect;
   if (failure !== undefined) return `${ROLES[role]}: ${shorten(failure, 160)}`;
   if (role === 'cause' && effect.entries.length > 1) return 'the cause is among these';
@@ -89,8 +89,8 @@ function describeRole(effect: EntryEffect, replays: Replays): string {
   return areHarmless(effect, replays) ? 'harmless' : ROLES[role];
 }
 
-function replayTable(finding: CauseFinding, replays: Replays, { scorecard }: PageParts): Html {
-  const { label, format } = figureTerms(finding, scorecard);
+function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }: PageParts): Html {
+  const { label, format } = figureLabelAndFormat(finding, scorecard);
   const counted = capitalised(describeHarmedRequests(finding));
   const row = (played: string, harm: MeasuredHarm | null, verdict = '', isCause = false) =>
     tableRow(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Harmed, Hotspot, RunRecord } from '../../../sim/record/schema.ts';
+import type { HarmedByFigure, Hotspot, RunRecord } from '../../../sim/record/schema.ts';
 import { answerComparison, findHotPlaces } from '../../compare/answer.ts';
 import { comparing } from '../../testdata/comparing.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
@@ -13,7 +13,7 @@ function hot(id: string, startMs: number, endMs: number | null, more: Partial<Ho
   return { subject: 'node', id, startMs, endMs, keys: [{ key: 'logo', share: 0.4 }], ...usual, ...busy(1), ...more };
 }
 
-function harm(figure: string, requests: number, fromMs = 2_000, toMs = 4_000): Harmed {
+function harm(figure: string, requests: number, fromMs = 2_000, toMs = 4_000): HarmedByFigure {
   const nodes = [{ id: 'a', count: requests }];
   return { figure, requests, causes: [{ role: 'data', how: 'slow', requests, nodes, nodeCount: 1, fromMs, toMs }] };
 }

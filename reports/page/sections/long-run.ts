@@ -6,7 +6,12 @@ import {
   describeOutcome,
   describePlacementWarnings,
 } from '../../compare/answer.ts';
-import { hasFills, hasOwnFills, type LongRecord, longRunRecords } from '../../compare/statistics/long-runs.ts';
+import {
+  hasExactFills,
+  hasMeaningfulFills,
+  type LongRecord,
+  longRunRecords,
+} from '../../compare/statistics/long-runs.ts';
 import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
 import { studyTable } from '../study.ts';
@@ -18,11 +23,11 @@ export function longRunSection({ records, answer, drawn: { variants } }: PagePar
   const shown = longRunRecords(records).filter(
     (record) => record === lead || (record.seed === lead.seed && variants.includes(record.variant.name)),
   );
-  const example = hasOwnFills(lead.longRun) ? '' : ' (an example: your store picks other disks)';
+  const example = hasExactFills(lead.longRun) ? '' : ' (an example: your store picks other disks)';
   const table = html`<details><summary>All disks by name, under ${shorten(lead.variant.name)}${example}</summary>
 ${diskTable(lead)}</details>`;
   return html`<h2>How did it end on seed ${lead.seed}?</h2><ul class="verdict">${shown.map(variantSummary)}</ul>
-${reassignmentNote(lead)}${hasFills(lead.longRun) && table}`;
+${reassignmentNote(lead)}${hasMeaningfulFills(lead.longRun) && table}`;
 }
 
 function diskTable({ longRun }: LongRecord): Html {

@@ -1,16 +1,16 @@
 import {
+  hasTrialRun,
   isLatency,
   type RemedySearch,
   type RunRecord,
   type TriedChange,
-  wasPlayed,
 } from '../../../sim/record/schema.ts';
 import { capitalised, counted, formatList, inSentence, shorten } from '../../answer/format.ts';
 import type { StudyPicture } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
-import { curveOf, describeCurve, remedySubject } from '../../charts/data/curves.ts';
+import { curveOf, curveSubjectForRemedy, describeCurve } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
-import { describePrice, describeRejection, formatSide } from '../../compare/answer.ts';
+import { describePrice, describeRejection, formatBeforeOrAfter } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
 import { studyFigure } from '../study.ts';
@@ -34,7 +34,7 @@ export async function remediesSection(parts: PageParts): Promise<Html | null> {
   const under = parts.scorecard.variants.length > 1 ? ` under ${shorten(search.variant)}` : '';
   const trial = `${under} on seed ${search.seed}`;
   const pictures = search.curves.flatMap((curve) => remedyPicture(curve, record, trial, parts) ?? []).map(studyFigure);
-  const played = search.tried.filter(wasPlayed).length;
+  const played = search.tried.filter(hasTrialRun).length;
   return html`${await Promise.all(pictures)}<h3>Which changes were tried?</h3>
 <p>The search played ${counted(played, 'change')}${trial}, within a budget of ${search.budget}.
 A change that met the objectives there was played again on fresh seeds, with all checks.</p>
@@ -47,7 +47,7 @@ function remedyPicture(
   trial: string,
   parts: PageParts,
 ): StudyPicture | undefined {
-  const subject = remedySubject(record, figure, isBySending === true);
+  const subject = curveSubjectForRemedy(record, figure, isBySending === true);
   const real = curveOf(record, subject);
   const limitMs = record.scenario.slo.find((each) => each.figure === figure && isLatency(figure))?.max ?? null;
   const pair = {
@@ -71,7 +71,7 @@ function triedTable(search: RemedySearch, { figures: terms }: RunRecord): Html {
   const columns = search.tried.find(({ figures }) => figures.length > 0)?.figures ?? [];
   const labels = columns.map(({ figure }) => terms[figure]?.label ?? figure);
   const cells = (figures: TriedChange['figures'], side: 'before' | 'after') =>
-    labels.map((label, i) => labelledCell(label, figures[i] ? formatSide(figures[i], side, terms) : ''));
+    labels.map((label, i) => labelledCell(label, figures[i] ? formatBeforeOrAfter(figures[i], side, terms) : ''));
   const verdictOn = ({ rejection, options }: TriedChange) => {
     const remedy = search.found.find((each) => each.options === options);
     if (remedy !== undefined) {

@@ -6,7 +6,7 @@ import { overrides } from '../../experiment/scenario/file/override.ts';
 import { measureCauses } from '../../studies/causes/study.ts';
 import type { ComparisonOptions } from '../../studies/compare/options.ts';
 import { planComparison } from '../../studies/compare/plan.ts';
-import { runComparisonTrials, trialLimits, writeReports } from '../../studies/compare/run.ts';
+import { runComparisonTrials, runnerOptionsOf, writeReports } from '../../studies/compare/run.ts';
 import { findRemedies } from '../../studies/remedies/study.ts';
 import { exitCodeOf, outcomeOf } from '../failure.ts';
 import { remediesOption, sweepOption, withRunOptions } from '../options.ts';
@@ -66,7 +66,7 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
     onTrial: (_: unknown, finished: number) => onTrial?.(finished, trialCount),
   };
   let trials = await runComparisonTrials(root, planned, run, progress, signal);
-  const plan = { root, ...planned, ...trialLimits(root, run) };
+  const plan = { root, ...planned, ...runnerOptionsOf(root, run) };
   const keepIfAborted = (error: unknown) => (signal.aborted ? trials.comparison : Promise.reject(error));
   if (causes) trials = { ...trials, comparison: await measureCauses(plan, trials, signal).catch(keepIfAborted) };
   if (run.remedies) trials = { ...trials, comparison: await findRemedies(plan, trials, signal).catch(keepIfAborted) };

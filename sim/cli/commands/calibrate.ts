@@ -14,7 +14,7 @@ import { type LiveSetup, WARM_UP_MS, withDataFolder } from '../../live/fidelity/
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { parseDuration } from '../../units.ts';
 import { interruptible } from '../interrupt.ts';
-import { claimFile } from '../output/result-files.ts';
+import { requireWritableFile } from '../output/result-files.ts';
 
 export const MACHINE_FILE = 'this-machine.yaml';
 
@@ -75,7 +75,7 @@ export function withSetup<T>(options: SetupOptions, work: (setup: LiveSetup) => 
 }
 
 export async function writeCalibration(setup: LiveSetup, file: string, plan: CalibrationPlan): Promise<MachineFile> {
-  await claimFile(resolve(file), `--out: '${file}'`);
+  await requireWritableFile(resolve(file), `--out: '${file}'`);
   const onProgress = (text: string) => setup.onProgress(`calibration: ${text}`);
   const calibration = await calibrate({ ...setup, onProgress }, plan);
   await writeAtomically(file, machineText(calibration));

@@ -2,14 +2,14 @@ import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { UserError } from '../../errors.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
-import { claimFolder, STUDY_FILES } from '../../files.ts';
+import { checkOutputFolder, STUDY_FILES } from '../../files.ts';
 import { expm1, log1p } from '../../math.ts';
 import { capacityStudy } from '../../studies/capacity/answer.ts';
 import { planCapacity } from '../../studies/capacity/plan.ts';
 import type { CapacityResult } from '../../studies/capacity/result.ts';
 import { capacityFigures } from '../../studies/capacity/result.ts';
 import { type SearchOptions, searchCapacity } from '../../studies/capacity/search.ts';
-import { trialLimits } from '../../studies/compare/run.ts';
+import { runnerOptionsOf } from '../../studies/compare/run.ts';
 import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
 import { parsePositive, withScenarioOptions } from '../options.ts';
@@ -53,10 +53,10 @@ async function capacity(reference: string, options: CapacityOptions, command: Co
     throw new UserError('--seeds: found one, which gives no interval; accepted: 2 or more, or auto');
   const plan = await planCapacity(root, reference, options);
   const { name } = plan.planned.loaded.scenario;
-  await claimFolder(resolve(root, options.out, name), STUDY_FILES);
+  await checkOutputFolder(resolve(root, options.out, name), STUDY_FILES);
   const progress = capacityProgress(plan.sought, options);
   const found = await interruptible((interrupt) =>
-    withTrialRunner(trialLimits(root, options), interrupt, (run, probe) =>
+    withTrialRunner(runnerOptionsOf(root, options), interrupt, (run, probe) =>
       searchCapacity(root, plan, run, options, progress.onState, probe),
     ).finally(progress.onEnd),
   );

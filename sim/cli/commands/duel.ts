@@ -6,7 +6,7 @@ import type { Pair } from '../../studies/duel/duel.ts';
 import { DEFAULT_FIGURES, type MatchOptions, playMatch } from '../../studies/duel/match.ts';
 import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
-import { jobsOption, parseWholeNumber, wholeBetween } from '../options.ts';
+import { jobsOption, parseWholeNumber, wholeNumberParser } from '../options.ts';
 import { duelProgress } from '../output/duel-progress.ts';
 import { presentStudy, reproducibleCommandLine, type StudyOptions, withStudyOptions } from '../output/study.ts';
 
@@ -23,9 +23,9 @@ export function duelCommand(): Command {
       new Option('--family <name>', 'the kind of algorithm; by default recognised from A and B').choices(families),
     )
     .option('--figure <name>', `what is compared; by default ${usual}`)
-    .option('--cases <n>', `cases to try; by default ${DEFAULT_CASES}`, wholeBetween(2, 1_000))
+    .option('--cases <n>', `cases to try; by default ${DEFAULT_CASES}`, wholeNumberParser(2, 1_000))
     .option('--seed <n>', 'seed from which the cases are drawn', parseWholeNumber, 1)
-    .option('--confirm <n>', 'fresh seeds on which the findings are tested', wholeBetween(2, 1_000), 10)
+    .option('--confirm <n>', 'fresh seeds on which the findings are tested', wholeNumberParser(2, 1_000), 10)
     .addOption(jobsOption());
   return withStudyOptions(command).action((a: string, b: string, options: DuelOptions) =>
     runDuel(process.cwd(), [a, b], options, reproducibleCommandLine(command)),

@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { ACCEPTED_CODES, type Code, parseCode } from '../../algorithms/codes/code.ts';
 import { UserError } from '../../errors.ts';
-import { CLUSTER_FILES } from '../../experiment/schema/cluster-import.ts';
+import { CLUSTER_FILES_HELP } from '../../experiment/schema/cluster-import.ts';
 import { byteSize } from '../../input/units.ts';
 import type { Sampling } from '../../studies/durability/durability.ts';
 import type { DomainOutage } from '../../studies/durability/hazards.ts';
@@ -18,7 +18,7 @@ import {
   parseRates,
   parseWholeNumber,
   rejectArgument,
-  wholeBetween,
+  wholeNumberParser,
 } from '../options.ts';
 import {
   presentStudy,
@@ -55,17 +55,19 @@ export function durabilityCommand(): Command {
   addFailureRateOptions(command);
   addFailureLogOptions(command);
   command
-    .option('--years <n>', 'years to simulate for each estimate', wholeBetween(200, 1_000_000), 2_000)
+    .option('--years <n>', 'years to simulate for each estimate', wholeNumberParser(200, 1_000_000), 2_000)
     .option('--seed <n>', 'seed of the simulation', parseWholeNumber, 1);
   return withStudyOptions(command).action(runDurability);
 }
 
 function addDesignOptions(command: Command): void {
   command
-    .addOption(new Option('--cluster <path>', `your cluster: ${CLUSTER_FILES}`).conflicts(['nodes', 'zones', 'racks']))
+    .addOption(
+      new Option('--cluster <path>', `your cluster: ${CLUSTER_FILES_HELP}`).conflicts(['nodes', 'zones', 'racks']),
+    )
     .option('--class <name>', 'only its disks of this device class; by default the one that holds most')
-    .option('--nodes <n>', "data nodes (default: 120, or the log's machines up to 1000)", wholeBetween(1, 20_000))
-    .option('--zones <list>', 'numbers of zones (default: 3,1)', listOf(wholeBetween(1, 1_000)))
+    .option('--nodes <n>', "data nodes (default: 120, or the log's machines up to 1000)", wholeNumberParser(1, 20_000))
+    .option('--zones <list>', 'numbers of zones (default: 3,1)', listOf(wholeNumberParser(1, 1_000)))
     .option('--racks <n>', 'racks in each zone (default: 4)', parseCount)
     .option('--partitions <n>', 'a power of two (default: about 32 a node)', parsePartitions)
     .option('--code <list>', 'numbers of replicas, and erasure codes (default: 3,2,4,4+2,8+3)', parseCodes)
@@ -189,7 +191,7 @@ function parsePercent(text: string): number {
 }
 
 function parsePartitions(text: string): number {
-  const count = wholeBetween(1, MAX_PARTITIONS)(text);
+  const count = wholeNumberParser(1, MAX_PARTITIONS)(text);
   return (count & (count - 1)) === 0 ? count : rejectArgument(text, 'a power of two');
 }
 

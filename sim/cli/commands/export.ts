@@ -3,7 +3,7 @@ import { Command, Option } from 'commander';
 import { perfettoTrace } from '../../../reports/export/perfetto.ts';
 import { EXPORT_FORMATS, type ExportFormat, writeTables } from '../../../reports/export/tables.ts';
 import { UserError } from '../../errors.ts';
-import { placeOf } from '../../experiment/scenario/file/find.ts';
+import { displayPath } from '../../experiment/scenario/file/find.ts';
 import { writeAtomically } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { openResult } from '../../studies/compare/stored-result.ts';
@@ -37,13 +37,13 @@ export function exportCommand(): Command {
         if (run === undefined) throw new UserError(`${folder}: holds no records`);
         const file = resolve(root, options.perfetto);
         await writeAtomically(file, JSON.stringify(perfettoTrace(run)));
-        process.stdout.write(`${placeOf(root, file)}  ${run.variant.name}, seed ${run.seed}\n`);
+        process.stdout.write(`${displayPath(root, file)}  ${run.variant.name}, seed ${run.seed}\n`);
         return;
       }
       const out = options.out === undefined ? join(resolve(root, folder), 'export') : resolve(root, options.out);
       for (const { file, row, rows, omitted } of await writeTables(chosen, out, options.format)) {
         const more = omitted > 0 ? `; the records leave out ${omitted} more` : '';
-        process.stdout.write(`${placeOf(root, file)}  ${rows} rows, each ${row}${more}\n`);
+        process.stdout.write(`${displayPath(root, file)}  ${rows} rows, each ${row}${more}\n`);
       }
     });
 }

@@ -2,9 +2,9 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import pc from 'picocolors';
-import { ruledTable, wrapped } from '../../../reports/export/terminal.ts';
+import { ruledTable, wrapText } from '../../../reports/export/terminal.ts';
 import { UserError } from '../../errors.ts';
-import { FOUND, placeOf } from '../../experiment/scenario/file/find.ts';
+import { displayPath, FUZZ_FINDINGS_DIR } from '../../experiment/scenario/file/find.ts';
 import { commandLine } from '../../installation.ts';
 import type { FocusName } from '../../mutants/mutant.ts';
 import { didYouMean } from '../../names.ts';
@@ -53,7 +53,7 @@ export function fuzzCommand(): Command {
     .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseTime)
     .option('--trial-limit <time>', 'a trial that takes more processor time counts as hung', parseTime, 60_000)
     .option('--shrink-runs <n>', 'maximum trials for shrinking one failure; 0: no shrinking', parseWholeNumber, 200)
-    .option('--out <dir>', 'folder for the scenarios of failures', FOUND)
+    .option('--out <dir>', 'folder for the scenarios of failures', FUZZ_FINDINGS_DIR)
     .option('--keep-going', 'go on after the first failure')
     .option('--quiet', 'print nothing but the result and errors')
     .action((options: FuzzOptions) =>
@@ -113,7 +113,7 @@ function printTallies({ tallies, complete }: SearchResult, seconds: number, isAu
 
 function formatCounts(counts: Counts): string {
   const entries = Array.from(counts, ([name, count]) => `${name} ${count}`);
-  return wrapped(entries.join(', '), 90);
+  return wrapText(entries.join(', '), 90);
 }
 
 function printFinding(
@@ -128,7 +128,7 @@ function printFinding(
   const how = minimal ? 'nothing more can be left out' : 'no more runs were allowed';
   const lines = [
     `trial ${key.seed}, replay: ${again(key)}`,
-    `shrunk in ${runs} runs (${how}) to ${faults.length} faults: ${placeOf(root, file)}`,
+    `shrunk in ${runs} runs (${how}) to ${faults.length} faults: ${displayPath(root, file)}`,
     `replay: ${replayCommand(root, file, trial)}`,
     ...alike.map((other) => `failed by the same check: ${again(other)}`),
   ];

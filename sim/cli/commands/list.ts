@@ -4,8 +4,8 @@ import { ruledTable } from '../../../reports/export/terminal.ts';
 import { isUserError, UserError } from '../../errors.ts';
 import { importForListing } from '../../experiment/custom/modules/import-module.ts';
 import { withDefaults } from '../../experiment/scenario/file/defaults.ts';
-import { findScenario, placeOf, scenarioFolders, scenarioNames } from '../../experiment/scenario/file/find.ts';
-import { readScenario, unlessOtherModule } from '../../experiment/scenario/file/read.ts';
+import { displayPath, findScenario, scenarioFolders, scenarioNames } from '../../experiment/scenario/file/find.ts';
+import { ignoreNoScenarioError, readScenario } from '../../experiment/scenario/file/read.ts';
 
 export function listCommand(): Command {
   return new Command('list')
@@ -32,7 +32,7 @@ async function listScenarios(root: string): Promise<string> {
   const present = rows.filter((row) => row !== undefined);
   const table = ruledTable(['scenario', 'question', 'variants'], present, { colWidths: [null, 62, 36] });
   const { project, found, shipped } = await scenarioFolders(root);
-  const folders = [...project, found, ...shipped].map((folder) => `${placeOf(root, folder) || '.'}/`);
+  const folders = [...project, found, ...shipped].map((folder) => `${displayPath(root, folder) || '.'}/`);
   return `${table}\nNames are looked up in ${folders.join(', ')}. Any other scenario runs by its path.\n`;
 }
 
@@ -43,7 +43,7 @@ const listedFieldsSchema = z.object({ question: z.string(), variants: z.record(z
 async function scenarioRow(root: string, name: string): Promise<string[] | undefined> {
   try {
     const path = await findScenario(root, name);
-    const written = await readScenario(path, placeOf(root, path), importForListing).catch(unlessOtherModule);
+    const written = await readScenario(path, displayPath(root, path), importForListing).catch(ignoreNoScenarioError);
     if (written === undefined) return undefined;
     const { data } = listedFieldsSchema.safeParse(withDefaults(written.raw, path));
     if (data === undefined) return [name, `${written.file}: found no scenario`, ''];

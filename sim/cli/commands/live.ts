@@ -3,10 +3,10 @@ import Table from 'cli-table3';
 import { Command, Option } from 'commander';
 import pc from 'picocolors';
 import { type LiveSummary, liveSummary } from '../../../reports/compare/answer.ts';
-import { bullet, wrapped } from '../../../reports/export/terminal.ts';
+import { bullet, wrapText } from '../../../reports/export/terminal.ts';
 import { UserError, withErrorPrefix } from '../../errors.ts';
 import { quoted } from '../../experiment/runner/command.ts';
-import { placeOf } from '../../experiment/scenario/file/find.ts';
+import { displayPath } from '../../experiment/scenario/file/find.ts';
 import { readMachineFile } from '../../experiment/scenario/file/machine-file.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
@@ -17,10 +17,10 @@ import { compareLive } from '../../live/fidelity/rounds.ts';
 import { planComparison } from '../../studies/compare/plan.ts';
 import { runComparisonTrials, writeReports } from '../../studies/compare/run.ts';
 import { setExitCode } from '../failure.ts';
-import { MAX_SEEDS, type RunOptions, wholeBetween, withRunOptions } from '../options.ts';
+import { MAX_SEEDS, type RunOptions, wholeNumberParser, withRunOptions } from '../options.ts';
 import { openReport } from '../output/open-report.ts';
-import { progressOf } from '../output/progress.ts';
-import { claimFile } from '../output/result-files.ts';
+import { batchProgressOf } from '../output/progress.ts';
+import { requireWritableFile } from '../output/result-files.ts';
 import { runTrials } from '../run-comparison.ts';
 import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCalibration } from './calibrate.ts';
 
@@ -37,7 +37,7 @@ export function liveCommand(): Command {
     .argument('<scenario>', 'a name that `list` shows, or the path of a file')
     .addOption(
       new Option('--rounds <n>', `how often each variant is played, each time with the next seed (default: ${ROUNDS})`)
-        .argParser(wholeBetween(1, MAX_SEEDS))
+        .argParser(wholeNumberParser(1, MAX_SEEDS))
         .conflicts('seeds'),
     );
   withRunOptions(withSetupOptions(command), 'reports/out/live');
@@ -66,9 +66,15 @@ async function runLive(
   setExitCode({ isInterrupted: interrupt.aborted });
   if (!options.json) printSummary(summary);
 
-  const cached = await runComparisonTrials(root, planned, options, progressOf('', true), new AbortController().signal);
+  const cached = await runComparisonTrials(
+    root,
+    planned,
+    options,
+    batchProgressOf('', true),
+    new AbortController().signal,
+  );
   const comparison = { ...cached.comparison, live: result };
-  const report = placeOf(root, await writeReports(root, { ...cached, comparison }, options));
+  const report = displayPath(root, await writeReports(root, { ...cached, comparison }, options));
   if (options.json) process.stdout.write(`${JSON.stringify({ ...summary, live: result, report }, null, 2)}\n`);
   else process.stdout.write(`machine ${options.machine}\nreport  ${report}\n`);
   if (options.open) await openReport(resolve(root, report));
@@ -87,7 +93,7 @@ async function prepareLiveOptions(reference: string, requested: LiveOptions, set
   for (const name of variants)
     await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
   const calibrated = join(requested.out, MACHINE_FILE);
-  await claimFile(resolve(calibrated), `--out: '${requested.out}'`);
+  await requireWritableFile(resolve(calibrated), `--out: '${requested.out}'`);
   if (requested.machine === undefined)
     await writeCalibration(setup, calibrated, calibrationFor(loaded.scenario.cluster));
   const [firstSeed = 1] = requested.seeds ?? [];
@@ -104,7 +110,7 @@ async function prepareLiveOptions(reference: string, requested: LiveOptions, set
 }
 
 function printSummary({ answer, lines: details, tables, notes }: LiveSummary): void {
-  const lines = [pc.bold(wrapped(`${answer}.`)), ...details.map((line) => bullet(`${line}.`))];
+  const lines = [pc.bold(wrapText(`${answer}.`)), ...details.map((line) => bullet(`${line}.`))];
   for (const { variant, rows } of tables) {
     const table = new Table({
       head: [variant, 'Simulated', 'Live', 'Error', 'Target'],

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
 import { writeIndex } from '../../../reports/page/index-page.ts';
-import { playgroundIn } from '../../../reports/page/playground-link.ts';
+import { findPlaygroundLink } from '../../../reports/page/playground-link.ts';
 import { writeReport } from '../../../reports/page/report.ts';
 import type { ComparisonResult } from '../../studies/compare/run.ts';
 import { openResult } from '../../studies/compare/stored-result.ts';
@@ -24,7 +24,7 @@ export function reportCommand(): Command {
         const folder = resolve(root, path);
         const { comparison, records } = await openResult(folder);
         const report = join(folder, 'report.html');
-        await writeReport({ comparison, records, playground: playgroundIn(folder) }, report);
+        await writeReport({ comparison, records, playground: findPlaygroundLink(folder) }, report);
         await writeIndex(resolve(folder, '..'));
         const result = { comparison, records, folder, report, complete: comparison.interrupted === undefined };
         if (options.json) results.push(result);

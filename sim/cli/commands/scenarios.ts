@@ -3,11 +3,11 @@ import pc from 'picocolors';
 import { counted } from '../../../reports/answer/format.ts';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import { hasRefusedDrain } from '../../../reports/compare/statistics/failures.ts';
-import { wrapped } from '../../../reports/export/terminal.ts';
+import { wrapText } from '../../../reports/export/terminal.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { scenarioNames } from '../../experiment/scenario/file/find.ts';
 import { MAX_SCENARIO_SEEDS } from '../../experiment/scenario/file/limits.ts';
-import { unlessOtherModule } from '../../experiment/scenario/file/read.ts';
+import { ignoreNoScenarioError } from '../../experiment/scenario/file/read.ts';
 import { type ComparisonPlan, planComparison } from '../../studies/compare/plan.ts';
 import { requireKnown } from '../../studies/known-names.ts';
 import {
@@ -15,7 +15,7 @@ import {
   parseNames,
   type RunOptions,
   verboseOption,
-  wholeBetween,
+  wholeNumberParser,
   withCacheOptions,
   withSeedOption,
 } from '../options.ts';
@@ -33,7 +33,7 @@ export function scenariosCommand(): Command {
       'run every scenario of the catalogue on a few seeds: question, answer, whether it came out as expected',
     )
     .option('--only <names>', 'only these scenarios, comma-separated', parseNames)
-    .option('--seeds <n>', 'number of seeds per scenario', wholeBetween(1, MAX_SCENARIO_SEEDS), 2)
+    .option('--seeds <n>', 'number of seeds per scenario', wholeNumberParser(1, MAX_SCENARIO_SEEDS), 2)
     .addOption(jobsOption())
     .option('--out <dir>', 'folder for records and reports', 'reports/out/scenarios')
     .addOption(verboseOption())
@@ -48,7 +48,7 @@ async function runCatalogue(root: string, { only, seeds, ...options }: Catalogue
   // Validate all scenarios before the first one runs.
   const plans: ComparisonPlan[] = [];
   for (const name of only ?? known) {
-    const planned = await planComparison(root, name, wanted).catch(unlessOtherModule);
+    const planned = await planComparison(root, name, wanted).catch(ignoreNoScenarioError);
     if (planned !== undefined) plans.push(planned);
   }
   const unexpected: string[] = [];
@@ -61,9 +61,9 @@ async function runCatalogue(root: string, { only, seeds, ...options }: Catalogue
       unexpected.push(scorecard.scenario);
     const { name, question } = planned.loaded.scenario;
     const answer = comparisonText(root, result, { ...options, hasWarned: true, withTable: options.verbose === true });
-    process.stdout.write(`${pc.cyan(wrapped(`${name}: ${question}`))}\n${answer}\n`);
+    process.stdout.write(`${pc.cyan(wrapText(`${name}: ${question}`))}\n${answer}\n`);
     if (!result.complete) break;
   }
   const outcome = unexpected.length === 0 ? 'nothing unexpected' : `not as expected: ${unexpected.join(', ')}`;
-  process.stdout.write(`${pc.bold(wrapped(`${counted(played, 'scenario')}, ${outcome}`))}\n`);
+  process.stdout.write(`${pc.bold(wrapText(`${counted(played, 'scenario')}, ${outcome}`))}\n`);
 }

@@ -4,7 +4,7 @@ import { rankNotices } from '../../../reports/answer/notices.ts';
 import { bullet } from '../../../reports/export/terminal.ts';
 import { logFormatOf } from '../../experiment/custom/load-plugins.ts';
 import { quoted } from '../../experiment/runner/command.ts';
-import { claimFolder, STUDY_FILES, writeAtomically } from '../../files.ts';
+import { checkOutputFolder, STUDY_FILES, writeAtomically } from '../../files.ts';
 import { keySpaceStudy, mitigationCommands } from '../../studies/key-space/answer.ts';
 import type { TraceOptions } from '../../studies/trace-options.ts';
 import { mapTrace } from '../../traffic/key-space/map-trace.ts';
@@ -55,7 +55,7 @@ function describeCommand(): Command {
 const UNITS: Readonly<Record<string, string>> = { '<time>': 'ms', '<size>': 'b' };
 
 async function drawKeySpace(file: string, options: TraceOptions, output: StudyOptions, command: Command) {
-  await claimFolder(output.out, STUDY_FILES);
+  await checkOutputFolder(output.out, STUDY_FILES);
   const mapped = await mapTrace(file, await resolveReadOptions(file, options));
   const values = new Map(Object.entries(options));
   const flags = command.options.flatMap((option) => {

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { listNames } from '../../experiment/scenario/file/algorithm-list.ts';
-import { claimFolder, STUDY_FILES } from '../../files.ts';
+import { algorithmListSettings } from '../../experiment/scenario/file/algorithm-list.ts';
+import { checkOutputFolder, STUDY_FILES } from '../../files.ts';
 import { traitResult, traitsStudy } from '../../studies/traits/answer.ts';
 import { type AlgorithmLists, candidatesOf } from '../../studies/traits/candidates.ts';
 import { traitsPage } from '../../studies/traits/page.ts';
@@ -15,9 +15,11 @@ export function traitsCommand(): Command {
   const command = new Command('traits')
     .description('measure what an algorithm does well and badly, and what it costs, beside shipped ones')
     .argument('[algorithms...]', 'the path of your own, a shipped one, or {"name":…,"options":…}');
-  for (const list of listNames) {
+  for (const list of algorithmListSettings) {
     const about = `the ${list} to show beside it, in place of four usual ones: all, names or paths, comma-separated`;
-    command.addOption(new Option(`--${list} <list>`, about).conflicts(listNames.filter((other) => other !== list)));
+    command.addOption(
+      new Option(`--${list} <list>`, about).conflicts(algorithmListSettings.filter((other) => other !== list)),
+    );
   }
   return withStudyOptions(command).action((words: string[], options: StudyOptions & AlgorithmLists) =>
     runTraits(process.cwd(), words, options, reproducibleCommandLine(command)),
@@ -33,7 +35,7 @@ async function runTraits(
   const { family, candidates } = await candidatesOf(root, words, options);
   const own = candidates.find(({ isOwn }) => isOwn);
   const name = own?.name.replace(/\W+/g, '-').slice(0, 80) ?? `${family}s`;
-  await claimFolder(resolve(root, options.out, name), STUDY_FILES);
+  await checkOutputFolder(resolve(root, options.out, name), STUDY_FILES);
   const onProgress = progressLogger('traits', options);
   const figures = await interruptible((interrupt) => examineAlgorithms(family, candidates, { interrupt, onProgress }));
   const study = traitsStudy(figures, command);

@@ -4,7 +4,7 @@ import { powerForReadme, powerForTerminal } from '../../../reports/gate/power/ta
 import { writeTable } from '../../search/mutation/report.ts';
 import { measurePower, RESULT_PLACE } from '../../studies/gate/power/study.ts';
 import { planSuite } from '../../studies/gate/suite.ts';
-import { jobsOption, parseNames, wholeBetween } from '../options.ts';
+import { jobsOption, parseNames, wholeNumberParser } from '../options.ts';
 import { progressLogger } from '../output/progress.ts';
 import type { SuiteFlags } from './runner.ts';
 
@@ -20,7 +20,7 @@ export function powerCommand(): Command {
     .description(
       'measure the gate itself: plant harmless changes and real regressions in copies of the project, and count which of them fail it',
     )
-    .option('--runs <n>', 'gate runs to draw for each share of the seeds', wholeBetween(1, MAX_RUNS), 100)
+    .option('--runs <n>', 'gate runs to draw for each share of the seeds', wholeNumberParser(1, MAX_RUNS), 100)
     .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
     .addOption(jobsOption())
     .option('--json', 'print the result as JSON')

@@ -1,7 +1,7 @@
 import pc from 'picocolors';
 import type { ShapedAnswer } from '../../../reports/answer/answer.ts';
 import { counted } from '../../../reports/answer/format.ts';
-import { bullet, labelledLine, wrapped } from '../../../reports/export/terminal.ts';
+import { bullet, labelledLine, wrapText } from '../../../reports/export/terminal.ts';
 
 /** The table and the further lines that the terminal prints with an answer. */
 export interface AnswerDetails {
@@ -22,7 +22,7 @@ export function answerText(answer: ShapedAnswer, evidence: AnswerDetails, verbos
   const notes = verbose ? [...answer.notes, ...answer.details] : answer.notes;
   const hidden = verbose ? 0 : answer.moreNotes;
   const lines = [
-    pc.bold(wrapped(answer.headline)),
+    pc.bold(wrapText(answer.headline)),
     ...answer.lines.map(labelledLine),
     table,
     ...always,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { wrapped } from '../../../reports/export/terminal.ts';
+import { wrapText } from '../../../reports/export/terminal.ts';
 import type { AlgorithmDefinition, AlgorithmInfo } from '../../algorithms/algorithm.ts';
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
@@ -77,7 +77,7 @@ function optionLines(options: z.ZodType | undefined): readonly Line[] {
 
 /** Formats a label with its text beside it, wrapped to `width` columns. */
 function formatLabelledLine([label, text]: Line, width: number): string {
-  return `${wrapped(text, width, MARGIN + (label?.padEnd(LABEL_WIDTH) ?? ''))}\n`;
+  return `${wrapText(text, width, MARGIN + (label?.padEnd(LABEL_WIDTH) ?? ''))}\n`;
 }
 
 /** Formats a default value as JSON, but with a space after each comma of a list, so that long lists can wrap. */

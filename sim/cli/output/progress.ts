@@ -9,7 +9,7 @@ import { canRedraw } from './progress-display.ts';
 import { TimeLeft } from './time-left.ts';
 
 /** Shows a batch of trials on stderr as it runs: redrawn on a terminal, as lines elsewhere. */
-export function progressOf(label: string, quiet: boolean): BatchProgress {
+export function batchProgressOf(label: string, quiet: boolean): BatchProgress {
   if (quiet) return { onStart: () => {}, onTrial: () => {} };
   return canRedraw() ? batchDisplay(label) : batchLines(label);
 }

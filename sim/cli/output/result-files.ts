@@ -39,7 +39,7 @@ export async function checkResultFiles(root: string, files: ResultFiles, baselin
       throw new UserError(`--${option}: found '${file}', among the baselines; accepted: a file elsewhere`);
     if (claimed.has(path)) throw new UserError(`--${option}: found '${file}' twice; accepted: a file for each output`);
     claimed.add(path);
-    await claimFile(path, `--${option}: '${file}'`);
+    await requireWritableFile(path, `--${option}: '${file}'`);
   }
 }
 
@@ -59,7 +59,7 @@ export async function writeResultFiles(
 }
 
 /** @throws UserError if the file can't be written. */
-export async function claimFile(file: string, place: string): Promise<void> {
+export async function requireWritableFile(file: string, place: string): Promise<void> {
   try {
     await checkWritable(file);
   } catch (error) {

@@ -1,19 +1,19 @@
-import { wrapped } from '../../../reports/export/terminal.ts';
+import { wrapText } from '../../../reports/export/terminal.ts';
 import { allSettings, findSettings, type SettingDescription } from '../../experiment/scenario/reference/settings.ts';
-import { SETTING_WORDS, usualWordsFor } from '../../experiment/scenario/reference/usual-words.ts';
+import { SETTING_SYNONYMS, synonymsMatching } from '../../experiment/scenario/reference/synonyms.ts';
 import { findChoices } from '../../experiment/scenario/review/unknown-choices.ts';
 import { didYouMean } from '../../names.ts';
 
 /** Lists the algorithms, kinds and settings that match the given words, wrapped to `width` columns. */
 export function settingsList(words: readonly string[], width = 100): string {
   const name = words.join(' ');
-  const remarks = usualWordsFor(name, SETTING_WORDS).flatMap(({ remark }) => remark ?? []);
+  const remarks = synonymsMatching(name, SETTING_SYNONYMS).flatMap(({ remark }) => remark ?? []);
   const entries = [
     ...findChoices(name).map(({ path, tag, name, summary }) =>
       formatEntry(`${path}: ${tag === 'kind' ? `{ kind: ${name} }` : name}`, summary, width),
     ),
     ...findSettings(words).map((setting) => formatSetting(setting, width)),
-    ...remarks.map((remark) => `${wrapped(`Note: ${remark}.`, width)}\n`),
+    ...remarks.map((remark) => `${wrapText(`Note: ${remark}.`, width)}\n`),
   ];
   if (entries.length > 0) return entries.join('');
   const names = allSettings().flatMap(({ path }) => path.split('.'));
@@ -27,5 +27,5 @@ function formatSetting({ path, of, unit, byDefault, meaning }: SettingDescriptio
 }
 
 function formatEntry(title: string, meaning: string, width: number): string {
-  return `${wrapped(title, width)}\n${meaning && `${wrapped(meaning, width, '    ')}\n`}`;
+  return `${wrapText(title, width)}\n${meaning && `${wrapText(meaning, width, '    ')}\n`}`;
 }

@@ -10,9 +10,9 @@ import { readCluster, type Topology } from '../../topology/read.ts';
 import { assumedRoom } from '../../topology/rules.ts';
 import { SYSTEMS } from '../../topology/systems.ts';
 import { DEFAULT_WRITE_QUORUM } from '../schema/cluster-code.ts';
-import { type Import, importSchema } from '../schema/cluster-import.ts';
+import { type ClusterImportSpec, importSchema } from '../schema/cluster-import.ts';
 import { scenarioSchema } from '../schema/scenario-schema.ts';
-import { type Rewritten, type Warning, warning, warningsAt } from '../warning.ts';
+import { type ExpandedScenario, type Warning, warning, warningsAt } from '../warning.ts';
 import { targetsIn } from './fault-targets.ts';
 import { importedPartitions, lacksUsedBytesForLongRun, willBeLongRun } from './imported-size.ts';
 import { withSystemRules } from './imported-system.ts';
@@ -39,7 +39,9 @@ export async function withImportedCluster(
   workingDir: string,
   place: string,
   setPaths: readonly string[] = [],
-): Promise<Rewritten & { readonly reading?: string; readonly topology?: Topology; readonly source?: ClusterSource }> {
+): Promise<
+  ExpandedScenario & { readonly reading?: string; readonly topology?: Topology; readonly source?: ClusterSource }
+> {
   if (!isObject(raw) || !isObject(raw['cluster']) || raw['cluster']['import'] === undefined)
     return { raw, warnings: [] };
   const { import: wanted, ...cluster } = raw['cluster'];
@@ -75,12 +77,12 @@ interface ImportRequest {
   readonly raw: Fields;
   /** The scenario's `cluster`, without `import`. */
   readonly cluster: Fields;
-  readonly options: Omit<Import, 'file'>;
+  readonly options: Omit<ClusterImportSpec, 'file'>;
   /** The paths set on the command line. */
   readonly setPaths: readonly string[];
 }
 
-function parseImport(wanted: unknown, where: string): Import {
+function parseImport(wanted: unknown, where: string): ClusterImportSpec {
   const parsed = importSchema.safeParse(typeof wanted === 'string' ? { file: wanted } : wanted);
   if (parsed.success) return parsed.data;
   const issues = parsed.error.issues.map(({ path, message }) => `${[where, ...path].join('.')}: ${message}`);
@@ -112,7 +114,7 @@ async function readTopology(file: string, request: ImportRequest): Promise<{ top
 }
 
 /** Rewrites the scenario for the imported disks, and warns of everything that had to be assumed or changed. */
-function rewriteScenario(topology: Topology, isLong: boolean, request: ImportRequest): Rewritten {
+function rewriteScenario(topology: Topology, isLong: boolean, request: ImportRequest): ExpandedScenario {
   const { raw, options, setPaths } = request;
   const room = isLong && options.capacity === undefined ? assumedRoom(topology, request.cluster['stored']) : undefined;
   const layout = layOutDevices(topology.devices, { ...options, capacity: room ?? options.capacity });

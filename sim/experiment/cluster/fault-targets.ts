@@ -11,7 +11,7 @@ type Fault = Readonly<Record<string, unknown>>;
 const GROUPS = ['target', 'other'];
 
 /** Applies `rename` to each node name in the faults' targets. `path` is the name's place in the scenario. */
-export function withTargets<T extends Fault>(
+export function mapFaultTargets<T extends Fault>(
   faults: readonly T[],
   rename: (name: string, path: string) => string,
 ): T[] {
@@ -29,7 +29,7 @@ export function withTargets<T extends Fault>(
 
 export function targetsIn(faults: readonly Fault[]): readonly string[] {
   const names: string[] = [];
-  withTargets(faults, (name) => {
+  mapFaultTargets(faults, (name) => {
     names.push(name);
     return name;
   });
@@ -69,7 +69,7 @@ export function withNamesResolved(scenario: Scenario, place: string): Scenario {
       `${place}: ${path}: found '${written}'${hint}; accepted: an imported disk, host or rack, such as ${example}`,
     );
   };
-  return { ...scenario, faults: withTargets(scenario.faults, resolved) };
+  return { ...scenario, faults: mapFaultTargets(scenario.faults, resolved) };
 }
 
 /** Replaces node ids such as `data-6` in a message of the store with the names of the imported disks. */

@@ -5,7 +5,7 @@ import { murmur3 } from '../../algorithms/hashes/hash.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { guardedPlacement } from '../custom/guarded-placement.ts';
-import { withCustomClusterParts } from '../custom/load-plugins.ts';
+import { withClusterPluginsLoaded } from '../custom/load-plugins.ts';
 import { scenarioSchema } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 import { withSeededLayout } from './seeded-layout.ts';
@@ -98,7 +98,7 @@ describe('the layout of a seed', () => {
       const ids = nodes.map(({ id }) => id).filter((id) => id !== 'data-2');
       return { replicas: (p: number) => ({ nodes: [lowest(ids, (id) => murmur3(`${p}/${id}`))] }) };
     };
-    const cluster = await withCustomClusterParts({ placement: { name: 'mine', create } }, 'mine.ts', '.');
+    const cluster = await withClusterPluginsLoaded({ placement: { name: 'mine', create } }, 'mine.ts', '.');
     expect(layouts(Object(cluster).placement).flat()).not.toContain('data-2');
   });
 

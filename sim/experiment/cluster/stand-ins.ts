@@ -1,5 +1,5 @@
-import { type Rewritten, type Warning, warning } from '../warning.ts';
-import { targetsIn, withTargets } from './fault-targets.ts';
+import { type ExpandedScenario, type Warning, warning } from '../warning.ts';
+import { mapFaultTargets, targetsIn } from './fault-targets.ts';
 
 /** The number of data nodes that a scenario generates, without standbys. */
 export interface SyntheticNodes {
@@ -25,7 +25,7 @@ export function withSubstituteTargets(
   faults: Faults,
   before: SyntheticNodes,
   count: number,
-): { faults: Faults } & Pick<Rewritten, 'warnings'> {
+): { faults: Faults } & Pick<ExpandedScenario, 'warnings'> {
   const named = new Set(targetsIn(faults));
   const free = Array.from({ length: count }, (_, i) => `data-${count - i}`);
   const unnamed = free.filter((name) => !named.has(name));
@@ -40,7 +40,7 @@ export function withSubstituteTargets(
   const slowed = count >= MIN_GROWTH * before.count ? soleSlowNode(faults) : undefined;
   if (slowed !== undefined && nodeNumberOf(slowed) <= before.count) standIns.set(slowed, 'hottest');
   const warnings: Warning[] = [];
-  const renamed = withTargets(faults, (name, path) => {
+  const renamed = mapFaultTargets(faults, (name, path) => {
     const standIn = standIns.get(name);
     if (standIn !== undefined && nodeNumberOf(name) <= before.count)
       warnings.push(warning(path, 'stand-in-target', { target: name, standIn, disks: count }));

@@ -7,7 +7,10 @@ import type { Machine } from './machines.ts';
  * Returns a function that estimates how long one request occupies the bottleneck of a healthy machine. Each write is
  * charged a whole sync.
  */
-export function workMsOn({ cpu, disk }: Machine): (op: 'read' | 'write', bytes: number, isCached?: boolean) => number {
+export function serviceTimeEstimator({
+  cpu,
+  disk,
+}: Machine): (op: 'read' | 'write', bytes: number, isCached?: boolean) => number {
   const costOf = (kind: string, accessMs: number) => {
     const [fixedMs = 0, withByteMs = 0] = [0, 1].map(
       (bytes) => cpuMs(cpu.costs[kind] ?? cpu.costs.default, bytes) / (cpu.cores * cpu.speed),

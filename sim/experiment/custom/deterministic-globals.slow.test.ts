@@ -11,13 +11,13 @@ import { runTrial } from '../trial.ts';
 import { EPOCH_MS, withGlobals } from './deterministic-globals.ts';
 import { guardedPlacement } from './guarded-placement.ts';
 import { guardedRebalancer } from './guarded-rebalancer.ts';
-import { withCustomParts } from './load-plugins.ts';
+import { withPluginsLoaded } from './load-plugins.ts';
 import { seededPlacement, seededRebalancer } from './seeded.ts';
 
 const about = { name: 'mine', summary: 'Mine.', source: 'a test', complexity: 'O(1)', weakness: 'Many.' };
 
 async function play(changes: Partial<ScenarioInput>) {
-  const raw = await withCustomParts(smallScenario({ duration: '500ms', ...changes }), 'a test', ROOT, 'a test');
+  const raw = await withPluginsLoaded(smallScenario({ duration: '500ms', ...changes }), 'a test', ROOT, 'a test');
   return runTrial(trialOf(variantOf(raw as ScenarioInput, 'only'), 1));
 }
 

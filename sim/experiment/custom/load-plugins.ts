@@ -6,8 +6,8 @@ import type { TraceFormat } from '../../traffic/readers/format.ts';
 import type { CustomLogFormat } from '../schema/custom-parts.ts';
 import { families } from '../schema/scenario-schema.ts';
 import { guardedLogFormat } from './guarded-log-format.ts';
-import { checkDefinition, importPart } from './part-file.ts';
 import type { PluginKind } from './plugin-error.ts';
+import { checkDefinition, importPlugin } from './plugin-file.ts';
 import { guardedPlugin, type PluginOrigin } from './plugins.ts';
 
 /** Where a scenario may name each kind of plugin. */
@@ -39,12 +39,12 @@ export function isFormatFile(format: string): boolean {
  * @param place - The scenario's name in errors.
  * @throws UserError if a file can't be loaded or exports no definition.
  */
-export function withCustomParts(raw: unknown, file: string, root: string, place: string): Promise<unknown> {
+export function withPluginsLoaded(raw: unknown, file: string, root: string, place: string): Promise<unknown> {
   return partLoader(file, root, (path) => `${place}: ${path.join('.')}`)(raw, []);
 }
 
 /** Loads the plugins of a file whose top level holds the fields that a scenario has under `cluster`. */
-export function withCustomClusterParts(cluster: unknown, file: string, root: string): Promise<unknown> {
+export function withClusterPluginsLoaded(cluster: unknown, file: string, root: string): Promise<unknown> {
   return partLoader(file, root, (path) => path.slice(1).join('.'))(cluster, ['cluster']);
 }
 
@@ -59,7 +59,7 @@ function partLoader(file: string, root: string, placeOf: (path: readonly string[
     if (typeof value !== 'string' || !isPath(value)) return undefined;
     const beside = resolve(dirname(file), value);
     const found = [beside, resolve(root, value)].find(existsSync) ?? beside;
-    const { definition, source, label, program } = await importPart(kind, found, value, where);
+    const { definition, source, label, program } = await importPlugin(kind, found, value, where);
     return asLoadedPlugin(definition, { kind, name: definition.name, file: found, label, program }, source);
   };
   const withPartsLoaded = async (value: unknown, path: readonly string[]): Promise<unknown> => {
@@ -96,7 +96,7 @@ export function isPlain(value: unknown): value is object {
 export async function logFormatOf(format: string, root: string, place: string): Promise<string | TraceFormat> {
   if (!isFormatFile(format)) return format;
   const file = resolve(root, format);
-  const { definition, label } = await importPart('log format', file, format, place);
+  const { definition, label } = await importPlugin('log format', file, format, place);
   const origin: PluginOrigin = { kind: 'log format', name: definition.name, file, label };
   // The format serializes to its path, because commands pass traffic on as settings.
   return Object.assign(guardedLogFormat(definition as CustomLogFormat, label), { origin, toJSON: () => format });

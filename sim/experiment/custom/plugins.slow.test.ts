@@ -7,14 +7,14 @@ import { recordSchema } from '../../record/schema.ts';
 import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { readTrace } from '../../traffic/trace/read-trace.ts';
 import { differenceInRerun } from '../runner/worker.ts';
-import { resultInputsOf } from '../scenario/file/shape.ts';
+import { resultInputsOf } from '../scenario/file/result-inputs.ts';
 import { loadScenario, resolveVariant } from '../scenario/load.ts';
 import type { CustomCheck, CustomFigure, CustomLayer, CustomLogFormat } from '../schema/custom-parts.ts';
 import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
 import { guardedLogFormat } from './guarded-log-format.ts';
-import { withCustomParts } from './load-plugins.ts';
+import { withPluginsLoaded } from './load-plugins.ts';
 import * as testLoad from './modules/test-load.ts';
 import { pluginsOf } from './plugins.ts';
 
@@ -88,7 +88,7 @@ async function variantWith(changes: Partial<ScenarioInput>, root = ROOT) {
     traffic: { rate: 100, keys: { count: 4 } },
     ...changes,
   });
-  return variantOf(untyped(await withCustomParts(raw, join(root, 'small.ts'), root, 'small.ts')), 'only');
+  return variantOf(untyped(await withPluginsLoaded(raw, join(root, 'small.ts'), root, 'small.ts')), 'only');
 }
 
 const play = async (changes: Partial<ScenarioInput>) => runTrial(trialOf(await variantWith(changes), 1));

@@ -6,7 +6,7 @@ import { createRebalancer } from '../../algorithms/rebalancers/registry.ts';
 import { installDeterministicGlobals } from './deterministic-globals.ts';
 import { guardedPlacement } from './guarded-placement.ts';
 import { guardedRebalancer } from './guarded-rebalancer.ts';
-import { definitionIn } from './part-file.ts';
+import { definitionIn } from './plugin-file.ts';
 
 /**
  * Helpers for the tests that `run --save-test` writes. They take an algorithm as a shipped name, a definition, or a

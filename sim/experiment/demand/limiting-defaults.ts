@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections.ts';
 import { type DefaultHardware, GROUPS, settingOf } from '../../notices/resources.ts';
 import type { ScenarioFacts } from '../../notices/scenario.ts';
-import { BUSY, type PoolDemand } from './demand.ts';
+import { type PoolDemand, UTILISATION_TARGETS } from './demand.ts';
 
 /** The speeds at which Ethernet is sold, in Gbit/s. */
 const LINK_SPEEDS = [1, 2.5, 5, 10, 25, 50, 100, 200, 400, 800];
@@ -16,11 +16,11 @@ export function findLimitingDefaults(
 ): ScenarioFacts['limiting-defaults'] | undefined {
   const { counts, cores, linkBytesPerS } = defaults;
   const lifts = demand
-    .filter(({ mean, peak }) => mean > BUSY.most || peak > BUSY.second)
+    .filter(({ mean, peak }) => mean > UTILISATION_TARGETS.most || peak > UTILISATION_TARGETS.second)
     .sort((a, b) => b.mean - a.mean)
     .flatMap((pool) => {
       const { resource, role } = pool;
-      const factor = Math.max(pool.mean / BUSY.aim, pool.peak / BUSY.most);
+      const factor = Math.max(pool.mean / UTILISATION_TARGETS.aim, pool.peak / UTILISATION_TARGETS.most);
       const lift = (path: string, value: number) => ({ pool, path, factor, value: Math.ceil(factor * value) });
       if (role === null) return [];
       if (counts[role]) return lift(`cluster.${GROUPS[role]}.count`, counts[role]);

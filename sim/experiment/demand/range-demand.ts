@@ -2,8 +2,8 @@ import { sumSimple } from 'simple-statistics';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { previewStream } from '../../traffic/preview-stream.ts';
 import { keyLayoutOf, rangeLengthOf } from '../cluster/key-ranges.ts';
-import { usualDataMachine } from '../cluster/machines.ts';
-import { workMsOn } from '../cluster/work.ts';
+import { defaultDataMachine } from '../cluster/machines.ts';
+import { serviceTimeEstimator } from '../cluster/work.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
@@ -12,7 +12,7 @@ export function busiestRangeUtilisation(cluster: ClusterSpec, plan: TrafficPlan)
   const layout = keyLayoutOf(cluster, plan);
   const length = rangeLengthOf(cluster);
   const { dataShards, width } = clusterCode(cluster);
-  const workMs = workMsOn(usualDataMachine(cluster));
+  const workMs = serviceTimeEstimator(defaultDataMachine(cluster));
   const byRange = new Array<number>(Math.ceil(cluster.partitions / length)).fill(0);
   for (const { source } of plan.loads(previewStream)) {
     for (let request = source.next(); request !== undefined; request = source.next()) {

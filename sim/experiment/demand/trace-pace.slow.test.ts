@@ -6,7 +6,7 @@ import { smallScenario, variantOf } from '../../testdata/trials.ts';
 import { openTraffic } from '../../traffic/open.ts';
 import { type TraceSpec, trafficSchema } from '../../traffic/schema.ts';
 import { demandOf } from './demand.ts';
-import { fittingPace } from './trace-pace.ts';
+import { chooseReplayPace } from './trace-pace.ts';
 
 /** Six data nodes for 3 s; each can do some 240 gets per second. */
 const { scenario } = variantOf(smallScenario(), 'only');
@@ -32,7 +32,7 @@ function traceOf(perS: number, seconds: number, every = 1e9, bytes = 1_000): Tra
 
 /** The chosen pace and the resulting utilisation. */
 async function played(trace: TraceSpec) {
-  const pace = await fittingPace(root, scenario, trace);
+  const pace = await chooseReplayPace(root, scenario, trace);
   const plan = await openTraffic({ ...trace, ...pace }, { root, durationMs: scenario.duration });
   expect(plan.durationMs).toBe(scenario.duration);
   return { ...pace, busy: demandOf(scenario, plan).mean };

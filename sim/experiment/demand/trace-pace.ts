@@ -1,9 +1,9 @@
 import { openTraffic } from '../../traffic/open.ts';
 import type { TraceSpec } from '../../traffic/schema.ts';
 import { type Pace, TracePacing } from '../../traffic/trace/pace.ts';
-import { studiesReadCaches } from '../cluster/machines.ts';
+import { comparesReadCaches } from '../cluster/machines.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
-import { BUSY, busiestOf, demandOf, maxGetsPerS } from './demand.ts';
+import { busiestPool, demandOf, maxGetsPerS, UTILISATION_TARGETS } from './demand.ts';
 import { busiestRangeUtilisation } from './range-demand.ts';
 
 /** Accepted relative error of the estimated cost per request. */
@@ -21,14 +21,14 @@ const HOT_RANGE_AIM = 0.8;
  *
  * @throws TrafficError if the trace can't be read
  */
-export async function fittingPace(root: string, scenario: TrialScenario, trace: TraceSpec): Promise<Pace> {
+export async function chooseReplayPace(root: string, scenario: TrialScenario, trace: TraceSpec): Promise<Pace> {
   const pacing = await pacingOf(root, scenario, trace);
   let pace = await paceForEvenLoad(root, scenario, trace, pacing);
   // A speed that suits an even load could overload a hot range and leave no latency to compare, so it is lowered.
   for (let round = 0; scenario.cluster.keyLayout === 'ordered' && round < MAX_ROUNDS; round++) {
     const plan = await openAsPlayed(root, scenario, { ...trace, ...pace });
     const busy = busiestRangeUtilisation(scenario.cluster, plan);
-    if (busy <= BUSY.second) break;
+    if (busy <= UTILISATION_TARGETS.second) break;
     pace = pacing.at(Number(((pace.timeScale * HOT_RANGE_AIM) / busy).toPrecision(2)));
   }
   return pace;
@@ -49,7 +49,7 @@ async function paceForEvenLoad(
     const plan = await openAsPlayed(root, scenario, { ...trace, ...pace });
     // Cache hits are ignored, so that all variants play at the same speed.
     const { mean, uncached, requestsPerS } = demandOf(scenario, plan);
-    const found = requestsPerS / busiestOf(uncached).mean / trace.sample;
+    const found = requestsPerS / busiestPool(uncached).mean / trace.sample;
     if (mean === 0 || Math.abs(found / capacityPerS - 1) < TOLERANCE) return pace;
     capacityPerS = found;
   }
@@ -57,18 +57,18 @@ async function paceForEvenLoad(
 
 /** Statistics of a trace as the scenario plays it. @throws TrafficError if it can't be read */
 export function pacingOf(root: string, { duration, cluster }: TrialScenario, trace: TraceSpec): Promise<TracePacing> {
-  return TracePacing.of(trace, Math.min(duration, trace.duration ?? duration), root, studiesReadCaches(cluster));
+  return TracePacing.of(trace, Math.min(duration, trace.duration ?? duration), root, comparesReadCaches(cluster));
 }
 
 function openAsPlayed(root: string, { duration, cluster }: TrialScenario, trace: TraceSpec) {
-  return openTraffic(trace, { root, seed: 1, durationMs: duration, warmsCaches: studiesReadCaches(cluster) });
+  return openTraffic(trace, { root, seed: 1, durationMs: duration, warmsCaches: comparesReadCaches(cluster) });
 }
 
 function fittingScale(pacing: TracePacing, capacityPerS: number): number {
   const busy = (timeScale: number) => pacing.perS(timeScale) / capacityPerS;
   const scaleFor = (share: number) => pacing.timeScaleFor(share * capacityPerS);
-  if (busy(1) > BUSY.most) return scaleFor(BUSY.aim);
-  if (busy(1) >= BUSY.least) return 1;
-  const wanted = Math.min(BUSY.aim, Math.max(BUSY.least, busy(pacing.once)));
-  return Math.max(1, pacing.smoothUpTo(scaleFor(wanted), BUSY.second * capacityPerS));
+  if (busy(1) > UTILISATION_TARGETS.most) return scaleFor(UTILISATION_TARGETS.aim);
+  if (busy(1) >= UTILISATION_TARGETS.least) return 1;
+  const wanted = Math.min(UTILISATION_TARGETS.aim, Math.max(UTILISATION_TARGETS.least, busy(pacing.once)));
+  return Math.max(1, pacing.smoothUpTo(scaleFor(wanted), UTILISATION_TARGETS.second * capacityPerS));
 }

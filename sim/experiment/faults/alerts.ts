@@ -1,9 +1,9 @@
 import { naming } from '../../input/notices.ts';
 import type { Warn } from './failure.ts';
-import { isUp, wordsOf } from './state-changes.ts';
+import { isUp, toLowerCaseWords } from './state-changes.ts';
 
 /** The fields in which a row of an outage table describes the problem. */
-export interface Report {
+export interface ProblemDescription {
   readonly cause: string;
   readonly severity: string;
   readonly state: string;
@@ -42,7 +42,7 @@ const THRESHOLD =
  */
 export function withoutAlerts<Line>(
   lines: readonly Line[],
-  reportOf: (line: Line) => Report,
+  reportOf: (line: Line) => ProblemDescription,
   namesAlerts: boolean,
   warn: Warn,
 ): readonly Line[] {
@@ -57,7 +57,7 @@ export function withoutAlerts<Line>(
   const kinds = reports.map((report) => {
     if (isOutage(report)) return 'outage';
     const { cause, severity, state } = report;
-    const words = wordsOf(cause);
+    const words = toLowerCaseWords(cause);
     const isMild = MILD.test(severity) || MILD.test(state);
     if (!isOfMonitor && THRESHOLD.test(words)) return severity === '' ? 'unsure' : 'alert';
     if (!isOfMonitor) return 'outage';
@@ -77,6 +77,8 @@ export function withoutAlerts<Line>(
 /**
  * Whether a row describes an outage. A link or port that is down does not count, since the machine may have a second.
  */
-function isOutage({ cause, state }: Report): boolean {
-  return OUTAGE.test(wordsOf(cause).replace(/\b(?:link|port|interface)\b.*\bdown/, '')) || /^down$/i.test(state);
+function isOutage({ cause, state }: ProblemDescription): boolean {
+  return (
+    OUTAGE.test(toLowerCaseWords(cause).replace(/\b(?:link|port|interface)\b.*\bdown/, '')) || /^down$/i.test(state)
+  );
 }

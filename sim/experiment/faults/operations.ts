@@ -10,7 +10,7 @@ import {
   setWeight,
   transferLeader,
 } from './operations/membership.ts';
-import type { ClusterSource } from './operations/operated-cluster.ts';
+import type { ClusterGetter } from './operations/operated-cluster.ts';
 import { askPlan, askStatus, askTrace } from './operations/queries.ts';
 
 /** All operator actions, in the order of the reference page. A scenario lists them among its faults. */
@@ -35,6 +35,6 @@ const OPERATIONS = [
 export type OperationKind = ReturnType<(typeof OPERATIONS)[number]>;
 
 /** The simulator's faults, together with the operator actions on `cluster`. */
-export function faultRegistry(cluster: ClusterSource): FaultRegistry {
+export function faultRegistry(cluster: ClusterGetter): FaultRegistry {
   return new FaultRegistry([...WORLD_FAULTS, ...OPERATIONS.map((define) => define(cluster))]);
 }

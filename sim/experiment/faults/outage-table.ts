@@ -7,7 +7,7 @@ import { type Row, type Table, tableOf } from '../../input/table.ts';
 import { inZone, zoneIn, zoneNotices } from '../../input/time-zones.ts';
 import type { Notice } from '../../notices/notice.ts';
 import { isDiskName } from '../../topology/node-names.ts';
-import { DAY_MS, MINUTE_MS, msPer, TIME_WORDS } from '../../units.ts';
+import { DAY_MS, MINUTE_MS, msPer, TIME_UNIT_NAMES } from '../../units.ts';
 import { withoutAlerts } from './alerts.ts';
 import { type Failure, requireEndAfterStart, type Warn } from './failure.ts';
 import { machinesIn } from './machine-list.ts';
@@ -18,7 +18,7 @@ import {
   pairIntoOutages,
   refuseAmbiguousStarts,
   saysDown,
-  withoutRepeats,
+  withoutRepeatedAlerts,
 } from './state-changes.ts';
 
 const titles = (...lists: readonly string[]) => lists.flatMap((list) => list.split(', '));
@@ -48,7 +48,7 @@ const COLUMNS = {
   event: titles('event, event type, state, status, action, type'),
   duration: ['duration', 'downtime', 'outage'].flatMap((name) => [
     name,
-    ...TIME_WORDS.map((unit) => `${name} ${unit}`),
+    ...TIME_UNIT_NAMES.map((unit) => `${name} ${unit}`),
   ]),
   cause: titles(
     'cause, reason, root cause, problem, description, desc, summary, comment, note',
@@ -141,7 +141,7 @@ function wholeOutages(lines: readonly Line[], title: string, warn: Warn) {
   const kept = all.filter(({ state }) => !arePeriods || !/^(?:up|online|ok)$/i.test(state));
   const odd = kept.flatMap(({ state }) => (NONE.test(state) || isUp(state) || saysDown(state) ? [] : state));
   const unended = kept.flatMap(({ state, failure }) => (isUp(state) && failure.endMs === null ? failure.node : []));
-  const failures = withoutRepeats(kept.map(({ failure }) => failure));
+  const failures = withoutRepeatedAlerts(kept.map(({ failure }) => failure));
   const passing = failures.flatMap(({ node, endMs, cause }) =>
     endMs === null && TEMPORARY_CAUSE.test(cause) ? node : [],
   );

@@ -1,8 +1,8 @@
 import { type NamedNode, NodeNames } from '../../topology/node-names.ts';
 import type { Failure, Outage } from './failure.ts';
 import { fitOutages, type TimeBudget } from './fit.ts';
+import { MachineMapping } from './machine-mapping.ts';
 import type { FailureLog } from './schema.ts';
-import { MachineMapping } from './stand-ins.ts';
 
 export interface Replay {
   /** The outages to play, in the scenario's time. */

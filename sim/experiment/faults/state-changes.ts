@@ -17,21 +17,21 @@ const DOWN = anyOf(
   'unreachable unhealthy unavailable dead lost alerting trigger triggered open opened',
 );
 
-export function wordsOf(event: string): string {
+export function toLowerCaseWords(event: string): string {
   return event.replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ').toLowerCase();
 }
 
 export function isUp(event: string): boolean {
-  return UP.test(wordsOf(event)) && !/\bnot\b/.test(wordsOf(event));
+  return UP.test(toLowerCaseWords(event)) && !/\bnot\b/.test(toLowerCaseWords(event));
 }
 
 export function saysDown(event: string): boolean {
-  return DOWN.test(wordsOf(event));
+  return DOWN.test(toLowerCaseWords(event));
 }
 
 /** Whether an event begins an outage, such as `down` or `fault_start`, or ends one. @throws InputError if neither */
 export function isDown(event: string): boolean {
-  const words = wordsOf(event);
+  const words = toLowerCaseWords(event);
   if (UP.test(words)) return !isUp(event);
   // `stop` is ambiguous: it may mean that the machine stopped, or that its outage did.
   if (!/\bstop/.test(words) && (DOWN.test(words) || /\b(?:start(?:ed)?|begin)\b/.test(words))) return true;
@@ -55,13 +55,13 @@ export function areDownAndUpEvents(events: readonly string[]): boolean {
  * @throws InputError
  */
 export function refuseAmbiguousStarts(events: readonly string[]): void {
-  const start = events.find((event) => /\bstart/.test(wordsOf(event)) && !DOWN.test(wordsOf(event)));
-  if (start !== undefined && !events.some(isUp) && events.some((event) => DOWN.test(wordsOf(event))))
+  const start = events.find((event) => /\bstart/.test(toLowerCaseWords(event)) && !DOWN.test(toLowerCaseWords(event)));
+  if (start !== undefined && !events.some(isUp) && events.some((event) => DOWN.test(toLowerCaseWords(event))))
     throw new InputError(`has the event '${start}', which may begin or end an outage; accepted: down and up`);
 }
 
 /** Drops repeated alerts: a monitor resends an alert without an end while it fires, and once more with its end. */
-export function withoutRepeats(failures: readonly Failure[]): Failure[] {
+export function withoutRepeatedAlerts(failures: readonly Failure[]): Failure[] {
   const idOf = ({ node, disk, startMs, cause }: Failure) => `${node} ${disk} ${startMs} ${cause}`;
   const ended = new Set(failures.filter(({ endMs }) => endMs !== null).map(idOf));
   return failures.filter((failure) => failure.endMs !== null || !ended.has(idOf(failure)));

@@ -1,5 +1,5 @@
 import type { RunFacts } from '../../check/checker-input.ts';
-import type { Balance } from '../../check/conservation.ts';
+import type { ConservationEquation } from '../../check/conservation.ts';
 import type { GatewayCounts } from '../../check/gateway.ts';
 import type { NodeInventory, OpenWork, UnknownBlock } from '../../check/redundancy/leftovers.ts';
 import type { NodeId } from '../../host.ts';
@@ -39,7 +39,7 @@ export function lacksBlocks(cluster: Cluster, node: NodeId): boolean {
 }
 
 /** Conservation laws for messages: the network's counters must add up, and must match those of the nodes. */
-function messageBalances(world: World): Balance[] {
+function messageBalances(world: World): ConservationEquation[] {
   const { sent, delivered, inFlight, dropped } = world.messages();
   const lost = Object.values(dropped).reduce((sum, count) => sum + count, 0);
   let out = 0;
@@ -55,7 +55,7 @@ function messageBalances(world: World): Balance[] {
   ];
 }
 
-function eventBalance(kernel: Kernel): Balance {
+function eventBalance(kernel: Kernel): ConservationEquation {
   const { scheduled, fired, cancelled, pending } = kernel.census();
   return {
     what: 'timers and other events scheduled = fired + cancelled + pending',
@@ -94,8 +94,8 @@ function takeInventories({ world, dataNodes }: Cluster, view: MetadataView | und
 /**
  * Conservation laws for disks: a disk's usage must match its files, and a log must be at least as large as its blocks.
  */
-function diskBalances({ world, dataNodes }: Cluster, inventories: readonly Inventory[]): Balance[] {
-  return inventories.flatMap(({ node, diskBytes }): Balance[] => {
+function diskBalances({ world, dataNodes }: Cluster, inventories: readonly Inventory[]): ConservationEquation[] {
+  return inventories.flatMap(({ node, diskBytes }): ConservationEquation[] => {
     const charges = dataNodes.get(node)?.charges();
     if (charges === undefined) return [];
     const { disk } = world.node(node);

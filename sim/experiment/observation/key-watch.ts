@@ -1,12 +1,12 @@
 import { LRUCache } from 'lru-cache';
-import type { KeyFacts, Served } from '../../record/hotspots/node-work.ts';
+import type { KeyFacts, ServedEvent } from '../../record/hotspots/node-work.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { keyMapOf } from '../../traffic/key-space/key-map.ts';
 import { KeySample } from '../../traffic/key-space/key-sample.ts';
 import type { Load, TrafficPlan } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 import { rangeLengthOf } from '../cluster/key-ranges.ts';
-import { placesNewData } from '../schema/new-data.ts';
+import { hasNewDataPolicy } from '../schema/new-data.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** How many recent requests are remembered with their tenant. Must exceed the number of requests in flight. */
@@ -22,7 +22,7 @@ export class KeyWatch implements KeyFacts {
 
   constructor(cluster: ClusterSpec, plan: TrafficPlan) {
     this.#plan = plan;
-    this.placesNewData = placesNewData(cluster);
+    this.placesNewData = hasNewDataPolicy(cluster);
     if (plan.names.length > 1) this.#tenants = new LRUCache({ max: MAX_REMEMBERED });
     if (cluster.keyLayout !== 'ordered') return;
     this.rangeLength = rangeLengthOf(cluster);
@@ -38,7 +38,7 @@ export class KeyWatch implements KeyFacts {
   }
 
   /** The load that a key belongs to. A key that several loads share belongs to the load that requested it last. */
-  tenantOf(key: string, op: Served['op']): string | undefined {
+  tenantOf(key: string, op: ServedEvent['op']): string | undefined {
     return this.#tenants?.peek(`${op === 'read' ? 'get' : 'put'} ${key}`);
   }
 

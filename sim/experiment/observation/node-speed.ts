@@ -2,8 +2,8 @@ import { meanOf } from '../../collections.ts';
 import type { NodeInfo } from '../../record/cluster/node-table.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { type ClusterNode, machineFor } from '../cluster/components.ts';
-import { usualDataMachine } from '../cluster/machines.ts';
-import { workMsOn } from '../cluster/work.ts';
+import { defaultDataMachine } from '../cluster/machines.ts';
+import { serviceTimeEstimator } from '../cluster/work.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 const SIZES_SAMPLED = 1_000;
@@ -17,11 +17,11 @@ export function nodeSpeeds(cluster: ClusterSpec, plan: TrafficPlan) {
   const isImported = overrides.some(({ name, host, disk }) => name && host && disk?.capacity);
   const hasWeights = !isImported && overrides.some(({ weight }) => weight !== undefined);
   const bytes = typicalBytes(plan);
-  const usualMs = workMsOn(usualDataMachine(cluster))('read', bytes);
+  const usualMs = serviceTimeEstimator(defaultDataMachine(cluster))('read', bytes);
   return (node: ClusterNode): Pick<NodeInfo, 'loadWeight' | 'workMs' | 'cacheBytes'> => {
     if (node.role !== 'data') return {};
     const machine = machineFor(node, cluster);
-    const workMs = workMsOn(machine);
+    const workMs = serviceTimeEstimator(machine);
     const loadWeight = hasWeights ? node.weight : usualMs / workMs('read', bytes);
     return { workMs, loadWeight, cacheBytes: machine.disk.cacheBytes };
   };

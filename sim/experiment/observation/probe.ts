@@ -5,7 +5,7 @@ import { figuresOfProbe } from '../../record/figures.ts';
 import { ClientHarm } from '../../record/harm/client-harm.ts';
 import { LoadFigures, type LoadOperation } from '../../record/loads.ts';
 import { type OperationEvent, Operations } from '../../record/operations.ts';
-import type { Harmed, RunRecord } from '../../record/schema.ts';
+import type { HarmedByFigure, RunRecord } from '../../record/schema.ts';
 import type { WorldEvent } from '../../simulator/events.ts';
 import type { ResolvedTargets } from '../../simulator/faults/injector.ts';
 import type { KernelObserver } from '../../simulator/kernel/kernel.ts';
@@ -22,14 +22,14 @@ import { inTrueTime } from './true-time.ts';
 export interface ProbeRecord extends Pick<RunRecord, 'seed' | 'fingerprint' | 'operations' | 'figures' | 'checks'> {
   readonly variant: { readonly name: string };
   /** The number of requests that count against each figure, as in a full record. */
-  readonly harmed?: readonly Omit<Harmed, 'causes'>[] | undefined;
+  readonly harmed?: readonly Omit<HarmedByFigure, 'causes'>[] | undefined;
   /**
    * Client outcomes by the time of sending, with the same series as a full record. A probe does not split its totals at
    * the first disturbance.
    */
   readonly sent?: RunRecord['sent'];
   /** The nodes that each fault hit; absent if a full record is used in place of a probe's. */
-  readonly struck?: readonly ResolvedTargets[];
+  readonly resolvedTargets?: readonly ResolvedTargets[];
   /** The figure whose limit ended the probe early. All figures then cover only the time until then. */
   readonly stoppedBy?: string | undefined;
 }
@@ -140,14 +140,18 @@ export class Probe implements KernelObserver {
    *
    * @param traffic - Undefined if the probe ended early; its open requests then do not count as lost.
    */
-  finish(fingerprint: string, struck: readonly ResolvedTargets[], traffic: TrafficDriver | undefined): ProbeRecord {
+  finish(
+    fingerprint: string,
+    resolvedTargets: readonly ResolvedTargets[],
+    traffic: TrafficDriver | undefined,
+  ): ProbeRecord {
     const { seed, variant } = this.#trial;
     const { warmup: warmupMs, duration: durationMs } = variant.scenario;
     const stillOpen = traffic === undefined ? 0 : Math.max(0, traffic.sent - traffic.answered);
     this.#closeBuckets(durationMs);
     this.#operations.addUnanswered({ clientEnded: 0, stillOpen, byOp: {} });
     const operations = this.#operations.finish();
-    const harm = this.#harm.readings(stillOpen);
+    const harm = this.#harm.figureValues(stillOpen);
     const run = { operations, harm, warmupMs, durationMs, worstP99Ms: this.#operations.worstP99.finish() };
     return {
       variant: { name: variant.name },
@@ -160,7 +164,7 @@ export class Probe implements KernelObserver {
         ...this.#loads.finish(traffic?.openByLoad ?? new Map(), this.#harm),
       },
       harmed: this.#harmed.finish().map(({ causes, ...counts }) => counts),
-      struck,
+      resolvedTargets,
       checks: [],
       stoppedBy: this.#stoppedBy,
     };

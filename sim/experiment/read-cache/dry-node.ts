@@ -2,7 +2,7 @@ import type { Extent, ReadCache } from '../../simulator/disk/read-cache.ts';
 import type { SimulatedNode } from '../../simulator/node.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import type { DataNode } from '../../store/datanode/data-node.ts';
-import { workMsOn } from '../cluster/work.ts';
+import { serviceTimeEstimator } from '../cluster/work.ts';
 import type { NodeLoad } from './dry-gateway.ts';
 
 /** The longest modelled disk queue, since gateways give up on a disk with a longer one. */
@@ -23,7 +23,7 @@ export class DryNode implements NodeLoad {
   cachesFromMs = -Infinity;
   readonly cache: ReadCache | undefined;
   readonly zone: string;
-  readonly #workMs: ReturnType<typeof workMsOn>;
+  readonly #workMs: ReturnType<typeof serviceTimeEstimator>;
   readonly #seekMs: number;
   readonly #scrubBytesPerMs: number;
   /** The blocks that the node's scrub reads, in a loop. */
@@ -38,7 +38,7 @@ export class DryNode implements NodeLoad {
     this.#scrubbed = blocks.flatMap((block) => process.locate(block) ?? []);
     this.cache = disk.cache;
     this.zone = spec.zone;
-    this.#workMs = workMsOn(spec);
+    this.#workMs = serviceTimeEstimator(spec);
     this.#seekMs = meanOf(spec.disk.seekMs);
   }
 

@@ -2,13 +2,13 @@ import type { Exchange, Message, NodeId } from '../../host.ts';
 import { SimulatedCall } from '../../simulator/call.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import { ROUNDING_MS, Stopwatch, timeNext } from '../../simulator/queueing/stopwatch.ts';
-import { type Activity, Causality, type Span } from '../workload/causality.ts';
+import { type Activity, type Span, SpanTracker } from '../workload/span-tracker.ts';
 import type { Step } from './findings.ts';
 
 const SERVICES: readonly Step['phase'][] = ['network', 'cpu', 'disk', 'faulty-disk'];
 
 /** Times each call and disk operation of one request, and finds its critical path. */
-export class RequestTrace extends Causality {
+export class RequestTrace extends SpanTracker {
   readonly #stopwatches = new Map<Span, Stopwatch>();
   readonly #timed = new Map<Stopwatch | undefined, Span>();
   readonly #children = new Map<Span, Span[]>();

@@ -4,7 +4,7 @@ import type { OutcomeHandler } from '../../store/client/outcome.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Tap } from '../cluster/tap.ts';
 import type { Subrun } from '../observation/watcher.ts';
-import { playedSpan } from '../real-size.ts';
+import { simulatedTrafficSpan } from '../real-size.ts';
 import { trafficOf } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
 import { tracedHost } from '../workload/traced-host.ts';
@@ -20,7 +20,7 @@ export async function replaySlowest(
   hooks: ReplayHooks = {},
 ): Promise<Findings & { request: SlowestRequest }> {
   const { limitMs } = await trafficOf(trial.root, trial.variant, trial.seed);
-  const timing = await new TimingPass(playedSpan(trial.variant.scenario, limitMs)).play(trial, hooks);
+  const timing = await new TimingPass(simulatedTrafficSpan(trial.variant.scenario, limitMs)).play(trial, hooks);
   if (timing.failure !== undefined) throw timing.failure;
   const { slowest, sent, among, slowestOkMs } = timing.tally;
   if (slowest === undefined)
@@ -79,12 +79,12 @@ class TimingPass extends Pass {
       return { ...host, trace: { emit }, abort: host.abort.bind(host) };
     },
   };
-  readonly #span: ReturnType<typeof playedSpan>;
+  readonly #span: ReturnType<typeof simulatedTrafficSpan>;
   #count = 0;
   /** The latest operation event. A client emits it just before it calls the operation's handler. */
   #ended: Extract<StoreEvent, { kind: 'operation' }> | undefined;
 
-  constructor(span: ReturnType<typeof playedSpan>) {
+  constructor(span: ReturnType<typeof simulatedTrafficSpan>) {
     super();
     this.#span = span;
   }

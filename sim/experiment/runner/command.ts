@@ -1,7 +1,7 @@
 import { commandLine } from '../../installation.ts';
 import { joinNames } from '../../names.ts';
-import { narrowedTo } from '../scenario/file/algorithm-list.ts';
-import { isAt } from '../scenario/file/override.ts';
+import { narrowAlgorithmList } from '../scenario/file/algorithm-list.ts';
+import { isAtOrBelow } from '../scenario/file/override.ts';
 import { type Setting, settingText } from '../scenario/file/set-path.ts';
 
 /**
@@ -23,10 +23,10 @@ export function reproductionCommand(
   // A list of algorithms already names the variants, unless another override also changes `variants`.
   const isListed =
     listed === variants &&
-    overrides.some((set) => narrowedTo(variants, set)) &&
-    !overrides.some((set) => isAt(set, 'variants'));
+    overrides.some((set) => narrowAlgorithmList(variants, set)) &&
+    !overrides.some((set) => isAtOrBelow(set, 'variants'));
   const settings = overrides.map((set) => {
-    const list = narrowedTo(listed, set);
+    const list = narrowAlgorithmList(listed, set);
     return list === undefined ? `--set ${quoted(settingText(set))}` : quoted(`--${settingText(list)}`);
   });
   const chosen = isListed ? [] : ['--variants', quoted(joinNames(variants, known))];

@@ -9,7 +9,7 @@ import { StagedFolder } from './staged-folder.ts';
 import { emptyResultError, reportOf } from './trial-report.ts';
 
 /** A comparison merged from its shards, with the same bytes as if one machine had run it. */
-export interface Merged {
+export interface MergedComparison {
   readonly folder: string;
   readonly comparison: Comparison;
   readonly records: readonly RunRecord[];
@@ -35,7 +35,7 @@ interface Part {
  * @throws UserError or RecordError, before anything is written, if a shard is missing, duplicated, incomplete, or of
  * another run
  */
-export async function mergeShards(folders: readonly string[], outDir: string): Promise<readonly Merged[]> {
+export async function mergeShards(folders: readonly string[], outDir: string): Promise<readonly MergedComparison[]> {
   const parts = await Promise.all((await Promise.all(folders.map(comparisonsIn))).flat().map(readPart));
   const scenarios = [...new Set(parts.map(({ comparison }) => comparison.scenario))];
   const groups = scenarios.map((name) => {
@@ -56,7 +56,7 @@ export async function mergeShards(folders: readonly string[], outDir: string): P
     const files = comparison.trials.map(({ file }) => file);
     claimed.push({ group, comparison, staged: await StagedFolder.claim(outDir, comparison.scenario, files) });
   }
-  const merged: Merged[] = [];
+  const merged: MergedComparison[] = [];
   for (const { group, comparison, staged } of claimed) {
     for (const { folder, comparison: part } of group)
       for (const { file } of part.trials)

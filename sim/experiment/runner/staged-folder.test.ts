@@ -83,7 +83,7 @@ it('removes the parents that it made only while they are empty', async () => {
 });
 
 it('leaves no mixture of two results wherever it is killed, and the next command clears up', async () => {
-  const { moveOwn, removeOwn } = files;
+  const { moveGeneratedFile, removeGeneratedFile } = files;
   for (let steps = 0, isKilled = true; isKilled; steps++) {
     await publish('old', ['a', 'b']);
     await write('tiny/report.html', PAGE);
@@ -94,8 +94,8 @@ it('leaves no mixture of two results wherever it is killed, and the next command
         if (left-- === 0) throw new Error('killed');
         return step(...args);
       };
-    vi.spyOn(files, 'moveOwn').mockImplementation(dying(moveOwn));
-    vi.spyOn(files, 'removeOwn').mockImplementation(dying(removeOwn));
+    vi.spyOn(files, 'moveGeneratedFile').mockImplementation(dying(moveGeneratedFile));
+    vi.spyOn(files, 'removeGeneratedFile').mockImplementation(dying(removeGeneratedFile));
     isKilled = await publish('new', ['a', 'c']).then(
       () => false,
       () => true,

@@ -5,9 +5,9 @@ import {
   type FileKind,
   isReplaceable,
   makeFolder,
-  moveOwn,
+  moveGeneratedFile,
   removeEmptyFolders,
-  removeOwn,
+  removeGeneratedFile,
   requireReplaceable,
   ScratchFolder,
   withFolderLock,
@@ -96,10 +96,10 @@ export class StagedFolder {
     await withFolderLock(final, () => {
       requireReplaceableFiles(final, records);
       removeResult(final);
-      moveOwn(join(this.path, COMPARISON_FILE), join(final, IN_TRANSIT), 'comparison');
-      for (const file of records) moveOwn(join(this.path, file), join(final, file), 'record');
-      moveOwn(join(final, IN_TRANSIT), join(final, COMPARISON_FILE), 'comparison');
-      for (const { name, kind } of pages) moveOwn(join(this.path, name), join(final, name), kind);
+      moveGeneratedFile(join(this.path, COMPARISON_FILE), join(final, IN_TRANSIT), 'comparison');
+      for (const file of records) moveGeneratedFile(join(this.path, file), join(final, file), 'record');
+      moveGeneratedFile(join(final, IN_TRANSIT), join(final, COMPARISON_FILE), 'comparison');
+      for (const { name, kind } of pages) moveGeneratedFile(join(this.path, name), join(final, name), kind);
     });
     this.#scratch.remove();
     return final;
@@ -115,20 +115,20 @@ function requireReplaceableFiles(folder: string, records: readonly string[]): vo
 /** Removes an earlier result. Pages and exports go first, so that none of them outlives the records that it shows. */
 function removeResult(folder: string): void {
   const remove = (within: string, name: RegExp, kind: FileKind) => {
-    for (const file of namesIn(within).filter((each) => name.test(each))) removeOwn(join(within, file), kind);
+    for (const file of namesIn(within).filter((each) => name.test(each))) removeGeneratedFile(join(within, file), kind);
   };
-  for (const page of PAGES) removeOwn(join(folder, page), 'page');
+  for (const page of PAGES) removeGeneratedFile(join(folder, page), 'page');
   remove(folder, /^playground-part-\d+\.mjs$/, 'part of a playground');
   remove(join(folder, 'export'), new RegExp(`^(${EXPORTED_TABLES.join('|')})\\.(csv|json)$`), 'table');
   removeEmptyFolders(join(folder, 'export'));
   const transit = join(folder, IN_TRANSIT);
   const removeListed = () => {
-    for (const file of recordsListedIn(transit)) removeOwn(join(folder, file), 'record');
-    removeOwn(transit, 'comparison');
+    for (const file of recordsListedIn(transit)) removeGeneratedFile(join(folder, file), 'record');
+    removeGeneratedFile(transit, 'comparison');
   };
   removeListed();
   if (!existsSync(join(folder, COMPARISON_FILE))) return;
-  moveOwn(join(folder, COMPARISON_FILE), transit, 'comparison');
+  moveGeneratedFile(join(folder, COMPARISON_FILE), transit, 'comparison');
   removeListed();
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
 import { messageOf } from '../../errors.ts';
-import { isReplaceable, removeOwn, writeAtomically } from '../../files.ts';
+import { isReplaceable, removeGeneratedFile, writeAtomically } from '../../files.ts';
 
 const ENTRY_NAME = /^[0-9a-f]+\.gz$/;
 
@@ -69,7 +69,7 @@ export class TrialCache {
     let bytes = 0;
     for (const { file, size } of entries.sort((a, b) => b.mtimeMs - a.mtimeMs)) {
       bytes += size;
-      if (bytes > this.#maxBytes) removeOwn(file, 'entry of the cache');
+      if (bytes > this.#maxBytes) removeGeneratedFile(file, 'entry of the cache');
     }
   }
 

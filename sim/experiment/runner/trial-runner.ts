@@ -3,12 +3,12 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { UserError } from '../../errors.ts';
 import { ScratchFolder } from '../../files.ts';
-import { readOwnRecord } from '../../record/read.ts';
+import { readUncheckedRecord } from '../../record/read.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Ablation } from '../ablation.ts';
 import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
 import type { ProbeRecord, ProbeStop } from '../observation/probe.ts';
-import { type BatchPlan, type BatchSubject, nextBatchId, plannedTrials, taskOf } from './batch-plan.ts';
+import { type BatchPlan, type BatchScenario, nextBatchId, plannedTrials, taskOf } from './batch-plan.ts';
 import { CachedTrials } from './cached-trials.ts';
 import { describeFailure, runRound, type TrialListener } from './run-tasks.ts';
 import type { TrialReport } from './trial-report.ts';
@@ -19,13 +19,13 @@ import type { TrialFailure, TrialTask } from './worker.ts';
  * Runs the trials of a scenario and returns their records. Calls may overlap.
  * @throws UserError if custom code fails
  */
-export type RunTrials = (subject: BatchSubject, how?: Pick<TrialTask, 'runTwice'>) => Promise<readonly RunRecord[]>;
+export type RunTrials = (subject: BatchScenario, how?: Pick<TrialTask, 'runTwice'>) => Promise<readonly RunRecord[]>;
 
 /**
  * Like {@link RunTrials}, but measures only the clients' figures, and ends each trial early when a stop rule is met.
  */
 export type RunProbes = (
-  subject: BatchSubject,
+  subject: BatchScenario,
   stops: readonly ProbeStop[],
   ablation?: Ablation,
 ) => Promise<readonly ProbeRecord[]>;
@@ -46,7 +46,7 @@ export async function withTrialRunner<Result>(
   const end = new AbortController();
   const stop = AbortSignal.any([interrupt, end.signal]);
   setMaxListeners(0, stop);
-  const play = async <Played>(subject: BatchSubject, change: (task: TrialTask) => TrialTask): Promise<Played[]> => {
+  const play = async <Played>(subject: BatchScenario, change: (task: TrialTask) => TrialTask): Promise<Played[]> => {
     stop.throwIfAborted();
     const batchId = nextBatchId();
     const place = { batchId, folder: join(scratch.path, String(batchId)) };
@@ -68,7 +68,7 @@ export async function withTrialRunner<Result>(
     }
     if (failures[0] !== undefined) throw new UserError(describeFailure(failures[0]));
     await cached?.keep(fresh, reports);
-    return Promise.all(tasks.map(({ file }) => readOwnRecord<Played>(join(place.folder, file))));
+    return Promise.all(tasks.map(({ file }) => readUncheckedRecord<Played>(join(place.folder, file))));
   };
   const run: RunTrials = (subject, how = { runTwice: false }) => play(subject, (task) => ({ ...task, ...how }));
   // The command is part of the cache key, so a cached probe is never taken for a full trial.

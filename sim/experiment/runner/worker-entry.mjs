@@ -1,5 +1,5 @@
 // Entry point of the threads that run trials.
-import { takeOverConsole } from './author-console.ts';
+import { takeOverConsole } from './plugin-console.ts';
 
 export { default } from './worker.ts';
 

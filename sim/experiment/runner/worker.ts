@@ -23,7 +23,7 @@ import type { Override } from '../scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../scenario/load.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { runProbe, runTrial } from '../trial.ts';
-import { PluginConsole } from './author-console.ts';
+import { PluginConsole } from './plugin-console.ts';
 import { resolvedDigest } from './resolved-digest.ts';
 import { type ProgressCell, writeProgress } from './trial-progress.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';

@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { accepted, strict, text } from '../../input/fields.ts';
 import { byteSize } from '../../input/units.ts';
 
-export const CLUSTER_FILES = 'a listing such as `ceph osd df tree`, a folder of Ceph’s dumps, or a table';
+export const CLUSTER_FILES_HELP = 'a listing such as `ceph osd df tree`, a folder of Ceph’s dumps, or a table';
 
 export const importSchema = strict({
-  file: text.describe(`relative to the scenario or to where evenkeel is started: ${CLUSTER_FILES}`),
+  file: text.describe(`relative to the scenario or to where evenkeel is started: ${CLUSTER_FILES_HELP}`),
   root: text.optional().describe('the CRUSH root to import; by default the one with the most devices'),
   class: text.optional().describe('only disks of this device class, such as `ssd`; by default all'),
   capacity: byteSize
@@ -22,4 +22,4 @@ export const importSchema = strict({
 
 /** `cluster.import`: a path, or a path with filters. */
 export type ImportInput = string | z.input<typeof importSchema>;
-export type Import = z.output<typeof importSchema>;
+export type ClusterImportSpec = z.output<typeof importSchema>;

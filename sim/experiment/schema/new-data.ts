@@ -11,7 +11,7 @@ const MAX_DEFAULT_PARTITIONS = 4_096;
 /**
  * Whether a policy chooses the partition of each new block, instead of the partition following from the block's name.
  */
-export function placesNewData({ client, settings }: ClusterSpec): boolean {
+export function hasNewDataPolicy({ client, settings }: ClusterSpec): boolean {
   return (settings.client['newData'] ?? client?.newData) !== undefined;
 }
 
@@ -19,13 +19,13 @@ export function placesNewData({ client, settings }: ClusterSpec): boolean {
  * Whether the rebalancer is set to leave existing data in place when a node joins, so that the node is due no share of
  * it.
  */
-export function movesOnlyReserved({ rebalancer }: ClusterSpec): boolean {
+export function keepsOldDataOnJoin({ rebalancer }: ClusterSpec): boolean {
   return rebalancer.name === 'placement-target' && rebalancer.options['onlyReserved'] === true;
 }
 
 /** Applies the defaults for `partitions` and `rebalancer` of a cluster that places new data by a policy. */
 export function withNewDataDefaults(cluster: ClusterSpec, isWritten: (field: string) => boolean): ClusterSpec {
-  if (!placesNewData(cluster)) return cluster;
+  if (!hasNewDataPolicy(cluster)) return cluster;
   const wanted = Math.min(MAX_DEFAULT_PARTITIONS, PARTITIONS_PER_NODE * (cluster.data.count + cluster.data.standby));
   let { partitions } = cluster;
   if (!isWritten('partitions')) while (partitions < wanted) partitions *= 2;

@@ -6,7 +6,7 @@ import { type Overrun, TimeBudget, type TimeLimit, tickMsOf } from './time-budge
  * counts against the code.
  */
 
-export interface Watch {
+export interface WatchdogOptions {
   readonly limit: TimeLimit;
   /** Called at each tick. If the watched code has made progress, its time budget is reset. */
   hasProgressed?(): boolean;
@@ -14,7 +14,7 @@ export interface Watch {
   onHang(overrun: Overrun): void;
 }
 
-const busyThreads = new Set<Watch>();
+const busyThreads = new Set<WatchdogOptions>();
 
 /**
  * Watches a worker thread for hangs. Node 20 cannot measure one thread, so the process's processor time is divided
@@ -22,7 +22,7 @@ const busyThreads = new Set<Watch>();
  *
  * @returns A function that stops watching.
  */
-export function watchThread(watch: Watch): () => void {
+export function watchThread(watch: WatchdogOptions): () => void {
   const meter = ownProcessMeter();
   busyThreads.add(watch);
   const stop = startWatch(watch, () => meter() / busyThreads.size);
@@ -33,11 +33,11 @@ export function watchThread(watch: Watch): () => void {
 }
 
 /** Like {@link watchThread}, for a child process. */
-export function watchProcess(pid: number | undefined, watch: Watch): () => void {
+export function watchProcess(pid: number | undefined, watch: WatchdogOptions): () => void {
   return startWatch(watch, processTreeMeter(pid));
 }
 
-function startWatch({ limit, hasProgressed, onHang }: Watch, meter: ProcessorMeter): () => void {
+function startWatch({ limit, hasProgressed, onHang }: WatchdogOptions, meter: ProcessorMeter): () => void {
   const tickMs = tickMsOf(limit);
   let budget = new TimeBudget(limit);
   const timer = setInterval(() => {

@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../record/schema.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
-import type { Causality, Span, TracedRequest } from './causality.ts';
+import type { Span, SpanTracker, TracedRequest } from './span-tracker.ts';
 
 type Requests = NonNullable<RunRecord['requests']>;
 
@@ -11,13 +11,13 @@ const SLOTS = 20;
 
 /** Traces every n-th request, and keeps the slowest and some typical ones. */
 export class RequestSampler {
-  readonly #causality: Causality;
+  readonly #causality: SpanTracker;
   readonly #every: number;
   readonly #followed: TracedRequest[] = [];
   #seen = 0;
 
   /** @param every - One in this many requests is traced; rounded up. */
-  constructor(causality: Causality, every: number) {
+  constructor(causality: SpanTracker, every: number) {
     this.#causality = causality;
     this.#every = Math.max(1, Math.ceil(every));
   }

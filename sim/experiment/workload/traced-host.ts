@@ -18,10 +18,10 @@ import type {
   Trace,
   TraceEvent,
 } from '../../host.ts';
-import type { Causality, Span } from './causality.ts';
+import type { Span, SpanTracker } from './span-tracker.ts';
 
 /** Wraps a host to record spans. It changes neither the order nor the content of events. */
-export function tracedHost(host: Host, causality: Causality): Host {
+export function tracedHost(host: Host, causality: SpanTracker): Host {
   return {
     id: host.id,
     incarnation: host.incarnation,
@@ -39,9 +39,9 @@ export function tracedHost(host: Host, causality: Causality): Host {
 /** The traced ports are classes, because V8 inlines shared methods but not closures that are created per node. */
 class TracedTimers implements Timers {
   readonly #timers: Timers;
-  readonly #causality: Causality;
+  readonly #causality: SpanTracker;
 
-  constructor(timers: Timers, causality: Causality) {
+  constructor(timers: Timers, causality: SpanTracker) {
     this.#timers = timers;
     this.#causality = causality;
   }
@@ -69,9 +69,9 @@ class TracedTimers implements Timers {
 class TracedNetwork implements Network {
   readonly #id: NodeId;
   readonly #network: Network;
-  readonly #causality: Causality;
+  readonly #causality: SpanTracker;
 
-  constructor(id: NodeId, network: Network, causality: Causality) {
+  constructor(id: NodeId, network: Network, causality: SpanTracker) {
     this.#id = id;
     this.#network = network;
     this.#causality = causality;
@@ -108,7 +108,7 @@ class TracedNetwork implements Network {
 }
 
 /** Ends the call's span when the answer arrives, and runs the handler under `cause`. */
-function tracedHandler(cause: Span, span: Span, handler: CallHandler, causality: Causality): CallHandler {
+function tracedHandler(cause: Span, span: Span, handler: CallHandler, causality: SpanTracker): CallHandler {
   return {
     onReply(tag: number, response: Message): void {
       causality.end(span, errorIn(response));
@@ -124,9 +124,9 @@ function tracedHandler(cause: Span, span: Span, handler: CallHandler, causality:
 class TracedService implements Service {
   readonly #id: NodeId;
   readonly #service: Service;
-  readonly #causality: Causality;
+  readonly #causality: SpanTracker;
 
-  constructor(id: NodeId, service: Service, causality: Causality) {
+  constructor(id: NodeId, service: Service, causality: SpanTracker) {
     this.#id = id;
     this.#service = service;
     this.#causality = causality;
@@ -153,9 +153,9 @@ class TracedExchange implements Exchange {
   readonly from: NodeId;
   readonly #exchange: Exchange;
   readonly #span: Span;
-  readonly #causality: Causality;
+  readonly #causality: SpanTracker;
 
-  constructor(exchange: Exchange, span: Span, causality: Causality) {
+  constructor(exchange: Exchange, span: Span, causality: SpanTracker) {
     this.from = exchange.from;
     this.#exchange = exchange;
     this.#span = span;
@@ -184,9 +184,9 @@ class TracedExchange implements Exchange {
 class TracedDisk implements Disk {
   readonly #id: NodeId;
   readonly #disk: Disk;
-  readonly #causality: Causality;
+  readonly #causality: SpanTracker;
 
-  constructor(id: NodeId, disk: Disk, causality: Causality) {
+  constructor(id: NodeId, disk: Disk, causality: SpanTracker) {
     this.#id = id;
     this.#disk = disk;
     this.#causality = causality;
@@ -248,7 +248,7 @@ class TracedDisk implements Disk {
   }
 }
 
-function tracedDiskHandler(cause: Span, span: Span, handler: DiskHandler, causality: Causality): DiskHandler {
+function tracedDiskHandler(cause: Span, span: Span, handler: DiskHandler, causality: SpanTracker): DiskHandler {
   return {
     requestBytes: handler.requestBytes,
     onDisk(tag, result) {
@@ -260,9 +260,9 @@ function tracedDiskHandler(cause: Span, span: Span, handler: DiskHandler, causal
 
 class TracedTrace implements Trace {
   readonly #trace: Trace;
-  readonly #causality: Causality;
+  readonly #causality: SpanTracker;
 
-  constructor(trace: Trace, causality: Causality) {
+  constructor(trace: Trace, causality: SpanTracker) {
     this.#trace = trace;
     this.#causality = causality;
   }

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { FieldError, UserError } from '../../errors.ts';
 import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
-import { withCustomClusterParts } from '../../experiment/custom/load-plugins.ts';
-import { withNumbers } from '../../experiment/scenario/file/quantities.ts';
+import { withClusterPluginsLoaded } from '../../experiment/custom/load-plugins.ts';
+import { parseQuantities } from '../../experiment/scenario/file/quantities.ts';
 import { clusterCode } from '../../experiment/schema/cluster-code.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { Role } from '../../notices/resources.ts';
@@ -100,8 +100,8 @@ export async function componentFor<Wanted extends Role>(
   };
   const laidOut = (each: NodeConfig) => ({ ...each, id: each.name, standby: false });
   try {
-    const loaded = await withCustomClusterParts(written, resolve(file), process.cwd());
-    const cluster = scenarioSchema.shape.cluster.parse(withNumbers(loaded));
+    const loaded = await withClusterPluginsLoaded(written, resolve(file), process.cwd());
+    const cluster = scenarioSchema.shape.cluster.parse(parseQuantities(loaded));
     const component = componentOf({ ...laidOut(node), role }, nodes.map(laidOut), cluster);
     // Nodes of new zones may join at any time.
     if (component.role === 'metadata') component.config.zones = [];

@@ -63,7 +63,7 @@ export function claimFolder(folder: string, name: string, config: ClusterConfig)
   if (!isClaimed(folder)) writeDurably(join(folder, OWNER_FILE), JSON.stringify({ name, config }));
 }
 
-/** Like {@link claimFolder}, but writes nothing. */
+/** Like {@link checkOutputFolder}, but writes nothing. */
 export function checkOwner(folder: string, name: string, config: ClusterConfig): void {
   const owner = readJson<{ name: string; config: ClusterConfig }>(join(folder, OWNER_FILE));
   if (owner === undefined) return;

@@ -4,7 +4,15 @@ import type { NodeId } from '../../host.ts';
 import type { Buckets } from '../buckets.ts';
 import type { ScenarioLatencyLimits } from '../harm/slow-limit.ts';
 import type { OperationEvent } from '../operations.ts';
-import { figureOfLoad, type HarmCause, type Harmed, type HarmSpan, isAbout, isLatency, scopeOf } from '../schema.ts';
+import {
+  figureOfLoad,
+  type HarmCause,
+  type HarmedByFigure,
+  type HarmSpan,
+  isAbout,
+  isLatency,
+  scopeOf,
+} from '../schema.ts';
 import { type AttemptTrail, BadAttempts } from './bad-attempts.ts';
 import { type Blame, blameOf } from './blame.ts';
 import { CountsByNode } from './counts-by-node.ts';
@@ -107,7 +115,7 @@ export class HarmedOperations {
     this.#countHarm(AVAILABILITY, { role: 'client', how: 'down', node: client }, nowMs, requests);
   }
 
-  finish(): Harmed[] {
+  finish(): HarmedByFigure[] {
     this.#blameUntil(Number.POSITIVE_INFINITY);
     return Array.from(this.#counts, ([figure, byCause]) => {
       const causes = Array.from(byCause.values(), (cause) => this.#summarise(cause));

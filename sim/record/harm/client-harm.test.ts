@@ -30,18 +30,18 @@ const stalled = (sentMs: number): Outcome => (isDuringFault(sentMs) ? { latencyM
 
 describe('harmed requests', () => {
   it.each([10_000, 200_000])('are the same in a run of %i ms, as is the outage', (durationMs) => {
-    const values = play(stalled, { durationMs, slowAboveMs: 500 }).readings(0);
+    const values = play(stalled, { durationMs, slowAboveMs: 500 }).figureValues(0);
     expect(values).toEqual({ harmedRequests: { value: 150 }, outageMs: { value: 2_000 } });
   });
 
   it('include lost and unanswered requests, but not the warm-up', () => {
     const harm = play((ms) => (ms < 1_500 ? FAILED : {}), { slowAboveMs: 500 });
-    expect(harm.readings(7).harmedRequests.value).toBe(57);
+    expect(harm.figureValues(7).harmedRequests.value).toBe(57);
   });
 
   it('need a limit on the tail', () => {
     const harmedWith = (figure: string, run?: Run) =>
-      play(stalled, { slo: [{ figure, max: 1_000 }], ...run }).readings(0).harmedRequests.value;
+      play(stalled, { slo: [{ figure, max: 1_000 }], ...run }).figureValues(0).harmedRequests.value;
     expect(['getP50Ms', 'putP99Ms', 'getP99Ms', 'allP99Ms'].map((name) => harmedWith(name))).toEqual([
       null,
       0,
@@ -60,9 +60,9 @@ describe('harmed requests', () => {
       slo,
       loads: ['web', 'batch'],
     });
-    expect(harm.readings(0, 'web')).toEqual({ harmedRequests: { value: 50 }, outageMs: { value: 2_000 } });
-    expect(harm.readings(0, 'batch')).toEqual({ harmedRequests: { value: 0 }, outageMs: { value: 0 } });
-    expect(harm.readings(0)).toEqual({ harmedRequests: { value: 50 }, outageMs: { value: 0 } });
+    expect(harm.figureValues(0, 'web')).toEqual({ harmedRequests: { value: 50 }, outageMs: { value: 2_000 } });
+    expect(harm.figureValues(0, 'batch')).toEqual({ harmedRequests: { value: 0 }, outageMs: { value: 0 } });
+    expect(harm.figureValues(0)).toEqual({ harmedRequests: { value: 50 }, outageMs: { value: 0 } });
   });
 
   it('stand in the bucket in which they were sent, and leave the calm before the disturbance alone', () => {
@@ -90,7 +90,7 @@ describe('an outage', () => {
     ['large objects', (ms) => (isDuringFault(ms) ? { latencyMs: 800 } : null), 0],
     ['one slow request in thin traffic', thin((ms) => (ms === 3_000 ? { latencyMs: 400 } : {})), 0],
   ])('is measured under %s', (_, outcome, value) => {
-    expect(play(outcome).readings(0).outageMs).toEqual({ value });
+    expect(play(outcome).figureValues(0).outageMs).toEqual({ value });
   });
 
   it('shows in a closed loop, which sends nothing meanwhile', () => {
@@ -100,6 +100,6 @@ describe('an outage', () => {
 
   it('is a lower bound if it outlasts the traffic', () => {
     const harm = play((ms) => (ms >= 8_000 ? { ...FAILED, latencyMs: 5_000 } : {}));
-    expect(harm.readings(0).outageMs).toMatchObject({ value: 2_000, atLeast: true });
+    expect(harm.figureValues(0).outageMs).toMatchObject({ value: 2_000, atLeast: true });
   });
 });

@@ -63,7 +63,7 @@ export class ClientHarm {
    *
    * @param unanswered - The number of requests that never ended, which count as lost.
    */
-  readings(unanswered: number, load?: string): HarmValues {
+  figureValues(unanswered: number, load?: string): HarmValues {
     const loads = load === undefined ? [...this.#groups.keys()] : [load];
     const groups = loads.flatMap((name) => [...(this.#groups.get(name)?.values() ?? [])]);
     const harmed = unanswered + sumSimple(groups.map((group) => group.harmed));

@@ -1,7 +1,7 @@
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import { roundValue } from '../round.ts';
-import { type BucketSpan, DEFAULT_SLOW_MS, type Harm, type RunRecord } from '../schema.ts';
+import { type BucketSpan, DEFAULT_SLOW_MS, type HotspotHarm, type RunRecord } from '../schema.ts';
 
 /** A node's id, a partition's number, or null for the whole cluster. */
 type HarmScope = string | number | null;
@@ -31,7 +31,7 @@ export class HarmedRequests {
     }
   }
 
-  at(place: HarmScope, { from, to }: BucketSpan): Harm {
+  at(place: HarmScope, { from, to }: BucketSpan): HotspotHarm {
     let requests = 0;
     for (const [bucket, count] of this.#counts.get(place) ?? []) if (bucket >= from && bucket < to) requests += count;
     return { requests, share: roundValue(requests / Math.max(1, this.#total)) };

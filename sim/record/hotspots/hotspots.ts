@@ -20,7 +20,7 @@ import { Diagnosis } from './diagnosis.ts';
 import { HarmedRequests } from './harm.ts';
 import { type EpisodeEndContext, type HotEpisode, toHotspot } from './hotspot-candidate.ts';
 import { mergeOverlapping, type NodeEpisode, saturatedEpisode } from './node-episodes.ts';
-import { type KeyFacts, NodeWork, type Served } from './node-work.ts';
+import { type KeyFacts, NodeWork, type ServedEvent } from './node-work.ts';
 import { OverShareDetector } from './over-share.ts';
 import { runningBuckets } from './peers.ts';
 import { findLinkSaturation, findSaturation } from './saturation.ts';
@@ -52,7 +52,7 @@ export class Hotspots {
     this.#work = new Map(data.map(({ info }) => [info.id, new NodeWork(info, buckets, keys, sampleSize)]));
   }
 
-  served(node: TrackedNode, event: Served, bucket: number): void {
+  served(node: TrackedNode, event: ServedEvent, bucket: number): void {
     this.overShare.served(node, event.key, event.partition);
     this.#work.get(node.info.id)?.served(event, bucket);
   }

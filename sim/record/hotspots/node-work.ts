@@ -1,12 +1,12 @@
 import { isReserved } from '../../algorithms/new-data/reserve.ts';
-import { Sample } from '../../collections.ts';
+import { StreamSample } from '../../collections.ts';
 import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import type { NodeInfo } from '../cluster/node-table.ts';
 import type { BucketSpan } from '../schema.ts';
 
-export type Served = Extract<StoreEvent, { kind: 'served' }>;
+export type ServedEvent = Extract<StoreEvent, { kind: 'served' }>;
 
 /** Facts about keys that the harness knows and the store does not. */
 export interface KeyFacts {
@@ -15,7 +15,7 @@ export interface KeyFacts {
   /** Whether a policy, and not its key, decides where a new block goes. */
   readonly placesNewData?: boolean;
   /** Returns the name of the load that requested a key, if the traffic has several loads. */
-  tenantOf?(key: string, op: Served['op']): string | undefined;
+  tenantOf?(key: string, op: ServedEvent['op']): string | undefined;
 }
 
 export interface RequestWorkSample {
@@ -45,7 +45,7 @@ export class NodeWork {
   readonly diskReadMs: number[];
   readonly missMs: number[];
   readonly workMs: NonNullable<NodeInfo['workMs']>;
-  readonly #sample: Sample<RequestWorkSample>;
+  readonly #sample: StreamSample<RequestWorkSample>;
   readonly #keys: KeyFacts;
   readonly #hasCache: boolean;
 
@@ -58,11 +58,11 @@ export class NodeWork {
     this.missMs = buckets.zeros();
     this.#hasCache = cacheBytes > 0;
     this.workMs = workMs;
-    this.#sample = new Sample(sampleSize);
+    this.#sample = new StreamSample(sampleSize);
     this.#keys = keys;
   }
 
-  served({ op, key, partition, sizeBytes, isCached }: Served, bucket: number): void {
+  served({ op, key, partition, sizeBytes, isCached }: ServedEvent, bucket: number): void {
     const workMs = this.workMs(op, sizeBytes, isCached);
     if (this.#hasCache && op === 'read') {
       const diskMs = this.workMs(op, sizeBytes) - this.workMs(op, sizeBytes, true);
@@ -84,7 +84,7 @@ export class NodeWork {
     this.compactionMs[bucket] = (this.compactionMs[bucket] ?? 0) + workMs;
   }
 
-  copied(op: Served['op'], sizeBytes: number, bucket: number): void {
+  copied(op: ServedEvent['op'], sizeBytes: number, bucket: number): void {
     this.copyMs[bucket] = (this.copyMs[bucket] ?? 0) + this.workMs(op, sizeBytes);
   }
 

@@ -1,6 +1,6 @@
 import { sumSimple } from 'simple-statistics';
 import type { Buckets } from '../buckets.ts';
-import { type BucketSpan, markedSpans, type NodeRecord, type NodeResources, SATURATED_BUSY } from '../schema.ts';
+import { type BucketSpan, markedSpans, type NodeRecord, type NodeResources, SATURATED_UTILISATION } from '../schema.ts';
 import { peerComparer, sumOver } from './peers.ts';
 
 /** Saturation must last this long. Chance can keep even a moderately loaded node busy for a shorter time. */
@@ -30,14 +30,14 @@ export function findSaturation(nodes: readonly NodeRecord[], buckets: Buckets) {
     const waiting = queue(node, span);
     if (peersBusy === null || peersRequests === null || waiting.peers === null) return false;
     const hasLongQueue = waiting.own > LONG_QUEUE_RATIO * waiting.peers;
-    return peersBusy < (hasLongQueue ? SATURATED_BUSY : headroomLimit(length * peersRequests));
+    return peersBusy < (hasLongQueue ? SATURATED_UTILISATION : headroomLimit(length * peersRequests));
   };
   const overloaded = buckets.zeros();
   const hot = nodes.map((node) => {
     const marks = buckets.zeros();
     for (let from = 0; from + length <= buckets.count; from++) {
       const span = { from, to: from + length };
-      if (busy(node, span).own <= SATURATED_BUSY) continue;
+      if (busy(node, span).own <= SATURATED_UTILISATION) continue;
       (havePeersHeadroom(node, span) ? marks : overloaded).fill(1, span.from, span.to);
     }
     return { node, spans: markedSpans(marks) };
@@ -53,7 +53,7 @@ export function findLinkSaturation(nodes: readonly NodeRecord[], resources: Node
   const idle = buckets.zeros();
   return (['out', 'in'] as const).flatMap((direction) => {
     const linkOf = (id: string) => resources.of(id, 'link').find((link) => link.direction === direction);
-    if (!nodes.some(({ id }) => linkOf(id)?.utilisation.some((share) => share > SATURATED_BUSY))) return [];
+    if (!nodes.some(({ id }) => linkOf(id)?.utilisation.some((share) => share > SATURATED_UTILISATION))) return [];
     const asLinks = nodes.map((node) => ({
       ...node,
       series: { ...node.series, utilisation: linkOf(node.id)?.utilisation ?? idle, queueMean: idle },
@@ -69,5 +69,8 @@ export function findLinkSaturation(nodes: readonly NodeRecord[], resources: Node
 
 /** The utilisation above which chance alone, three standard deviations of the request count, would saturate a node. */
 function headroomLimit(requests: number): number {
-  return Math.min(HEADROOM_LIMIT.max, Math.max(HEADROOM_LIMIT.min, SATURATED_BUSY / (1 + 3 / Math.sqrt(requests))));
+  return Math.min(
+    HEADROOM_LIMIT.max,
+    Math.max(HEADROOM_LIMIT.min, SATURATED_UTILISATION / (1 + 3 / Math.sqrt(requests))),
+  );
 }

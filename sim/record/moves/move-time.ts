@@ -2,24 +2,29 @@ import { sum } from 'simple-statistics';
 import { roundTime } from '../round.ts';
 import type { CopyLimit, RunRecord } from '../schema.ts';
 import type { Span, Spans } from './spans.ts';
-import type { Loss, MoveTimeline } from './timeline.ts';
+import type { MoveTimeline, NodeLoss } from './timeline.ts';
 
 /** Measurements of what limited the transfers' speed. */
-export interface Copying {
+export interface CopyMeasurements {
   /** The transfer time attributed to each bottleneck. Concurrent transfers split their time. */
   readonly limitedMs: ReadonlyMap<CopyLimit, number>;
   readonly boundMs: number;
   /** The end of the traffic in an ordinary run. `limitedMs` and `boundMs` stop there, as the time to balance does. */
   readonly untilMs?: number;
   /** The transfer time by bottleneck for the repair of each node loss, including time after the traffic. */
-  readonly byLoss?: ReadonlyMap<Loss, Copying['limitedMs']>;
+  readonly byLoss?: ReadonlyMap<NodeLoss, CopyMeasurements['limitedMs']>;
 }
 
 /** Breaks the time of repair and rebalancing down into waiting and copying, each by its cause. */
-export function moveTimeOf(timeline: MoveTimeline, found: Copying): Pick<RunRecord, 'moveTime'> {
+export function moveTimeOf(timeline: MoveTimeline, found: CopyMeasurements): Pick<RunRecord, 'moveTime'> {
   if (timeline.periods.length === 0) return {};
   const { untilMs = Infinity } = found;
-  const divide = (periods: readonly Span[], copying: Spans, limitedMs: Copying['limitedMs'], lossMs?: number) => {
+  const divide = (
+    periods: readonly Span[],
+    copying: Spans,
+    limitedMs: CopyMeasurements['limitedMs'],
+    lossMs?: number,
+  ) => {
     const idle = periods.flatMap((period) => copying.gapsIn(period));
     return {
       waiting: longestFirst(timeline.waits.divide(idle, lossMs)),

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../host.ts';
-import type { Wait } from '../schema.ts';
+import type { WaitReason } from '../schema.ts';
 import type { Span } from './spans.ts';
 
 interface WaitSpan {
-  readonly by: Wait;
+  readonly by: WaitReason;
   readonly startMs: number;
   endMs: number;
 }
@@ -25,14 +25,14 @@ export class Waits {
   readonly #open = new Map<NodeId, Outage>();
 
   /** What the planner waits for now. An outage counts only if the node still owns data. */
-  current(ownsData: (node: NodeId) => boolean): Wait | undefined {
+  current(ownsData: (node: NodeId) => boolean): WaitReason | undefined {
     const ofPlanner = openSpan(this.#ofPlanner)?.by;
     const [, outage] = [...this.#open].find(([node]) => ownsData(node)) ?? [];
     if (outage === undefined || holdsRepairs(ofPlanner)) return ofPlanner;
     return openSpan(this.#leaderless)?.by ?? (outage.downMs === Infinity ? 'downAfterMs' : 'replaceAfterMs');
   }
 
-  setPlannerWait(by: Wait | undefined, nowMs: number): void {
+  setPlannerWait(by: WaitReason | undefined, nowMs: number): void {
     switchTo(this.#ofPlanner, by, nowMs);
   }
 
@@ -64,9 +64,9 @@ export class Waits {
    *
    * @param lossMs - Set for the repair of one loss, which does not wait for the timers of other losses.
    */
-  divide(idle: readonly Span[], lossMs?: number): ReadonlyMap<Wait, number> {
+  divide(idle: readonly Span[], lossMs?: number): ReadonlyMap<WaitReason, number> {
     const outages = this.#outages.filter(({ startMs }) => lossMs === undefined || startMs === lossMs);
-    const parts = new Map<Wait, number>();
+    const parts = new Map<WaitReason, number>();
     const reasons: readonly WaitSpan[] = [
       ...this.#leaderless,
       ...this.#ofPlanner.filter(({ by }) => holdsRepairs(by)),
@@ -89,7 +89,7 @@ export class Waits {
   }
 }
 
-function holdsRepairs(by: Wait | undefined): boolean {
+function holdsRepairs(by: WaitReason | undefined): boolean {
   return by === 'operator' || by === 'zoneGuard' || by === 'no-route';
 }
 
@@ -105,7 +105,7 @@ function openSpan(spans: readonly WaitSpan[]): WaitSpan | undefined {
   return last?.endMs === Infinity ? last : undefined;
 }
 
-function switchTo(spans: WaitSpan[], by: Wait | undefined, nowMs: number): void {
+function switchTo(spans: WaitSpan[], by: WaitReason | undefined, nowMs: number): void {
   const open = openSpan(spans);
   if (open?.by === by) return;
   if (open !== undefined) open.endMs = nowMs;

@@ -65,6 +65,6 @@ export const forcedSpreadSchema = z.strictObject({
 
 export type HarmSpan = z.infer<typeof harmSpanSchema>;
 export type HarmCause = z.infer<typeof harmCauseSchema>;
-export type Harmed = z.infer<typeof harmedSchema>;
+export type HarmedByFigure = z.infer<typeof harmedSchema>;
 export type InterventionRecord = z.infer<typeof interventionSchema>;
 export type ForcedSpread = z.infer<typeof forcedSpreadSchema>;

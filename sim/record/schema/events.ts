@@ -20,7 +20,7 @@ export function faultName({ line }: { readonly line: string }): string {
  * Whether a scheduled entry is an operator's query, such as `ask-status`, and not a real fault. Queries affect no
  * figure.
  */
-export function isQuestion({ kind = '' }: { readonly kind?: string }): boolean {
+export function isOperatorQuery({ kind = '' }: { readonly kind?: string }): boolean {
   return kind.startsWith('ask-');
 }
 

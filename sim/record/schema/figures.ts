@@ -164,13 +164,13 @@ const DEFINITIONS = new Map<string, FigureDefinition>([
   ...WORK_COUNTS.map(({ name, about }) => [name, { ...about, subject: 'work', needs: 'simulation' }] as const),
   ...Object.entries<FigureDefinition>(FIGURES).flatMap(([name, { label, op, span }]) =>
     op && !span
-      ? [[underStress(name), figure(`${label} under stress`, 'ms', 'harm', { op, needs: 'comparison' })] as const]
+      ? [[underStressName(name), figure(`${label} under stress`, 'ms', 'harm', { op, needs: 'comparison' })] as const]
       : [],
   ),
 ]);
 
 /** Returns the name of the scorecard's figure for a latency measured while the cluster is under stress. */
-export function underStress(figure: string): string {
+export function underStressName(figure: string): string {
   return `${figure}UnderStress`;
 }
 
@@ -231,6 +231,6 @@ export function wholeRunQuantile(figure: string): number | undefined {
  * Whether a figure's value can prove that an objective's maximum is met. A lower bound usually cannot, since the true
  * value may be higher.
  */
-export function canKeepMaximum(name: string, found: Pick<Figure, 'atLeast' | 'isEndless'> | undefined): boolean {
+export function canProveMaximum(name: string, found: Pick<Figure, 'atLeast' | 'isEndless'> | undefined): boolean {
   return found?.atLeast !== true || (definitionOf(name).isWithinTraffic === true && found.isEndless !== true);
 }

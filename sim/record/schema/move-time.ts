@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { count, ms } from './fields.ts';
 
 /** The reasons for which repair or rebalancing can be idle. The camel-case reasons are names of settings. */
-export const WAITS = [
+export const WAIT_REASONS = [
   'downAfterMs',
   'replaceAfterMs',
   'settleMs',
@@ -37,7 +37,7 @@ export const COPY_LIMITS = [
 
 const timePartsSchema = z.strictObject({
   waiting: z
-    .array(z.strictObject({ by: z.enum(WAITS), ms: z.number() }))
+    .array(z.strictObject({ by: z.enum(WAIT_REASONS), ms: z.number() }))
     .describe('the time without a transfer, the longest part first; `downAfterMs` is that of detecting a loss'),
   copying: z
     .array(z.strictObject({ by: z.enum([...COPY_LIMITS, 'cpu', 'round-trips']), ms: z.number() }))
@@ -56,7 +56,7 @@ export const moveTimeSchema = timePartsSchema.extend({
     .describe('the repair of each loss of nodes by itself, also after the traffic; not in long runs and older records'),
 });
 
-export type TimeParts = z.infer<typeof timePartsSchema>;
+export type MoveTimeBreakdown = z.infer<typeof timePartsSchema>;
 export type MoveTime = z.infer<typeof moveTimeSchema>;
-export type Wait = (typeof WAITS)[number];
+export type WaitReason = (typeof WAIT_REASONS)[number];
 export type CopyLimit = MoveTime['copying'][number]['by'];

@@ -39,7 +39,10 @@ const triedChangeSchema = changeSchema.extend({
  * Figures that count requests slower than 1, 4 and 16 s, used only for the cost of a remedy. Each limit is a bin
  * boundary of the coarse histogram.
  */
-export const STALLS = [1, 4, 16].map((seconds) => ({ figure: `requestsOver${seconds}s`, overMs: 1_000 * seconds }));
+export const STALL_FIGURES = [1, 4, 16].map((seconds) => ({
+  figure: `requestsOver${seconds}s`,
+  overMs: 1_000 * seconds,
+}));
 
 const remedySchema = changeSchema.extend({
   variant: z.string(),
@@ -75,12 +78,12 @@ export const remedySearchSchema = z.strictObject({
 });
 
 /** Whether the trial of a candidate remedy ran. If it did not, the change does not count as tried. */
-export function wasPlayed({ figures, rejection }: Pick<TriedChange, 'figures' | 'rejection'>): boolean {
+export function hasTrialRun({ figures, rejection }: Pick<TriedChange, 'figures' | 'rejection'>): boolean {
   return rejection?.kind !== 'fails' || figures.length > 0;
 }
 
 export type FigureChange = z.infer<typeof figureChangeSchema>;
-export type Rejection = z.infer<typeof rejectionSchema>;
+export type RemedyRejection = z.infer<typeof rejectionSchema>;
 export type TriedChange = z.infer<typeof triedChangeSchema>;
 export type Remedy = z.infer<typeof remedySchema>;
 export type RemedySearch = z.infer<typeof remedySearchSchema>;

@@ -85,11 +85,11 @@ export const replaysSchema = z.strictObject({
   safeguards: z.array(liftedSafeguardSchema).optional().describe('replayed on the same seed'),
 });
 
-export type Replays = z.infer<typeof replaysSchema>;
+export type CauseReplays = z.infer<typeof replaysSchema>;
 export type ScriptEntry = z.infer<typeof scriptEntrySchema>;
 export type MeasuredHarm = z.infer<typeof measuredHarmSchema>;
 export type EntryEffect = z.infer<typeof entryEffectSchema>;
-export type LateLoad = z.infer<typeof lateLoadSchema>;
+export type LateLoadEffect = z.infer<typeof lateLoadSchema>;
 export type CauseFinding = z.infer<typeof findingSchema>;
 export type LiftedSafeguard = z.infer<typeof liftedSafeguardSchema>;
 
@@ -102,6 +102,9 @@ export function excessHarm({ harmed, allowed = 0 }: MeasuredHarm): number {
  * Returns the script entries that may be a figure's cause. A load that only suffers harm is no suspect, and stays in
  * every replay.
  */
-export function suspectsAmong<T extends ScriptEntry>(entries: readonly T[], lateLoads: readonly LateLoad[] = []): T[] {
+export function suspectsAmong<T extends ScriptEntry>(
+  entries: readonly T[],
+  lateLoads: readonly LateLoadEffect[] = [],
+): T[] {
   return entries.filter(({ path }) => !lateLoads.some(({ entry, role }) => entry === path && role === 'suffers'));
 }

@@ -4,11 +4,11 @@ import { RESOURCES, type Resource, ROLES } from '../../notices/resources.ts';
 import { series } from './fields.ts';
 
 /** Below this utilisation, requests seldom queue. */
-export const MIN_HARMFUL_BUSY = 0.5;
+export const QUEUEING_UTILISATION = 0.5;
 /** From this utilisation on, queues grow quickly. */
-export const MIN_FULL_BUSY = 0.85;
+export const HIGH_UTILISATION = 0.85;
 /** Above this utilisation, a resource is saturated. */
-export const SATURATED_BUSY = 0.95;
+export const SATURATED_UTILISATION = 0.95;
 
 /** How busy one processor, one disk, or one direction of a link was. */
 export const resourceSchema = z.strictObject({
@@ -62,8 +62,8 @@ export class NodeResources {
     const disk = this.busyShare(ids, 'disk', span);
     const link = this.busyShare(ids, 'link', span);
     const own = Math.max(cpu, disk);
-    if (Math.max(own, link) < MIN_HARMFUL_BUSY) return undefined;
-    if (link > own && own < MIN_FULL_BUSY) return 'link';
+    if (Math.max(own, link) < QUEUEING_UTILISATION) return undefined;
+    if (link > own && own < HIGH_UTILISATION) return 'link';
     return cpu > disk ? 'cpu' : 'disk';
   }
 }

@@ -16,13 +16,13 @@ export async function audit({ seed, input }: FuzzTrial, properties: readonly Pro
   const failures: Failure[] = [];
   const checks: Record<string, Verdict['checks'][string]> = {};
   for (const { name, share = 1, judge } of properties) {
-    const draws = new RandomChoices(seed, name);
+    const random = new RandomChoices(seed, name);
     let shown = input;
     const followUp = (set: Readonly<Record<string, unknown>>) => {
-      shown = { ...input, variants: { drawn: {}, twin: { set } } };
-      return play(shown, 'twin');
+      shown = { ...input, variants: { drawn: {}, 'follow-up': { set } } };
+      return play(shown, 'follow-up');
     };
-    const found = draws.flipCoin(share) ? await judge({ ...run, input, draws, followUp }) : undefined;
+    const found = random.flipCoin(share) ? await judge({ ...run, input, random, followUp }) : undefined;
     const detail = found?.filter(Boolean).slice(0, 3).join('; ');
     checks[name] = detail === undefined ? 'not-judged' : detail === '' ? 'held' : 'violated';
     if (detail) failures.push({ check: name, kind: 'correctness', detail, input: shown });

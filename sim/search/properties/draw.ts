@@ -18,51 +18,51 @@ export const DAY_MS = 24 * HOUR_MS;
 
 /** A small scenario for the audit of figures. It favours edges: faults at 0 and at the end, and barely enough nodes. */
 export function drawAudit(seed: number): FuzzTrial {
-  const draws = new RandomChoices(seed, 'audit');
-  const isLong = draws.flipCoin(0.4);
-  const duration = isLong ? 2_000 : draws.pick([6_000, 12_000, 20_000]);
-  const { cluster, count, racks } = drawCluster(draws, isLong);
+  const random = new RandomChoices(seed, 'audit');
+  const isLong = random.flipCoin(0.4);
+  const duration = isLong ? 2_000 : random.pick([6_000, 12_000, 20_000]);
+  const { cluster, count, racks } = drawCluster(random, isLong);
   const input: ScenarioInput = {
     name: `fuzz-figures-${seed}`,
     question: 'Do the figures obey their laws?',
     hypothesis: 'They do.',
     duration,
-    warmup: draws.pick([0, 0, duration / 4]),
-    fill: draws.pick(['bulk', 'bulk', 'clients']),
+    warmup: random.pick([0, 0, duration / 4]),
+    fill: random.pick(['bulk', 'bulk', 'clients']),
     cluster,
     traffic: {
       rate: 30,
       keys: { count: 80 },
       sizes: { kind: 'fixed', bytes: 65_536 },
-      mix: draws.flipCoin(0.8) ? { get: 1 } : { get: 0.7, put: 0.3 },
+      mix: random.flipCoin(0.8) ? { get: 1 } : { get: 0.7, put: 0.3 },
     },
-    faults: drawFaults(draws, { count, racks, duration, isLong }),
+    faults: drawFaults(random, { count, racks, duration, isLong }),
     variants: { drawn: {} },
     seeds: 1,
   };
   return { seed, mode: 'safety', input };
 }
 
-export function drawRebalancer(draws: RandomChoices, code = ''): string {
+export function drawRebalancer(random: RandomChoices, code = ''): string {
   // Under an erasure code no single shard can serve a read, so rebalancers that choose the serving replica are ruled
   // out.
   const usable = [...rebalancers.keys()].filter((name) => !code.includes('+') || !createRebalancer(name, {}).serve);
-  return draws.pick(['placement-target', ...usable]);
+  return random.pick(['placement-target', ...usable]);
 }
 
 /** Settings that replace the faults with damage to disks, which the store may or may not look for. */
-export function drawSilentDamage(draws: RandomChoices, { cluster, duration }: TrialScenario) {
-  const faults = Array.from({ length: draws.integer(1, 3) }, () => ({
-    ...draws.pick([
-      { kind: 'bit-rot', files: 'seg', flips: draws.logUniform(1, 50) },
+export function drawSilentDamage(random: RandomChoices, { cluster, duration }: TrialScenario) {
+  const faults = Array.from({ length: random.integer(1, 3) }, () => ({
+    ...random.pick([
+      { kind: 'bit-rot', files: 'seg', flips: random.logUniform(1, 50) },
       { kind: 'misdirected-write', files: 'seg' },
       { kind: 'read-errors', rate: 1 },
-      { kind: 'read-errors', rate: 1, duration: draws.integer(300, 8_000) },
+      { kind: 'read-errors', rate: 1, duration: random.integer(300, 8_000) },
     ]),
-    target: `data-${draws.integer(1, cluster.data.count)}`,
-    at: draws.integer(0, duration / 2),
+    target: `data-${random.integer(1, cluster.data.count)}`,
+    at: random.integer(0, duration / 2),
   }));
-  return { faults, 'cluster.settings.dataNode': draws.pick([{ scrub: 'off' }, { scrubPassMs: 2_000 }]) };
+  return { faults, 'cluster.settings.dataNode': random.pick([{ scrub: 'off' }, { scrubPassMs: 2_000 }]) };
 }
 
 /** A CSV table of disks, as a user would import it. Disks are assigned to racks round-robin. */
@@ -71,8 +71,8 @@ export function diskTableCsv(racks: readonly string[], terabytes: readonly numbe
   return ['name,host,rack,capacity,used', ...rows, ''].join('\n');
 }
 
-function drawCluster(draws: RandomChoices, isLong: boolean) {
-  const [code, width] = draws.pick([
+function drawCluster(random: RandomChoices, isLong: boolean) {
+  const [code, width] = random.pick([
     ['3', 3],
     ['3', 3],
     ['3', 3],
@@ -80,26 +80,26 @@ function drawCluster(draws: RandomChoices, isLong: boolean) {
     ['2+2', 4],
     ['3+2', 5],
   ]);
-  const count = width + draws.pick([0, 1, 2, 3, 5, 7]);
-  const sizes = Array.from({ length: count }, () => draws.pick([4, 4, 8]));
+  const count = width + random.pick([0, 1, 2, 3, 5, 7]);
+  const sizes = Array.from({ length: count }, () => random.pick([4, 4, 8]));
   const { devices } = readTopology(diskTableCsv(['r1', 'r2', 'r3'], sizes), {});
-  const imported = draws.flipCoin(0.25) ? layOutDevices(devices, { each: 'disk' }) : undefined;
-  const zones = imported?.zones ?? [...draws.pick([['a'], ['a', 'b', 'c']])];
+  const imported = random.flipCoin(0.25) ? layOutDevices(devices, { each: 'disk' }) : undefined;
+  const zones = imported?.zones ?? [...random.pick([['a'], ['a', 'b', 'c']])];
   // Only a cluster with one zone and one rack is filled this far. Unequal failure domains would lack the space to keep
   // replicas apart.
-  const isFull = isLong && zones.length === 1 && draws.flipCoin(0.4);
+  const isFull = isLong && zones.length === 1 && random.flipCoin(0.4);
   const cluster: ScenarioInput['cluster'] = {
     zones,
-    racksPerZone: isFull ? 1 : draws.pick([1, 3]),
+    racksPerZone: isFull ? 1 : random.pick([1, 3]),
     data: { count, standby: 2, disk: { capacity: 4e12 }, ...imported?.data },
-    metadata: { count: isLong ? 1 : draws.pick([1, 1, 3]) },
+    metadata: { count: isLong ? 1 : random.pick([1, 1, 3]) },
     clients: { count: 1 },
-    partitions: draws.pick([16, 32]),
+    partitions: random.pick([16, 32]),
     code,
     stored: isLong ? (imported ? 'imported' : count * (isFull ? 2.8e12 : 0.4e12)) : 'none',
-    placement: draws.pick(['weighted-rendezvous', 'weighted-rendezvous', 'ring', 'crush']),
-    rebalancer: draws.flipCoin() ? 'placement-target' : drawRebalancer(draws, code),
-    settings: { metadata: draws.flipCoin(0.9) ? SHORT_TIMERS : {} },
+    placement: random.pick(['weighted-rendezvous', 'weighted-rendezvous', 'ring', 'crush']),
+    rebalancer: random.flipCoin() ? 'placement-target' : drawRebalancer(random, code),
+    settings: { metadata: random.flipCoin(0.9) ? SHORT_TIMERS : {} },
   };
   return { cluster, count, racks: imported ? ['all/r1', 'all/r2'] : zones.slice(0, count).map((zone) => `${zone}/r1`) };
 }
@@ -111,59 +111,59 @@ interface FaultSetting {
   readonly isLong: boolean;
 }
 
-function drawFaults(draws: RandomChoices, { count, racks, duration, isLong }: FaultSetting): FaultInput[] {
-  const node = () => `data-${draws.integer(1, count)}`;
+function drawFaults(random: RandomChoices, { count, racks, duration, isLong }: FaultSetting): FaultInput[] {
+  const node = () => `data-${random.integer(1, count)}`;
   const drawDuration = () => ({
-    duration: isLong ? draws.pick([2_000, HOUR_MS, 3 * DAY_MS]) : draws.integer(300, 8_000),
+    duration: isLong ? random.pick([2_000, HOUR_MS, 3 * DAY_MS]) : random.integer(300, 8_000),
   });
-  const drawOptionalDuration = () => (draws.flipCoin() ? drawDuration() : {});
+  const drawOptionalDuration = () => (random.flipCoin() ? drawDuration() : {});
   const crash = (target: string) => ({
     kind: 'crash',
     target,
-    mode: draws.pick(['machine', 'process']),
+    mode: random.pick(['machine', 'process']),
     ...drawOptionalDuration(),
   });
-  const join = () => ({ kind: 'add-nodes', target: `data-${count + draws.integer(1, 2)}` });
-  const drain = () => ({ kind: draws.pick(['drain', 'drain', 'leave']), target: node() });
+  const join = () => ({ kind: 'add-nodes', target: `data-${count + random.integer(1, 2)}` });
+  const drain = () => ({ kind: random.pick(['drain', 'drain', 'leave']), target: node() });
   const onData = [
     () => crash(node()),
     () => crash(node()),
     () => crash('hottest'),
-    () => crash(`rack:${draws.sample(racks, 1)[0]}`),
+    () => crash(`rack:${random.sample(racks, 1)[0]}`),
     join,
     drain,
     () => ({ kind: 'drain', target: node(), ...drawOptionalDuration() }),
-    () => ({ kind: 'set-weight', target: node(), weight: draws.pick([0.5, 2]) }),
+    () => ({ kind: 'set-weight', target: node(), weight: random.pick([0.5, 2]) }),
     () => ({ kind: 'wipe-disk', target: node(), ...drawDuration() }),
     () => ({ kind: 'pause-moves', ...drawDuration() }),
   ] as const;
   const others = [
-    () => ({ kind: draws.pick(['slow-disk', 'slow-cpu']), target: node(), factor: 20, ...drawOptionalDuration() }),
-    () => ({ kind: 'slow-disk', target: draws.pick([node(), node(), 'role:data']), factor: 150, ...drawDuration() }),
-    () => ({ kind: draws.pick(['crash', 'pause']), target: 'leader', ...drawDuration() }),
+    () => ({ kind: random.pick(['slow-disk', 'slow-cpu']), target: node(), factor: 20, ...drawOptionalDuration() }),
+    () => ({ kind: 'slow-disk', target: random.pick([node(), node(), 'role:data']), factor: 150, ...drawDuration() }),
+    () => ({ kind: random.pick(['crash', 'pause']), target: 'leader', ...drawDuration() }),
     () => ({ kind: 'isolate', target: node(), ...drawOptionalDuration() }),
     () => ({
       kind: 'partition',
       target: node(),
-      other: draws.pick(['role:metadata', 'role:gateway']),
+      other: random.pick(['role:metadata', 'role:gateway']),
       ...drawDuration(),
     }),
     () => ({ kind: 'packet-loss', target: node(), rate: 0.1, ...drawDuration() }),
   ];
-  const faults = draws.flipCoin(0.06)
+  const faults = random.flipCoin(0.06)
     ? [join(), drain(), crash(node())]
-    : Array.from({ length: draws.pick([0, 1, 1, 1, 1, 2, 2, 3]) }, () =>
-        draws.pick([...onData, ...(isLong ? [] : others)])(),
+    : Array.from({ length: random.pick([0, 1, 1, 1, 1, 2, 2, 3]) }, () =>
+        random.pick([...onData, ...(isLong ? [] : others)])(),
       );
   const time = () =>
     isLong
-      ? draws.pick([0, 1_000, HOUR_MS / 6, DAY_MS, 10 * DAY_MS])
-      : draws.pick([
+      ? random.pick([0, 1_000, HOUR_MS / 6, DAY_MS, 10 * DAY_MS])
+      : random.pick([
           0,
           1_000,
-          draws.integer(0, duration / 2),
-          draws.integer(0, duration / 2),
-          duration - draws.integer(10, 1_000),
+          random.integer(0, duration / 2),
+          random.integer(0, duration / 2),
+          duration - random.integer(10, 1_000),
         ]);
   const times = faults.map(time).sort((a, b) => a - b);
   // Give each fault its own time. Simultaneous faults start in list order, and one property reverses the list.

@@ -42,7 +42,7 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
     share: 0.3,
     async judge(run) {
       const followUp = await run.followUp({
-        'cluster.rebalancer': drawRebalancer(run.draws, run.scenario.cluster.code),
+        'cluster.rebalancer': drawRebalancer(run.random, run.scenario.cluster.code),
         'cluster.balancer': 'primary-first',
       });
       const owners = ({ partitions }: ClusterMap) => partitions.map(({ replicas }) => replicas);
@@ -70,10 +70,10 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
     name: 'questions',
     share: 0.2,
     async judge(run) {
-      const { draws, scenario } = run;
+      const { random, scenario } = run;
       const question = {
-        kind: draws.pick(['ask-status', 'ask-plan']),
-        at: draws.pick([0, draws.integer(0, scenario.duration - 1)]),
+        kind: random.pick(['ask-status', 'ask-plan']),
+        at: random.pick([0, random.integer(0, scenario.duration - 1)]),
       };
       return checkSameFigures(run, await run.followUp({ faults: [question, ...scenario.faults] }));
     },
@@ -106,7 +106,7 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
       // A long run lasts until its work is done, so a longer duration changes nothing.
       if (run.record.longRun || hasWrites(run) || TRAFFIC_DRIVEN_REBALANCERS.includes(cluster.rebalancer.name))
         return undefined;
-      const followUp = await run.followUp({ duration: duration + run.draws.pick([15_000, 30_000, 80_000]) });
+      const followUp = await run.followUp({ duration: duration + run.random.pick([15_000, 30_000, 80_000]) });
       return MOVE_FIGURES.map((name) => {
         const short = figureValueOf(run, name);
         const long = figureValueOf(followUp, name);

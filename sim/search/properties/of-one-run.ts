@@ -218,7 +218,7 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
     async judge(run) {
       // A write can turn a damaged block into garbage.
       if (run.record.longRun !== undefined || hasWrites(run)) return undefined;
-      const { record, truth } = await run.followUp(drawSilentDamage(run.draws, run.scenario));
+      const { record, truth } = await run.followUp(drawSilentDamage(run.random, run.scenario));
       const damaged = truth.damaged.filter(({ partitions }) => partitions > 0);
       if (damaged.length === 0) return undefined;
       return damaged.map(({ atMs, partitions }) => {

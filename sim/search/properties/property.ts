@@ -16,7 +16,7 @@ export interface Run {
 /** A drawn scenario under audit. */
 export interface Subject extends Run {
   readonly input: ScenarioInput;
-  readonly draws: RandomChoices;
+  readonly random: RandomChoices;
   /** Plays the scenario again as a follow-up run: a second variant with these settings changed. */
   followUp(set: Readonly<Record<string, unknown>>): Promise<Run>;
 }

@@ -72,7 +72,7 @@ export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
   {
     name: 'equal-racks-capacity',
     share: 0.005,
-    judge({ input, draws: random, record: { seed } }) {
+    judge({ input, random, record: { seed } }) {
       const seekMs = random.pick([60, 80]);
       const scenario = {
         ...input,
@@ -109,7 +109,7 @@ export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
   {
     name: 'equal-racks-durability',
     share: 0.02,
-    async judge({ draws: random, record: { seed } }) {
+    async judge({ random, record: { seed } }) {
       const code = [codeOf(1, random.pick([1, 2]))];
       const risksWith = (racks: readonly string[]) =>
         withFiles({ 'disks.csv': diskTableCsv(racks, EQUAL_DISKS) }, async (root) => {
@@ -129,7 +129,7 @@ export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
   },
 ];
 
-function runComparison({ input, draws: random, record }: Subject, change: object) {
+function runComparison({ input, random, record }: Subject, change: object) {
   const answeredBy = [random.pick(['bytesMoved', 'timeToBalanceMs', 'peakToMean'])];
   return withFiles({ 'a.json': JSON.stringify({ ...input, answeredBy, ...change }) }, async (root) => {
     const loaded = await loadScenario(root, './a.json', []);

@@ -1,7 +1,7 @@
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { mapValues } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
-import { settingsOf } from '../../experiment/scenario/file/algorithm-list.ts';
+import { expandOverrides } from '../../experiment/scenario/file/algorithm-list.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { parseValue } from '../../experiment/scenario/file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
@@ -67,7 +67,9 @@ export function variantsOf(
   const others = names.filter((name) => !(name in own)).map((name) => PROXIES.nginx.policies[name]?.balancer ?? name);
   const added = [balancers.has(current) ? current : '', isJson ? list : others.join()].flatMap((each) => {
     const variants =
-      each === '' ? undefined : settingsOf(overrides('--balancers', { balancers: parseValue(each) }), root)[0]?.value;
+      each === ''
+        ? undefined
+        : expandOverrides(overrides('--balancers', { balancers: parseValue(each) }), root)[0]?.value;
     return isObject(variants) ? Object.entries(variants).filter(([name]) => !(name in own)) : [];
   });
   const all: Readonly<Record<string, unknown>> = { ...own, ...Object.fromEntries(added) };

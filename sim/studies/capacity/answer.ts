@@ -9,9 +9,9 @@ import {
   inSentence,
   uncapitalised,
 } from '../../../reports/answer/format.ts';
-import { firstThatFits } from '../../../reports/answer/headline.ts';
+import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { type Line, line, named, namedList } from '../../../reports/answer/lines.ts';
-import { namePool, resourcesAre } from '../../../reports/answer/messages/resources.ts';
+import { formatResourcesAsSubject, namePool } from '../../../reports/answer/messages/resources.ts';
 import { setupLine } from '../../../reports/answer/setup.ts';
 import type { Study, StudyRanking } from '../../../reports/answer/study.ts';
 import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
@@ -106,7 +106,9 @@ function headlineOf(result: CapacityResult): string {
   const conditions = [condition, 'under these faults'];
   if (leader?.held == null) {
     const even = `even at ${formatNumber(easiest)} ${UNITS[sought]}`;
-    return firstThatFits(...conditions.map((each) => `No variant keeps the objectives on every seed ${each}, ${even}`));
+    return firstFittingHeadline(
+      ...conditions.map((each) => `No variant keeps the objectives on every seed ${each}, ${even}`),
+    );
   }
   const { variant, held, isOpen } = leader;
   const mean = hasPronouncedPeak(leader, result) ? 'a mean of ' : '';
@@ -115,8 +117,9 @@ function headlineOf(result: CapacityResult): string {
     sought === 'rate'
       ? `${fixedQuantity(variant)} nodes carry ${isOpen ? 'at least ' : ''}${mean}${formatNumber(held)} requests/s`
       : `${mean}${formatNumber(fixedQuantity(variant))} requests/s ${mean ? 'takes' : 'take'} ${nodes}`;
-  if (capacities.length === 1) return firstThatFits(...conditions.map((each) => capitalised(`${answer} ${each}`)));
-  return firstThatFits(
+  if (capacities.length === 1)
+    return firstFittingHeadline(...conditions.map((each) => capitalised(`${answer} ${each}`)));
+  return firstFittingHeadline(
     `With ${variant}, ${answer} ${condition}`,
     ...conditions.map((each) => `Best variant: ${answer} ${each}`),
   );
@@ -142,7 +145,10 @@ function explainHeadline(result: CapacityResult): readonly Line[] {
 function describeBusiest({ busiest }: CapacityResult): Line[] {
   if (busiest === undefined) return [];
   return [
-    line('where', `${resourcesAre(busiest)} the busiest resource: ${formatPercent(busiest.busyShare)} busy on average`),
+    line(
+      'where',
+      `${formatResourcesAsSubject(busiest)} the busiest resource: ${formatPercent(busiest.busyShare)} busy on average`,
+    ),
   ];
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
-import type { BatchSubject } from '../../experiment/runner/batch-plan.ts';
+import type { BatchScenario } from '../../experiment/runner/batch-plan.ts';
 import { parseOverride } from '../../experiment/scenario/file/override.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { planCapacity } from './plan.ts';
@@ -18,7 +18,7 @@ type Limits = Record<string, readonly number[]>;
 async function search(limits: Limits, inFull = limits, checks: readonly object[] = []) {
   const played = { probes: 0, full: [] as string[] };
   const states: SearchState[] = [];
-  const play = ({ loaded, variants: [variant = ''], seeds: [seed = 0] }: BatchSubject, given: Limits) => {
+  const play = ({ loaded, variants: [variant = ''], seeds: [seed = 0] }: BatchScenario, given: Limits) => {
     const share = Number(loaded.file) / (given[variant]?.[(seed - 1) % 4] ?? 0);
     const figures: ProbeRecord['figures'] = {
       getP99Ms: { label: 'p99', unit: 'ms', better: 'lower', value: 10 / Math.max(0.01, 1 - 0.8 * share) },
@@ -26,11 +26,11 @@ async function search(limits: Limits, inFull = limits, checks: readonly object[]
     };
     return [{ figures, checks, command: 'again' } as RunRecord];
   };
-  const run = async (subject: BatchSubject) => {
+  const run = async (subject: BatchScenario) => {
     played.full.push(`${subject.variants} ${subject.loaded.file}`);
     return play(subject, inFull);
   };
-  const probe = async (subject: BatchSubject) => {
+  const probe = async (subject: BatchScenario) => {
     played.probes += 1;
     return play(subject, limits);
   };

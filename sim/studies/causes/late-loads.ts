@@ -3,7 +3,7 @@ import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import {
   type CauseFinding,
   countLatencies,
-  type LateLoad,
+  type LateLoadEffect,
   roundToBinEnd,
   scopeOf,
   wholeRunQuantile,
@@ -36,11 +36,11 @@ export async function judgeLateLoad(
   figure: Figure,
   real: Run,
   play: Play,
-): Promise<LateLoad | undefined> {
+): Promise<LateLoadEffect | undefined> {
   const own = (run: Run) => harmIn(run, figure, (each) => each === load);
   const others = (run: Run) => harmIn(run, figure, (each) => each !== load);
   if (!['', load].includes(scopeOf(figure.figure).load) || own(real).harmed === 0) return undefined;
-  const gainOfOthers = (from: Run, to: Run): LateLoad | undefined =>
+  const gainOfOthers = (from: Run, to: Run): LateLoadEffect | undefined =>
     others(from).harmed > 0 && judgeHarmReduction(others(from), others(to), others(real)).role === 'cause'
       ? { entry, role: 'harms-others', with: others(from).harmed, without: others(to).harmed }
       : undefined;

@@ -1,5 +1,5 @@
 import { inputsDigest } from '../../experiment/runner/inputs-digest.ts';
-import type { Merged } from '../../experiment/runner/merge-shards.ts';
+import type { MergedComparison } from '../../experiment/runner/merge-shards.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import type { ReplayPlan } from './study.ts';
 
@@ -9,7 +9,7 @@ import type { ReplayPlan } from './study.ts';
  */
 export async function findMergedScenario(
   root: string,
-  { source, inputs, comparison: { variants, seeds } }: Merged,
+  { source, inputs, comparison: { variants, seeds } }: MergedComparison,
 ): Promise<ReplayPlan | undefined> {
   if (source === undefined) return undefined;
   try {

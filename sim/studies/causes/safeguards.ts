@@ -1,7 +1,7 @@
 import { harmedRequests } from '../../../reports/compare/answer.ts';
 import { isUserError } from '../../errors.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
-import type { BatchSubject } from '../../experiment/runner/batch-plan.ts';
+import type { BatchScenario } from '../../experiment/runner/batch-plan.ts';
 import type { RunProbes } from '../../experiment/runner/trial-runner.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LiftedSafeguard, MeasuredHarm, RunRecord } from '../../record/schema.ts';
@@ -33,7 +33,7 @@ export function suspectedSafeguards(record: RunRecord): Kind[] {
  * if none is a cause by itself, a last replay disables them all.
  */
 export async function replayWithoutSafeguards(
-  plan: Pick<BatchSubject, 'root' | 'reference' | 'loaded'>,
+  plan: Pick<BatchScenario, 'root' | 'reference' | 'loaded'>,
   record: RunRecord,
   probe: RunProbes,
 ): Promise<LiftedSafeguard[]> {
@@ -49,15 +49,13 @@ export async function replayWithoutSafeguards(
     const set = kinds.flatMap((kind) => setArguments(plan.loaded, variant, LIFTED_BY[kind]));
     try {
       const replays = await probe(await withSetArguments(subject, set), [], ablation);
-      return replays
-        .map(lossesOf)
-        .map((without) => ({
-          variant,
-          kinds,
-          role: judgeHarmReduction(real, without, real).role,
-          with: real,
-          without,
-        }));
+      return replays.map(lossesOf).map((without) => ({
+        variant,
+        kinds,
+        role: judgeHarmReduction(real, without, real).role,
+        with: real,
+        without,
+      }));
     } catch (error) {
       if (isUserError(error)) return [];
       throw error;

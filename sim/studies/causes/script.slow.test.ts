@@ -31,8 +31,8 @@ describe('a replay', () => {
     const drawn = { kind: 'slow-cpu', target: { random: 2, of: 'servers' }, factor: 2 };
     const { record, replay } = await play({ faults: [1, 2].map((s) => ({ ...drawn, at: `${s}s` })) });
     expect(record.faults[1]?.targets).not.toEqual(record.faults[0]?.targets);
-    const { struck } = await replay([0], []);
-    expect(struck?.map(({ groups }) => groups['target'])).toEqual([undefined, record.faults[1]?.targets]);
+    const { resolvedTargets } = await replay([0], []);
+    expect(resolvedTargets?.map(({ groups }) => groups['target'])).toEqual([undefined, record.faults[1]?.targets]);
   });
 
   it.each([
@@ -45,7 +45,8 @@ describe('a replay', () => {
       traffic: { ...LOAD, keys: { count: 1 } },
       cluster: { ...CLUSTER, balancer: 'primary-first' },
     });
-    const targetsOf = async (...pinned: [[]] | []) => (await replay([0], ...pinned)).struck?.[1]?.groups['target'];
+    const targetsOf = async (...pinned: [[]] | []) =>
+      (await replay([0], ...pinned)).resolvedTargets?.[1]?.groups['target'];
     expect(await targetsOf([])).not.toEqual(record.faults[1]?.targets);
     expect(await targetsOf()).toEqual(record.faults[1]?.targets);
   });

@@ -1,18 +1,23 @@
-import { causeSubject, curveOf } from '../../../reports/charts/data/curves.ts';
-import { chooseHarmedTrial, type HarmedTrial, harmedRequests, lostFigureOf } from '../../../reports/compare/answer.ts';
+import { curveOf, curveSubjectForCause } from '../../../reports/charts/data/curves.ts';
+import {
+  availabilityFigureOf,
+  chooseHarmedTrial,
+  type HarmedTrial,
+  harmedRequests,
+} from '../../../reports/compare/answer.ts';
 import { buildScorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { messageOf } from '../../errors.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
-import type { BatchPlan, BatchSubject } from '../../experiment/runner/batch-plan.ts';
+import type { BatchPlan, BatchScenario } from '../../experiment/runner/batch-plan.ts';
 import { type RunProbes, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { roundValue } from '../../record/round.ts';
 import {
   type CauseFinding,
+  type CauseReplays,
   type Comparison,
-  type LateLoad,
+  type LateLoadEffect,
   type MeasuredHarm,
-  type Replays,
   type RunRecord,
   suspectsAmong,
 } from '../../record/schema.ts';
@@ -44,7 +49,7 @@ export async function measureCauses(
   plan: ReplayPlan,
   { comparison, records }: FinishedComparison,
   interrupt: AbortSignal,
-  onStart?: (trial: Pick<Replays, 'variant' | 'seed'>) => void,
+  onStart?: (trial: Pick<CauseReplays, 'variant' | 'seed'>) => void,
 ): Promise<Comparison> {
   // `compare backends` gets no root-cause analysis: its faults are fitted to a log, not written by the user.
   const isExplainable = comparison.backends === undefined && comparison.interrupted === undefined;
@@ -74,7 +79,7 @@ export async function measureCauses(
 
 /** Returns a memoised replay function: each set of omitted faults and phases runs once, for all figures. */
 function replayer(
-  subject: BatchSubject,
+  subject: BatchScenario,
   record: RunRecord,
   entries: readonly OmittableEntry[],
   probe: RunProbes,
@@ -90,7 +95,7 @@ function replayer(
       const [replay] = await probe(subject, [], {
         omitted: chosen.flatMap(({ omitted }) => omitted),
         phases: chosen.flatMap(({ phases }) => phases),
-        pinned: (await control)?.[0]?.struck ?? recordedFaultTargets(variant, record),
+        pinned: (await control)?.[0]?.resolvedTargets ?? recordedFaultTargets(variant, record),
       });
       return replay ?? { failure: 'it left no record' };
     } catch (error) {
@@ -110,7 +115,7 @@ async function judgeLateLoads(
   record: RunRecord,
   script: readonly OmittableEntry[],
   replay: Replay,
-): Promise<LateLoad[]> {
+): Promise<LateLoadEffect[]> {
   const play = (omitted: readonly string[]) => replay(omitted).then((run) => ('failure' in run ? undefined : run));
   const judged = script
     .filter(({ kind }) => kind === 'load')
@@ -126,7 +131,7 @@ async function explainFigure(
 ): Promise<CauseFinding> {
   const lateLoads = await judgeLateLoads({ figure, limitMs }, record, script, replay);
   const entries = suspectsAmong(script, lateLoads);
-  const lost = (run: ProbeRecord | RunRecord) => harmedRequests(run, lostFigureOf(figure));
+  const lost = (run: ProbeRecord | RunRecord) => harmedRequests(run, availabilityFigureOf(figure));
   const harmOf = (run: ProbeRecord): MeasuredHarm => {
     const harm = measureHarm(run, figure, limitMs);
     // Requests that only the replay loses count as harmed, so that turning slow requests into lost ones is no gain.
@@ -157,7 +162,7 @@ async function explainFigure(
   return {
     ...finding,
     ...(!hasCause && { withoutAll: { ...harmOf(shown), requestsPerS } }),
-    curve: curveOf(replayed, causeSubject(figure, limitMs, isBySending)),
+    curve: curveOf(replayed, curveSubjectForCause(figure, limitMs, isBySending)),
     ...(isBySending && { isBySending }),
     ...(isMasked && { curveWithout: omitted }),
   };

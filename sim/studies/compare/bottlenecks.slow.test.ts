@@ -3,8 +3,8 @@ import { formatNotice } from '../../../reports/answer/notices.ts';
 import { answerComparison, findBusiest, findHotPlaces } from '../../../reports/compare/answer.ts';
 import { animationOf } from '../../../reports/page/motion/run-animation.ts';
 import { choosePageParts } from '../../../reports/page/parts.ts';
-import { busiestOf, demandOf, demandWithPeaks } from '../../experiment/demand/demand.ts';
-import { fittingPace } from '../../experiment/demand/trace-pace.ts';
+import { busiestPool, demandOf, demandWithPeaks } from '../../experiment/demand/demand.ts';
+import { chooseReplayPace } from '../../experiment/demand/trace-pace.ts';
 import { lint } from '../../experiment/scenario/lint/lint.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { applySettings, parseScenario } from '../../experiment/scenario/variant.ts';
@@ -112,7 +112,7 @@ describe('a planted bottleneck', () => {
       expect(findHotPlaces(record)[0]).toMatchObject({ resource });
       expect(findBusiest(record)).toMatchObject({ role, resource });
       const { pools } = demandOf(variant.scenario, await trafficOf(ROOT, variant, 1));
-      expect(busiestOf(pools)).toMatchObject({ role, resource });
+      expect(busiestPool(pools)).toMatchObject({ role, resource });
 
       const cured = await play(plant, mix, cure);
       expect([cured.answer.scorecard.fitness.fit, cured.answer.bottlenecks]).toEqual([['only'], []]);
@@ -155,9 +155,9 @@ it('shows full links in the picture and the heatmap, and tries faster ones', asy
 
 it('counts links against the frames of a picture', async () => {
   const { record } = await play(links(11e6, 9, 2, 9), { 'slo.allP99Ms.max': 30 });
-  const { nodes, frames } = animationOf(record, { films: 1 });
-  const films = Math.floor(16_000 / (frames * 9));
-  const coarse = animationOf(record, { films }).nodes.at(-1)?.busyPercent ?? [];
+  const { nodes, frames } = animationOf(record, { animationCount: 1 });
+  const animationCount = Math.floor(16_000 / (frames * 9));
+  const coarse = animationOf(record, { animationCount }).nodes.at(-1)?.busyPercent ?? [];
   expect(nodes).toHaveLength(11);
   expect(coarse.filter((share, i) => share !== coarse[i - (i % 2)])).toEqual([]);
 });
@@ -172,12 +172,12 @@ it('fits the pace of a log to the links', async () => {
   const traffic = { trace: 'scenarios/examples/nginx.log.gz', largest: '1mb' };
   const { scenario } = resolveVariant(load(links(8e6, 9, 2, 9), { traffic }), 'only');
   if (!('trace' in scenario.traffic)) expect.fail('no trace');
-  const pace = await fittingPace(ROOT, scenario, scenario.traffic);
+  const pace = await chooseReplayPace(ROOT, scenario, scenario.traffic);
   const paced = {
     ...resolveVariant(load(), 'only'),
     scenario: { ...scenario, traffic: { ...scenario.traffic, ...pace } },
   };
-  const { mean } = busiestOf(demandOf(paced.scenario, await trafficOf(ROOT, paced, 1)).pools);
+  const { mean } = busiestPool(demandOf(paced.scenario, await trafficOf(ROOT, paced, 1)).pools);
   expect(Math.abs(mean - 0.4)).toBeLessThan(0.3);
 });
 

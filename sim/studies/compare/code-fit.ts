@@ -1,8 +1,8 @@
 import { parseCode } from '../../algorithms/codes/code.ts';
-import { listNames } from '../../experiment/scenario/file/algorithm-list.ts';
-import { needsCopies } from '../../experiment/scenario/file/code-issues.ts';
+import { algorithmListSettings } from '../../experiment/scenario/file/algorithm-list.ts';
+import { needsFullReplicas } from '../../experiment/scenario/file/erasure-code-issues.ts';
 import { findScenario, isShipped } from '../../experiment/scenario/file/find.ts';
-import { isAt, type Override, overrides } from '../../experiment/scenario/file/override.ts';
+import { isAtOrBelow, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import { type LoadedScenario, selectableNames } from '../../experiment/scenario/loaded-scenario.ts';
@@ -56,11 +56,11 @@ function lowerRateForCode(
 
 function dropVariantsNeedingCopies(loaded: LoadedScenario, options: ComparisonOptions): ScenarioAdaptation {
   const { variants, baseline, predictions = [] } = loaded.scenario;
-  const areReplaced = options.code?.length !== 1 || listNames.some((list) => options[list] !== undefined);
-  if (areReplaced || options.set.some((set) => isAt(set, 'variants', 'cluster.rebalancer'))) return UNCHANGED;
+  const areReplaced = options.code?.length !== 1 || algorithmListSettings.some((list) => options[list] !== undefined);
+  if (areReplaced || options.set.some((set) => isAtOrBelow(set, 'variants', 'cluster.rebalancer'))) return UNCHANGED;
   const named = [baseline, ...(namedVariants(options, selectableNames(loaded)) ?? [])];
   const unfit = Object.keys(variants).filter(
-    (name) => !named.includes(name) && needsCopies(resolveVariant(loaded, name).scenario.cluster.rebalancer),
+    (name) => !named.includes(name) && needsFullReplicas(resolveVariant(loaded, name).scenario.cluster.rebalancer),
   );
   const kept = Object.keys(variants).filter((name) => !unfit.includes(name));
   if (unfit.length === 0 || kept.length === 0) return UNCHANGED;

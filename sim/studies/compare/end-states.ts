@@ -7,7 +7,7 @@ import type { BatchResult } from '../../experiment/runner/run-batch.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
-import { writtenVariant } from '../../experiment/scenario/variant.ts';
+import { rawVariantScenario } from '../../experiment/scenario/variant.ts';
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { checkRecord } from '../../record/read.ts';
 import { roundValue } from '../../record/round.ts';
@@ -69,7 +69,7 @@ function ignoreUserError(error: unknown): undefined {
 
 /** Whether a variant sets its own placement or rebalancer, in which case its simulated disk fills are kept. */
 function studiesPlacement(loaded: LoadedScenario, variant: string): boolean {
-  const written = writtenVariant(loaded, variant);
+  const written = rawVariantScenario(loaded, variant);
   return ['cluster.placement', 'cluster.rebalancer'].some(
     (path) => valueAt(written, path) !== undefined || loaded.sweep?.axis.path.startsWith(path),
   );

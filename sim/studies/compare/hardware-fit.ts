@@ -1,4 +1,4 @@
-import { usualDataMachine } from '../../experiment/cluster/machines.ts';
+import { defaultDataMachine } from '../../experiment/cluster/machines.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import type { Override } from '../../experiment/scenario/file/override.ts';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
@@ -65,7 +65,7 @@ export async function fitHardware(
 
 /** The settings that are tried: disk access time, network latency and disk bandwidth. */
 function machineSettings({ data, network, zones, racksPerZone }: ClusterSpec): readonly MachineSetting[] {
-  const { disk } = usualDataMachine({ data });
+  const { disk } = defaultDataMachine({ data });
   const distance = zones.length > 1 ? 'cross-zone' : racksPerZone > 1 ? 'zone' : 'rack';
   const latency = network.latency[distance];
   return [

@@ -1,7 +1,7 @@
 import { isUserError } from '../../errors.ts';
 import type { BatchPlan } from '../../experiment/runner/batch-plan.ts';
 import { runBatch } from '../../experiment/runner/run-batch.ts';
-import { isAt, type Override, overrides } from '../../experiment/scenario/file/override.ts';
+import { isAtOrBelow, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import { trafficOf } from '../../experiment/trial.ts';
@@ -103,10 +103,14 @@ function settingsForLoggedPace(
   const variants = Object.keys(Object(valueAt(raw, 'variants'))).flatMap((name): Override[] => {
     const path = `variants.${name}.set`;
     const own = Object.entries(Object(valueAt(raw, path)));
-    const kept = own.filter(([path]) => !isAt({ path }, 'faults'));
+    const kept = own.filter(([path]) => !isAtOrBelow({ path }, 'faults'));
     return kept.length < own.length ? [{ path, value: Object.fromEntries(kept), origin: 'study' }] : [];
   });
-  return [...sets.filter((set) => !isAt(set, ...Object.keys(slowed))), ...variants, ...overrides('study', slowed)];
+  return [
+    ...sets.filter((set) => !isAtOrBelow(set, ...Object.keys(slowed))),
+    ...variants,
+    ...overrides('study', slowed),
+  ];
 }
 
 async function runOnce(

@@ -1,9 +1,9 @@
 import { UserError } from '../../errors.ts';
 import { unknownFigures } from '../../experiment/scenario/file/figure-names.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
-import { withNumbers } from '../../experiment/scenario/file/quantities.ts';
+import { parseQuantities } from '../../experiment/scenario/file/quantities.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
-import { firstPiece } from '../../names.ts';
+import { firstToken } from '../../names.ts';
 import { figureLabels } from '../../record/loads.ts';
 import { definitionOf } from '../../record/schema.ts';
 
@@ -23,7 +23,7 @@ export interface Objective {
  */
 export function parseObjectives(text: string, loads: readonly string[] = []): readonly Objective[] {
   const rest = text.trimStart();
-  const first = firstPiece(rest, '.', loads);
+  const first = firstToken(rest, '.', loads);
   const load = loads.includes(first) && first !== rest ? `${first}.` : '';
   const [own = '', ...others] = rest.slice(load.length).split(',');
   return [parseObjective(load, own), ...(others.length > 0 ? parseObjectives(others.join(), loads) : [])];
@@ -32,7 +32,7 @@ export function parseObjectives(text: string, loads: readonly string[] = []): re
 function parseObjective(prefix: string, text: string): Objective {
   const [, name, sign = '', written = ''] = /^([\w.-]+)\s*([<>]=?|=)\s*([\d.].*?)\s*$/.exec(text) ?? [];
   const figure = name && prefix + name;
-  const limit = Number(withNumbers(written, `slo.${figure}.max`));
+  const limit = Number(parseQuantities(written, `slo.${figure}.max`));
   // The figure's name determines the limit's unit, so an unreadable limit may really be a misspelt name.
   const isMisnamed = figure !== undefined && !figure.includes('.') && !Number.isFinite(limit);
   const [issue] = isMisnamed ? unknownFigures('--slo', [figure], figureLabels([])) : [];

@@ -1,7 +1,7 @@
 import { formatWarnings } from '../../../reports/answer/warnings.ts';
 import { notice } from '../../notices/notice.ts';
 import { readComparison, recordOfTrial } from '../../record/comparison-file.ts';
-import type { Comparison, RemedySearch, Replays, RunRecord } from '../../record/schema.ts';
+import type { CauseReplays, Comparison, RemedySearch, RunRecord } from '../../record/schema.ts';
 
 interface StoredResult {
   readonly comparison: Comparison;
@@ -45,7 +45,11 @@ function withoutForeignReplays(comparison: Comparison, records: readonly RunReco
   return { ...rest, warnings: [...formatWarnings([note]), ...rest.warnings] };
 }
 
-function belongTo(replays: Replays | RemedySearch, { trials }: Comparison, records: readonly RunRecord[]): boolean {
+function belongTo(
+  replays: CauseReplays | RemedySearch,
+  { trials }: Comparison,
+  records: readonly RunRecord[],
+): boolean {
   const listed = trials.find(({ variant, seed }) => variant === replays.variant && seed === replays.seed);
   const record = recordOfTrial(records, replays);
   // Replays from older versions have no fingerprint, so they are matched to the record by their figures' values.

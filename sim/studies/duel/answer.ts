@@ -1,5 +1,5 @@
 import { counted, formatValue, inSentence, NO_SAMPLE, shorten } from '../../../reports/answer/format.ts';
-import { firstThatFits, MAX_HEADLINE } from '../../../reports/answer/headline.ts';
+import { firstFittingHeadline, MAX_HEADLINE } from '../../../reports/answer/headline.ts';
 import { line, named } from '../../../reports/answer/lines.ts';
 import { describeIngredients } from '../../../reports/answer/messages/duel.ts';
 import type { KeyFigure, Study } from '../../../reports/answer/study.ts';
@@ -123,7 +123,7 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
   if (headline.length <= MAX_HEADLINE) return { headline, lines: [reverse] };
   const [loser, winner] = [first.subject, first.opponent].map(({ variant }) => shorten(variant, 30));
   return {
-    headline: firstThatFits(
+    headline: firstFittingHeadline(
       `At its worst, ${loser} loses to ${winner}: ${label} ${formatBothMeans(first)}`,
       `At its worst, ${loser} loses: ${label} ${formatBothMeans(first)}`,
       `At its worst, ${loser} loses: ${formatBothMeans(first)}`,

@@ -3,14 +3,14 @@ import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { isPath } from '../../experiment/custom/load-plugins.ts';
-import { importPart } from '../../experiment/custom/part-file.ts';
-import { oneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
+import { importPlugin } from '../../experiment/custom/plugin-file.ts';
+import { parseOneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Family, families, type ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import type { Pair } from './duel.ts';
 import { familyOfFile } from './family-of-file.ts';
 
 /** One side of a duel. `name` is that of a shipped algorithm, or the full path of a file. */
-export type Contestant = ReturnType<typeof oneAlgorithm>;
+export type Contestant = ReturnType<typeof parseOneAlgorithm>;
 
 const SHIPPED = { balancer: balancers, placement: placements, rebalancer: rebalancers };
 
@@ -40,8 +40,8 @@ export async function contestantsOf(root: string, family: Family, words: Pair<st
 }
 
 async function contestantOf(root: string, family: Family, word: string): Promise<Contestant> {
-  const choice = oneAlgorithm(family, word, root);
-  if (isPath(choice.name)) await importPart(family, choice.name, word, family);
+  const choice = parseOneAlgorithm(family, word, root);
+  if (isPath(choice.name)) await importPlugin(family, choice.name, word, family);
   // The search draws unequal weights, so placements that would refuse them are set to ignore them.
   const options = { unequalWeights: 'ignore', ...choice.options };
   const isWeightless = family === 'placement' && placements.get(choice.name)?.options.safeParse(options).success;

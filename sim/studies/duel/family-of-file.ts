@@ -4,7 +4,7 @@ import { placementGlobals } from '../../experiment/custom/deterministic-globals.
 import { withoutNondeterminism } from '../../experiment/custom/forbidden.ts';
 import { CALL_LIMIT_MS } from '../../experiment/custom/hang-watch.ts';
 import { runWatched } from '../../experiment/custom/main-thread-watch.ts';
-import { importPart } from '../../experiment/custom/part-file.ts';
+import { importPlugin } from '../../experiment/custom/plugin-file.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 
 const NODES = ['a', 'b', 'c'].map((zone, i) => ({ id: `data-${i + 1}`, weight: 1, zone, rack: zone, host: zone }));
@@ -19,7 +19,7 @@ const METHODS = [
  */
 export async function familyOfFile(file: string): Promise<Family | undefined> {
   try {
-    const { definition: given, program } = await importPart('placement', file, file, 'duel');
+    const { definition: given, program } = await importPlugin('placement', file, file, 'duel');
     if (program !== undefined) return program.peek()?.family;
     if (!isDefinition<unknown, object>(given)) return undefined;
     const definition = completed(given);

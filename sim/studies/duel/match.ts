@@ -4,9 +4,9 @@ import { describeIngredients } from '../../../reports/answer/messages/duel.ts';
 import { UserError } from '../../errors.ts';
 import { isPath } from '../../experiment/custom/load-plugins.ts';
 import { quoted } from '../../experiment/runner/command.ts';
-import { placeOf } from '../../experiment/scenario/file/find.ts';
+import { displayPath } from '../../experiment/scenario/file/find.ts';
 import type { Family, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
-import { claimFolder, removeOwn, STUDY_FILES, writeOwn } from '../../files.ts';
+import { checkOutputFolder, removeGeneratedFile, STUDY_FILES, writeGeneratedFile } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { didYouMean } from '../../names.ts';
 import { type CheckResult, figuresWhere, isViolated, type RunRecord } from '../../record/schema.ts';
@@ -78,7 +78,7 @@ export async function playMatch(root: string, words: Pair<string>, options: Matc
   const pair = await contestantsOf(root, family, words);
   const name = pair.map(slugOf).join('-vs-');
   const match = { root, folder: resolve(root, options.out, name), family, pair, figure };
-  await claimFolder(match.folder, {
+  await checkOutputFolder(match.folder, {
     ...STUDY_FILES,
     ...Object.fromEntries(
       [FAILURE_SCENARIO, ...pair.map(worstCaseName)].map((each) => [`${each}.yaml`, 'scenario of a duel']),
@@ -86,7 +86,7 @@ export async function playMatch(root: string, words: Pair<string>, options: Matc
   });
 
   const { worst, plain, tried, trials, violations } = await runSearch(match, options);
-  removeOwn(join(match.folder, `${FAILURE_SCENARIO}.yaml`), 'scenario of a duel');
+  removeGeneratedFile(join(match.folder, `${FAILURE_SCENARIO}.yaml`), 'scenario of a duel');
   const { nodes, seconds, rate } = BASES[family];
   const { subject, opponent, difference } = judgeSide(match, 0, plain);
   const incorrect = violations.filter(({ checks }) => checks.some(({ kind }) => kind === 'correctness'));
@@ -203,6 +203,10 @@ async function saveFailure(match: Match, input: ScenarioInput, seed: number): Pr
 
 async function saveScenario({ root, folder, family, pair }: Match, input: ScenarioInput): Promise<string> {
   const file = join(folder, `${input.name}.yaml`);
-  await writeOwn(file, 'scenario of a duel', stringify({ ...input, variants: variantsOf(family, pair, folder) }));
-  return placeOf(root, file);
+  await writeGeneratedFile(
+    file,
+    'scenario of a duel',
+    stringify({ ...input, variants: variantsOf(family, pair, folder) }),
+  );
+  return displayPath(root, file);
 }

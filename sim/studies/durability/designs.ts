@@ -11,8 +11,8 @@ import { UserError } from '../../errors.ts';
 import { layOut } from '../../experiment/cluster/components.ts';
 import { layOutDevices } from '../../experiment/cluster/layout.ts';
 import { withFreshPrograms } from '../../experiment/custom/fresh-programs.ts';
-import { withCustomParts } from '../../experiment/custom/load-plugins.ts';
-import { settingsOf } from '../../experiment/scenario/file/algorithm-list.ts';
+import { withPluginsLoaded } from '../../experiment/custom/load-plugins.ts';
+import { expandOverrides } from '../../experiment/scenario/file/algorithm-list.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { parseValue } from '../../experiment/scenario/file/set-path.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
@@ -105,7 +105,7 @@ function hardwareOf(fields: object): Hardware {
 
 /** Parses a list of placements, in the syntax of `compare --placements`. */
 export function parsePlacements(list: string, root: string): readonly PlacementChoice[] {
-  const [variants] = settingsOf(overrides('--placements', { placements: parseValue(list) }), root);
+  const [variants] = expandOverrides(overrides('--placements', { placements: parseValue(list) }), root);
   const { data } = z.record(z.string(), z.object({ placement: choiceSchema })).safeParse(variants?.value);
   if (data === undefined) throw new UserError(`--placements: found ${list}; accepted: options as a JSON object`);
   return Object.entries(data).map(([label, { placement }]) => ({ label, ...placement }));
@@ -125,7 +125,7 @@ export function clusterOf({ hardware, partitions, code, placement: { name, optio
 /** The distinct replica sets that the design's placement gives. @throws AlgorithmError if it refuses the nodes. */
 export async function replicaSets(design: Design, root: string): Promise<Model['sets']> {
   const { nodes } = design.hardware;
-  const raw = await withCustomParts({ cluster: clusterOf(design) }, join(root, 'durability'), root, '--placements');
+  const raw = await withPluginsLoaded({ cluster: clusterOf(design) }, join(root, 'durability'), root, '--placements');
   const { name, options } = clusterSchema.parse(raw).cluster.placement;
   const placedSets = withFreshPrograms({ placement: { name } }, () => {
     const placement = createPlacement(name, options, nodes);

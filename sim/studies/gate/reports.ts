@@ -1,8 +1,8 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { failurePage, traitsPage } from '../../../reports/gate/output/page.ts';
 import { failingFigures } from '../../../reports/gate/words.ts';
-import { placeOf } from '../../experiment/scenario/file/find.ts';
-import { writeOwn } from '../../files.ts';
+import { displayPath } from '../../experiment/scenario/file/find.ts';
+import { writeGeneratedFile } from '../../files.ts';
 import { writeReports } from '../compare/run.ts';
 import type { GateRun } from './against-baselines.ts';
 import type { SuiteOptions } from './suite.ts';
@@ -24,11 +24,11 @@ export async function writeGateReports(
     const page = failed.has(scenario) ? join(dirname(report), 'gate.html') : report;
     const records = { before: oldRecords?.get(scenario) ?? [], now: trials.records };
     const sides = { baseline: bases.get(scenario)?.measurement, now: measurement, runs: records };
-    if (page !== report) await writeOwn(page, 'page', await failurePage(result, sides, basename(report)));
-    paths.push(placeOf(root, page));
+    if (page !== report) await writeGeneratedFile(page, 'page', await failurePage(result, sides, basename(report)));
+    paths.push(displayPath(root, page));
   }
   if (worse.length === 0) return paths;
   const page = resolve(root, options.out, 'traits.html');
-  await writeOwn(page, 'page', await traitsPage(result, worse));
-  return [...paths, placeOf(root, page)];
+  await writeGeneratedFile(page, 'page', await traitsPage(result, worse));
+  return [...paths, displayPath(root, page)];
 }

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { capitalised, formatMs, formatNumber, formatPercent, uncapitalised } from '../../../reports/answer/format.ts';
-import { firstThatFits } from '../../../reports/answer/headline.ts';
+import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { line } from '../../../reports/answer/lines.ts';
 import { describePattern, formatKey, formatPatternKeys } from '../../../reports/answer/messages/hotspot.ts';
 import type { Study } from '../../../reports/answer/study.ts';
@@ -41,7 +41,7 @@ export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], 
     : 'No hot key, hot prefix or sequential writes stand out';
   const described = leading.map(describePattern);
   const kinds = `Found: ${leading.map(({ kind }) => KINDS[kind].label).join(', ')}`;
-  const headline = described[0] === undefined ? none : firstThatFits(described[0], kinds);
+  const headline = described[0] === undefined ? none : firstFittingHeadline(described[0], kinds);
   const lines = [
     ...described.filter((sentence) => sentence !== headline).map((sentence) => line('where', uncapitalised(sentence))),
     ...(patterns.some(({ kind }) => kind !== 'key')

@@ -6,7 +6,7 @@ import { metadataSettings } from '../../experiment/cluster/settings.ts';
 import { holdsCode } from '../../experiment/custom/modules/import-module.ts';
 import { importedBytes } from '../../experiment/real-size.ts';
 import { quoted } from '../../experiment/runner/command.ts';
-import { isAt } from '../../experiment/scenario/file/override.ts';
+import { isAtOrBelow } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario, ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
@@ -96,7 +96,7 @@ function toWrittenScenario(
     const variant = Object(files.replacePluginsWithPaths(own[base], ['variants', base]));
     if (axis === undefined || line === undefined) return variant;
     // Sweeping an algorithm's option needs the algorithm written as `{ name, options }`, so the whole choice is set.
-    const algorithm = families.map((family) => `cluster.${family}`).find((path) => isAt(axis, path));
+    const algorithm = families.map((family) => `cluster.${family}`).find((path) => isAtOrBelow(axis, path));
     if (algorithm !== undefined)
       return withValue(variant, algorithm, files.replacePluginsWithPaths(valueAt(scenario, algorithm)));
     return withValue(variant, axis.path, sweep[axis.path][line.variants.indexOf(name)]);

@@ -1,12 +1,12 @@
 import { basename, resolve } from 'node:path';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import { chooseRival } from '../../../reports/page/pair.ts';
-import { PLAYGROUND } from '../../../reports/page/playground-link.ts';
+import { PLAYGROUND_FILE } from '../../../reports/page/playground-link.ts';
 import type { PageFile } from '../../experiment/runner/staged-folder.ts';
-import { writeOwn } from '../../files.ts';
+import { writeGeneratedFile } from '../../files.ts';
 import type { ComparisonOptions } from '../compare/options.ts';
 import type { ComparisonPlan } from '../compare/plan.ts';
-import { type ComparisonTrials, trialLimits } from '../compare/run.ts';
+import { type ComparisonTrials, runnerOptionsOf } from '../compare/run.ts';
 import { bundleCustomCode, sharedBundle } from './bundle.ts';
 import { playgroundPage } from './page.ts';
 import { planPlayground } from './plan.ts';
@@ -32,13 +32,13 @@ export async function buildPlayground(
   const { extracts } = plan.files;
   const kind = 'part of a playground' as const;
   // The extracts import by relative paths, so the bundler must find them where they will be published.
-  for (const [file, text] of extracts) await writeOwn(file, kind, text);
+  for (const [file, text] of extracts) await writeGeneratedFile(file, kind, text);
   const plugins = plan.config.parts.map(({ file }) => resolve(root, file));
   const custom = await bundleCustomCode(plugins, root);
   if ('kind' in custom) return custom;
-  const bundle = await sharedBundle(trialLimits(root, options).cache);
+  const bundle = await sharedBundle(runnerOptionsOf(root, options).cache);
   return [
     ...Array.from(extracts, ([file, text]) => ({ name: basename(file), kind, text })),
-    { name: PLAYGROUND, kind: 'page', text: await playgroundPage(loaded.scenario, plan, bundle, custom) },
+    { name: PLAYGROUND_FILE, kind: 'page', text: await playgroundPage(loaded.scenario, plan, bundle, custom) },
   ];
 }

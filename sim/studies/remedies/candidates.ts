@@ -1,6 +1,6 @@
 import { quoted } from '../../experiment/runner/command.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
-import { writtenVariant } from '../../experiment/scenario/variant.ts';
+import { rawVariantScenario } from '../../experiment/scenario/variant.ts';
 import type { TriedChange } from '../../record/schema.ts';
 import { overlaps, type Settings, setArguments } from '../changed-variant.ts';
 import { applicableChanges, type ConfigChange } from './catalogue.ts';
@@ -27,7 +27,7 @@ export function listCandidates({ plan, variant, harmed, missed }: Problem): Reme
     const pinsPace = fittedTimeScale !== undefined && isHardware && !('cluster.data.cacheBytes' in settings);
     return [...setArguments(loaded, variant, settings), ...(pinsPace ? [`traffic.timeScale=${fittedTimeScale}`] : [])];
   };
-  return [...resetsToDefaults(writtenVariant(loaded, variant)), ...applicableChanges(setup)]
+  return [...resetsToDefaults(rawVariantScenario(loaded, variant)), ...applicableChanges(setup)]
     .filter(({ settings }) => !touches(settings, swept))
     .sort((a, b) => Number(a.isHardware ?? false) - Number(b.isHardware ?? false) || rank(a) - rank(b))
     .map((change) => ({ changes: [change.words], settings: change.settings, set: argumentsOf(change) }))

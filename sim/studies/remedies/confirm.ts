@@ -1,7 +1,7 @@
 import { unmetExpectations } from '../../../reports/compare/statistics/expectations.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
-import type { Rejection, Remedy } from '../../record/schema.ts';
+import type { Remedy, RemedyRejection } from '../../record/schema.ts';
 import { setArguments, writtenName } from '../changed-variant.ts';
 import { formatSetOptions, type RemedyCandidate } from './candidates.ts';
 import { findRejection, headroomOf } from './judge.ts';
@@ -30,7 +30,7 @@ export async function confirmRemedy(
   candidate: RemedyCandidate,
   problem: Problem,
   trials: RemedyTrialRunner,
-): Promise<Remedy | Rejection> {
+): Promise<Remedy | RemedyRejection> {
   const { changes, settings, set } = candidate;
   const { variant, records, objectives, missed } = problem;
   const own = records.map(({ seed }) => seed);

@@ -1,5 +1,10 @@
 import { mean, sampleStandardDeviation, sum } from 'simple-statistics';
-import { harmedRequests, hasLossObjective, isLossFigure, lostFigureOf } from '../../../reports/compare/answer.ts';
+import {
+  availabilityFigureOf,
+  harmedRequests,
+  hasLossObjective,
+  isLossFigure,
+} from '../../../reports/compare/answer.ts';
 import { type FailedRequirement, failedRequirements } from '../../../reports/compare/statistics/requirements.ts';
 import { meanOf } from '../../collections.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
@@ -9,7 +14,7 @@ import {
   type FigureChange,
   isLatency,
   judgeObjective,
-  type Rejection,
+  type RemedyRejection,
   type RunRecord,
 } from '../../record/schema.ts';
 import { measureHarm } from '../causes/measured-harm.ts';
@@ -38,13 +43,13 @@ export function findRejection(
   run: RunOrProbeRecord,
   untreated: RunRecord,
   objectives: readonly RecordedObjective[],
-): Rejection | null {
+): RemedyRejection | null {
   const missed = objectives.find((objective) => isMissed(run, objective, untreated));
   if (missed !== undefined)
     return { kind: 'misses', seed: run.seed, ...figureChangeOf(missed.figure, [untreated], [run]) };
   // A load that sent no request has no availability, and has lost nothing.
   const lossy = objectives
-    .flatMap(({ figure }) => (isLatency(figure) ? lostFigureOf(figure) : []))
+    .flatMap(({ figure }) => (isLatency(figure) ? availabilityFigureOf(figure) : []))
     .find(
       (figure) => !hasLossObjective(figure, objectives) && (run.figures[figure]?.value ?? 1) < IMPLIED_AVAILABILITY,
     );
@@ -58,10 +63,10 @@ export function findSideEffect(
   run: RunOrProbeRecord,
   untreated: RunRecord,
   objectives: readonly RecordedObjective[],
-): Rejection | null {
+): RemedyRejection | null {
   const { seed } = run;
   const shed = Object.keys(run.figures)
-    .filter((figure) => figure === lostFigureOf(figure))
+    .filter((figure) => figure === availabilityFigureOf(figure))
     .findLast((figure) => losesTooMany(figure, run, untreated, objectives));
   if (shed !== undefined) return { kind: 'loses-requests', seed, ...figureChangeOf(shed, [untreated], [run]) };
   // A probe run records only client-side figures, so the remaining tests wait for the full confirmation trials.
@@ -96,7 +101,7 @@ function losesTooMany(
   untreated: RunOrProbeRecord,
   objectives: readonly RecordedObjective[],
 ): boolean {
-  const own = objectives.filter(({ figure }) => lostFigureOf(figure) === availability);
+  const own = objectives.filter(({ figure }) => availabilityFigureOf(figure) === availability);
   if (own.some(({ figure }) => !isLossFigure(figure))) return losesMoreRequests(availability, [untreated], [run]);
   // A load with only availability objectives is judged by those. Overall availability is judged load by load.
   if (own.length > 0 || availability === 'availability') return false;
@@ -122,7 +127,7 @@ export function distanceFromObjectives(
 ): number {
   const distances = objectives.map((objective) => {
     const { figure, max, min } = objective;
-    const lost = harmedRequests(run, lostFigureOf(figure));
+    const lost = harmedRequests(run, availabilityFigureOf(figure));
     if (isLatency(figure)) return ln(1 + excessHarm(measureHarm(run, figure, max ?? null)) + lost);
     if (!isMissed(run, objective, untreated)) return 0;
     if (isLossFigure(figure)) return ln(1 + lost);

@@ -10,7 +10,7 @@ import {
   isLatency,
   type Remedy,
   type RunRecord,
-  STALLS,
+  STALL_FIGURES,
   scopeOf,
   wholeRunQuantile,
 } from '../../record/schema.ts';
@@ -91,7 +91,7 @@ function lossesOfLoads(pairs: readonly RunPair[]): FigureChange[] {
  * requests into slow ones.
  */
 function moreStalls(pairs: readonly RunPair[]): FigureChange[] {
-  const changes = STALLS.map(({ figure, overMs }) => {
+  const changes = STALL_FIGURES.map(({ figure, overMs }) => {
     const stalled = (side: keyof RunPair) => Math.round(mean(pairs.map((pair) => countOver(pair[side], overMs))));
     return { figure, before: stalled('before'), after: stalled('after') };
   });

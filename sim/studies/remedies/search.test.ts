@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import type { Rejection, Remedy } from '../../record/schema.ts';
+import type { Remedy, RemedyRejection } from '../../record/schema.ts';
 import { type AttemptResult, CHANGE_BUDGET, searchRemedies } from './search.ts';
 
-const MISS: Rejection = { kind: 'misses', seed: 1, figure: 'getP99Ms', before: 900, after: 800 };
+const MISS: RemedyRejection = { kind: 'misses', seed: 1, figure: 'getP99Ms', before: 900, after: 800 };
 const SOUND = { factor: 1.5, before: 0.96, after: 0.96, isWorse: false };
 const FREE = { machines: { data: 0, gateway: 0, metadata: 0 }, cacheShare: 0, figures: [] };
 const COLLAPSES = { overload: { ...SOUND, after: 0.7, isWorse: true } };
 
 /** What a change does. One with `confirmed` cures the harmed seed; one without an entry changes nothing. */
-type Effects = Record<string, Partial<AttemptResult> & { confirmed?: Partial<Remedy> | Rejection }>;
+type Effects = Record<string, Partial<AttemptResult> & { confirmed?: Partial<Remedy> | RemedyRejection }>;
 
 async function search(names: Iterable<string>, effects: Effects, jobs = 1) {
   const singles = [...names].map((name) => ({ changes: [name], settings: { [name]: 1 }, set: [`${name}=1`] }));

@@ -1,4 +1,11 @@
-import { isAbout, type Rejection, type Remedy, STALLS, type TriedChange, wasPlayed } from '../../record/schema.ts';
+import {
+  hasTrialRun,
+  isAbout,
+  type Remedy,
+  type RemedyRejection,
+  STALL_FIGURES,
+  type TriedChange,
+} from '../../record/schema.ts';
 import { combineWithEach, formatSetOptions, type RemedyCandidate } from './candidates.ts';
 
 /** The result of trying one candidate change on the seed that was furthest from the objectives. */
@@ -13,7 +20,7 @@ export interface CandidateTester {
   /** The number of candidates that may be tried in parallel. The search's result does not depend on it. */
   readonly jobs: number;
   attempt(candidate: RemedyCandidate): Promise<AttemptResult>;
-  confirm(candidate: RemedyCandidate): Promise<Remedy | Rejection>;
+  confirm(candidate: RemedyCandidate): Promise<Remedy | RemedyRejection>;
   onTried(change: TriedChange, count: number): void;
 }
 
@@ -30,7 +37,7 @@ const MIN_GAIN = 0.1;
 export async function searchRemedies(singles: readonly RemedyCandidate[], tester: CandidateTester) {
   const log: (AttemptResult & { readonly candidate: RemedyCandidate; readonly tried: TriedChange })[] = [];
   const found: Remedy[] = [];
-  const played = () => log.filter(wasPlayed);
+  const played = () => log.filter(hasTrialRun);
   const isDone = () =>
     played().length >= CHANGE_BUDGET ||
     found.length >= MAX_REMEDIES ||
@@ -68,6 +75,6 @@ export async function searchRemedies(singles: readonly RemedyCandidate[], tester
 /** Ranks a remedy's most serious drawback, where higher is worse; 0 if it has none. */
 function drawbackOf({ isNarrow, price, overload }: Remedy): number {
   const harmsOthers = price.figures.some(({ figure }) => isAbout(figure, 'losses'));
-  const stalls = price.figures.some(({ figure }) => STALLS.some((stall) => stall.figure === figure));
+  const stalls = price.figures.some(({ figure }) => STALL_FIGURES.some((stall) => stall.figure === figure));
   return [stalls, harmsOthers, overload.isWorse, isNarrow].lastIndexOf(true) + 1;
 }

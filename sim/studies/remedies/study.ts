@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
-import { curveOf, remedySubject } from '../../../reports/charts/data/curves.ts';
+import { curveOf, curveSubjectForRemedy } from '../../../reports/charts/data/curves.ts';
 import { isUserError } from '../../errors.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
-import type { Comparison, Rejection, RemedySearch } from '../../record/schema.ts';
+import type { Comparison, RemedyRejection, RemedySearch } from '../../record/schema.ts';
 import type { FinishedComparison } from '../causes/study.ts';
 import { listCandidates, type RemedyCandidate } from './candidates.ts';
 import { confirmRemedy } from './confirm.ts';
@@ -53,7 +53,7 @@ export async function findRemedies(
     const curves = cured.flatMap(({ before, after }) =>
       problem.missed.map((figure) => ({
         figure,
-        values: curveOf(after, remedySubject(before, figure, true)),
+        values: curveOf(after, curveSubjectForRemedy(before, figure, true)),
         isBySending: true as const,
       })),
     );
@@ -80,7 +80,7 @@ async function attempt(
 }
 
 /** Turns a user error into a rejection of one candidate, which may conflict with a setting or make a plugin fail. */
-function rejectionFor(error: unknown): Rejection {
+function rejectionFor(error: unknown): RemedyRejection {
   if (!isUserError(error) || error.name === 'WriteError') throw error;
   return { kind: 'fails', failure: error.message };
 }

@@ -1,5 +1,5 @@
 import { formatList, formatNumber, formatSome, shorten } from '../../../reports/answer/format.ts';
-import { firstThatFits } from '../../../reports/answer/headline.ts';
+import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { line } from '../../../reports/answer/lines.ts';
 import type { Study } from '../../../reports/answer/study.ts';
 import { describeTraitValue, exampleOf, formatTraitValue } from '../../../reports/traits/format.ts';
@@ -124,12 +124,12 @@ function describeGroup({ isAttempted, applying, well }: GroupSummary): string {
 function describeWeakest(name: string, { trait, start: { value } }: Weakness): string {
   const flaw = `${value === null ? 'fails' : 'is weakest at'} "${trait.name}"`;
   const cost = value === null ? '' : `: ${describeTraitValue(value, trait.scale)}`;
-  return firstThatFits(`${name} ${flaw}${cost}`, `It ${flaw}${cost}`, `${name} ${flaw}`, `It ${flaw}`);
+  return firstFittingHeadline(`${name} ${flaw}${cost}`, `It ${flaw}${cost}`, `${name} ${flaw}`, `It ${flaw}`);
 }
 
 function describeFlawless(name: string, ignored: string): string {
   const verdict = ignored === '' ? 'does well on every trait' : `ignores ${ignored}, and shows no other flaw`;
-  return firstThatFits(`${name} ${verdict}`, `It ${verdict}`);
+  return firstFittingHeadline(`${name} ${verdict}`, `It ${verdict}`);
 }
 
 function describeExample({ trait, start }: Weakness): string {
@@ -184,7 +184,7 @@ function answerForAllAlgorithms(algorithms: readonly ExaminedAlgorithm[]) {
     ...mainCosts(each).map(formatCost),
   ]);
   return {
-    headline: firstThatFits(
+    headline: firstFittingHeadline(
       `${formatList(leaders)} ${leaders.length > 1 ? 'do' : 'does'} ${counts}`,
       `${leaders.length} of them do ${counts}`,
     ),

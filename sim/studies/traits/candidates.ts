@@ -1,7 +1,7 @@
 import { UserError } from '../../errors.ts';
 import { isPath } from '../../experiment/custom/load-plugins.ts';
-import { importPart } from '../../experiment/custom/part-file.ts';
-import { algorithmsIn, oneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
+import { importPlugin } from '../../experiment/custom/plugin-file.ts';
+import { algorithmsIn, parseOneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
 import { familyOf } from '../duel/contestants.ts';
 import type { Source } from './worker.ts';
@@ -32,14 +32,14 @@ export async function candidatesOf(root: string, words: readonly string[], lists
   if (listed === undefined && words.length === 0)
     throw new UserError('traits: found no algorithm; accepted: a file or a name, or a list such as --balancers all');
   const family = listed ?? (await familyOf(root, words));
-  const own = words.map((word) => oneAlgorithm(family, word, root));
+  const own = words.map((word) => parseOneAlgorithm(family, word, root));
   const all = [...own, ...algorithmsIn(family, lists[`${family}s`] ?? DEFAULT_RIVALS[family], root)];
   const candidates = new Map<string, Candidate>();
   for (const choice of all) {
     const { variant, name, options } = choice;
     const source = { root, family, name, options };
     if ([...candidates.values()].some((other) => JSON.stringify(other.source) === JSON.stringify(source))) continue;
-    if (isPath(name)) await importPart(family, name, name, family);
+    if (isPath(name)) await importPlugin(family, name, name, family);
     const label = candidates.has(variant) ? `${variant} (${candidates.size + 1})` : variant;
     candidates.set(label, { name: label, isOwn: own.includes(choice) || isPath(name), source });
   }

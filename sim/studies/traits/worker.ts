@@ -3,7 +3,7 @@ import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { messageOf } from '../../errors.ts';
 import { publishWatchdogStateTo } from '../../experiment/custom/call-watch.ts';
 import { forbidNondeterminism } from '../../experiment/custom/forbidden.ts';
-import { withCustomClusterParts } from '../../experiment/custom/load-plugins.ts';
+import { withClusterPluginsLoaded } from '../../experiment/custom/load-plugins.ts';
 import { isLoaded } from '../../experiment/custom/plugins.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
@@ -75,7 +75,7 @@ async function choiceOf(source: Source): Promise<Choice> {
   if ('scenario' in source)
     return resolveVariant(await loadScenario(root, source.scenario, []), source.variant).scenario.cluster[family];
   const { name, options } = source;
-  const cluster = await withCustomClusterParts({ [family]: { name, options } }, join(root, family), root);
+  const cluster = await withClusterPluginsLoaded({ [family]: { name, options } }, join(root, family), root);
   return (cluster as Record<Family, Choice>)[family];
 }
 

@@ -1,5 +1,5 @@
 import { meanOf } from '../../collections.ts';
-import { deliverableBytes } from '../../experiment/demand/demand.ts';
+import { maxObjectBytesForTimeout } from '../../experiment/demand/demand.ts';
 import { pacingOf } from '../../experiment/demand/trace-pace.ts';
 import type { Moment } from '../../experiment/long-run/moment.ts';
 import { playWindow } from '../../experiment/long-run/window.ts';
@@ -82,7 +82,7 @@ async function latencyTrialOf({ code, hosts, during }: LatencyScene, question: Q
   );
   const { scenario } = trial.variant;
   if (!('trace' in scenario.traffic)) return trial;
-  const { rate: _, ...recorded } = { ...scenario.traffic, largest: deliverableBytes(scenario.cluster) };
+  const { rate: _, ...recorded } = { ...scenario.traffic, largest: maxObjectBytesForTimeout(scenario.cluster) };
   const pacing = await pacingOf(root, scenario, recorded);
   return playing({ ...recorded, ...pacing.at(rate === undefined ? 1 : pacing.timeScaleFor(rate)) });
 }

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
-import { placeOf } from '../../experiment/scenario/file/find.ts';
+import { displayPath } from '../../experiment/scenario/file/find.ts';
 import { notice } from '../../notices/notice.ts';
 import { hasCephDumps } from '../../topology/read.ts';
 import { assessCeph } from './ceph/assess.ts';
@@ -30,9 +30,9 @@ export async function studyWhatIf(
 ) {
   const answer = await answerQuestion(question, root, command, onStage);
   const { written, aside } = await replaceScripts(resolve(root, question.out), answer.scripts);
-  const scripts = written.map((file) => placeOf(root, file));
+  const scripts = written.map((file) => displayPath(root, file));
   const study = answer.describe(scripts);
-  const moved = aside === undefined ? [] : [notice('scripts-aside', 'decisive', { folder: placeOf(root, aside) })];
+  const moved = aside === undefined ? [] : [notice('scripts-aside', 'decisive', { folder: displayPath(root, aside) })];
   return {
     study: { ...study, notices: [...(study.notices ?? []), ...moved] },
     figures: { ...jsonOf(answer.result), scripts },

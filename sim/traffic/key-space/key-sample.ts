@@ -1,4 +1,4 @@
-import { Sample } from '../../collections.ts';
+import { StreamSample } from '../../collections.ts';
 import { byName } from '../../names.ts';
 import { mix32, seedOf, toUnit } from '../hash.ts';
 import type { Operation } from '../request.ts';
@@ -33,7 +33,7 @@ export interface SortedSample {
 export class KeySample {
   /** The number of requests for objects so far. */
   count = 0;
-  readonly #requests = new Sample<SampledRequest>(MAX_REQUESTS);
+  readonly #requests = new StreamSample<SampledRequest>(MAX_REQUESTS);
   readonly #keys = new Map<string, { readonly key: string; writtenMs: number; order: number }>();
   #keyShare = 1;
 

@@ -125,7 +125,7 @@ function measurePattern(
   return { kind, prefix, firstKey, lastKey, share: own.length / requests.length, keyShare };
 }
 
-/** @param placeOf - Gives the text by which a key is sorted. */
+/** @param displayPath - Gives the text by which a key is sorted. */
 function findTails(sample: SortedSample, placeOf: (key: string) => string): KeyPattern[] {
   const written = sample.keys
     .filter(({ birth }) => birth >= 0)

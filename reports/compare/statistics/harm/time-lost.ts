@@ -1,7 +1,7 @@
 import { sum } from 'simple-statistics';
 import {
   countLatencies,
-  isQuestion,
+  isOperatorQuery,
   type RequestTally,
   type RunRecord,
   sumOverLatencies,
@@ -29,7 +29,7 @@ export function findTimeLostWindow(records: readonly RunRecord[]): TimeLostWindo
     if (sent?.disturbedAtMs == null) return { fromMs: warmupMs, toMs: durationMs };
     const fromMs = Math.max(warmupMs, Math.min(sent.disturbedAtMs, incident?.fromMs ?? Infinity));
     // An open-ended fault is over when its harm ends. If it does no harm, it lasts until the end of the run.
-    const ends = [...faults.filter((fault) => !isQuestion(fault)), ...trafficPhases].map(
+    const ends = [...faults.filter((fault) => !isOperatorQuery(fault)), ...trafficPhases].map(
       ({ startMs, endMs }) => endMs ?? (startMs < harmedUntilMs ? harmedUntilMs : durationMs),
     );
     const toMs = ends.reduce((a, b) => Math.max(a, b), harmedUntilMs);

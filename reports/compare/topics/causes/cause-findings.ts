@@ -1,17 +1,17 @@
 import {
   type CauseFinding,
+  type CauseReplays,
   type EntryEffect,
   excessHarm,
-  type LateLoad,
+  type LateLoadEffect,
   type MeasuredHarm,
-  type Replays,
   scopeOf,
   suspectsAmong,
 } from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { counted, formatNumber, formatPercent, formatSome, formatValue } from '../../../answer/format.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
-import { isPhase, nameEntry } from './entry-words.ts';
+import { isPhase, nameEntry } from './entry-names.ts';
 import { countHarmed, describeHarmedRequests } from './harm-findings.ts';
 import { isPlayedAlone } from './measured.ts';
 
@@ -21,7 +21,7 @@ const MIN_NEEDED_SHARE = 0.9;
 /**
  * The replays' result for one figure. The evidence counts requests, since the answer gives the figure only as a mean.
  */
-interface Replayed extends CauseFinding, Pick<Replays, 'entries'> {
+interface Replayed extends CauseFinding, Pick<CauseReplays, 'entries'> {
   readonly trial: TrialLabel;
 }
 
@@ -41,7 +41,7 @@ const finding = defineFindings({
   },
   'harms-others': {
     label: 'cause',
-    format: ({ load, ...facts }: Replayed & { load: LateLoad }) => [
+    format: ({ load, ...facts }: Replayed & { load: LateLoadEffect }) => [
       `${nameEntry(load.entry, facts)}: it also harms the other loads, which have ` +
         `${counted(load.with, `${describeOutcome(facts)} request`)} with it and ${formatNumber(load.without, 9)} without`,
       nameTrial(facts.trial),
@@ -49,7 +49,7 @@ const finding = defineFindings({
   },
   'harms-itself': {
     label: 'cause',
-    format: ({ load, ...facts }: Replayed & { load: LateLoad }) => [
+    format: ({ load, ...facts }: Replayed & { load: LateLoadEffect }) => [
       `${nameEntry(load.entry, facts)} by itself: with no fault or phase of traffic, ` +
         `it has ${counted(load.with, `${describeOutcome(facts)} request`)}`,
       nameTrial(facts.trial),
@@ -110,7 +110,7 @@ const finding = defineFindings({
 });
 
 /** The replays' findings on a figure, the largest cause first. Empty if there was no fault or phase to omit. */
-export function findingsOfReplays(measured: CauseFinding, replays: Replays, trial: TrialLabel): Finding[] {
+export function findingsOfReplays(measured: CauseFinding, replays: CauseReplays, trial: TrialLabel): Finding[] {
   const entries = suspectsAmong(replays.entries, measured.lateLoads);
   if (entries.length === 0) return [];
   const facts = { ...measured, entries, trial };
@@ -133,13 +133,13 @@ export function findingsOfReplays(measured: CauseFinding, replays: Replays, tria
 }
 
 /** Names all that one replay omitted: `the addition of data-7, and so without the drain of data-7`. */
-export function nameOmitted({ entries, dependents, alsoMuted = [] }: EntryEffect, replays: Replays): string {
+export function nameOmitted({ entries, dependents, alsoMuted = [] }: EntryEffect, replays: CauseReplays): string {
   const names = nameEntries([...entries, ...alsoMuted], replays);
   return dependents.length === 0 ? names : `${names}, and so without ${nameEntries(dependents, replays)}`;
 }
 
 /** A figure's label and the format of its values. */
-export function figureTerms({ figure, limitMs }: CauseFinding, { rows }: Scorecard) {
+export function figureLabelAndFormat({ figure, limitMs }: CauseFinding, { rows }: Scorecard) {
   const { label = figure, unit = limitMs === null ? 'fraction' : 'ms' } =
     rows.find((row) => row.figure === figure) ?? {};
   const format = (harm: MeasuredHarm | null | undefined) => formatValue(harm?.value ?? null, unit);
@@ -161,14 +161,14 @@ function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed)
 }
 
 /** Names causes. Each is one fault or phase, or a group of consecutive ones that too few replays were left to split. */
-function nameCauses(causes: readonly EntryEffect[], script: Pick<Replays, 'entries'>): string {
+function nameCauses(causes: readonly EntryEffect[], script: Pick<CauseReplays, 'entries'>): string {
   const names = causes.map(({ entries: [first = '', ...more] }) =>
     more.length === 0 ? nameEntry(first, script) : `the group of ${first} to ${more.at(-1)}`,
   );
   return formatSome(names, 4);
 }
 
-export function nameEntries(paths: readonly string[], script: Pick<Replays, 'entries'>): string {
+export function nameEntries(paths: readonly string[], script: Pick<CauseReplays, 'entries'>): string {
   const names = paths.map((path) => nameEntry(path, script));
   return formatSome(names, 4);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { CauseFinding, EntryEffect, Replays } from '../../../../sim/record/schema.ts';
+import type { CauseFinding, CauseReplays, EntryEffect } from '../../../../sim/record/schema.ts';
 import { lineOf } from '../../../answer/findings.ts';
 import { comparing, type Values } from '../../../testdata/comparing.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
@@ -49,13 +49,13 @@ describe('a finding', () => {
     with: real,
     without: { value, harmed },
   });
-  const replaysOf = (verdict: CauseFinding['verdict'], effects: EntryEffect[], more = {}): Replays => ({
+  const replaysOf = (verdict: CauseFinding['verdict'], effects: EntryEffect[], more = {}): CauseReplays => ({
     variant: 'base',
     seed: 1,
     entries,
     findings: [{ figure: 'getP99Ms', limitMs: 100, real, verdict, effects, ...more }],
   });
-  const wordsOf = (replays: Replays) =>
+  const wordsOf = (replays: CauseReplays) =>
     replays.findings
       .flatMap((each) => findingsOfReplays(each, replays, { variant: null, seed: null }))
       .map((finding) => lineOf(finding).text);

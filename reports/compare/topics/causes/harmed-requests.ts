@@ -1,5 +1,5 @@
 import { type RunRecord, splitFigure } from '../../../../sim/record/schema.ts';
-import { lostFigureOf } from '../../statistics/survivors.ts';
+import { availabilityFigureOf } from '../../statistics/survivors.ts';
 
 /** The client results that both a full trial and a probe run record. */
 interface ClientResults extends Pick<RunRecord, 'operations' | 'figures'> {
@@ -18,7 +18,7 @@ export function harmedRequests(results: ClientResults, figure: string): number {
   const { operations, figures, harmed = [] } = results;
   const [all] = operations;
   if (isHarmCount(figure))
-    return Math.max(0, (figures[figure]?.value ?? 0) - harmedRequests(results, lostFigureOf(figure)));
+    return Math.max(0, (figures[figure]?.value ?? 0) - harmedRequests(results, availabilityFigureOf(figure)));
   if (figure === 'availability' && all !== undefined) return all.failed + all.unknown;
   return harmed.find((each) => each.figure === figure)?.requests ?? 0;
 }

@@ -1,4 +1,4 @@
-import type { CauseFinding, Comparison, EntryEffect, Replays } from '../../../../sim/record/schema.ts';
+import type { CauseFinding, CauseReplays, Comparison, EntryEffect } from '../../../../sim/record/schema.ts';
 
 /** A fault or phase that multiplies a latency by this factor is harmful, even if it adds no slow requests. */
 const MIN_HARMFUL_RATIO = 1.25;
@@ -50,7 +50,7 @@ export function causesOf({ effects }: CauseFinding): string[] {
 }
 
 /** Whether faults or phases harmed no figure. One that turns slow requests into lost ones looks harmless in latency. */
-export function areHarmless({ entries }: EntryEffect, { findings }: Replays): boolean {
+export function areHarmless({ entries }: EntryEffect, { findings }: CauseReplays): boolean {
   return findings.every(({ effects, limitMs }) =>
     effects
       .filter((effect) => effect.entries.some((path) => entries.includes(path)))

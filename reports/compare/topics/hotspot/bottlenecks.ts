@@ -4,15 +4,15 @@ import {
   type BucketSpan,
   type HarmCause,
   type HarmSpan,
-  isQuestion,
-  MIN_FULL_BUSY,
-  MIN_HARMFUL_BUSY,
+  HIGH_UTILISATION,
+  isOperatorQuery,
   markedSpans,
   meanBusy,
   type PartialRecord,
+  QUEUEING_UTILISATION,
   type ResourceRecord,
   type RunRecord,
-  SATURATED_BUSY,
+  SATURATED_UTILISATION,
 } from '../../../../sim/record/schema.ts';
 import type { HotSpan } from '../../../answer/messages/hotspot.ts';
 import type { OwnedResources } from '../../../answer/messages/resources.ts';
@@ -105,13 +105,13 @@ export function findBusiest(record: PartialRecord, span?: HarmSpan): BusyResourc
 
 /** Whether a bottleneck limits a run even if no request is known to have suffered, as in a closed loop. */
 export function isLasting({ busyShare, fullMs, isMostlySyncing }: Bottleneck, record: PartialRecord): boolean {
-  return !isMostlySyncing && busyShare > SATURATED_BUSY && fullMs >= 1.5 * windowMs(record);
+  return !isMostlySyncing && busyShare > SATURATED_UTILISATION && fullMs >= 1.5 * windowMs(record);
 }
 
 /** Whether the requests of a symptom had to pass a bottleneck while it was full. */
 export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmCause, record: PartialRecord): boolean {
   // A concurrent fault is the likelier cause, unless the resource had no headroom at all.
-  const hasRoom = bottleneck.isMostlySyncing || bottleneck.busyShare <= SATURATED_BUSY;
+  const hasRoom = bottleneck.isMostlySyncing || bottleneck.busyShare <= SATURATED_UTILISATION;
   if (hasRoom && faultsDuring(symptom, record).length > 0) return false;
   return isFullDuring(bottleneck, symptom) && isOnRequestPath(bottleneck, symptom, record);
 }
@@ -143,11 +143,13 @@ export function bucketsOf({ buckets, scenario }: PartialRecord, span?: HarmSpan)
 /** Disks that are busy with syncs count only if nothing else is busy. */
 function withoutSyncing<Each extends BusyResources>(all: Each[]): Each[] {
   const others = all.filter(({ isMostlySyncing }) => !isMostlySyncing);
-  return others.some(({ busyShare }) => busyShare >= MIN_HARMFUL_BUSY) ? others : all;
+  return others.some(({ busyShare }) => busyShare >= QUEUEING_UTILISATION) ? others : all;
 }
 
 function faultsDuring({ fromMs, toMs }: HarmSpan, { faults }: PartialRecord) {
-  return faults.filter((fault) => !isQuestion(fault) && fault.startMs <= toMs && (fault.endMs ?? Infinity) >= fromMs);
+  return faults.filter(
+    (fault) => !isOperatorQuery(fault) && fault.startMs <= toMs && (fault.endMs ?? Infinity) >= fromMs,
+  );
 }
 
 function windowMs({ scenario: { durationMs, warmupMs } }: PartialRecord): number {
@@ -172,7 +174,7 @@ function poolsOf({ resources = [] }: PartialRecord): ResourceRecord[][] {
  */
 function markFullBuckets({ utilisation }: ResourceRecord, { from, to }: BucketSpan, length: number): number[] {
   const marks = utilisation.map(() => 0);
-  const isFull = (share: number) => share >= MIN_FULL_BUSY;
+  const isFull = (share: number) => share >= HIGH_UTILISATION;
   let total = 0;
   for (let last = from; last < to; last++) {
     const first = last - length + 1;

@@ -1,7 +1,7 @@
 import { sum } from 'simple-statistics';
 import { isDataHardware } from '../../../../sim/notices/resources.ts';
 import {
-  type Harmed,
+  type HarmedByFigure,
   type HarmSpan,
   isAbout,
   isTail,
@@ -87,10 +87,10 @@ export function hasWrittenLimit({ scenario: { slo, slowAboveMs } }: RunRecord): 
 }
 
 /** Picks records of harm that share no request, since a request is recorded under every figure that covers it. */
-function distinctHarm({ harmed = [], scenario, sent }: RunRecord): Harmed[] {
+function distinctHarm({ harmed = [], scenario, sent }: RunRecord): HarmedByFigure[] {
   const ofAllLoads = harmed.filter(({ figure }) => scopeOf(figure).load === '');
   if (scenario.slowAboveMs !== undefined) return ofAllLoads.filter(({ figure }) => isAbout(figure, 'losses', 'harm'));
-  const slow: Harmed[] = [];
+  const slow: HarmedByFigure[] = [];
   for (const harm of harmed.filter(({ figure }) => isTail(figure)).sort((a, b) => b.requests - a.requests)) {
     const scope = scopeOf(harm.figure);
     const maxMs = scenario.slo.find(({ figure }) => figure === harm.figure)?.max ?? 0;

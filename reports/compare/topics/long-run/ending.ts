@@ -1,6 +1,6 @@
 import {
-  hasFills,
-  hasOwnFills,
+  hasExactFills,
+  hasMeaningfulFills,
   highestDiskFill,
   isOverfull,
   type LongRecord,
@@ -42,7 +42,7 @@ export function findLongRunFailure(
       isSure: seeds.every((each) => each.longRun.obstacle),
     };
   if (!seeds.some((each) => isOverfull(each.longRun))) return undefined;
-  return { kind: 'misfit', isSure: hasOwnFills(longRun) && seeds.every(lacksRoom) };
+  return { kind: 'misfit', isSure: hasExactFills(longRun) && seeds.every(lacksRoom) };
 }
 
 /** Finds the fullest disk. Undefined if the run only assumed ample capacity, or if the moves got stuck. */
@@ -55,13 +55,13 @@ export function findFullestDisk({ longRun }: LongRecord, seeds: readonly LongRec
     name: assumed.listing?.limitName ?? 'the limit',
   };
   if (endState?.fits === false) return { disk: endState.disk, share: endState.fill, isEstimate: false, worstOf, over };
-  if (obstacle !== undefined || !hasFills(longRun)) return undefined;
+  if (obstacle !== undefined || !hasMeaningfulFills(longRun)) return undefined;
   const share = Math.max(...runs.map(highestDiskFill));
-  const disk = runs.flatMap((run) => (hasOwnFills(run) ? run.disks : [])).find(({ after }) => after === share);
+  const disk = runs.flatMap((run) => (hasExactFills(run) ? run.disks : [])).find(({ after }) => after === share);
   return {
     disk: disk?.name ?? null,
     share,
-    isEstimate: !runs.every(hasOwnFills),
+    isEstimate: !runs.every(hasExactFills),
     worstOf,
     over: runs.some(isOverfull) ? over : null,
   };

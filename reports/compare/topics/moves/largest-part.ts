@@ -1,6 +1,6 @@
 import { isThrottled, meanMoveTime, type TimePart } from '../../statistics/move-time.ts';
 import type { DecidedComparison } from '../topic.ts';
-import type { LargestPart } from './time-words.ts';
+import type { LargestPart } from './time-labels.ts';
 
 /** @param parts - The time breakdown of one repair, to use in place of that of all the variant's moves. */
 export function findLargestPart(

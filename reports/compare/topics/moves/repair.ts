@@ -1,5 +1,10 @@
 import { mean, sum } from 'simple-statistics';
-import { type FaultRecord, isQuestion, type RunRecord, type TimeParts } from '../../../../sim/record/schema.ts';
+import {
+  type FaultRecord,
+  isOperatorQuery,
+  type MoveTimeBreakdown,
+  type RunRecord,
+} from '../../../../sim/record/schema.ts';
 import { meanParts, type TimePart } from '../../statistics/move-time.ts';
 
 /** A period of reduced redundancy belongs to a crash if the two begin within this time of each other. */
@@ -15,7 +20,7 @@ export interface Repair {
 }
 
 interface RepairOfRun extends Omit<Repair, 'variant'> {
-  readonly time: TimeParts | undefined;
+  readonly time: MoveTimeBreakdown | undefined;
 }
 
 export function hasOnlyRepairs({ ledger }: RunRecord): boolean {
@@ -63,7 +68,7 @@ function findMainCrash({ faults, durability }: RunRecord): FaultRecord | undefin
 
 /** Whether the figures of the whole run are those of this crash. */
 function isOnlyCause(crash: FaultRecord, { faults }: RunRecord): boolean {
-  return faults.every((fault) => fault === crash || isQuestion(fault));
+  return faults.every((fault) => fault === crash || isOperatorQuery(fault));
 }
 
 /**

@@ -1,9 +1,9 @@
 import {
   type FigureChange,
-  type Rejection,
   type Remedy,
+  type RemedyRejection,
   type RunRecord,
-  STALLS,
+  STALL_FIGURES,
   type TriedChange,
 } from '../../../../sim/record/schema.ts';
 import { defineFindings, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
@@ -18,7 +18,7 @@ type Terms = RunRecord['figures'];
 const COUNTED: Terms = Object.fromEntries(
   [
     { figure: 'slowRequests', label: 'Slow requests' },
-    ...STALLS.map(({ figure, overMs }) => ({ figure, label: `Requests over ${formatValue(overMs, 'ms')}` })),
+    ...STALL_FIGURES.map(({ figure, overMs }) => ({ figure, label: `Requests over ${formatValue(overMs, 'ms')}` })),
   ].map(({ figure, label }) => [figure, { label, unit: 'count', better: 'lower', value: null }]),
 );
 /** The answer's line lists at most this many of a remedy's costs; the page lists all. */
@@ -97,14 +97,14 @@ export function describePrice({ price, overload }: Remedy, terms: Terms, maxFigu
   return parts.join('; ') || `none found in ${CHECKED}, nor in availability ${traffic}`;
 }
 
-export function describeRejection(rejection: Rejection, terms: Terms): string {
+export function describeRejection(rejection: RemedyRejection, terms: Terms): string {
   if (rejection.kind === 'fails') return `the trial cannot be played: ${rejection.failure}`;
   const onSeed = `on seed ${rejection.seed}`;
   switch (rejection.kind) {
     case 'misses':
-      return `${labelOf(rejection, terms)} is ${formatSide(rejection, 'after', terms)} ${onSeed}`;
+      return `${labelOf(rejection, terms)} is ${formatBeforeOrAfter(rejection, 'after', terms)} ${onSeed}`;
     case 'loses-requests':
-      return `${labelOf(rejection, terms)} is only ${formatSide(rejection, 'after', terms)} ${onSeed}`;
+      return `${labelOf(rejection, terms)} is only ${formatBeforeOrAfter(rejection, 'after', terms)} ${onSeed}`;
     case 'postpones':
       return `copying is put off until the traffic has ended ${onSeed}`;
     case 'unfit':
@@ -114,18 +114,18 @@ export function describeRejection(rejection: Rejection, terms: Terms): string {
   }
 }
 
-export function formatSide(change: FigureChange, side: 'before' | 'after', terms: Terms): string {
+export function formatBeforeOrAfter(change: FigureChange, side: 'before' | 'after', terms: Terms): string {
   return formatValue(change[side], terms[change.figure]?.unit ?? 'count', change.lowerBounds?.includes(side));
 }
 
 function describeFigure(change: FigureChange, terms: Terms): string {
   const label = labelOf(change, terms);
-  const after = formatSide(change, 'after', terms);
+  const after = formatBeforeOrAfter(change, 'after', terms);
   if (change.before === null || change.after === null) return `${label} is ${after}`;
   if (change.after <= change.before && change.lowerBounds?.includes('after'))
-    return `${label} is unfinished at ${after}, against ${formatSide(change, 'before', terms)}`;
+    return `${label} is unfinished at ${after}, against ${formatBeforeOrAfter(change, 'before', terms)}`;
   const verb = change.after > change.before ? 'rises' : 'falls';
-  return `${label} ${verb} from ${formatSide(change, 'before', terms)} to ${after}`;
+  return `${label} ${verb} from ${formatBeforeOrAfter(change, 'before', terms)} to ${after}`;
 }
 
 function labelOf({ figure }: FigureChange, terms: Terms): string {

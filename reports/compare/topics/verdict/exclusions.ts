@@ -1,11 +1,11 @@
-import { underStress } from '../../../../sim/record/schema.ts';
+import { underStressName } from '../../../../sim/record/schema.ts';
 import { asSubject, formatList, formatValue, inSentence } from '../../../answer/format.ts';
 import { named } from '../../../answer/lines.ts';
 import { formatMean } from '../../decision/cell-text.ts';
 import type { Decision } from '../../decision/decide.ts';
 import type { Exclusion } from '../../decision/rule-out.ts';
 import { areMeansTied } from '../../decision/table-figures.ts';
-import { UNDER_STRESS } from '../../statistics/harm/limit-words.ts';
+import { UNDER_STRESS } from '../../statistics/harm/limit-text.ts';
 import {
   beatsSignificantly,
   cellOf,
@@ -74,7 +74,7 @@ export function describeExclusion(
 
 /** A variant's latency over the whole run, given the figure of that latency under stress. */
 function describeWholeRun(variant: string, stressed: string, scorecard: Scorecard): string {
-  const slo = scorecard.slos.find((each) => each.variant === variant && underStress(each.figure) === stressed);
+  const slo = scorecard.slos.find((each) => each.variant === variant && underStressName(each.figure) === stressed);
   const row = rowOf(scorecard, slo?.figure);
   if (slo === undefined || row === undefined) return '';
   const mean = formatMean(cellOf(row, variant), row.unit);

@@ -4,7 +4,7 @@ import { seededStream } from '../../../algorithms/balancers/shared/seeded-stream
 import { needsPosix } from '../../../testdata/posix.ts';
 import { balancerProgram, programFolder, survivorsOf } from '../../../testdata/programs.ts';
 import { timeLimit } from '../../watchdog/time-budget.ts';
-import { withCustomParts } from '../load-plugins.ts';
+import { withPluginsLoaded } from '../load-plugins.ts';
 import { definitionOf } from './definitions.ts';
 import { Program } from './program.ts';
 import { isProgram, readProgram } from './program-file.ts';
@@ -125,7 +125,12 @@ describe('the file of a program', () => {
     ["#!/bin/sh\nfirst='data-3'", true],
     ['#!/bin/sh\n# such as data-3', false],
   ])('of a placement keeps the ids of nodes if it names one: %j, %s', async (text, names) => {
-    const loaded = await withCustomParts({ cluster: { placement: write(`file-${files++}`, text) } }, '.', '.', 'here');
+    const loaded = await withPluginsLoaded(
+      { cluster: { placement: write(`file-${files++}`, text) } },
+      '.',
+      '.',
+      'here',
+    );
     expect('namesNodes' in Object(loaded).cluster.placement).toBe(names);
   });
 

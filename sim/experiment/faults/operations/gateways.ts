@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { defineFault } from '../../../simulator/faults/fault.ts';
 import type { EventId } from '../../../simulator/kernel/kernel.ts';
-import type { ClusterSource } from './operated-cluster.ts';
+import type { ClusterGetter } from './operated-cluster.ts';
 
 /** Operations on the gateways, modelled on those of proxies such as HAProxy and nginx. */
 
-export function disable(cluster: ClusterSource) {
+export function disable(cluster: ClusterGetter) {
   return defineFault({
     kind: 'disable',
     summary: "takes data nodes out of the running gateways' rotation for reads, like HAProxy's `disable server`",
@@ -28,7 +28,7 @@ export function disable(cluster: ClusterSource) {
 }
 
 /** Reloads gateways with unchanged settings, which resets their balancers and health state. */
-export function reload(cluster: ClusterSource) {
+export function reload(cluster: ClusterGetter) {
   return defineFault({
     kind: 'reload',
     summary:

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { defineFault } from '../../../simulator/faults/fault.ts';
 import { NODE_ORDER, orderEach } from './node-orders.ts';
-import type { ClusterSource } from './operated-cluster.ts';
+import type { ClusterGetter } from './operated-cluster.ts';
 import { OperatorOrders } from './operator-orders.ts';
 
 /** Operations that control scrubbing, repair and rebalancing. */
 
-export function scrub(cluster: ClusterSource) {
+export function scrub(cluster: ClusterGetter) {
   return defineFault({
     kind: 'scrub',
     summary: 'has nodes verify every block on their disks now',
@@ -17,7 +17,7 @@ export function scrub(cluster: ClusterSource) {
   });
 }
 
-export function pauseMoves(cluster: ClusterSource) {
+export function pauseMoves(cluster: ClusterGetter) {
   return defineFault({
     kind: 'pause-moves',
     summary: 'pauses automatic moves, repairs or both; they resume after the duration',
@@ -39,7 +39,7 @@ export function pauseMoves(cluster: ClusterSource) {
   });
 }
 
-export function acceptLoss(cluster: ClusterSource) {
+export function acceptLoss(cluster: ClusterGetter) {
   return defineFault({
     kind: 'accept-loss',
     summary: 'lets metadata go on although data nodes have served a newer state of it, as after `roll-back-disk`',

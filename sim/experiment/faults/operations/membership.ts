@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { defineFault } from '../../../simulator/faults/fault.ts';
 import { NODE_ORDER, orderEach } from './node-orders.ts';
-import type { ClusterSource } from './operated-cluster.ts';
+import type { ClusterGetter } from './operated-cluster.ts';
 import { OperatorOrders } from './operator-orders.ts';
 
 /** Operations that change the members of the cluster, their weights or the metadata leader. */
@@ -24,7 +24,7 @@ export function addNodes() {
   });
 }
 
-export function drain(cluster: ClusterSource) {
+export function drain(cluster: ClusterGetter) {
   return defineFault({
     kind: 'drain',
     summary: 'asks metadata to move all data off nodes, which then leave; cancelled after the duration, if any',
@@ -47,7 +47,7 @@ export function drain(cluster: ClusterSource) {
   });
 }
 
-export function setWeight(cluster: ClusterSource) {
+export function setWeight(cluster: ClusterGetter) {
   return defineFault({
     kind: 'set-weight',
     summary: "changes the nodes' share of the data, but not their hardware",
@@ -66,7 +66,7 @@ export function setWeight(cluster: ClusterSource) {
   });
 }
 
-export function transferLeader(cluster: ClusterSource) {
+export function transferLeader(cluster: ClusterGetter) {
   return defineFault({
     kind: 'transfer-leader',
     summary: 'transfers leadership of the metadata service to the target',
@@ -77,7 +77,7 @@ export function transferLeader(cluster: ClusterSource) {
   });
 }
 
-export function leave(cluster: ClusterSource) {
+export function leave(cluster: ClusterGetter) {
   return defineFault({
     kind: 'leave',
     summary: 'asks nodes to leave: they keep serving until metadata has moved all their data away',
@@ -98,7 +98,7 @@ export function leave(cluster: ClusterSource) {
   });
 }
 
-export function addMetadataMember(cluster: ClusterSource) {
+export function addMetadataMember(cluster: ClusterGetter) {
   return defineFault({
     kind: 'add-metadata-member',
     summary: 'starts standby metadata nodes (`cluster.metadata.standby`) and adds them to the group, one at a time',
@@ -115,7 +115,7 @@ export function addMetadataMember(cluster: ClusterSource) {
   });
 }
 
-export function removeMetadataMember(cluster: ClusterSource) {
+export function removeMetadataMember(cluster: ClusterGetter) {
   return defineFault({
     kind: 'remove-metadata-member',
     summary: 'removes nodes from the metadata group, one at a time; their processes keep running',

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../host.ts';
 import type { ActiveFault } from '../../../simulator/faults/fault.ts';
-import type { ClusterSource } from './operated-cluster.ts';
+import type { ClusterGetter } from './operated-cluster.ts';
 import { OperatorOrders } from './operator-orders.ts';
 
 /** The common fields of operations that send metadata one order for each target node. */
@@ -8,7 +8,7 @@ export const NODE_ORDER = { counts: 'orders accepted', target: 'nodes', duration
 
 /** Starts an operation by giving one order for each target node. */
 export function orderEach(
-  cluster: ClusterSource,
+  cluster: ClusterGetter,
   targets: readonly { readonly id: NodeId }[],
   give: (orders: OperatorOrders, node: NodeId) => void,
 ): ActiveFault {

@@ -18,4 +18,4 @@ interface OperatedCluster extends AdminClients {
 }
 
 /** The cluster that operations work on; undefined while a scenario is only being checked. */
-export type ClusterSource = () => OperatedCluster | undefined;
+export type ClusterGetter = () => OperatedCluster | undefined;

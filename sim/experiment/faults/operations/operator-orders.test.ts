@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TimerHandler, TraceEvent } from '../../../host.ts';
 import type { MetadataReply, MetadataRequest } from '../../../store/messages/metadata.ts';
 import type { MetadataHandler } from '../../../store/metadata/channel.ts';
-import { type Console, OperatorOrders } from './operator-orders.ts';
+import { type AdminClient, OperatorOrders } from './operator-orders.ts';
 
 const done: MetadataReply = { kind: 'admin.done', epoch: 1 };
 const unknown: MetadataReply = { kind: 'metadata.unknown', detail: '' };
@@ -17,7 +17,7 @@ function stage() {
   const asked: { request: MetadataRequest; handler: MetadataHandler; tag: number }[] = [];
   const events: TraceEvent[] = [];
   const timers: { delayMs: number; handler: TimerHandler; tag: number }[] = [];
-  const console: Console = {
+  const console: AdminClient = {
     host: {
       clock: { nowMs: () => 0, wallMs: () => 0 },
       timers: {

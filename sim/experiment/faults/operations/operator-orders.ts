@@ -12,15 +12,15 @@ const MAX_TRIES = 10;
 const CONFIRM_MS = DEADLINE_MS + 5_000;
 
 /** The client from which orders are sent. */
-export interface Console {
+export interface AdminClient {
   readonly host: { readonly clock: Clock; readonly timers: Timers; readonly trace: Trace };
   readonly metadata: { ask(request: MetadataRequest, deadlineMs: number, handler: MetadataHandler, tag: number): void };
 }
 
 /** The clients from which an operator may send orders. Running clients are preferred. */
 export interface AdminClients {
-  readonly clients: readonly Console[];
-  readonly livingClients: readonly Console[];
+  readonly clients: readonly AdminClient[];
+  readonly livingClients: readonly AdminClient[];
 }
 
 /** Whether a refused order is dropped or retried. */
@@ -29,7 +29,7 @@ type RetryPolicy = 'until refused' | 'until accepted';
 interface Order {
   readonly request: MetadataRequest;
   readonly retry: RetryPolicy;
-  readonly console: Console;
+  readonly console: AdminClient;
   tries: number;
   /** Whether the order is sent once more after it succeeds, because it replaces an earlier order. */
   readonly confirm: boolean;

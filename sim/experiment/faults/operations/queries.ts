@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type ActiveFault, defineFault } from '../../../simulator/faults/fault.ts';
 import type { Kernel } from '../../../simulator/kernel/kernel.ts';
-import type { ClusterSource, StatusQuery } from './operated-cluster.ts';
+import type { ClusterGetter, StatusQuery } from './operated-cluster.ts';
 import { formatAnswer } from './operator-answers.ts';
 
 /** Read-only operations, whose answers are recorded among the decisions. */
@@ -9,7 +9,7 @@ import { formatAnswer } from './operator-answers.ts';
 const QUERY = { counts: 'questions answered', target: 'none', duration: 'none', params: {}, isPassive: true } as const;
 const ASK_AGAIN_MS = 1_000;
 
-export function askStatus(cluster: ClusterSource) {
+export function askStatus(cluster: ClusterGetter) {
   return defineFault({
     kind: 'ask-status',
     summary: 'asks metadata for the cluster status; the answer is listed among the decisions',
@@ -19,7 +19,7 @@ export function askStatus(cluster: ClusterSource) {
   });
 }
 
-export function askPlan(cluster: ClusterSource) {
+export function askPlan(cluster: ClusterGetter) {
   return defineFault({
     kind: 'ask-plan',
     summary: 'asks metadata for a dry run: the moves that it would make now, and their benefit',
@@ -29,7 +29,7 @@ export function askPlan(cluster: ClusterSource) {
   });
 }
 
-export function askTrace(cluster: ClusterSource) {
+export function askTrace(cluster: ClusterGetter) {
   return defineFault({
     kind: 'ask-trace',
     summary: 'asks metadata where a key is, and why there',
@@ -41,7 +41,7 @@ export function askTrace(cluster: ClusterSource) {
 }
 
 /** Asks the metadata leader directly, because a message would change the course of the run. */
-function askLeader(cluster: ClusterSource, kernel: Kernel, query: StatusQuery): ActiveFault {
+function askLeader(cluster: ClusterGetter, kernel: Kernel, query: StatusQuery): ActiveFault {
   let answers = 0;
   const onEvent = () => {
     const [console] = cluster()?.livingClients ?? [];

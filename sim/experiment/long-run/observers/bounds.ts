@@ -1,12 +1,12 @@
 import { sum } from 'simple-statistics';
-import type { Copying } from '../../../record/moves/move-time.ts';
+import type { CopyMeasurements } from '../../../record/moves/move-time.ts';
 import { roundTime } from '../../../record/round.ts';
-import type { Bound } from '../../../record/schema.ts';
+import type { SpeedBottleneck } from '../../../record/schema.ts';
 import type { Copy } from '../model/copies.ts';
 import type { Device } from '../model/hardware.ts';
 import type { MemoryMetadata } from '../model/memory-metadata.ts';
 
-type Limit = Exclude<Bound['by'], 'waiting'>;
+type Limit = Exclude<SpeedBottleneck['by'], 'waiting'>;
 
 /** Attributes the duration of a long run to the bottlenecks that limited its transfers. */
 export class Bounds {
@@ -34,13 +34,13 @@ export class Bounds {
     }
   }
 
-  get copying(): Copying {
+  get copying(): CopyMeasurements {
     const limitedMs = new Map(Array.from(this.#ms, ([by, places]) => [by, sum([...places.values()])]));
     return { limitedMs, boundMs: Math.max(0, ...this.#busyMs.values()) };
   }
 
-  longestFirst(waitedMs: number): Bound[] {
-    const waiting: Bound = { by: 'waiting', ms: roundTime(waitedMs), where: '', places: 0 };
+  longestFirst(waitedMs: number): SpeedBottleneck[] {
+    const waiting: SpeedBottleneck = { by: 'waiting', ms: roundTime(waitedMs), where: '', places: 0 };
     const booked = Array.from(this.#ms, ([by, places]) => {
       const [where] = [...places].reduce((a, b) => (b[1] > a[1] ? b : a));
       return { by, ms: roundTime(sum([...places.values()])), where, places: where === '' ? 0 : places.size };

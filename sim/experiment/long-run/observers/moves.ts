@@ -2,7 +2,7 @@ import type { NodeId } from '../../../host.ts';
 import { CappedList } from '../../../record/cluster/capped-list.ts';
 import { type FaultScript, MoveTimeline, type Transfer } from '../../../record/moves/timeline.ts';
 import { roundTime } from '../../../record/round.ts';
-import type { LongMove } from '../../../record/schema.ts';
+import type { LongRunMove } from '../../../record/schema.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
 import type { Copy } from '../model/copies.ts';
 
@@ -11,9 +11,9 @@ const MAX_MOVES = 20_000;
 /** Lists the transfers of a long run, and feeds its timeline. */
 export class Moves {
   readonly timeline: MoveTimeline;
-  readonly list = new CappedList<LongMove>(MAX_MOVES);
+  readonly list = new CappedList<LongRunMove>(MAX_MOVES);
   readonly #state: MetadataState;
-  readonly #open = new WeakMap<Copy['order'], { readonly transfer: Transfer; readonly move: LongMove }>();
+  readonly #open = new WeakMap<Copy['order'], { readonly transfer: Transfer; readonly move: LongRunMove }>();
 
   constructor(script: FaultScript, state: MetadataState) {
     this.timeline = new MoveTimeline(script);

@@ -7,7 +7,7 @@ import { balancerSource } from '../../../testdata/algorithms.ts';
 import { ROOT } from '../../../testdata/trials.ts';
 import { reproductionCommand } from '../../runner/command.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
-import { settingsOf } from './algorithm-list.ts';
+import { expandOverrides } from './algorithm-list.ts';
 import { parseOverride } from './override.ts';
 
 const REFERENCE = 'sim/testdata/two-variants.ts';
@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(home, { recursive: true, force: true }));
 
-const variantsOf = (set: string) => Object.keys(Object(settingsOf([set].map(parseOverride), home)[0]?.value));
+const variantsOf = (set: string) => Object.keys(Object(expandOverrides([set].map(parseOverride), home)[0]?.value));
 
 describe('a list of algorithms', () => {
   it('makes a variant of each, custom ones first', () => {
@@ -27,7 +27,7 @@ describe('a list of algorithms', () => {
   });
 
   it('finds files relative to the working directory, which does not affect their names', async () => {
-    expect(settingsOf(['balancers=./mine.ts'].map(parseOverride), home)[0]).toEqual({
+    expect(expandOverrides(['balancers=./mine.ts'].map(parseOverride), home)[0]).toEqual({
       origin: '--set',
       path: 'variants',
       value: { mine: { balancer: { name: join(home, 'mine.ts') } } },
@@ -70,7 +70,7 @@ describe('a list of algorithms', () => {
     ['balancers=./', /^--balancers: found '\.\/'; accepted: an existing file, relative to /],
     ['balancers=all,./random.ts', /^--balancers: found two that are called 'random'; accepted: a file of another name/],
   ])('refuses %s', (set, message) => {
-    expect(() => settingsOf([set].map(parseOverride), home)).toThrow(message);
+    expect(() => expandOverrides([set].map(parseOverride), home)).toThrow(message);
   });
 
   it('refuses a choice with anything but a name and options', async () => {

@@ -7,7 +7,7 @@ import { DEFAULT_OUT, readConfig } from './config.ts';
 
 const CATALOGUE = ['scenarios', 'scenarios/incidents'];
 /** The random search writes failing scenarios here. They load by name, but are not listed in the catalogue. */
-export const FOUND = `${DEFAULT_OUT}/fuzz`;
+export const FUZZ_FINDINGS_DIR = `${DEFAULT_OUT}/fuzz`;
 
 export function isYamlOrJson(file: string): boolean {
   return /\.(ya?ml|json)(\.gz)?$/i.test(file);
@@ -33,7 +33,7 @@ export async function scenarioFolders(root: string) {
   const { scenarios = CATALOGUE, out = DEFAULT_OUT } = await readConfig(root);
   const project = [scenarios].flat().map((folder) => resolve(root, folder));
   const shipped = CATALOGUE.map((folder) => resolve(HOME, folder)).filter((folder) => !project.includes(folder));
-  return { project, found: resolve(root, out, basename(FOUND)), shipped };
+  return { project, found: resolve(root, out, basename(FUZZ_FINDINGS_DIR)), shipped };
 }
 
 /** The names of the project's scenarios, then those of the shipped scenarios, sorted within each folder. */
@@ -63,7 +63,7 @@ export async function findScenario(root: string, reference: string): Promise<str
   for (const folders of [[...project, found], shipped]) {
     const named = (await filesIn(folders)).filter((file) => nameOf(file) === reference);
     if (named.length > 1) {
-      const paths = named.map((file) => placeOf(root, file)).join(' or ');
+      const paths = named.map((file) => displayPath(root, file)).join(' or ');
       throw new UserError(`scenario: '${reference}' is ambiguous; accepted: a path, ${paths}`);
     }
     if (named[0] !== undefined) return named[0];
@@ -79,7 +79,7 @@ export function isShipped(file: string): boolean {
 }
 
 /** A path for display: relative to the root if inside it. */
-export function placeOf(root: string, file: string): string {
+export function displayPath(root: string, file: string): string {
   const path = relative(root, file);
   return path.startsWith('..') ? file : path;
 }

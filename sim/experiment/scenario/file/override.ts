@@ -1,4 +1,10 @@
-import { keepTextForReparse, namesIn, type ProvisionalArgument, parseSetting, type Setting } from './set-path.ts';
+import {
+  keepTextForReparse,
+  type ProvisionalArgument,
+  parseSetting,
+  type Setting,
+  userDefinedNamesIn,
+} from './set-path.ts';
 
 /** The command-line option that set a value, or `study` if evenkeel chose the value to answer a question. */
 export type Origin = `--${string}` | 'study';
@@ -32,11 +38,14 @@ export function reparseOverridesWithNames(
   settings: readonly Setting[],
 ): readonly Override[] {
   if (given.every(({ text }) => text === undefined)) return given;
-  const names = [...namesIn(scenario), ...settings.flatMap(({ path, value }) => namesIn(value, path))];
+  const names = [
+    ...userDefinedNamesIn(scenario),
+    ...settings.flatMap(({ path, value }) => userDefinedNamesIn(value, path)),
+  ];
   return given.map(({ text, ...override }) => ({ ...override, ...(text !== undefined && parseSetting(text, names)) }));
 }
 
 /** Whether a setting is one of these paths, or lies below one. */
-export function isAt({ path }: Pick<Setting, 'path'>, ...places: readonly string[]): boolean {
+export function isAtOrBelow({ path }: Pick<Setting, 'path'>, ...places: readonly string[]): boolean {
   return places.some((place) => path === place || path.startsWith(`${place}.`));
 }

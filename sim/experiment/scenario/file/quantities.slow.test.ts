@@ -9,7 +9,7 @@ import { at } from '../../time-line.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { allSettings } from '../reference/settings.ts';
 import { overrides } from './override.ts';
-import { formatWithUnit, withNumbers } from './quantities.ts';
+import { formatWithUnit, parseQuantities } from './quantities.ts';
 
 const load = (values: object) => loadScenario(HOME, 'sim/testdata/two-variants.ts', overrides('--set', values));
 const RATE = 'cluster.settings.metadata.transfers.bytesPerSecond';
@@ -47,7 +47,7 @@ it('knows the unit of every setting and figure that has one', () => {
   expect(unknown).toEqual([]);
   const texts: Record<string, string> = { ms: '7ms', s: '7s', bytes: '7b' };
   for (const [name, { unit }] of Object.entries(FIGURES))
-    expect(withNumbers(texts[unit] ?? '700%', `slo.${name}.max`), name).toBe(7);
+    expect(parseQuantities(texts[unit] ?? '700%', `slo.${name}.max`), name).toBe(7);
 });
 
 it('takes a percentage for every setting and every field of a fault that ends at 1', () => {
@@ -57,7 +57,7 @@ it('takes a percentage for every setting and every field of a fault that ends at
     .flatMap(({ params }) => Object.entries(params.shape))
     .filter(([, field]) => z.safeParse(field, 0.3).success && !z.safeParse(field, 2).success);
   expect(shares.length).toBeGreaterThan(5);
-  for (const [name] of shares) expect(withNumbers('30%', `faults.0.${name}`), name).toBe(0.3);
+  for (const [name] of shares) expect(parseQuantities('30%', `faults.0.${name}`), name).toBe(0.3);
 });
 
 it('refuses a percentage for a number that is no share', async () => {
@@ -70,7 +70,7 @@ it('leaves the texts that a plugin takes', () => {
     create: () => {},
     options: z.object({ aMs: z.string(), bMs: z.number(), c: z.number() }),
   };
-  expect(withNumbers({ name, options: { aMs: '1s', bMs: '1s', c: '5%' } })).toEqual({
+  expect(parseQuantities({ name, options: { aMs: '1s', bMs: '1s', c: '5%' } })).toEqual({
     name,
     options: { aMs: '1s', bMs: 1_000, c: 0.05 },
   });
@@ -88,7 +88,7 @@ it('takes texts in a typed scenario', () => {
     faults: [at(0).packetLoss('data-1', { rate: '30%' })],
     slo: { getP99Ms: { max: '1s' } },
   });
-  expect(withNumbers(scenario)).toMatchObject({
+  expect(parseQuantities(scenario)).toMatchObject({
     cluster: { hosts: { sliceMs: 3 } },
     traffic: { mix: { get: 0.9, put: 0.1 } },
     faults: [{ rate: 0.3 }],

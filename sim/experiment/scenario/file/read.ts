@@ -4,7 +4,7 @@ import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { messageOf, UserError } from '../../../errors.ts';
 import { isFormatFile } from '../../custom/load-plugins.ts';
 import { importData, inputFiles, mayExportDefault } from '../../custom/modules/import-module.ts';
-import { isYamlOrJson, placeOf } from './find.ts';
+import { displayPath, isYamlOrJson } from './find.ts';
 import { ScenarioText } from './scenario-text.ts';
 import type { Setting } from './set-path.ts';
 
@@ -18,13 +18,13 @@ export interface RawScenarioFile {
 }
 
 /** Thrown for a module that exports no scenario, such as a custom algorithm in the folder of scenarios. */
-export class NoScenario extends UserError {}
+export class NoScenarioError extends UserError {}
 
 /**
  * A `catch` handler for loading all files of a folder: ignores files that hold no scenario, and rethrows other errors.
  */
-export function unlessOtherModule(error: unknown): undefined {
-  if (!(error instanceof NoScenario)) throw error;
+export function ignoreNoScenarioError(error: unknown): undefined {
+  if (!(error instanceof NoScenarioError)) throw error;
 }
 
 /**
@@ -44,11 +44,11 @@ export async function readScenario(path: string, file: string, load = importData
     throw new UserError(`${file}: can't be loaded: ${messageOf(error)}`);
   });
   if ('default' in module && !isDefinition(module['default'])) return { file, raw: module['default'] };
-  throw new NoScenario(`${file}: no scenario; accepted: export default defineScenario({ … })`);
+  throw new NoScenarioError(`${file}: no scenario; accepted: export default defineScenario({ … })`);
 }
 
 /** Runs `work`, and adds line numbers to its errors, except for values that the command line set. */
-export async function withLines<T>(
+export async function withErrorLineNumbers<T>(
   { file, text }: RawScenarioFile,
   settings: readonly Setting[],
   work: () => Promise<T>,
@@ -82,7 +82,7 @@ const ALGORITHM_FIELDS: readonly (string | undefined)[] = ['balancer', 'placemen
 export function resolveRelativeFiles(raw: unknown, file: string, workingDir: string): unknown {
   const locate = (name: string) => {
     const path = resolve(dirname(file), name);
-    const place = existsSync(path) ? placeOf(workingDir, path) : name;
+    const place = existsSync(path) ? displayPath(workingDir, path) : name;
     inputFiles.publish(place);
     return place;
   };

@@ -15,7 +15,7 @@ import {
 import { messageOf, UserError } from '../../../errors.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { readText } from '../../../input/text.ts';
-import { firstPiece } from '../../../names.ts';
+import { firstToken } from '../../../names.ts';
 import { resolveAliases } from './aliases.ts';
 import { checkNesting, MAX_NESTING, nestingDepthError } from './limits.ts';
 
@@ -132,13 +132,13 @@ function refuseDeepNesting(text: string, file: string): void {
 /** Follows the first step of a path. Keys may contain dots. */
 function stepInto(node: unknown, path: string): { name: string; value: unknown; at: number | undefined } | undefined {
   if (isSeq<Node>(node)) {
-    const name = firstPiece(path, '.', []);
+    const name = firstToken(path, '.', []);
     const value = /^\d+$/.test(name) ? node.items[Number(name)] : undefined;
     return value && { name, value, at: value.range?.[0] };
   }
   if (!isMap(node) || path === '') return undefined;
   const names = node.items.map(({ key }) => (isScalar(key) ? String(key.value) : ''));
-  const name = firstPiece(path, '.', names);
+  const name = firstToken(path, '.', names);
   const { key, value } = node.items[names.indexOf(name)] ?? {};
   return isScalar(key) ? { name, value, at: key.range?.[0] } : undefined;
 }

@@ -1,6 +1,6 @@
 import { UserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
-import { firstPiece } from '../../../names.ts';
+import { firstToken } from '../../../names.ts';
 
 /** One `--set path=value`, or an entry of a variant's `set`. */
 export interface Setting {
@@ -12,7 +12,7 @@ export interface Setting {
 /**
  * Reads `traffic.rate=2000`. The value is JSON where it parses as JSON, else text.
  *
- * @param names - The result of {@link namesIn}. A dot or an equals sign within a name is part of it.
+ * @param names - The result of {@link userDefinedNamesIn}. A dot or an equals sign within a name is part of it.
  * @throws UserError without a path or an equals sign.
  */
 export function parseSetting(text: string, names?: readonly string[]): Setting {
@@ -48,7 +48,7 @@ function splitAtEquals(
 ): readonly [path: string, value: string] | undefined {
   const steps: string[] = [];
   for (let rest = text.trimStart(); rest !== ''; ) {
-    const piece = firstPiece(rest, '.=', names);
+    const piece = firstToken(rest, '.=', names);
     const isLast = rest[piece.length] === '=';
     steps.push(isLast && !names.includes(piece) ? piece.trimEnd() : piece);
     rest = rest.slice(piece.length + 1);
@@ -69,13 +69,13 @@ const MAX_NAME_DEPTH = 5;
  * The user-chosen names in a scenario or a part of it, each prefixed with its group, as in `variants.rate=5`. The
  * prefix keeps a variant called `rate=5` from matching `traffic.rate=5`.
  */
-export function namesIn(value: unknown, path = '', depth = 0): string[] {
+export function userDefinedNamesIn(value: unknown, path = '', depth = 0): string[] {
   if (!isObject(value) || depth > MAX_NAME_DEPTH) return [];
   const group = NAMING_GROUP.exec(path)?.[1];
   return Object.entries(value).flatMap(([key, inner]) => [
     // A plain key of `set`, such as `traffic.loads`, would hide the group of the name that follows it.
     ...(group === undefined || (group === 'set' && !key.includes('=')) ? [] : [`${group}.${key}`]),
-    ...namesIn(inner, key, depth + 1),
+    ...userDefinedNamesIn(inner, key, depth + 1),
   ]);
 }
 
@@ -120,7 +120,7 @@ export function valueAt(root: unknown, path: string): unknown {
 function firstField(node: unknown, parents: readonly string[], path: string): string {
   const hasNames = parents[0] === 'variants' || NAMING_GROUP.test(parents.at(-1) ?? '');
   const names = hasNames && isObject(node) ? Object.keys(node) : [];
-  const field = firstPiece(path, '.', names);
+  const field = firstToken(path, '.', names);
   // A new objective may be on a load's figure, such as `users.getP99Ms`.
   return parents.join() === 'slo' && !names.includes(field) ? path.replace(/\.(max|min)$/, '') : field;
 }

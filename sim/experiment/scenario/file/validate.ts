@@ -26,9 +26,9 @@ import { faultSpecs } from '../../faults/faults.ts';
 import { isLongRun, realSizeIssues } from '../../real-size.ts';
 import { clusterCode } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
-import { placesNewData } from '../../schema/new-data.ts';
+import { hasNewDataPolicy } from '../../schema/new-data.ts';
 import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
-import { codeIssues } from './code-issues.ts';
+import { erasureCodeIssues } from './erasure-code-issues.ts';
 import { unknownFigures } from './figure-names.ts';
 
 /**
@@ -86,7 +86,7 @@ function clusterIssues({ cluster, ...rest }: Scenario): string[] {
 
 function redundancyIssues(cluster: Scenario['cluster']): string[] {
   const { code, replication, writeQuorum, data } = cluster;
-  if (code !== undefined) return Array.from(codeIssues(cluster, data.count), (issue) => `cluster.${issue}`);
+  if (code !== undefined) return Array.from(erasureCodeIssues(cluster, data.count), (issue) => `cluster.${issue}`);
   const issues: string[] = [];
   if (replication > data.count)
     issues.push(`cluster.replication: found ${replication}; accepted: at most cluster.data.count, ${data.count}`);
@@ -106,7 +106,7 @@ function uploadIssues({ cluster: { settings } }: Scenario): string[] {
 }
 
 function* newDataIssues(scenario: Scenario): Generator<string> {
-  if (!placesNewData(scenario.cluster)) return;
+  if (!hasNewDataPolicy(scenario.cluster)) return;
   if (isLongRun(scenario))
     yield 'cluster.client.newData: found in a long run, which writes no single blocks; accepted: cluster.stored: none';
   if (scenario.cluster.keyLayout === 'ordered')

@@ -1,6 +1,6 @@
 import { definitionOf } from '../../../record/schema.ts';
 import { warning } from '../../warning.ts';
-import { comparesBalancers } from './idle-settings.ts';
+import { comparesBalancers } from './ineffective-settings.ts';
 import type { Rule } from './rule.ts';
 
 /** Warns if balancers, which route only reads, are compared without reads or only by figures of puts. */

@@ -2,10 +2,10 @@ import { groupBy } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { type Warning, warning } from '../../warning.ts';
 import { isOmittedByVariant, leafPaths } from '../file/left-out.ts';
-import { isAt, type Override } from '../file/override.ts';
+import { isAtOrBelow, type Override } from '../file/override.ts';
 import { valueAt } from '../file/set-path.ts';
 import type { LoadedScenario, ResolvedVariant } from '../loaded-scenario.ts';
-import { settingsOfVariant, writtenVariant } from '../variant.ts';
+import { rawVariantScenario, settingsOfVariant } from '../variant.ts';
 
 /** The fields of `cluster.client` that have another name in `cluster.settings.client`. */
 const CLIENT_NAMES: Readonly<Record<string, string>> = { staleWithin: 'staleWithinMs', reads: 'metadataReads' };
@@ -48,7 +48,7 @@ function overruledIn(loaded: LoadedScenario, { name, scenario, settings }: Resol
   const isCodedOver = code !== undefined && Number(settings[setting] ?? ofSet?.value ?? replication) !== replication;
   const own = settingsOfVariant(loaded, name);
   const ofOrder = own.flatMap((earlier, position) => {
-    const later = own.slice(position + 1).findLast(({ path }) => isAt(earlier, path));
+    const later = own.slice(position + 1).findLast(({ path }) => isAtOrBelow(earlier, path));
     return later === undefined ? [] : { setting: earlier.path, by: later.path };
   });
   return [...ofClient, ...(isCodedOver ? [{ setting, by: 'cluster.code' }] : []), ...ofOrder];
@@ -64,20 +64,20 @@ interface Loss {
 
 function lossesIn(loaded: LoadedScenario, name: string, given: readonly Override[]): Loss[] {
   const own = settingsOfVariant(loaded, name);
-  const variant = writtenVariant(loaded, name);
+  const variant = rawVariantScenario(loaded, name);
   const differs = (path: string) =>
     JSON.stringify(valueAt(variant, path)) !== JSON.stringify(valueAt(loaded.raw, path));
   const ofOptions = given.flatMap(({ path, value, origin }) =>
     // Only `--set` is checked leaf by leaf. Other options expand to values that evenkeel chose, which a variant may
     // refine.
     (origin === '--set' ? leafPaths(path, value) : [path]).flatMap((setting) => {
-      const by = own.findLast((each) => isAt({ path: setting }, each.path));
+      const by = own.findLast((each) => isAtOrBelow({ path: setting }, each.path));
       return by !== undefined && differs(setting) ? { setting, option: origin, by: by.path } : [];
     }),
   );
   const ofFile = own.flatMap(({ path: by }) =>
     leftOutBelow(by, loaded.raw, variant)
-      .filter((setting) => !ofOptions.some((loss) => isAt({ path: loss.setting }, setting)))
+      .filter((setting) => !ofOptions.some((loss) => isAtOrBelow({ path: loss.setting }, setting)))
       .map((setting) => ({ setting, option: null, by })),
   );
   return [...ofOptions, ...ofFile];
@@ -99,7 +99,7 @@ function leftOutBelow(place: string, scenario: unknown, variant: unknown): strin
 function replacedByOptions(given: readonly Override[], sweptPath: string | undefined): Warning[] {
   const sets = given.filter(({ origin }) => origin === '--set');
   return sets.flatMap(({ path: setting }, position) => {
-    if (sweptPath !== undefined && isAt({ path: setting }, sweptPath))
+    if (sweptPath !== undefined && isAtOrBelow({ path: setting }, sweptPath))
       return warning('sweep', 'replaced-by-option', { setting, option: 'sweep', by: sweptPath });
     const later = sets.slice(position + 1).findLast(({ path }) => setting.startsWith(`${path}.`));
     if (later === undefined) return [];

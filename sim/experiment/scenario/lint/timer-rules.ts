@@ -3,7 +3,7 @@ import type { Warning } from '../../warning.ts';
 import { valueAt } from '../file/set-path.ts';
 import type { LoadedScenario } from '../loaded-scenario.ts';
 import { TIMERS } from '../timers.ts';
-import { writtenVariant } from '../variant.ts';
+import { rawVariantScenario } from '../variant.ts';
 import type { LintedVariant } from './rule.ts';
 
 /**
@@ -21,7 +21,7 @@ export function adjustedTimerWarnings(loaded: LoadedScenario, variants: readonly
 }
 
 function followedIn(loaded: LoadedScenario, { name, scenario, settings }: LintedVariant) {
-  const written = writtenVariant(loaded, name);
+  const written = rawVariantScenario(loaded, name);
   return TIMERS.flatMap((timer) => {
     const path = `cluster.settings.${timer}`;
     const ms = valueAt(scenario, path);

@@ -1,10 +1,10 @@
 import { meanOf } from '../../../simulator/queueing/sampler.ts';
-import { settingWord } from '../../../units.ts';
+import { formatSettingValue } from '../../../units.ts';
 import { type Machine, machineOf } from '../../cluster/machines.ts';
 import { fractionUnitAt, numericUnitAt } from '../file/quantities.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
 import { alternativesOf, definitionsOf, discriminatorOf, isSchema, refNameOf, type Schema } from './schema-parts.ts';
-import { pathEndsWith, SETTING_WORDS, usualWordsFor } from './usual-words.ts';
+import { pathEndsWith, SETTING_SYNONYMS, synonymsMatching } from './synonyms.ts';
 
 /** A field of a scenario, or a group of fields. */
 export interface SettingDescription {
@@ -99,7 +99,7 @@ export function allSettings(): readonly SettingDescription[] {
  */
 export function findSettings(words: readonly string[]): readonly SettingDescription[] {
   const settings = allSettings();
-  const usual = usualWordsFor(words.join(' '), SETTING_WORDS)
+  const usual = synonymsMatching(words.join(' '), SETTING_SYNONYMS)
     .flatMap(({ means }) => means)
     .flatMap((end) => settings.find(({ path }) => pathEndsWith(path, end)) ?? []);
   const literal = settings.filter(({ path, of, meaning }) =>
@@ -199,7 +199,7 @@ function typesOf(schema: Schema, path: string): readonly string[] {
 /** Formats a default value as a scenario would write it. */
 function formatDefault(value: unknown, unit = ''): string {
   const kind = (['time', 'size'] as const).find((each) => unit.startsWith(each));
-  if (typeof value === 'number' && kind !== undefined) return settingWord(value, kind);
+  if (typeof value === 'number' && kind !== undefined) return formatSettingValue(value, kind);
   if (Array.isArray(value)) return value.map((each) => formatDefault(each)).join(', ');
   if (!isSchema(value)) return String(value ?? '');
   return Object.entries(value)

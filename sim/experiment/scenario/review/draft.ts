@@ -1,5 +1,5 @@
 import { isObject } from '../../../input/fields.ts';
-import { dotted, isWithin, type Path } from './outline.ts';
+import { dotted, isWithin, type Path } from './schema-nodes.ts';
 
 const DATA = { count: 64 };
 const KEYS = { count: 100 };

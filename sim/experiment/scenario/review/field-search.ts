@@ -1,11 +1,11 @@
 import {
   FIELD_SYNONYMS,
   pathEndsWith,
-  SETTING_WORDS,
+  SETTING_SYNONYMS,
   type SynonymMatch,
+  synonymsMatching,
   synonymsWithin,
-  usualWordsFor,
-} from '../reference/usual-words.ts';
+} from '../reference/synonyms.ts';
 import { findNearSpellings, hasAll, isSameName, isSameSpelling, rankedByWords, wordsOf } from '../reference/words.ts';
 import { isVariantPath } from './draft.ts';
 import { fitsSchema } from './forms.ts';
@@ -20,7 +20,7 @@ import {
   nameOf,
   type Path,
   type SchemaNode,
-} from './outline.ts';
+} from './schema-nodes.ts';
 
 /** Finds the setting that an unknown name stands for. */
 
@@ -58,7 +58,7 @@ export function suggestSettings(search: FieldQuery): SettingMatch[] {
 function likeliestMatches(search: FieldQuery, isPossible: (place: SchemaNode) => boolean): SettingMatch[] {
   const { name, value, group, siblings, settings } = search;
   // A word such as `share` means something else in each group.
-  const isCommon = usualWordsFor(name, FIELD_SYNONYMS).length > 0;
+  const isCommon = synonymsMatching(name, FIELD_SYNONYMS).length > 0;
   const isForeign = ({ path }: SchemaNode) => isCommon && !isWithin(group, path.slice(0, -1));
   const named = (places: readonly SchemaNode[], match: MatchKind = 'name') =>
     places.filter(isPossible).map((place): SettingMatch => ({ ...place, match: isForeign(place) ? 'similar' : match }));
@@ -70,7 +70,7 @@ function likeliestMatches(search: FieldQuery, isPossible: (place: SchemaNode) =>
   const alike = named(namesakes({ ...search, settings: related }));
   const free = siblings.filter((place) => place.value === undefined);
   const local = usual(synonymsWithin(name, FIELD_SYNONYMS), free);
-  const general = synonymsWithin(name, SETTING_WORDS);
+  const general = synonymsWithin(name, SETTING_SYNONYMS);
   const likeliest = usual(
     general.filter(({ isLikeliest }) => isLikeliest),
     settings,
@@ -81,7 +81,7 @@ function likeliestMatches(search: FieldQuery, isPossible: (place: SchemaNode) =>
     // A setting of the same name elsewhere in the schema takes precedence over a synonym.
     local.length > 0 ? [...alike, ...local] : [],
     [...likeliest, ...spelt, ...usual(general, settings)],
-    usual(isPart(group) ? usualWordsFor(`${group.at(-1)} ${name}`, SETTING_WORDS) : [], settings),
+    usual(isPart(group) ? synonymsMatching(`${group.at(-1)} ${name}`, SETTING_SYNONYMS) : [], settings),
     alike,
     named(findNearSpellings(name, siblings, nameOf)),
     named(misspeltPath(search)),
@@ -136,7 +136,7 @@ export function nearestSettings(search: FieldQuery): Found {
   if (local !== undefined) return { places: [], remark: local.remark };
   const named = likeliestMatches(search, () => true);
   if (named.length > 0) return { places: named, remark: named[0]?.remark, isNamed: true };
-  const [usual] = synonymsWithin(search.name, SETTING_WORDS);
+  const [usual] = synonymsWithin(search.name, SETTING_SYNONYMS);
   const related = usual === undefined ? [] : placesOf(usual, search.settings, search);
   if (usual?.rest.length === 0 && related.length > 0) return { places: related, remark: usual.remark, isNamed: true };
   const textsOf = (place: SchemaNode) => [

@@ -2,14 +2,14 @@ import { stringify } from 'yaml';
 import { mapValues } from '../../../collections.ts';
 import { isObject, show } from '../../../input/fields.ts';
 import { commandLine } from '../../../installation.ts';
-import { isAt, type Override } from '../file/override.ts';
+import { isAtOrBelow, type Override } from '../file/override.ts';
 import type { RawScenarioFile } from '../file/read.ts';
 import { settingText } from '../file/set-path.ts';
 import { effectiveSettingPath, isVariantPath } from './draft.ts';
 import { type Correction, isGuess, type NameIssue, type NameSuggestion } from './issue.ts';
-import { commonPrefixLength, dotted, type Path } from './outline.ts';
 import { withoutRepeats } from './repeats.ts';
 import type { Finding } from './review.ts';
+import { commonPrefixLength, dotted, type Path } from './schema-nodes.ts';
 import { messagesOf } from './value-issues.ts';
 
 /** The most names that a message lists. For more, the message refers to the documentation. */
@@ -28,7 +28,9 @@ export function formatFindings(
   const lines = findings.map((finding) => {
     const path = dotted(finding.written);
     const isUnknown = finding.kind === 'unknown-field';
-    const override = overrides.findLast((each) => isAt({ path }, each.path) || (isUnknown && isAt(each, path)));
+    const override = overrides.findLast(
+      (each) => isAtOrBelow({ path }, each.path) || (isUnknown && isAtOrBelow(each, path)),
+    );
     const offset = override ? undefined : text?.offsetOf(finding.written);
     const place = offset === undefined ? '' : text?.placeAt(offset);
     const message = finding.kind === 'refused' ? finding.message : formatNameIssue(finding, override);

@@ -11,7 +11,7 @@ import {
   nameOf,
   objectSchemaAt,
   type SchemaNode,
-} from './outline.ts';
+} from './schema-nodes.ts';
 
 /**
  * Converts a value to the form that its schema expects, such as `{ count: 9 }` for `9`. Returns the value unchanged if

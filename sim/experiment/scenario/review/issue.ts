@@ -1,4 +1,4 @@
-import type { Path } from './outline.ts';
+import type { Path } from './schema-nodes.ts';
 
 /**
  * How the user's word relates to evenkeel's: the same `name`, perhaps misspelt or misplaced; another word with the same

@@ -20,7 +20,7 @@ import {
   type SchemaNode,
   selectedChoice,
   splitPath,
-} from './outline.ts';
+} from './schema-nodes.ts';
 import { explainUnknownChoice, suggestChoices } from './unknown-choices.ts';
 import { explainUnknownField } from './unknown-fields.ts';
 

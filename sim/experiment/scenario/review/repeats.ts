@@ -1,7 +1,7 @@
 import { groupBy } from '../../../collections.ts';
-import { firstPiece } from '../../../names.ts';
+import { firstToken } from '../../../names.ts';
 import { valueAt } from '../file/set-path.ts';
-import { NAMED_GROUPS } from './outline.ts';
+import { NAMED_GROUPS } from './schema-nodes.ts';
 
 const BEFORE_NAME = /(?<=\b(?:variants|loads)\.)/;
 const POSITION = /(?<=[a-z]\.)\d+(?=[.:])/g;
@@ -39,6 +39,6 @@ function namesWithSeparators(scenario: unknown): string[] {
 /** Replaces each name of a variant or a load, and each list index, with `*`. */
 function withEntriesMasked(text: string, names: readonly string[]): string {
   const [head, ...named] = text.split(BEFORE_NAME);
-  const tails = named.map((part) => part.slice(firstPiece(part, '.:', names).length));
+  const tails = named.map((part) => part.slice(firstToken(part, '.:', names).length));
   return [head, ...tails].join('*').replace(POSITION, '*');
 }

@@ -8,7 +8,7 @@ import { ROOT } from '../../../testdata/trials.ts';
 import { scenarioFiles } from '../file/find.ts';
 import { checkSetup, loadScenario } from '../load.ts';
 import { allSettings, findSettings } from '../reference/settings.ts';
-import { CHOICE_SYNONYMS, pathEndsWith, SETTING_WORDS } from '../reference/usual-words.ts';
+import { CHOICE_SYNONYMS, pathEndsWith, SETTING_SYNONYMS } from '../reference/synonyms.ts';
 import { firstNameIssues } from './name-issues.ts';
 import { findAllIssues } from './review.ts';
 import { findChoices } from './unknown-choices.ts';
@@ -178,7 +178,7 @@ describe('usual words', () => {
   it('stand for what exists', () => {
     const paths = ['faults', 'traffic', ...allSettings().map(({ path }) => path)];
     expect(
-      SETTING_WORDS.flatMap(({ means }) => means).filter((end) => !paths.some((path) => pathEndsWith(path, end))),
+      SETTING_SYNONYMS.flatMap(({ means }) => means).filter((end) => !paths.some((path) => pathEndsWith(path, end))),
     ).toEqual([]);
     expect(
       CHOICE_SYNONYMS.flatMap(({ means }) => means).filter(

@@ -7,7 +7,7 @@ import { Budget } from './budget.ts';
 import { Draft, withValue } from './draft.ts';
 import { isGuess, type NameIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
 import { firstNameIssues } from './name-issues.ts';
-import { dotted, isWithin, type Path } from './outline.ts';
+import { dotted, isWithin, type Path } from './schema-nodes.ts';
 import { isFollowOnError, messagesOf, valueIssueOf } from './value-issues.ts';
 
 /**

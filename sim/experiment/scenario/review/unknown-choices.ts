@@ -1,6 +1,6 @@
 import { isObject } from '../../../input/fields.ts';
 import { families } from '../../schema/scenario-schema.ts';
-import { CHOICE_SYNONYMS, synonymsWithin } from '../reference/usual-words.ts';
+import { CHOICE_SYNONYMS, synonymsWithin } from '../reference/synonyms.ts';
 import { findNearSpellings, hasAll, isSameName, rankedByWords, wordsOf } from '../reference/words.ts';
 import { effectiveSettingPath } from './draft.ts';
 import { type FieldQuery, matchKindOf, type SettingMatch } from './field-search.ts';
@@ -20,7 +20,7 @@ import {
   type SchemaChoice,
   type SchemaNode,
   settingsBelow,
-} from './outline.ts';
+} from './schema-nodes.ts';
 
 /** Words that only name what a fault hits, as in `zone-outage`. They are ignored, since `target` expresses that. */
 const SUBJECTS = wordsOf(

@@ -17,7 +17,7 @@ import {
   type SchemaNode,
   selectedChoice,
   settingsBelow,
-} from './outline.ts';
+} from './schema-nodes.ts';
 import { interpretFieldAsChoice } from './unknown-choices.ts';
 
 /** The settings of the cluster that a variant names without `set`. */

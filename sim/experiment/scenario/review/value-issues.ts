@@ -1,9 +1,9 @@
 import { isObject } from '../../../input/fields.ts';
-import { firstPiece } from '../../../names.ts';
-import { isAt } from '../file/override.ts';
+import { firstToken } from '../../../names.ts';
+import { isAtOrBelow } from '../file/override.ts';
 import { type Draft, effectiveSettingPath } from './draft.ts';
 import type { ValueIssue } from './issue.ts';
-import { isWithin, NAMED_GROUPS, type Path, splitPath } from './outline.ts';
+import { isWithin, NAMED_GROUPS, type Path, splitPath } from './schema-nodes.ts';
 
 /**
  * Parses an error message of the loader: the option that set the value, if any, then the path, then any unknown key.
@@ -50,7 +50,7 @@ function readPlace(message: string, draft: Draft): { setting: string; key: strin
   const entries = NAMED_GROUPS.filter((group) => message.startsWith(group)).flatMap((group) =>
     Object.keys(Object(draft.at(group.split('.')))).map((name) => `${group}.${name}`),
   );
-  const entry = entries.length > 0 ? firstPiece(message, '.: ', entries) : '';
+  const entry = entries.length > 0 ? firstToken(message, '.: ', entries) : '';
   const [, rest, key] = PLACE.exec(message.slice(entry.length)) ?? [];
   return rest === undefined ? undefined : { setting: entry + rest, key };
 }
@@ -71,8 +71,8 @@ function placeInVariant(draft: Draft, name: string, setting: string): Path {
   const variant = ['variants', name];
   const keysAt = (path: Path) => Object.keys(Object(draft.at(path))).map((key) => [...path, key]);
   const fields = [...keysAt(variant), ...keysAt([...variant, 'set'])];
-  const field = fields.findLast((each) => isAt({ path: setting }, effectiveSettingPath(each)));
+  const field = fields.findLast((each) => isAtOrBelow({ path: setting }, effectiveSettingPath(each)));
   if (field === undefined)
-    return fields.findLast((each) => isAt({ path: effectiveSettingPath(each) }, setting)) ?? variant;
+    return fields.findLast((each) => isAtOrBelow({ path: effectiveSettingPath(each) }, setting)) ?? variant;
   return [...field, ...splitPath(draft.at(field), setting.slice(effectiveSettingPath(field).length + 1))];
 }

@@ -1,5 +1,5 @@
 import pc from 'picocolors';
-import { wrapped } from '../../../../reports/export/terminal.ts';
+import { wrapText } from '../../../../reports/export/terminal.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
 import type { Moment } from '../../../experiment/replay/findings.ts';
 import { type Family, families } from '../../../experiment/schema/scenario-schema.ts';
@@ -31,8 +31,8 @@ export function describeMoment(subject: ReplayedTrial, moment: Moment): string {
   };
   return [
     trialHeading(subject),
-    ...caveatLines(moment, isLongRun(scenario)).map((text) => wrapped(text)),
-    pc.bold(wrapped(`The ${family} ${sentence(family)}`)),
+    ...caveatLines(moment, isLongRun(scenario)).map((text) => wrapText(text)),
+    pc.bold(wrapText(`The ${family} ${sentence(family)}`)),
     ...(full[family]() ?? []),
     ...families
       .filter((each) => each !== family && moment[each] !== null)

@@ -1,5 +1,5 @@
 import { counted, formatNumber } from '../../../../reports/answer/format.ts';
-import { wrapped } from '../../../../reports/export/terminal.ts';
+import { wrapText } from '../../../../reports/export/terminal.ts';
 import { unsaltedId } from '../../../experiment/cluster/seeded-layout.ts';
 import type { PlacedPartition, PlacementCall } from '../../../experiment/replay/findings.ts';
 import { clusterCode } from '../../../experiment/schema/cluster-code.ts';
@@ -29,7 +29,7 @@ export function describePlacementInFull(call: PlacementCall, cluster: ClusterSpe
     ...(salt.partitions === 0 ? [] : [`partition 0 as ${salt.partitions}`]),
   ];
   return [
-    wrapped(
+    wrapText(
       `Given ${counted(nodes.length, 'node')}${before ? ' and its earlier table' : ''}` +
         (renamed.length === 0 ? '' : `. To vary the layout, this seed passes ${renamed.join(' and ')}`),
     ),

@@ -1,7 +1,7 @@
 import pc from 'picocolors';
 import { sum } from 'simple-statistics';
 import { counted, formatMs, shorten } from '../../../../reports/answer/format.ts';
-import { fittedTable, wrapped } from '../../../../reports/export/terminal.ts';
+import { fittedTable, wrapText } from '../../../../reports/export/terminal.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
 import type { PickCall, SlowestRequest, Step } from '../../../experiment/replay/findings.ts';
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
@@ -47,7 +47,7 @@ export function describeSlowestRequest(subject: ReplayedTrial, request: SlowestR
   return [
     trialHeading(subject),
     pc.bold(`The slowest of ${counted(among, 'request')}${where} took ${formatMs(latencyMs)}`),
-    ...caveats.map((text) => wrapped(text)),
+    ...caveats.map((text) => wrapText(text)),
     fitToLine(`${client} sent it ${formatMoment(atMs)}: ${op} ${shorten(key)}`),
     fittedTable(
       ['after', 'where', 'what', 'wait', 'service'],

@@ -1,7 +1,7 @@
 import { formatSome } from '../../../../reports/answer/format.ts';
 import { fittedTable, MAX_COLUMNS } from '../../../../reports/export/terminal.ts';
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
-import { momentWord } from '../../../units.ts';
+import { formatCallTime } from '../../../units.ts';
 import type { ReplayedTrial } from '../explain.ts';
 
 /** Helpers for the output of `replay`, which fits 30 lines of 100 columns whatever the size of the cluster. */
@@ -9,7 +9,7 @@ import type { ReplayedTrial } from '../explain.ts';
 const MAX_ROWS = 8;
 
 export function formatMoment(atMs: number | null): string {
-  return atMs === null ? 'before 0 s' : `at ${momentWord(atMs, ' ')}`;
+  return atMs === null ? 'before 0 s' : `at ${formatCallTime(atMs, ' ')}`;
 }
 
 /** Cuts text to one terminal line, and removes control characters that an algorithm or a log may have put into it. */

@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 import { mapValues } from '../../../collections.ts';
-import { isAt } from '../../../experiment/scenario/file/override.ts';
-import { scenarioWithNumbers } from '../../../experiment/scenario/file/quantities.ts';
+import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
+import { parseScenarioQuantities } from '../../../experiment/scenario/file/quantities.ts';
 import { valueAt } from '../../../experiment/scenario/file/set-path.ts';
 import { applySettings } from '../../../experiment/scenario/variant.ts';
 import { parseDuration } from '../../../units.ts';
@@ -75,9 +75,10 @@ function setInEachVariant(scenario: WrittenScenario, path: string, value: unknow
 function changeField(scenario: WrittenScenario, field: string, change: (value: unknown) => unknown): WrittenScenario {
   const settingsOf = ({ set = {} }: WrittenVariant) => Object.entries(set).map(([path, value]) => ({ path, value }));
   const settings = Object.values(scenario.variants).flatMap(settingsOf);
-  if (!settings.some((setting) => isAt(setting, field))) return { ...scenario, [field]: change(scenario[field]) };
+  if (!settings.some((setting) => isAtOrBelow(setting, field)))
+    return { ...scenario, [field]: change(scenario[field]) };
   const variants = mapValues(scenario.variants, (variant, name) => {
-    const own = scenarioWithNumbers(name, applySettings(scenario, settingsOf(variant)));
+    const own = parseScenarioQuantities(name, applySettings(scenario, settingsOf(variant)));
     return withValue(variant, field, change(valueAt(own, field)));
   });
   return { ...scenario, variants };

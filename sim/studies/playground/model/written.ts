@@ -1,6 +1,6 @@
 import { parse, stringify } from 'yaml';
 import { mapValues } from '../../../collections.ts';
-import { isAt } from '../../../experiment/scenario/file/override.ts';
+import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
 import type { ResolvedVariant } from '../../../experiment/scenario/loaded-scenario.ts';
 import { parseScenario, parseVariant, withPilot } from '../../../experiment/scenario/variant.ts';
 import type { ScenarioInput } from '../../../experiment/schema/scenario-schema.ts';
@@ -46,6 +46,6 @@ export function trialInputKey({ scenario, defect, pilot }: ResolvedVariant): str
 
 /** Returns the variant with `value` set at `path`, replacing whatever the variant set at or below that path. */
 export function withValue(variant: WrittenVariant, path: string, value: unknown): WrittenVariant {
-  const others = Object.entries(variant.set ?? {}).filter(([each]) => !isAt({ path: each }, path));
+  const others = Object.entries(variant.set ?? {}).filter(([each]) => !isAtOrBelow({ path: each }, path));
   return { ...variant, set: Object.fromEntries([...others, [path, value]]) };
 }

@@ -2,7 +2,7 @@ import { mean } from 'simple-statistics';
 import { formatPercent } from '../../../../reports/answer/format.ts';
 import { describeBlocker } from '../../../../reports/compare/answer.ts';
 import { UserError } from '../../../errors.ts';
-import { usualSpeed } from '../../../experiment/cluster/imported-system.ts';
+import { defaultBackfillSpeed } from '../../../experiment/cluster/imported-system.ts';
 import { LongRun } from '../../../experiment/long-run/long-run.ts';
 import { longRunInput } from '../../../experiment/long-run/long-trial.ts';
 import { summaryOf } from '../../../experiment/long-run/results/summary.ts';
@@ -97,7 +97,7 @@ export async function playListing(
 
 /** The rates that the user gave, or else those that are usual for the store. */
 export function listingRates(topology: Topology, question: Question) {
-  const usual = usualSpeed(topology.system, isDraining(topology, question));
+  const usual = defaultBackfillSpeed(topology.system, isDraining(topology, question));
   return ratesOf(question.backfillRate ? question : { ...usual, ...question });
 }
 

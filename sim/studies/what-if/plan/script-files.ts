@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isReplaceable, makeFolder, moveOwn, requireReplaceable, writeAtomically } from '../../../files.ts';
+import { isReplaceable, makeFolder, moveGeneratedFile, requireReplaceable, writeAtomically } from '../../../files.ts';
 
 const NAMES = ['plan.sh', 'undo.sh'];
 
@@ -19,7 +19,7 @@ export async function replaceScripts(folder: string, scripts: Readonly<Record<st
   const aside = join(folder, 'earlier', `${number}`);
   for (const name of Object.keys(scripts)) requireReplaceable(join(folder, name), 'script of a plan');
   if (old.length > 0) await makeFolder(aside);
-  for (const name of old) moveOwn(join(folder, name), join(aside, name), 'script of a plan');
+  for (const name of old) moveGeneratedFile(join(folder, name), join(aside, name), 'script of a plan');
   // undo.sh is written first, so that plan.sh never exists without it.
   for (const [name, text] of Object.entries(scripts).reverse()) await writeAtomically(join(folder, name), text);
   return { written: Object.keys(scripts).map((name) => join(folder, name)), aside: old.length > 0 ? aside : undefined };

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { counted, formatBytes, formatList, formatNumber, shorten } from '../../../../reports/answer/format.ts';
-import { firstThatFits } from '../../../../reports/answer/headline.ts';
+import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
 import type { Study } from '../../../../reports/answer/study.ts';
 import { groupBy } from '../../../collections.ts';
@@ -92,7 +92,7 @@ function headlineAndReason(
       ? `--lose ${name} ${verdict === 'no fit' ? 'says whether a plan makes it fit' : 'has the details'}`
       : `you can lose ${safe.length > MAX_NAMED ? `any one of ${safe.length} others` : anyOf(safe)} without harm`;
   return {
-    headline: firstThatFits(headlineAbout(anyOf(alike)), headlineAbout(anyOf(alike, 0))),
+    headline: firstFittingHeadline(headlineAbout(anyOf(alike)), headlineAbout(anyOf(alike, 0))),
     lines: [
       line('where', `the worst is ${name}: ${cause}`),
       ...(verdict === 'safe' ? [] : [line(safe.length === 0 ? 'remedy' : 'result', next)]),

@@ -1,5 +1,5 @@
 import { formatBytes, formatDays, formatNumber, formatPercent, shorten } from '../../../../reports/answer/format.ts';
-import { firstThatFits } from '../../../../reports/answer/headline.ts';
+import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
 import type { Study, StudyPicture } from '../../../../reports/answer/study.ts';
 import { isUnderWay } from '../../../topology/state.ts';
@@ -11,7 +11,7 @@ export function growthFindings(result: WhatIf, growth: Growth, question: Questio
   const { rate, disk, daysToLimit, limitPercent, stages } = growth;
   const when = `reaches ${formatNumber(limitPercent)} % ${formatDaysAhead(daysToLimit)}`;
   const premise = stages.length > 1 ? `, and after ${describeChanges(question)},` : ',';
-  const headline = firstThatFits(
+  const headline = firstFittingHeadline(
     ...(isNamed(stages.at(-1), result)
       ? [`At ${formatGrowthRate(rate)}${premise} the first disk (${disk}) ${when}`]
       : []),

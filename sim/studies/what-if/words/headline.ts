@@ -10,7 +10,7 @@ import {
   shorten,
   uncapitalised,
 } from '../../../../reports/answer/format.ts';
-import { firstThatFits } from '../../../../reports/answer/headline.ts';
+import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { type Line, line } from '../../../../reports/answer/lines.ts';
 import type { Question } from '../question.ts';
 import { type DiskFill, fullestFirst, hasFills, isOverLimit, type PlacementFailure, type WhatIf } from '../result.ts';
@@ -72,7 +72,7 @@ function leadingAnswer(result: WhatIf, question: Question): Answer {
   const after = (...phrasings: string[]) => {
     const premise = changes === '' ? [] : [`after ${changes}, `, 'after this change, '];
     const all = phrasings.flatMap((text) => [...premise, ''].map((start) => capitalised(start + text)));
-    return firstThatFits(...all);
+    return firstFittingHeadline(...all);
   };
   const movement = [
     line('moves', describeMovement(result)),
@@ -89,7 +89,7 @@ function leadingAnswer(result: WhatIf, question: Question): Answer {
     const isStopped = open.about === 'loss' && health.inactive > 0;
     const harm = isStopped ? `about ${formatPartitionCount(health.inactive, result)} would ${state}` : '';
     const lines = open.about === 'weights' ? [] : [line('result', fit), line('harm', harm), ...movement];
-    return { headline: changes === '' ? claim : firstThatFits(`${claim} after ${changes}`, claim), lines };
+    return { headline: changes === '' ? claim : firstFittingHeadline(`${claim} after ${changes}`, claim), lines };
   }
   if (health.lost > 0) {
     const where = datacenter ? ` in ${shorten(datacenter, 24)}` : '';
@@ -108,7 +108,7 @@ function leadingAnswer(result: WhatIf, question: Question): Answer {
   if (result.refusal && result.listing?.rule === 'token-ring' && question.drain) {
     const claim = `${result.listing.system} refuses ${changes}`;
     return {
-      headline: firstThatFits(
+      headline: firstFittingHeadline(
         `${claim}: ${describeRefusal(result.refusal)}`,
         claim,
         `${result.listing.system} refuses this drain`,
@@ -155,7 +155,7 @@ function successHeadline(result: WhatIf, changes: string): string {
   if (plan?.upmapEntries && changes === 'balancing' && fullest.percent < plan.without.fullestPercent) {
     const fills = `from ${plan.without.fullestPercent.toFixed(1)} to ${formatFill(fullest.percent)}`;
     const gain = `The plan takes the fullest disk ${fills}`;
-    return firstThatFits(`${gain}, and ${moves}`, gain);
+    return firstFittingHeadline(`${gain}, and ${moves}`, gain);
   }
   const isMoving = underWay?.shardsToMove && shardsToMove > 0;
   const subjects =
@@ -164,7 +164,7 @@ function successHeadline(result: WhatIf, changes: string): string {
       : [changes, 'this change'].map((each) => capitalised(isMoving ? `${each}, with the backfill under way,` : each));
   const verdict =
     fits && shardsToMove > 0 ? `${hasDoubtfulInput(result) || result.isEstimate ? 'seems to fit' : 'fits'}: it ` : '';
-  return firstThatFits(...[...subjects, 'All together'].map((subject) => `${subject} ${verdict}${moves}`));
+  return firstFittingHeadline(...[...subjects, 'All together'].map((subject) => `${subject} ${verdict}${moves}`));
 }
 
 function describeDuration(result: WhatIf): string {

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { counted, formatBytes, formatNumber, shorten } from '../../../../reports/answer/format.ts';
-import { firstThatFits } from '../../../../reports/answer/headline.ts';
+import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
 import type { Study } from '../../../../reports/answer/study.ts';
 import type { Question } from '../question.ts';
@@ -39,7 +39,7 @@ export function describeParsedListing(
   return {
     subject: `${basename(question.cluster)}: ${size}`,
     question: 'What does the listing say?',
-    headline: end?.headline ?? firstThatFits(`The listing has ${size}${peak}`, `The listing has ${size}`),
+    headline: end?.headline ?? firstFittingHeadline(`The listing has ${size}${peak}`, `The listing has ${size}`),
     lines: [
       ...(end?.lines ?? describeListedState(result)),
       line('result', summary),

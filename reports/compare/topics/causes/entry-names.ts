@@ -1,4 +1,4 @@
-import type { Replays, ScriptEntry } from '../../../../sim/record/schema.ts';
+import type { CauseReplays, ScriptEntry } from '../../../../sim/record/schema.ts';
 import { formatMs, shorten } from '../../../answer/format.ts';
 import { nameFault, nameKindOfPhase } from '../../../answer/messages/script.ts';
 
@@ -12,7 +12,7 @@ const GROUPS: Readonly<Record<string, string>> = {
 };
 
 /** Names a fault or traffic phase: `the delay on data-2`. Entries with the same name also get their time, or path. */
-export function nameEntry(path: string, { entries }: Pick<Replays, 'entries'>): string {
+export function nameEntry(path: string, { entries }: Pick<CauseReplays, 'entries'>): string {
   const entry = entries.find((each) => each.path === path);
   if (entry === undefined) return path;
   const name = plainName(entry);

@@ -1,5 +1,11 @@
 import { sum } from 'simple-statistics';
-import { countLatencies, type RunRecord, scopeOf, splitFigure, underStress } from '../../../../sim/record/schema.ts';
+import {
+  countLatencies,
+  type RunRecord,
+  scopeOf,
+  splitFigure,
+  underStressName,
+} from '../../../../sim/record/schema.ts';
 import { isMetOnEverySeed, type SloOutcome } from '../../statistics/failures.ts';
 import { bucketsOf, type TimeSpan, talliesIn } from '../../statistics/harm/incident.ts';
 import { MIN_SPAN_MS } from '../../statistics/harm/stress.ts';
@@ -21,7 +27,7 @@ export function findTransientMiss(
 ): TransientMiss | undefined {
   const met = scorecard.slos.filter((slo) => slo.variant === runs[0]?.variant.name && isMetOnEverySeed(slo));
   const [ofLatency] = met.flatMap(({ figure, variant, label, unit, max }) => {
-    const stressedMs = (name: string) => meanOfFigure(scorecard, underStress(figure), name);
+    const stressedMs = (name: string) => meanOfFigure(scorecard, underStressName(figure), name);
     const value = stressedMs(variant);
     const isAvoidable = scorecard.fitness.fit.some((rival) => (stressedMs(rival) ?? Infinity) <= (max ?? 0));
     return value !== null && max !== null && value > (isAvoidable ? 1 : MIN_MISS_RATIO) * max

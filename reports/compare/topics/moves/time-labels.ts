@@ -4,7 +4,7 @@ import { namedList } from '../../../answer/lines.ts';
 import type { TimePart } from '../../statistics/move-time.ts';
 
 /** A description of each part of the time that moves take, and the setting that decides that part's length. */
-export const TIME_WORDS: Readonly<Record<TimePart['by'], readonly [activity: string, setting?: string]>> = {
+export const MOVE_TIME_LABELS: Readonly<Record<TimePart['by'], readonly [activity: string, setting?: string]>> = {
   downAfterMs: ['detecting the loss', 'downAfterMs'],
   replaceAfterMs: ['waiting in case the node returns', 'replaceAfterMs'],
   settleMs: ['waiting for a stable membership', 'settleMs'],
@@ -47,7 +47,7 @@ export function withLargestPart(
 ): FindingText {
   if (largest === undefined) return [clause, nameTrial(trial)];
   const { part, throttled } = largest;
-  const [activity, setting = false] = TIME_WORDS[part.by];
+  const [activity, setting = false] = MOVE_TIME_LABELS[part.by];
   const time = formatMs(part.ms);
   const isThrottleUnsaid = part.by !== 'latency' && throttled?.length !== 0;
   return [

@@ -70,7 +70,7 @@ export function checkDefinition(kind: PluginKind, definition: object, where: str
  * @param written - The path as the user wrote it.
  * @throws UserError if the file can't be loaded, or exports no valid definition.
  */
-export async function importPart(kind: PluginKind, file: string, written: string, place: string) {
+export async function importPlugin(kind: PluginKind, file: string, written: string, place: string) {
   const where = `${place}: '${written}'`;
   const family = families.find((each) => each === kind);
   const { definition, source, program } =

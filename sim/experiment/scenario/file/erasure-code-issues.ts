@@ -7,7 +7,7 @@ import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 type Coded = Pick<ClusterSpec, 'code' | 'replication' | 'writeQuorum' | 'rebalancer'>;
 
 /** Lists the cluster settings that conflict with its erasure code. Each line begins with the name of the field. */
-export function* codeIssues(cluster: Coded, dataNodes: number): Generator<string, void> {
+export function* erasureCodeIssues(cluster: Coded, dataNodes: number): Generator<string, void> {
   const { writeQuorum, rebalancer } = cluster;
   const { name, striped, dataShards, width } = clusterCode(cluster);
   if (width > dataNodes) {
@@ -17,19 +17,19 @@ export function* codeIssues(cluster: Coded, dataNodes: number): Generator<string
   const minQuorum = striped ? dataShards + 1 : 1;
   if (writeQuorum < minQuorum || writeQuorum > width)
     yield `writeQuorum: found ${writeQuorum}; accepted with code ${name}: ${minQuorum} to ${width}`;
-  if (striped && needsCopies(rebalancer)) {
+  if (striped && needsFullReplicas(rebalancer)) {
     const title = typeof rebalancer.name === 'string' ? rebalancer.name : rebalancer.name.name;
     const cause = 'which chooses the copies that serve reads, and no shard can serve one alone';
-    yield `rebalancer: found ${title}, ${cause}; accepted with code ${name}: ${shardRebalancers().join(', ')}`;
+    yield `rebalancer: found ${title}, ${cause}; accepted with code ${name}: ${erasureCodeRebalancers().join(', ')}`;
   }
 }
 
 /** The shipped rebalancers that work under an erasure code. */
-export function shardRebalancers(): string[] {
-  return [...rebalancers.keys()].filter((name) => !needsCopies({ name, options: {} }));
+export function erasureCodeRebalancers(): string[] {
+  return [...rebalancers.keys()].filter((name) => !needsFullReplicas({ name, options: {} }));
 }
 
-export function needsCopies({ name, options }: Coded['rebalancer']): boolean {
+export function needsFullReplicas({ name, options }: Coded['rebalancer']): boolean {
   const program = programIn({ name });
   if (program !== undefined) return program.peek()?.methods?.includes('serve') === true;
   try {

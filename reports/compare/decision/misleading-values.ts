@@ -9,7 +9,7 @@ import {
   type Scorecard,
   type ScorecardRow,
 } from '../statistics/scorecard.ts';
-import { lostFigureOf } from '../statistics/survivors.ts';
+import { availabilityFigureOf } from '../statistics/survivors.ts';
 import { variantsMovingTooLittle, wastefulMoves } from './movement.ts';
 import { asksForBaselineRank } from './ranking.ts';
 
@@ -91,5 +91,5 @@ export function variantsSentMore(row: ScorecardRow, scorecard: Scorecard): reado
 }
 
 function availabilityOfSameLoad(figure: string, scorecard: Scorecard): ScorecardRow | undefined {
-  return rowOf(scorecard, lostFigureOf(figure));
+  return rowOf(scorecard, availabilityFigureOf(figure));
 }

@@ -3,7 +3,7 @@ import { definitionOf, likelySubject } from '../../../record/schema.ts';
 import { dataMachines, hasReadCache } from '../../cluster/machines.ts';
 import { clusterCode } from '../../schema/cluster-code.ts';
 import { type Warning, warning } from '../../warning.ts';
-import { isAt } from '../file/override.ts';
+import { isAtOrBelow } from '../file/override.ts';
 import { valueAt } from '../file/set-path.ts';
 import type { LoadedScenario } from '../loaded-scenario.ts';
 import type { LintedVariant } from './rule.ts';
@@ -70,7 +70,7 @@ export function comparesBalancers(variants: readonly LintedVariant[]): boolean {
 export function ineffectiveSettings({ overrides }: LoadedScenario, variants: readonly LintedVariant[]): Warning[] {
   const isChosen = ({ settings }: LintedVariant, setting: string) =>
     [...Object.keys(settings), ...overrides.flatMap(({ path, origin }) => (origin === '--set' ? path : []))].some(
-      (path) => isAt({ path }, setting) || isAt({ path: setting }, path),
+      (path) => isAtOrBelow({ path }, setting) || isAtOrBelow({ path: setting }, path),
     );
   // A change of replication or code forces a change of the write quorum, even if the traffic has no puts.
   const isForced = (variant: LintedVariant, setting: string) =>

@@ -1,7 +1,7 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
-import type { Copying } from '../../record/moves/move-time.ts';
-import type { Loss } from '../../record/moves/timeline.ts';
+import type { CopyMeasurements } from '../../record/moves/move-time.ts';
+import type { NodeLoss } from '../../record/moves/timeline.ts';
 import type { Recorder } from '../../record/recorder.ts';
 import type { CopyLimit } from '../../record/schema.ts';
 import type { World } from '../../simulator/world.ts';
@@ -32,7 +32,7 @@ interface Progress {
 interface OpenCopy {
   readonly pool: 'repairs' | 'moves';
   readonly to: NodeId;
-  readonly loss: Loss | undefined;
+  readonly loss: NodeLoss | undefined;
   readonly start: Progress;
   /** For each possible source node, the devices on the path to the receiver and their busy times at the start. */
   readonly paths: ReadonlyMap<NodeId, readonly { readonly device: CopyDevice; readonly busyMs: number }[]>;
@@ -49,7 +49,7 @@ export class TransferBottlenecks {
   readonly #recorder: Recorder;
   readonly #open = new Map<number, OpenCopy>();
   readonly #limitedMs = new Map<CopyLimit, number>();
-  readonly #byLoss = new Map<Loss, Map<CopyLimit, number>>();
+  readonly #byLoss = new Map<NodeLoss, Map<CopyLimit, number>>();
   /** For each device, the minimum time that it needs for all blocks copied through it. */
   readonly #leastMs = new Map<unknown, number>();
   #now: Progress = { atMs: 0, allowedBytes: 0, sharedMs: 0, sharedInTrafficMs: 0 };
@@ -75,7 +75,7 @@ export class TransferBottlenecks {
     else if (event.kind === 'move-ended') this.#end(event.transferId, nowMs);
   }
 
-  finish(nowMs: number): Copying {
+  finish(nowMs: number): CopyMeasurements {
     for (const transferId of this.#open.keys()) this.#end(transferId, nowMs);
     return {
       limitedMs: this.#limitedMs,

@@ -1,7 +1,7 @@
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import { parentPort } from 'node:worker_threads';
-import { momentWord } from '../../units.ts';
+import { formatCallTime } from '../../units.ts';
 import { readWatchdogState } from '../custom/call-watch.ts';
 import type { Subrun } from '../observation/watcher.ts';
 
@@ -73,6 +73,6 @@ export function takeOverConsole(): void {
 }
 
 function formatSubrunTime({ name, kernel: { reportMs } }: Subrun): string {
-  const time = reportMs === undefined ? 'before 0 s' : momentWord(reportMs, ' ');
+  const time = reportMs === undefined ? 'before 0 s' : formatCallTime(reportMs, ' ');
   return name === 'trial' || name === 'moves' ? time : `${time} of the ${name}`;
 }

@@ -46,7 +46,7 @@ const MAX_SPANS = 60;
  * so whatever it sends, reads or writes is a child of that span. Causes are known and never guessed from times (as in
  * Dapper, Sigelman et al. 2010, but without instrumenting the components).
  */
-export class Causality {
+export class SpanTracker {
   /** The span under which the current handler runs; undefined outside traced requests. */
   current: Span | undefined;
   /** Calls in flight, by request and receiver; null if ambiguous. */

@@ -1,5 +1,5 @@
 import { isObject } from '../../../input/fields.ts';
-import { firstPiece } from '../../../names.ts';
+import { firstToken } from '../../../names.ts';
 import { scenarioJsonSchema } from '../reference/json-schema.ts';
 import {
   alternativesOf,
@@ -164,6 +164,6 @@ export function isWithin(path: Path, outer: Path): boolean {
 /** Splits a dotted path by the keys that a value has, since those may hold dots themselves. */
 export function splitPath(value: unknown, path: string): Path {
   if (path === '') return [];
-  const step = firstPiece(path, '.', typeof value === 'object' ? Object.keys(value ?? {}) : []);
+  const step = firstToken(path, '.', typeof value === 'object' ? Object.keys(value ?? {}) : []);
   return [step, ...splitPath(Object(value)[step], path.slice(step.length + 1))];
 }

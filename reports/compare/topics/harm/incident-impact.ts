@@ -7,7 +7,7 @@ import type { SlowLimit } from '../../statistics/harm/slow-limits.ts';
 import { TIE_MARGIN } from '../../statistics/margins.ts';
 import { arrangeTrials } from '../../statistics/trials.ts';
 import type { DecidedComparison } from '../topic.ts';
-import { findTransientMiss, type TransientMiss } from './strain.ts';
+import { findTransientMiss, type TransientMiss } from './transient-miss.ts';
 
 /** The requests that one variant lost or delayed during the incident, as means over the seeds. */
 export interface IncidentImpact extends TimeSpan {

@@ -63,7 +63,7 @@ export const FIELD_SYNONYMS: readonly Synonym[] = [
 ];
 
 /** Synonyms for settings, which apply anywhere in a scenario. */
-export const SETTING_WORDS: readonly Synonym[] = [
+export const SETTING_SYNONYMS: readonly Synonym[] = [
   { words: 'objective, sla, goal', means: ['slo'] },
   { words: 'failure, event, chaos, timeline', means: ['faults'] },
   { words: 'workload, load', means: ['traffic'] },
@@ -232,7 +232,7 @@ export function synonymsWithin(name: string, entries: readonly Synonym[]): Synon
 }
 
 /** The synonyms that match a whole name. */
-export function usualWordsFor(name: string, entries: readonly Synonym[]): SynonymMatch[] {
+export function synonymsMatching(name: string, entries: readonly Synonym[]): SynonymMatch[] {
   return synonymsWithin(name, entries).filter(({ rest }) => rest.length === 0);
 }
 

@@ -1,9 +1,9 @@
-import type { RunRecord, Wait } from '../../../../sim/record/schema.ts';
+import type { RunRecord, WaitReason } from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { shorten } from '../../../answer/format.ts';
 import { lastIdleDecision } from '../../statistics/rebalancing.ts';
 import { type DecidedComparison, type Topic, trialOf } from '../topic.ts';
-import { TIME_WORDS } from './time-words.ts';
+import { MOVE_TIME_LABELS } from './time-labels.ts';
 
 const finding = defineFindings({
   'nothing-moved': {
@@ -17,8 +17,8 @@ const finding = defineFindings({
   'still-waiting': {
     label: 'moves',
     section: 'more-on-moves',
-    format: ({ waitsFor, trial }: { waitsFor: Wait; trial: TrialLabel }) => {
-      const [activity, setting = false] = TIME_WORDS[waitsFor];
+    format: ({ waitsFor, trial }: { waitsFor: WaitReason; trial: TrialLabel }) => {
+      const [activity, setting = false] = MOVE_TIME_LABELS[waitsFor];
       return [`when the run ends, the planner is still ${activity}`, setting, nameTrial(trial)];
     },
   },
