@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { type Notice, notice, type Severity, textNotices } from '../../sim/notices/notice.ts';
-import { shapeAnswer } from './answer.ts';
+import { assembleAnswer } from './answer.ts';
 import { line } from './lines.ts';
 
 const shaped = (...notices: Notice[][]) =>
-  shapeAnswer({ headline: 'Use a', lines: [line('result', 'It is fast')], notices: notices.flat() });
+  assembleAnswer({ headline: 'Use a', lines: [line('result', 'It is fast')], notices: notices.flat() });
 const texts = (severity: Severity, ...all: string[]) => textNotices(all, severity);
 
 describe('the shape of an answer', () => {
@@ -28,13 +28,13 @@ describe('the shape of an answer', () => {
       lines: [],
       notices: texts('decisive', 'a', 'b', 'c'),
     };
-    const { notes, moreNotes } = shapeAnswer(findings, ({ text }) => text === 'b');
+    const { notes, moreNotes } = assembleAnswer(findings, ({ text }) => text === 'b');
     expect([notes.map(({ text }) => text), moreNotes]).toEqual([['a', 'c'], 0]);
   });
 
   it('keeps a notice that only reads like the reason', () => {
     expect(
-      shapeAnswer({ headline: '', lines: [line('result', 'a')], notices: texts('decisive', 'a') }).notes,
+      assembleAnswer({ headline: '', lines: [line('result', 'a')], notices: texts('decisive', 'a') }).notes,
     ).toHaveLength(1);
   });
 

@@ -1,5 +1,5 @@
 import type { Notice } from '../../sim/notices/notice.ts';
-import { MAX_HEADLINE } from './headline.ts';
+import { MAX_HEADLINE_LENGTH } from './headline.ts';
 import { asSentence, inOrderOfLabels, type Line, line } from './lines.ts';
 import { type FormattedNotice, noticeSentences, rankNotices } from './notices.ts';
 
@@ -15,7 +15,7 @@ interface Draft {
 }
 
 /** The common shape of all answers, in the terminal and on a page. The table stands between `lines` and `notes`. */
-export interface ShapedAnswer {
+export interface FormattedAnswer {
   readonly headline: string;
   readonly lines: readonly Line[];
   /** The text of each line. */
@@ -37,7 +37,10 @@ export interface ShapedAnswer {
  *
  * @param wasShown - Whether the reader has already seen a notice, so that it need not be repeated as a note.
  */
-export function shapeAnswer(draft: Draft, wasShown: (notice: FormattedNotice) => boolean = () => false): ShapedAnswer {
+export function assembleAnswer(
+  draft: Draft,
+  wasShown: (notice: FormattedNotice) => boolean = () => false,
+): FormattedAnswer {
   const notices = rankNotices(draft.notices);
   const voiding = notices.find(({ severity }) => severity === 'voids');
   const { headline, lines: unordered } = voiding === undefined ? draft : noticeAsAnswer(voiding);
@@ -61,16 +64,16 @@ export function shapeAnswer(draft: Draft, wasShown: (notice: FormattedNotice) =>
 function noticeAsAnswer(notice: Notice): Omit<Draft, 'notices'> {
   const [headline, ...rest] = noticeSentences(notice);
   const lines = rest.map((words) => (typeof words === 'string' ? line('remedy', words) : words));
-  if (headline.length <= MAX_HEADLINE) return { headline, lines };
+  if (headline.length <= MAX_HEADLINE_LENGTH) return { headline, lines };
   return { headline: 'No answer', lines: [line('alarm', headline), ...lines] };
 }
 
 /** The headline and its lines as one text, for the key `sentence` of `--json`. */
-export function asOneText({ headline, lines }: ShapedAnswer): string {
+export function asOneText({ headline, lines }: FormattedAnswer): string {
   return [headline, ...lines.map(asSentence)].join('. ');
 }
 
 /** Sentences as running text, each with its full stop. */
-export function asProse(sentences: readonly string[]): string {
+export function sentencesAsParagraph(sentences: readonly string[]): string {
   return sentences.map((sentence) => (/[.?!]$/.test(sentence) ? sentence : `${sentence}.`)).join(' ');
 }

@@ -2,13 +2,13 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
 import { labelledLine } from '../export/terminal.ts';
 import { answerLines } from '../page/first-screen/lines.ts';
-import { chooseLines, defineFindings, sentenceOf } from './findings.ts';
-import { line, markCommand, named, namedList, plainLines } from './lines.ts';
+import { chooseLines, defineFindings, findingAsSentence } from './findings.ts';
+import { line, markCommand, markVariant, markVariantList, plainLines } from './lines.ts';
 
 const finding = defineFindings({
   crash: { label: 'cause', format: (node: string) => [`the crash of ${node}`, 'seed 3', false] },
   loss: { label: 'alarm', format: (key: string) => `${key} is lost` },
-  lead: { label: 'result', format: (variant: string) => `${named(variant)} leads` },
+  lead: { label: 'result', format: (variant: string) => `${markVariant(variant)} leads` },
 });
 
 it('gives every alarm a line, and counts the further findings of any other label', () => {
@@ -21,7 +21,7 @@ it('gives every alarm a line, and counts the further findings of any other label
 });
 
 it('keeps the case of a name, and quotes one that reads as a word', () => {
-  expect([finding('lead', 'random'), finding('lead', 'none'), finding('crash', 'a')].map(sentenceOf)).toEqual([
+  expect([finding('lead', 'random'), finding('lead', 'none'), finding('crash', 'a')].map(findingAsSentence)).toEqual([
     'random leads',
     '"none" leads',
     'The crash of a (seed 3)',
@@ -29,7 +29,7 @@ it('keeps the case of a name, and quotes one that reads as a word', () => {
 });
 
 it('counts the names for which there is no room', () => {
-  expect(line('result', namedList(['round-robin', 'peak-ewma', 'ring-hash'], 'or', 33)).text).toBe(
+  expect(line('result', markVariantList(['round-robin', 'peak-ewma', 'ring-hash'], 'or', 33)).text).toBe(
     'round-robin, peak-ewma or 1 more',
   );
 });
@@ -42,7 +42,7 @@ it('wraps a line under its text, but not a command', () => {
 });
 
 it('shows a variant as code on a page, and its name as text', () => {
-  expect(answerLines([line('result', `${named('<b>')} leads`)])?.text).toContain(
+  expect(answerLines([line('result', `${markVariant('<b>')} leads`)])?.text).toContain(
     '<dd><code>&lt;b&gt;</code> leads</dd>',
   );
 });

@@ -3,11 +3,11 @@ import {
   formatBytes,
   formatMs,
   formatNumber,
-  formatSome,
+  formatShortList,
   formatValue,
-  inSentence,
+  labelInSentence,
   shorten,
-  withWholeQuantities,
+  withNoBreakUnits,
 } from './format.ts';
 
 describe('format', () => {
@@ -51,15 +51,15 @@ describe('format', () => {
   });
 
   it('lets no line end between a number and its unit', () => {
-    expect(withWholeQuantities('6.4 s on 3 seeds').split(' ')).toEqual(['6.4\u00a0s', 'on', '3', 'seeds']);
+    expect(withNoBreakUnits('6.4 s on 3 seeds').split(' ')).toEqual(['6.4\u00a0s', 'on', '3', 'seeds']);
   });
 
   it('puts labels into sentences', () => {
-    expect(inSentence('Get, p99')).toBe('get p99');
-    expect(inSentence('SLO')).toBe('SLO');
+    expect(labelInSentence('Get, p99')).toBe('get p99');
+    expect(labelInSentence('SLO')).toBe('SLO');
   });
 });
 
 it.each([2, 3, 4])('counts the rest of a list of at most %i', (most) => {
-  expect(formatSome([...'abcde'], most)).toBe('a and 4 more');
+  expect(formatShortList([...'abcde'], most)).toBe('a and 4 more');
 });

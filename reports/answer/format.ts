@@ -47,7 +47,7 @@ export function formatLimits(max: number | null, min: number | null, unit: Unit)
 }
 
 /** A figure's label within a sentence: `Get, p99` becomes `get p99`; abbreviations keep their capitals. */
-export function inSentence(label: string): string {
+export function labelInSentence(label: string): string {
   const plain = shorten(label, 80)
     .replace(/, (longest.*|until .*)$/, ' ($1)')
     .replaceAll(', ', ' ');
@@ -55,8 +55,8 @@ export function inSentence(label: string): string {
 }
 
 /** A figure as the subject of "is". The label of a count is a plural: `the number of lost requests`. */
-export function asSubject(label: string, unit: Unit): string {
-  return `${unit === 'count' ? 'the number of ' : ''}${inSentence(label)}`;
+export function labelAsSubject(label: string, unit: Unit): string {
+  return `${unit === 'count' ? 'the number of ' : ''}${labelInSentence(label)}`;
 }
 
 /** A list as prose: `a`, `a and b`, `a, b and c`. */
@@ -65,7 +65,7 @@ export function formatList(items: readonly string[], word = 'and'): string {
 }
 
 /** Formats a list as prose, and cuts a long list short: `a, b, c and 12 more`. */
-export function formatSome(items: readonly string[], most = 8): string {
+export function formatShortList(items: readonly string[], most = 8): string {
   const named = Math.max(1, most - 3);
   return formatList(items.length <= most ? items : [...items.slice(0, named), `${items.length - named} more`]);
 }
@@ -90,7 +90,7 @@ export function formatName(name: string): string {
 
 /** Formats a list of users' names, shortening both long names and a long list. */
 export function formatNames(names: readonly string[], most = 8): string {
-  return formatSome(names.map(formatName), most);
+  return formatShortList(names.map(formatName), most);
 }
 
 /** Names a quantile: `median` or `p99`. */
@@ -107,7 +107,7 @@ export function shorten(text: string, limit = 48): string {
 }
 
 /** A count with its noun in the singular or plural: `1 seed`, `3 seeds`. */
-export function counted(count: number, noun: string): string {
+export function countWithNoun(count: number, noun: string): string {
   return `${formatNumber(count, 12)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
@@ -124,7 +124,7 @@ export function formatSeeds(seeds: readonly number[]): string {
 }
 
 /** Ties numbers to their units with no-break spaces, so that no line ends inside `6.4 s`. */
-export function withWholeQuantities(text: string): string {
+export function withNoBreakUnits(text: string): string {
   return text.replace(/(?<=\d) (?=(?:ms|s|min|h|[kMGTP]?i?B)\b|[%×])/g, '\u00a0');
 }
 
@@ -139,7 +139,7 @@ export function uncapitalised(sentence: string): string {
 
 /** Formats a forecast's time span to two significant digits: `18 days`, `3.4 months`, `2.1 years`. */
 export function formatDays(days: number): string {
-  const rounded = (count: number, unit: string) => counted(Number(count.toPrecision(2)), unit);
+  const rounded = (count: number, unit: string) => countWithNoun(Number(count.toPrecision(2)), unit);
   if (days < 1) return 'less than a day';
   if (days < 60) return rounded(days, 'day');
   return days < 730 ? rounded(days / 30.4375, 'month') : rounded(days / 365.25, 'year');

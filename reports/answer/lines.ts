@@ -49,7 +49,7 @@ export function plainLines(lines: readonly Line[]): PlainLine[] {
 }
 
 /** Marks a variant's name within the text of a {@link line}, so that views can highlight it. */
-export function named(variant: string, limit?: number): string {
+export function markVariant(variant: string, limit?: number): string {
   const name = VARIANT + shorten(unmarked(variant), limit) + VARIANT;
   return isOrdinaryWord(variant) ? `"${name}"` : name;
 }
@@ -60,9 +60,9 @@ export function markCommand(command: string): string {
 }
 
 /** Lists as many variants as fit into `room` characters, but at least one, and counts the others. */
-export function namedList(variants: readonly string[], word: 'and' | 'or' = 'and', room = 90): string {
+export function markVariantList(variants: readonly string[], word: 'and' | 'or' = 'and', room = 90): string {
   const listOf = (count: number) => {
-    const names = variants.slice(0, count).map((variant) => named(variant, Math.min(48, room - 14)));
+    const names = variants.slice(0, count).map((variant) => markVariant(variant, Math.min(48, room - 14)));
     return formatList(count < variants.length ? [...names, `${variants.length - count} more`] : names, word);
   };
   let count = variants.length;

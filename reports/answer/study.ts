@@ -2,11 +2,11 @@ import type { TopLevelSpec } from 'vega-lite';
 import { groupBy } from '../../sim/collections.ts';
 import type { Notice } from '../../sim/notices/notice.ts';
 import type { Figure } from '../../sim/record/schema.ts';
-import { type ShapedAnswer, shapeAnswer } from './answer.ts';
+import { assembleAnswer, type FormattedAnswer } from './answer.ts';
 import type { Line } from './lines.ts';
 
 /** The result of a command that answers one question by a search: `capacity`, `durability`, `duel`. */
-export interface Study {
+export interface StudyReport {
   readonly question: string;
   /** The answer in the terms of the question, with its figure. At most 100 characters. */
   readonly headline: string;
@@ -29,9 +29,9 @@ export interface Study {
   readonly keyFigures?: readonly KeyFigure[];
   readonly ranking?: StudyRanking;
   /** One or two panels of disk fills, which the page shows above the picture. */
-  readonly disks?: readonly DiskPanel[];
+  readonly disks?: readonly DiskFillPanel[];
   /** Further pictures and tables, for the page only. */
-  readonly details?: readonly (StudyPicture | (Study['table'] & { readonly title: string }))[];
+  readonly details?: readonly (StudyPicture | (StudyReport['table'] & { readonly title: string }))[];
   /** Commands for the reader to run. They are never wrapped, so that they can be copied. */
   readonly steps?: readonly { readonly title: string; readonly lines: readonly string[] }[];
   /** Command lines that try remedies. */
@@ -71,7 +71,7 @@ export interface StudyRanking {
 }
 
 /** How full disks are before and after a change. Fills and limit are shares; null where a disk is not in service. */
-export interface DiskPanel {
+export interface DiskFillPanel {
   readonly title: string;
   readonly limit: number;
   readonly disks: readonly {
@@ -82,10 +82,10 @@ export interface DiskPanel {
   }[];
 }
 
-export function answerOfStudy({ headline, lines, notices = [] }: Study): ShapedAnswer {
+export function answerOfStudy({ headline, lines, notices = [] }: StudyReport): FormattedAnswer {
   const said = lines.filter(({ text }) => text !== '');
   const groups = groupBy(said, (each) => (each.label === 'alarm' ? each : each.label));
-  return shapeAnswer({ headline, lines: Array.from(groups.values(), (same) => same.reduce(joinLines)), notices });
+  return assembleAnswer({ headline, lines: Array.from(groups.values(), (same) => same.reduce(joinLines)), notices });
 }
 
 function joinLines(first: Line, second: Line): Line {

@@ -6,7 +6,7 @@ import { formatNotice, isInputNotice } from './notices.ts';
 type Stored = Comparison['warnings'];
 
 /** Converts warnings to the form that a comparison stores, with a `message` text for programs that read the file. */
-export function formatWarnings(warnings: readonly { readonly path: string; readonly notice: Notice }[] = []): Stored {
+export function toStoredWarnings(warnings: readonly { readonly path: string; readonly notice: Notice }[] = []): Stored {
   return warnings.map(({ path, notice }) => ({ path, message: formatNotice(notice), notice }));
 }
 
@@ -18,7 +18,7 @@ export function noticeOfWarning({ path, message, notice: stored }: Stored[number
 /**
  * The warnings to print before a run. Warnings about input files wait for the answer's notes if all of them fit there.
  */
-export function earlyWarnings(warnings: Stored): Stored {
+export function warningsBeforeRun(warnings: Stored): Stored {
   const urgent = warnings.filter((warning) => noticeOfWarning(warning).severity !== 'detail');
   const waiting = urgent.filter((warning) => isInputNotice(noticeOfWarning(warning)));
   return waiting.length > MAX_NOTES ? urgent : urgent.filter((warning) => !waiting.includes(warning));

@@ -1,7 +1,7 @@
 import { median } from 'simple-statistics';
 import { formatPercent, shorten } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
-import type { Choice, PageData, VariantData } from './data/model.ts';
+import type { PageData, VariantData, ViewSelection } from './data/model.ts';
 import {
   binMidpoint,
   filterByKind,
@@ -24,7 +24,7 @@ const IS_AT_END = 'datum.t > from + 0.85 * (to - from)';
 type Hits = NonNullable<VariantData['cacheHits']>;
 
 /** The hit ratio of each data node's cache over time. */
-export const caches: Chart = {
+export const cacheHitChart: Chart = {
   id: 'caches',
   timed: true,
   marginPx: MARGIN_PX,
@@ -93,7 +93,7 @@ function hitRatioRows(page: PageData, hits: Hits): Row[] {
   return [...line('all', 'all', hits.all), ...hits.nodes.flatMap(({ name, ratios }) => line('node', name, ratios))];
 }
 
-function dipLabelRows(page: PageData, hits: Hits, { from, to, widthPx }: Choice): Row[] {
+function dipLabelRows(page: PageData, hits: Hits, { from, to, widthPx }: ViewSelection): Row[] {
   const known = hits.all.filter((ratio) => ratio !== null);
   const usual = known.length === 0 ? 0 : median(known);
   const named: { kind: string; node: string; t: number; ratio: number }[] = [];

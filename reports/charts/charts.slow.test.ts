@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { recordSchema } from '../../sim/record/schema.ts';
 import { buildScorecard } from '../compare/statistics/scorecard.ts';
-import { arrangeTrials } from '../compare/statistics/trials.ts';
+import { indexTrials } from '../compare/statistics/trials.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
-import { defaultChoice, type PageData } from './data/model.ts';
+import { defaultViewSelection, type PageData } from './data/model.ts';
 import { omittedDataNotes } from './data/omitted-data-notes.ts';
 import { pageData } from './data/page-data.ts';
 import { heatmap } from './heatmap.ts';
 import { latencyOverTime } from './latency-over-time.ts';
-import { moves } from './moves.ts';
+import { bytesMovedChart } from './moves.ts';
 import { transferMatrix } from './transfer-matrix.ts';
 
 function page(options: SyntheticOptions): PageData {
   const { comparison, records } = syntheticComparison(options);
-  return pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
+  return pageData(indexTrials(comparison, records), buildScorecard(comparison, records));
 }
 
 const typical = page({ seeds: 3, buckets: 60 });
@@ -28,13 +28,13 @@ describe('synthetic records', () => {
 
 describe.each(CHARTS.map((chart) => ({ id: chart.id, chart })))('chart $id', ({ chart }) => {
   it('asks a question and says what to look for', () => {
-    const choice = defaultChoice(typical, 900);
+    const choice = defaultViewSelection(typical, 900);
     expect(chart.title(typical, choice)).toMatch(/\?( \(.*\))?$/);
     expect(chart.look(typical, choice).length).toBeGreaterThan(40);
   });
 
   it('fills the table behind it', () => {
-    const rows = chart.data(typical, defaultChoice(typical, 900))[chart.table.from] ?? [];
+    const rows = chart.data(typical, defaultViewSelection(typical, 900))[chart.table.from] ?? [];
     const shown = rows.filter((row) => !('kind' in row) || row['kind'] === 'point');
     expect(shown.length).toBeGreaterThan(0);
     for (const field of Object.keys(chart.table.columns))
@@ -48,8 +48,8 @@ describe.each(CHARTS.map((chart) => ({ id: chart.id, chart })))('chart $id', ({ 
 describe('charts', () => {
   it('hold the numbers of the record', () => {
     const { comparison, records } = syntheticComparison({ seeds: 1, buckets: 40 });
-    const data = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
-    const rows = latencyOverTime.data(data, { ...defaultChoice(data, 900), operation: 'put' })['strips'] ?? [];
+    const data = pageData(indexTrials(comparison, records), buildScorecard(comparison, records));
+    const rows = latencyOverTime.data(data, { ...defaultViewSelection(data, 900), operation: 'put' })['strips'] ?? [];
     const expected = records.flatMap((record) => record.operations.find(({ op }) => op === 'put')?.series.p99Ms ?? []);
     expect(rows.filter((row) => row['kind'] === 'point').map((row) => row['p99'])).toEqual(expected);
   });
@@ -64,17 +64,21 @@ describe('charts', () => {
       const bytesMoved = { label: 'bytes', unit: 'bytes' as const, better: 'lower' as const, value };
       return { ...record, figures: { ...record.figures, bytesMoved } };
     });
-    const data = pageData(arrangeTrials(comparison, longer), buildScorecard(comparison, longer));
+    const data = pageData(indexTrials(comparison, longer), buildScorecard(comparison, longer));
     expect(data.variants.map(({ rebalancing }) => rebalancing.movedBytes)).toEqual(inAxis.map((bytes) => bytes + 3e6));
-    expect(JSON.stringify(moves.data(data, defaultChoice(data, 900)))).toContain('of it after the end');
-    expect(JSON.stringify(moves.data(typical, defaultChoice(typical, 900)))).not.toContain('after the end');
+    expect(JSON.stringify(bytesMovedChart.data(data, defaultViewSelection(data, 900)))).toContain(
+      'of it after the end',
+    );
+    expect(JSON.stringify(bytesMovedChart.data(typical, defaultViewSelection(typical, 900)))).not.toContain(
+      'after the end',
+    );
   });
 
   it('show every byte that went from one node to another, whatever the number of nodes', () => {
     for (const dataNodes of [12, 300]) {
       const { comparison, records } = syntheticComparison({ seeds: 1, buckets: 40, dataNodes });
-      const data = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
-      const bars = transferMatrix.data(data, { ...defaultChoice(data, 900), variant: 1 })['bars'] ?? [];
+      const data = pageData(indexTrials(comparison, records), buildScorecard(comparison, records));
+      const bars = transferMatrix.data(data, { ...defaultViewSelection(data, 900), variant: 1 })['bars'] ?? [];
       const flows = records[1]?.ledger.flows ?? [];
       expect(bars.reduce((sum, bar) => sum + Number(bar['bytes']), 0)).toBe(flows.reduce((sum, f) => sum + f.bytes, 0));
       expect(data.receivers.length).toBeLessThanOrEqual(24);
@@ -98,14 +102,14 @@ describe('charts', () => {
     };
     const captions = (of: PageData, more = {}) =>
       latencyOverTime
-        .data(of, { ...defaultChoice(of, 900), ...more })
+        .data(of, { ...defaultViewSelection(of, 900), ...more })
         ['strips']?.flatMap((row) => row['caption'] ?? []);
     expect(captions(identical)).toEqual(['ring-hash, baseline  ·  likewise all others']);
     expect(captions(identical, { isTable: true })).toEqual(captions(data));
   });
 
   it('leave a dead node blank in the heatmap and hatch it', () => {
-    const data = heatmap.data(typical, defaultChoice(typical, 900));
+    const data = heatmap.data(typical, defaultViewSelection(typical, 900));
     const down = data['states']?.find((row) => row['state'] === 'down');
     expect(down).toMatchObject({ id: 'data-3', fill: 'url(#state-down)' });
     const overlap = (data['cells'] ?? []).filter(
@@ -120,7 +124,7 @@ describe('charts', () => {
   it('show the hottest of many nodes, those a fault hit, and quantiles for the rest, and say so', () => {
     const options = { variants: ['ring-hash', 'p2c'], seeds: 1, dataNodes: 300, buckets: 400 };
     const { comparison, records } = syntheticComparison(options);
-    const trials = arrangeTrials(comparison, records);
+    const trials = indexTrials(comparison, records);
     const data = pageData(trials, buildScorecard(comparison, records));
     const heat = data.variants[0]?.heat['data'];
     const ids = heat?.rows.map(({ id }) => id) ?? [];
@@ -134,7 +138,7 @@ describe('charts', () => {
 
 it('opens at the worst instant after warm-up, even if warm-up was slower', () => {
   const cold = page({ seeds: 1, buckets: 60, variants: ['p2c'] });
-  const { at } = defaultChoice(cold, 900);
+  const { at } = defaultViewSelection(cold, 900);
   cold.variants[0]?.operations['all']?.p99.fill(1e6, 0, 1);
-  expect(defaultChoice(cold, 900).at).toBe(at);
+  expect(defaultViewSelection(cold, 900).at).toBe(at);
 });

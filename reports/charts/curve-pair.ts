@@ -1,12 +1,12 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { binsFor, fillGapsWithZero, MAX_TIME_BINS, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
-import type { CurveMetric, CurveSubject } from './data/curves.ts';
+import { chooseBins, fillGapsWithZero, MAX_TIME_BINS, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
+import type { CurveMetric, PlottedMetric } from './data/curves.ts';
 import { describeTimeBasis } from './data/names.ts';
 import type { TimeAxis } from './data/time-axis.ts';
 import { LATENCY_AXIS, legendColumns, quantitativeField, Y_AXIS } from './parts/layers.ts';
 
 /** Two time series to compare: the original run, and its replay without a cause of harm or with a remedy. */
-export interface CurvePair extends CurveSubject {
+export interface BeforeAfterCurves extends PlottedMetric {
   readonly real: { readonly name: string; readonly colour: string; readonly values: SeriesWithGaps };
   readonly changed: { readonly name: string; readonly values: SeriesWithGaps };
   readonly bucketMs: number;
@@ -25,21 +25,21 @@ const RATE_LABELS: Partial<Record<CurveMetric, string>> = {
 };
 
 /** Whether neither curve has a value other than zero, so that the chart would be empty. */
-export function isEmptyPair({ real, changed }: CurvePair): boolean {
+export function isEmptyPair({ real, changed }: BeforeAfterCurves): boolean {
   return !real.values.some(Boolean) && !changed.values.some(Boolean);
 }
 
 /** The x axis title, which says whether requests are binned by send or response time. Null for other metrics. */
-function clockTitle({ measure, isBySending }: CurveSubject): string | null {
+function clockTitle({ measure, isBySending }: PlottedMetric): string | null {
   if (measure !== 'latency' && measure !== 'lost') return null;
   return describeTimeBasis(isBySending);
 }
 
-export function curvePairSpec(pair: CurvePair, widthPx: number): TopLevelSpec {
+export function curvePairSpec(pair: BeforeAfterCurves, widthPx: number): TopLevelSpec {
   const { real, changed, measure, bucketMs, time, limitMs } = pair;
   const labelExpr = RATE_LABELS[measure];
   const floor = measure === 'latency' ? FLOOR_MS : 0;
-  const bins = binsFor(real.values.length, MAX_TIME_BINS);
+  const bins = chooseBins(real.values.length, MAX_TIME_BINS);
   const binMs = bins.merged * bucketMs;
   const pointsOf = (values: SeriesWithGaps) =>
     labelExpr !== undefined

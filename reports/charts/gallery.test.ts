@@ -2,18 +2,18 @@ import { readFileSync } from 'node:fs';
 import { resetSVGDefIds } from 'vega';
 import { describe, expect, it } from 'vitest';
 import { buildScorecard } from '../compare/statistics/scorecard.ts';
-import { arrangeTrials } from '../compare/statistics/trials.ts';
+import { indexTrials } from '../compare/statistics/trials.ts';
 import { pageStyle } from '../page/document/style.ts';
 import { drawChart } from '../page/figures/draw.ts';
 import { NODE_STATE_PATTERNS } from '../page/figures/figure.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
-import { defaultChoice } from './data/model.ts';
+import { defaultViewSelection } from './data/model.ts';
 import { pageData } from './data/page-data.ts';
 import { standaloneSvg } from './standalone.ts';
 
 const { comparison, records } = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 3, buckets: 50 });
-const page = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
+const page = pageData(indexTrials(comparison, records), buildScorecard(comparison, records));
 
 /** `npm run generate -- gallery` rewrites the pictures and the last section of reports/README.md. */
 describe('gallery', async () => {
@@ -30,7 +30,7 @@ describe('gallery', async () => {
   });
 
   it('names every picture, its question and what to look for', async () => {
-    const choice = defaultChoice(page, 900);
+    const choice = defaultViewSelection(page, 900);
     const entries = CHARTS.map(
       (chart) =>
         `### ${chart.title(page, choice)}\n\n${chart.look(page, choice)}\n\n![${chart.id}](testdata/chart-${chart.id}.svg)\n`,

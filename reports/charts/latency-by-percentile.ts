@@ -1,6 +1,6 @@
 import { shorten } from '../answer/format.ts';
-import { type Chart, operationSwitch, type Row } from './chart.ts';
-import type { Choice, PageData, VariantData } from './data/model.ts';
+import { type Chart, operationToggle, type Row } from './chart.ts';
+import type { PageData, VariantData, ViewSelection } from './data/model.ts';
 import {
   CHART_CONFIG,
   horizontalRuleLayer,
@@ -35,7 +35,7 @@ export const latencyByPercentile: Chart = {
   look: (page) =>
     `Each step to the right is a tenth as many requests. A steep end means that a few of them wait very long.${page.seeds > 1 ? ` Lines are means of ${page.sharedSeeds < page.seeds ? 'up to ' : ''}${page.seeds} seeds, shades their range.` : ''}`,
   legend: (page, choice) => timeoutLegend(timeoutsOfAllVariants(page, choice.operation)),
-  switches: operationSwitch,
+  switches: operationToggle,
   drawable: (page) => page.variants.some((variant) => Object.values(variant.quantiles).some((list) => list.length > 0)),
   table: {
     from: 'quantiles',
@@ -124,7 +124,7 @@ function timeoutsOfAllVariants(page: PageData, operation: string): VariantData['
   );
 }
 
-function quantileRows(page: PageData, choice: Choice): Row[] {
+function quantileRows(page: PageData, choice: ViewSelection): Row[] {
   return page.variants.flatMap((variant, order) =>
     (variant.quantiles[choice.operation] ?? []).map(([quantile, ms, least, most]) => ({
       variant: variant.name,
@@ -140,7 +140,7 @@ function quantileRows(page: PageData, choice: Choice): Row[] {
 }
 
 /** The variants' names at the ends of their lines, pushed apart where they would overlap. */
-function endLabels(page: PageData, choice: Choice): Row[] {
+function endLabels(page: PageData, choice: ViewSelection): Row[] {
   const values = page.variants.flatMap((variant) =>
     (variant.quantiles[choice.operation] ?? []).map(([, ms]) => Math.max(ms, 0.01)),
   );

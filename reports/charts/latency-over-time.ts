@@ -1,7 +1,7 @@
 import { figuresWhere } from '../../sim/record/schema.ts';
 import { formatMs } from '../answer/format.ts';
-import { type Chart, legendEntryIf, operationSwitch, type Row } from './chart.ts';
-import type { Choice, VariantData } from './data/model.ts';
+import { type Chart, legendEntryIf, operationToggle, type Row } from './chart.ts';
+import type { VariantData, ViewSelection } from './data/model.ts';
 import { describeTimeBasis } from './data/names.ts';
 import {
   binMidpoint,
@@ -36,7 +36,7 @@ export const latencyOverTime: Chart = {
     ...objectiveLines(page, latencyFigureNames(choice.operation)).legend,
     ...timeoutLegend(page.variants.flatMap((variant) => timeoutsOfVariant(variant, choice))),
   ],
-  switches: operationSwitch,
+  switches: operationToggle,
   drawable: (page) =>
     page.variants.some((variant) =>
       Object.values(variant.operations).some((series) => series.p99.some((value) => value !== null)),
@@ -103,7 +103,7 @@ function latencyFigureNames(operation: string): string[] {
   ).map(([name]) => name);
 }
 
-function timeoutsOfVariant({ operations, timeouts }: VariantData, { operation }: Choice) {
+function timeoutsOfVariant({ operations, timeouts }: VariantData, { operation }: ViewSelection) {
   return timeoutsReached(
     timeouts,
     operation,

@@ -1,14 +1,14 @@
 import { type Chart, legendEntryIf } from './chart.ts';
 import { describeTimeBasis } from './data/names.ts';
 import {
-  bandLabelLayer,
-  bandLabels,
-  bandLayer,
-  bandRows,
   CHART_CONFIG,
+  eventBandLayer,
+  eventBandRows,
+  eventLabelLayer,
   horizontalRuleLayer,
   hoverLayer,
   MARGIN_PX,
+  placeEventLabels,
   quantitativeField,
   timeEncoding,
   timeParameters,
@@ -45,7 +45,7 @@ export const overview: Chart = {
     params: timeParameters(page),
     datasets: { rate: [], references: [], short: [], bands: [], bandLabels: [] },
     layer: [
-      bandLayer(page, false),
+      eventBandLayer(page, false),
       {
         data: { name: 'rate' },
         mark: { type: 'area', fill: 'var(--quiet)', interpolate: 'step-after', clip: true },
@@ -84,7 +84,7 @@ export const overview: Chart = {
         encoding: { x: { datum: { expr: 'from' }, type: 'quantitative' }, x2: { datum: { expr: 'to' } } },
       },
       hoverLayer,
-      bandLabelLayer(page, false),
+      eventLabelLayer(page, false),
     ],
   }),
   data: (page, choice) => {
@@ -98,8 +98,8 @@ export const overview: Chart = {
       }),
       references: objectiveLines(page, ['goodputPerS']).rows,
       short: (variant?.shortOfAvailability ?? []).map((span) => ({ ...span })),
-      bands: bandRows(page, bands),
-      bandLabels: bandLabels(bands, { ...choice, from: 0, to: page.time.end }),
+      bands: eventBandRows(page, bands),
+      bandLabels: placeEventLabels(bands, { ...choice, from: 0, to: page.time.end }),
     };
   },
 };

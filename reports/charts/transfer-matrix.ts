@@ -1,7 +1,7 @@
 import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js';
 import { formatBytes, shorten } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
-import { type Choice, type PageData, sideBySideVariants } from './data/model.ts';
+import { type PageData, sideBySideVariants, type ViewSelection } from './data/model.ts';
 import type { Transfer } from './data/transfers.ts';
 import { causeColour, causeLegend, moveCausesOf } from './parts/causes.ts';
 import { CHART_CONFIG, nominalField, Y_AXIS_WIDTH_PX } from './parts/layers.ts';
@@ -86,7 +86,7 @@ export const transferMatrix: Chart = {
 };
 
 /** The index of the variant to draw: the chosen one if it moved data, or else its neighbour or any other that did. */
-export function variantWithTransfers(page: PageData, { variant }: Choice): number {
+export function variantWithTransfers(page: PageData, { variant }: ViewSelection): number {
   const preferred = [variant, ...sideBySideVariants(page, variant), ...page.variants.keys()];
   return preferred.find((index) => page.variants[index]?.transfers.length) ?? variant;
 }
@@ -123,7 +123,7 @@ function barRows(page: PageData, transfers: readonly Transfer[]): Row[] {
 }
 
 /** The names and totals of senders and receivers. The receivers' labels are rotated if columns are narrow. */
-function labelRows(page: PageData, transfers: readonly Transfer[], choice: Choice): Row[] {
+function labelRows(page: PageData, transfers: readonly Transfer[], choice: ViewSelection): Row[] {
   const rows = page.senders.length;
   const columns = page.receivers.length;
   const angle = choice.widthPx / columns < LABEL_PX ? -90 : 0;

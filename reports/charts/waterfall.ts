@@ -1,6 +1,6 @@
 import { formatMs, formatValue, shorten } from '../answer/format.ts';
 import { type Chart, legendEntryIf, type Row } from './chart.ts';
-import type { Choice, FollowedRequest, PageData } from './data/model.ts';
+import type { PageData, SampledRequestTrace, ViewSelection } from './data/model.ts';
 import { CHART_CONFIG, type Layer, nominalField, pixelField, quantitativeField } from './parts/layers.ts';
 
 /** The chart shows this many of the slowest requests in the time window, plus one typical request for comparison. */
@@ -116,7 +116,7 @@ function barLayer(end: string, look: object): Layer {
   };
 }
 
-function chooseRequests(page: PageData, choice: Choice): FollowedRequest[] {
+function chooseRequests(page: PageData, choice: ViewSelection): SampledRequestTrace[] {
   const followed = (page.variants[choice.variant]?.followed ?? []).filter(
     ({ at }) => at >= choice.from && at <= choice.to,
   );
@@ -128,7 +128,7 @@ function chooseRequests(page: PageData, choice: Choice): FollowedRequest[] {
 }
 
 /** One row for the whole request, then a row for each step, placed below the step that called it. */
-function stepRows(request: FollowedRequest, { time }: PageData): Row[] {
+function stepRows(request: SampledRequestTrace, { time }: PageData): Row[] {
   const { op, key, at, latencyMs, status, spans } = request;
   const name = `${op} ${key} at ${formatMs(at * time.msPerUnit)}`;
   const below = (parent: number, depth: number): Row[] =>

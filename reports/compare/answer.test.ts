@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { notice, textNotices } from '../../sim/notices/notice.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { formatWarnings } from '../answer/warnings.ts';
+import { toStoredWarnings } from '../answer/warnings.ts';
 import { comparisonJunit } from '../export/junit.ts';
 import { comparisonMarkdown } from '../export/markdown.ts';
 import { comparing, type Values } from '../testdata/comparing.ts';
@@ -121,14 +121,14 @@ it('gives no column to a figure in which the variants tie, unless an objective i
 describe('the notes', () => {
   it('put what a reader assumed first, and leave the headline alone', () => {
     const found = [notice('one-seed', 'decisive', {}), ...textNotices(['sizes are guessed'], 'decisive')];
-    const warnings = formatWarnings(found.map((each) => ({ path: 'traffic', notice: each })));
+    const warnings = toStoredWarnings(found.map((each) => ({ path: 'traffic', notice: each })));
     const { alarm, notes } = answerTo({ ...clear, comparison: { ...clear.comparison, warnings } });
     expect([alarm, ...notes.map(({ kind }) => kind)]).toEqual([null, 'text', 'one-seed']);
   });
 
   it('do not repeat the doubt about one seed', () => {
     const { comparison, records } = comparing({ getP99Ms: { random: [800], least: [20] } });
-    const warnings = formatWarnings([{ path: 'seeds', notice: notice('one-seed', 'decisive', {}) }]);
+    const warnings = toStoredWarnings([{ path: 'seeds', notice: notice('one-seed', 'decisive', {}) }]);
     const { why, notes, notices } = answerTo({ records, comparison: { ...comparison, warnings } });
     expect(why).toContainEqual(expect.stringContaining('--seeds'));
     expect([notes, notices[0]?.kind]).toEqual([[], 'one-seed']);

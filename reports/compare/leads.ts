@@ -1,9 +1,9 @@
-import { isWorthReporting, lineOf, sentenceOf } from '../answer/findings.ts';
+import { findingAsLine, findingAsSentence, isWorthReporting } from '../answer/findings.ts';
 import { formatNotice } from '../answer/notices.ts';
-import type { Topic } from './topics/topic.ts';
+import type { TopicFindings } from './topics/topic.ts';
 
 /** One topic of the answer as text, as `--json` and the API give it. */
-export interface Lead extends Omit<Topic, 'role' | 'verdict' | 'findings' | 'details' | 'variant'> {
+export interface TopicSummary extends Omit<TopicFindings, 'role' | 'verdict' | 'findings' | 'details' | 'variant'> {
   /** The topic's verdict, in at most 100 characters. */
   readonly headline?: string;
   /** The findings that deserve a line. */
@@ -12,12 +12,19 @@ export interface Lead extends Omit<Topic, 'role' | 'verdict' | 'findings' | 'det
   readonly sentences: readonly string[];
 }
 
-export function leadOf({ role, verdict, findings, details = [], variant, ...rest }: Topic): Lead {
+export function topicAsSummary({
+  role,
+  verdict,
+  findings,
+  details = [],
+  variant,
+  ...rest
+}: TopicFindings): TopicSummary {
   const all = [...(role && verdict ? [verdict] : []), ...findings, ...details].filter(isWorthReporting);
   return {
     ...rest,
-    ...(verdict && { headline: sentenceOf(verdict) }),
-    why: findings.filter(isWorthReporting).map((finding) => lineOf(finding).text),
-    sentences: all.length > 0 ? all.map(sentenceOf) : (rest.notices ?? []).map(formatNotice),
+    ...(verdict && { headline: findingAsSentence(verdict) }),
+    why: findings.filter(isWorthReporting).map((finding) => findingAsLine(finding).text),
+    sentences: all.length > 0 ? all.map(findingAsSentence) : (rest.notices ?? []).map(formatNotice),
   };
 }

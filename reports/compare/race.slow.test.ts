@@ -8,8 +8,8 @@ import { answerComparison } from './answer.ts';
 import { decide } from './decision/decide.ts';
 import { findDecidingRow } from './decision/deciding-figure.ts';
 import { comparisonNotices } from './decision/notices.ts';
-import { groupRivals, placeOf } from './decision/ranking.ts';
-import { describeUndecided, nextRound } from './race.ts';
+import { groupRivals, rankInFigure } from './decision/ranking.ts';
+import { describeSeedLimitReached, nextRound } from './race.ts';
 import { buildScorecard } from './statistics/scorecard.ts';
 
 /** Races variants whose p99 on each seed is given. */
@@ -104,7 +104,7 @@ it.each([{}, { own: ['a'] }])('stops if no variant finishes, and lets no latency
   }
   const { ran, caveats, scorecard } = raceOf({ comparison, records });
   const row = findDecidingRow(scorecard);
-  expect(row?.cells.map((cell) => placeOf(cell, row))).toEqual([null, null, null]);
+  expect(row?.cells.map((cell) => rankInFigure(cell, row))).toEqual([null, null, null]);
   expect(ran).toEqual({ a: 4, b: 4, c: 4 });
   expect(caveats).toContainEqual({ kind: 'run-too-short' });
 });
@@ -136,25 +136,25 @@ it('takes the mean over fewer seeds for no difference in a figure that is the sa
 
 it('says which question the limit of seeds left open, and nothing if it was decided or the seeds were given', () => {
   const { scorecard, input } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) });
-  expect(describeUndecided(scorecard)).toEqual([
+  expect(describeSeedLimitReached(scorecard)).toEqual([
     expect.stringMatching(/^The limit of 10 seeds was reached before (a .* from b|b .* from a) in .*p99/i),
   ]);
-  expect(comparisonJunit([answerComparison(input)])).toContain(describeUndecided(scorecard)[0]);
-  expect(describeUndecided({ ...scorecard, isSequential: false })).toEqual([]);
+  expect(comparisonJunit([answerComparison(input)])).toContain(describeSeedLimitReached(scorecard)[0]);
+  expect(describeSeedLimitReached({ ...scorecard, isSequential: false })).toEqual([]);
   const late = race({ slow: [21, 24, 20, 23, 21, 24, 22, 22, 23, 22], fast: Array(10).fill(20) });
-  expect([late.ran, describeUndecided(late.scorecard)]).toEqual([{ slow: 10, fast: 10 }, []]);
+  expect([late.ran, describeSeedLimitReached(late.scorecard)]).toEqual([{ slow: 10, fast: 10 }, []]);
 });
 
 it('does not blame the limit of seeds for an interrupted race, or for a variant without samples', () => {
   const { comparison, records } = comparing({ getP99Ms: { a: around(20, 'a'), b: around(20, 'b') } });
   const finished = records.filter(({ seed }) => seed <= 7);
-  expect(describeUndecided(buildScorecard({ ...comparison, sequential: true }, finished))).toEqual([]);
-  expect(describeUndecided(race({ a: around(20), b: Array(10).fill(null) }).scorecard)).toEqual([]);
+  expect(describeSeedLimitReached(buildScorecard({ ...comparison, sequential: true }, finished))).toEqual([]);
+  expect(describeSeedLimitReached(race({ a: around(20), b: Array(10).fill(null) }).scorecard)).toEqual([]);
 });
 
 it('does not blame the limit of seeds for equal values', () => {
   const { ran, scorecard } = race({ a: around(20), b: around(20), far: around(80) });
-  expect([ran['b'], describeUndecided(scorecard)]).toEqual([10, []]);
+  expect([ran['b'], describeSeedLimitReached(scorecard)]).toEqual([10, []]);
 });
 
 it('spends no further seeds on a variant that did less than is needed', () => {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { comparisonSchema, recordSchema } from '../../sim/record/schema.ts';
 import { comparisonMarkdown, markdownList } from '../export/markdown.ts';
-import { answerComparison, describeClaims } from './answer.ts';
+import { answerComparison, describeSignificantWins } from './answer.ts';
 
 /**
  * Each file is `{ comparison, records }` as JSON under Brotli, and `comparison.command` played it. The series that only
@@ -17,7 +17,7 @@ function formatAnswer(question: string): string {
   const packed = readFileSync(new URL(`testdata/${question}.json.br`, import.meta.url));
   const answer = answerComparison(storedSchema.parse(JSON.parse(brotliDecompressSync(packed).toString())));
   const { decision, scorecard, more, details } = answer;
-  const folded = [...more, ...describeClaims(decision, scorecard), ...details.map(({ text }) => text)];
+  const folded = [...more, ...describeSignificantWins(decision, scorecard), ...details.map(({ text }) => text)];
   return `${comparisonMarkdown(answer, 'report.html')}\nOn the page:\n\n${markdownList(folded)}\n`;
 }
 

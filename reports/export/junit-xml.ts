@@ -1,6 +1,6 @@
 import { XMLBuilder } from 'fast-xml-parser';
 
-export interface Problem {
+export interface TestProblem {
   readonly message: string;
   readonly type: string;
 }
@@ -8,8 +8,8 @@ export interface Problem {
 export interface TestCase {
   readonly className: string;
   readonly name: string;
-  readonly failure?: Problem | undefined;
-  readonly error?: Problem | undefined;
+  readonly failure?: TestProblem | undefined;
+  readonly error?: TestProblem | undefined;
   /** Whether the test case was skipped. A string gives the reason. */
   readonly skipped?: boolean | string;
   readonly output?: string;
@@ -63,6 +63,6 @@ function caseElement({ className, name, failure, error, skipped, output }: TestC
 }
 
 /** GitLab shows the element's text, other tools its message, so both hold the reason. */
-function problemElement({ message, type }: Problem) {
+function problemElement({ message, type }: TestProblem) {
   return { $message: message, $type: type, '#text': message };
 }

@@ -1,4 +1,4 @@
-import { type Answer, describeTableFigures, formatCell, remarkOnVariant } from '../compare/answer.ts';
+import { type Answer, formatCell, remarkOnVariant, tableFootnotes } from '../compare/answer.ts';
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(answer: Answer, report: string): string {
@@ -21,7 +21,7 @@ export function comparisonMarkdown(answer: Answer, report: string): string {
     scorecard.load === null ? '' : escapeMarkdown(`This holds ${scorecard.load.holds} (${scorecard.load.replayed}).`),
     markdownTable(table.head, table.rows),
     markdownList([
-      ...describeTableFigures(answer.figures),
+      ...tableFootnotes(answer.figures),
       ...failures.flatMap(({ kind, sentence }) => (kind === 'missed' ? sentence : [])),
       ...notes.map(({ text }) => text),
       reportPathLine(report),
@@ -33,28 +33,28 @@ export function joinParagraphs(texts: readonly string[]): string {
   return `${texts.filter((text) => text !== '').join('\n\n')}\n`;
 }
 
-export function markdownTable(head: readonly string[], rows: readonly (readonly (string | Markup)[])[]): string {
+export function markdownTable(head: readonly string[], rows: readonly (readonly (string | RawMarkdown)[])[]): string {
   if (rows.length === 0) return '';
   return [head, head.map(() => ({ markup: '---' })), ...rows]
     .map((cells) => `| ${cells.map(escapeMarkdown).join(' | ')} |`)
     .join('\n');
 }
 
-export function markdownList(items: readonly (string | Markup)[]): string {
+export function markdownList(items: readonly (string | RawMarkdown)[]): string {
   return items.map((item) => `- ${escapeMarkdown(item)}`).join('\n');
 }
 
 /** Text that is already formatted as Markdown, and so must not be escaped. */
-export interface Markup {
+export interface RawMarkdown {
   readonly markup: string;
 }
 
-export function bold(text: string): Markup {
+export function bold(text: string): RawMarkdown {
   return { markup: `**${escapeMarkdown(text)}**` };
 }
 
 /** A line with a report's path as inline code. The delimiter is longer than any run of backticks in the path. */
-export function reportPathLine(path: string): Markup {
+export function reportPathLine(path: string): RawMarkdown {
   const fence = '`'.repeat(Math.max(0, ...(path.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
   const space = fence.length > 1 ? ' ' : '';
   return { markup: `report: ${fence}${space}${path.replace(/\s/g, ' ')}${space}${fence}` };
@@ -64,7 +64,7 @@ export function reportPathLine(path: string): Markup {
  * Escapes users' text, so that it cannot break a table or become emphasis, code, tags or links. GitHub detects
  * @mentions and #issues even when they are escaped, so a zero-width joiner is inserted after those signs.
  */
-export function escapeMarkdown(text: string | Markup): string {
+export function escapeMarkdown(text: string | RawMarkdown): string {
   if (typeof text !== 'string') return text.markup;
   return text
     .replace(/\s+/g, ' ')

@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import Table from 'cli-table3';
 import pc from 'picocolors';
 import wrapAnsi from 'wrap-ansi';
-import { withWholeQuantities } from '../answer/format.ts';
+import { withNoBreakUnits } from '../answer/format.ts';
 import type { Line } from '../answer/lines.ts';
 
 type Rows = readonly (readonly (string | number)[])[];
@@ -33,7 +33,7 @@ export const MAX_COLUMNS = 100;
  * @param hard - Whether to break a word that is longer than a line.
  */
 export function wrapText(text: string, width = MAX_COLUMNS, prefix = '', hard = true): string {
-  const lines = wrapAnsi(withWholeQuantities(text), width - widthOf(prefix), { hard });
+  const lines = wrapAnsi(withNoBreakUnits(text), width - widthOf(prefix), { hard });
   return prefix + lines.replaceAll('\u00a0', ' ').replaceAll('\n', `\n${' '.repeat(widthOf(prefix))}`);
 }
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkSchema, figureSchema, firstDivergenceSchema, isWorkCount } from '../../sim/record/schema.ts';
+import { checkSchema, figureSchema, firstDivergenceSchema, isIoPerOpFigure } from '../../sim/record/schema.ts';
 import { STEP_LABELS } from './step-labels.ts';
 
 const RESULT_VERSION = 1;
@@ -173,7 +173,7 @@ export function failsGate({ judgement }: JudgedFigure): boolean {
 
 /** Whether a row counts work or steps. Such a row names a cause, where a latency shows only the effect. */
 export function isCount(row: JudgedFigure): boolean {
-  return isWorkCount(row.figure, row) || Object.values(STEP_LABELS).includes(row.label);
+  return isIoPerOpFigure(row.figure, row) || Object.values(STEP_LABELS).includes(row.label);
 }
 
 export function isCost({ unit }: JudgedTrait): boolean {

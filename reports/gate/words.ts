@@ -1,8 +1,8 @@
 import { groupBy } from '../../sim/collections.ts';
 import { commandLine } from '../../sim/installation.ts';
 import { likelySubject } from '../../sim/record/schema.ts';
-import { counted, formatList, formatNumber, formatValue, inSentence } from '../answer/format.ts';
-import { describeWitness } from '../compare/statistics/witness.ts';
+import { countWithNoun, formatList, formatNumber, formatValue, labelInSentence } from '../answer/format.ts';
+import { describeFirstViolation } from '../compare/statistics/witness.ts';
 import {
   type Divergence,
   failsGate,
@@ -33,7 +33,10 @@ function largestFirst(rows: readonly JudgedFigure[]): JudgedFigure[] {
 
 export function describeGrownCount(row: GrownCount): string {
   const { label, unit, base, head } = row;
-  return `${scenarioAndVariant(row)}: ${inSentence(label)}: ${formatValue(base, unit)} → ${formatValue(head, unit)}`;
+  return (
+    `${scenarioAndVariant(row)}: ${labelInSentence(label)}: ${formatValue(base, unit)} ` +
+    `→ ${formatValue(head, unit)}`
+  );
 }
 
 /** Names a row's scenario and variant, as in `gate-steady power-of-two`. The variant may be empty. */
@@ -78,7 +81,7 @@ function describePValue({ chance, judgement }: JudgedFigure): string {
 
 /** Describes a judged figure in one sentence, with its change, its p-value and its allowance. */
 export function describeFigure(row: JudgedFigure): string {
-  const label = row.label === row.figure ? row.figure : inSentence(row.label);
+  const label = row.label === row.figure ? row.figure : labelInSentence(row.label);
   const what = label === '' ? scenarioAndVariant(row) : `${label} of ${scenarioAndVariant(row)}`;
   if (row.judgement === 'cannot-judge') return `${what} can't be judged: ${row.note}`;
   const { before, now, change, sure, allowed } = tableRowOf(row);
@@ -94,7 +97,10 @@ export function describeFigure(row: JudgedFigure): string {
 /** One sentence for a violated check, with its first occurrence and the replay command. */
 export function describeViolation(violation: Violation): string {
   const { id, statement, detail, witness, command, seed } = violation;
-  return `${id} is violated in ${scenarioAndVariant(violation)}, seed ${seed}: ${statement} (${detail}); ${describeWitness(witness, command)}`;
+  return (
+    `${id} is violated in ${scenarioAndVariant(violation)}, ` +
+    `seed ${seed}: ${statement} (${detail}); ${describeFirstViolation(witness, command)}`
+  );
 }
 
 /**
@@ -191,7 +197,7 @@ function withEachFigureOnce(rows: readonly JudgedFigure[]): Row[] {
   return Array.from(groups.values(), largestFirst).flatMap(([first, ...others]) => {
     if (first === undefined) return [];
     const names = others.length > MAX_NAMED_VARIANTS ? '' : `: ${formatList(others.map(scenarioAndVariant))}`;
-    const also = others.length > 0 && `also in ${counted(others.length, 'other variant')}${names}`;
+    const also = others.length > 0 && `also in ${countWithNoun(others.length, 'other variant')}${names}`;
     return tableRowOf({ ...first, note: [first.note, also].filter(Boolean).join('; ') });
   });
 }

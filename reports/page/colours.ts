@@ -2,7 +2,7 @@
 export const BLUE = 0;
 export const BLACK = 5;
 /** The default colours of two runs that are shown side by side. */
-export const PAIR_COLOURS: readonly number[] = [BLACK, BLUE];
+export const SIDE_BY_SIDE_COLOURS: readonly number[] = [BLACK, BLUE];
 
 /**
  * Assigns each variant one colour index for the whole page. The baseline is black, its rival is blue, and the other

@@ -3,7 +3,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { isReplaceable, writeAtomically } from '../../sim/files.ts';
-import { counted, shorten } from '../answer/format.ts';
+import { countWithNoun, shorten } from '../answer/format.ts';
 import { staticPage } from './document/style.ts';
 import { type Html, html, rawHtml } from './html.ts';
 
@@ -27,7 +27,7 @@ const summarySchema = z.object({
 type ReportSummary = z.infer<typeof summarySchema>;
 
 /** The JSON block that a report embeds, so that the index page can list the report. */
-export function summaryBlock(summary: ReportSummary): Html {
+export function summaryJsonScript(summary: ReportSummary): Html {
   const json = rawHtml(JSON.stringify(summary).replaceAll('<', '\\u003c'));
   return html`<script type="application/json" id="summary">${json}</script>`;
 }
@@ -69,12 +69,12 @@ export function hasIndex(folder: string): boolean {
 function reportRow(file: string, summary: ReportSummary, written: Date): Html {
   const verdict = summary.verdict === '' ? '' : `${shorten(summary.verdict, 400)}.`;
   const { failures: count = 0 } = summary;
-  const failures = count > 0 && html` <span class="bad">${counted(count, 'failure')}.</span>`;
+  const failures = count > 0 && html` <span class="bad">${countWithNoun(count, 'failure')}.</span>`;
   const missed = summary.isMissedByAll && html` <span class="bad">No variant met all objectives.</span>`;
   const { variants, seeds = 0, hasDropped } = summary;
   return html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario || decodeURIComponent(file), 60)}</a></td>
 <td class="long">${shorten(summary.question, 300)}<br><b>${verdict}</b>${failures}${missed}</td>
-<td>${variants === undefined ? '–' : `${variants} × ${hasDropped ? 'up to ' : ''}${counted(seeds, 'seed')}`}</td>
+<td>${variants === undefined ? '–' : `${variants} × ${hasDropped ? 'up to ' : ''}${countWithNoun(seeds, 'seed')}`}</td>
 <td>${written.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`;
 }
 

@@ -6,7 +6,7 @@ import { cellOf, rankVariants, type Scorecard } from '../compare/statistics/scor
  * The variant to show beside the baseline: the first one that the answer discusses, or else the best one that differs
  * from the baseline. Undefined if all variants ran exactly like the baseline.
  */
-export function chooseRival(
+export function chooseComparedVariant(
   { rows, variants, baseline, alike, fitness }: Scorecard,
   decision: Decision,
   subjects: readonly string[] = [],
@@ -32,7 +32,7 @@ export function chooseRival(
 }
 
 /** The label beside a variant's name in a picture: `baseline`, `recommended`, both, or ''. */
-export function roleLabel(variant: string, { variants, baseline }: Scorecard, { best }: Decision): string {
+export function variantRoleLabel(variant: string, { variants, baseline }: Scorecard, { best }: Decision): string {
   const roles = [variants.length > 1 && variant === baseline && 'baseline', best.includes(variant) && 'recommended'];
   return roles.filter(Boolean).join(', ');
 }

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { chartTitle } from '../charts/chart.ts';
-import { defaultChoice } from '../charts/data/model.ts';
+import { defaultViewSelection } from '../charts/data/model.ts';
 import { latencyOverTime } from '../charts/latency-over-time.ts';
 import { transferMatrix } from '../charts/transfer-matrix.ts';
 import { incident } from '../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { shownPanels } from './motion/playlist.ts';
-import { choosePageParts } from './parts.ts';
-import { phaseMatrix } from './sections/run-tables.ts';
+import { selectReportContent } from './parts.ts';
+import { phaseByVariantTable } from './sections/run-tables.ts';
 
 function partsWith(change: (record: RunRecord) => Partial<RunRecord>, options: SyntheticOptions = {}) {
   const { comparison, records } = syntheticComparison({
@@ -17,8 +17,11 @@ function partsWith(change: (record: RunRecord) => Partial<RunRecord>, options: S
     buckets: 20,
     ...options,
   });
-  const parts = choosePageParts({ comparison, records: records.map((record) => ({ ...record, ...change(record) })) });
-  return { ...parts, film: parts.programme.reels[0]?.film, choice: defaultChoice(parts.page, 600) };
+  const parts = selectReportContent({
+    comparison,
+    records: records.map((record) => ({ ...record, ...change(record) })),
+  });
+  return { ...parts, film: parts.programme.reels[0]?.film, choice: defaultViewSelection(parts.page, 600) };
 }
 
 it('gives picture and charts the same steps among many nodes, and names the clock of older records', () => {
@@ -76,14 +79,14 @@ it('has one name for a fault, and a row for each phase', () => {
     'crash of data-3',
     'crash of data-3',
   ]);
-  expect(phaseMatrix(shown, page).text.match(/during[^<]*/g)).toEqual([
+  expect(phaseByVariantTable(shown, page).text.match(/during[^<]*/g)).toEqual([
     'during crash of data-3',
     'during crash of data-3 (2nd time)',
   ]);
 });
 
 it('pictures the variant that the lines explain', () => {
-  const { answer, programme: playlist } = choosePageParts(
+  const { answer, programme: playlist } = selectReportContent(
     incident({ plain: {}, fast: { getP99Ms: 5 }, hurt: { slow: 400 } }),
   );
   expect(answer.decision.best).toEqual(['fast']);

@@ -6,9 +6,9 @@ import { scriptedPage } from './document/scripted-page.ts';
 import { drawChart, type RenderedChart } from './figures/draw.ts';
 import { NODE_STATE_PATTERNS } from './figures/figure.ts';
 import { html } from './html.ts';
-import { summaryBlock } from './index-page.ts';
+import { summaryJsonScript } from './index-page.ts';
 import { reportBody } from './layout.ts';
-import { choosePageParts, type ReportInput } from './parts.ts';
+import { type ReportInput, selectReportContent } from './parts.ts';
 
 /**
  * Writes the report of a comparison as one self-contained HTML file, which can be read without scripts. The write is
@@ -26,7 +26,7 @@ export async function writeReport(input: ReportInput, outFile: string): Promise<
 
 /** Renders the HTML of a report without writing it to a file. */
 export async function renderReport(input: ReportInput): Promise<string> {
-  const parts = choosePageParts(input);
+  const parts = selectReportContent(input);
   const { comparison, records, scorecard, answer, page, programme } = parts;
   // Vega numbers clip paths per process. The reset makes a page's bytes independent of earlier pages.
   resetSVGDefIds();
@@ -38,7 +38,7 @@ export async function renderReport(input: ReportInput): Promise<string> {
   const missed = new Set(
     scorecard.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(({ variant }) => variant),
   );
-  const summary = summaryBlock({
+  const summary = summaryJsonScript({
     scenario: comparison.scenario,
     question: records[0]?.scenario.question ?? '',
     verdict: answer.headline,

@@ -1,13 +1,13 @@
-import { asProse } from '../answer/answer.ts';
-import { withWholeQuantities } from '../answer/format.ts';
-import { answerOfStudy, type Study, type StudyPicture } from '../answer/study.ts';
+import { sentencesAsParagraph } from '../answer/answer.ts';
+import { withNoBreakUnits } from '../answer/format.ts';
+import { answerOfStudy, type StudyPicture, type StudyReport } from '../answer/study.ts';
 import { staticDocument } from './document/style.ts';
 import { topBar } from './document/top-bar.ts';
 import { diskFillPicture } from './first-screen/fills.ts';
 import { answerLines } from './first-screen/lines.ts';
 import { keyFigures, studyRanking } from './first-screen/study-figures.ts';
 import { type Html, html, rawHtml } from './html.ts';
-import { summaryBlock } from './index-page.ts';
+import { summaryJsonScript } from './index-page.ts';
 
 /** The two widths at which a study's picture is drawn, so that its labels stay legible on a phone. */
 const WIDTHS_PX = { desktop: 830, phone: 368 };
@@ -15,7 +15,7 @@ const WIDTHS_PX = { desktop: 830, phone: 368 };
 const MAX_COLUMNS_BESIDE = 3;
 
 /** Renders a study as a self-contained page without scripts, in the style of a report. */
-export async function studyPage(study: Study): Promise<string> {
+export async function studyPage(study: StudyReport): Promise<string> {
   const sections = Object.entries(await sectionsOf(study)).flatMap(([title, content]) =>
     content === null ? [] : { title, id: title.toLowerCase(), content },
   );
@@ -27,12 +27,12 @@ export async function studyPage(study: Study): Promise<string> {
     html`${topBar(html`${links}`)}<main class="study-page">${await firstScreen(study)}
 ${sections.map(({ id, content }) => html`<section id="${id}">${content}</section>`)}</main>
 <footer>Written by evenkeel. <code>result.json</code> beside this page has its figures.</footer>
-${summaryBlock({ scenario: study.subject ?? '', question: study.question, verdict: answerOfStudy(study).headline })}`,
+${summaryJsonScript({ scenario: study.subject ?? '', question: study.question, verdict: answerOfStudy(study).headline })}`,
   );
 }
 
 /** A study's first screen: the question and the answer, then the key figures and notes beside the picture. */
-async function firstScreen(study: Study): Promise<Html> {
+async function firstScreen(study: StudyReport): Promise<Html> {
   const { question, subject, table, picture, disks = [], ranking } = study;
   const { headline, lines, notes } = answerOfStudy(study);
   const isBeside = table.head.length <= MAX_COLUMNS_BESIDE;
@@ -42,7 +42,7 @@ async function firstScreen(study: Study): Promise<Html> {
 ${picture && (await studyFigure(picture))}`;
   return html`<header class="page" id="answer"><p class="eyebrow">${subject}</p>
 <h1>${question}</h1>
-<p class="answer">${withWholeQuantities(headline)}</p>
+<p class="answer">${withNoBreakUnits(headline)}</p>
 ${answerLines(lines, () => 'figures')}
 <div class="first" id="figures"><div>${figures}${isBeside && studyTable(table)}</div>
 <div class="picture">${pictures}</div>
@@ -50,7 +50,7 @@ ${items.length > 0 && html`<ul class="details">${items}</ul>`}</div>
 ${!isBeside && studyTable(table)}</header>`;
 }
 
-async function sectionsOf(study: Study): Promise<Record<string, Html | null>> {
+async function sectionsOf(study: StudyReport): Promise<Record<string, Html | null>> {
   const { details = [], more = [], steps = [], next = [], command } = study;
   const limits = answerOfStudy(study).details.map(({ text }) => text);
   const commands = [...steps, ...(next.length === 0 ? [] : [{ title: 'Try remedies', lines: next }])];
@@ -69,7 +69,7 @@ ${commandBlock('Repeat it', [command])}`,
 }
 
 function joinSentences(...sentences: readonly string[]): string {
-  return withWholeQuantities(asProse(sentences));
+  return withNoBreakUnits(sentencesAsParagraph(sentences));
 }
 
 function sentenceList(kind: string, sentences: readonly string[]): Html {
@@ -81,7 +81,7 @@ function commandBlock(title: string, lines: readonly string[]): Html {
 }
 
 /** A study's table. On a phone each row becomes a list of labelled cells, so that no figure is cut off. */
-export function studyTable({ head, rows }: Study['table']): Html {
+export function studyTable({ head, rows }: StudyReport['table']): Html {
   if (rows.length === 0) return html``;
   const cell = (text: string, i: number) =>
     i === 0 ? html`<th>${text}</th>` : html`<td data-label="${head[i]}">${text}</td>`;

@@ -1,10 +1,15 @@
 import { longRun } from '../../sim/experiment/long-run/testdata/runs.ts';
 import { FIGURES } from '../../sim/record/schema.ts';
-import type { LongRecord } from '../compare/statistics/long-runs.ts';
+import type { RecordWithLongRun } from '../compare/statistics/long-runs.ts';
 import { syntheticRecord } from './synthetic.ts';
 
 /** A real long run in a made-up window. */
-export async function longRecord(scenario: string, variant: string, seed: number, settings = {}): Promise<LongRecord> {
+export async function longRecord(
+  scenario: string,
+  variant: string,
+  seed: number,
+  settings = {},
+): Promise<RecordWithLongRun> {
   const run = await longRun(scenario, settings);
   const figures = Object.fromEntries(
     (

@@ -1,9 +1,9 @@
 import { textNotices } from '../../sim/notices/notice.ts';
 import { line } from '../answer/lines.ts';
-import type { Study } from '../answer/study.ts';
+import type { StudyReport } from '../answer/study.ts';
 
 /** A made-up study with every part that a page can show. `name` stands wherever a user's text may. */
-export function sampleStudy(name = 'host05'): Study {
+export function sampleStudy(name = 'host05'): StudyReport {
   const disks = Array.from({ length: 24 }, (_, i) => {
     const before = 0.55 + ((i * 7) % 10) / 50;
     const isLost = i >= 16 && i < 20;

@@ -2,12 +2,12 @@ import seedrandom from 'seedrandom';
 import {
   type Comparison,
   type Figure,
-  type LedgerEntry,
   NODE_STATES,
   type NodeRecord,
-  type OperationRecord,
+  type OperationStatsRecord,
   RECORD_VERSION,
   type RunRecord,
+  type TransferRecord,
 } from '../../sim/record/schema.ts';
 import { syntheticFlows } from './synthetic-flows.ts';
 import { syntheticRequests } from './synthetic-requests.ts';
@@ -207,7 +207,7 @@ export function syntheticRecord(variant: string, seed: number, options: Syntheti
     ['head', 0.05],
     ['delete', 0.02],
   ] as const;
-  const operations = ops.map(([op, part]): OperationRecord => {
+  const operations = ops.map(([op, part]): OperationStatsRecord => {
     const factor = op === 'put' ? 2.6 : op === 'head' ? 0.4 : 1;
     const requests = arrivals.map((a) => Math.round(a * part));
     const failed = requests.map((r, i) =>
@@ -255,7 +255,7 @@ export function syntheticRecord(variant: string, seed: number, options: Syntheti
     };
   });
 
-  const entries: LedgerEntry[] = [];
+  const entries: TransferRecord[] = [];
   const movedRepair = arrivals.map((_, i) =>
     within(i, 0.23, 0.36) ? Math.round((5.2e6 * jitter(0.4) * widthMs) / 1000) : 0,
   );
@@ -298,7 +298,7 @@ export function syntheticRecord(variant: string, seed: number, options: Syntheti
   const unavailable = arrivals.map((_, i) => (within(i, 0.2, 0.205) ? 2 : 0));
   const all = operations[0];
   const get = operations[1];
-  const quantile = (op: OperationRecord | undefined, q: number): number | null =>
+  const quantile = (op: OperationStatsRecord | undefined, q: number): number | null =>
     op?.latency.percentiles.find(([p]) => p === q)?.[1] ?? null;
   const peaks = peakToMean.filter((v) => v !== null);
   const figure = (label: string, unit: Figure['unit'], better: Figure['better'], value: number | null): Figure => ({

@@ -1,5 +1,5 @@
 import { readSource } from '../../sim/packed-sources.ts';
-import { bodyWithTitle, pageStyle, policyHash } from '../page/document/style.ts';
+import { bodyWithTitle, cspHash, pageStyle } from '../page/document/style.ts';
 import { type Html, html, rawHtml } from '../page/html.ts';
 import type { GradedStart, MeasuredTrait } from './grade.ts';
 import { showRun } from './run.ts';
@@ -18,7 +18,7 @@ const MAX_FLAWS = 5;
 /** A self-contained page that may hold lists of flaws and matrices. */
 export async function traitsDocument(title: string, body: Html): Promise<string> {
   const styles = (await pageStyle()) + (await readSource('reports/page/document/traits.css'));
-  const policy = `default-src 'none'; style-src ${policyHash(styles)}; script-src ${policyHash(SCRIPT)}`;
+  const policy = `default-src 'none'; style-src ${cspHash(styles)}; script-src ${cspHash(SCRIPT)}`;
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${rawHtml(policy)}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>${title} · evenkeel</title>

@@ -1,8 +1,8 @@
 import { NO_DAMAGE } from '../record/cluster/injected-damage.ts';
-import { ReplicaTruth } from '../record/cluster/replica-truth.ts';
-import { ReportedLosses } from '../record/cluster/reported-losses.ts';
+import { ActualReplicaState } from '../record/cluster/replica-truth.ts';
+import { ReportedLostBlocks } from '../record/cluster/reported-losses.ts';
 import type { Check } from './check.ts';
-import type { CheckerInput } from './checker-input.ts';
+import type { CheckerConfig } from './checker-input.ts';
 import { LeaderDisruptionCheck } from './consensus/disruption.ts';
 import { ElectionsCheck } from './consensus/elections.ts';
 import { FencingCheck } from './consensus/fencing.ts';
@@ -14,12 +14,12 @@ import { MapWatchCheck } from './consensus/watch.ts';
 import { ConservationCheck } from './conservation.ts';
 import { AvailabilityCheck } from './consistency/availability.ts';
 import { DurabilityCheck } from './consistency/durability.ts';
-import { KeyModel } from './consistency/key-model.ts';
-import { LastCopyCheck } from './consistency/last-copy.ts';
+import { KeyHistories } from './consistency/key-model.ts';
+import { SurvivingCopyReadCheck } from './consistency/last-copy.ts';
 import { ResurrectionCheck } from './consistency/resurrection.ts';
 import { FaultsFiredCheck } from './faults-fired.ts';
 import { GatewayCheck } from './gateway.ts';
-import { MissingCopies } from './missing-copies.ts';
+import { CopyLossTracker } from './missing-copies.ts';
 import { OperationChecks } from './operation-checks.ts';
 import { CapacityCheck } from './redundancy/capacity.ts';
 import { ConvergenceCheck } from './redundancy/convergence.ts';
@@ -27,15 +27,15 @@ import { CorruptionCheck } from './redundancy/corruption.ts';
 import { ConvergenceDeadline } from './redundancy/deadline.ts';
 import { LeftoversCheck } from './redundancy/leftovers.ts';
 import { NeedlessCopiesCheck } from './redundancy/needless-copies.ts';
-import { PartitionBytes } from './redundancy/partition-bytes.ts';
+import { PartitionSizeTracker } from './redundancy/partition-bytes.ts';
 import { RebalanceProgressCheck } from './redundancy/rebalance-progress.ts';
 import { MassFailureCheck } from './redundancy/restraint.ts';
 import { BlockResurrectionCheck } from './redundancy/revival.ts';
-import { ShardsCheck } from './redundancy/shards.ts';
-import { ZonesCheck } from './redundancy/zones.ts';
+import { ShardPositionCheck } from './redundancy/shards.ts';
+import { ZoneSpreadCheck } from './redundancy/zones.ts';
 
 /** Maximum number of keys whose history is kept, and that are read back. */
-export const MAX_KEYS = 50_000;
+export const MAX_CHECKED_KEYS = 50_000;
 const MAP_WITHIN_MS = 15_000;
 const HYSTERESIS_MS = 10_000;
 
@@ -44,16 +44,16 @@ const HYSTERESIS_MS = 10_000;
  * {@link inOrder}.
  */
 export class CheckSet {
-  readonly stored: PartitionBytes;
-  readonly model: KeyModel;
-  readonly missing: MissingCopies;
+  readonly stored: PartitionSizeTracker;
+  readonly model: KeyHistories;
+  readonly missing: CopyLossTracker;
   readonly deadline: ConvergenceDeadline;
   /**
    * The true state of all replicas, ignoring silent corruption: the store must repair only damage that it has found.
    * The check I11-found limits how long finding it may take.
    */
-  readonly truth = new ReplicaTruth();
-  readonly losses = new ReportedLosses();
+  readonly truth = new ActualReplicaState();
+  readonly losses = new ReportedLostBlocks();
   readonly maps = new MapsByEpoch();
 
   readonly availability = new AvailabilityCheck();
@@ -65,7 +65,7 @@ export class CheckSet {
   readonly elections = new ElectionsCheck();
   readonly disruption = new LeaderDisruptionCheck();
   readonly capacity = new CapacityCheck();
-  readonly zones = new ZonesCheck();
+  readonly zones = new ZoneSpreadCheck();
   readonly faultsFired = new FaultsFiredCheck();
   readonly conservation = new ConservationCheck();
   readonly durability: DurabilityCheck;
@@ -73,9 +73,9 @@ export class CheckSet {
   readonly restraint: MassFailureCheck;
   readonly rebalance: RebalanceProgressCheck;
   readonly revival: BlockResurrectionCheck;
-  readonly lastCopy: LastCopyCheck;
+  readonly lastCopy: SurvivingCopyReadCheck;
   /** The check of shards; undefined unless the cluster uses an erasure code. */
-  readonly shards: ShardsCheck | undefined;
+  readonly shards: ShardPositionCheck | undefined;
   readonly lease: LeaseCheck;
   readonly watch: MapWatchCheck;
   readonly corruption: CorruptionCheck;
@@ -85,18 +85,18 @@ export class CheckSet {
   /** The checks that use the answers that clients got. */
   readonly operations: OperationChecks;
 
-  constructor(input: CheckerInput) {
+  constructor(input: CheckerConfig) {
     const { writeQuorum, dataShards = 1, blocksOn = () => [] } = input;
-    this.missing = new MissingCopies(writeQuorum, dataShards, input.damage ?? NO_DAMAGE);
-    this.shards = dataShards > 1 ? new ShardsCheck(writeQuorum) : undefined;
-    this.model = new KeyModel(input.mostKeys ?? MAX_KEYS);
-    this.stored = new PartitionBytes(input.blocksOf, dataShards);
+    this.missing = new CopyLossTracker(writeQuorum, dataShards, input.damage ?? NO_DAMAGE);
+    this.shards = dataShards > 1 ? new ShardPositionCheck(writeQuorum) : undefined;
+    this.model = new KeyHistories(input.mostKeys ?? MAX_CHECKED_KEYS);
+    this.stored = new PartitionSizeTracker(input.blocksOf, dataShards);
     this.lease = new LeaseCheck(input.trueMs);
     this.needlessCopies = new NeedlessCopiesCheck(this.stored, input.placementDisruption, input.followsPlacement);
     this.restraint = new MassFailureCheck(input.restraint);
     this.gateway = new GatewayCheck(input.limits ?? {});
     this.revival = new BlockResurrectionCheck(blocksOn);
-    this.lastCopy = new LastCopyCheck(blocksOn);
+    this.lastCopy = new SurvivingCopyReadCheck(blocksOn);
     const { model, truth, losses, availability, resurrection } = this;
     this.durability = new DurabilityCheck(model, truth, losses, availability, resurrection, this.missing, this.stored);
     this.rebalance = new RebalanceProgressCheck(

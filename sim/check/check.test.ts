@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Tally } from './check.ts';
+import { ViolationTally } from './check.ts';
 import { CheckSet } from './check-set.ts';
 
 const CHECK = { id: 'I0', statement: 'It holds.', kind: 'correctness' } as const;
 
 describe('Tally', () => {
   it('shows times on the clock of the scenario, and the first violation in parts', () => {
-    const tally = new Tally(CHECK);
+    const tally = new ViolationTally(CHECK);
     tally.pass(3);
     tally.fail((at) => `${at(5_500)}: a broke since ${at(4_000)}`, {
       timeMs: 5_500,
@@ -26,14 +26,14 @@ describe('Tally', () => {
   });
 
   it('spells out three violations and counts the rest', () => {
-    const tally = new Tally(CHECK);
+    const tally = new ViolationTally(CHECK);
     for (const name of ['a', 'b', 'c', 'd', 'e']) tally.fail(name, { timeMs: null, event: 'end' });
     expect(tally.result().detail).toBe('a; b; c; and 2 more');
     expect(tally.result().witness).toEqual({ timeMs: null, node: '', key: '', event: 'end' });
   });
 
   it('has no witness if it holds, or was never evaluated', () => {
-    const tally = new Tally(CHECK);
+    const tally = new ViolationTally(CHECK);
     expect(tally.result('well', 'never')).toEqual({ ...CHECK, evaluated: 0, verdict: 'not-judged', detail: 'never' });
     tally.pass();
     expect(tally.result('well', 'never')).toEqual({ ...CHECK, evaluated: 1, verdict: 'held', detail: 'well' });

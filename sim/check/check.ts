@@ -9,7 +9,7 @@ export abstract class Check {
   abstract readonly statement: string;
   /** A violated `correctness` check means wrong answers; `liveness`: right answers that come too late. */
   readonly kind: CheckResult['kind'] = 'correctness';
-  protected readonly tally = new Tally(this);
+  protected readonly tally = new ViolationTally(this);
 
   /** Returns the verdict so far. `originMs` is the time on the checker's clock at which the scenario starts. */
   result(originMs?: number): CheckResult {
@@ -42,7 +42,7 @@ export interface Violation {
 const NAMED = 3;
 
 /** Counts evaluations and violations of one check, and writes its verdict. */
-export class Tally {
+export class ViolationTally {
   readonly #check: Pick<Check, 'id' | 'statement' | 'kind'>;
   readonly #named: Violation[] = [];
   #evaluated = 0;
@@ -100,4 +100,4 @@ export class Tally {
 export const MAX_CLOCK_DRIFT = 1.1;
 
 /** Tolerance for comparing times, which are differences of floats. */
-export const SAME_INSTANT_MS = 1e-6;
+export const TIME_TOLERANCE_MS = 1e-6;

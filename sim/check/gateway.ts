@@ -20,7 +20,7 @@ export interface GatewayCounts {
   readonly retries: number;
 }
 
-export interface GatewayLimits {
+export interface AttemptLimits {
   /** Maximum number of attempts that a client makes per block. Metadata requests are retried until their deadline. */
   readonly clientAttempts?: number | undefined;
   /** Returns a gateway's maximum number of attempts per client request, for a partition with this many owners. */
@@ -44,7 +44,7 @@ export class GatewayCheck extends Check {
   readonly id = 'I15';
   readonly statement =
     'Each request is answered at most once, and a gateway picks only nodes that hold or receive the partition.';
-  readonly #limits: GatewayLimits;
+  readonly #limits: AttemptLimits;
   /**
    * The recent cluster maps of metadata and of each gateway, newest last. They may differ, since a gateway may be cut
    * off, or get a map from a follower first.
@@ -58,7 +58,7 @@ export class GatewayCheck extends Check {
   /** The largest number of owners that any partition has had. */
   #owners = 0;
 
-  constructor(limits: GatewayLimits) {
+  constructor(limits: AttemptLimits) {
     super();
     this.#limits = limits;
   }

@@ -2,18 +2,18 @@ import type { NodeId } from '../host.ts';
 import type { OperationEvent } from '../record/operations.ts';
 import type { SplitBrainCheck } from './consensus/one-content.ts';
 import { IntegrityCheck } from './consistency/integrity.ts';
-import type { KeyModel } from './consistency/key-model.ts';
+import type { KeyHistories } from './consistency/key-model.ts';
 import { LinearizabilityCheck, type LinearizabilityScope } from './consistency/linearizability-check.ts';
 import { ListingCheck } from './consistency/listing.ts';
 import type { ResurrectionCheck } from './consistency/resurrection.ts';
 import { SessionGuaranteesCheck } from './consistency/session.ts';
 import type { GatewayCheck } from './gateway.ts';
 import type { CapacityCheck } from './redundancy/capacity.ts';
-import type { PartitionBytes } from './redundancy/partition-bytes.ts';
+import type { PartitionSizeTracker } from './redundancy/partition-bytes.ts';
 
 interface OperationChecksInput {
-  readonly model: KeyModel;
-  readonly stored: PartitionBytes;
+  readonly model: KeyHistories;
+  readonly stored: PartitionSizeTracker;
   readonly splitBrain: SplitBrainCheck;
   readonly gateway: GatewayCheck;
   readonly capacity: CapacityCheck;

@@ -3,7 +3,7 @@ import type { NodeId } from '../host.ts';
 import { type FaultRecord, GRAY_FAULTS } from '../record/schema.ts';
 
 /** The nodes without which the store cannot answer. */
-export interface ServiceNodes {
+export interface GatewayAndMetadataNodes {
   readonly gateways: readonly NodeId[];
   readonly metadata: readonly NodeId[];
 }
@@ -29,13 +29,13 @@ export class Reachability {
   /** Maps each unreachable node to the time at which it became unreachable. */
   readonly #lost = new Map<NodeId, number>();
   readonly #readOnly: ReadonlySet<NodeId>;
-  readonly #services: ServiceNodes;
+  readonly #services: GatewayAndMetadataNodes;
   /** True if a permanent network partition separates some nodes from each other, beyond isolating single nodes. */
   readonly divided: boolean;
   /** Kind of a permanent fault that may fail or delay requests; undefined if there is none. */
   readonly hindrance: string | undefined;
 
-  constructor(stopped: ReadonlyMap<NodeId, number>, faults: readonly FaultRecord[], services: ServiceNodes) {
+  constructor(stopped: ReadonlyMap<NodeId, number>, faults: readonly FaultRecord[], services: GatewayAndMetadataNodes) {
     const forGood = faults.filter(({ kind, endMs }) => endMs === null && CUTS.has(kind));
     const cutOff = forGood.flatMap(({ targets, startMs }) => targets.map((id) => [id, startMs] as const));
     for (const [id, sinceMs] of [...stopped, ...cutOff]) this.#lost.set(id, Math.min(sinceMs, this.lostMs(id)));

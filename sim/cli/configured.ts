@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { DEFAULT_OUT, readConfig } from '../experiment/scenario/file/config.ts';
+import { DEFAULT_OUTPUT_DIR, readConfig } from '../experiment/scenario/file/config.ts';
 
 /** Fills in the options that the command line does not set from the project's configuration file. */
 export async function applyConfig(called: Command): Promise<void> {
@@ -16,6 +16,6 @@ export async function applyConfig(called: Command): Promise<void> {
 
 /** Moves a command's default output folder below the configured one, so that no command replaces another's results. */
 function rebaseOutputFolder(out: string | undefined, usual: unknown): string | undefined {
-  if (out === undefined || typeof usual !== 'string' || !usual.startsWith(DEFAULT_OUT)) return undefined;
-  return out + usual.slice(DEFAULT_OUT.length);
+  if (out === undefined || typeof usual !== 'string' || !usual.startsWith(DEFAULT_OUTPUT_DIR)) return undefined;
+  return out + usual.slice(DEFAULT_OUTPUT_DIR.length);
 }

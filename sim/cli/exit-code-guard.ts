@@ -11,7 +11,7 @@ let finalCode: typeof process.exitCode;
  * Ensures that the process exits with 0 only if the command finished successfully. A user's plugin runs on this thread
  * too, and may call `process.exit(0)` at any time, or await a promise that never settles.
  */
-export function guardExitCode(): void {
+export function failOnPrematureExit(): void {
   process.once('exit', (code) => {
     if (code === 0 && finalCode === undefined)
       process.stderr.write('error the command was ended before its result, as by process.exit in custom code\n');
@@ -24,7 +24,7 @@ export function guardExitCode(): void {
 }
 
 /** Records the current exit code as the command's result, and ends the process even if a plugin left a handle open. */
-export function commitExitCode(): void {
+export function finalizeExitCode(): void {
   finalCode = process.exitCode ?? 0;
   process.once('exit', (code) => {
     process.exitCode = code || finalCode;

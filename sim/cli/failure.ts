@@ -4,7 +4,7 @@ import { BaselineError } from '../../reports/gate/baseline.ts';
 import type { GateReport } from '../../reports/gate/result.ts';
 import { isUserError } from '../errors.ts';
 import { PluginError } from '../experiment/custom/plugin-error.ts';
-import { type CheckResult, isViolated } from '../record/schema.ts';
+import { type CheckResult, isUnexpectedViolation } from '../record/schema.ts';
 import type { ComparisonTrials } from '../studies/compare/run.ts';
 import { interruptExitCode } from './interrupt.ts';
 
@@ -80,7 +80,7 @@ export function outcomeOf({ comparison, records }: Pick<ComparisonTrials, 'compa
   // A shard's trials set no exit code: their checks count when the shards are merged.
   const judged = comparison.shard === undefined ? records : [];
   return {
-    violated: judged.flatMap(({ checks }) => checks.filter(isViolated)),
+    violated: judged.flatMap(({ checks }) => checks.filter(isUnexpectedViolation)),
     hasUnmetExpectation: judged.some((record) => unmetExpectations(record).length > 0),
     hasFailedAlgorithm: comparison.failures.length > 0,
     isInterrupted: comparison.interrupted !== undefined,

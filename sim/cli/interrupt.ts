@@ -38,7 +38,7 @@ export function exitOnSignals(): void {
  * Makes a signal run the exit handlers and then kill the process, because `exit` would wait for a thread that a
  * debugger holds.
  */
-export function dieOnSignals(): void {
+export function cleanUpAndKillOnSignals(): void {
   for (const signal of SIGNALS)
     process.prependListener(signal, () => {
       process.emit('exit', 128 + constants.signals[signal]);

@@ -1,8 +1,8 @@
 import { Console } from 'node:console';
 import { HOME, isPackaged } from '../installation.ts';
-import { commitExitCode, guardExitCode } from './exit-code-guard.ts';
+import { failOnPrematureExit, finalizeExitCode } from './exit-code-guard.ts';
 import { exitOnSignals } from './interrupt.ts';
-import { createCommandLine } from './program.ts';
+import { createCliParser } from './program.ts';
 import { resolveShippedExamples } from './shipped-examples.ts';
 
 // A reader such as `head` may close a pipe early. The command goes on, since its files and exit code still matter.
@@ -32,8 +32,8 @@ exitOnSignals();
 try {
   const typed = process.argv.slice(2);
   const words = isPackaged ? resolveShippedExamples(typed, process.cwd(), HOME) : typed;
-  await (await createCommandLine(words)).hook('preAction', guardExitCode).parseAsync(words, { from: 'user' });
+  await (await createCliParser(words)).hook('preAction', failOnPrematureExit).parseAsync(words, { from: 'user' });
 } catch (error) {
   process.exitCode = (await import('./failure.ts')).reportFailure(error);
 }
-commitExitCode();
+finalizeExitCode();

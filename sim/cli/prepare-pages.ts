@@ -2,7 +2,7 @@
 const DELAY_MS = 1_500;
 
 /** Awaits the trials, which run on other threads. Meanwhile it preloads the charts and bundles the playground. */
-export async function whilePreparingPages<Result>(
+export async function preloadPagesDuringTrials<Result>(
   trials: Promise<Result>,
   playground: { readonly cache?: string } | undefined,
 ): Promise<Result> {

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { expect, it } from 'vitest';
-import { createCommandLine } from './program.ts';
+import { createCliParser } from './program.ts';
 
 /** A command takes the options of those above it, too. */
 function withoutQuiet(command: Command): string[] {
@@ -9,5 +9,5 @@ function withoutQuiet(command: Command): string[] {
 }
 
 it('accepts --quiet on every command', async () => {
-  expect(withoutQuiet(await createCommandLine(['completion']))).toEqual([]);
+  expect(withoutQuiet(await createCliParser(['completion']))).toEqual([]);
 });

@@ -10,7 +10,7 @@ const BAD_USAGE = 2;
  * Builds the command-line parser. Only the commands named in `words` are loaded, except that `completion` needs them
  * all.
  */
-export async function createCommandLine(words: readonly string[]): Promise<Command> {
+export async function createCliParser(words: readonly string[]): Promise<Command> {
   const root = new Command('evenkeel')
     .description(
       'Runs the real code of a distributed object store in a deterministic simulator and reports where it gets hot.',

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import pc from 'picocolors';
-import { earlyWarnings } from '../../reports/answer/warnings.ts';
+import { warningsBeforeRun } from '../../reports/answer/warnings.ts';
 import { describeReplay } from '../../reports/compare/statistics/load.ts';
 import { bullet } from '../../reports/export/terminal.ts';
 import { PLAYGROUND_FILE } from '../../reports/page/playground-link.ts';
@@ -19,7 +19,7 @@ import { outcomeOf, setExitCode } from './failure.ts';
 import { interruptible } from './interrupt.ts';
 import type { RunOptions } from './options.ts';
 import { batchProgressOf, progressLogger } from './output/progress.ts';
-import { whilePreparingPages } from './prepare-pages.ts';
+import { preloadPagesDuringTrials } from './prepare-pages.ts';
 
 export interface PlaygroundOption {
   readonly playground?: boolean;
@@ -32,9 +32,9 @@ export async function runComparison(
   options: RunOptions & PlaygroundOption,
 ): Promise<ComparisonResult> {
   const plan = { root, ...planned, ...runnerOptionsOf(root, options) };
-  const trials = await whilePreparingPages(
-    runTrials(root, planned, options, earlyWarnings(planned.warnings))
-      .then((played) => (options.causes ? withCauses(plan, played, options) : played))
+  const trials = await preloadPagesDuringTrials(
+    runTrials(root, planned, options, warningsBeforeRun(planned.warnings))
+      .then((played) => (options.causes ? addRootCauseAnalysis(plan, played, options) : played))
       .then((played) => (options.remedies && played.complete ? withRemedies(plan, played, options) : played)),
     options.playground ? runnerOptionsOf(root, options) : undefined,
   );
@@ -50,7 +50,7 @@ export async function runComparison(
 }
 
 /** Replays a trial with failed or slow requests to find their causes, and adds the findings to the comparison. */
-export function withCauses(
+export function addRootCauseAnalysis(
   plan: ReplayPlan,
   trials: ComparisonTrials,
   options: Pick<RunOptions, 'quiet' | 'json'>,

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from 'commander';
-import type { Shard } from '../record/shard.ts';
+import type { ComparisonShard } from '../record/shard.ts';
 import { rejectArgument } from './options.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -12,7 +12,7 @@ export function shardOption(): Option {
   ).argParser((text) => parseShard(text, process.env));
 }
 
-export function parseShard(text: string, environment: Environment): Shard {
+export function parseShard(text: string, environment: Environment): ComparisonShard {
   const [, part, parts] = /^(\d+|auto)(?:\/(\d+))?$/.exec(text) ?? [];
   const shard = part === 'auto' ? shardFromScheduler(environment) : { number: Number(part), of: Number.NaN };
   const { number } = shard;
@@ -39,7 +39,7 @@ function checkSlurmArray(parts: number, environment: Environment): void {
   );
 }
 
-function shardFromScheduler(environment: Environment): Shard {
+function shardFromScheduler(environment: Environment): ComparisonShard {
   const value = (name: string, otherwise = Number.NaN) => Number(environment[name] || otherwise);
   const found = [
     // Kubernetes counts from 0, and does not say how many jobs there are.

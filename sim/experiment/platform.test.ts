@@ -1,9 +1,9 @@
 import { posix, win32 } from 'node:path';
 import { expect, it } from 'vitest';
-import { isInFolder, measuredV8Flags, refuseWindows } from './platform.ts';
+import { isInFolder, refuseWindows, v8FlagsIfSupported } from './platform.ts';
 
 it('gives no V8 flags to a Node that is newer than those measured', () => {
-  expect(['20.19.0', '100.0.0'].map((node) => measuredV8Flags(['--flag'], node))).toEqual([['--flag'], []]);
+  expect(['20.19.0', '100.0.0'].map((node) => v8FlagsIfSupported(['--flag'], node))).toEqual([['--flag'], []]);
 });
 
 it('refuses Windows only, and names WSL', () => {

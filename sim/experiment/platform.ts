@@ -8,7 +8,7 @@ const LAST_MEASURED_NODE = 26;
 /**
  * Returns the flags only on versions of Node where they were measured, because V8 refuses a flag that it has dropped.
  */
-export function measuredV8Flags(flags: readonly string[], node = process.versions.node): readonly string[] {
+export function v8FlagsIfSupported(flags: readonly string[], node = process.versions.node): readonly string[] {
   return Number.parseInt(node, 10) <= LAST_MEASURED_NODE ? flags : [];
 }
 

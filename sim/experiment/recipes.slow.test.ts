@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { isViolated, type RunRecord } from '../record/schema.ts';
+import { isUnexpectedViolation, type RunRecord } from '../record/schema.ts';
 import { readPage } from '../testdata/manual.ts';
 import { trialOf } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './scenario/load.ts';
@@ -47,7 +47,7 @@ it.each(Object.entries(CLAIMS))('%s shows %j', async (file, claim) => {
   const records: RunRecord[] = [];
   for (const name of Object.keys(loaded.scenario.variants))
     records.push(await runTrial(trialOf(resolveVariant(loaded, name), 1)));
-  expect(records.flatMap(({ checks }) => checks.filter(isViolated))).toEqual([]);
+  expect(records.flatMap(({ checks }) => checks.filter(isUnexpectedViolation))).toEqual([]);
   const meeting = records.filter(meetsObjectives).map(({ variant }) => variant.name);
   const [deciding] = loaded.scenario.answeredBy ?? [];
   const [lowest] = records.sort((a, b) => figureOf(a, deciding) - figureOf(b, deciding));

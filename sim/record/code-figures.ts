@@ -9,7 +9,7 @@ interface CodeCosts {
 }
 
 /** Returns the figures for the cost of replication or erasure coding. Only scenarios that name a code have them. */
-export function codeFigures(code: Code, costs: CodeCosts) {
+export function codingCostFigures(code: Code, costs: CodeCosts) {
   const { storageOverhead, repairBytesRead, degradedReads } = FIGURES;
   const { all, degraded } = costs.stripeReads;
   const degradedShare = all === 0 ? null : degraded / all;

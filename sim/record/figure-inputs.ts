@@ -2,10 +2,10 @@ import type { Buckets } from './buckets.ts';
 import type { ReducedRedundancyTimes } from './cluster/durability.ts';
 import type { WholeRunEvenness } from './cluster/whole-run.ts';
 import type { FigureValue } from './figure-value.ts';
-import type { HarmValues } from './harm/client-harm.ts';
-import type { LatencyTrack } from './latency-track.ts';
+import type { ClientHarmFigures } from './harm/client-harm.ts';
+import type { LatencyHistogramSeries } from './latency-track.ts';
 import type { moveFigures } from './moves/figures.ts';
-import type { FaultRecord, RunRecord, RunState } from './schema.ts';
+import type { FaultRecord, RunRecord, StabilityState } from './schema.ts';
 
 /** Everything that the figures are computed from: most of the finished record, and counters that it does not store. */
 export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 'imbalance'> {
@@ -14,12 +14,12 @@ export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 
   readonly buckets: Buckets;
   readonly faults: readonly FaultRecord[];
   /** Results of client operations, by bucket. */
-  readonly track: LatencyTrack;
+  readonly track: LatencyHistogramSeries;
   /** Evenness of the data nodes' load over all buckets together. */
   readonly wholeRun: WholeRunEvenness;
   /** Evenness of the data that the cluster map assigns to the nodes when the traffic ends. */
   readonly ownedPeakToMean: number | null;
-  readonly harm: HarmValues;
+  readonly harm: ClientHarmFigures;
   readonly worstP99Ms: number | null;
   readonly moves: ReturnType<typeof moveFigures>;
   readonly refusedMoves: number;
@@ -38,5 +38,5 @@ export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 
   readonly endedOperations: number;
   /** Counts of the gets and heads that ended after warm-up: in all, and without a request to metadata. */
   readonly lookups: { readonly reads: number; readonly cached: number };
-  readonly runState: RunState | null;
+  readonly runState: StabilityState | null;
 }

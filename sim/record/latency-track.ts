@@ -4,10 +4,10 @@ import { Histogram, type SparseHistogram } from './histogram.ts';
 /** With fewer samples the p99 would be the maximum. */
 export const MIN_P99_SAMPLES = 100;
 
-type BucketResults = Omit<SpanResults, 'latency'> & { readonly latency: SparseHistogram };
+type BucketResults = Omit<IntervalRequestStats, 'latency'> & { readonly latency: SparseHistogram };
 
 /** Results of client operations over several consecutive buckets. */
-export interface SpanResults {
+export interface IntervalRequestStats {
   readonly requests: number;
   /** Operations that failed or whose outcome is unknown. */
   readonly notOk: number;
@@ -19,7 +19,7 @@ export interface SpanResults {
  * Latency histograms of every bucket, so that buckets with few samples can be merged: percentiles can't be averaged,
  * but histograms can be added.
  */
-export class LatencyTrack {
+export class LatencyHistogramSeries {
   readonly #buckets: Buckets;
   readonly #results: (BucketResults | undefined)[] = [];
 
@@ -36,7 +36,7 @@ export class LatencyTrack {
    * Merges consecutive buckets, starting at `from`, into spans of at least {@link MIN_P99_SAMPLES} requests. Each span
    * comes with the index of the next bucket. The last span may have fewer requests.
    */
-  *spans(from: number): Generator<SpanResults & { readonly next: number }> {
+  *spans(from: number): Generator<IntervalRequestStats & { readonly next: number }> {
     for (let next = from; next < this.#buckets.count; ) {
       const span = { requests: 0, notOk: 0, latency: new Histogram() };
       while (span.requests < MIN_P99_SAMPLES && next < this.#buckets.count) {

@@ -1,12 +1,12 @@
 import type { Buckets } from './buckets.ts';
 import { type CacheReads, cacheFigures } from './cache-figures.ts';
-import { figuresOfLoad } from './figures.ts';
+import { figuresOfWorkload } from './figures.ts';
 import type { ClientHarm } from './harm/client-harm.ts';
-import { type EndedOperation, Operations } from './operations.ts';
+import { ClientOperationStats, type EndedOperation } from './operations.ts';
 import { type Figure, figuresWhere } from './schema.ts';
 
 /** An operation of a named load that has ended. */
-export type LoadOperation = EndedOperation & { readonly key: string };
+export type EndedKeyedOperation = EndedOperation & { readonly key: string };
 
 /** Names and labels of all figures of a run with these loads, for objectives and policies. */
 export function figureLabels(loads: readonly string[]): ReadonlyMap<string, string> {
@@ -22,7 +22,7 @@ export function figureLabels(loads: readonly string[]): ReadonlyMap<string, stri
 
 /** Computes figures for each named load of a scenario, which show whether one load suffers from another. */
 export class LoadFigures {
-  readonly #operations = new Map<string, Operations>();
+  readonly #operations = new Map<string, ClientOperationStats>();
   /** The block reads and cache hits of each load; empty without read caches. */
   readonly #cacheReads = new Map<string, CacheReads>();
   /**
@@ -39,7 +39,7 @@ export class LoadFigures {
     { warmupMs, durationMs }: { readonly warmupMs: number; readonly durationMs: number },
     hasCaches = false,
   ) {
-    for (const name of names) this.#operations.set(name, new Operations(buckets));
+    for (const name of names) this.#operations.set(name, new ClientOperationStats(buckets));
     if (hasCaches) for (const name of names) this.#cacheReads.set(name, noReads());
     this.#warmupMs = warmupMs;
     this.#endMs = durationMs;
@@ -55,7 +55,7 @@ export class LoadFigures {
   }
 
   /** Counts a finished operation towards its load. */
-  record(load: string, ended: LoadOperation, nowMs: number): void {
+  record(load: string, ended: EndedKeyedOperation, nowMs: number): void {
     if (ended.op === 'get') this.#claimReads(load, ended.key);
     const calledMs = nowMs - ended.latencyMs;
     if (calledMs < this.#endMs) this.#operations.get(load)?.record(ended, calledMs >= this.#warmupMs, false);
@@ -68,7 +68,7 @@ export class LoadFigures {
       const stillOpen = open.get(load) ?? 0;
       operations.addUnanswered({ clientEnded: 0, stillOpen, byOp: {} });
       const run = { operations: operations.finish(), warmupMs: this.#warmupMs, durationMs: this.#endMs };
-      const all = figuresOfLoad({ ...run, harm: harm.figureValues(stillOpen, load) });
+      const all = figuresOfWorkload({ ...run, harm: harm.figureValues(stillOpen, load) });
       const reads = this.#cacheReads.get(load);
       for (const [name, figure] of Object.entries({ ...all, ...cacheFigures(reads ? [reads] : []) }))
         figures[`${load}.${name}`] = { ...figure, label: `${figure.label} (${load})` };

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { loggedTimes } from './operations.ts';
-import { loggedTimesSchema } from './schema/clients.ts';
+import { summariseLoggedLatencies } from './operations.ts';
+import { loggedLatenciesSchema } from './schema/clients.ts';
 
-const timesOf = (...tookMs: readonly number[]) => loggedTimes([{ op: 'get', tookMs }]);
+const timesOf = (...tookMs: readonly number[]) => summariseLoggedLatencies([{ op: 'get', tookMs }]);
 
 describe('logged times in a record', () => {
   it('are reported as simulated ones are', () => {
-    const logged = loggedTimes([
+    const logged = summariseLoggedLatencies([
       { op: 'get', tookMs: Array.from({ length: 1_000 }, (_, i) => i + 1) },
       { op: 'put', tookMs: [3.25] },
     ]);
     const whole = { timeScale: 20, covers: 'all', ...logged };
-    expect(loggedTimesSchema.parse(whole)).toEqual(whole);
+    expect(loggedLatenciesSchema.parse(whole)).toEqual(whole);
     const [get, put] = logged.operations;
     expect(get?.latency).toMatchObject({ count: 1_000, meanMs: 500.5, maxMs: 1_000 });
     expect(new Map(get?.latency.percentiles).get(0.99)).toBeCloseTo(990, -1);

@@ -2,9 +2,9 @@ import { recordOf } from '../collections.ts';
 import type { StoreEvent } from '../store/events.ts';
 import type { Buckets } from './buckets.ts';
 import { Histogram } from './histogram.ts';
-import { LatencyTrack } from './latency-track.ts';
+import { LatencyHistogramSeries } from './latency-track.ts';
 import { roundNullable, roundValue } from './round.ts';
-import type { LoggedTimes, OperationRecord } from './schema.ts';
+import type { LoggedLatencies, OperationStatsRecord } from './schema.ts';
 import { WorstP99 } from './worst-p99.ts';
 
 /** The event with which a client reports a finished operation. */
@@ -32,17 +32,17 @@ export interface UnansweredRequests {
  * each operation in the bucket in which it ended, warm-up included. Only operations that ended `ok` have a latency,
  * because a fast error must not look like a fast answer.
  */
-export class Operations {
+export class ClientOperationStats {
   readonly #all: OperationStats;
   readonly #byOp: Record<OperationEvent['op'], OperationStats>;
   /** The number of operations that ended after the last bucket. They are in the totals, but in no series. */
   late = 0;
   /** Latencies of all kinds of operations together, by bucket. */
-  readonly track: LatencyTrack;
+  readonly track: LatencyHistogramSeries;
   readonly worstP99 = new WorstP99();
 
   constructor(buckets: Buckets) {
-    this.track = new LatencyTrack(buckets);
+    this.track = new LatencyHistogramSeries(buckets);
     this.#all = new OperationStats(buckets);
     this.#byOp = recordOf(OPS, () => new OperationStats(buckets));
   }
@@ -87,20 +87,20 @@ export class Operations {
   }
 
   /** Returns the record of 'all' first, then a record for each kind of operation that occurred. Call it once. */
-  finish(): OperationRecord[] {
+  finish(): OperationStatsRecord[] {
     for (const op of OPS) this.#all.total.merge(this.#byOp[op].total);
     return this.toRecords();
   }
 
   /** Returns the operations' records so far. Until {@link finish}, the totals of 'all' are incomplete. */
-  toRecords(): OperationRecord[] {
-    const isUsed = ({ requests, series }: OperationRecord) => requests > 0 || series.requests.some(Boolean);
+  toRecords(): OperationStatsRecord[] {
+    const isUsed = ({ requests, series }: OperationStatsRecord) => requests > 0 || series.requests.some(Boolean);
     return [this.#all.toRecord('all'), ...OPS.map((op) => this.#byOp[op].toRecord(op)).filter(isUsed)];
   }
 }
 
 /** Outcomes of operations, and the latencies of those that ended `ok`. */
-export class Outcomes {
+export class OperationOutcomeCounts {
   readonly latency = new Histogram();
   failed = 0;
   unknown = 0;
@@ -115,7 +115,7 @@ export class Outcomes {
     else this.unknown++;
   }
 
-  merge(other: Outcomes): void {
+  merge(other: OperationOutcomeCounts): void {
     this.latency.merge(other.latency);
     this.failed += other.failed;
     this.unknown += other.unknown;
@@ -142,9 +142,9 @@ export class Outcomes {
 }
 
 class OperationStats {
-  readonly total = new Outcomes();
-  readonly bucket = new Outcomes();
-  readonly #series: OperationRecord['series'];
+  readonly total = new OperationOutcomeCounts();
+  readonly bucket = new OperationOutcomeCounts();
+  readonly #series: OperationStatsRecord['series'];
 
   constructor(buckets: Buckets) {
     this.#series = { ...recordOf(COUNTS, () => buckets.zeros()), ...recordOf(LATENCIES, () => buckets.gaps()) };
@@ -158,7 +158,7 @@ class OperationStats {
     this.bucket.clear();
   }
 
-  toRecord(op: string): OperationRecord {
+  toRecord(op: string): OperationStatsRecord {
     return { op, ...this.total.counts(), latency: latencyRecord(this.total.latency), series: this.#series };
   }
 }
@@ -173,7 +173,7 @@ const QUANTILES: readonly number[] = [
 ];
 
 /** Converts a histogram to the form in which a record stores latencies. */
-export function latencyRecord(histogram: Histogram): OperationRecord['latency'] {
+export function latencyRecord(histogram: Histogram): OperationStatsRecord['latency'] {
   const { count } = histogram;
   const { subBucketBits, unitMs, index, count: counts } = histogram.toSparse();
   const reachable = QUANTILES.filter((quantile) => count * (1 - quantile) >= 0.999_999);
@@ -193,9 +193,9 @@ export function latencyRecord(histogram: Histogram): OperationRecord['latency'] 
 const GRIDS_MS = [1_000, 100, 10, 1];
 
 /** Response times of a recorded log, in the record's form, to compare with the simulated ones. */
-export function loggedTimes(
+export function summariseLoggedLatencies(
   answers: readonly { readonly op: string; readonly tookMs: readonly number[] }[],
-): Pick<LoggedTimes, 'gridMs' | 'operations'> {
+): Pick<LoggedLatencies, 'gridMs' | 'operations'> {
   const gridMs = GRIDS_MS.find((grid) => answers.every(({ tookMs }) => tookMs.every((ms) => ms % grid === 0)));
   const operations = answers.map(({ op, tookMs }) => {
     const histogram = new Histogram();

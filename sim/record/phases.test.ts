@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { OperationEvent } from './operations.ts';
-import { Phases, planPhases } from './phases.ts';
+import { PhaseStatsRecorder, planPhases } from './phases.ts';
 import { operation } from './testdata/recorder-stage.ts';
 
 const names = (...args: Parameters<typeof planPhases>) =>
@@ -64,7 +64,7 @@ describe('planPhases', () => {
 });
 
 it('ends the phase of a join when its data has moved', () => {
-  const phases = new Phases(
+  const phases = new PhaseStatsRecorder(
     { durationMs: 100, warmupMs: 0 },
     [{ kind: 'add-nodes', name: 'join', startMs: 10, endMs: null }],
     [],

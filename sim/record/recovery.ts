@@ -1,6 +1,6 @@
 import type { FigureInputs } from './figure-inputs.ts';
 import { absent, exact, exactOrLowerBound, type FigureValue } from './figure-value.ts';
-import type { LatencyTrack } from './latency-track.ts';
+import type { LatencyHistogramSeries } from './latency-track.ts';
 
 /** The p99 has recovered if it is below this multiple of its level before the faults. */
 const MAX_P99_RATIO = 1.5;
@@ -37,7 +37,11 @@ export function timeToRecoverMs(run: FigureInputs): FigureValue {
  * Whether clients stay within the limits from bucket `first` on. Empty spans pass, but at least one request must
  * succeed.
  */
-function isRecoveredFrom(first: number, track: LatencyTrack, limits: { p99Ms: number; notOkShare: number }): boolean {
+function isRecoveredFrom(
+  first: number,
+  track: LatencyHistogramSeries,
+  limits: { p99Ms: number; notOkShare: number },
+): boolean {
   let answered = 0;
   for (const span of track.spans(first)) {
     const p99Ms = span.latency.quantileMs(0.99) ?? Number.POSITIVE_INFINITY;

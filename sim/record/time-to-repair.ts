@@ -4,11 +4,11 @@ import type { ReducedRedundancyTimes } from './cluster/durability.ts';
 import { absent, exactOrLowerBound, type FigureValue } from './figure-value.ts';
 import { TRANSFER_RACE_REASON } from './moves/late-race.ts';
 import type { MoveTimeline } from './moves/timeline.ts';
-import type { FaultRecord, NodeRecord, WorkLeft } from './schema.ts';
+import type { FaultRecord, NodeRecord, UnfinishedMoves } from './schema.ts';
 
 interface RepairFacts {
   readonly redundancy: ReducedRedundancyTimes;
-  readonly workLeft: WorkLeft | undefined;
+  readonly workLeft: UnfinishedMoves | undefined;
   readonly timeline: MoveTimeline;
   readonly nodes: readonly NodeRecord[];
   readonly faults: readonly FaultRecord[];

@@ -1,4 +1,4 @@
-import { clusterCode } from '../experiment/schema/cluster-code.ts';
+import { redundancySchemeOf } from '../experiment/schema/cluster-code.ts';
 import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/schema/scenario-schema.ts';
 
 /**
@@ -30,7 +30,7 @@ export class Tolerance {
     this.#replication = replication;
     this.#zoneOf = new Map(ids.slice(0, data.count).map((id, i) => [id, i % zones.length]));
     this.#standby = ids.slice(data.count);
-    this.#maxDamaged = allowance === 'nothing' ? 0 : writeQuorum - clusterCode(cluster).dataShards;
+    this.#maxDamaged = allowance === 'nothing' ? 0 : writeQuorum - redundancySchemeOf(cluster).dataShards;
     this.#members = Array.from({ length: metadata.count }, (_, i) => `metadata-${i + 1}`);
     // A member that lost its disk rejoins as a new one. Until then the others must be a majority.
     this.#logLossesLeft = (metadata.count - 1) >> 1;

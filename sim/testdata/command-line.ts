@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Command, CommanderError } from 'commander';
 import { vi } from 'vitest';
 import { reportFailure } from '../cli/failure.ts';
-import { createCommandLine } from '../cli/program.ts';
+import { createCliParser } from '../cli/program.ts';
 import { needsPosix } from './posix.ts';
 
 export interface Ended {
@@ -35,7 +35,7 @@ export async function evenkeel(...words: string[]): Promise<Ended> {
   const before = process.exitCode;
   process.exitCode = undefined;
   try {
-    await (await createCommandLine(words)).parseAsync(uncached(words), { from: 'user' });
+    await (await createCliParser(words)).parseAsync(uncached(words), { from: 'user' });
   } catch (error) {
     process.exitCode = error instanceof Exit ? error.code : reportFailure(error);
   } finally {
@@ -64,7 +64,7 @@ export async function parserErrors(words: readonly string[]): Promise<readonly s
   // `--help` ends the parse with code 0, and prose may name a command without its arguments.
   const isHarmless = ({ exitCode, code }: CommanderError) =>
     exitCode === 0 || (words.length === 1 && code === 'commander.missingArgument');
-  return disarm(await createCommandLine(words))
+  return disarm(await createCliParser(words))
     .parseAsync(words, { from: 'user' })
     .then(
       () => [],

@@ -1,9 +1,9 @@
 import type { AlgorithmFacts } from '../../../sim/notices/algorithm.ts';
-import { counted, formatBytes } from '../format.ts';
+import { countWithNoun, formatBytes } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 export const ALGORITHM_MESSAGES: Messages<AlgorithmFacts> = {
-  'failed-runs': ({ name, runs, failure }) => `${name} fails in ${counted(runs, 'run')}: ${failure}`,
+  'failed-runs': ({ name, runs, failure }) => `${name} fails in ${countWithNoun(runs, 'run')}: ${failure}`,
   'cost-of-program': ({ name }) =>
     `The cost of ${name} is not judged, since the pipe to a program takes most of the time`,
   'memory-grows': ({ name, smallBytes, largeBytes }) => [

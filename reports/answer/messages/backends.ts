@@ -2,13 +2,13 @@ import { groupBy } from '../../../sim/collections.ts';
 import type { BackendsFacts, Cause, Mismatch, Sign, SignFacts, SignOf } from '../../../sim/notices/backends.ts';
 import {
   capitalised,
-  counted,
+  countWithNoun,
   formatBytes,
   formatList,
   formatMs,
   formatNumber,
   formatPercent,
-  formatSome,
+  formatShortList,
   shorten,
 } from '../format.ts';
 import { firstFittingHeadline } from '../headline.ts';
@@ -43,8 +43,8 @@ const MIN_FULL_SHARE = 0.85;
 
 export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
   'sign-voids': (facts) => {
-    const { evidence, remedy } = describeSign(facts);
-    return [describeDiagnosis(facts), ...(evidence ? [line('result', evidence)] : []), line('remedy', remedy)];
+    const { evidence, remedy } = describeLogProblem(facts);
+    return [logProblemHeadline(facts), ...(evidence ? [line('result', evidence)] : []), line('remedy', remedy)];
   },
   'replay-mismatch': ({ policy, stretch, cause, mismatches }) => {
     const what = stretch === 'whole' ? 'your log' : `the ${stretch} stretch of your log`;
@@ -55,12 +55,13 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
       line('doubt', `the likely cause: ${describeCause(cause)}`),
     ];
   },
-  'other-pools': ({ pool, others }) => `This is the pool of ${pool}; --pool chooses among ${formatSome(others, 3)}`,
+  'other-pools': ({ pool, others }) =>
+    `This is the pool of ${pool}; --pool chooses among ${formatShortList(others, 3)}`,
   'policy-assumed': ({ proxy, policy, versions, source }) =>
     `The log is taken for one of ${policy}, the default of ${proxy}${versions && ` ${versions}`} (${source}); ` +
     '--current names another policy',
   'sign-beside': ({ isAdvised, ...facts }) => {
-    const { found, remedy } = describeSign(facts);
+    const { found, remedy } = describeLogProblem(facts);
     return `${found}: ${isAdvised ? 'the forecast holds only if they share their counts' : remedy}`;
   },
   'bad-answers-counted': () => 'The table counts a 4xx, a redirect or an empty page as an answer, not as an error',
@@ -71,9 +72,9 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
   },
   'all-backends-slow': () => 'If the backends share a processor or a database, the forecast may be far off',
   'slow-without-queue': ({ names }) =>
-    `The forecast assumes that ${formatSome(names, 2)} would be just as slow with fewer requests`,
+    `The forecast assumes that ${formatShortList(names, 2)} would be just as slow with fewer requests`,
   'weights-assumed': ({ weights }) =>
-    `The shares suggest the weights ${formatSome(weights.map(String))}, which all policies keep`,
+    `The shares suggest the weights ${formatShortList(weights.map(String))}, which all policies keep`,
   'left-out-of-replay': ({ what, count, isStretch }) =>
     `${LEFT_OUT[what]} are left out${isStretch ? ' of the worst stretch' : ''}: ${count}`,
   'times-to-header': () => "With `option logasap`, times end at an answer's header",
@@ -93,12 +94,12 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
   'proxy-defaults': ({ proxy, timeoutMs, tries, source, isTimeoutAssumed }) =>
     `Where the log shows nothing else, ${proxy} is replayed with a time-out of ${formatMs(timeoutMs)}` +
     `${isTimeoutAssumed ? ' (assumed: it has none by default)' : ''}, and tries ` +
-    `${tries === null ? 'every backend' : counted(tries, 'backend')} for a request (${source})`,
+    `${tries === null ? 'every backend' : countWithNoun(tries, 'backend')} for a request (${source})`,
 };
 
 /** The headline for a problem found in a proxy's log. */
-export function describeDiagnosis(facts: SignFacts): string {
-  const { headlines, found } = describeSign(facts);
+export function logProblemHeadline(facts: SignFacts): string {
+  const { headlines, found } = describeLogProblem(facts);
   return firstFittingHeadline(...headlines, found);
 }
 
@@ -113,7 +114,7 @@ interface SignText {
 }
 
 /** Describes a problem found in a proxy's log, such as a failing backend or sticky sessions, and its remedy. */
-export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): SignText {
+export function describeLogProblem({ sign, proxy, adaptive, isStretch }: SignFacts): SignText {
   switch (sign.kind) {
     case 'failing-backend':
       return describeFailingSign(sign, adaptive, isStretch);
@@ -137,7 +138,7 @@ export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): S
         remedy: `add backends, or raise ${proxy === 'HAProxy' ? 'maxconn' : 'the circuit breakers'} if they have room`,
       };
     case 'long-connections': {
-      const what = counted(sign.count, sign.route === null ? 'WebSocket' : 'long poll');
+      const what = countWithNoun(sign.count, sign.route === null ? 'WebSocket' : 'long poll');
       const where = sign.route === null ? '' : ` on ${shorten(sign.route, 32)}`;
       return {
         ...asNoForecast(`${formatPercent(sign.share)} of the open time is in ${what}${where}`),
@@ -200,7 +201,7 @@ function describeAllMarkedDown(sign: SignOf<'all-marked-down'>): SignText {
   return {
     ...withEvidence(
       `nginx marked all backends down, and answered 502 to ${formatPercent(sign.share)} of the requests`,
-      `${counted(sign.failures, 'failed request')}${sign.route === null ? '' : `, most on ${shorten(sign.route)},`} ` +
+      `${countWithNoun(sign.failures, 'failed request')}${sign.route === null ? '' : `, most on ${shorten(sign.route)},`} ` +
         'reached max_fails on each, and from 1.11.5 nginx then tries none until fail_timeout has passed',
     ),
     remedy:
@@ -231,7 +232,7 @@ function describeListenQueue(sign: SignOf<'listen-queue'>, adaptive: string): Si
   return {
     ...withEvidence(
       `Listen queues overflow: ${formatPercent(sign.share)} of the requests wait a second or more to connect`,
-      `requests that meet ${formatSome(
+      `requests that meet ${formatShortList(
         sign.backends.map((name) => shorten(name)),
         4,
       )} when busiest take whole seconds longer`,
@@ -277,9 +278,9 @@ function describeCause(cause: Cause): string {
     case 'routes':
       return `${shorten(cause.route)} takes ${formatNumber(cause.factor, 2)} × as long as other routes`;
     case 'unserved':
-      return `the proxy failed ${counted(cause.count, 'request')} because no backend could take them`;
+      return `the proxy failed ${countWithNoun(cause.count, 'request')} because no backend could take them`;
     case 'clients-left':
-      return `clients gave up on ${counted(cause.count, 'request')}`;
+      return `clients gave up on ${countWithNoun(cause.count, 'request')}`;
     case 'closed-loop':
       return 'clients wait for an answer before they send again, so the load follows the latency';
     case 'other-load':

@@ -1,12 +1,12 @@
 import type { ClusterFacts } from '../../../sim/notices/cluster.ts';
 import {
-  counted,
+  countWithNoun,
   formatBytes,
   formatDays,
   formatList,
   formatMs,
   formatPercent,
-  formatSome,
+  formatShortList,
   shorten,
 } from '../format.ts';
 import { DURABILITY_MESSAGES } from './durability.ts';
@@ -15,22 +15,25 @@ import type { Messages } from './messages.ts';
 export const CLUSTER_MESSAGES: Messages<ClusterFacts> = {
   ...DURABILITY_MESSAGES,
   'mapped-otherwise': ({ count }) =>
-    `\`ceph pg dump\` has ${counted(count, 'PG')} elsewhere than the maps; take all dumps at one time`,
-  peering: ({ count }) => `Ceph was still finding the data of ${counted(count, 'PG')} (peering); take the dumps again`,
+    `\`ceph pg dump\` has ${countWithNoun(count, 'PG')} elsewhere than the maps; take all dumps at one time`,
+  peering: ({ count }) =>
+    `Ceph was still finding the data of ${countWithNoun(count, 'PG')} (peering); take the dumps again`,
   recovering: ({ count }) =>
-    `Disks of ${counted(count, 'PG')} in recovery lack objects but count as whole, so more moves, and a loss may ` +
+    `Disks of ${countWithNoun(count, 'PG')} in recovery lack objects but count as whole, ` +
+    'so more moves, and a loss may ' +
     'be worse',
   'no-states': ({ count }) =>
-    `With ${counted(count, 'OSD')} down, PGs may be in recovery or lost; only \`ceph pg dump\` tells`,
+    `With ${countWithNoun(count, 'OSD')} down, PGs may be in recovery or lost; only \`ceph pg dump\` tells`,
   straws: ({ count }) =>
-    `${counted(count, 'straw bucket')} may draw by older straws; add \`ceph pg dump\`, which tells`,
+    `${countWithNoun(count, 'straw bucket')} may draw by older straws; add \`ceph pg dump\`, which tells`,
   down: ({ count }) =>
-    `${counted(count, 'OSD')} ${count === 1 ? 'is' : 'are'} down but in. Ceph frees no old shard of a PG that lacks ` +
+    `${countWithNoun(count, 'OSD')} ${count === 1 ? 'is' : 'are'} down but in. ` +
+    'Ceph frees no old shard of a PG that lacks ' +
     'a disk, so a plan leaves such PGs alone; --lose includes their repair',
   blocked: ({ count }) =>
-    `${counted(count, 'PG')} may stay in backfill_toofull, because no other move makes room first`,
+    `${countWithNoun(count, 'PG')} may stay in backfill_toofull, because no other move makes room first`,
   'old-copies': ({ disks, percent }) =>
-    `Beyond their shards, ${formatSome(disks, 4)} hold up to ${formatPercent(percent / 100)} of their size. If ` +
+    `Beyond their shards, ${formatShortList(disks, 4)} hold up to ${formatPercent(percent / 100)} of their size. If ` +
     'that is old copies, they end so much emptier once all PGs are clean',
   'full-before-moved': ({ days, ms }) =>
     `The moves may take ${formatMs(ms)}, but until they are done a disk reaches the limit in ${formatDays(days)}`,
@@ -41,12 +44,13 @@ export const CLUSTER_MESSAGES: Messages<ClusterFacts> = {
   'sizes-disagree': ({ poolBytes, diskBytes }) =>
     `The pools account for ${formatBytes(poolBytes)}, but the disks use ${formatBytes(diskBytes)}; if compression ` +
     'or padding is the cause, fills change by another amount than said',
-  unsized: ({ count }) => `\`ceph pg dump\` gives no size for ${counted(count, 'PG')}; each gets its share of its pool`,
-  crowded: ({ count }) => `Too many shards end on one host in ${counted(count, 'partition')}`,
+  unsized: ({ count }) =>
+    `\`ceph pg dump\` gives no size for ${countWithNoun(count, 'PG')}; each gets its share of its pool`,
+  crowded: ({ count }) => `Too many shards end on one host in ${countWithNoun(count, 'partition')}`,
   'crowded-domain': ({ count }) =>
-    `Shards crowd one rack or zone in ${counted(count, 'partition')}, which your store may refuse`,
+    `Shards crowd one rack or zone in ${countWithNoun(count, 'partition')}, which your store may refuse`,
   unmatched: ({ count }) =>
-    `Keeping shards apart gives ${counted(count, 'disk')} another fill than listed; check --code`,
+    `Keeping shards apart gives ${countWithNoun(count, 'disk')} another fill than listed; check --code`,
   awareness: ({ isOn, code }) =>
     isOn
       ? 'Allocation awareness is taken to be on for your zones. If it is off, take the output of ' +
@@ -72,7 +76,8 @@ export const CLUSTER_MESSAGES: Messages<ClusterFacts> = {
   paused: ({ flags }) => `Backfills wait until you unset ${formatList(flags)}`,
   'not-hdd': ({ disk }) => `${disk} is no hard disk, but has the rates of one; set --backfill-rate`,
   'second-wave': ({ bytes, shards }) =>
-    `Removing the drained disks later moves a second wave of ${formatBytes(bytes)} in ${counted(shards, 'shard')}. ` +
+    'Removing the drained disks later moves a second wave ' +
+    `of ${formatBytes(bytes)} in ${countWithNoun(shards, 'shard')}. ` +
     '--remove does both in one',
   'placement-differs': ({ system, seeds }) =>
     `This is ${seeds > 1 ? `the worst of ${seeds} seeds` : 'one seed'} of evenkeel’s own placement. ` +
@@ -86,11 +91,11 @@ export const CLUSTER_MESSAGES: Messages<ClusterFacts> = {
     'PGs alone',
   autoscaled: ({ pool }) => `The autoscaler is on for the pool ${pool}, and may set another pg_num`,
   backfilling: ({ count }) =>
-    `${counted(count, 'PG')} may be partly copied; that part counts again in the data to move`,
+    `${countWithNoun(count, 'PG')} may be partly copied; that part counts again in the data to move`,
   'guessed-size': ({ count }) =>
-    `\`ceph osd df\` has no size for ${counted(count, 'OSD')}, so it is guessed from the CRUSH weight`,
+    `\`ceph osd df\` has no size for ${countWithNoun(count, 'OSD')}, so it is guessed from the CRUSH weight`,
   unordered: ({ count }) =>
-    `CRUSH makes shards trade places in ${counted(count, 'PG')}; such moves keep the rule only together`,
+    `CRUSH makes shards trade places in ${countWithNoun(count, 'PG')}; such moves keep the rule only together`,
   'no-fsid': () => 'The dump has no fsid, so the scripts cannot tell this cluster from another like it',
   'scripts-aside': ({ folder }) => `The scripts of the earlier answer are now in ${folder}`,
 };

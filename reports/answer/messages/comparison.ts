@@ -1,6 +1,6 @@
 import type { ChanceLevel, ComparisonFacts, WhyIdentical } from '../../../sim/notices/comparison.ts';
 import {
-  counted,
+  countWithNoun,
   formatBytes,
   formatList,
   formatMs,
@@ -9,8 +9,8 @@ import {
   formatNumber,
   formatPercent,
   formatSeeds,
-  formatSome,
-  inSentence,
+  formatShortList,
+  labelInSentence,
   quantileName,
   shorten,
 } from '../format.ts';
@@ -40,7 +40,7 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     return `${what} the demo's, not yours${hint}`;
   },
   'may-be-chance': ({ seeds, enoughSeeds }) =>
-    `${counted(seeds, 'seed')} cannot rule out chance: --seeds ${enoughSeeds}`,
+    `${countWithNoun(seeds, 'seed')} cannot rule out chance: --seeds ${enoughSeeds}`,
   proviso: describeValidityWarning,
   misfit: ({ variants }) => `The data does not fit under ${formatNames(variants)}`,
   'switched-off': ({ variant, policy, why }) =>
@@ -48,7 +48,9 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
   'expected-violation': ({ variant, check, seeds, detail }) =>
     `${formatName(variant)} violates ${check} on ${formatSeeds(seeds)}, as expected: ${shorten(detail, 200)}`,
   identical: ({ variants: [first = '', ...others], reasons = [], onSeed }) => {
-    const found = `${formatNames(others)} ran exactly as ${formatName(first)}${onSeed === undefined ? '' : ` for clients (seed ${onSeed})`}`;
+    const found =
+      `${formatNames(others)} ran exactly ` +
+      `as ${formatName(first)}${onSeed === undefined ? '' : ` for clients (seed ${onSeed})`}`;
     const [reason] = reasons;
     if (reason === undefined) return found;
     return `${found}: ${others.length > 1 ? `under ${formatName(reason.variant)}, ` : ''}${describeWhyIdentical(reason)}`;
@@ -98,13 +100,16 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
   'evenness-over-whole-run': () =>
     'The evenness of requests is measured over the whole run, since time buckets have too few requests per node',
   'objective-open': ({ label, variants, why, isOfAll, seeds }) =>
-    `your objective on ${inSentence(label)} is not judged${isOfAll ? '' : ` with ${formatNames(variants)}`}` +
+    `your objective on ${labelInSentence(label)} is not judged${isOfAll ? '' : ` with ${formatNames(variants)}`}` +
     `${seeds ? ` on ${formatSeeds(seeds)}` : ''}: ${why}`,
   'objective-missed': ({ objective, variants }) => `The objective ${objective} is missed by ${formatNames(variants)}`,
   'moves-refused': ({ variant, seed, total, count, rule, isLongRun }) => {
     const share = count === total ? '' : `, ${formatNumber(count)} of them by one rule`;
     const kept = isLongRun ? '. A long run keeps plans, so a move may only have gone out of date' : '';
-    return `Metadata refused ${counted(total, 'move')} of ${formatName(variant)} on seed ${seed}${share}: ${rule}${kept}`;
+    return (
+      `Metadata refused ${countWithNoun(total, 'move')} ` +
+      `of ${formatName(variant)} on seed ${seed}${share}: ${rule}${kept}`
+    );
   },
   'stopped-early': ({ variants, seeds, allSeeds }) =>
     `Stopped after ${seeds} of ${allSeeds} seeds, with means over those only: ${formatNames(variants)}`,
@@ -121,7 +126,7 @@ export function describeWhyIdentical(reason: WhyIdentical): string {
     case 'no-effect':
       return reason.settings.length === 0
         ? 'the settings are the same'
-        : `${formatSome(reason.settings, 4)} changed no decision in this scenario`;
+        : `${formatShortList(reason.settings, 4)} changed no decision in this scenario`;
   }
 }
 

@@ -3,11 +3,11 @@ import { formatList } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 /** Describes a duel case's conditions as a phrase that can follow a verb: `with a slow disk and hot keys`. */
-export function describeIngredients(ingredients: readonly string[]): string {
+export function describeCaseConditions(ingredients: readonly string[]): string {
   return ingredients.length === 0 ? 'on a healthy cluster under even traffic' : `with ${formatList(ingredients)}`;
 }
 
-export function describeObjection(objection: Objection, subject: string, opponent: string): string {
+export function describeWhyUnconfirmed(objection: Objection, subject: string, opponent: string): string {
   return {
     'no-samples': 'the figure lacks samples',
     'not-significant': 'there is no significant difference',
@@ -20,8 +20,8 @@ export function describeObjection(objection: Objection, subject: string, opponen
 
 export const DUEL_MESSAGES: Messages<DuelFacts> = {
   'duel-unconfirmed': ({ subject, opponent, ingredients, objection }) =>
-    `${subject} did worst ${describeIngredients(ingredients)}, but on fresh seeds ` +
-    describeObjection(objection, subject, opponent),
+    `${subject} did worst ${describeCaseConditions(ingredients)}, but on fresh seeds ` +
+    describeWhyUnconfirmed(objection, subject, opponent),
   'duel-search': ({ cases, trials }) =>
     `The search tried ${cases} cases in ${trials} trials, so worse ones may exist. --cases searches longer, and ` +
     '--figure compares something else',

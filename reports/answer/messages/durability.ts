@@ -1,10 +1,11 @@
 import type { DurabilityFacts } from '../../../sim/notices/cluster.ts';
-import { counted, formatChance, formatNumber, formatPercent, formatSome, shorten } from '../format.ts';
+import { countWithNoun, formatChance, formatNumber, formatPercent, formatShortList, shorten } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 export const DURABILITY_MESSAGES: Messages<DurabilityFacts> = {
   'pools-left-out': ({ names }) =>
-    `These pools are left out, since they lie on other disks or have more than 4 spare shards: ${formatSome(names)}`,
+    'These pools are left out, ' +
+    `since they lie on other disks or have more than 4 spare shards: ${formatShortList(names)}`,
   'partitions-fixed': ({ system }) => `--partitions is not used, since ${system} itself decides their number`,
   'code-too-wide': ({ width }) =>
     `The cluster keeps ${width} copies or shards, more than can be estimated, so the base design is not yours`,
@@ -13,16 +14,16 @@ export const DURABILITY_MESSAGES: Messages<DurabilityFacts> = {
     'how many outages destroy data',
   'causes-guessed': ({ causes }) =>
     'Some outages shorter than a day count as destroying data only because their cause names a disk: ' +
-    `${formatSome(
+    `${formatShortList(
       causes.map(({ cause, count }) => `“${shorten(cause, 40)}” (${formatNumber(count)})`),
       5,
     )}. ` +
     'If the data survived, use --destroys no-end,24h',
   'machines-guessed': ({ machines }) =>
-    `This assumes that you have only the ${counted(machines, 'machine')} named in the log. If others never ` +
+    `This assumes that you have only the ${countWithNoun(machines, 'machine')} named in the log. If others never ` +
     'failed, the failure rate is too high: set --machines',
   'failures-cluster': ({ seen, expected, high }) =>
-    `The log has ${counted(seen, 'pair')} of failures within one repair time, and the model expects ` +
+    `The log has ${countWithNoun(seen, 'pair')} of failures within one repair time, and the model expects ` +
     `${formatNumber(expected)}. So plan with the upper end, ${formatChance(high, 'up')}`,
   'log-too-short': ({ lost, afr, atLogRate }) => {
     const assumed = afr === null ? 'takes the default' : `assumes that ${formatPercent(afr, 3)} of disks fail a year`;
@@ -35,7 +36,7 @@ export const DURABILITY_MESSAGES: Messages<DurabilityFacts> = {
   'rate-from-log': ({ lost, outages, low, high }) =>
     low === null
       ? 'No outage in the log counts as destroying data (--destroys), so this is an upper bound'
-      : `This holds if ${formatNumber(lost, 2)} of the log’s ${counted(outages, 'outage')} destroyed data ` +
+      : `This holds if ${formatNumber(lost, 2)} of the log’s ${countWithNoun(outages, 'outage')} destroyed data ` +
         `(--destroys). By chance in that count it may be ${formatChance(low, 'down')} to ${formatChance(high, 'up')}`,
   'rates-assumed': ({ afr }) =>
     `This assumes published rates, by which ${formatPercent(afr, 3)} of disks fail a year. Trust the ratios more ` +
@@ -44,6 +45,6 @@ export const DURABILITY_MESSAGES: Messages<DurabilityFacts> = {
     `The repair of ${disk} would overfill a disk (what-if --lose ${disk}), so it may take far longer`,
   'repair-untimed': ({ disk }) =>
     `what-if --lose ${disk} finds no whole repair, so its time is a guess (--repair-time)`,
-  'other-classes-outages': ({ names }) => `Outages in other device classes are left out: ${formatSome(names)}`,
+  'other-classes-outages': ({ names }) => `Outages in other device classes are left out: ${formatShortList(names)}`,
   'design-refused': ({ reason }) => `Left out: ${reason}`,
 };

@@ -1,5 +1,5 @@
 import type { Resource } from '../../../sim/notices/resources.ts';
-import type { HotspotCause, KeyPattern, Overload } from '../../../sim/record/schema.ts';
+import type { HotspotCause, KeyAccessPattern, Overload } from '../../../sim/record/schema.ts';
 import { formatMs, formatPercent, shorten } from '../format.ts';
 
 /**
@@ -12,15 +12,15 @@ export function formatKey(key: string, limit = 64): string {
   return characters.join('');
 }
 
-function formatKeyRange({ firstKey, lastKey }: Pick<KeyPattern, 'firstKey' | 'lastKey'>): string {
+function formatKeyRange({ firstKey, lastKey }: Pick<KeyAccessPattern, 'firstKey' | 'lastKey'>): string {
   return `${formatKey(firstKey)} to ${formatKey(lastKey)}`;
 }
 
-export function formatPatternKeys(pattern: KeyPattern): string {
+export function formatPatternKeys(pattern: KeyAccessPattern): string {
   return pattern.kind === 'range' || pattern.prefix === '' ? formatKeyRange(pattern) : formatKey(pattern.prefix);
 }
 
-export function describePattern(pattern: KeyPattern): string {
+export function describePattern(pattern: KeyAccessPattern): string {
   const { kind, prefix, keyShare } = pattern;
   const keys = formatPatternKeys(pattern);
   const share = `${formatPercent(pattern.share)} of the requests`;
@@ -51,10 +51,10 @@ export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: Hot
 /**
  * The mean utilisation from which a cluster is called overloaded. Below it, nodes saturate in turn and not all at once.
  */
-export const MIN_OVERLOAD_SHARE = 0.9;
+export const MIN_OVERLOAD_UTILISATION = 0.9;
 
 export function describeOverload({ busyShare, hasColdCaches }: Overload): string {
-  return `${busyShare >= MIN_OVERLOAD_SHARE ? 'overloaded' : 'near its limit'}${hasColdCaches ? ' from cold caches' : ''}`;
+  return `${busyShare >= MIN_OVERLOAD_UTILISATION ? 'overloaded' : 'near its limit'}${hasColdCaches ? ' from cold caches' : ''}`;
 }
 
 export interface HotSpan {
@@ -78,6 +78,6 @@ export function formatSpan({ startMs, endMs, hasPause }: HotSpan): string {
   return hasPause ? `on and off between ${from} and ${to}` : `from ${from} to ${to}`;
 }
 
-export function describeBusy({ busyShare, span }: Omit<HotNodeLoad, 'names'>): string {
+export function describeUtilisation({ busyShare, span }: Omit<HotNodeLoad, 'names'>): string {
   return `${formatPercent(busyShare)} busy ${formatSpan(span)}`;
 }

@@ -1,5 +1,5 @@
 import type { ImportFacts } from '../../../sim/notices/scenario.ts';
-import { formatMs, formatSome } from '../format.ts';
+import { formatMs, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { RULE_MESSAGES } from './rules.ts';
 
@@ -19,8 +19,9 @@ export const IMPORT_MESSAGES: Messages<ImportFacts> = {
   'mixed-disk-classes': ({ classes }) =>
     `the data is spread over disks of several classes; choose ${classes.join(' or ')} with cluster.import.class`,
   'outages-of-whole-hosts': ({ names }) =>
-    `the cluster lacks the disks that the log names, so their whole hosts fail: ${formatSome(names)}`,
-  'outages-of-unknown-nodes': ({ names }) => `the cluster has no ${formatSome(names)}: their failures are left out`,
+    `the cluster lacks the disks that the log names, so their whole hosts fail: ${formatShortList(names)}`,
+  'outages-of-unknown-nodes': ({ names }) =>
+    `the cluster has no ${formatShortList(names)}: their failures are left out`,
   'outages-in-turns': ({ machines, nodes }) =>
     `${machines} machines of the log take turns on ${nodes} nodes, so each node fails more often than one of yours; ` +
     'choose some with only, or import your cluster',

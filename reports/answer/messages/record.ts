@@ -2,7 +2,7 @@ import type { RecordFacts } from '../../../sim/notices/record.ts';
 import { formatMs } from '../../../sim/units.ts';
 import { formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
-import { describeExposure } from './scenario.ts';
+import { describeDomainShortage } from './scenario.ts';
 
 const NOT_KEPT = { hotspots: 'hotspot episodes', spans: 'spans of reduced redundancy', epochs: 'epochs' };
 
@@ -49,5 +49,5 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
   'blocks-lost': ({ blocks, isRetracted }) =>
     `Blocks reported as lost${isRetracted ? ' until a replaced node returned with them' : ''}: ${blocks}`,
   'blocks-corrupt': ({ blocks, foundBy }) => `Corrupt blocks found by ${foundBy}: ${blocks}`,
-  exposed: (exposure) => `As placed at the end, ${describeExposure(exposure)}`,
+  exposed: (exposure) => `As placed at the end, ${describeDomainShortage(exposure)}`,
 };

@@ -1,6 +1,6 @@
 import { type DefaultHardware, type Pool, type Resource, ROLES, type Role } from '../../../sim/notices/resources.ts';
 import { formatBitRate } from '../../../sim/units.ts';
-import { counted, formatNames } from '../format.ts';
+import { countWithNoun, formatNames } from '../format.ts';
 
 export const ROLE_NOUNS: Readonly<Record<Role, string>> = {
   client: 'client',
@@ -9,10 +9,10 @@ export const ROLE_NOUNS: Readonly<Record<Role, string>> = {
   data: 'data node',
 };
 
-export const MAX_HOT_NAMES = 6;
+export const MAX_LISTED_NODES = 6;
 
 /** Some or all resources of one kind and role, such as the gateways' links, with their owners. */
-export interface OwnedResources extends Pool {
+export interface ResourcesWithOwners extends Pool {
   /** The names of the nodes, hosts or racks that own the resources. */
   readonly names: readonly string[];
   /** The number of owners in the whole pool, named here or not. */
@@ -27,28 +27,29 @@ export function nameResource(resource: Resource, count: number): string {
 }
 
 /** Names all resources of one kind and role: `the gateways’ links`. */
-export function namePool({ resource, role }: Pool): string {
+export function nameResourcePool({ resource, role }: Pool): string {
   return `the ${ownerNoun({ resource, role })}s’ ${nameResource(resource, 2)}`;
 }
 
 /** Names the owners of some resources: `both gateways`, `9 of 24 data nodes`, or `data-1 and data-2`. */
-export function nameOwners({ names, owners, nodes, ...pool }: OwnedResources): string {
+export function nameOwners({ names, owners, nodes, ...pool }: ResourcesWithOwners): string {
   const noun = pool.role === 'data' && nodes.length > names.length ? 'data host' : ownerNoun(pool);
-  if (names.length === owners && owners > 1) return owners === 2 ? `both ${noun}s` : `all ${counted(owners, noun)}`;
-  if (names.length > MAX_HOT_NAMES) return `${names.length} of ${counted(owners, noun)}`;
+  if (names.length === owners && owners > 1)
+    return owners === 2 ? `both ${noun}s` : `all ${countWithNoun(owners, noun)}`;
+  if (names.length > MAX_LISTED_NODES) return `${names.length} of ${countWithNoun(owners, noun)}`;
   const racks = names.length === 1 ? 'rack ' : 'racks ';
   return `${pool.resource === 'uplink' ? racks : ''}${formatNames(names)}`;
 }
 
 /** Names resources as a sentence's subject, with its verb: `the links of both gateways are`. */
-export function formatResourcesAsSubject(owned: OwnedResources): string {
+export function formatResourcesAsSubject(owned: ResourcesWithOwners): string {
   const count = owned.names.length;
   return `the ${nameResource(owned.resource, count)} of ${nameOwners(owned)} ${count === 1 ? 'is' : 'are'}`;
 }
 
 /** Names nodes with their resource, `the disks of data-1 and data-2`, or only the nodes if no resource is known. */
 export function nameNodes(names: readonly string[], resource?: Resource): string {
-  const nodes = formatNames(names, MAX_HOT_NAMES);
+  const nodes = formatNames(names, MAX_LISTED_NODES);
   return resource === undefined ? nodes : `the ${nameResource(resource, names.length)} of ${nodes}`;
 }
 
@@ -59,17 +60,17 @@ export function referToNodes(count: number, resource: Resource | undefined): str
 }
 
 /** Describes the default settings that size these resources: `2 gateways`, `links of 10 Gbit/s`. */
-export function describeDefaultsOf(
+export function describeDefaultHardware(
   pools: readonly Pool[],
   { counts, cores, linkBytesPerS }: DefaultHardware,
 ): string[] {
   const ofRoles = ROLES.toReversed().flatMap((role) => {
     const own = pools.filter((pool) => pool.role === role);
     return [
-      own.length > 0 && counts[role] && counted(counts[role], ROLE_NOUNS[role]),
+      own.length > 0 && counts[role] && countWithNoun(counts[role], ROLE_NOUNS[role]),
       own.some(({ resource }) => resource === 'cpu') &&
         cores[role] &&
-        `${counted(cores[role], 'core')} for each ${ROLE_NOUNS[role]}`,
+        `${countWithNoun(cores[role], 'core')} for each ${ROLE_NOUNS[role]}`,
     ];
   });
   const hasLinks = pools.some(({ resource }) => resource === 'link');

@@ -3,7 +3,7 @@ import type { Exposure, Resizing, ScenarioFacts } from '../../../sim/notices/sce
 import { formatSettingValue, percent } from '../../../sim/units.ts';
 import { formatList, formatNumber } from '../format.ts';
 import type { Messages } from './messages.ts';
-import { describeDefaultsOf, namePool } from './resources.ts';
+import { describeDefaultHardware, nameResourcePool } from './resources.ts';
 
 /** Traffic counts as having a peak above this ratio of peak to mean. Steady traffic reaches lower ratios by chance. */
 const MIN_PEAK_TO_MEAN = 1.25;
@@ -23,9 +23,11 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     const traffic =
       rate === undefined ? 'the traffic needs' : `${formatNumber(Number(rate.toPrecision(3)))} requests/s need`;
     const limit = pools.some(({ peak }) => peak > 1) ? 'limit' : 'may limit';
-    const needs = pools.map((pool) => `${formatRoughPercent(isPeak ? pool.peak : pool.mean)} of ${namePool(pool)}`);
+    const needs = pools.map(
+      (pool) => `${formatRoughPercent(isPeak ? pool.peak : pool.mean)} of ${nameResourcePool(pool)}`,
+    );
     return (
-      `defaults ${limit} this run (${formatList(describeDefaultsOf(pools, defaults))}): ` +
+      `defaults ${limit} this run (${formatList(describeDefaultHardware(pools, defaults))}): ` +
       `${traffic} ${formatList(needs)}${isPeak ? ' in its busiest second' : ''}; ` +
       `for ample headroom, use ${set.map((each) => `--set ${each}`).join(' ')}`
     );
@@ -87,7 +89,7 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'slow-start-without-weight': ({ balancer }) =>
     `${balancer} ignores weight, which is all that slow start changes: a node that comes back gets its full load ` +
     'at once; smooth-weighted-round-robin goes by weight',
-  'too-few-domains': describeExposure,
+  'too-few-domains': describeDomainShortage,
   'balancers-of-shards': () =>
     'balancers will hardly differ: a get reads its data shards, and a balancer picks only substitutes',
   'keys-hashed': () =>
@@ -123,7 +125,7 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `--code leaves out ${variants.join(', ')}: no rebalancer can spread the reads of a shard`,
 };
 
-export function describeExposure({ code, width, parityShards, level }: Exposure): string {
+export function describeDomainShortage({ code, width, parityShards, level }: Exposure): string {
   const fewest = Math.ceil(width / parityShards);
   const needed = `${fewest} ${level}s with at most ${parityShards} of its ${width} shards each`;
   return `${code} does not survive the loss of a ${level}: a stripe would have to span ${needed}`;
@@ -134,7 +136,7 @@ function formatRoughPercent(share: number): string {
 }
 
 function nameBusy({ pool }: Resizing): string {
-  return pool === undefined ? 'data nodes' : namePool(pool);
+  return pool === undefined ? 'data nodes' : nameResourcePool(pool);
 }
 
 function suggestLessLoad({ rate, nodes, pool }: Resizing): string {

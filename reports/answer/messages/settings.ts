@@ -1,7 +1,7 @@
 import { formatSuggestion } from '../../../sim/names.ts';
 import type { SettingFacts, SettingNeed } from '../../../sim/notices/settings.ts';
 import { formatExactMs } from '../../../sim/units.ts';
-import { formatBytes, formatSome } from '../format.ts';
+import { formatBytes, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 const UNMET: Record<SettingNeed, string> = {
@@ -24,7 +24,7 @@ export const SETTING_MESSAGES: Messages<SettingFacts> = {
     `${formatBytes(diskBytesPerS)}/s, which also lowers latency${differs ? ' in the faster variants' : ''}; ` +
     'give the real one as cluster.data.disk.bandwidthPerS',
   'replaced-by-variant': ({ setting, option, by, variants }) => {
-    const names = `the ${variants.length === 1 ? 'variant' : 'variants'} ${formatSome(variants, 3)}`;
+    const names = `the ${variants.length === 1 ? 'variant' : 'variants'} ${formatShortList(variants, 3)}`;
     const given = option === '--set' ? `--set ${setting}` : (option ?? `the scenario's ${setting}`);
     if (by === setting) return `${given} is replaced by ${names}, whose own ${by} counts`;
     return `${given} is replaced by ${names}, whose ${by} counts as a whole; to keep it, set single fields there`;
@@ -32,7 +32,7 @@ export const SETTING_MESSAGES: Messages<SettingFacts> = {
   'replaced-by-option': ({ setting, option, by }) =>
     `--set ${setting} is replaced by ${option === 'sweep' ? 'the sweep of' : 'the later --set'} ${by}`,
   'replaced-by-setting': ({ setting, by, variants }) =>
-    `${setting} is replaced by ${by} under ${formatSome(variants, 3)}; give only one of the two`,
+    `${setting} is replaced by ${by} under ${formatShortList(variants, 3)}; give only one of the two`,
   'setting-cannot-act': ({ setting, need }) => `${setting} ${UNMET[need]}`,
   'unknown-cost': ({ kind, nearest, kinds }) =>
     `these nodes get no message of the kind ${kind}, so its cost is ignored; ` +

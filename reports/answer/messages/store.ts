@@ -1,12 +1,12 @@
 import type { Lifted, Safeguard, StoreFacts, Under } from '../../../sim/notices/store.ts';
 import {
-  counted,
+  countWithNoun,
   formatList,
   formatMs,
   formatName,
   formatNumber,
   formatPercent,
-  formatSome,
+  formatShortList,
   shorten,
 } from '../format.ts';
 import type { Messages } from './messages.ts';
@@ -49,14 +49,15 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
   'sole-metadata-struck': ({ domains, variants }) => [
     withVariantsAndSeed(
       { variants, seed: null },
-      `the fault on ${formatSome(domains, 4)} also strikes the only metadata member, which stands there by default`,
+      `the fault on ${formatShortList(domains, 4)} also strikes the only metadata member, ` +
+        'which stands there by default',
     ),
     'For a replicated one: --set cluster.metadata.count=3',
   ],
   'gateways-spared': ({ domains, variants }) => [
     withVariantsAndSeed(
       { variants, seed: null },
-      `the fault on ${formatSome(domains, 4)} strikes no gateway, since by default they stand elsewhere`,
+      `the fault on ${formatShortList(domains, 4)} strikes no gateway, since by default they stand elsewhere`,
     ),
     'To place one there, set cluster.gateways.count or cluster.gateways.racks',
   ],
@@ -83,14 +84,14 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
   'errors-ignored': ({ errors, nodes, moreNodes, ...under }) => [
     withVariantsAndSeed(
       under,
-      `passiveHealth ignored ${counted(errors, 'error answer')} of ${formatNodeNames(nodes, moreNodes)}`,
+      `passiveHealth ignored ${countWithNoun(errors, 'error answer')} of ${formatNodeNames(nodes, moreNodes)}`,
     ),
     `To count them, set ${GATEWAY}.passiveHealth.countErrors=true; whenAllOut=fail adds nginx's 502 while all are down`,
   ],
   'tried-anyway': ({ reads, ...under }) => [
     withVariantsAndSeed(
       under,
-      `${counted(reads, 'read')} went to a replica that passiveHealth had left out, since no other remained`,
+      `${countWithNoun(reads, 'read')} went to a replica that passiveHealth had left out, since no other remained`,
     ),
     `nginx answers 502 instead; for that, set ${GATEWAY}.passiveHealth.whenAllOut=fail`,
   ],
@@ -114,7 +115,7 @@ function formatNodeNames(nodes: readonly string[], more: number): string {
 }
 
 function withVariantsAndSeed({ variants, seed }: Under, finding: string): string {
-  const names = formatSome(
+  const names = formatShortList(
     variants.map((name) => formatName(name)),
     4,
   );

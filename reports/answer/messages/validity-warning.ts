@@ -1,20 +1,20 @@
 import type { ComparisonFacts } from '../../../sim/notices/comparison.ts';
 import {
   capitalised,
-  counted,
+  countWithNoun,
   formatBytes,
   formatList,
   formatMs,
   formatName,
-  formatSome,
-  inSentence,
+  formatShortList,
+  labelInSentence,
   shorten,
 } from '../format.ts';
 
 export function describeValidityWarning(warning: ComparisonFacts['proviso']): string {
   const { variant, variants, seed, allVariants, allSeeds } = warning;
   const names = (some: readonly string[]) =>
-    formatSome(
+    formatShortList(
       some.map((name) => formatName(name)),
       5,
     );
@@ -37,7 +37,7 @@ export function describeValidityWarning(warning: ComparisonFacts['proviso']): st
       const { partitions, most, before, level, isFatal } = warning;
       const where = `${level === 'host' ? 'on' : 'in'} one ${level}`;
       const harm = isFatal ? `, so the loss of that ${level} would lose data` : '';
-      const found = `${counted(partitions, 'partition')} ended with too many replicas ${where}`;
+      const found = `${countWithNoun(partitions, 'partition')} ended with too many replicas ${where}`;
       return `${found}: up to ${most}, against ${before} at the start${harm}${example}`;
     }
     case 'steps': {
@@ -51,7 +51,7 @@ export function describeValidityWarning(warning: ComparisonFacts['proviso']): st
     case 'absent': {
       const where = warning.isExample ? ` (${run.join(', ')})` : '';
       const what = `${warning.kind === 'bound' ? 'Only a lower bound' : 'No sample'} of`;
-      return `${what} ${formatList(warning.labels.map(inSentence))}${under}: ${shorten(warning.why, 320)}${where}`;
+      return `${what} ${formatList(warning.labels.map(labelInSentence))}${under}: ${shorten(warning.why, 320)}${where}`;
     }
     case 'scouted':
       return `"hottest" is the busiest node under ${formatName(warning.scout)}, and may be less busy${under}`;

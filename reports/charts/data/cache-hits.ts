@@ -1,6 +1,6 @@
 import { sumSimple } from 'simple-statistics';
 import type { NodeRecord, RunRecord } from '../../../sim/record/schema.ts';
-import { binsFor, reduceBins, roundSeries } from './bins.ts';
+import { chooseBins, reduceBins, roundSeries } from './bins.ts';
 
 const MAX_NODES = 48;
 /** A hit ratio over fewer reads than this would mostly show noise. */
@@ -20,7 +20,7 @@ export function cacheHitRatios({ nodes, buckets }: RunRecord, points: number, ms
   const readsPerNode = sumSimple(cached.map(({ series }) => sumSimple(series.requests))) / cached.length;
   const shown = Math.max(1, Math.min(cached.length, MAX_NODES, Math.floor(points / BINS.least)));
   const wanted = Math.min(BINS.most, points / shown, readsPerNode / MIN_READS_PER_BIN);
-  const bins = binsFor(buckets.count, Math.max(BINS.least, Math.floor(wanted)));
+  const bins = chooseBins(buckets.count, Math.max(BINS.least, Math.floor(wanted)));
   const indices = Array.from({ length: buckets.count }, (_, i) => i);
   const ratiosOf = (some: readonly NodeRecord[]) =>
     roundSeries(

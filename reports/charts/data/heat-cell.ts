@@ -1,4 +1,4 @@
-import { counted, formatMs, formatPercent, shorten } from '../../answer/format.ts';
+import { countWithNoun, formatMs, formatPercent, shorten } from '../../answer/format.ts';
 import type { HeatGrid } from './heat-grid.ts';
 
 /** Describes a heatmap cell in up to three lines: the node's requests, its busiest partitions and its busiest keys. */
@@ -12,5 +12,5 @@ export function describeHeatCell({ variant, rows, windows }: HeatGrid, row: numb
   const partitions = cell.partitions.map(({ partition, requests }) => `${partition} (${share(requests)})`);
   const keys = cell.keys.map(({ key, partition, requests }) => `${key} (${share(requests)}, partition ${partition})`);
   const busiest = cell.requests === 0 ? '' : `\nPartitions: ${partitions.join(', ')}\nKeys: ${keys.join(', ')}`;
-  return `${place}: ${counted(cell.requests, 'request')}${busiest}`;
+  return `${place}: ${countWithNoun(cell.requests, 'request')}${busiest}`;
 }

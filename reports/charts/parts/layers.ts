@@ -5,7 +5,7 @@ import type { LayerSpec, UnitSpec } from 'vega-lite/types_unstable/spec/index.js
 import type { TopLevelParameter } from 'vega-lite/types_unstable/spec/toplevel.js';
 import type { Row } from '../chart.ts';
 import { binStart } from '../data/bins.ts';
-import type { Choice, PageData, TimeBand } from '../data/model.ts';
+import type { EventBand, PageData, ViewSelection } from '../data/model.ts';
 import type { TimeAxis } from '../data/time-axis.ts';
 
 /**
@@ -118,7 +118,7 @@ export function timeEncoding(page: PageData, field: string, windowed = true, lab
 }
 
 /** Shades the warm-up and the duration of each fault. The rows come from the data set `bands`. */
-export function bandLayer(page: PageData, windowed = true, labels = true): Layer {
+export function eventBandLayer(page: PageData, windowed = true, labels = true): Layer {
   return {
     data: { name: 'bands' },
     mark: { type: 'rect', fill: { expr: 'datum.fill' }, clip: true },
@@ -126,8 +126,8 @@ export function bandLayer(page: PageData, windowed = true, labels = true): Layer
   };
 }
 
-/** Writes the names of faults above the plot, on several lines (lanes). The rows come from {@link bandLabels}. */
-export function bandLabelLayer(page: PageData, windowed = true, filter?: string, abovePx = 5): Layer {
+/** Writes the names of faults above the plot, on several lines (lanes). The rows come from {@link placeEventLabels}. */
+export function eventLabelLayer(page: PageData, windowed = true, filter?: string, abovePx = 5): Layer {
   const source = filter === undefined ? { data: { name: 'bandLabels' } } : { transform: [{ filter }] };
   const y = { expr: `-${abovePx} - 13 * datum.lane` };
   return {
@@ -157,8 +157,8 @@ export function isHoveredExpression({ time }: PageData): string {
   return `floor(datum.t / ${time.width}) === floor(hover * ${time.msPerUnit} / ${stepMs})`;
 }
 
-/** The data rows for {@link bandLayer}: the warm-up and each fault. */
-export function bandRows({ time }: PageData, bands: readonly TimeBand[]): Row[] {
+/** The data rows for {@link eventBandLayer}: the warm-up and each fault. */
+export function eventBandRows({ time }: PageData, bands: readonly EventBand[]): Row[] {
   return [
     ...(time.warmup > 0 ? [{ start: 0, end: time.warmup, fill: 'var(--warmup)' }] : []),
     ...bands.map(({ start, end }) => ({ start, end, fill: 'var(--band)' })),
@@ -166,14 +166,14 @@ export function bandRows({ time }: PageData, bands: readonly TimeBand[]): Row[] 
 }
 
 /** Mean width of a character in a chart's labels. */
-export const CHARACTER_PX = 5.6;
+export const CHARACTER_WIDTH_PX = 5.6;
 const MAX_LANES = 4;
 
 /**
- * Places the label of each fault in the time window on the first text line where it fits, for {@link bandLabelLayer}.
+ * Places the label of each fault in the time window on the first text line where it fits, for {@link eventLabelLayer}.
  * Faults whose labels fit nowhere are only counted.
  */
-export function bandLabels(bands: readonly TimeBand[], choice: Choice): Row[] {
+export function placeEventLabels(bands: readonly EventBand[], choice: ViewSelection): Row[] {
   const span = choice.to - choice.from;
   const perPx = span / Math.max(1, choice.widthPx);
   const ends: number[] = [];
@@ -181,9 +181,9 @@ export function bandLabels(bands: readonly TimeBand[], choice: Choice): Row[] {
   let hidden = 0;
   for (const band of bands) {
     if (band.end <= choice.from || band.start >= choice.to) continue;
-    const limit = Math.max(8, Math.floor(choice.widthPx / CHARACTER_PX / 1.5));
+    const limit = Math.max(8, Math.floor(choice.widthPx / CHARACTER_WIDTH_PX / 1.5));
     const label = band.label.length > limit ? `${band.label.slice(0, limit - 1)}…` : band.label;
-    const width = label.length * CHARACTER_PX * perPx;
+    const width = label.length * CHARACTER_WIDTH_PX * perPx;
     const x = Math.max(choice.from, Math.min(Math.max(band.start, choice.from), choice.to - width));
     const lane = [0, 1, 2, 3].find((candidate) => (ends[candidate] ?? Number.NEGATIVE_INFINITY) <= x);
     if (lane === undefined) {

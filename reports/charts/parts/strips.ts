@@ -1,20 +1,20 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { groupBy } from '../../../sim/collections.ts';
-import { formatSome, shorten } from '../../answer/format.ts';
+import { formatShortList, shorten } from '../../answer/format.ts';
 import type { Row } from '../chart.ts';
-import type { Choice, PageData, VariantData } from '../data/model.ts';
+import type { PageData, VariantData, ViewSelection } from '../data/model.ts';
 import {
-  bandLabelLayer,
-  bandLabels,
-  bandLayer,
-  bandRows,
   CAPTION_LAYER,
   CHART_CONFIG,
+  eventBandLayer,
+  eventBandRows,
+  eventLabelLayer,
   filterByKind,
   hoverLayer,
   isHoveredExpression,
   type Layer,
   nominalField,
+  placeEventLabels,
   timeParameters,
   VARIANT_COLOUR,
   variantColour,
@@ -45,7 +45,7 @@ export function stripChartSpec(
       width: 600,
       height: options.height ?? height,
       layer: [
-        bandLayer(page),
+        eventBandLayer(page),
         ...layers,
         hoverLayer,
         { transform: filterByKind('name'), ...CAPTION_LAYER, mark: { ...CAPTION_LAYER.mark, fill: VARIANT_COLOUR } },
@@ -57,7 +57,7 @@ export function stripChartSpec(
           mark: { type: 'text', align: 'right', baseline: 'bottom', x: 'width', y: -4, fontSize: 11 },
           encoding: { text: nominalField('readout') },
         },
-        bandLabelLayer(page, true, "datum.kind === 'label'", 21),
+        eventLabelLayer(page, true, "datum.kind === 'label'", 21),
       ],
     },
   };
@@ -69,7 +69,7 @@ export function stripChartSpec(
  */
 export function stripChartData(
   page: PageData,
-  choice: Choice,
+  choice: ViewSelection,
   rows: readonly Row[],
   caption: (variant: VariantData) => string,
 ) {
@@ -88,7 +88,7 @@ export function stripChartData(
     const same =
       equals.size === 1
         ? 'all others'
-        : formatSome(
+        : formatShortList(
             others.map((each) => each.name),
             4,
           );
@@ -101,8 +101,8 @@ export function stripChartData(
     };
     return [...(rowsOf.get(first.name) ?? []), title];
   });
-  const labels = bandLabels(bands, choice).map((row) => ({ ...row, kind: 'label', variant: name }));
-  return { strips: [...strips, ...labels], bands: bandRows(page, bands) };
+  const labels = placeEventLabels(bands, choice).map((row) => ({ ...row, kind: 'label', variant: name }));
+  return { strips: [...strips, ...labels], bands: eventBandRows(page, bands) };
 }
 
 export function stripChartCaption({ variants, baseline }: PageData, variant: VariantData, length: number): string {

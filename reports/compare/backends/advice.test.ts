@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import type { Forecast, LoggedBackends, Sign } from '../../../sim/record/schema.ts';
-import { leadOf } from '../leads.ts';
+import type { FittedBackendModel, PolicyForecast, Sign } from '../../../sim/record/schema.ts';
+import { topicAsSummary } from '../leads.ts';
 import type { Advice } from './advice.ts';
 import { summariseForecasts } from './topic.ts';
 import { isForecastVoid } from './voiding.ts';
 
 const logged = { getP50Ms: 100, getP99Ms: 1_000, errors: 50, shares: [0.5, 0.5] };
 const stretch = { scenario: '', clockMs: 0, durationMs: 60_000, requests: 10_000, logged, backends: [], allSlow: [] };
-const LOG: LoggedBackends = {
+const LOG: FittedBackendModel = {
   ...stretch,
   proxy: 'nginx',
   section: '',
@@ -37,12 +37,12 @@ const POLLS: Sign = { kind: 'long-connections', route: '/poll', count: 9, share:
 const WORKERS: Sign = { kind: 'several-balancers', drift: 2 };
 const CACHE: Sign = { kind: 'cache', factor: 4 };
 
-interface Case extends Partial<LoggedBackends> {
-  readonly replay?: Partial<Forecast>;
-  readonly others?: readonly Partial<Forecast>[];
+interface Case extends Partial<FittedBackendModel> {
+  readonly replay?: Partial<PolicyForecast>;
+  readonly others?: readonly Partial<PolicyForecast>[];
 }
 
-function forecastsOf(replay: Partial<Forecast>, others: readonly Partial<Forecast>[]): Forecast[] {
+function forecastsOf(replay: Partial<PolicyForecast>, others: readonly Partial<PolicyForecast>[]): PolicyForecast[] {
   const other = { ...logged, policy: 'other', surelyBetterIn: ['getP99Ms', 'getP50Ms', 'availability'] };
   return [{ policy: 'now', ...replay }, ...others].map((each) => ({ ...other, ...each }));
 }
@@ -51,10 +51,10 @@ function advise({ replay = {}, others = [FAST], ...log }: Case) {
   const lead = summariseForecasts({ ...LOG, ...log }, replay.policy ?? 'now', forecastsOf(replay, others));
   if (lead === undefined) throw new Error('no lead');
   const { verdict, findings, details, ...data } = lead;
-  return { headline: '', ...leadOf(lead), ...data };
+  return { headline: '', ...topicAsSummary(lead), ...data };
 }
 
-const usually = (other: Partial<Forecast>, replay = {}): Case => ({
+const usually = (other: Partial<PolicyForecast>, replay = {}): Case => ({
   whole: { requests: 1e6, durationMs: 1e7 },
   usual: { ...stretch, forecasts: forecastsOf(replay, [other]) },
 });

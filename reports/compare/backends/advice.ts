@@ -1,9 +1,9 @@
 import type { Cause, Mismatch } from '../../../sim/notices/backends.ts';
 import {
-  type Forecast,
+  type FittedBackendModel,
+  type FittedLogInterval,
   isLatency,
-  type LoggedBackends,
-  type LoggedStretch,
+  type PolicyForecast,
   type Sign,
 } from '../../../sim/record/schema.ts';
 import type { Decision } from '../decision/decide.ts';
@@ -11,16 +11,16 @@ import { compareReplayWithLog, improvedFigures } from './forecasts.ts';
 import { isHashPolicy, makesForecastOptimistic, voidsAllForecasts } from './voiding.ts';
 
 /** One stretch of a proxy's log, with the forecast of each policy for that stretch. */
-export interface ReplayedStretch extends LoggedStretch {
+export interface ReplayedLogPeriod extends FittedLogInterval {
   readonly name: 'whole' | 'worst' | 'usual';
-  readonly current: Forecast;
-  readonly forecasts: readonly Forecast[];
+  readonly current: PolicyForecast;
+  readonly forecasts: readonly PolicyForecast[];
 }
 
 /** A policy that beats the current policy, with the stretch of the log and the figures in which it does. */
 interface Gain {
-  readonly to: Forecast;
-  readonly stretch: ReplayedStretch['name'];
+  readonly to: PolicyForecast;
+  readonly stretch: ReplayedLogPeriod['name'];
   readonly figures: readonly string[];
 }
 
@@ -31,7 +31,7 @@ export type Advice =
   | { readonly kind: 'diagnosis'; readonly sign: Sign; readonly forecastsHold: boolean }
   | {
       readonly kind: 'mismatch';
-      readonly stretch: ReplayedStretch['name'];
+      readonly stretch: ReplayedLogPeriod['name'];
       readonly mismatches: readonly Mismatch[];
       readonly cause: Cause;
     }
@@ -57,7 +57,10 @@ const MAX_RING_SKEW = 0.3;
  * Decides what to advise. A problem diagnosed in the log comes before any forecast, and forecasts count only if the
  * replay of the current policy matches the log in every stretch.
  */
-export function decideAdvice(log: LoggedBackends, replays: readonly [ReplayedStretch, ...ReplayedStretch[]]): Advice {
+export function decideAdvice(
+  log: FittedBackendModel,
+  replays: readonly [ReplayedLogPeriod, ...ReplayedLogPeriod[]],
+): Advice {
   const voiding = log.signs.find(voidsAllForecasts);
   if (voiding !== undefined) return { kind: 'diagnosis', sign: voiding, forecastsHold: false };
   const [mismatch] = replays.flatMap((replay) => findReplayMismatch(replay, log) ?? []);
@@ -103,7 +106,7 @@ function abandonsHashing(current: string, policy: string): boolean {
  * Chooses the policy to advise. A significant gain without drawbacks comes first, and the worst stretch before the
  * usual.
  */
-function choosePolicy({ directives }: LoggedBackends, replays: readonly ReplayedStretch[]): Advice {
+function choosePolicy({ directives }: FittedBackendModel, replays: readonly ReplayedLogPeriod[]): Advice {
   const offers = replays.flatMap((replay) => gainingPolicies(replay, replays));
   const [first] = GRADES.flatMap((grade) => offers.filter(({ kind }) => kind === grade));
   if (first === undefined) return { kind: 'keep' };
@@ -118,13 +121,17 @@ function choosePolicy({ directives }: LoggedBackends, replays: readonly Replayed
 }
 
 /** The policies that beat the current policy in a stretch, the lowest p99 first. */
-function gainingPolicies(replay: ReplayedStretch, all: readonly ReplayedStretch[]) {
+function gainingPolicies(replay: ReplayedLogPeriod, all: readonly ReplayedLogPeriod[]) {
   const { current, forecasts, requests, name: stretch } = replay;
-  const harms = (policy: string, other: ReplayedStretch) => {
+  const harms = (policy: string, other: ReplayedLogPeriod) => {
     const there = other.forecasts.find((each) => each.policy === policy);
     return there === undefined || improvedFigures(other.current, there, other.requests).length > 0;
   };
-  const gradeOf = (to: Forecast, gains: readonly string[], losses: readonly string[]): (typeof GRADES)[number] => {
+  const gradeOf = (
+    to: PolicyForecast,
+    gains: readonly string[],
+    losses: readonly string[],
+  ): (typeof GRADES)[number] => {
     if (losses.includes('availability')) return 'trade-off';
     if (all.some((other) => other !== replay && harms(to.policy, other))) return 'harm';
     return gains.some((figure) => to.surelyBetterIn.includes(figure)) ? 'change' : 'unsure';
@@ -145,8 +152,8 @@ function gainingPolicies(replay: ReplayedStretch, all: readonly ReplayedStretch[
  */
 function isGainLargeEnough(
   { to, stretch }: Gain,
-  { signs }: LoggedBackends,
-  replays: readonly ReplayedStretch[],
+  { signs }: FittedBackendModel,
+  replays: readonly ReplayedLogPeriod[],
 ): boolean {
   const most = MAX_BEST_CASE_P99_SHARE[signs.some(({ kind }) => kind === 'long-connections') ? 'polls' : 'balancers'];
   return replays.some(
@@ -157,7 +164,7 @@ function isGainLargeEnough(
   );
 }
 
-function findReplayMismatch(replay: ReplayedStretch, log: LoggedBackends): Advice | undefined {
+function findReplayMismatch(replay: ReplayedLogPeriod, log: FittedBackendModel): Advice | undefined {
   // Several independent balancers cause more queueing than the single balancer of the replay, so expect a faster
   // replay.
   const isExpected = ({ figure, logged, replayed }: Mismatch) =>
@@ -184,8 +191,8 @@ function findReplayMismatch(replay: ReplayedStretch, log: LoggedBackends): Advic
 
 function guessMismatchCause(
   mismatches: readonly Mismatch[],
-  { current, allSlow, requests }: ReplayedStretch,
-  log: LoggedBackends,
+  { current, allSlow, requests }: ReplayedLogPeriod,
+  log: FittedBackendModel,
 ): Cause {
   const misses = (name: Mismatch['figure']) => mismatches.some(({ figure }) => figure === name);
   const ofErrors = log.suspects.find((suspect) => 'count' in suspect);

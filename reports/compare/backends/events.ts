@@ -1,13 +1,13 @@
-import type { LoggedBackends, LoggedStretch } from '../../../sim/record/schema.ts';
+import type { FittedBackendModel, FittedLogInterval } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import { formatPeriod } from '../../answer/messages/backends.ts';
 import { failsWithoutErrors } from './voiding.ts';
 
-type Period = LoggedStretch['allSlow'][number];
+type Period = FittedLogInterval['allSlow'][number];
 
 /** Something that happened to a backend, within a stretch of the log. */
 export type BackendEvent = Period &
-  Pick<LoggedStretch, 'clockMs' | 'durationMs'> & { readonly isWhole: boolean } & (
+  Pick<FittedLogInterval, 'clockMs' | 'durationMs'> & { readonly isWhole: boolean } & (
     | { readonly kind: 'slow'; readonly name: string; readonly factor: number }
     | { readonly kind: 'failing'; readonly name: string; readonly share: number }
     | { readonly kind: 'absent'; readonly name: string }
@@ -15,7 +15,7 @@ export type BackendEvent = Period &
   );
 
 /** The periods in which backends were slow, down or got no requests, in order of time, the worst stretch first. */
-export function backendEvents(log: LoggedBackends): BackendEvent[] {
+export function backendEvents(log: FittedBackendModel): BackendEvent[] {
   // Next to a backend that rejects requests at once, all healthy backends would be reported as slow.
   if (log.signs.some(failsWithoutErrors)) return [];
   // Shed load and backends that the proxy marked down would be misreported as outages.
@@ -25,7 +25,7 @@ export function backendEvents(log: LoggedBackends): BackendEvent[] {
     : [...eventsInStretch(log, false), ...eventsInStretch(log.usual, false)];
 }
 
-function eventsInStretch({ backends, allSlow, clockMs, durationMs }: LoggedStretch, isWhole: boolean) {
+function eventsInStretch({ backends, allSlow, clockMs, durationMs }: FittedLogInterval, isWhole: boolean) {
   const events = backends.flatMap(({ name, slow, outages, absences }) => {
     const isOfOutage = ({ fromMs }: Period) => outages.some((each) => fromMs >= each.fromMs && fromMs <= each.untilMs);
     return [

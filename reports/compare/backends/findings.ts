@@ -1,35 +1,44 @@
 import type { SignFacts } from '../../../sim/notices/backends.ts';
 import type { Notice } from '../../../sim/notices/notice.ts';
-import type { LoggedBackends } from '../../../sim/record/schema.ts';
+import type { FittedBackendModel } from '../../../sim/record/schema.ts';
 import { defineFindings } from '../../answer/findings.ts';
 import { formatList, formatMs, formatNumber, formatPercent } from '../../answer/format.ts';
-import { named } from '../../answer/lines.ts';
-import { describeDiagnosis, describeSign, formatPeriod } from '../../answer/messages/backends.ts';
+import { markVariant } from '../../answer/lines.ts';
+import { describeLogProblem, formatPeriod, logProblemHeadline } from '../../answer/messages/backends.ts';
 import { noticeSentences } from '../../answer/notices.ts';
 import { TIE_MARGIN } from '../statistics/margins.ts';
-import type { ReplayedStretch } from './advice.ts';
+import type { ReplayedLogPeriod } from './advice.ts';
 import { describeEvent } from './events.ts';
 import { isHashPolicy } from './voiding.ts';
 
 interface Switch {
   readonly policy: string;
-  readonly log: LoggedBackends;
+  readonly log: FittedBackendModel;
 }
 
 export const finding = defineFindings({
-  change: { label: 'remedy', format: (policy: string) => `use ${named(policy)}` },
-  keep: { label: 'remedy', format: (policy: string) => `keep ${named(policy)}` },
-  unsure: { label: 'doubt', format: (policy: string) => `${named(policy)} may win by chance, so run more --seeds` },
-  'trade-off': { label: 'price', format: (policy: string) => `${named(policy)} is faster, and fails more requests` },
-  harm: { label: 'price', format: (policy: string) => `${named(policy)} both helps and harms` },
-  trial: { label: 'doubt', format: (policy: string) => `only a trial can tell whether to leave ${named(policy)}` },
+  change: { label: 'remedy', format: (policy: string) => `use ${markVariant(policy)}` },
+  keep: { label: 'remedy', format: (policy: string) => `keep ${markVariant(policy)}` },
+  unsure: {
+    label: 'doubt',
+    format: (policy: string) => `${markVariant(policy)} may win by chance, so run more --seeds`,
+  },
+  'trade-off': {
+    label: 'price',
+    format: (policy: string) => `${markVariant(policy)} is faster, and fails more requests`,
+  },
+  harm: { label: 'price', format: (policy: string) => `${markVariant(policy)} both helps and harms` },
+  trial: {
+    label: 'doubt',
+    format: (policy: string) => `only a trial can tell whether to leave ${markVariant(policy)}`,
+  },
   mismatch: { label: 'alarm', format: (notice: Notice<'replay-mismatch'>) => noticeSentences(notice)[0] },
-  diagnosis: { label: 'where', beginsWithName: true, format: describeDiagnosis },
-  evidence: { label: 'result', section: 'fit', format: (facts: SignFacts) => describeSign(facts).evidence ?? '' },
+  diagnosis: { label: 'where', beginsWithName: true, format: logProblemHeadline },
+  evidence: { label: 'result', section: 'fit', format: (facts: SignFacts) => describeLogProblem(facts).evidence ?? '' },
   cure: {
     label: 'remedy',
     format: ({ toTry, ...facts }: SignFacts & { toTry: readonly Switch[] }) =>
-      [describeSign(facts).remedy, ...toTry.map(describeSetting)].join('; '),
+      [describeLogProblem(facts).remedy, ...toTry.map(describeSetting)].join('; '),
   },
   gain: {
     label: 'result',
@@ -39,10 +48,10 @@ export const finding = defineFindings({
       isBestCase,
     }: {
       policy: string;
-      replays: readonly ReplayedStretch[];
+      replays: readonly ReplayedLogPeriod[];
       isBestCase: boolean;
     }) =>
-      `${isBestCase ? 'at best, ' : ''}${named(policy)} ${replays.map((replay) => describeChange(policy, replay)).join('; it ')}`,
+      `${isBestCase ? 'at best, ' : ''}${markVariant(policy)} ${replays.map((replay) => describeChange(policy, replay)).join('; it ')}`,
   },
   'no-gain': {
     label: 'result',
@@ -53,7 +62,7 @@ export const finding = defineFindings({
   'looks-faster': {
     label: 'result',
     format: (policy: string) =>
-      `${named(policy)} looks faster, unless the backends keep caches, so try it on part of the traffic, ` +
+      `${markVariant(policy)} looks faster, unless the backends keep caches, so try it on part of the traffic, ` +
       'and go back if p50, p99 or the hit rate get worse',
   },
   setting: { label: 'remedy', format: describeSetting },
@@ -61,7 +70,7 @@ export const finding = defineFindings({
   'no-event': {
     label: 'where',
     section: 'fit',
-    format: ({ backends, whole }: LoggedBackends) =>
+    format: ({ backends, whole }: FittedBackendModel) =>
       `none of the ${backends.length} backends was slow or down${whole === undefined ? '' : ' in the replayed stretches'}`,
   },
   replayed: {
@@ -71,8 +80,8 @@ export const finding = defineFindings({
       replays,
       matches,
     }: {
-      log: LoggedBackends;
-      replays: readonly ReplayedStretch[];
+      log: FittedBackendModel;
+      replays: readonly ReplayedLogPeriod[];
       matches: boolean;
     }) => {
       const { requests, durationMs } = log.whole ?? log;
@@ -87,7 +96,7 @@ export const finding = defineFindings({
   },
 });
 
-function describeChange(policy: string, { name, logged, current, forecasts }: ReplayedStretch): string {
+function describeChange(policy: string, { name, logged, current, forecasts }: ReplayedLogPeriod): string {
   const where = name === 'whole' ? '' : ` in the ${name} stretch`;
   const to = forecasts.find((each) => each.policy === policy);
   if (to === undefined) return `failed${where}`;

@@ -1,6 +1,6 @@
 import { meanOf } from '../../../sim/collections.ts';
 import type { Mismatch } from '../../../sim/notices/backends.ts';
-import type { Forecast, LoggedStretch, RunRecord } from '../../../sim/record/schema.ts';
+import type { FittedLogInterval, PolicyForecast, RunRecord } from '../../../sim/record/schema.ts';
 import { failsMoreRequests, TIE_MARGIN } from '../statistics/margins.ts';
 import { beatsSignificantly, type Scorecard } from '../statistics/scorecard.ts';
 
@@ -14,10 +14,10 @@ const MAX_MISMATCH = { getP50Ms: 1.15, getP99Ms: 1.3, share: 0.02, errors: 0.005
 const MIN_DIFFERENCE_MS = 1.5;
 
 export function forecastPolicies(
-  log: LoggedStretch,
+  log: FittedLogInterval,
   scorecard: Pick<Scorecard, 'variants' | 'seeds' | 'rows' | 'baseline'>,
   records: readonly RunRecord[],
-): readonly Forecast[] {
+): readonly PolicyForecast[] {
   return scorecard.variants.map((policy) => {
     const runs = records.filter(({ variant, seed }) => variant.name === policy && scorecard.seeds.includes(seed));
     const mean = (of: (run: RunRecord) => number | null | undefined) =>
@@ -48,7 +48,7 @@ function countAnswers({ nodes }: RunRecord, id: string): number | undefined {
 }
 
 /** The figures in which one policy beats another by more than the usual variation between real runs. */
-export function improvedFigures(one: Forecast, over: Forecast, requests: number): readonly string[] {
+export function improvedFigures(one: PolicyForecast, over: PolicyForecast, requests: number): readonly string[] {
   const failsLess =
     one.errors < (1 - TIE_MARGIN) * over.errors &&
     failsMoreRequests(1 - over.errors / requests, 1 - one.errors / requests);
@@ -58,7 +58,10 @@ export function improvedFigures(one: Forecast, over: Forecast, requests: number)
   ];
 }
 
-export function compareReplayWithLog({ logged, requests, backends }: LoggedStretch, replay: Forecast): Mismatch[] {
+export function compareReplayWithLog(
+  { logged, requests, backends }: FittedLogInterval,
+  replay: PolicyForecast,
+): Mismatch[] {
   const pair = <Figure extends Latency | 'errors'>(figure: Figure) => ({
     figure,
     logged: logged[figure],

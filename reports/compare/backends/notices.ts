@@ -1,6 +1,6 @@
 import type { SignFacts } from '../../../sim/notices/backends.ts';
 import { type Notice, notice, textNotices } from '../../../sim/notices/notice.ts';
-import type { LoggedBackends, Sign } from '../../../sim/record/schema.ts';
+import type { FittedBackendModel, Sign } from '../../../sim/record/schema.ts';
 import { type Advice, hasForecast } from './advice.ts';
 import { failsWithoutErrors, voidsAllForecasts } from './voiding.ts';
 
@@ -8,16 +8,18 @@ import { failsWithoutErrors, voidsAllForecasts } from './voiding.ts';
  * The notices of `compare backends`: why there is no forecast, other problems in the log, assumptions, and missing
  * fields.
  */
-export function backendNotices(log: LoggedBackends, advice: Advice, policy: string): readonly Notice[] {
+export function backendNotices(log: FittedBackendModel, advice: Advice, policy: string): readonly Notice[] {
   const { signs, suspects, unseen } = log;
   const diagnosed = advice.kind === 'diagnosis' ? advice.sign : undefined;
   const beside = (sign: Sign) => {
     const isAdvised = sign.kind === 'several-balancers' && advice.kind === 'change';
-    return notice('sign-beside', 'decisive', { ...signFacts(sign, log), isAdvised });
+    return notice('sign-beside', 'decisive', { ...logProblemFacts(sign, log), isAdvised });
   };
   const amongErrors = suspects.filter((each) => 'count' in each && !('cause' in advice && advice.cause === each));
   return [
-    diagnosed !== undefined && voidsAllForecasts(diagnosed) && notice('sign-voids', 'voids', signFacts(diagnosed, log)),
+    diagnosed !== undefined &&
+      voidsAllForecasts(diagnosed) &&
+      notice('sign-voids', 'voids', logProblemFacts(diagnosed, log)),
     advice.kind === 'mismatch' && mismatchNotice(advice, policy),
     ...signs.filter((sign) => sign !== diagnosed).map(beside),
     signs.some(failsWithoutErrors) && notice('bad-answers-counted', 'decisive', {}),
@@ -31,7 +33,7 @@ export function backendNotices(log: LoggedBackends, advice: Advice, policy: stri
   ].filter((each) => each !== false);
 }
 
-export function signFacts(sign: Sign, { proxy, directives, whole }: LoggedBackends): SignFacts {
+export function logProblemFacts(sign: Sign, { proxy, directives, whole }: FittedBackendModel): SignFacts {
   const adaptive = ['least-conn', 'random-two', 'ewma'].find((policy) => policy in directives) ?? 'least-conn';
   return { sign, proxy, adaptive, isStretch: whole !== undefined };
 }
@@ -40,7 +42,7 @@ export function mismatchNotice({ stretch, cause, mismatches }: Extract<Advice, {
   return notice('replay-mismatch', 'voids', { policy, stretch, cause, mismatches });
 }
 
-function assumptionNotices({ backends, allSlow, suspects, signs }: LoggedBackends): (Notice | false)[] {
+function assumptionNotices({ backends, allSlow, suspects, signs }: FittedBackendModel): (Notice | false)[] {
   const hasCache = signs.some(({ kind }) => kind === 'cache');
   const weights = backends.map(({ weight }) => weight);
   const names = backends.filter(({ slow, hasQueued }) => slow.length > 0 && !hasQueued).map(({ name }) => name);

@@ -1,4 +1,10 @@
-import type { Comparison, Forecast, LoggedBackends, LoggedStretch, RunRecord } from '../../../sim/record/schema.ts';
+import type {
+  Comparison,
+  FittedBackendModel,
+  FittedLogInterval,
+  PolicyForecast,
+  RunRecord,
+} from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import {
@@ -7,12 +13,12 @@ import {
   decideAdvice,
   hasForecast,
   isPolicyShown,
-  type ReplayedStretch,
+  type ReplayedLogPeriod,
 } from './advice.ts';
 import { backendEvents } from './events.ts';
 import { finding } from './findings.ts';
 import { compareReplayWithLog, forecastPolicies } from './forecasts.ts';
-import { backendNotices, mismatchNotice, signFacts } from './notices.ts';
+import { backendNotices, logProblemFacts, mismatchNotice } from './notices.ts';
 import { makesForecastOptimistic } from './voiding.ts';
 
 const MAX_ROWS = 8;
@@ -32,16 +38,16 @@ export function summariseBackends(
  * @param own - Custom balancers, which always get a row.
  */
 export function summariseForecasts(
-  log: LoggedBackends,
+  log: FittedBackendModel,
   policy: string,
-  forecasts: readonly Forecast[],
+  forecasts: readonly PolicyForecast[],
   own: readonly string[] = [],
 ) {
   const replayOf = (
-    name: ReplayedStretch['name'],
-    stretch: LoggedStretch,
-    all: readonly Forecast[],
-  ): ReplayedStretch[] =>
+    name: ReplayedLogPeriod['name'],
+    stretch: FittedLogInterval,
+    all: readonly PolicyForecast[],
+  ): ReplayedLogPeriod[] =>
     all.filter((each) => each.policy === policy).map((current) => ({ ...stretch, name, current, forecasts: all }));
   const [first] = replayOf(log.usual === undefined ? 'whole' : 'worst', log, forecasts);
   if (first === undefined) return undefined;
@@ -51,9 +57,9 @@ export function summariseForecasts(
   ] as const;
   const advice = decideAdvice(log, replays);
   const decision = adviceAsDecision(advice, policy);
-  const shows = (each: Forecast) => isPolicyShown(each.policy, advice, policy);
+  const shows = (each: PolicyForecast) => isPolicyShown(each.policy, advice, policy);
   const rows = replays.flatMap((replay) => {
-    const row = (name: string, figures: LoggedStretch['logged']) =>
+    const row = (name: string, figures: FittedLogInterval['logged']) =>
       policyRow(replay.name === 'whole' ? name : `${replay.name}: ${name}`, figures, replay);
     const others = replay.forecasts
       .filter((each) => each !== replay.current && shows(each))
@@ -98,10 +104,15 @@ export function summariseForecasts(
   };
 }
 
-function findingsOfAdvice(advice: Advice, log: LoggedBackends, current: string, replays: readonly ReplayedStretch[]) {
+function findingsOfAdvice(
+  advice: Advice,
+  log: FittedBackendModel,
+  current: string,
+  replays: readonly ReplayedLogPeriod[],
+) {
   switch (advice.kind) {
     case 'diagnosis': {
-      const facts = signFacts(advice.sign, log);
+      const facts = logProblemFacts(advice.sign, log);
       const hasZone = advice.sign.kind === 'several-balancers' && log.proxy === 'nginx';
       const policies = advice.sign.kind === 'cache' ? ['hash'] : hasZone ? ['least-conn'] : [];
       const toTry = policies.filter((policy) => policy in log.directives).map((policy) => ({ policy, log }));
@@ -138,7 +149,11 @@ function findingsOfAdvice(advice: Advice, log: LoggedBackends, current: string, 
   }
 }
 
-function policyRow(name: string, { getP50Ms, getP99Ms, errors, shares }: LoggedStretch['logged'], log: LoggedStretch) {
+function policyRow(
+  name: string,
+  { getP50Ms, getP99Ms, errors, shares }: FittedLogInterval['logged'],
+  log: FittedLogInterval,
+) {
   const most = Math.max(...shares);
   const busiest = `${shorten(log.backends[shares.indexOf(most)]?.name ?? '', 24)}, ${formatPercent(most)}`;
   const isEven = most - Math.min(...shares) < 0.05 * most;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { incident, type Suffering } from '../../testdata/incidents.ts';
 import { nextRound } from '../race.ts';
 import { buildScorecard, cellOf, rowOf } from '../statistics/scorecard.ts';
-import { chooseUnmetVariant } from '../topics/remedies/subject.ts';
+import { chooseVariantToRemedy } from '../topics/remedies/subject.ts';
 import { decide } from './decide.ts';
 
 function scored(...made: Parameters<typeof incident>) {
@@ -164,7 +164,7 @@ describe('what the scenario asks for', () => {
   it.each([2, 8])('is sought from the variant that answers, under a limit of %i ms', (max) => {
     const slo = [{ figure: 'getP99Ms', max }];
     const scorecard = scored({ failing: { ...FAST, lost: 9_000 }, whole: {} }, { slo, seeds: 1 });
-    expect(chooseUnmetVariant({ scorecard, decision: decide(scorecard) })).toBe('whole');
+    expect(chooseVariantToRemedy({ scorecard, decision: decide(scorecard) })).toBe('whole');
   });
 
   it('is not won by being sent more', () => {

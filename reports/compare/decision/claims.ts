@@ -1,10 +1,10 @@
 import { groupBy } from '../../../sim/collections.ts';
-import { formatNames, inSentence } from '../../answer/format.ts';
+import { formatNames, labelInSentence } from '../../answer/format.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import type { Decision } from './decide.ts';
 
 /** A sentence for each figure in which the decision claims a difference: `On get p99, a and b beat c`. */
-export function describeClaims({ claims }: Decision, { rows }: Scorecard): string[] {
+export function describeSignificantWins({ claims }: Decision, { rows }: Scorecard): string[] {
   return rows.flatMap(({ figure, label }) => {
     const own = claims.filter((claim) => claim.figure === figure);
     const wins = Array.from(
@@ -15,6 +15,6 @@ export function describeClaims({ claims }: Decision, { rows }: Scorecard): strin
       const names = formatNames(same.map(({ better }) => better));
       return `${names} ${same.length === 1 ? 'beats' : 'beat'} ${formatNames(same[0]?.beaten ?? [])}`;
     });
-    return clauses.length === 0 ? [] : `On ${inSentence(label)}, ${clauses.join('; ')}`;
+    return clauses.length === 0 ? [] : `On ${labelInSentence(label)}, ${clauses.join('; ')}`;
   });
 }

@@ -4,9 +4,9 @@ import {
   formatName,
   formatNumber,
   formatSeeds,
-  formatSome,
+  formatShortList,
   formatValue,
-  inSentence,
+  labelInSentence,
   shorten,
 } from '../../answer/format.ts';
 import { describeUnmetExpectation } from '../statistics/expectations.ts';
@@ -59,7 +59,9 @@ function listViolations(scorecard: Scorecard, kind: 'correctness' | 'liveness'):
   return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;
     const where = under.map((check) => `${formatName(check.variant)} on ${formatSeeds(check.violatedSeeds)}`);
-    const sentence = `${shorten(id)} is violated under ${formatSome(where)}${detail ? ` (${shorten(detail, 200)})` : ''}. The rule: ${under[0]?.statement.replace(/\.$/, '') ?? ''}`;
+    const sentence =
+      `${shorten(id)} is violated under ${formatShortList(where)}${detail ? ` (${shorten(detail, 200)})` : ''}. ` +
+      `The rule: ${under[0]?.statement.replace(/\.$/, '') ?? ''}`;
     return { kind: 'violated', sentence, witness: under.find((check) => check.witness !== '')?.witness ?? '' };
   });
 }
@@ -79,7 +81,7 @@ function describeMissedObjectives(scorecard: Scorecard): string[] {
     const met = same.filter(isMetOnEverySeed).map((slo) => formatName(slo.variant));
     const open = same.filter(isUnjudged).map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
     return [
-      `The objective ${inSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} is missed by ${formatSome(by)}${met.length > 0 ? `; met by ${formatSome(met)}` : ''}${open.length > 0 ? `; open for ${formatSome(open)}` : ''}`,
+      `The objective ${labelInSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} is missed by ${formatShortList(by)}${met.length > 0 ? `; met by ${formatShortList(met)}` : ''}${open.length > 0 ? `; open for ${formatShortList(open)}` : ''}`,
     ];
   });
 }

@@ -1,6 +1,6 @@
 import { isAbout, isLatency, isMedian } from '../../../sim/record/schema.ts';
-import { type HarmGap, isLarge, MIN_AMOUNT } from '../statistics/harm/gaps.ts';
-import { harmLeadsOver } from '../statistics/harm/order.ts';
+import { type HarmGap, isLargeGap, MIN_LARGE_GAP } from '../statistics/harm/gaps.ts';
+import { harmGapsInFavourOf } from '../statistics/harm/order.ts';
 import { FRACTION_TIE_MARGIN } from '../statistics/margins.ts';
 import {
   beatsSignificantly,
@@ -10,7 +10,7 @@ import {
   type ScorecardRow,
 } from '../statistics/scorecard.ts';
 import { availabilityFigureOf } from '../statistics/survivors.ts';
-import { variantsMovingTooLittle, wastefulMoves } from './movement.ts';
+import { variantsMovingTooLittle, variantsMovingTooMuch } from './movement.ts';
 import { asksForBaselineRank } from './ranking.ts';
 
 /** Losing this share of requests obviously distorts a latency: it is a p99's whole tail. Less hardly moves a median. */
@@ -20,20 +20,20 @@ const OBVIOUS_LOSS = 0.01;
  * The variants whose value of a figure is misleadingly good, such as a low latency that comes from failing requests.
  */
 export function variantsWithMisleadingValue(row: ScorecardRow, scorecard: Scorecard): readonly string[] {
-  const strained = gapsUnderStress(scorecard).map(({ worse }) => worse);
-  const wasteful = wastefulMoves(row, scorecard).map(({ variant }) => variant);
+  const strained = latencyGapsUnderStress(scorecard).map(({ worse }) => worse);
+  const wasteful = variantsMovingTooMuch(row, scorecard).map(({ variant }) => variant);
   return [
     ...strained,
     ...wasteful,
     ...variantsMovingTooLittle(row, scorecard),
     ...variantsFastByFailing(row, scorecard),
-    ...variantsSentMore(row, scorecard),
+    ...variantsWithMoreTraffic(row, scorecard),
   ];
 }
 
 /** The gaps of variants that meet a latency objective over the whole run, but trail a rival by far under stress. */
-export function gapsUnderStress({ harm: { gaps } }: Scorecard): HarmGap[] {
-  return gaps.filter((gap) => gap.step === 'stress' && harmLeadsOver(gap.better, gap.worse, gaps).includes(gap));
+export function latencyGapsUnderStress({ harm: { gaps } }: Scorecard): HarmGap[] {
+  return gaps.filter((gap) => gap.step === 'stress' && harmGapsInFavourOf(gap.better, gap.worse, gaps).includes(gap));
 }
 
 /**
@@ -62,8 +62,8 @@ export function variantsFastByFailing(
   const losesMore = (variant: string, rival: string) => {
     if (requests === undefined) return shareOf(rival) - shareOf(variant) > OBVIOUS_LOSS || isSure(rival, variant);
     const lost = (name: string) => Math.round(requests * (1 - shareOf(name)));
-    if (isSure(rival, variant)) return lost(variant) - lost(rival) >= MIN_AMOUNT.lost;
-    if (availability.figure !== 'availability') return isLarge('lost', lost(rival), lost(variant));
+    if (isSure(rival, variant)) return lost(variant) - lost(rival) >= MIN_LARGE_GAP.lost;
+    if (availability.figure !== 'availability') return isLargeGap('lost', lost(rival), lost(variant));
     // For overall availability, use the gaps in harm, which also weigh lost requests against slow ones.
     return scorecard.harm.gaps.some(
       ({ step, better, worse }) => step === 'lost' && better === rival && worse === variant,
@@ -78,7 +78,7 @@ export function variantsFastByFailing(
 }
 
 /** The variants that have more goodput than a contender with other traffic, but answer no larger share of theirs. */
-export function variantsSentMore(row: ScorecardRow, scorecard: Scorecard): readonly string[] {
+export function variantsWithMoreTraffic(row: ScorecardRow, scorecard: Scorecard): readonly string[] {
   const availability = availabilityOfSameLoad(row.figure, scorecard);
   if (availability === undefined || !scorecard.harm.hasUnequalTraffic || !isAbout(row.figure, 'goodput')) return [];
   const goodputOf = meanByVariant(row);

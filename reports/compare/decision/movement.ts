@@ -20,7 +20,7 @@ const MAX_IMBALANCE_RATIO = 2;
  * The variants that move far more data than a rival and than the minimum, even allowing for their better balance and
  * for what the rival left undone. Empty for the row of bytes moved, which shows the waste by itself.
  */
-export function wastefulMoves(row: ScorecardRow, scorecard: Scorecard) {
+export function variantsMovingTooMuch(row: ScorecardRow, scorecard: Scorecard) {
   const found = measureMovement(scorecard);
   if (found === undefined || row === found.moved) return [];
   const { imbalance, moved, overLeast, finishers } = found;
@@ -39,7 +39,7 @@ export function wastefulMoves(row: ScorecardRow, scorecard: Scorecard) {
 }
 
 export function isClearlyWasteful(variant: string, row: ScorecardRow, scorecard: Scorecard): boolean {
-  return wastefulMoves(row, scorecard).some((loss) => loss.variant === variant && loss.isClear);
+  return variantsMovingTooMuch(row, scorecard).some((loss) => loss.variant === variant && loss.isClear);
 }
 
 /** The variants that moved too little to rebalance, although a rival did. They can win only by being more even. */

@@ -4,7 +4,7 @@ import type { Scorecard } from '../statistics/scorecard.ts';
 import { meanOfFigure } from '../statistics/scorecard.ts';
 
 /** Whether an evenness objective is easier to meet for some variants than for others, so that it can pick no winner. */
-export function hasUnequalObjective({ wholeRunEvenness, slos }: Scorecard): boolean {
+export function hasUnfairEvennessObjective({ wholeRunEvenness, slos }: Scorecard): boolean {
   return wholeRunEvenness.isLeftOut && slos.some(({ figure }) => definitionOf(figure).isWindowed);
 }
 
@@ -63,7 +63,9 @@ export function findWinnerFavouredByChance(
 function wholeRunNotices(scorecard: Scorecard): Notice[] {
   const { variants, isLeftOut } = scorecard.wholeRunEvenness;
   if (isLeftOut)
-    return [notice('evenness-not-compared', 'decisive', { variants, hasObjective: hasUnequalObjective(scorecard) })];
+    return [
+      notice('evenness-not-compared', 'decisive', { variants, hasObjective: hasUnfairEvennessObjective(scorecard) }),
+    ];
   const isHeadline = scorecard.rows.some(
     ({ figure, headline }) => headline !== null && definitionOf(figure).isWindowed,
   );

@@ -3,7 +3,7 @@ import type { Figure } from '../../../sim/record/schema.ts';
 import { comparing } from '../../testdata/comparing.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { buildScorecard } from '../statistics/scorecard.ts';
-import { groupRivals, placeOf, rankManyVariants, remarkOnVariant } from './ranking.ts';
+import { groupRivals, rankInFigure, rankManyVariants, remarkOnVariant } from './ranking.ts';
 
 const p99 = { label: 'Get, p99', unit: 'ms', better: 'lower' } as const;
 const evenness = { label: 'Load, peak to mean', unit: 'ratio', better: 'lower' } as const;
@@ -78,7 +78,7 @@ describe('ranking', () => {
     const scorecard = buildScorecard({ ...comparison, sequential: true }, ran);
     const [row] = scorecard.rows;
     expect(row?.cells.map(({ mean }) => mean)).toEqual([20.5, 41, 10.5, 15.75, 454.75]);
-    expect(row?.cells.map((cell) => placeOf(cell, row))).toEqual([1, 4, 1, 3, 5]);
+    expect(row?.cells.map((cell) => rankInFigure(cell, row))).toEqual([1, 4, 1, 3, 5]);
     expect(scorecard.variants.map((name) => remarkOnVariant(name, scorecard))).toEqual([
       '',
       '',
@@ -114,7 +114,7 @@ describe('ranking', () => {
   it('give equal means one place, and a missing sample none', () => {
     const placeWith = (value: number | null) => {
       const { rows } = fourteen(2, (variant) => ({ getP99Ms: { ...p99, value: variant === 0 ? value : 5 } }));
-      return rows.flatMap((row) => row.cells.slice(0, 2).map((cell) => placeOf(cell, row)));
+      return rows.flatMap((row) => row.cells.slice(0, 2).map((cell) => rankInFigure(cell, row)));
     };
     expect([placeWith(5), placeWith(null)]).toEqual([
       [1, 1],

@@ -1,7 +1,7 @@
-import { counted, formatValue } from '../../answer/format.ts';
+import { countWithNoun, formatValue } from '../../answer/format.ts';
 import {
   cellOf,
-  MAX_SIDE_BY_SIDE,
+  MAX_VARIANTS_SIDE_BY_SIDE,
   type Scorecard,
   type ScorecardCell,
   type ScorecardRow,
@@ -40,7 +40,7 @@ export function rankManyVariants(scorecard: Scorecard, recommended: readonly str
 }
 
 /** Restricts a scorecard's columns to the given variants. The significance tests still cover all variants. */
-export function withColumns(scorecard: Scorecard, variants: readonly string[]): Scorecard {
+export function keepVariantColumns(scorecard: Scorecard, variants: readonly string[]): Scorecard {
   const shown = <Row extends { readonly variant: string }>(rows: readonly Row[]) =>
     rows.filter(({ variant }) => variants.includes(variant));
   return {
@@ -74,14 +74,14 @@ export function groupRivals(row: ScorecardRow, { baseline, dropped, fitness }: S
 export function remarkOnVariant(variant: string, { fitness, dropped, rows }: Scorecard): string {
   const why = fitness.unfit.find((unfit) => unfit.variant === variant)?.why;
   const seeds = rows[0] && dropped.includes(variant) ? cellOf(rows[0], variant)?.trials : undefined;
-  return [why, seeds === undefined ? '' : counted(seeds, 'seed')].filter(Boolean).join(', ');
+  return [why, seeds === undefined ? '' : countWithNoun(seeds, 'seed')].filter(Boolean).join(', ');
 }
 
 /**
  * A variant's place in a figure, from 1. Equal means share a place. Null without a sample, or if all means are lower
  * bounds.
  */
-export function placeOf({ rankedBy: own }: ScorecardCell, { cells, better }: ScorecardRow): number | null {
+export function rankInFigure({ rankedBy: own }: ScorecardCell, { cells, better }: ScorecardRow): number | null {
   if (own === null || cells.every(({ atLeast, mean }) => atLeast || mean === null)) return null;
   const isAhead = (other: number) => (better === 'lower' ? other < own : other > own);
   return 1 + cells.filter(({ rankedBy }) => rankedBy !== null && isAhead(rankedBy)).length;
@@ -89,7 +89,7 @@ export function placeOf({ rankedBy: own }: ScorecardCell, { cells, better }: Sco
 
 function variantsByPlace(row: ScorecardRow): readonly string[] {
   return row.cells
-    .map((cell) => ({ variant: cell.variant, place: placeOf(cell, row) ?? row.cells.length + 1 }))
+    .map((cell) => ({ variant: cell.variant, place: rankInFigure(cell, row) ?? row.cells.length + 1 }))
     .sort((a, b) => a.place - b.place)
     .map(({ variant }) => variant);
 }
@@ -112,5 +112,5 @@ export function asksForBaselineRank(scorecard: Scorecard): boolean {
 }
 
 function hasRanking({ variants, rows }: Scorecard): boolean {
-  return variants.length > MAX_SIDE_BY_SIDE && rows.some(({ headline }) => headline !== null);
+  return variants.length > MAX_VARIANTS_SIDE_BY_SIDE && rows.some(({ headline }) => headline !== null);
 }

@@ -1,8 +1,14 @@
 import type { HarmGap } from '../statistics/harm/gaps.ts';
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { behindInHarm, behindInLaterFigures, comesBeforeHarm, harmGapsAmongTied, isStepOfHarm } from './by-harm.ts';
-import { gapsUnderStress, variantsFastByFailing, variantsSentMore } from './misleading-values.ts';
-import { variantsMovingTooLittle, wastefulMoves } from './movement.ts';
+import {
+  disqualifyingHarmGaps,
+  findTieBreakLosers,
+  harmGapsAmongTied,
+  isDecidingHarmRow,
+  takesPriorityOverHarm,
+} from './by-harm.ts';
+import { latencyGapsUnderStress, variantsFastByFailing, variantsWithMoreTraffic } from './misleading-values.ts';
+import { variantsMovingTooLittle, variantsMovingTooMuch } from './movement.ts';
 import { asksForBaselineRank } from './ranking.ts';
 import { leadersInFigure } from './ties.ts';
 
@@ -45,8 +51,8 @@ export function ruleOut(row: ScorecardRow, scorecard: Scorecard): Elimination {
   const barred = [...failingRequirements(scorecard), ...findBars(row, scorecard), ...lackingSamples(row, scorecard)];
   const candidates = without(barred, rankVariants(row, scorecard.variants));
   const outdone =
-    isStepOfHarm(row, scorecard) && !isRanking(scorecard)
-      ? behindInLaterFigures(candidates, scorecard).map(
+    isDecidingHarmRow(row, scorecard) && !isRanking(scorecard)
+      ? findTieBreakLosers(candidates, scorecard).map(
           (loss): Exclusion => ({ ...loss, step: 'other-figures', reason: 'behind', isClear: true }),
         )
       : behindInFigure(candidates, barred, row, scorecard);
@@ -54,11 +60,11 @@ export function ruleOut(row: ScorecardRow, scorecard: Scorecard): Elimination {
 }
 
 /** The variants that could not lead in a figure, even if they were fit and had its best value. */
-export function barredVariants(row: ScorecardRow, scorecard: Scorecard): readonly string[] {
+export function excludedVariants(row: ScorecardRow, scorecard: Scorecard): readonly string[] {
   return findBars(row, scorecard).map(({ variant }) => variant);
 }
 
-export function barredFor(reason: Exclusion['reason'], { barred }: Pick<Elimination, 'barred'>): string[] {
+export function variantsExcludedFor(reason: Exclusion['reason'], { barred }: Pick<Elimination, 'barred'>): string[] {
   return barred.flatMap((each) => (each.reason === reason ? each.variant : []));
 }
 
@@ -88,8 +94,12 @@ function failingRequirements(scorecard: Scorecard): Exclusion[] {
 function findBars(row: ScorecardRow, scorecard: Scorecard): Exclusion[] {
   const inRow = { step: stepOf(row, scorecard), figure: row.figure };
   return [
-    ...gapsUnderStress(scorecard).map((gap): Exclusion => ({ ...ofHarm(gap), step: 'stress', reason: 'calm-time' })),
-    ...wastefulMoves(row, scorecard).map((loss): Exclusion => ({ ...loss, step: 'question', reason: 'behind' })),
+    ...latencyGapsUnderStress(scorecard).map(
+      (gap): Exclusion => ({ ...ofHarm(gap), step: 'stress', reason: 'calm-time' }),
+    ),
+    ...variantsMovingTooMuch(row, scorecard).map(
+      (loss): Exclusion => ({ ...loss, step: 'question', reason: 'behind' }),
+    ),
     ...variantsMovingTooLittle(row, scorecard).map(
       (variant): Exclusion => ({
         variant,
@@ -101,8 +111,10 @@ function findBars(row: ScorecardRow, scorecard: Scorecard): Exclusion[] {
     ...variantsFastByFailing(row, scorecard).map(
       (variant): Exclusion => ({ variant, ...inRow, reason: 'fast-by-failing' }),
     ),
-    ...variantsSentMore(row, scorecard).map((variant): Exclusion => ({ variant, ...inRow, reason: 'sent-more' })),
-    ...behindInHarm(row, scorecard).map(ofHarm),
+    ...variantsWithMoreTraffic(row, scorecard).map(
+      (variant): Exclusion => ({ variant, ...inRow, reason: 'sent-more' }),
+    ),
+    ...disqualifyingHarmGaps(row, scorecard).map(ofHarm),
   ];
 }
 
@@ -119,7 +131,12 @@ function behindInFigure(
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Exclusion[] {
-  const { tied, mayBreakTie } = leadersInFigure(candidates, barredFor('fast-by-failing', { barred }), row, scorecard);
+  const { tied, mayBreakTie } = leadersInFigure(
+    candidates,
+    variantsExcludedFor('fast-by-failing', { barred }),
+    row,
+    scorecard,
+  );
   const [rival] = tied;
   const behind = candidates
     .filter((variant) => !tied.includes(variant))
@@ -131,8 +148,8 @@ function behindInFigure(
 }
 
 function stepOf(row: ScorecardRow, scorecard: Scorecard): Exclusion['step'] {
-  if (comesBeforeHarm(row, scorecard)) return 'question';
-  return isStepOfHarm(row, scorecard) ? 'harm' : 'other-figures';
+  if (takesPriorityOverHarm(row, scorecard)) return 'question';
+  return isDecidingHarmRow(row, scorecard) ? 'harm' : 'other-figures';
 }
 
 function ofHarm({ worse, figure, better, isClear }: HarmGap): Exclusion {

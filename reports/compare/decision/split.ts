@@ -2,7 +2,7 @@ import { isMetOnEverySeed } from '../statistics/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
 /** The variants that met all objectives on every seed, and those that missed one on every seed, by a plain count. */
-export interface ObjectiveSplit {
+export interface SloPassFailGroups {
   readonly met: readonly string[];
   readonly missed: readonly string[];
 }
@@ -11,7 +11,7 @@ export interface ObjectiveSplit {
  * Splits variants into those that always met and always missed the objectives; null if either group is empty. A variant
  * that stopped early is in neither.
  */
-export function findObjectiveSplit({ fitness, slos, seeds, dropped }: Scorecard): ObjectiveSplit | null {
+export function groupBySloResult({ fitness, slos, seeds, dropped }: Scorecard): SloPassFailGroups | null {
   const own = (variant: string) => slos.filter((slo) => slo.variant === variant);
   const met = fitness.fit.filter((variant) => !dropped.includes(variant) && own(variant).every(isMetOnEverySeed));
   const missed = fitness.unfit.flatMap(({ variant, missed: figures }) => {

@@ -1,6 +1,6 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { significantHarmLeads } from './by-harm.ts';
-import { findDecidingRow, rankableHeadlineRows, separatesVariants, variesByVariant } from './deciding-figure.ts';
+import { distinguishesVariants, findDecidingRow, rankableHeadlineRows, variesByVariant } from './deciding-figure.ts';
 import { type Elimination, winsByMovingLess } from './rule-out.ts';
 
 /** Which value of a swept setting to use. */
@@ -18,7 +18,7 @@ interface SweepDecision {
 export function decidingRowOfSweep(scorecard: Scorecard): ScorecardRow | undefined {
   const rows = rankableHeadlineRows(scorecard);
   const asked = scorecard.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
-  const isTie = scorecard.harm.deciding !== null && !asked.some((row) => separatesVariants(row, scorecard));
+  const isTie = scorecard.harm.deciding !== null && !asked.some((row) => distinguishesVariants(row, scorecard));
   return (isTie ? undefined : asked.find(variesByVariant)) ?? findDecidingRow(scorecard);
 }
 

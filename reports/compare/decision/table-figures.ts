@@ -1,6 +1,6 @@
 import { isLatency } from '../../../sim/record/schema.ts';
-import { capitalised, formatList, formatValue, inSentence } from '../../answer/format.ts';
-import { defineTimeLost } from '../statistics/harm/limit-text.ts';
+import { capitalised, formatList, formatValue, labelInSentence } from '../../answer/format.ts';
+import { explainTimeLost } from '../statistics/harm/limit-text.ts';
 import type { TimeLostWindow } from '../statistics/harm/time-lost.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import type { Scorecard, ScorecardRow } from '../statistics/scorecard.ts';
@@ -57,14 +57,14 @@ export function areMeansTied({ cells, unit }: ScorecardRow): boolean {
 }
 
 /** The notes below the table: the figures that it leaves out, and what time lost is. */
-export function describeTableFigures({ alike, waiting }: TableFigures): string[] {
+export function tableFootnotes({ alike, waiting }: TableFigures): string[] {
   const figures = alike.map(({ label, unit, cells }) => {
     const means = cells.flatMap(({ mean }) => mean ?? []);
     const ends = new Set([Math.min(...means), Math.max(...means)].map((mean) => formatValue(mean, unit)));
-    return `${inSentence(label)} ${[...ends].join(' to ')}`;
+    return `${labelInSentence(label)} ${[...ends].join(' to ')}`;
   });
   return [
     ...(figures.length === 0 ? [] : [`Alike under all: ${formatList(figures)}`]),
-    ...(waiting ? [capitalised(defineTimeLost(waiting))] : []),
+    ...(waiting ? [capitalised(explainTimeLost(waiting))] : []),
   ];
 }

@@ -1,6 +1,6 @@
 import { tieMargin } from '../statistics/margins.ts';
 import { beatsSignificantly, cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { isClearlyWasteful, wastefulMoves } from './movement.ts';
+import { isClearlyWasteful, variantsMovingTooMuch } from './movement.ts';
 import { asksForBaselineRank } from './ranking.ts';
 
 type Variants = readonly string[];
@@ -21,7 +21,7 @@ export function leadersInFigure(candidates: Variants, failing: Variants, row: Sc
   if (!asksForBaselineRank(scorecard)) {
     const beaten = candidates.find(isBeaten);
     // A win over a wasteful variant says nothing about this figure, so it is shared only within a tie.
-    const winsByCost = beaten === undefined && wastefulMoves(row, scorecard).some(({ isClear }) => isClear);
+    const winsByCost = beaten === undefined && variantsMovingTooMuch(row, scorecard).some(({ isClear }) => isClear);
     return { tied: winsByCost ? withinTie(row, candidates) : nearLeader(row, candidates, beaten), mayBreakTie: true };
   }
   const better = candidates.filter((variant) => beatsSignificantly(row, variant, scorecard.baseline));

@@ -1,19 +1,19 @@
 import { rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { isStepOfHarm } from './by-harm.ts';
+import { isDecidingHarmRow } from './by-harm.ts';
 import {
   availabilityCaveats,
   type Caveat,
   harmCaveats,
-  priceCaveats,
   randomImbalanceCaveats,
   runnerUpCaveats,
+  tradeOffCaveats,
   unfinishedMoveCaveats,
   variantListCaveats,
   worstSeedCaveats,
 } from './caveats.ts';
-import { barredFor, type Elimination } from './rule-out.ts';
+import { type Elimination, variantsExcludedFor } from './rule-out.ts';
 import { MAX_NAMED_VARIANTS } from './ties.ts';
-import { hasSignificantFitnessSplit, type WinnerChoice } from './winners.ts';
+import { isPassFailSplitSignificant, type WinnerChoice } from './winners.ts';
 
 /** Gathers what a reader must know about a choice. Nothing here changes who wins. */
 export function caveatsOfChoice(
@@ -41,7 +41,7 @@ function caveatsOnLeaders(
     ...harmCaveats(row, leaders, scorecard),
     ...availabilityCaveats(row, leaders, scorecard),
     ...unfinishedMoveCaveats(leaders, scorecard),
-    ...(against === null ? [] : priceCaveats(row, leaders, against, scorecard)),
+    ...(against === null ? [] : tradeOffCaveats(row, leaders, against, scorecard)),
     ...runnerUpCaveats(row, leaders, against, runnerUp, scorecard),
   ];
 }
@@ -49,16 +49,16 @@ function caveatsOnLeaders(
 function caveatsOnRivals(choice: WinnerChoice, ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): Caveat[] {
   const { leaders, wins, losers } = choice;
   const { fit, contenders } = scorecard.fitness;
-  const isSplit = hasSignificantFitnessSplit(scorecard);
+  const isSplit = isPassFailSplitSignificant(scorecard);
   const isBeaten = (variant: string) => wins.some(({ worse }) => worse === variant);
   const order = rankVariants(row, scorecard.variants);
   const trailsBeaten = (variant: string) =>
     wins.some(({ figure, worse }) => figure === row.figure && order.indexOf(worse) < order.indexOf(variant));
-  const failing = barredFor('fast-by-failing', ruling);
-  const harmful = [...barredFor('harm', ruling), ...barredFor('calm-time', ruling)].filter(
+  const failing = variantsExcludedFor('fast-by-failing', ruling);
+  const harmful = [...variantsExcludedFor('harm', ruling), ...variantsExcludedFor('calm-time', ruling)].filter(
     (each) => !failing.includes(each),
   );
-  const rivals = [...(isStepOfHarm(row, scorecard) ? [] : ruling.candidates), ...new Set(harmful)];
+  const rivals = [...(isDecidingHarmRow(row, scorecard) ? [] : ruling.candidates), ...new Set(harmful)];
   const alsoFit = isSplit && fit.length <= MAX_NAMED_VARIANTS ? rankVariants(row, fit).filter(isBeaten) : [];
   const passedOver = contenders.filter((variant) => failing.includes(variant) && !isBeaten(variant));
   const unbeaten = rivals.filter((each) => !leaders.includes(each) && !isBeaten(each) && !trailsBeaten(each));

@@ -1,11 +1,11 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { isStepOfHarm, significantHarmLeads } from './by-harm.ts';
+import { isDecidingHarmRow, significantHarmLeads } from './by-harm.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
-import { barredFor, type Elimination, winsByMovingLess } from './rule-out.ts';
-import { findObjectiveSplit } from './split.ts';
+import { type Elimination, variantsExcludedFor, winsByMovingLess } from './rule-out.ts';
+import { groupBySloResult } from './split.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
-export interface Claim {
+export interface SignificantWin {
   readonly figure: string;
   readonly better: string;
   readonly worse: string;
@@ -17,9 +17,9 @@ export interface WinnerChoice {
   readonly best: readonly string[];
   readonly leaders: readonly string[];
   readonly against: string | null;
-  readonly claims: readonly Claim[];
+  readonly claims: readonly SignificantWin[];
   /** The significant differences in the leaders' favour. */
-  readonly wins: readonly Claim[];
+  readonly wins: readonly SignificantWin[];
   /** The variants that lose in one of the `wins`, or are significantly unfit. */
   readonly losers: readonly string[];
 }
@@ -29,14 +29,14 @@ export function chooseWinners(ruling: Elimination, row: ScorecardRow, scorecard:
   const { fit, yardsticks } = scorecard.fitness;
   const { leaders } = ruling;
   const wins = winsOfLeaders(ruling, row, scorecard);
-  const bySplit = hasSignificantFitnessSplit(scorecard) ? claimsAgainstUnfit(row, leaders, scorecard) : [];
+  const bySplit = isPassFailSplitSignificant(scorecard) ? claimsAgainstUnfit(row, leaders, scorecard) : [];
   const losers = scorecard.variants.filter((variant) => [...wins, ...bySplit].some(({ worse }) => worse === variant));
   const outdone = losers.filter((variant) => ![...leaders, ...yardsticks].includes(variant));
   const against = chooseLoser(row, outdone, [...wins, ...bySplit], scorecard);
   const direct = wins.filter(({ figure, worse }) => worse === against || scorecard.harm.figures.includes(figure));
   const evidence = { claims: distinctClaims([...claimsOfFigures(scorecard), ...direct, ...bySplit]), wins, losers };
-  if (leaders.length === 0 || (!hasSignificantFitnessSplit(scorecard) && outdone.length === 0)) {
-    const leadsInHarm = barredFor('harm', ruling).length > 0 && findObjectiveSplit(scorecard) === null;
+  if (leaders.length === 0 || (!isPassFailSplitSignificant(scorecard) && outdone.length === 0)) {
+    const leadsInHarm = variantsExcludedFor('harm', ruling).length > 0 && groupBySloResult(scorecard) === null;
     return { ...evidence, kind: 'undecided', best: [], leaders: leadsInHarm ? leaders : [], against: null };
   }
   const found = { ...evidence, leaders, against };
@@ -44,21 +44,21 @@ export function chooseWinners(ruling: Elimination, row: ScorecardRow, scorecard:
 }
 
 /** Whether some variants are fit and others are not, and that split is significant. */
-export function hasSignificantFitnessSplit({ fitness: { isBeyondChance, fit, unfit } }: Scorecard): boolean {
+export function isPassFailSplitSignificant({ fitness: { isBeyondChance, fit, unfit } }: Scorecard): boolean {
   return isBeyondChance && fit.length > 0 && unfit.length > 0;
 }
 
-function winsOfLeaders(ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): Claim[] {
+function winsOfLeaders(ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): SignificantWin[] {
   const { candidates, leaders } = ruling;
-  const winsInHarm = (ahead: readonly string[]): Claim[] =>
+  const winsInHarm = (ahead: readonly string[]): SignificantWin[] =>
     significantHarmLeads(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
   const winsInCost = winsByMovingLess(ruling);
-  if (isStepOfHarm(row, scorecard)) return [...winsInCost, ...winsInHarm(candidates)];
+  if (isDecidingHarmRow(row, scorecard)) return [...winsInCost, ...winsInHarm(candidates)];
   const wins = row.apart
     .filter(({ better }) => better === candidates[0])
     .map((pair) => ({ figure: row.figure, ...pair }));
   // Less harm is no win while the goal figure is undecided, since it may come from doing less of the work.
-  const isSettled = wins.length + winsInCost.length > 0 || hasSignificantFitnessSplit(scorecard);
+  const isSettled = wins.length + winsInCost.length > 0 || isPassFailSplitSignificant(scorecard);
   return isSettled ? [...wins, ...winsInCost, ...winsInHarm(leaders)] : [];
 }
 
@@ -66,7 +66,12 @@ function winsOfLeaders(ruling: Elimination, row: ScorecardRow, scorecard: Scorec
  * Picks the variant to compare the leaders with: the baseline if beaten, or else the best beaten variant. Variants that
  * lost in the deciding figure itself take priority.
  */
-function chooseLoser(row: ScorecardRow, beaten: readonly string[], wins: readonly Claim[], scorecard: Scorecard) {
+function chooseLoser(
+  row: ScorecardRow,
+  beaten: readonly string[],
+  wins: readonly SignificantWin[],
+  scorecard: Scorecard,
+) {
   const inRow = beaten.filter((variant) =>
     wins.some(({ figure, worse }) => figure === row.figure && worse === variant),
   );
@@ -74,7 +79,7 @@ function chooseLoser(row: ScorecardRow, beaten: readonly string[], wins: readonl
   return rankVariants(row, losers.includes(scorecard.baseline) ? [scorecard.baseline] : losers)[0] ?? null;
 }
 
-function distinctClaims(claims: readonly Claim[]): readonly Claim[] {
+function distinctClaims(claims: readonly SignificantWin[]): readonly SignificantWin[] {
   return [...new Map(claims.map((claim) => [JSON.stringify(claim), claim])).values()];
 }
 
@@ -82,8 +87,12 @@ function distinctClaims(claims: readonly Claim[]): readonly Claim[] {
  * Claims that the leaders beat each unfit variant. A variant that failed on only some seeds may still equal the
  * leaders, so that claim needs a significant difference.
  */
-function claimsAgainstUnfit(row: ScorecardRow, best: readonly string[], { fitness, rows }: Scorecard): Claim[] {
-  const isApart = ({ figure, better, worse }: Claim) =>
+function claimsAgainstUnfit(
+  row: ScorecardRow,
+  best: readonly string[],
+  { fitness, rows }: Scorecard,
+): SignificantWin[] {
+  const isApart = ({ figure, better, worse }: SignificantWin) =>
     rows.some((each) => each.figure === figure && beatsSignificantly(each, better, worse));
   return fitness.unfit.flatMap(({ variant: worse, missed, failedShare }) =>
     (missed.length > 0 ? missed : [row.figure])
@@ -93,7 +102,7 @@ function claimsAgainstUnfit(row: ScorecardRow, best: readonly string[], { fitnes
 }
 
 /** The claims about the headline figures: a variant beats all others, or at least the baseline. */
-function claimsOfFigures(scorecard: Scorecard): Claim[] {
+function claimsOfFigures(scorecard: Scorecard): SignificantWin[] {
   return rankableHeadlineRows(scorecard).flatMap(({ figure, apart, best, leaders }) =>
     apart
       .filter(({ better, worse }) => better === best || (better === leaders[0] && worse === scorecard.baseline))

@@ -6,7 +6,7 @@ import { figureLabel } from './evenness.ts';
 import { judgePredictions } from './expectations.ts';
 import { headlineFigures } from './main-figures.ts';
 import { buildScorecard } from './scorecard.ts';
-import { arrangeTrials } from './trials.ts';
+import { indexTrials } from './trials.ts';
 
 const tenSeeds = (...pair: (number | null)[]) => Array.from({ length: 5 }, () => pair).flat();
 const peakToMean = { twelve: tenSeeds(2.2, 2.3), thirteen: tenSeeds(1.6, 1.65) };
@@ -22,7 +22,7 @@ function judged(worstPeakToMean: Values, scenario = {}) {
   return {
     ...decide(scorecard),
     note: evennessNotices(scorecard)[0],
-    predictions: judgePredictions(arrangeTrials(comparison, records)).length,
+    predictions: judgePredictions(indexTrials(comparison, records)).length,
   };
 }
 

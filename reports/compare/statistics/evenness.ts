@@ -6,13 +6,13 @@ import type { Trials } from './trials.ts';
  * buckets. Random variation averages out over a whole run, so such a value would beat a bucketed one without being
  * better.
  */
-export interface WholeRunEvenness {
+export interface VariantsMeasuredOverWholeRun {
   readonly variants: readonly string[];
   /** True if other variants were measured in time buckets. */
   readonly isLeftOut: boolean;
 }
 
-export function wholeRunEvenness(trials: Trials): WholeRunEvenness {
+export function variantsMeasuredOverWholeRun(trials: Trials): VariantsMeasuredOverWholeRun {
   const variants = trials.variants.filter((variant) => trials.ran(variant).some(isEvennessOverWholeRun));
   return { variants, isLeftOut: !isMeasuredAlike(trials.ran(), 'peakToMean') };
 }

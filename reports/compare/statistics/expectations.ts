@@ -1,5 +1,5 @@
-import { type CheckResult, canProveMaximum, type Figure, type RunRecord } from '../../../sim/record/schema.ts';
-import { formatLimits, formatList, formatValue, inSentence, shorten } from '../../answer/format.ts';
+import { type CheckResult, canProveWithinLimit, type Figure, type RunRecord } from '../../../sim/record/schema.ts';
+import { formatLimits, formatList, formatValue, labelInSentence, shorten } from '../../answer/format.ts';
 import { comparableValueReader } from './evenness.ts';
 import type { Trials } from './trials.ts';
 
@@ -57,7 +57,7 @@ function judgeVariantExpectation(records: readonly RunRecord[]): ExpectationOutc
     ...(check === undefined ? [] : [`violates ${check}`]),
     ...expected.figures.map(({ figure, max = null, min = null }) => {
       const about = records.find((record) => record.figures[figure])?.figures[figure];
-      return `${inSentence(about?.label ?? figure)} ${formatLimits(max, min, about?.unit ?? 'count')}`;
+      return `${labelInSentence(about?.label ?? figure)} ${formatLimits(max, min, about?.unit ?? 'count')}`;
     }),
   ];
   const trueOn = records.filter((record) => unmetExpectations(record).length === 0).length;
@@ -96,7 +96,8 @@ export function unmetExpectations(record: RunRecord): readonly string[] {
     const unit = found?.unit ?? 'count';
     const value = formatValue(found?.value ?? null, unit, found?.atLeast);
     return [
-      `${inSentence(found?.label ?? figure)}: found ${value}, expected ${formatLimits(max ?? null, min ?? null, unit)}`,
+      `${labelInSentence(found?.label ?? figure)}: found ${value}, ` +
+        `expected ${formatLimits(max ?? null, min ?? null, unit)}`,
     ];
   });
   if (expected.runState !== undefined && runState !== expected.runState)
@@ -116,7 +117,7 @@ function isWithinLimits(
 ): boolean {
   const { value } = figure;
   if (value === null || value < min || value > max) return false;
-  return canProveMaximum(name, figure) || max === Number.POSITIVE_INFINITY;
+  return canProveWithinLimit(name, figure) || max === Number.POSITIVE_INFINITY;
 }
 
 /** An expectation or prediction of the scenario, and how often it came true. */
@@ -156,7 +157,9 @@ function judgePrediction({ figure, best, worst }: Prediction, trials: Trials): E
   if (judged.length === 0) return null;
   const names = formatList(named.map((variant) => shorten(variant)));
   return {
-    expected: `${names} ${named.length === 1 ? 'comes' : 'come'} ${best === undefined ? 'last' : 'first'} in ${inSentence(about.label)}`,
+    expected:
+      `${names} ${named.length === 1 ? 'comes' : 'come'} ${best === undefined ? 'last' : 'first'} ` +
+      `in ${labelInSentence(about.label)}`,
     trueOn: judged.filter(Boolean).length,
     seeds: judged.length,
   };

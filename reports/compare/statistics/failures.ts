@@ -1,12 +1,12 @@
 import {
   type CheckResult,
   isRefusedDeparture,
-  isViolated,
+  isUnexpectedViolation,
   judgeObjective,
   type RunRecord,
 } from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
-import { describeWitness } from './witness.ts';
+import { describeFirstViolation } from './witness.ts';
 
 /** The results of one check over all trials of a variant. */
 export type CheckOutcome = ReturnType<typeof checkOutcomes>[number];
@@ -42,7 +42,7 @@ export function checksOf(record: RunRecord): readonly CheckResult[] {
   const idle = record.faults.filter(({ effects }) => effects === 0);
   if (idle.length === 0 || !idle.every(isRefusedDeparture)) return record.checks;
   return record.checks.map((check) =>
-    check.id === 'faults-fired' && isViolated(check) ? { ...check, verdict: 'not-judged' } : check,
+    check.id === 'faults-fired' && isUnexpectedViolation(check) ? { ...check, verdict: 'not-judged' } : check,
   );
 }
 
@@ -58,7 +58,7 @@ export function checkOutcomes(trials: Trials) {
           .map((check) => ({ check, seed: record.seed, command: record.command })),
       );
       const shown =
-        results.find(({ check }) => isViolated(check)) ??
+        results.find(({ check }) => isUnexpectedViolation(check)) ??
         results.find(({ check }) => check.verdict === 'violated') ??
         results[0];
       if (shown === undefined) return [];
@@ -68,13 +68,13 @@ export function checkOutcomes(trials: Trials) {
         kind: shown.check.kind,
         variant,
         held: results.filter(({ check }) => check.verdict === 'held').length,
-        violatedSeeds: results.filter(({ check }) => isViolated(check)).map(({ seed }) => seed),
+        violatedSeeds: results.filter(({ check }) => isUnexpectedViolation(check)).map(({ seed }) => seed),
         expectedSeeds: results.filter(({ check }) => check.expected).map(({ seed }) => seed),
         unjudgedSeeds: results.filter(({ check }) => check.verdict === 'not-judged').map(({ seed }) => seed),
         evaluated: results.reduce((sum, { check }) => sum + check.evaluated, 0),
         detail: shown.check.detail,
         /** The first violation and its replay command. */
-        witness: shown.check.verdict === 'violated' ? describeWitness(shown.check.witness, shown.command) : '',
+        witness: shown.check.verdict === 'violated' ? describeFirstViolation(shown.check.witness, shown.command) : '',
       };
     });
   });

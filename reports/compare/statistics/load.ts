@@ -20,7 +20,10 @@ export function describeReplay({ trace, fromMs, lengthMs, playedMs, times, timeS
  *
  * @param variant - The variant whose busy time was estimated. Given only if the variants' clusters differ in size.
  */
-export function describeLoad(replay: Replay, variant?: string): { readonly replayed: string; readonly holds: string } {
+export function describeReplayedLoad(
+  replay: Replay,
+  variant?: string,
+): { readonly replayed: string; readonly holds: string } {
   const { requestsPerS, recordedPerS, busyShare } = replay;
   const factor = requestsPerS / recordedPerS;
   const recorded = Math.abs(factor - 1) < 0.01 ? 'your' : `${formatNumber(factor, 2)} × your`;

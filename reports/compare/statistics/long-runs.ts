@@ -1,9 +1,9 @@
 import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
 
-export type LongRecord = RunRecord & { readonly longRun: LongRunRecord };
+export type RecordWithLongRun = RunRecord & { readonly longRun: LongRunRecord };
 
-export function longRunRecords(records: readonly RunRecord[]): readonly LongRecord[] {
-  return records.filter((record): record is LongRecord => record.longRun !== undefined);
+export function longRunRecords(records: readonly RunRecord[]): readonly RecordWithLongRun[] {
+  return records.filter((record): record is RecordWithLongRun => record.longRun !== undefined);
 }
 
 /** The fill of the fullest disk at the end of a long run. Under a failure log, the peak during outages counts too. */
@@ -19,7 +19,7 @@ export function isOverfull(run: LongRunRecord): boolean {
 }
 
 /** Whether the data does not fit: the moves got stuck for lack of space, or they overfilled a disk. */
-export function lacksRoom({ longRun }: LongRecord): boolean {
+export function lacksRoom({ longRun }: RecordWithLongRun): boolean {
   return (longRun.obstacle?.kind === 'space' && !longRun.endState) || isOverfull(longRun);
 }
 
@@ -43,12 +43,16 @@ export function hasMeaningfulFills({ endState, assumed }: LongRunRecord): boolea
  * worst seed of the first listed variant that moves data. If no seed loses data or gets stuck, the worst seed is the
  * one with the fullest disk, as in what-if.
  */
-export function pickWorstRun(records: readonly LongRecord[], variants: readonly string[]): LongRecord | undefined {
-  const isStuck = ({ longRun }: LongRecord) => Number(longRun.obstacle !== undefined);
-  const lost = ({ figures }: LongRecord) => figures['lostPartitions']?.value ?? 0;
+export function pickWorstRun(
+  records: readonly RecordWithLongRun[],
+  variants: readonly string[],
+): RecordWithLongRun | undefined {
+  const isStuck = ({ longRun }: RecordWithLongRun) => Number(longRun.obstacle !== undefined);
+  const lost = ({ figures }: RecordWithLongRun) => figures['lostPartitions']?.value ?? 0;
   // `closestCall` is absent if no partition ever lacked a shard, so such a run sorts last.
-  const shardsLeft = ({ longRun }: LongRecord) => longRun.outages?.closestCall?.shardsLeft ?? Number.MAX_SAFE_INTEGER;
-  const exposed = ({ longRun, figures }: LongRecord) =>
+  const shardsLeft = ({ longRun }: RecordWithLongRun) =>
+    longRun.outages?.closestCall?.shardsLeft ?? Number.MAX_SAFE_INTEGER;
+  const exposed = ({ longRun, figures }: RecordWithLongRun) =>
     (longRun.outages && figures['underReplicatedSeconds']?.value) || 0;
   const worstFirst = records.toSorted(
     (a, b) =>

@@ -1,26 +1,26 @@
 import { mean, sum } from 'simple-statistics';
 import { groupBy } from '../../../sim/collections.ts';
 import {
-  type CopyLimit,
   type MoveTimeBreakdown,
   type RunRecord,
+  type TransferBottleneck,
   WAIT_REASONS,
   type WaitReason,
 } from '../../../sim/record/schema.ts';
-import { bytesMovedInTraffic } from './rebalancing.ts';
+import { bytesMovedDuringTraffic } from './rebalancing.ts';
 
 export const MOVE_PHASES = ['detecting', 'waiting', 'copying'] as const;
 
-export interface TimePart {
+export interface MoveTimePart {
   readonly phase: (typeof MOVE_PHASES)[number];
-  readonly by: WaitReason | CopyLimit;
+  readonly by: WaitReason | TransferBottleneck;
   readonly ms: number;
 }
 
 /** A breakdown of the time that a variant's repair and rebalancing took, averaged over its seeds. */
 export interface MeanMoveTime {
   /** The parts of the time, such as waiting or copying at some limit, the longest first. */
-  readonly parts: readonly [TimePart, ...TimePart[]];
+  readonly parts: readonly [MoveTimePart, ...MoveTimePart[]];
   readonly boundMs: number;
 }
 
@@ -36,12 +36,12 @@ export function meanMoveTime(runs: readonly RunRecord[]): MeanMoveTime | undefin
   const times = runs.flatMap(({ moveTime }) => moveTime ?? []);
   // A seed on which nothing moved counts as it does in the mean time to balance.
   const seeds = runs.filter(({ moveTime, figures }) => moveTime || figures['timeToBalanceMs']?.value === 0).length;
-  const [longest, ...others] = meanParts(times, seeds);
+  const [longest, ...others] = meanMoveTimeParts(times, seeds);
   return longest && { parts: [longest, ...others], boundMs: sum(times.map(({ boundMs }) => boundMs)) / seeds };
 }
 
 /** Averages each part of the move time over the seeds, and sorts the longest part first. */
-export function meanParts(times: readonly MoveTimeBreakdown[], seeds = times.length): TimePart[] {
+export function meanMoveTimeParts(times: readonly MoveTimeBreakdown[], seeds = times.length): MoveTimePart[] {
   const all = times.flatMap(({ waiting, copying }) => [...waiting, ...copying]);
   return Array.from(
     groupBy(all, ({ by }) => by),
@@ -55,7 +55,7 @@ export function meanParts(times: readonly MoveTimeBreakdown[], seeds = times.len
 function exceedsTimeToBalance({ moveTime, figures }: RunRecord): boolean {
   const { value, atLeast } = figures['timeToBalanceMs'] ?? {};
   if (moveTime === undefined || value == null || !atLeast) return false;
-  return totalMs(meanParts([moveTime])) > (1 + MAX_ROUNDING_SHARE) * value;
+  return totalMs(meanMoveTimeParts([moveTime])) > (1 + MAX_ROUNDING_SHARE) * value;
 }
 
 /**
@@ -67,9 +67,9 @@ export function meanBytesAtTrafficEnd(runs: readonly RunRecord[]): number | null
     ({ figures, ledger, longRun }) =>
       longRun === undefined &&
       figures['timeToBalanceMs']?.atLeast &&
-      bytesMovedInTraffic(ledger) < (1 - MAX_ROUNDING_SHARE) * (figures['bytesMoved']?.value ?? 0),
+      bytesMovedDuringTraffic(ledger) < (1 - MAX_ROUNDING_SHARE) * (figures['bytesMoved']?.value ?? 0),
   );
-  return isCut ? mean(runs.map(({ ledger }) => bytesMovedInTraffic(ledger))) : null;
+  return isCut ? mean(runs.map(({ ledger }) => bytesMovedDuringTraffic(ledger))) : null;
 }
 
 export function isThrottled(time: MeanMoveTime | undefined): boolean {
@@ -77,11 +77,11 @@ export function isThrottled(time: MeanMoveTime | undefined): boolean {
   return copying.some(({ by, ms }) => by === 'latency' && ms >= MIN_THROTTLED_SHARE * totalMs(copying));
 }
 
-export function totalMs(parts: readonly Pick<TimePart, 'ms'>[]): number {
+export function totalMs(parts: readonly Pick<MoveTimePart, 'ms'>[]): number {
   return sum(parts.map(({ ms }) => ms));
 }
 
-function phaseOf(by: TimePart['by']): TimePart['phase'] {
+function phaseOf(by: MoveTimePart['by']): MoveTimePart['phase'] {
   if (by === 'downAfterMs') return 'detecting';
   return WAIT_REASONS.some((wait) => wait === by) ? 'waiting' : 'copying';
 }

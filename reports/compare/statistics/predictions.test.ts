@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { judgePredictions } from './expectations.ts';
-import { arrangeTrials, restrictToVariants } from './trials.ts';
+import { indexTrials, restrictToVariants } from './trials.ts';
 
 type Predictions = NonNullable<RunRecord['scenario']['predictions']>;
 
@@ -20,7 +20,7 @@ function trialsWith(predictions: Predictions) {
     dataNodes: 3,
     buckets: 4,
   });
-  return arrangeTrials(
+  return indexTrials(
     comparison,
     records.map((record) => ({
       ...record,

@@ -1,11 +1,11 @@
-import { isViolated, judgeObjective, type RunRecord } from '../../../sim/record/schema.ts';
+import { isUnexpectedViolation, judgeObjective, type RunRecord } from '../../../sim/record/schema.ts';
 import { checksOf, hasRefusedDrain } from './failures.ts';
 import { highestDiskFill, isOverfull } from './long-runs.ts';
-import { hasStoppedShort } from './rebalancing.ts';
+import { hasStoppedUnbalanced } from './rebalancing.ts';
 import { meetsLatencyByLosingRequests } from './survivors.ts';
 
-export const OVERFILLED = 'left a disk too full';
-export const FAST_BY_LOSING = 'met the latency only by losing requests';
+export const DISK_TOO_FULL_REASON = 'left a disk too full';
+export const FAST_BY_LOSING_REQUESTS_REASON = 'met the latency only by losing requests';
 
 export interface FailedRequirement {
   readonly why: string;
@@ -47,17 +47,17 @@ export function failedRequirements(
   const lost = figures['lostPartitions']?.value ?? 0;
   return [
     ...objectivesThatAre('missed').map((figure) => ({ why: 'missed an objective', figure })),
-    ...checks.filter(isViolated).map(({ id }) => ({ why: 'violated a check', check: id })),
-    checks.some((check) => check.verdict === 'violated' && !isViolated(check)) && {
+    ...checks.filter(isUnexpectedViolation).map(({ id }) => ({ why: 'violated a check', check: id })),
+    checks.some((check) => check.verdict === 'violated' && !isUnexpectedViolation(check)) && {
       why: 'violated a check as expected',
     },
     lost > 0 && { why: 'lost data', amount: lost },
     hasRefusedDrain(record) && { why: 'could not drain' },
-    movedNothing(record, rivals) && { why: 'moved nothing' },
-    ...unfinished.map((figure) => ({ why: hasStoppedShort(record) ? 'stopped short' : 'did not finish', figure })),
+    ignoredMembershipChange(record, rivals) && { why: 'moved nothing' },
+    ...unfinished.map((figure) => ({ why: hasStoppedUnbalanced(record) ? 'stopped short' : 'did not finish', figure })),
     ...unjudged.filter(lacksSample).map((figure) => ({ why: 'gave no sample for an objective', figure })),
-    meetsLatencyByLosingRequests(record, rivals) && { why: FAST_BY_LOSING },
-    leftDiskTooFull(record, rivals) && { why: OVERFILLED },
+    meetsLatencyByLosingRequests(record, rivals) && { why: FAST_BY_LOSING_REQUESTS_REASON },
+    leftDiskTooFull(record, rivals) && { why: DISK_TOO_FULL_REASON },
   ].filter((failed) => failed !== false);
 }
 
@@ -68,7 +68,7 @@ const MIN_MOVED_SHARE = 0.1;
  * Whether a trial ignored a membership change that a rival carried out. Such a variant is unfit unless the scenario
  * names its own goal figures, because doing nothing would otherwise win on latency and cost.
  */
-export function movedNothing(record: RunRecord, rivals: readonly RunRecord[]): boolean {
+export function ignoredMembershipChange(record: RunRecord, rivals: readonly RunRecord[]): boolean {
   if (record.ledger.leastBytes === null || record.scenario.answeredBy !== undefined) return false;
   // `bytesMoved` may be a lower bound of 0 that omits moves after the traffic ended, so check the ledger too.
   const hasMoved = record.figures['bytesMoved']?.value !== 0 || record.ledger.flows.length > 0;

@@ -1,14 +1,14 @@
-import { RUN_STATES, type RunState } from '../../../sim/record/schema.ts';
+import { STABILITY_STATES, type StabilityState } from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 
 /** A variant's seeds, grouped by the run state after the faults: from best to worst, then the undetermined seeds. */
-export type StateOutcome = ReturnType<typeof stateOutcomes>[number];
+export type SeedsByRunState = ReturnType<typeof groupSeedsByRunState>[number];
 
 /** The run states of each variant; empty if no run had a fault. */
-export function stateOutcomes(trials: Trials) {
+export function groupSeedsByRunState(trials: Trials) {
   const outcomes = trials.variants.map((variant) => {
     const records = trials.ran(variant);
-    const states = [...RUN_STATES, null].map((state) => ({
+    const states = [...STABILITY_STATES, null].map((state) => ({
       state,
       seeds: records.filter(({ runState }) => runState === state).map(({ seed }) => seed),
     }));
@@ -19,8 +19,8 @@ export function stateOutcomes(trials: Trials) {
 }
 
 /** Describes a variant's run states: "metastable", or "stable on 3, metastable on 2 of 5 seeds". */
-export function describeStates({ states }: StateOutcome): string {
-  const name = (state: RunState | null) => state ?? 'undetermined';
+export function describeStates({ states }: SeedsByRunState): string {
+  const name = (state: StabilityState | null) => state ?? 'undetermined';
   const [first] = states;
   if (first === undefined) return '';
   if (states.length === 1) return name(first.state);

@@ -1,14 +1,14 @@
 import { builtInFigure, FIGURES, type RunRecord } from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 
-export const STORAGE_OVERHEAD = 'storageOverhead';
+export const STORAGE_OVERHEAD_FIGURE_NAME = 'storageOverhead';
 
 /** The bytes that each variant stores for a byte of data; undefined if all store the same. */
 export function storageOverheadFigure(trials: Trials) {
   if (new Set(trials.ran().map(overheadOf)).size < 2) return undefined;
   return {
-    figure: STORAGE_OVERHEAD,
-    about: FIGURES[STORAGE_OVERHEAD],
+    figure: STORAGE_OVERHEAD_FIGURE_NAME,
+    about: FIGURES[STORAGE_OVERHEAD_FIGURE_NAME],
     valuesOf: (variant: string) => trials.of(variant).map((record) => record && overheadOf(record)),
     isLowerBound: () => false,
   };
@@ -16,5 +16,5 @@ export function storageOverheadFigure(trials: Trials) {
 
 /** A run's storage overhead. Only erasure-coded scenarios record it; otherwise it is the replication factor. */
 function overheadOf(record: RunRecord): number {
-  return builtInFigure(record, STORAGE_OVERHEAD)?.value ?? record.scenario.replication;
+  return builtInFigure(record, STORAGE_OVERHEAD_FIGURE_NAME)?.value ?? record.scenario.replication;
 }

@@ -1,20 +1,22 @@
-import { definitionOf, figureOfLoad, type RunRecord, splitFigure } from '../../../sim/record/schema.ts';
-import { isLarge } from './harm/gaps.ts';
+import { definitionOf, qualifiedFigureName, type RunRecord, splitFigureName } from '../../../sim/record/schema.ts';
+import { isLargeGap } from './harm/gaps.ts';
 
 /** The name of the availability figure for the same load as the given figure. */
 export function availabilityFigureOf(figure: string): string {
-  return figureOfLoad(splitFigure(figure).load, 'availability');
+  return qualifiedFigureName(splitFigureName(figure).load, 'availability');
 }
 
-export function isLossFigure(figure: string): boolean {
+export function isRequestLossFigure(figure: string): boolean {
   const { subject, span } = definitionOf(figure);
   return subject === 'losses' && span === undefined;
 }
 
 /** Whether an objective says how many requests of this figure's load may be lost. */
-export function hasLossObjective(figure: string, objectives: readonly { readonly figure: string }[]): boolean {
+export function hasRequestLossObjective(figure: string, objectives: readonly { readonly figure: string }[]): boolean {
   const covering = [availabilityFigureOf(figure), 'availability'];
-  return objectives.some((each) => isLossFigure(each.figure) && covering.includes(availabilityFigureOf(each.figure)));
+  return objectives.some(
+    (each) => isRequestLossFigure(each.figure) && covering.includes(availabilityFigureOf(each.figure)),
+  );
 }
 
 /**
@@ -26,7 +28,7 @@ export function meetsLatencyByLosingRequests(record: RunRecord, rivals: readonly
   const read = ({ figures }: RunRecord, figure: string) => figures[figure]?.value ?? Number.NaN;
   return slo.some(({ figure, max = Infinity }) => {
     const { quantile } = definitionOf(figure);
-    if (quantile === undefined || hasLossObjective(figure, slo)) return false;
+    if (quantile === undefined || hasRequestLossObjective(figure, slo)) return false;
     const leftOut = 1 - quantile;
     const answered = (run: RunRecord) => read(run, availabilityFigureOf(figure));
     const answering = rivals.filter(
@@ -44,5 +46,5 @@ function answersLate(rival: RunRecord, record: RunRecord, latency: string): bool
     harmed?.find((each) => each.figure === figure)?.requests ?? 0;
   const lost = (run: RunRecord) => count(run, availabilityFigureOf(latency));
   const spared = count(rival, latency) - count(record, latency);
-  return isLarge('lost', lost(rival), lost(record)) && !isLarge('harmed', lost(record) - lost(rival), spared);
+  return isLargeGap('lost', lost(rival), lost(record)) && !isLargeGap('harmed', lost(record) - lost(rival), spared);
 }

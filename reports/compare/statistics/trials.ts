@@ -22,7 +22,7 @@ export interface Trials {
  *
  * @throws Error if there is no record, or a record has a scenario, variant or seed that the comparison does not name
  */
-export function arrangeTrials(comparison: Comparison, records: readonly RunRecord[]): Trials {
+export function indexTrials(comparison: Comparison, records: readonly RunRecord[]): Trials {
   if (records.length === 0) throw new Error('records: found none, a report needs at least one');
   const byVariant = new Map(comparison.variants.map((variant) => [variant, new Map<number, RunRecord>()]));
   for (const record of records) {
@@ -60,13 +60,13 @@ export function arrangeTrials(comparison: Comparison, records: readonly RunRecor
 }
 
 /**
- * All finished trials, including those that {@link arrangeTrials} leaves out after an interruption, because a failure
+ * All finished trials, including those that {@link indexTrials} leaves out after an interruption, because a failure
  * counts on any seed. Variants that lack a seed count as dropped.
  */
 export function finishedTrials({ interrupted, ...comparison }: Comparison, records: readonly RunRecord[]): Trials {
-  if (interrupted === undefined) return arrangeTrials(comparison, records);
+  if (interrupted === undefined) return indexTrials(comparison, records);
   const seeds = comparison.seeds.filter((seed) => records.some((record) => record.seed === seed));
-  return arrangeTrials({ ...comparison, seeds, sequential: true }, records);
+  return indexTrials({ ...comparison, seeds, sequential: true }, records);
 }
 
 export function restrictToVariants(trials: Trials, variants: readonly string[]): Trials {

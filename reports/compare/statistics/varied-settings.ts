@@ -1,7 +1,7 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
 
 /** Whether the variants differ in this kind of algorithm, or in its options. */
-export function comparesFamily(records: readonly RunRecord[], family: 'placement' | 'rebalancer'): boolean {
+export function variesAlgorithm(records: readonly RunRecord[], family: 'placement' | 'rebalancer'): boolean {
   return differInSettings(records, `cluster.${family}`);
 }
 
@@ -18,12 +18,12 @@ export function hasUnequalTraffic(records: readonly RunRecord[]): boolean {
 }
 
 /** Whether the variants differ in placement, rebalancer or throttle. */
-export function comparesDataMovement(records: readonly RunRecord[]): boolean {
-  return comparesFamily(records, 'placement') || comparesMoves(records);
+export function variesPlacementOrRebalancing(records: readonly RunRecord[]): boolean {
+  return variesAlgorithm(records, 'placement') || variesRebalancing(records);
 }
 
 /** Whether the variants differ in what is moved, when, or how fast. */
-export function comparesMoves(records: readonly RunRecord[]): boolean {
+export function variesRebalancing(records: readonly RunRecord[]): boolean {
   const paths = records.flatMap(({ variant }) => Object.keys(variant.settings));
   return paths.some((path) => /rebalancer|metadata\.(transfers|settleMs)/.test(path));
 }

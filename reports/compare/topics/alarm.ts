@@ -1,9 +1,9 @@
 import { defineFindings, type Finding } from '../../answer/findings.ts';
-import { counted, formatSeeds } from '../../answer/format.ts';
-import { namedList } from '../../answer/lines.ts';
+import { countWithNoun, formatSeeds } from '../../answer/format.ts';
+import { markVariantList } from '../../answer/lines.ts';
 import type { Failure } from '../decision/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
-import type { Topic } from './topic.ts';
+import type { TopicFindings } from './topic.ts';
 
 interface Interruption {
   readonly finished: number;
@@ -12,14 +12,14 @@ interface Interruption {
 }
 
 /** Why a comparison's figures cannot be taken as they are. */
-export type Alarm =
+export type ValidityAlarm =
   | { readonly kind: 'violated'; readonly checks: readonly string[] }
   | ({ readonly kind: 'interrupted' } & Interruption)
   | { readonly kind: 'broken'; readonly variants: readonly string[] }
   | { readonly kind: 'assumption'; readonly topic: string };
 
 const finding = defineFindings({
-  violated: { label: 'alarm', format: (checks: number) => `the store violated ${counted(checks, 'check')}` },
+  violated: { label: 'alarm', format: (checks: number) => `the store violated ${countWithNoun(checks, 'check')}` },
   'idle-fault': {
     label: 'alarm',
     format: (_: null) => 'a fault of your scenario touched nothing, so it was not tested',
@@ -33,13 +33,16 @@ const finding = defineFindings({
   broken: {
     label: 'alarm',
     format: (variants: readonly string[]) =>
-      `${namedList(variants, 'and', 50)} failed in custom code, and cannot be compared`,
+      `${markVariantList(variants, 'and', 50)} failed in custom code, and cannot be compared`,
   },
   failure: { label: 'alarm', format: ({ sentence }: Failure) => sentence },
 });
 
 /** Finds the gravest problem that makes a comparison's figures unreliable, and the headline that reports it. */
-export function findAlarm(scorecard: Scorecard, topics: readonly Topic[]): { alarm: Alarm | null; verdict?: Finding } {
+export function findValidityAlarm(
+  scorecard: Scorecard,
+  topics: readonly TopicFindings[],
+): { alarm: ValidityAlarm | null; verdict?: Finding } {
   const { interrupted, seeds, broken } = scorecard;
   const checks = [
     ...new Set(scorecard.checks.flatMap(({ id, violatedSeeds }) => (violatedSeeds.length > 0 ? id : []))),
@@ -63,7 +66,7 @@ export function findAlarm(scorecard: Scorecard, topics: readonly Topic[]): { ala
 }
 
 /** The alarm lines of an answer. Missed objectives get none, since the result line and the table show them. */
-export function alarmFindings(alarm: Alarm | null, failures: readonly Failure[]): Finding[] {
+export function alarmFindings(alarm: ValidityAlarm | null, failures: readonly Failure[]): Finding[] {
   return [
     ...failures.flatMap((failure) => (failure.kind === 'missed' ? [] : finding('failure', failure))),
     ...(alarm?.kind === 'interrupted' ? [finding('few-seeds', alarm)] : []),

@@ -5,10 +5,10 @@ import { formatPercent } from '../../answer/format.ts';
 import { describeCause, formatSpan } from '../../answer/messages/hotspot.ts';
 import { formatResourcesAsSubject } from '../../answer/messages/resources.ts';
 import type { Symptom } from './causes/harm.ts';
-import { chooseHarms } from './causes/topic.ts';
+import { selectHarmsToReport } from './causes/topic.ts';
 import { type Bottleneck, findBottlenecks, isLasting, type RunBottlenecks } from './hotspot/bottlenecks.ts';
 import { groupHotspots, isCausedByRequests } from './hotspot/groups.ts';
-import { type DecidedComparison, type Topic, trialOf } from './topic.ts';
+import { type DecidedComparison, type TopicFindings, trialLabelOf } from './topic.ts';
 
 const MAX_IN_LINE = 2;
 
@@ -38,7 +38,7 @@ const finding = defineFindings({
 export function summariseBottleneck(
   { scorecard }: DecidedComparison,
   limit: RunBottlenecks | undefined,
-): Topic | undefined {
+): TopicFindings | undefined {
   if (limit === undefined) return undefined;
   const { record, isInSymptom } = limit;
   const { seed, longRun } = record;
@@ -47,7 +47,7 @@ export function summariseBottleneck(
   const full = finding('full', {
     bottlenecks,
     hasTimes: longRun === undefined,
-    trial: trialOf(scorecard, variant, seed),
+    trial: trialLabelOf(scorecard, variant, seed),
   });
   return {
     kind: 'bottleneck',
@@ -65,7 +65,7 @@ export function findRunBottlenecks(compared: DecidedComparison): RunBottlenecks 
   const { records, scorecard, decision, seed, shortlist } = compared;
   const recordOf = (variant: string, wanted: number) =>
     records.find((each) => each.variant.name === variant && each.seed === wanted);
-  const { main } = chooseHarms(compared);
+  const { main } = selectHarmsToReport(compared);
   if (main !== undefined) {
     const record = recordOf(main.variant, main.seed);
     const [symptom] = main.causes;

@@ -8,7 +8,7 @@ export function comparesRebalancers(records: readonly RunRecord[]): boolean {
 }
 
 /** Notices for policies that the user chose, but that switched themselves off by their own rules. */
-export function switchedOffNotices(records: readonly RunRecord[]): Notice[] {
+export function selfDisabledPolicyNotices(records: readonly RunRecord[]): Notice[] {
   return distinctNotices(
     records.flatMap(({ variant, switchedOff: found = [] }) =>
       found.map(({ policy, why }) => notice('switched-off', 'decisive', { variant: variant.name, policy, why })),

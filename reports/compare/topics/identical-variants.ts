@@ -2,13 +2,13 @@ import type { ComparisonFacts, WhyIdentical } from '../../../sim/notices/compari
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings } from '../../answer/findings.ts';
-import { named } from '../../answer/lines.ts';
+import { markVariant } from '../../answer/lines.ts';
 import { describeWhyIdentical } from '../../answer/messages/comparison.ts';
 import { rankableHeadlineRows } from '../decision/deciding-figure.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import { differingSettings } from '../statistics/reference-variants.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import type { DecidedComparison, Topic } from './topic.ts';
+import type { DecidedComparison, TopicFindings } from './topic.ts';
 
 /** Means that differ by less than this share count as equal. */
 const MAX_DIFFERENCE = 0.01;
@@ -20,7 +20,7 @@ const finding = defineFindings({
     format: ({ reasons = [] }: ComparisonFacts['identical']) =>
       reasons
         .slice(0, 1)
-        .map((reason) => `with ${named(reason.variant)}, ${describeWhyIdentical(reason)}`)
+        .map((reason) => `with ${markVariant(reason.variant)}, ${describeWhyIdentical(reason)}`)
         .join(),
   },
 });
@@ -31,7 +31,7 @@ export function summariseIdenticalVariants({
   scorecard,
   seed,
   shortlist,
-}: DecidedComparison): Topic | undefined {
+}: DecidedComparison): TopicFindings | undefined {
   const runs = records.filter((record) => record.seed === seed);
   const noticeOf = (group: readonly string[], onSeed?: number): Notice<'identical'> => {
     const variants = group.toSorted((a, b) => Number(b === scorecard.baseline) - Number(a === scorecard.baseline));

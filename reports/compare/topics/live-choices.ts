@@ -1,7 +1,7 @@
 import { mean } from 'simple-statistics';
 import { groupBy } from '../../../sim/collections.ts';
 import type { LiveComparison } from '../../../sim/record/schema.ts';
-import { counted, formatList, formatNames, formatNumber, inSentence } from '../../answer/format.ts';
+import { countWithNoun, formatList, formatNames, formatNumber, labelInSentence } from '../../answer/format.ts';
 
 /** Decides which variant wins in the simulation and on real processes, figure by figure, and says so. */
 
@@ -43,7 +43,7 @@ interface WorldRanking {
 }
 
 /** A figure that separates the variants in at least one world. */
-export interface LiveChoice {
+export interface RankingAgreement {
   readonly figure: string;
   readonly label: string;
   readonly unit: Scale['unit'];
@@ -78,8 +78,8 @@ type World = 'simulated' | 'live';
  * Ranks the variants in both worlds. The simulation counts without the correction for drift, as in any forecast. With
  * the correction it would agree with the live runs on an order that the machine's changing speed alone has caused.
  */
-export function findChoices(trials: LiveComparison['trials']) {
-  const choices: LiveChoice[] = [];
+export function compareSimAndLiveRankings(trials: LiveComparison['trials']) {
+  const choices: RankingAgreement[] = [];
   const incomplete: IncompleteFigure[] = [];
   for (const [figure, scale] of Object.entries(SCALES)) {
     const label = trials.flatMap(({ figures }) => figures).find(({ id }) => id === figure)?.label;
@@ -101,7 +101,7 @@ export function findChoices(trials: LiveComparison['trials']) {
   return { choices, incomplete };
 }
 
-function compareWorlds(samples: readonly Sample[], scale: Scale): Omit<LiveChoice, 'figure' | 'label'> {
+function compareWorlds(samples: readonly Sample[], scale: Scale): Omit<RankingAgreement, 'figure' | 'label'> {
   const simulated = rank(samples, 'simulated', scale);
   const live = rank(samples, 'live', scale);
   const shared = simulated.winners.filter((variant) => live.winners.includes(variant));
@@ -142,14 +142,17 @@ function rank(samples: readonly Sample[], world: World, { unit, clearLead }: Sca
 }
 
 /** The headline: whether the simulation leads to the same choice as real processes do. */
-export function summariseChoices(choices: readonly LiveChoice[], incomplete: readonly IncompleteFigure[]): string {
-  const figuresWith = (wanted: LiveChoice['agreement']) =>
-    choices.filter(({ agreement }) => agreement === wanted).map(({ label }) => inSentence(label));
+export function summariseRankingAgreement(
+  choices: readonly RankingAgreement[],
+  incomplete: readonly IncompleteFigure[],
+): string {
+  const figuresWith = (wanted: RankingAgreement['agreement']) =>
+    choices.filter(({ agreement }) => agreement === wanted).map(({ label }) => labelInSentence(label));
   const different = figuresWith('different');
   const same = figuresWith('same');
   const subject = 'Simulation and real processes';
   if (choices.length === 0 && incomplete.length > 0)
-    return `No winner can be named on ${formatList(incomplete.map(({ label }) => inSentence(label)))}`;
+    return `No winner can be named on ${formatList(incomplete.map(({ label }) => labelInSentence(label)))}`;
   if (choices.length === 0) return 'No figure separates the variants, in the simulation or on real processes';
   if (different.length > 0) return `${subject} choose different winners on ${formatList(different)}`;
   if (same.length === choices.length) return `${subject} choose the same winner on ${formatList(same)}`;
@@ -159,10 +162,10 @@ export function summariseChoices(choices: readonly LiveChoice[], incomplete: rea
     : `${subject} agree on ${formatList(same)}, and ${inPart}`;
 }
 
-export function describeChoice(choice: LiveChoice): string {
+export function describeRankingAgreement(choice: RankingAgreement): string {
   const { label, unit, agreement, simulated, live, rounds, agreeingRounds } = choice;
   const lead = ({ lead, winners, isTie }: WorldRanking) =>
-    `${winners.length > 1 && !isTie ? 'up to ' : ''}${formatLead(lead, unit)}`;
+    `${winners.length > 1 && !isTie ? 'up to ' : ''}${formatWinningMargin(lead, unit)}`;
   const wins = ({ winners }: WorldRanking) => `${formatNames(winners)} ${winners.length === 1 ? 'wins' : 'win'}`;
   const outcome = (ranking: WorldRanking) =>
     ranking.isTie ? `the variants tie within ${lead(ranking)}` : `${wins(ranking)} by ${lead(ranking)}`;
@@ -173,14 +176,16 @@ export function describeChoice(choice: LiveChoice): string {
   }[agreement];
   // In a tie, the best variant of a round is a matter of chance.
   const ofRounds =
-    simulated.isTie || live.isTie ? '' : `. Both worlds agree in ${agreeingRounds} of ${counted(rounds, 'round')}`;
-  return `On ${inSentence(label)}, ${verdict}${ofRounds}`;
+    simulated.isTie || live.isTie
+      ? ''
+      : `. Both worlds agree in ${agreeingRounds} of ${countWithNoun(rounds, 'round')}`;
+  return `On ${labelInSentence(label)}, ${verdict}${ofRounds}`;
 }
 
 export function describeIncomplete({ label, variants }: IncompleteFigure): string {
-  return `On ${inSentence(label)}, the ranking leaves out ${formatNames(variants)}: some runs have no value`;
+  return `On ${labelInSentence(label)}, the ranking leaves out ${formatNames(variants)}: some runs have no value`;
 }
 
-export function formatLead(lead: number, unit: Scale['unit']): string {
+export function formatWinningMargin(lead: number, unit: Scale['unit']): string {
   return `${formatNumber(lead)} ${unit === 'ratio' ? '×' : 'pt'}`;
 }

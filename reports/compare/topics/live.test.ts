@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LiveComparison } from '../../../sim/record/schema.ts';
-import { liveSection } from '../../page/sections/live.ts';
+import { realProcessComparisonSection } from '../../page/sections/live.ts';
 import { liveSummary } from './live.ts';
 
 /** By variant: the simulated p99, then the live one of each round. */
@@ -82,7 +82,7 @@ describe('simulated beside live', () => {
   });
 
   it('keeps names as text on the page, and claims no checks', () => {
-    const page = liveSection(played({ '<i>': [1, 1], b: [2, 2] }))?.text;
+    const page = realProcessComparisonSection(played({ '<i>': [1, 1], b: [2, 2] }))?.text;
     expect(page).not.toContain('<i>');
     expect(page).toContain('No check of correctness ran');
   });

@@ -1,7 +1,12 @@
 import type { LiveComparison, LiveFigure } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatValue, NO_SAMPLE } from '../../answer/format.ts';
 import { type Estimate, meanWithInterval, pairedDifference } from '../statistics/paired.ts';
-import { describeChoice, describeIncomplete, findChoices, summariseChoices } from './live-choices.ts';
+import {
+  compareSimAndLiveRankings,
+  describeIncomplete,
+  describeRankingAgreement,
+  summariseRankingAgreement,
+} from './live-choices.ts';
 
 /** Compares simulated figures with those measured on real processes, in words for the terminal and the page. */
 
@@ -26,7 +31,7 @@ const FORMATS: Readonly<Record<LiveFigure['kind'], FigureFormat>> = {
   time: { show: (ms) => `${(ms / 1_000).toFixed(2)} s`, unit: 's', scale: 0.001, target: 0.5 },
 };
 
-export interface LiveRow {
+export interface SimVersusLiveRow {
   readonly id: string;
   readonly label: string;
   readonly simulated: string;
@@ -53,9 +58,9 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs, stolenInCalib
     ? describeAccuracy(tables.flatMap(({ rows }) => rows))
     : `The simulation is not judged against the real processes: ${unjudged.join('; ')}`;
   const hasChoice = isJudged && variants.length > 1;
-  const { choices, incomplete } = findChoices(hasChoice ? trials : []);
-  const answer = hasChoice ? summariseChoices(choices, incomplete) : accuracy;
-  const ofChoices = [...choices.map(describeChoice), ...incomplete.map(describeIncomplete)];
+  const { choices, incomplete } = compareSimAndLiveRankings(hasChoice ? trials : []);
+  const answer = hasChoice ? summariseRankingAgreement(choices, incomplete) : accuracy;
+  const ofChoices = [...choices.map(describeRankingAgreement), ...incomplete.map(describeIncomplete)];
   const rounds = trials.length / variants.length;
   const method = rounds === 1 ? 'One round' : `Means of ${rounds} rounds`;
   return {
@@ -71,19 +76,19 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs, stolenInCalib
       'The error is simulated minus live, with its 95 % interval over the rounds of this one calibration. ' +
         'A verdict is “uncertain” unless the whole interval supports it',
       ...describeSpeedDrift(trials),
-      ...(stolenInCalibration === undefined ? [] : [describeStolenCalibration(stolenInCalibration)]),
+      ...(stolenInCalibration === undefined ? [] : [describeCalibrationCpuSteal(stolenInCalibration)]),
       'No check of correctness ran on the real processes',
     ],
   };
 }
 
-function describeAccuracy(rows: readonly LiveRow[]): string {
+function describeAccuracy(rows: readonly SimVersusLiveRow[]): string {
   const judged = rows.filter(({ isWithin }) => isWithin !== null).length;
   const within = rows.filter(({ isWithin }) => isWithin).length;
   return `The simulation is within its target for ${within} of ${judged} figures measured on real processes`;
 }
 
-export function describeStolenCalibration(cores: number): string {
+export function describeCalibrationCpuSteal(cores: number): string {
   return (
     `The host of this virtual machine held back ${cores} cores in a run of the calibration. ` +
     'The machine file corrects for that only on average, so simulated p99s may be too high'
@@ -103,7 +108,7 @@ function describeSpeedDrift(trials: LiveComparison['trials']): string[] {
 }
 
 /** One row for each figure. Of the nodes' loads, only the load with the largest error gets a row. */
-function liveRows(trials: LiveComparison['trials'], isJudged: boolean): LiveRow[] {
+function liveRows(trials: LiveComparison['trials'], isJudged: boolean): SimVersusLiveRow[] {
   const figures = trials.flatMap((trial) => trial.figures);
   const distinct = [...new Map(figures.map((figure) => [figure.id, figure])).values()];
   const roundsOf = ({ id }: LiveFigure) => figures.filter((figure) => figure.id === id);
@@ -130,7 +135,7 @@ function liveCells(
   allRounds: number,
   kind: FigureFormat,
   isJudged: boolean,
-): Omit<LiveRow, 'id' | 'label'> {
+): Omit<SimVersusLiveRow, 'id' | 'label'> {
   const { show, isRelative, unit, scale, target } = kind;
   const mean = (world: 'simulated' | 'live') => {
     const values = rounds.flatMap((round) => round[world] ?? []);
@@ -171,7 +176,7 @@ function judgeError(
   { value, low, high }: Estimate,
   limit: number,
   target: string,
-): Pick<LiveRow, 'isWithin' | 'verdict'> {
+): Pick<SimVersusLiveRow, 'isWithin' | 'verdict'> {
   const isWithin = Math.abs(value) <= limit;
   const isSure =
     low !== null && high !== null && (isWithin ? Math.max(-low, high) <= limit : Math.max(low, -high) > limit);

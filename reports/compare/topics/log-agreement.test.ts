@@ -1,12 +1,17 @@
 import { expect, it } from 'vitest';
-import type { LogAgreement } from '../../../sim/record/schema.ts';
+import type { LogLatencyComparison } from '../../../sim/record/schema.ts';
 import { firstScreen } from '../../page/first-screen/opening.ts';
-import { choosePageParts } from '../../page/parts.ts';
-import { logAgreementSection } from '../../page/sections/log-agreement.ts';
+import { selectReportContent } from '../../page/parts.ts';
+import { loggedVsSimulatedSection } from '../../page/sections/log-agreement.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { describeLogAgreement } from './log-agreement.ts';
 
-const time = (op: string, quantile: number, loggedMs: number, simulatedMs: number): LogAgreement['times'][number] => ({
+const time = (
+  op: string,
+  quantile: number,
+  loggedMs: number,
+  simulatedMs: number,
+): LogLatencyComparison['times'][number] => ({
   op,
   quantile,
   answers: 2_000,
@@ -16,7 +21,7 @@ const time = (op: string, quantile: number, loggedMs: number, simulatedMs: numbe
   simulatedMs,
   apart: loggedMs > 2 * simulatedMs ? 'surely' : 'no',
 });
-const ALIKE: LogAgreement = {
+const ALIKE: LogLatencyComparison = {
   variant: 'p2c',
   command: 'npm run evenkeel',
   playedMs: 60_000,
@@ -26,7 +31,7 @@ const ALIKE: LogAgreement = {
   remedies: [],
   times: [time('get', 0.5, 17, 10), time('get', 0.99, 29, 16), time('put', 0.5, 5, 4), time('put', 0.99, 9, 8)],
 };
-const APART: LogAgreement = {
+const APART: LogLatencyComparison = {
   ...ALIKE,
   times: [time('get', 0.5, 17, 9.12), time('get', 0.99, 29, 13.2)],
   remedies: [{ option: '--set cluster.data.disk.seek=13ms', simulatedMs: [17.1, 28.9] }],
@@ -53,12 +58,12 @@ it('says what would bring them together, or that no single setting does', () => 
 
 it('stands on the page with the verdict, and with names as text', () => {
   const { comparison, records } = syntheticComparison({ variants: ['random', 'p2c'], seeds: 1, buckets: 20 });
-  expect(firstScreen(choosePageParts({ comparison: { ...comparison, resemblance: APART }, records })).text).toContain(
-    'may not hold for your cluster',
-  );
-  expect(firstScreen(choosePageParts({ comparison, records })).text).not.toContain('may not hold');
-  const section = logAgreementSection({ ...APART, variant: '<img src=x>' })?.text;
+  expect(
+    firstScreen(selectReportContent({ comparison: { ...comparison, resemblance: APART }, records })).text,
+  ).toContain('may not hold for your cluster');
+  expect(firstScreen(selectReportContent({ comparison, records })).text).not.toContain('may not hold');
+  const section = loggedVsSimulatedSection({ ...APART, variant: '<img src=x>' })?.text;
   expect(section).toMatch(/&lt;img src=x&gt;[\s\S]*disk\.seek=13ms[\s\S]*13\.2 ms[\s\S]*28\.9 ms/);
   expect(section).not.toContain('<img');
-  expect(logAgreementSection(undefined)).toBeNull();
+  expect(loggedVsSimulatedSection(undefined)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
-import type { Comparison, LogAgreement } from '../../../sim/record/schema.ts';
+import type { Comparison, LogLatencyComparison } from '../../../sim/record/schema.ts';
 import { formatList, formatMs, formatValue, quantileName } from '../../answer/format.ts';
 
 /** Describes the logged and the simulated latencies, and whether they agree. Empty if the log has no latencies. */
@@ -10,7 +10,7 @@ export function describeLogAgreement({ resemblance: found }: Pick<Comparison, 'r
   return [
     `Logged in the ${formatMs(found.playedMs)} compared: ${formatLatencies(found, logged)}. ` +
       `Simulated with ${found.variant} at the log’s own pace: ${formatLatencies(found, simulated)}`,
-    [describeConsequence(found), ...describeHardwareFit(found)].join('. '),
+    [describeRankingValidity(found), ...describeHardwareFit(found)].join('. '),
   ];
 }
 
@@ -23,7 +23,7 @@ export function logMismatchNotices({ resemblance: found }: Pick<Comparison, 'res
   return [notice('unlike-log', 'decisive', { isSure: far.some(({ apart }) => apart === 'surely'), times, options })];
 }
 
-function describeHardwareFit({ times, remedies }: LogAgreement): readonly string[] {
+function describeHardwareFit({ times, remedies }: LogLatencyComparison): readonly string[] {
   const [best] = remedies;
   if (best === undefined)
     return times.some(({ apart }) => apart === 'surely')
@@ -34,7 +34,7 @@ function describeHardwareFit({ times, remedies }: LogAgreement): readonly string
 }
 
 /** Says whether logged and simulated latencies are close enough for the ranking to hold in the user's cluster. */
-export function describeConsequence({ factor, times }: LogAgreement): string {
+export function describeRankingValidity({ factor, times }: LogLatencyComparison): string {
   const far = times.filter(({ apart }) => apart !== 'no');
   if (far.length === 0)
     return `Log and simulation are less than ${factor} × apart in ${formatList([...new Set(times.map(({ op }) => `${op}s`))])}: the simulated cluster resembles yours`;
@@ -44,7 +44,7 @@ export function describeConsequence({ factor, times }: LogAgreement): string {
 }
 
 /** Formats latencies by operation: `get 17 ms, p99 29 ms; put 4 ms, p99 9 ms`. */
-function formatLatencies({ times }: Pick<LogAgreement, 'times'>, ms: readonly number[]): string {
+function formatLatencies({ times }: Pick<LogLatencyComparison, 'times'>, ms: readonly number[]): string {
   return times
     .map(({ op, quantile }, i) => {
       const name = quantile === 0.5 ? op : quantileName(quantile);

@@ -1,9 +1,9 @@
 import { groupBy } from '../../../sim/collections.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings, type Finding } from '../../answer/findings.ts';
-import { counted, formatNumber } from '../../answer/format.ts';
-import { namedList } from '../../answer/lines.ts';
-import type { DecidedComparison, Topic } from './topic.ts';
+import { countWithNoun, formatNumber } from '../../answer/format.ts';
+import { markVariantList } from '../../answer/lines.ts';
+import type { DecidedComparison, TopicFindings } from './topic.ts';
 
 /** The data loss of one variant. */
 interface Loss {
@@ -23,17 +23,17 @@ const finding = defineFindings({
     format: ({ losses, isAlone }: { losses: readonly Loss[]; isAlone: boolean }) =>
       Array.from(groupBy(losses, describeAmount), ([amount, same]) => {
         const names = same.map(({ variant }) => variant);
-        return `${isAlone ? 'the store' : namedList(names, 'and', Infinity)} lost data ${amount}`;
+        return `${isAlone ? 'the store' : markVariantList(names, 'and', Infinity)} lost data ${amount}`;
       }).join('; '),
   },
   'kept-data': {
     label: 'remedy',
-    format: (kept: readonly string[]) => `only ${namedList(kept, 'and', 70)} kept all data`,
+    format: (kept: readonly string[]) => `only ${markVariantList(kept, 'and', 70)} kept all data`,
   },
 });
 
 /** Reports data that any variant lost on any seed. A loss is an observed fact, so it needs no significance test. */
-export function summariseLostData(compared: DecidedComparison): Topic | undefined {
+export function summariseLostData(compared: DecidedComparison): TopicFindings | undefined {
   const { scorecard, featuredLongRun } = compared;
   const losses = findLosses(compared);
   // The long run that the answer describes has an alarm of its own.
@@ -44,7 +44,7 @@ export function summariseLostData(compared: DecidedComparison): Topic | undefine
 }
 
 /** The headline where a variant lost data on most seeds, unless the verdict already names variants that kept theirs. */
-export function findVerdictOnData(compared: DecidedComparison, verdict: Finding | undefined): Finding | undefined {
+export function findDataLossVerdict(compared: DecidedComparison, verdict: Finding | undefined): Finding | undefined {
   const { variants, fitness } = compared.scorecard;
   const losses = findLosses(compared);
   const others = [...losses.map(({ variant }) => variant), ...fitness.yardsticks];
@@ -71,6 +71,6 @@ function findLosses({ records, scorecard }: DecidedComparison): Loss[] {
 
 function describeAmount({ seeds, allSeeds, partitions, allPartitions }: Loss): string {
   const upTo = seeds > 1 && partitions > 1 ? 'up to ' : '';
-  const amount = `in ${upTo}${formatNumber(partitions, 9)} of ${counted(allPartitions, 'partition')}`;
+  const amount = `in ${upTo}${formatNumber(partitions, 9)} of ${countWithNoun(allPartitions, 'partition')}`;
   return allSeeds === 1 ? amount : `on ${seeds} of ${allSeeds} seeds, ${amount}`;
 }

@@ -2,7 +2,7 @@ import type { ComparisonFacts } from '../../../sim/notices/comparison.ts';
 import { notice } from '../../../sim/notices/notice.ts';
 import { defineFindings } from '../../answer/findings.ts';
 import { formatBytes } from '../../answer/format.ts';
-import type { DecidedComparison, Topic } from './topic.ts';
+import type { DecidedComparison, TopicFindings } from './topic.ts';
 
 const finding = defineFindings({
   'other-times': { label: 'alarm', format: (_: null) => 'these are not your cluster’s times' },
@@ -17,7 +17,7 @@ const finding = defineFindings({
 });
 
 /** Warns that the moves were simulated with a small stand-in for the imported cluster's data. */
-export function summariseStandInData({ records }: DecidedComparison): Topic | undefined {
+export function summariseStandInData({ records }: DecidedComparison): TopicFindings | undefined {
   const standIn = records.find((record) => record.standIn !== undefined)?.standIn;
   if (standIn === undefined) return undefined;
   const { simulatedBytes, realBytes, why, isAside = false, hasOutages = false } = standIn;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { changingWinners } from './sweep-winners.ts';
+import { winnersAcrossSweep } from './sweep-winners.ts';
 
 const axis = {
   values: ['1', '2', '3'],
@@ -7,7 +7,7 @@ const axis = {
 };
 const ALL = axis.lines.flatMap(({ variants }) => variants);
 const winners = (pairs: string[], fit = ALL) =>
-  changingWinners(axis, { apart: pairs.map((pair) => ({ better: pair.slice(0, 2), worse: pair.slice(3) })) }, fit);
+  winnersAcrossSweep(axis, { apart: pairs.map((pair) => ({ better: pair.slice(0, 2), worse: pair.slice(3) })) }, fit);
 
 it('names the winner at each value where it is significant', () => {
   expect(winners(['a1>b1', 'b3>a3', 'a2>b1'])).toEqual([

@@ -14,7 +14,7 @@ export interface SweepWinner {
 /**
  * The winning variant at each value of a sweep over several variants. Empty unless the winner changes with the value.
  */
-export function changingWinners(
+export function winnersAcrossSweep(
   { values, lines }: Pick<Axis, 'values' | 'lines'>,
   row: Pick<ScorecardRow, 'apart'>,
   fit: Scorecard['fitness']['fit'],

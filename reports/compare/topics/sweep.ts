@@ -1,14 +1,14 @@
 import type { Comparison } from '../../../sim/record/schema.ts';
 import { defineFindings } from '../../answer/findings.ts';
 import { formatList, formatValue, shorten } from '../../answer/format.ts';
-import { named } from '../../answer/lines.ts';
+import { markVariant } from '../../answer/lines.ts';
 import { rankableHeadlineRows, variesByVariant } from '../decision/deciding-figure.ts';
 import { ruleOut } from '../decision/rule-out.ts';
 import { decideSweep, decidingRowOfSweep } from '../decision/sweep.ts';
 import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { changingWinners, type SweepWinner } from './sweep-winners.ts';
-import type { DecidedComparison, Topic } from './topic.ts';
-import { caveat } from './verdict/caveats.ts';
+import { type SweepWinner, winnersAcrossSweep } from './sweep-winners.ts';
+import type { DecidedComparison, TopicFindings } from './topic.ts';
+import { caveatFinding } from './verdict/caveats.ts';
 import { describeMiss, type MissedObjective } from './verdict/findings.ts';
 import { findMisses, summariseDecision } from './verdict/topic.ts';
 
@@ -22,17 +22,17 @@ const finding = defineFindings({
     label: 'result',
     format: (winners: readonly SweepWinner[]) =>
       winners
-        .map(({ line, values }) => `${named(line)} wins at ${formatList(values.map((text) => shorten(text)))}`)
+        .map(({ line, values }) => `${markVariant(line)} wins at ${formatList(values.map((text) => shorten(text)))}`)
         .join('; '),
   },
   'passed-over': {
     label: 'harm',
     section: 'asked',
-    format: (miss: MissedObjective) => `with ${named(miss.objective.variant)}, ${describeMiss(miss)}`,
+    format: (miss: MissedObjective) => `with ${markVariant(miss.objective.variant)}, ${describeMiss(miss)}`,
   },
 });
 
-export function summariseSweep(compared: DecidedComparison): Topic | undefined {
+export function summariseSweep(compared: DecidedComparison): TopicFindings | undefined {
   const { scorecard, decision } = compared;
   const { sweep } = compared.comparison;
   const row = scorecard.rows.find(({ figure }) => figure === decision.figure);
@@ -45,9 +45,9 @@ export function summariseSweep(compared: DecidedComparison): Topic | undefined {
   const findings = [
     ...usual.findings,
     ...(miss ? [finding('passed-over', miss)] : []),
-    ...(close.length > 0 ? [caveat('not-significant', { variants: close })] : []),
+    ...(close.length > 0 ? [caveatFinding('not-significant', { variants: close })] : []),
   ];
-  const winners = changingWinners(sweep, row, scorecard.fitness.fit);
+  const winners = winnersAcrossSweep(sweep, row, scorecard.fitness.fit);
   return {
     kind: 'sweep',
     role: 'question',
@@ -76,7 +76,7 @@ export function sweepTableRows(scorecard: Scorecard): readonly ScorecardRow[] {
   ];
 }
 
-function sweepTable(scorecard: Scorecard, sweep: Axis): NonNullable<Topic['table']> {
+function sweepTable(scorecard: Scorecard, sweep: Axis): NonNullable<TopicFindings['table']> {
   const columns = sweepTableRows(scorecard).slice(0, MAX_COLUMNS);
   return {
     head: ['variant', ...columns.map(({ label }) => label)],

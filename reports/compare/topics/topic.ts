@@ -6,7 +6,7 @@ import type { Scorecard } from '../statistics/scorecard.ts';
 export type { DecidedComparison } from '../decision/compared.ts';
 
 /** What one topic of a comparison, such as a sweep or a hotspot, has found. */
-export interface Topic {
+export interface TopicFindings {
   readonly kind: string;
   /**
    * The topic's priority. `question`: the scenario asks about it, so it replaces the usual verdict and findings.
@@ -35,6 +35,6 @@ export interface Topic {
 }
 
 /** @param seed - The seed of a single run; null for means over the seeds. */
-export function trialOf({ variants, seeds }: Scorecard, variant: string, seed: number | null = null): TrialLabel {
+export function trialLabelOf({ variants, seeds }: Scorecard, variant: string, seed: number | null = null): TrialLabel {
   return { variant: variants.length > 1 ? variant : null, seed: seeds.length > 1 ? seed : null };
 }

@@ -2,9 +2,9 @@ import type { ComparisonFacts } from '../../../sim/notices/comparison.ts';
 import { notice } from '../../../sim/notices/notice.ts';
 import { defineFindings, nameTrial } from '../../answer/findings.ts';
 import { shorten } from '../../answer/format.ts';
-import { namedList } from '../../answer/lines.ts';
+import { markVariantList } from '../../answer/lines.ts';
 import { lacksRoom, longRunRecords } from '../statistics/long-runs.ts';
-import type { DecidedComparison, Topic } from './topic.ts';
+import type { DecidedComparison, TopicFindings } from './topic.ts';
 import { findValidityWarnings, type ValidityWarning } from './validity-warnings.ts';
 
 type Urgent = Extract<ComparisonFacts['proviso'], { kind: 'stuck' | 'refused' }>;
@@ -17,7 +17,7 @@ const finding = defineFindings({
     label: 'alarm',
     format: (warning: Urgent) => {
       const { variants, allVariants } = warning;
-      const whose = variants.length === allVariants ? '' : ` with ${namedList(variants, 'and', 52)}`;
+      const whose = variants.length === allVariants ? '' : ` with ${markVariantList(variants, 'and', 52)}`;
       if (warning.kind === 'refused') return `metadata refused an order of the scenario${whose}`;
       return `${warning.isRefusal ? 'the drain' : 'repair or rebalancing'} never finishes${whose}`;
     },
@@ -41,7 +41,7 @@ export function summariseValidityWarnings({
   seed,
   shortlist,
   featuredLongRun,
-}: DecidedComparison): Topic[] {
+}: DecidedComparison): TopicFindings[] {
   const isMisfitOfAll = featuredLongRun !== undefined && longRunRecords(records).every(lacksRoom);
   const isOfLongRun = ({ kind, variants }: ValidityWarning) =>
     (kind === 'stuck' && isMisfitOfAll) ||
@@ -54,7 +54,7 @@ export function summariseValidityWarnings({
     const facts = { ...warning, allVariants: scorecard.variants.length, allSeeds: scorecard.seeds.length };
     return notice('proviso', matters ? 'decisive' : 'detail', facts);
   };
-  return [true, false].flatMap((isUrgent): Topic | [] => {
+  return [true, false].flatMap((isUrgent): TopicFindings | [] => {
     const provisos = all.filter((warning) => warning.isUrgent === isUrgent);
     const notices = provisos.map(noticeOf);
     const first = notices[0]?.facts;

@@ -1,4 +1,4 @@
-import { WORK_COUNTS } from '../../../sim/record/schema.ts';
+import { IO_PER_OP_FIGURES } from '../../../sim/record/schema.ts';
 import { type GrownCount, hasRegressed, type JudgedFigure } from '../result.ts';
 import type { Case } from './judge.ts';
 
@@ -18,7 +18,7 @@ export function findGrownWork(cases: readonly Case[], judged: readonly JudgedFig
 }
 
 function grownCounts({ baseline, head: { scenario, variants } }: Case, variant: string): GrownCount[] {
-  return WORK_COUNTS.flatMap(({ name, about: { label, unit } }) => {
+  return IO_PER_OP_FIGURES.flatMap(({ name, about: { label, unit } }) => {
     const base = baseline?.variants[variant]?.work?.[name];
     const head = variants[variant]?.work?.[name];
     if (base === undefined || head === undefined || head <= MIN_FACTOR * base + MIN_RISE[unit]) return [];

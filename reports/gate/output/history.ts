@@ -1,5 +1,5 @@
-import { counted, formatValue, shorten } from '../../answer/format.ts';
-import type { Study, StudyPicture } from '../../answer/study.ts';
+import { countWithNoun, formatValue, shorten } from '../../answer/format.ts';
+import type { StudyPicture, StudyReport } from '../../answer/study.ts';
 import { trendSpec } from '../../charts/trend.ts';
 import { meanWithInterval } from '../../compare/statistics/paired.ts';
 import { staticPage } from '../../page/document/style.ts';
@@ -55,7 +55,7 @@ function areComparable(before: Baseline, after: Baseline, variant: string): bool
 }
 
 /** Each figure of the latest baselines beside its oldest comparable value. */
-export function historyTable(histories: readonly History[]): Study['table'] {
+export function historyTable(histories: readonly History[]): StudyReport['table'] {
   const rows = histories.flatMap(({ scenario, commits, points }) =>
     points
       .filter(({ commit }) => commit === commits.at(-1)?.commit)
@@ -74,7 +74,7 @@ export async function historyPage(histories: readonly History[], notes: readonly
     const { scenario, commits } = history;
     const reasons = commits.map(({ commit, on, reason }) => html`<li>${commit}, ${on}: ${shorten(reason, 300)}</li>`);
     return html`${await Promise.all(historyCharts(history).map(studyFigure))}
-<details><summary>${scenario}: the reasons for ${counted(commits.length, 'baseline')}</summary><ul>${reasons}</ul>
+<details><summary>${scenario}: the reasons for ${countWithNoun(commits.length, 'baseline')}</summary><ul>${reasons}</ul>
 </details>`;
   });
   return staticPage(

@@ -1,7 +1,14 @@
 import { meanOf } from '../../../sim/collections.ts';
-import { capitalised, counted, formatValue, inSentence, shorten, withWholeQuantities } from '../../answer/format.ts';
+import {
+  capitalised,
+  countWithNoun,
+  formatValue,
+  labelInSentence,
+  shorten,
+  withNoBreakUnits,
+} from '../../answer/format.ts';
 import { firstFittingHeadline } from '../../answer/headline.ts';
-import type { Study, StudyPicture } from '../../answer/study.ts';
+import type { StudyPicture, StudyReport } from '../../answer/study.ts';
 import { trendSpec } from '../../charts/trend.ts';
 import { scriptedPage } from '../../page/document/scripted-page.ts';
 import { bodyWithTitle, staticPage } from '../../page/document/style.ts';
@@ -82,7 +89,7 @@ export async function failurePage(result: GateReport, sides: Sides, reportFile: 
   const opening = html`<div class="first"><div>${seeds}<p class="key">A dot is a seed, a stroke their mean.
 ${sides.runs.before.length === 0 && hint}</p></div><div class="picture">${picture}</div></div>`;
   const title = `${scenario} fails the gate against ${result.against}`;
-  const body = html`<p class="answer">${withWholeQuantities(headline)}</p>
+  const body = html`<p class="answer">${withNoBreakUnits(headline)}</p>
 ${[first, ...others].filter((text) => text !== headline).map((text) => html`<p class="lede">${text}</p>`)}
 ${picture && opening}
 <section>${judged.length > 0 && studyTable(changesTable(judged))}${charts}</section>
@@ -111,7 +118,7 @@ export function traitsPage(
     ];
     return [flawList(`The worst changes of ${algorithm}`, flaws), traitMatrix('All traits', rows, own[0]?.trait)];
   });
-  const all = `${counted(lost.length, 'trait')} regressed`;
+  const all = `${countWithNoun(lost.length, 'trait')} regressed`;
   const headline = firstFittingHeadline(`${all}${lost.length > 1 ? ', most of all' : ':'} "${lost[0]?.trait}"`, all);
   const advice = [...weighChanges(result), ...adviceOnTraits(result)].map(capitalised);
   const body = html`<p class="answer">${headline}</p><p class="lede">${advice.join('. ')}.</p>${sections.flat()}
@@ -120,12 +127,12 @@ export function traitsPage(
 }
 
 function shorterHeadlines(violatedChecks: number, regressions: readonly Row[]): string[] {
-  if (violatedChecks > 0) return [`The store violated ${counted(violatedChecks, 'check')}`];
+  if (violatedChecks > 0) return [`The store violated ${countWithNoun(violatedChecks, 'check')}`];
   const [row] = regressions;
   if (row === undefined) return ['The gate cannot judge this scenario'];
   const more = regressions.length > 1 ? ` (1 of ${regressions.length} regressions)` : '';
-  const what = `${row.variant} regressed in ${inSentence(row.figure)}`;
-  const all = `${counted(regressions.length, 'figure')} regressed`;
+  const what = `${row.variant} regressed in ${labelInSentence(row.figure)}`;
+  const all = `${countWithNoun(regressions.length, 'figure')} regressed`;
   return [`${what}: from ${row.before} to ${row.now}${more}`, what + more, all];
 }
 
@@ -150,11 +157,11 @@ function beforeAndNowDotPlot({ variant, figure, label, unit }: JudgedFigure, sid
 
 function describeRegression({ variant, figure, before, now, change, allowed, note }: Row, others: number): string {
   const why = change === '' ? note : `${change}; allowed: ${allowed}`;
-  const more = others === 0 ? '' : ` The table has ${counted(others, 'more regression')}.`;
-  return `${variant} regressed in ${inSentence(figure)}: from ${before} to ${now}, ${why}.${more}`;
+  const more = others === 0 ? '' : ` The table has ${countWithNoun(others, 'more regression')}.`;
+  return `${variant} regressed in ${labelInSentence(figure)}: from ${before} to ${now}, ${why}.${more}`;
 }
 
-function changesTable(rows: readonly Row[]): Study['table'] {
+function changesTable(rows: readonly Row[]): StudyReport['table'] {
   return {
     head: ['variant and figure', 'result', 'before', 'after', 'change [95 %]', 'allowed'],
     rows: rows.map(({ variant, figure, judgement, before, now, change, allowed }) => [

@@ -1,5 +1,5 @@
 import pc from 'picocolors';
-import { inSentence } from '../../answer/format.ts';
+import { labelInSentence } from '../../answer/format.ts';
 import type { GateReport, JudgedTrait } from '../result.ts';
 import {
   describeDivergence,
@@ -42,7 +42,7 @@ export function formatForTerminal(result: GateReport): string {
 function figureLines({ judgement, where, figure, isCount, before, now, change, allowed, note }: Row): string[] {
   const limit = judgement === 'improved' || change === '' ? '' : `allowed: ${allowed}`;
   return [
-    `${colourJudgement(judgement)} ${where}: ${isCount ? `${inSentence(figure)}:` : figure} ${before} → ${now}`,
+    `${colourJudgement(judgement)} ${where}: ${isCount ? `${labelInSentence(figure)}:` : figure} ${before} → ${now}`,
     `  ${[change, limit, note].filter(Boolean).join('; ')}`,
   ];
 }

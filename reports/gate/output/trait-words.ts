@@ -1,6 +1,6 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { commandLine } from '../../../sim/installation.ts';
-import { counted, formatNumber } from '../../answer/format.ts';
+import { countWithNoun, formatNumber } from '../../answer/format.ts';
 import { formatTraitValue } from '../../traits/format.ts';
 import { ALL_COSTS, type GateReport, isCost, type JudgedTrait } from '../result.ts';
 
@@ -46,7 +46,8 @@ export function summariseTraits(result: Pick<GateReport, 'traits'>) {
       if (rows.length > 0) counts.push(`${rows.length} ${JUDGEMENT_LABELS[judgement]}`);
     }
     const costs = traits.filter(isCost).length;
-    const all = counted(traits.length - costs, 'trait') + (costs > 0 ? ` and ${counted(costs, 'cost')}` : '');
+    const all =
+      countWithNoun(traits.length - costs, 'trait') + (costs > 0 ? ` and ${countWithNoun(costs, 'cost')}` : '');
     sentences.push(`${traits[0]?.algorithm} has ${all}: ${counts.join(', ')}`, ...weighChanges({ traits }));
   }
   return { shown, sentences: [...sentences, ...adviceOnTraits(result)] };

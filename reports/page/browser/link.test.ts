@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { defaultChoice } from '../../charts/data/model.ts';
+import { defaultViewSelection } from '../../charts/data/model.ts';
 import { pageData } from '../../charts/data/page-data.ts';
 import { buildScorecard } from '../../compare/statistics/scorecard.ts';
-import { arrangeTrials } from '../../compare/statistics/trials.ts';
+import { indexTrials } from '../../compare/statistics/trials.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { fromFragment, toFragment, type ViewState } from './link.ts';
 
 const { comparison, records } = syntheticComparison({ variants: ['a&b=c', 'p2c'], seeds: 1, buckets: 20 });
-const page = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
-const usual = defaultChoice(page, 600);
+const page = pageData(indexTrials(comparison, records), buildScorecard(comparison, records));
+const usual = defaultViewSelection(page, 600);
 
 it('says nothing of a page as it opens', () => {
   expect(toFragment(page, { name: '', choice: usual, filter: '', theme: '' })).toBe('');

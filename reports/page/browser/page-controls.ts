@@ -1,11 +1,11 @@
-import type { Choice, PageData } from '../../charts/data/model.ts';
+import type { PageData, ViewSelection } from '../../charts/data/model.ts';
 import type { ViewState } from './link.ts';
 
 /** The application's state and actions, as the page's widgets use them. Times are in the unit of the time axis. */
 export interface PageControls {
   readonly page: PageData;
   readonly view: ViewState;
-  readonly choice: Choice;
+  readonly choice: ViewSelection;
   zoomTo(from: number, to: number): void;
   moveTo(at: number): void;
   showCluster(at: number): void;

@@ -1,5 +1,5 @@
-import { type AnimationSubject, clipOf, longestDurationMs, type PlayerPosition } from '../motion/clip.ts';
-import { defaultTimeMs, eventTimes } from '../motion/moments.ts';
+import { type AnimationMode, clipOf, longestDurationMs, type PlayerPosition } from '../motion/clip.ts';
+import { defaultPlayheadMs, eventTimes } from '../motion/moments.ts';
 import { nodeCard } from '../motion/node-card.ts';
 import type { AnimationPanel } from '../motion/scene.ts';
 import { clusterPlayerHtml, type SelectedNode, timeDependentParts } from '../motion/stage.ts';
@@ -22,7 +22,7 @@ export interface PlayerHooks {
   /** Called when the reader seeks to a time. It is not called on the separate time axis of a long run's data. */
   onTime?(atMs: number): void;
   onDraw?(): void;
-  onSubject?(subject: AnimationSubject): void;
+  onSubject?(subject: AnimationMode): void;
   /** Returns extra controls for the card of the selected node. */
   actions?(selection: NodeSelection): Node;
 }
@@ -32,7 +32,7 @@ export class Player {
   readonly #element: HTMLElement;
   readonly #hooks: PlayerHooks;
   #panels: readonly AnimationPanel[] = [];
-  #subject: AnimationSubject = 'load';
+  #subject: AnimationMode = 'load';
   /** The current time on each axis: `run` for the recorded time series, and `long` for the whole of a long run. */
   readonly #times: { run?: number; long?: number } = {};
   #widthPx = 0;
@@ -59,7 +59,10 @@ export class Player {
   }
 
   get position(): PlayerPosition {
-    return { subject: this.#subject, atMs: this.#times[this.#axis] ?? defaultTimeMs(this.#animations, this.#subject) };
+    return {
+      subject: this.#subject,
+      atMs: this.#times[this.#axis] ?? defaultPlayheadMs(this.#animations, this.#subject),
+    };
   }
 
   /** Shows these animations. The subject and the time stay as they are, unless the second argument sets them. */
@@ -132,16 +135,16 @@ export class Player {
     if (this.#axis === 'run') this.#hooks.onTime?.(atMs);
   }
 
-  #switchTo(subject: AnimationSubject): void {
+  #switchTo(subject: AnimationMode): void {
     this.show(this.#panels, { subject });
     this.#hooks.onSubject?.(subject);
   }
 
   /** Switches between load and data. Until the reader has chosen a time, each opens at its own default moment. */
-  #onSwitch(subject: AnimationSubject): void {
+  #onSwitch(subject: AnimationMode): void {
     if (subject === this.#subject) return;
     this.#switchTo(subject);
-    if (!this.#hasMoved) this.#goTo(defaultTimeMs(this.#animations, subject));
+    if (!this.#hasMoved) this.#goTo(defaultPlayheadMs(this.#animations, subject));
     this.#element.querySelector<HTMLElement>(`[data-subject="${subject}"]`)?.focus();
   }
 

@@ -1,12 +1,12 @@
 import { standaloneSvg } from '../../charts/standalone.ts';
 import { csvOf } from '../../export/csv.ts';
-import type { LiveChart } from './live-chart.ts';
+import type { InteractiveChart } from './live-chart.ts';
 
 /** The pixel ratio of a saved PNG. */
 const PIXEL_RATIO = 2;
 
 /** Saves or copies a chart: its data as CSV or JSON, or its picture as SVG or PNG. */
-export async function saveChart(live: LiveChart, form: string, name: string): Promise<void> {
+export async function saveChart(live: InteractiveChart, form: string, name: string): Promise<void> {
   const { rows, columns } = live.table();
   const csv = () => csvOf([columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))]);
   if (form === 'copy') return navigator.clipboard.writeText(csv());
@@ -17,7 +17,7 @@ export async function saveChart(live: LiveChart, form: string, name: string): Pr
   return download(await svgToPng(svg), 'image/png', `${name}.png`);
 }
 
-async function chartSvg(live: LiveChart): Promise<string> {
+async function chartSvg(live: InteractiveChart): Promise<string> {
   return standaloneSvg(await live.view.toSVG(), {
     style: document.querySelector('style')?.textContent ?? '',
     patterns: document.querySelector('.patterns defs')?.outerHTML ?? '',

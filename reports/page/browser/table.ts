@@ -1,6 +1,6 @@
 import { formatNumber } from '../../answer/format.ts';
 import type { Cell, Chart } from '../../charts/chart.ts';
-import type { Choice, PageData } from '../../charts/data/model.ts';
+import type { PageData, ViewSelection } from '../../charts/data/model.ts';
 
 /** Tables with more rows than this slow the browser down. */
 const MAX_ROWS = 1500;
@@ -11,7 +11,7 @@ export interface Table {
   readonly rows: Record<string, Cell>[];
 }
 
-export function tableOf(chart: Chart, page: PageData, choice: Choice): Table {
+export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): Table {
   const rows = (chart.data(page, { ...choice, isTable: true })[chart.table.from] ?? []).filter((row) => {
     if ('kind' in row && row['kind'] !== 'point') return false;
     const time = row['t'] ?? row['from'];

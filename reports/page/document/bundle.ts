@@ -8,7 +8,7 @@ import { build } from '../../../sim/bundler.ts';
 import { writeAtomically } from '../../../sim/files.ts';
 import { programFolder } from '../../../sim/installation.ts';
 import { sourceFolder, sourceResolution } from '../../../sim/packed-sources.ts';
-import { policyHash } from './style.ts';
+import { cspHash } from './style.ts';
 
 const scriptsSchema = z.object({
   boot: z.string(),
@@ -23,7 +23,7 @@ export type PageScripts = z.infer<typeof scriptsSchema>;
  * The entry points of the page's scripts. The package ships them as sources, because bundles would duplicate Vega,
  * which npm installs anyway.
  */
-export const PAGE_SOURCES = { boot: 'reports/page/browser/boot.ts', application: 'reports/page/browser/app.ts' };
+export const SCRIPT_ENTRY_POINTS = { boot: 'reports/page/browser/boot.ts', application: 'reports/page/browser/app.ts' };
 
 let bundled: Promise<PageScripts> | null = null;
 
@@ -54,8 +54,11 @@ export async function readCachedScripts(file: string): Promise<PageScripts | und
 }
 
 async function bundlePageScripts(): Promise<PageScripts> {
-  const [boot, application] = await Promise.all([bundle(PAGE_SOURCES.boot), bundle(PAGE_SOURCES.application)]);
-  return { boot, application: { packed: gzipBase64(application, 9), digest: policyHash(application) } };
+  const [boot, application] = await Promise.all([
+    bundle(SCRIPT_ENTRY_POINTS.boot),
+    bundle(SCRIPT_ENTRY_POINTS.application),
+  ]);
+  return { boot, application: { packed: gzipBase64(application, 9), digest: cspHash(application) } };
 }
 
 async function bundle(entry: string): Promise<string> {

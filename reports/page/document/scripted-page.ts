@@ -1,6 +1,6 @@
 import { escapeHtml, type Html } from '../html.ts';
 import { gzipBase64, type PageScripts, pageScripts } from './bundle.ts';
-import { pageStyle, policyHash } from './style.ts';
+import { cspHash, pageStyle } from './style.ts';
 
 /**
  * An application that replaces the report's own, with extra CSS. It may start workers, which inherit the page's
@@ -21,8 +21,8 @@ export async function scriptedPage(
   // contain markup.
   const policy = [
     "default-src 'none'",
-    `script-src ${policyHash(scripts.boot)} ${scripts.application.digest}`,
-    `style-src ${policyHash(style)}`,
+    `script-src ${cspHash(scripts.boot)} ${scripts.application.digest}`,
+    `style-src ${cspHash(style)}`,
     ...(other ? ['worker-src blob:'] : []),
     'img-src data:',
     "base-uri 'none'",

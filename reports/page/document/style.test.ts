@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { policyHash } from './style.ts';
+import { cspHash } from './style.ts';
 
 it.each(['\r\n', '\r'])('hashes the line end %j as a browser reads it', (end) => {
-  expect(policyHash(`a {}${end}b {}${end}`)).toBe(policyHash('a {}\nb {}\n'));
-  expect(policyHash(`a {}${end}`)).not.toBe(policyHash('a {}'));
+  expect(cspHash(`a {}${end}b {}${end}`)).toBe(cspHash('a {}\nb {}\n'));
+  expect(cspHash(`a {}${end}`)).not.toBe(cspHash('a {}'));
 });

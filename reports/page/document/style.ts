@@ -21,7 +21,7 @@ export async function pageStyle(): Promise<string> {
  * The hash by which a content security policy allows an inline style or script. Browsers turn each line end into a line
  * feed before they hash.
  */
-export function policyHash(text: string): string {
+export function cspHash(text: string): string {
   return `'sha256-${createHash('sha256').update(text.replace(/\r\n?/g, '\n')).digest('base64')}'`;
 }
 
@@ -32,7 +32,7 @@ export function staticPage(title: string, body: Html): Promise<string> {
 
 export async function staticDocument(title: string, body: Html): Promise<string> {
   const styles = await pageStyle();
-  const policy = `default-src 'none'; style-src ${policyHash(styles)}`;
+  const policy = `default-src 'none'; style-src ${cspHash(styles)}`;
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${rawHtml(policy)}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>${title} · evenkeel</title><style>${rawHtml(styles)}</style></head>

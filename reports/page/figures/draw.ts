@@ -1,7 +1,7 @@
 import { logger, None, parse, type Spec, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 import { type Chart, totalMarginPx } from '../../charts/chart.ts';
-import { defaultChoice, type PageData } from '../../charts/data/model.ts';
+import { defaultViewSelection, type PageData } from '../../charts/data/model.ts';
 import { CHART_CONFIG, STATIC_WIDTH_PX, widthSignalName } from '../../charts/parts/layers.ts';
 import { shrinkSvg } from './shrink-svg.ts';
 
@@ -20,7 +20,7 @@ export interface RenderedChart {
 
 /** Compiles a chart's Vega-Lite to Vega and draws its static picture. */
 export async function drawChart(chart: Chart, page: PageData): Promise<RenderedChart> {
-  const choice = defaultChoice(page, STATIC_WIDTH_PX - totalMarginPx(chart, page));
+  const choice = defaultViewSelection(page, STATIC_WIDTH_PX - totalMarginPx(chart, page));
   const { spec } = compile(chart.spec(page), { logger: SILENT });
   hideFromScreenReaders(spec);
   const view = new View(parse(spec), { renderer: 'none' }).signal(widthSignalName(spec), choice.widthPx);

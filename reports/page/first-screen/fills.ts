@@ -1,19 +1,19 @@
 import { formatPercent, shorten } from '../../answer/format.ts';
-import type { DiskPanel } from '../../answer/study.ts';
+import type { DiskFillPanel } from '../../answer/study.ts';
 import { naturalOrder } from '../../charts/data/names.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { type Column, columnChart, columnLegendEntries, describeColumn, fillScale } from '../motion/columns.ts';
+import { type Column, columnChart, columnLegendEntries, columnLegendNote, fillScale } from '../motion/columns.ts';
 import { legendOfMarks } from '../motion/legend.ts';
 
 const HEIGHT_PX = 216;
 /** The width for which labels are laid out. It is that of a phone, because the page has no script to adapt them. */
 const WIDTH_PX = 368;
 
-type Disk = DiskPanel['disks'][number];
+type Disk = DiskFillPanel['disks'][number];
 
 /** The picture of how full each disk is before and after a change, in one or two panels. */
-export function diskFillPicture(title: Html, panels: readonly DiskPanel[]): Html {
+export function diskFillPicture(title: Html, panels: readonly DiskFillPanel[]): Html {
   const drawn = panels.map(({ title: name, disks, limit }) => {
     const [fullest] = disks.toSorted((a, b) => (b.after ?? -1) - (a.after ?? -1));
     const isOver = (fullest?.after ?? 0) > limit;
@@ -24,7 +24,7 @@ ${shorten(fullest?.name ?? '', 24)}</p>
 ${columnChart(columnsOf(disks), { label, scale: fillScale(limit), widthPx: WIDTH_PX, heightPx: HEIGHT_PX })}</div>`;
   });
   const marks = columnLegendEntries(panels.map(({ disks, limit }) => ({ columns: columnsOf(disks), limit })));
-  const note = describeColumn(Math.max(...panels.map(({ disks }) => disks.length)), 'disk');
+  const note = columnLegendNote(Math.max(...panels.map(({ disks }) => disks.length)), 'disk');
   return html`<div class="stage"><div class="clock"><p>${title}</p></div>
 <div class="panels">${drawn}</div>${legendOfMarks(marks, [note])}</div>`;
 }

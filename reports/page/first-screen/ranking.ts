@@ -1,5 +1,5 @@
 import { formatLimits, formatList, formatValue, shorten } from '../../answer/format.ts';
-import { type Decision, formatMean, placeOf } from '../../compare/answer.ts';
+import { type Decision, formatMean, rankInFigure } from '../../compare/answer.ts';
 import type { Scorecard, ScorecardCell, ScorecardRow } from '../../compare/statistics/scorecard.ts';
 import { colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
@@ -45,7 +45,7 @@ export function rankingTable(
 export function cellsByRank(row: ScorecardRow, { fitness }: Scorecard): readonly ScorecardCell[] {
   const last = row.cells.length;
   const isUnfit = (cell: ScorecardCell) => fitness.unfit.some(({ variant }) => variant === cell.variant);
-  const place = (cell: ScorecardCell) => (isUnfit(cell) ? last : 0) + (placeOf(cell, row) ?? last);
+  const place = (cell: ScorecardCell) => (isUnfit(cell) ? last : 0) + (rankInFigure(cell, row) ?? last);
   return row.cells.toSorted((a, b) => place(a) - place(b));
 }
 

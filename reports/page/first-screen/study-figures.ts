@@ -1,4 +1,4 @@
-import { formatValue, shorten, withWholeQuantities } from '../../answer/format.ts';
+import { formatValue, shorten, withNoBreakUnits } from '../../answer/format.ts';
 import type { KeyFigure, StudyRanking } from '../../answer/study.ts';
 import { colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
@@ -10,7 +10,7 @@ export function keyFigures(figures: readonly KeyFigure[] = []): Html | null {
   if (figures.length === 0) return null;
   const items = figures.map(
     ({ label, value, note, isBad }) => html`<div><dt>${label}</dt>
-<dd><b class="${isBad && 'bad'}">${withWholeQuantities(value)}</b>${note && withWholeQuantities(note)}</dd></div>`,
+<dd><b class="${isBad && 'bad'}">${withNoBreakUnits(value)}</b>${note && withNoBreakUnits(note)}</dd></div>`,
   );
   return html`<dl class="key-figures">${items}</dl>`;
 }

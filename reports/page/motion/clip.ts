@@ -1,11 +1,11 @@
-import type { SlowLimit } from '../../compare/statistics/harm/slow-limits.ts';
+import type { SlowRequestThreshold } from '../../compare/statistics/harm/slow-limits.ts';
 
 /** The mode of the cluster animation: how busy the nodes are, or how much data they hold. */
-export type AnimationSubject = 'load' | 'data';
+export type AnimationMode = 'load' | 'data';
 
 /** The player's position: whether it shows load or data, and the time on the matching axis. */
 export interface PlayerPosition {
-  readonly subject: AnimationSubject;
+  readonly subject: AnimationMode;
   readonly atMs: number;
 }
 
@@ -15,7 +15,7 @@ export interface ClipSpan {
 }
 
 /** The series and events of a run on one time axis. Series have one value for each frame, and nodes appear by id. */
-export interface Clip {
+export interface AnimationClip {
   readonly durationMs: number;
   readonly frames: number;
   readonly frameMs: number;
@@ -28,7 +28,7 @@ export interface Clip {
     readonly answered?: {
       readonly good: readonly number[];
       readonly slow: readonly number[];
-      readonly limits: readonly SlowLimit[];
+      readonly limits: readonly SlowRequestThreshold[];
       /** Whether every request has a latency limit. A request without one counts as good, however long it took. */
       readonly haveAllLimits: boolean;
     };
@@ -55,41 +55,41 @@ export interface Clip {
 
 /** The clip that shows this subject: the animation itself, except that a long run's data has a clip of its own. */
 export function clipOf(
-  animation: Clip & { readonly data: { readonly long: Clip | null } | null },
-  subject: AnimationSubject,
-): Clip {
+  animation: AnimationClip & { readonly data: { readonly long: AnimationClip | null } | null },
+  subject: AnimationMode,
+): AnimationClip {
   return (subject === 'data' && animation.data?.long) || animation;
 }
 
 /** Whether the timeline should chart good, slow and lost requests: the runs had an incident that harmed requests. */
-export function showsIncident(clips: readonly Clip[]): boolean {
-  const isHarmed = ({ clients }: Clip) => [...clients.failed, ...(clients.answered?.slow ?? [])].some(Boolean);
+export function showsIncident(clips: readonly AnimationClip[]): boolean {
+  const isHarmed = ({ clients }: AnimationClip) => [...clients.failed, ...(clients.answered?.slow ?? [])].some(Boolean);
   return clips.every(({ clients }) => clients.answered !== undefined) && clips.some(isHarmed);
 }
 
-export function frameAt({ frames, frameMs }: Pick<Clip, 'frames' | 'frameMs'>, atMs: number): number {
+export function frameAt({ frames, frameMs }: Pick<AnimationClip, 'frames' | 'frameMs'>, atMs: number): number {
   return Math.max(0, Math.min(frames - 1, Math.floor(atMs / frameMs)));
 }
 
 /** Returns a predicate that tests whether a time span overlaps the frame that contains `atMs`. */
-export function overlapsFrameAt(clip: Clip, atMs: number): (span: ClipSpan) => boolean {
+export function overlapsFrameAt(clip: AnimationClip, atMs: number): (span: ClipSpan) => boolean {
   const fromMs = frameAt(clip, atMs) * clip.frameMs;
   return ({ startMs, endMs }) => startMs < fromMs + clip.frameMs && (endMs > fromMs || startMs >= fromMs);
 }
 
-export function longestDurationMs(clips: readonly Clip[]): number {
+export function longestDurationMs(clips: readonly AnimationClip[]): number {
   return Math.max(...clips.map(({ durationMs }) => durationMs));
 }
 
 /** Keeps the first `most` moves of a list, and reports the time after which moves are missing. */
 export function truncateMoves(
   list: {
-    readonly entries: readonly (Omit<Clip['moves'][number], 'endMs'> & { endMs: number | null })[];
+    readonly entries: readonly (Omit<AnimationClip['moves'][number], 'endMs'> & { endMs: number | null })[];
     omitted: number;
   },
   most: number,
   durationMs: number,
-): Pick<Clip, 'moves' | 'movesUntilMs'> {
+): Pick<AnimationClip, 'moves' | 'movesUntilMs'> {
   const moves = list.entries.slice(0, most).map(({ startMs, endMs, from, to, bytes }) => ({
     startMs: Math.round(startMs),
     endMs: Math.round(endMs ?? durationMs),

@@ -125,7 +125,7 @@ export function columnLegendEntries(
 }
 
 /** The legend's note on how many nodes or disks one column represents, given their total `count`. */
-export function describeColumn(count: number, noun: string): string {
+export function columnLegendNote(count: number, noun: string): string {
   const size = Math.ceil(count / MAX_COLUMNS);
   return size > 1 ? `A column is the fullest of up to ${size} ${noun}s.` : `A column is a ${noun}.`;
 }

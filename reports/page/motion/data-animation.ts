@@ -7,7 +7,7 @@ import {
 import { roundSeries } from '../../charts/data/bins.ts';
 import { naturalOrder, zoneName } from '../../charts/data/names.ts';
 import { hasExactFills, hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
-import type { Clip } from './clip.ts';
+import type { AnimationClip } from './clip.ts';
 import { longClipOf } from './long-clip.ts';
 import { ownershipAtTheEnd, ownershipByDiskUsage } from './older-ownership.ts';
 
@@ -27,7 +27,11 @@ export type MovesOutcome =
  *
  * @param window - The time axis of the record's series. A long run's data has an axis of its own.
  */
-export function dataAnimationOf(record: PartialRecord, window: Clip, limits: { frames: number; moves: number }) {
+export function dataAnimationOf(
+  record: PartialRecord,
+  window: AnimationClip,
+  limits: { frames: number; moves: number },
+) {
   const { longRun, ledger } = record;
   if (ledger === undefined) return null;
   const long = longRun && longClipOf(record, longRun, limits.frames, limits.moves, window.clients.op);
@@ -88,7 +92,7 @@ function untilLastChange<T>(values: readonly T[]): T[] {
 function endingOf(
   { lastByteMs }: OwnershipSeries,
   { workLeft, longRun }: PartialRecord,
-  { durationMs }: Clip,
+  { durationMs }: AnimationClip,
 ): MovesOutcome {
   if (lastByteMs === null) return { kind: 'none' };
   if (lastByteMs <= durationMs && !workLeft && !longRun?.obstacle) return { kind: 'done', atMs: lastByteMs };

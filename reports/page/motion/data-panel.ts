@@ -1,7 +1,7 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, frameAt, overlapsFrameAt } from './clip.ts';
+import { type AnimationClip, frameAt, overlapsFrameAt } from './clip.ts';
 import { type Column, type ColumnHeights, type ColumnScale, columnChart, fillScale, storedAmount } from './columns.ts';
 import type { DataAnimation, DataNodeSeries, MovesOutcome } from './data-animation.ts';
 
@@ -14,7 +14,7 @@ export interface DataPanelOptions {
 }
 
 /** The panel of one variant's stored data at one time: summary figures above a column for each node. */
-export function dataPanel(data: DataAnimation, clip: Clip, variant: string, options: DataPanelOptions): Html {
+export function dataPanel(data: DataAnimation, clip: AnimationClip, variant: string, options: DataPanelOptions): Html {
   const { atMs, selected } = options;
   const frame = frameAt(clip, atMs);
   const columns = columnsAt(data, frame);
@@ -101,12 +101,12 @@ function describeEnding(ending: MovesOutcome, nowMs: number): string {
 }
 
 /** The moves to and from a node that have begun by this time. */
-export function movesOfNode(clip: Clip, id: string, atMs: number): Clip['moves'] {
+export function movesOfNode(clip: AnimationClip, id: string, atMs: number): AnimationClip['moves'] {
   const untilMs = (frameAt(clip, atMs) + 1) * clip.frameMs;
   return clip.moves.filter(({ from, to, startMs }) => (from === id || to === id) && startMs < untilMs);
 }
 
-function arrowsOf(clip: Clip, id: string, atMs: number) {
+function arrowsOf(clip: AnimationClip, id: string, atMs: number) {
   const byPair = groupBy(movesOfNode(clip, id, atMs), ({ from, to }) => JSON.stringify([from, to]));
   return [...byPair.values()].flatMap((moves) =>
     moves.slice(0, 1).map(({ from, to }) => ({ from, to, isOpen: moves.some(overlapsFrameAt(clip, atMs)) })),

@@ -2,8 +2,8 @@ import { formatMs } from '../../answer/format.ts';
 import { describeSlowLimits } from '../../compare/statistics/harm/limit-text.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationSubject, type Clip, clipOf, showsIncident } from './clip.ts';
-import { columnLegendEntries, describeColumn } from './columns.ts';
+import { type AnimationClip, type AnimationMode, clipOf, showsIncident } from './clip.ts';
+import { columnLegendEntries, columnLegendNote } from './columns.ts';
 import { columnHeightsAt } from './data-panel.ts';
 import { BUSY_THRESHOLD_PERCENT } from './load-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
@@ -16,7 +16,7 @@ type Marks = Readonly<Record<string, string | false>>;
 const IN_VARIANT_COLOUR = ['kept', 'gained', 'done'];
 
 /** The legend of the cluster picture. It lists only the marks that occur in these animations. */
-export function playerLegend(panels: readonly AnimationPanel[], subject: AnimationSubject): Html {
+export function playerLegend(panels: readonly AnimationPanel[], subject: AnimationMode): Html {
   const animations = panels.map(({ film }) => film);
   const clips = animations.map((animation) => clipOf(animation, subject));
   const { marks, notes } = subject === 'load' ? loadLegend(animations) : dataLegend(animations);
@@ -27,7 +27,7 @@ export function playerLegend(panels: readonly AnimationPanel[], subject: Animati
   return legendOfMarks({ ...marks, ...shared }, notes, panels.map(colourClassOf));
 }
 
-function requestMarks(clips: readonly Clip[]): Marks {
+function requestMarks(clips: readonly AnimationClip[]): Marks {
   const hasLost = clips.some(({ clients }) => clients.failed.some(Boolean));
   if (!showsIncident(clips)) return { failed: hasLost && 'below the axis: requests fail' };
   const limits = clips[0]?.clients.answered?.limits ?? [];
@@ -81,7 +81,7 @@ function dataLegend(animations: readonly RunAnimation[]): { marks: Marks; notes:
       done: all.some(({ ending }) => ending.kind === 'done') && 'last byte moved',
     },
     notes: [
-      describeColumn(first.nodes.length, first.long ? 'disk' : 'node'),
+      columnLegendNote(first.nodes.length, first.long ? 'disk' : 'node'),
       first.source === 'disks' && first.long === null && 'It shows disk usage, which writes raise too.',
       first.hasEndState && 'It shows the end, as your store places the data.',
       first.source === 'end' && !first.hasEndState && 'This older record has only its final fill.',

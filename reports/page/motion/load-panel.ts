@@ -3,13 +3,13 @@ import { type Html, html } from '../html.ts';
 import type { RunAnimation } from './run-animation.ts';
 import {
   busiestNode,
+  type ClusterFrame,
+  clusterFrameAt,
   describeNodeState,
+  type FrameNode,
   isLink,
   isRunning,
   nodesOfTile,
-  type Scene,
-  type SceneNode,
-  sceneAt,
 } from './scene.ts';
 import { type Box, layOutTiles } from './tile-layout.ts';
 
@@ -29,11 +29,11 @@ interface PanelOptions {
 export function loadPanel(animation: RunAnimation, options: PanelOptions): Html {
   if (options.atMs > Math.max(animation.durationMs, animation.frames * animation.frameMs))
     return html`<p class="felt">This run ended at ${formatMs(animation.durationMs)}.</p>`;
-  const scene = sceneAt(animation, options.atMs);
+  const scene = clusterFrameAt(animation, options.atMs);
   return html`<p class="felt">${formatClientImpact(scene)}</p>${nodesSvg(animation, scene, options)}`;
 }
 
-function formatClientImpact({ p99Ms, failed, slow, nodes }: Scene): Html {
+function formatClientImpact({ p99Ms, failed, slow, nodes }: ClusterFrame): Html {
   const queue = Math.max(0, ...nodes.filter(isRunning).map((node) => node.queue));
   return html`<span>p99 now <b>${p99Ms === null ? '–' : formatMs(p99Ms)}</b></span>
 ${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} lost</span>`}
@@ -43,7 +43,7 @@ ${slow > 0 && html`<span class="slow">${formatNumber(slow, 9)} slow</span>`}
 
 function nodesSvg(
   animation: RunAnimation,
-  scene: Scene,
+  scene: ClusterFrame,
   { atMs, widthPx, heightPx: roomPx, selected }: PanelOptions,
 ): Html {
   const { blocks, heightPx } = layOutTiles(animation.blocks, widthPx, roomPx);
@@ -63,13 +63,13 @@ ${tiles.map(({ members, box }) => tileGround(members, box))}<g class="arcs">${ar
 ${tiles.map(({ name, members, box }) => tileSvg(name, members, box, selected))}</svg>`;
 }
 
-function tileGround(members: readonly SceneNode[], box: Box): Html {
+function tileGround(members: readonly FrameNode[], box: Box): Html {
   return html`<g transform="translate(${box.x},${box.y})">
 ${members.some(isRunning) && html`<rect class="ground" width="${box.width}" height="${box.height}" rx="3"/>`}
 ${utilisationBars(members, box)}</g>`;
 }
 
-function tileSvg(name: string, members: readonly SceneNode[], box: Box, selected: string | undefined): Html | null {
+function tileSvg(name: string, members: readonly FrameNode[], box: Box, selected: string | undefined): Html | null {
   const lead = busiestNode(members);
   if (lead === undefined) return null;
   const { x, y, width, height } = box;
@@ -90,7 +90,7 @@ ${loadLabels(lead, box, inset)}${fault !== undefined && faultTag(fault, width)}<
 }
 
 /** A bar for each node of a tile, whose height shows the node's utilisation. */
-function utilisationBars(members: readonly SceneNode[], { width, height }: Box): Html[] {
+function utilisationBars(members: readonly FrameNode[], { width, height }: Box): Html[] {
   const step = width / members.length;
   const columnPx = step - (members.length > 1 && step > 4 ? 1 : 0);
   return members.map((node, i) => {
@@ -102,7 +102,7 @@ function utilisationBars(members: readonly SceneNode[], { width, height }: Box):
   });
 }
 
-function levelOf({ busyPercent }: SceneNode): string {
+function levelOf({ busyPercent }: FrameNode): string {
   if (busyPercent >= BUSY_THRESHOLD_PERCENT.full) return 'full';
   return busyPercent >= BUSY_THRESHOLD_PERCENT.high ? 'high' : 'low';
 }
@@ -110,7 +110,7 @@ function levelOf({ busyPercent }: SceneNode): string {
 /**
  * Writes a node's utilisation and queue length if the tile has room, and draws a dot for each queued request that fits.
  */
-function loadLabels(node: SceneNode, { width, height }: Box, inset: number): Html {
+function loadLabels(node: FrameNode, { width, height }: Box, inset: number): Html {
   const hasLine = height >= 48;
   if (!isRunning(node)) {
     const state = height >= 34 && shortenToWidth(describeNodeState(node), width);

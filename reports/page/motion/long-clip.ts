@@ -2,7 +2,7 @@ import type { LongRunRecord, PartialRecord } from '../../../sim/record/schema.ts
 import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
-import { type Clip, frameAt, truncateMoves } from './clip.ts';
+import { type AnimationClip, frameAt, truncateMoves } from './clip.ts';
 
 /** The clip's duration as a multiple of the run's. The extra time lets the reader see the final state. */
 const OVERRUN = 1.04;
@@ -22,7 +22,7 @@ export function longClipOf(
   const measured = { [`${op}P99BeforeMs`]: 0, [`${op}P99AfterMs`]: durationMs, [`${op}P99Ms`]: run.windowAtMs };
   for (const [figure, atMs] of Object.entries(measured)) p99Ms[frameAt(axis, atMs)] = figures[figure]?.value ?? null;
   const course = courseByFrame(run.course, axis);
-  const clip: Clip = {
+  const clip: AnimationClip = {
     ...axis,
     clients: {
       op,
@@ -51,7 +51,10 @@ export function longClipOf(
 /**
  * For each frame: the bytes left to move at its end, the bytes moved in it, and the peak counts of damaged partitions.
  */
-function courseByFrame(course: LongRunRecord['course'], { frames, frameMs }: Pick<Clip, 'frames' | 'frameMs'>) {
+function courseByFrame(
+  course: LongRunRecord['course'],
+  { frames, frameMs }: Pick<AnimationClip, 'frames' | 'frameMs'>,
+) {
   const pointAt = (atMs: number) => {
     const i = course.findLastIndex((point) => point.atMs <= atMs);
     const last = course[i] ?? { atMs, leftBytes: 0, underReplicated: 0 };

@@ -3,8 +3,8 @@ import { meanOf } from '../../../sim/collections.ts';
 import { likelySubject } from '../../../sim/record/schema.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import {
-  type AnimationSubject,
-  type Clip,
+  type AnimationClip,
+  type AnimationMode,
   clipOf,
   frameAt,
   longestDurationMs,
@@ -39,30 +39,30 @@ const LOST_WEIGHT = 10;
 const NEAR_PEAK_SHARE = 0.75;
 
 /** Whether the animation should show stored data or load to illustrate this figure. */
-export function subjectOfFigure(figure: string): AnimationSubject {
+export function animationModeForFigure(figure: string): AnimationMode {
   return ['moves', 'fill', 'redundancy'].includes(likelySubject(figure)) ? 'data' : 'load';
 }
 
 /** The subject and the time that the player shows at first. A long run opens on its data. */
 export function initialPlayerPosition(animations: readonly RunAnimation[], figure: string): PlayerPosition {
-  const isAboutData = subjectOfFigure(figure) === 'data' || animations.some(({ data }) => data?.long);
+  const isAboutData = animationModeForFigure(figure) === 'data' || animations.some(({ data }) => data?.long);
   const subject = isAboutData && animations.every(({ data }) => data !== null) ? 'data' : 'load';
-  return { subject, atMs: defaultTimeMs(animations, subject, figure) };
+  return { subject, atMs: defaultPlayheadMs(animations, subject, figure) };
 }
 
 /** The time that the player shows by default: the peak of harm or difference for load, or of movement for data. */
-export function defaultTimeMs(animations: readonly RunAnimation[], subject: AnimationSubject, figure = ''): number {
+export function defaultPlayheadMs(animations: readonly RunAnimation[], subject: AnimationMode, figure = ''): number {
   if (subject === 'load')
     return worstMomentMs(animations) ?? momentOfLargestDifference(animations, measureForFigure(figure));
   const clips = animations.map((animation) => clipOf(animation, subject));
-  return busiestMovesMs(clips) ?? longestDurationMs(clips);
+  return peakMoveRateAtMs(clips) ?? longestDurationMs(clips);
 }
 
 /**
  * The last time after `fromMs` at which data moves at nearly its peak rate; undefined if no data moves. By then the
  * columns show best where the data goes.
  */
-export function busiestMovesMs(clips: readonly Clip[], fromMs = 0): number | undefined {
+export function peakMoveRateAtMs(clips: readonly AnimationClip[], fromMs = 0): number | undefined {
   const totalAt = (atMs: number) =>
     clips.reduce((sum, { movedBytesPerS, frameMs }) => sum + (movedBytesPerS[Math.floor(atMs / frameMs)] ?? 0), 0);
   const moments = clips
@@ -135,7 +135,7 @@ function peakOfLargestStretch(scores: readonly number[]): number {
 }
 
 /** The times to which the player can step: where faults, phases and moves start and end, and where hotspots start. */
-export function eventTimes(animations: readonly RunAnimation[], subject: AnimationSubject): number[] {
+export function eventTimes(animations: readonly RunAnimation[], subject: AnimationMode): number[] {
   return animations
     .flatMap((animation) => {
       const { faults, phases, moves, durationMs } = clipOf(animation, subject);

@@ -4,10 +4,10 @@ import { findIncident } from '../../compare/statistics/harm/incident.ts';
 import { incident } from '../../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
 import { legendOfMarks } from './legend.ts';
-import { defaultTimeMs, initialPlayerPosition, subjectOfFigure } from './moments.ts';
+import { animationModeForFigure, defaultPlayheadMs, initialPlayerPosition } from './moments.ts';
 import { nodeCard } from './node-card.ts';
 import { animationOf, type RunAnimation } from './run-animation.ts';
-import { sceneAt } from './scene.ts';
+import { clusterFrameAt } from './scene.ts';
 import { clusterPlayerHtml, timeDependentParts } from './stage.ts';
 import { layOutTiles } from './tile-layout.ts';
 
@@ -27,7 +27,7 @@ const drawn = (atMs: number, ...animations: RunAnimation[]) =>
 
 describe('the picture of the cluster', () => {
   it('shows loads, queues, faults and moves as the record has them', () => {
-    const { nodes, moves, p99Ms } = sceneAt(animation, 72_500);
+    const { nodes, moves, p99Ms } = clusterFrameAt(animation, 72_500);
     expect(nodes.map(({ id, busyPercent, queue }) => [id, busyPercent, queue])).toEqual(
       record.nodes
         .filter(({ role }) => role === 'data')
@@ -64,7 +64,7 @@ describe('the picture of the cluster', () => {
   });
 
   it('draws arrows only for the selected node', () => {
-    const { moves } = sceneAt(animation, 72_500);
+    const { moves } = clusterFrameAt(animation, 72_500);
     const own = moves.filter(({ from, to }) => [from, to].includes('data-1')).length;
     expect([own, moves.length > own]).toEqual([2, true]);
     const arrows = (subject: 'load' | 'data', id?: string) =>
@@ -118,7 +118,7 @@ describe('the picture of the cluster', () => {
   it('draws a run without requests or keys', () => {
     const bare = animationOf({ ...record, operations: [], heat: undefined });
     expect(
-      drawn(defaultTimeMs([bare], 'load'), bare) + nodeCard(bare, 'data-1', { subject: 'load', atMs: 0 })?.text,
+      drawn(defaultPlayheadMs([bare], 'load'), bare) + nodeCard(bare, 'data-1', { subject: 'load', atMs: 0 })?.text,
     ).not.toMatch(/NaN|undefined|Infinity/);
   });
 });
@@ -130,7 +130,7 @@ describe('an incident', () => {
   it('is stacked for each variant, with its limit, and is where the picture opens', () => {
     const { atMs } = initialPlayerPosition(animations.toReversed(), 'peakToMean');
     const page = drawn(atMs, ...animations);
-    expect(animations.map((each) => sceneAt(each, atMs))).toMatchObject([
+    expect(animations.map((each) => clusterFrameAt(each, atMs))).toMatchObject([
       { slow: 2_000, failed: 500, p99Ms: 1_000 },
       { slow: 0, failed: 0, p99Ms: 10 },
     ]);
@@ -151,7 +151,7 @@ describe('an incident', () => {
     }));
     const withLeaders = { ...animation, nodes, leaders };
     const leaderIn = (frame: number) =>
-      sceneAt(withLeaders, frame * animation.frameMs).nodes.find((node) => node.isLeader)?.id;
+      clusterFrameAt(withLeaders, frame * animation.frameMs).nodes.find((node) => node.isLeader)?.id;
     expect([0, 2, 4, 6].map(leaderIn)).toEqual(['m0', undefined, 'm1', undefined]);
   });
 });
@@ -166,20 +166,22 @@ describe('the moment at which it rests', () => {
   it('is the lasting gap: not the warm-up, a stray peak, or what both suffer', () => {
     const slow = withP99({ 1: 9_000, 10: 900, 20: 5_000, 38: 400, 39: 400, 40: 500, 41: 400, 42: 400 });
     const fast = withP99({ 20: 5_000 });
-    expect([defaultTimeMs([slow, fast], 'load'), defaultTimeMs([fast, slow], 'load')]).toEqual([202_500, 202_500]);
-    expect(defaultTimeMs([fast, fast], 'load')).toBe(102_500);
+    expect([defaultPlayheadMs([slow, fast], 'load'), defaultPlayheadMs([fast, slow], 'load')]).toEqual([
+      202_500, 202_500,
+    ]);
+    expect(defaultPlayheadMs([fast, fast], 'load')).toBe(102_500);
   });
 
   it('is in a long period of slow answers, rather than in a short one that is a little slower', () => {
     const period = (from: number, length: number, ms: number) => Array.from({ length }, (_, i) => [from + i, ms]);
     const slow = withP99(Object.fromEntries([...period(10, 6, 1_000), ...period(30, 20, 800)]));
-    expect(defaultTimeMs([slow, withP99({})], 'load')).toBe(162_500);
+    expect(defaultPlayheadMs([slow, withP99({})], 'load')).toBe(162_500);
   });
 
   it('follows the figure that decides', () => {
     const ofData = ['timeToFullRedundancyMs', 'timeToBalanceMs', 'ownedPeakToMean', 'bytesMoved', 'fullestDisk'];
     const ofLoad = ['putP99Ms', 'availability', 'busyPeakToMean', ''];
-    expect([...ofLoad, ...ofData].filter((figure) => subjectOfFigure(figure) === 'data')).toEqual(ofData);
+    expect([...ofLoad, ...ofData].filter((figure) => animationModeForFigure(figure) === 'data')).toEqual(ofData);
     const failing = {
       ...animation,
       clients: { ...animation.clients, failed: animation.clients.failed.map((_, i) => Number(i === 50)) },

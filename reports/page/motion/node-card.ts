@@ -1,12 +1,12 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { formatCallTime } from '../../../sim/units.ts';
-import { counted, formatBytes, formatMs, formatPercent, formatSome, shorten } from '../../answer/format.ts';
+import { countWithNoun, formatBytes, formatMs, formatPercent, formatShortList, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, clipOf, frameAt, type PlayerPosition } from './clip.ts';
+import { type AnimationClip, clipOf, frameAt, type PlayerPosition } from './clip.ts';
 import type { DataAnimation } from './data-animation.ts';
 import { columnsAt, movesOfNode } from './data-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
-import { describeNodeState, type SceneNode, sceneAt } from './scene.ts';
+import { clusterFrameAt, describeNodeState, type FrameNode } from './scene.ts';
 
 const MAX_DECISIONS = 2;
 const MAX_PARTNERS = 5;
@@ -17,7 +17,7 @@ const MAX_PARTNERS = 5;
  */
 export function nodeCard(animation: RunAnimation, id: string, { subject, atMs }: PlayerPosition): Html | null {
   const clip = clipOf(animation, subject);
-  const node = sceneAt(animation, atMs).nodes.find((each) => each.id === id);
+  const node = clusterFrameAt(animation, atMs).nodes.find((each) => each.id === id);
   const details =
     subject === 'data' && animation.data
       ? dataFacts(animation.data, clip, id, atMs)
@@ -29,7 +29,7 @@ export function nodeCard(animation: RunAnimation, id: string, { subject, atMs }:
 <pre>${animation.command}${animation.canStop && ` --at ${formatCallTime(stopMs)}`}</pre>`;
 }
 
-function loadFacts(animation: RunAnimation, node: SceneNode, atMs: number) {
+function loadFacts(animation: RunAnimation, node: FrameNode, atMs: number) {
   const { name, hotspot, faults, index } = node;
   const facts = [
     describeNodeState(node),
@@ -40,7 +40,7 @@ function loadFacts(animation: RunAnimation, node: SceneNode, atMs: number) {
   return { name, facts: facts.filter(Boolean).join('; '), list: hasKeys ? keyList(animation, node, atMs) : null };
 }
 
-function dataFacts(data: DataAnimation, clip: Clip, id: string, atMs: number) {
+function dataFacts(data: DataAnimation, clip: AnimationClip, id: string, atMs: number) {
   const column = columnsAt(data, frameAt(clip, atMs)).find((each) => each.id === id);
   if (column === undefined) return undefined;
   const moves = movesOfNode(clip, id, atMs);
@@ -54,7 +54,7 @@ function dataFacts(data: DataAnimation, clip: Clip, id: string, atMs: number) {
       bytes: own.reduce((sum, { bytes }) => sum + bytes, 0),
     })).sort((a, b) => b.bytes - a.bytes);
     const named = totals.map(({ name, bytes }) => `${name} (${formatBytes(bytes)})`);
-    return named.length === 0 ? [] : `${side === 'from' ? 'From' : 'To'} ${formatSome(named, MAX_PARTNERS)}`;
+    return named.length === 0 ? [] : `${side === 'from' ? 'From' : 'To'} ${formatShortList(named, MAX_PARTNERS)}`;
   };
   const { movesUntilMs } = clip;
   const isCut = movesUntilMs !== null && movesUntilMs < atMs;
@@ -67,7 +67,7 @@ function dataFacts(data: DataAnimation, clip: Clip, id: string, atMs: number) {
   return { name: column.name, facts: column.facts, list };
 }
 
-function keyList(animation: RunAnimation, { id }: SceneNode, atMs: number): Html {
+function keyList(animation: RunAnimation, { id }: FrameNode, atMs: number): Html {
   const window = animation.keys.findLast(({ startMs }) => startMs <= atMs);
   if (window === undefined) return titledList('Keys', ['The record holds none of this time.']);
   const title = `Keys, ${formatMs(window.startMs)} to ${formatMs(window.endMs)}`;
@@ -77,12 +77,12 @@ function keyList(animation: RunAnimation, { id }: SceneNode, atMs: number): Html
       window.isWhole ? 'It got no request.' : 'The page holds those of the busiest nodes only.',
     ]);
   return titledList(
-    `${title}, of ${counted(found.requests, 'request')}`,
+    `${title}, of ${countWithNoun(found.requests, 'request')}`,
     found.keys.map(([key, requests]) => html`<code>${key}</code> ≥\u202f${formatPercent(requests / found.requests)}`),
   );
 }
 
-function decisionList(animation: RunAnimation, { index }: SceneNode, untilMs: number): Html | null {
+function decisionList(animation: RunAnimation, { index }: FrameNode, untilMs: number): Html | null {
   if (animation.decisions.length === 0) return null;
   const own = animation.decisions.filter(({ nodes }) => nodes.includes(index));
   const line = ({ atMs, text }: (typeof own)[number]) => `${formatMs(atMs)}: ${text}`;

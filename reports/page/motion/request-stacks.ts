@@ -1,6 +1,6 @@
 import { formatNumber, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import type { Clip } from './clip.ts';
+import type { AnimationClip } from './clip.ts';
 import { type AnimationPanel, colourClassOf } from './scene.ts';
 
 const TITLE_PX = 17;
@@ -41,7 +41,7 @@ export function requestOutcomeCharts(panels: readonly AnimationPanel[], { top, h
 }
 
 /** The upper edge of each layer in requests a second, in the order of painting. */
-function upperEdges({ clients: { failed, answered }, frameMs, durationMs }: Clip) {
+function upperEdges({ clients: { failed, answered }, frameMs, durationMs }: AnimationClip) {
   const stack = (...layers: (readonly number[] | undefined)[]) =>
     failed.map((lost, frame) => {
       const requests = layers.reduce((sum, layer) => sum + (layer?.[frame] ?? 0), lost);

@@ -8,7 +8,14 @@ import {
 import { shorten } from '../../answer/format.ts';
 import { describeCause, formatKey } from '../../answer/messages/hotspot.ts';
 import { nameFault, nameKindOfFault } from '../../answer/messages/script.ts';
-import { type Bins, binsFor, fillGapsWithZero, MAX_TIME_BINS, maxPerBin, meanPerBin } from '../../charts/data/bins.ts';
+import {
+  type Bins,
+  chooseBins,
+  fillGapsWithZero,
+  MAX_TIME_BINS,
+  maxPerBin,
+  meanPerBin,
+} from '../../charts/data/bins.ts';
 import { nodeStateSpans } from '../../charts/data/heat-rows.ts';
 import { peakLinkUtilisation } from '../../charts/data/link-series.ts';
 import { trafficPhaseLabel } from '../../charts/data/names.ts';
@@ -16,7 +23,7 @@ import { findNotableBottlenecks } from '../../compare/answer.ts';
 import type { Incident } from '../../compare/statistics/harm/incident.ts';
 import { type MainOperation, mainOperationOf } from '../../compare/statistics/main-operation.ts';
 import { clientSeries } from './client-series.ts';
-import { type Clip, truncateMoves } from './clip.ts';
+import { type AnimationClip, truncateMoves } from './clip.ts';
 import { dataAnimationOf } from './data-animation.ts';
 import { arrangeTiles } from './tiles.ts';
 
@@ -56,8 +63,8 @@ export function animationOf(
     MIN_FRAMES,
     Math.min(MAX_TIME_BINS, Math.floor(most('nodeFrames') / (nodes.length + links.length))),
   );
-  const bins = binsFor(buckets.count, MAX_TIME_BINS);
-  const nodeBins = binsFor(bins.count, maxFrames);
+  const bins = chooseBins(buckets.count, MAX_TIME_BINS);
+  const nodeBins = chooseBins(bins.count, maxFrames);
   const indexes = new Map(nodes.map(({ id }, i) => [id, i]));
   const indexOf = (id: string) => indexes.get(id) ?? -1;
   const spanOf = ({ startMs, endMs }: { startMs: number; endMs: number | null }) => ({
@@ -66,7 +73,7 @@ export function animationOf(
   });
   // A long run's decisions are timed from the start of the whole run, so they do not fit the axis of its short window.
   const decisions = longRun === undefined ? log.entries.slice(0, most('decisions')) : [];
-  const clip: Clip = {
+  const clip: AnimationClip = {
     durationMs: scenario.durationMs,
     frames: bins.count,
     frameMs: bins.merged * buckets.widthMs,

@@ -1,4 +1,4 @@
-import { BLUE, colourClass, PAIR_COLOURS } from '../colours.ts';
+import { BLUE, colourClass, SIDE_BY_SIDE_COLOURS } from '../colours.ts';
 import { frameAt, overlapsFrameAt } from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
 import type { Tile } from './tiles.ts';
@@ -12,14 +12,14 @@ export interface AnimationPanel {
 }
 
 export function colourClassOf({ colour }: AnimationPanel, side: number): string {
-  return colourClass(colour ?? PAIR_COLOURS[side] ?? BLUE);
+  return colourClass(colour ?? SIDE_BY_SIDE_COLOURS[side] ?? BLUE);
 }
 
-export type Scene = ReturnType<typeof sceneAt>;
-export type SceneNode = Scene['nodes'][number];
+export type ClusterFrame = ReturnType<typeof clusterFrameAt>;
+export type FrameNode = ClusterFrame['nodes'][number];
 
 /** The load of the cluster in the frame that contains this time. */
-export function sceneAt(animation: RunAnimation, atMs: number) {
+export function clusterFrameAt(animation: RunAnimation, atMs: number) {
   const frame = frameAt(animation, atMs);
   const isNow = overlapsFrameAt(animation, atMs);
   const faults = animation.faults.filter(isNow);
@@ -53,27 +53,27 @@ function leaderIn({ leaders, frameMs }: RunAnimation, frame: number): string | u
   return untilMs < endMs ? undefined : node;
 }
 
-export function isRunning({ state }: SceneNode): boolean {
+export function isRunning({ state }: FrameNode): boolean {
   return !['down', 'absent', 'left'].includes(state);
 }
 
 /** Whether this entry is a network link. A link is drawn like a node, but its queue is not measured. */
-export function isLink({ role }: SceneNode): boolean {
+export function isLink({ role }: FrameNode): boolean {
   return role === 'link' || role === 'uplink';
 }
 
-export function nodesOfTile({ nodes }: Tile, scene: Scene): SceneNode[] {
+export function nodesOfTile({ nodes }: Tile, scene: ClusterFrame): FrameNode[] {
   return nodes.flatMap((index) => scene.nodes[index] ?? []);
 }
 
 /** The busiest running node. A tile of several nodes shows this node's figures. */
-export function busiestNode(nodes: readonly SceneNode[]): SceneNode | undefined {
+export function busiestNode(nodes: readonly FrameNode[]): FrameNode | undefined {
   return nodes.toSorted(
     (a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.busyPercent - a.busyPercent || b.queue - a.queue,
   )[0];
 }
 
-export function describeNodeState(node: SceneNode): string {
+export function describeNodeState(node: FrameNode): string {
   if (isLink(node)) return `${node.role} ${node.busyPercent} % busy`;
   if (!isRunning(node)) return node.state === 'absent' ? 'not joined' : node.state;
   return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy, queue ${node.queue}`;

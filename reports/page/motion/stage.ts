@@ -1,6 +1,6 @@
-import { formatBytes, formatMs, formatNumber, formatSome, shorten } from '../../answer/format.ts';
+import { formatBytes, formatMs, formatNumber, formatShortList, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, clipOf, frameAt, overlapsFrameAt, type PlayerPosition, showsIncident } from './clip.ts';
+import { type AnimationClip, clipOf, frameAt, overlapsFrameAt, type PlayerPosition, showsIncident } from './clip.ts';
 import { columnScaleOf, dataPanel } from './data-panel.ts';
 import { playerLegend } from './legend.ts';
 import { loadPanel } from './load-panel.ts';
@@ -77,13 +77,13 @@ export function timeDependentParts(
     .flatMap((clip) => [...clip.faults, ...clip.phases].filter(overlapsFrameAt(clip, atMs)).map(({ label }) => label));
   const seed = panels[0]?.film.seed;
   return {
-    moment: html`<b>${formatMs(atMs)}</b> of seed ${seed} <span>${formatSome([...new Set(now)], 4)}</span>`,
+    moment: html`<b>${formatMs(atMs)}</b> of seed ${seed} <span>${formatShortList([...new Set(now)], 4)}</span>`,
     panels: html`${drawn}`,
     timeline: timelineSvg(panels, subject, atMs, widthPx),
   };
 }
 
-function formatDataMovement(clip: Clip, atMs: number): Html | null {
+function formatDataMovement(clip: AnimationClip, atMs: number): Html | null {
   if (atMs > clip.frames * clip.frameMs) return null;
   const degraded = clip.degraded[frameAt(clip, atMs)] ?? 0;
   const bytesPerS = clip.movedBytesPerS[frameAt(clip, atMs)] ?? 0;

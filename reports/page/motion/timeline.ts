@@ -2,7 +2,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
 import { formatMs, shorten } from '../../answer/format.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationSubject, type Clip, clipOf, longestDurationMs, showsIncident } from './clip.ts';
+import { type AnimationClip, type AnimationMode, clipOf, longestDurationMs, showsIncident } from './clip.ts';
 import { type TimelineLane, timelineLanes } from './lanes.ts';
 import { requestOutcomeCharts } from './request-stacks.ts';
 import type { RunAnimation } from './run-animation.ts';
@@ -43,7 +43,7 @@ interface Axis {
 /** The timeline below the cluster picture: lanes of curves, with faults, phases of traffic and the current time. */
 export function timelineSvg(
   panels: readonly AnimationPanel[],
-  subject: AnimationSubject,
+  subject: AnimationMode,
   atMs: number,
   widthPx: number,
 ): Html {
@@ -89,7 +89,7 @@ ${lanes.map((lane, i) => laneSvg(lane, panels, subject, { top: lanesTop + i * la
 function laneSvg(
   lane: TimelineLane,
   panels: readonly AnimationPanel[],
-  subject: AnimationSubject,
+  subject: AnimationMode,
   { top, heightPx }: { readonly top: number; readonly heightPx: number },
   { endMs, x }: Axis,
 ): Html {
@@ -127,7 +127,7 @@ ${points(true).some(Boolean) && html`<path class="dots" d="${points(true)}"/>`}<
 }
 
 /** A thin bar for each period in which a series is above zero. */
-function bars(kind: string, { frameMs }: Clip, values: readonly number[], y: number, { x }: Axis): Html[] {
+function bars(kind: string, { frameMs }: AnimationClip, values: readonly number[], y: number, { x }: Axis): Html[] {
   const runs = runsOfEqualValues(values.map((value) => value > 0)).filter(({ value }) => value);
   return runs.map(
     ({ from, to }) =>
@@ -144,7 +144,7 @@ function timeTicks(endMs: number, widthPx: number): number[] {
  * The faults and traffic phases of all runs, with labels. A label names its variant unless all runs share the event. A
  * label that would overlap moves right by up to its own length, or else is left out.
  */
-function labelledBands(animations: readonly RunAnimation[], subject: AnimationSubject, widthPx: number) {
+function labelledBands(animations: readonly RunAnimation[], subject: AnimationMode, widthPx: number) {
   const clips = animations.map((animation) => clipOf(animation, subject));
   const endMs = longestDurationMs(clips);
   const bands = clips.map(({ faults, phases }) => [

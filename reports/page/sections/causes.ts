@@ -1,30 +1,30 @@
 import {
   type CauseFinding,
   type CauseReplays,
-  type EntryEffect,
   type MeasuredHarm,
+  type OmissionEffect,
   suspectsAmong,
 } from '../../../sim/record/schema.ts';
-import { capitalised, formatNumber, inSentence, shorten } from '../../answer/format.ts';
+import { capitalised, formatNumber, labelInSentence, shorten } from '../../answer/format.ts';
 import { nameSafeguards } from '../../answer/messages/store.ts';
 import type { StudyPicture } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
-import { curveOf, curveSubjectForCause, describeCurve } from '../../charts/data/curves.ts';
+import { curveOf, describeCurve, plottedMetricForCause } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import {
   areHarmless,
   describeHarmedRequests,
   figureLabelAndFormat,
-  isPlayedAlone,
-  nameEntries,
-  nameOmitted,
+  nameFaultsAndPhases,
+  nameOmittedFaultsAndPhases,
+  wasReplayedAlone,
 } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
-import type { PageParts } from '../parts.ts';
+import type { ReportContent } from '../parts.ts';
 import { studyFigure } from '../study.ts';
 import {
   labelledCell,
-  numberHeadings,
+  numericColumnHeadings,
   rowHeading,
   scrollingTable,
   tableCell,
@@ -32,7 +32,7 @@ import {
   textHeadings,
 } from './table.ts';
 
-const ROLES: Readonly<Record<EntryEffect['role'], string>> = {
+const ROLES: Readonly<Record<OmissionEffect['role'], string>> = {
   cause: 'cause',
   minor: 'a small share',
   harmless: 'not the cause',
@@ -43,7 +43,7 @@ const ROLES: Readonly<Record<EntryEffect['role'], string>> = {
  * The root-cause section: for each harmed figure, a chart of the run with and without the cause, and a table of
  * replays.
  */
-export async function causesSection(parts: PageParts): Promise<Html | null> {
+export async function causesSection(parts: ReportContent): Promise<Html | null> {
   const replays = parts.comparison.causes;
   if (replays === undefined || replays.entries.length === 0) return null;
   const findings = replays.findings.map(async (finding) => {
@@ -53,16 +53,18 @@ export async function causesSection(parts: PageParts): Promise<Html | null> {
   return html`${await Promise.all(findings)}`;
 }
 
-function causePicture(finding: CauseFinding, replays: CauseReplays, parts: PageParts): StudyPicture | undefined {
+function causePicture(finding: CauseFinding, replays: CauseReplays, parts: ReportContent): StudyPicture | undefined {
   const { figure, limitMs, curve, effects, withoutAll } = finding;
   const { variant, seed } = replays;
   const record = parts.records.find((each) => each.variant.name === variant && each.seed === seed);
   if (record === undefined || curve === undefined) return undefined;
   const [first] = effects;
   const omitted =
-    withoutAll === undefined && first !== undefined ? shorten(nameOmitted(first, replays), 32) : 'any entry';
+    withoutAll === undefined && first !== undefined
+      ? shorten(nameOmittedFaultsAndPhases(first, replays), 32)
+      : 'any entry';
   const under = parts.scorecard.variants.length > 1 ? ` under ${shorten(variant)}` : '';
-  const subject = curveSubjectForCause(figure, limitMs, finding.isBySending === true);
+  const subject = plottedMetricForCause(figure, limitMs, finding.isBySending === true);
   const pair = {
     ...subject,
     real: { name: 'as it ran', colour: variantColour(parts.colourOf(variant)), values: curveOf(record, subject) },
@@ -81,7 +83,7 @@ function causePicture(finding: CauseFinding, replays: CauseReplays, parts: PageP
   };
 }
 
-function describeRole(effect: EntryEffect, replays: CauseReplays): string {
+function describeRole(effect: OmissionEffect, replays: CauseReplays): string {
   const { role, failure, dependents } = effect;
   if (failure !== undefined) return `${ROLES[role]}: ${shorten(failure, 160)}`;
   if (role === 'cause' && effect.entries.length > 1) return 'the cause is among these';
@@ -89,7 +91,7 @@ function describeRole(effect: EntryEffect, replays: CauseReplays): string {
   return areHarmless(effect, replays) ? 'harmless' : ROLES[role];
 }
 
-function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }: PageParts): Html {
+function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }: ReportContent): Html {
   const { label, format } = figureLabelAndFormat(finding, scorecard);
   const counted = capitalised(describeHarmedRequests(finding));
   const row = (played: string, harm: MeasuredHarm | null, verdict = '', isCause = false) =>
@@ -102,11 +104,15 @@ function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }
   const suspects = suspectsAmong(replays.entries, finding.lateLoads);
   const victims = replays.entries
     .filter((entry) => !suspects.includes(entry))
-    .map(({ path }) => row(`Without ${nameEntries([path], replays)}`, null, 'no clear gain for the other loads'));
+    .map(({ path }) =>
+      row(`Without ${nameFaultsAndPhases([path], replays)}`, null, 'no clear gain for the other loads'),
+    );
   const rows = finding.effects.map((effect) => {
-    const isAlone = isPlayedAlone(effect, finding) && suspects.length > 1;
+    const isAlone = wasReplayedAlone(effect, finding) && suspects.length > 1;
     return row(
-      isAlone ? `Only ${nameEntries(effect.entries, replays)}` : `Without ${nameOmitted(effect, replays)}`,
+      isAlone
+        ? `Only ${nameFaultsAndPhases(effect.entries, replays)}`
+        : `Without ${nameOmittedFaultsAndPhases(effect, replays)}`,
       isAlone ? effect.with : effect.without,
       describeRole(effect, replays),
       effect.role === 'cause',
@@ -117,8 +123,8 @@ function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }
     .map(({ kinds, without, role }) => row(`Without ${nameSafeguards(kinds)}`, without, ROLES[role], role === 'cause'));
   const { withoutAll } = finding;
   return scrollingTable(
-    `Replays, ${inSentence(label)}`,
-    [textHeadings(`Seed ${replays.seed}`), numberHeadings(label, counted), textHeadings('Verdict')],
+    `Replays, ${labelInSentence(label)}`,
+    [textHeadings(`Seed ${replays.seed}`), numericColumnHeadings(label, counted), textHeadings('Verdict')],
     [
       row('As it ran', finding.real),
       rows,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { HarmedByFigure, Hotspot, RunRecord } from '../../../sim/record/schema.ts';
-import { answerComparison, findHotPlaces } from '../../compare/answer.ts';
+import type { HarmedRequestsRecord, Hotspot, RunRecord } from '../../../sim/record/schema.ts';
+import { answerComparison, hotspotTableRows } from '../../compare/answer.ts';
 import { comparing } from '../../testdata/comparing.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { hotspotsSection } from './hotspot-table.ts';
@@ -13,7 +13,7 @@ function hot(id: string, startMs: number, endMs: number | null, more: Partial<Ho
   return { subject: 'node', id, startMs, endMs, keys: [{ key: 'logo', share: 0.4 }], ...usual, ...busy(1), ...more };
 }
 
-function harm(figure: string, requests: number, fromMs = 2_000, toMs = 4_000): HarmedByFigure {
+function harm(figure: string, requests: number, fromMs = 2_000, toMs = 4_000): HarmedRequestsRecord {
   const nodes = [{ id: 'a', count: requests }];
   return { figure, requests, causes: [{ role: 'data', how: 'slow', requests, nodes, nodeCount: 1, fromMs, toMs }] };
 }
@@ -36,12 +36,12 @@ it('has one row for a key, its partition and its nodes, with the time and load o
     hot('warming', 0, 400),
   ];
   const row = { cause: KEY, names: ['a', 'b'], span: { startMs: 1_000, endMs: 5_000 }, busyShare: 0.75 };
-  expect(findHotPlaces(run({ hotspots }))).toMatchObject([row]);
-  expect(findHotPlaces(run({ hotspots: hotspots.map(({ cause, ...older }) => older) }))).toMatchObject([row]);
+  expect(hotspotTableRows(run({ hotspots }))).toMatchObject([row]);
+  expect(hotspotTableRows(run({ hotspots: hotspots.map(({ cause, ...older }) => older) }))).toMatchObject([row]);
 });
 
 it('says that a hotspot paused', () => {
-  expect(findHotPlaces(run({ hotspots: [hot('a', 1_000, 2_000), hot('a', 8_000, null)] }))).toMatchObject([
+  expect(hotspotTableRows(run({ hotspots: [hot('a', 1_000, 2_000), hot('a', 8_000, null)] }))).toMatchObject([
     { span: { startMs: 1_000, endMs: 9_000, hasPause: true } },
   ]);
 });
@@ -50,7 +50,7 @@ it('counts a request in one row, and only if its node was hot then', () => {
   const hotspots = [hot('a', 1_000, 2_500), hot('a', 2_500, 5_000, { cause: { kind: 'repair' } })];
   const overloads = [{ startMs: 3_900, endMs: 7_000, busyShare: 1, harm: { requests: 316, share: 1 } }];
   const blamed = (fromMs: number, toMs: number) =>
-    findHotPlaces(run({ hotspots, overloads, harmed: [harm('availability', 6, fromMs, toMs)] }))
+    hotspotTableRows(run({ hotspots, overloads, harmed: [harm('availability', 6, fromMs, toMs)] }))
       .filter(({ harmed }) => harmed > 0)
       .map(({ cause, harmed }) => [cause?.kind ?? 'overload', harmed]);
   expect(blamed(2_000, 4_000)).toEqual([['repair', 6]]);
@@ -70,9 +70,9 @@ it('adds reads, writes and lost requests, each once', () => {
   };
   const harmed = Object.entries(counts).map(([figure, requests]) => harm(figure, requests));
   const hotspots = [hot('a', 0, null)];
-  expect(findHotPlaces(run({ hotspots, harmed }))).toMatchObject([{ harmed: 321 }]);
+  expect(hotspotTableRows(run({ hotspots, harmed }))).toMatchObject([{ harmed: 321 }]);
   const withLimit = run({ hotspots, harmed: [...harmed, harm('harmedRequests', 4)] }, { slowAboveMs: 500 });
-  expect(findHotPlaces(withLimit)).toMatchObject([{ harmed: 5 }]);
+  expect(hotspotTableRows(withLimit)).toMatchObject([{ harmed: 5 }]);
 });
 
 it.each([

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
-import { busiestKeysMap, keyMapFigures } from './key-map.ts';
+import { busiestKeysHeatmapData, keyHeatmapFigures } from './key-map.ts';
 
 const served = (id: string, requests: number, hot: number) => ({
   id,
@@ -22,7 +22,7 @@ const record: RunRecord = {
 };
 
 it('gives each of the busiest hashed keys its rate over all nodes, in windows of any length', () => {
-  const { rows, columnMs } = busiestKeysMap(record);
+  const { rows, columnMs } = busiestKeysHeatmapData(record);
   const rates = rows.map(({ prefix, requests }) => [prefix, ...new Set(requests.map((n) => (1_000 * n) / columnMs))]);
   expect(rates).toEqual([
     ['logo.png', 10, 300],
@@ -31,6 +31,6 @@ it('gives each of the busiest hashed keys its rate over all nodes, in windows of
 });
 
 it('draws a map of hashed keys only if one is hot', async () => {
-  expect(await keyMapFigures([{ ...record, hotspots: [] }])).toEqual([]);
-  expect((await keyMapFigures([record]))[0]?.text).toContain('logo.png');
+  expect(await keyHeatmapFigures([{ ...record, hotspots: [] }])).toEqual([]);
+  expect((await keyHeatmapFigures([record]))[0]?.text).toContain('logo.png');
 });

@@ -3,7 +3,7 @@ import { formatMs, formatNumber, NO_SAMPLE, shorten } from '../../answer/format.
 import type { PageData } from '../../charts/data/model.ts';
 import { closedLoopWarning } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
-import { labelledCell, numberHeadings, rowHeading, scrollingTable, tableRow, textHeadings } from './table.ts';
+import { labelledCell, numericColumnHeadings, rowHeading, scrollingTable, tableRow, textHeadings } from './table.ts';
 
 const QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 
@@ -22,7 +22,7 @@ ${tables.length > 0 && html`<details><summary>By operation</summary>${tables}</d
 function operationTable(records: readonly RunRecord[], op: string, { seed }: PageData): Html {
   const head = [
     textHeadings(`${op === 'all' ? 'All operations' : op} (seed ${seed})`),
-    numberHeadings('Requests', 'Failed', 'Mean', ...QUANTILES.map(percentileLabel), 'Longest'),
+    numericColumnHeadings('Requests', 'Failed', 'Mean', ...QUANTILES.map(percentileLabel), 'Longest'),
   ];
   const rows = records.map((record) => operationRow(record, op));
   return scrollingTable(`Latencies, ${op}`, head, rows, 'tiles');

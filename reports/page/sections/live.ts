@@ -1,14 +1,14 @@
 import type { LiveComparison } from '../../../sim/record/schema.ts';
-import { type LiveRow, liveSummary } from '../../compare/answer.ts';
+import { liveSummary, type SimVersusLiveRow } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
-import { numberHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
 
 /** The section that compares the simulated figures with those of the same trials on real processes. */
-export function liveSection(live: LiveComparison | undefined): Html | null {
+export function realProcessComparisonSection(live: LiveComparison | undefined): Html | null {
   if (live === undefined) return null;
   const { answer, lines, tables, notes } = liveSummary(live);
   const comparisons = tables.map(({ variant, rows }) => {
-    const head = [textHeadings(variant), numberHeadings('Simulated', 'Live', 'Error')];
+    const head = [textHeadings(variant), numericColumnHeadings('Simulated', 'Live', 'Error')];
     return scrollingTable(`${variant}, simulated and live`, head, rows.map(liveRow), 'worlds');
   });
   return html`<h2>How far is the simulation from real processes?</h2>
@@ -19,7 +19,7 @@ ${comparisons}
 <dl class="replay"><dt>The run</dt><dd><pre>${live.command}</pre></dd></dl>`;
 }
 
-function liveRow({ label, simulated, live, error, interval, isWithin, verdict }: LiveRow): Html {
+function liveRow({ label, simulated, live, error, interval, isWithin, verdict }: SimVersusLiveRow): Html {
   const colour = isWithin === null ? 'muted' : isWithin ? 'good' : 'bad';
   return tableRow(
     rowHeading(label, 'text'),

@@ -1,13 +1,13 @@
-import type { LogAgreement } from '../../../sim/record/schema.ts';
+import type { LogLatencyComparison } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatValue, quantileName } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { numberHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
 
 /**
  * The section that compares the latencies in the user's log with the simulated ones, also under suggested machine
  * settings.
  */
-export function logAgreementSection(found: LogAgreement | undefined): Html | null {
+export function loggedVsSimulatedSection(found: LogLatencyComparison | undefined): Html | null {
   if (found === undefined) return null;
   const { variant, covers, playedMs, perSecond, remedies, command } = found;
   const options = remedies.map(({ option }, i) => html`${i > 0 && ' or '}<code>${option}</code>`);
@@ -23,9 +23,9 @@ as the client takes them: until it has the answer, in the same data centre, with
 </section>`;
 }
 
-function timesTable({ times, remedies }: LogAgreement): Html {
+function timesTable({ times, remedies }: LogLatencyComparison): Html {
   const withRemedies = remedies.map(({ option }) => html`Simulated with<br><code>${option}</code>`);
-  const head = [textHeadings('Answers'), numberHeadings('Logged', 'Simulated', ...withRemedies)];
+  const head = [textHeadings('Answers'), numericColumnHeadings('Logged', 'Simulated', ...withRemedies)];
   const rows = times.map(({ op, quantile, answers, loggedMs, lowMs, highMs, simulatedMs, apart }, i) => {
     const range = `${formatMs(lowMs)} to ${formatMs(highMs)}, of ${formatNumber(answers, 9)}`;
     return tableRow(

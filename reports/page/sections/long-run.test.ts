@@ -2,20 +2,20 @@ import { expect, it } from 'vitest';
 import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { clusterPlayerHtml } from '../motion/stage.ts';
-import { choosePageParts } from '../parts.ts';
+import { selectReportContent } from '../parts.ts';
 import { longRunSection } from './long-run.ts';
 
 const variants = ['random', 'p2c'];
 const { comparison, records } = syntheticComparison({ variants, seeds: 1, buckets: 20 });
 
 it('has no section for ordinary trials', () => {
-  expect(longRunSection(choosePageParts({ comparison, records }))).toBeNull();
+  expect(longRunSection(selectReportContent({ comparison, records }))).toBeNull();
 });
 
 it('draws the course and the fill, lists the disks by name, and tells how each variant ends', async () => {
   const healed = await longRecord('heal-a-terabyte.yaml', 'random', 1, { 'cluster.data.overrides.data-1.name': '<x>' });
   const stuck = await longRecord('drain-does-not-fit.yaml', 'p2c', 1);
-  const parts = choosePageParts({ comparison, records: [healed, stuck] });
+  const parts = selectReportContent({ comparison, records: [healed, stuck] });
   const page = `${clusterPlayerHtml(parts.programme.reels, parts.opening).text}${longRunSection(parts)?.text}`;
   const text = page.replace(/(<[^>]*>|\s)+/g, ' ');
   for (const title of [
@@ -40,6 +40,6 @@ it('shows the seed of its picture in the charts too', async () => {
     seed,
     longRun: { ...run.longRun, endMs: run.longRun.endMs + seed },
   }));
-  const parts = choosePageParts({ comparison: three.comparison, records: seeds });
+  const parts = selectReportContent({ comparison: three.comparison, records: seeds });
   expect([parts.programme.reels[0]?.film.seed, parts.page.seed, parts.record.seed]).toEqual([3, 3, 3]);
 });

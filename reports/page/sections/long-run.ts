@@ -1,4 +1,4 @@
-import { counted, formatPercent, shorten } from '../../answer/format.ts';
+import { countWithNoun, formatPercent, shorten } from '../../answer/format.ts';
 import {
   describeBlocker,
   describeBottlenecks,
@@ -9,15 +9,15 @@ import {
 import {
   hasExactFills,
   hasMeaningfulFills,
-  type LongRecord,
   longRunRecords,
+  type RecordWithLongRun,
 } from '../../compare/statistics/long-runs.ts';
 import { type Html, html } from '../html.ts';
-import type { PageParts } from '../parts.ts';
+import type { ReportContent } from '../parts.ts';
 import { studyTable } from '../study.ts';
 
 /** The section on how each variant's long run ended, with a table of disks, on the seed that the answer describes. */
-export function longRunSection({ records, answer, drawn: { variants } }: PageParts): Html | null {
+export function longRunSection({ records, answer, drawn: { variants } }: ReportContent): Html | null {
   const lead = answer.featuredLongRun;
   if (lead === undefined) return null;
   const shown = longRunRecords(records).filter(
@@ -30,7 +30,7 @@ ${diskTable(lead)}</details>`;
 ${reassignmentNote(lead)}${hasMeaningfulFills(lead.longRun) && table}`;
 }
 
-function diskTable({ longRun }: LongRecord): Html {
+function diskTable({ longRun }: RecordWithLongRun): Html {
   const percent = (share: number | null) => (share === null ? '–' : formatPercent(share, 3));
   const fullestFirst = longRun.disks.toSorted((a, b) => (b.after ?? -1) - (a.after ?? -1));
   const rows = fullestFirst.map(({ id, name, host, before, after }) => {
@@ -39,7 +39,7 @@ function diskTable({ longRun }: LongRecord): Html {
   return studyTable({ head: ['Disk', 'Host', 'Id', 'Before', 'After'], rows });
 }
 
-function variantSummary(record: LongRecord): Html {
+function variantSummary(record: RecordWithLongRun): Html {
   const run = record.longRun;
   const stuck = run.obstacle === undefined ? [] : [describeBlocker(run.obstacle, run)];
   const sentences = [
@@ -52,8 +52,8 @@ function variantSummary(record: LongRecord): Html {
   return html`<li><b>${shorten(record.variant.name)}.</b> ${sentences.join('. ')}.</li>`;
 }
 
-function reassignmentNote({ longRun: { assumed } }: LongRecord): Html | null {
+function reassignmentNote({ longRun: { assumed } }: RecordWithLongRun): Html | null {
   if (assumed.reassigned === 0) return null;
-  const reassigned = counted(assumed.reassigned, 'replica');
+  const reassigned = countWithNoun(assumed.reassigned, 'replica');
   return html`<p class="look">To give each disk its fill, ${reassigned} started off the placement's choice.</p>`;
 }

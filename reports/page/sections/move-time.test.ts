@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { comparing, cutShort, type Values } from '../../testdata/comparing.ts';
-import { choosePageParts } from '../parts.ts';
+import { selectReportContent } from '../parts.ts';
 import { moveTimeSection } from './move-time.ts';
 
 /** The section and the `moves` line of a drain of 900 B, of which 300 B move in the traffic if it is cut short. */
@@ -17,7 +17,7 @@ function show(times: Values, { cut = [] as string[], lateMs = 0 } = {}) {
       moveTime: { waiting: [], copying: [{ by: 'disk' as const, ms: Number(value) + lateMs }], boundMs: 1 },
     };
   });
-  const parts = choosePageParts({ comparison, records });
+  const parts = selectReportContent({ comparison, records });
   const text = moveTimeSection(parts)?.text.replace(/\s/g, ' ') ?? '';
   const line = parts.answer.lines.find(({ label }) => label === 'moves')?.text.replace(/\s/g, ' ');
   return { text, line, bars: text.match(/<svg/g)?.length ?? 0 };

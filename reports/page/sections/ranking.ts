@@ -3,8 +3,8 @@ import {
   describeConsistentGap,
   formatDifference,
   formatMean,
-  placeOf,
   type Ranking,
+  rankInFigure,
   remarkOnVariant,
 } from '../../compare/answer.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../../compare/statistics/scorecard.ts';
@@ -14,7 +14,7 @@ import { rowHeading } from './table.ts';
 export function rankingSection(scorecard: Scorecard, { figures, order, closer }: Ranking): Html {
   const baseline = shorten(scorecard.baseline);
   const [first] = figures;
-  const ranking = first?.cells.some((cell) => placeOf(cell, first) !== null)
+  const ranking = first?.cells.some((cell) => rankInFigure(cell, first) !== null)
     ? 'Ranked by the first figure, with the place in each of the others.'
     : 'Not ranked: no variant has an exact value of the first figure.';
   const significance =
@@ -51,7 +51,7 @@ function rankingCell(row: ScorecardRow, variant: string): Html {
   const cell = cellOf(row, variant);
   if (cell === undefined) return html`<td></td>`;
   const isPartial = cell.samples > 0 && cell.samples < cell.trials;
-  const place = isPartial ? null : placeOf(cell, row);
+  const place = isPartial ? null : rankInFigure(cell, row);
   const rank = place === null ? null : html`<span class="place">${place}. </span>`;
   const delta = isPartial
     ? `a sample on ${cell.samples} of ${cell.trials} seeds`

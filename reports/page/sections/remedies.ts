@@ -5,18 +5,18 @@ import {
   type RunRecord,
   type TriedChange,
 } from '../../../sim/record/schema.ts';
-import { capitalised, counted, formatList, inSentence, shorten } from '../../answer/format.ts';
+import { capitalised, countWithNoun, formatList, labelInSentence, shorten } from '../../answer/format.ts';
 import type { StudyPicture } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
-import { curveOf, curveSubjectForRemedy, describeCurve } from '../../charts/data/curves.ts';
+import { curveOf, describeCurve, plottedMetricForRemedy } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
-import { describePrice, describeRejection, formatBeforeOrAfter } from '../../compare/answer.ts';
+import { describeRejection, describeRemedyCost, formatBeforeOrAfter } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
-import type { PageParts } from '../parts.ts';
+import type { ReportContent } from '../parts.ts';
 import { studyFigure } from '../study.ts';
 import {
   labelledCell,
-  numberHeadings,
+  numericColumnHeadings,
   rowHeading,
   scrollingTable,
   tableCell,
@@ -27,7 +27,7 @@ import {
 /**
  * The remedies section: a chart of each missed figure with and without the remedy, and a table of the changes tried.
  */
-export async function remediesSection(parts: PageParts): Promise<Html | null> {
+export async function remediesSection(parts: ReportContent): Promise<Html | null> {
   const search = parts.comparison.remedies;
   const record = parts.records.find(({ variant, seed }) => variant.name === search?.variant && seed === search.seed);
   if (search === undefined || record === undefined) return null;
@@ -36,7 +36,7 @@ export async function remediesSection(parts: PageParts): Promise<Html | null> {
   const pictures = search.curves.flatMap((curve) => remedyPicture(curve, record, trial, parts) ?? []).map(studyFigure);
   const played = search.tried.filter(hasTrialRun).length;
   return html`${await Promise.all(pictures)}<h3>Which changes were tried?</h3>
-<p>The search played ${counted(played, 'change')}${trial}, within a budget of ${search.budget}.
+<p>The search played ${countWithNoun(played, 'change')}${trial}, within a budget of ${search.budget}.
 A change that met the objectives there was played again on fresh seeds, with all checks.</p>
 ${triedTable(search, record)}`;
 }
@@ -45,9 +45,9 @@ function remedyPicture(
   { figure, values, isBySending }: RemedySearch['curves'][number],
   record: RunRecord,
   trial: string,
-  parts: PageParts,
+  parts: ReportContent,
 ): StudyPicture | undefined {
-  const subject = curveSubjectForRemedy(record, figure, isBySending === true);
+  const subject = plottedMetricForRemedy(record, figure, isBySending === true);
   const real = curveOf(record, subject);
   const limitMs = record.scenario.slo.find((each) => each.figure === figure && isLatency(figure))?.max ?? null;
   const pair = {
@@ -61,7 +61,7 @@ function remedyPicture(
   if (isEmptyPair(pair)) return undefined;
   const limit = limitMs === null ? '' : ' The dashed line is the objective.';
   return {
-    title: `What does the remedy do for ${inSentence(record.figures[figure]?.label ?? figure)}?`,
+    title: `What does the remedy do for ${labelInSentence(record.figures[figure]?.label ?? figure)}?`,
     caption: `${capitalised(describeCurve(subject))}${trial}.${limit}`,
     spec: (widthPx) => curvePairSpec(pair, widthPx),
   };
@@ -76,7 +76,7 @@ function triedTable(search: RemedySearch, { figures: terms }: RunRecord): Html {
     const remedy = search.found.find((each) => each.options === options);
     if (remedy !== undefined) {
       const held = `${remedy.isNarrow ? 'holds narrowly' : 'holds'} on ${remedy.seeds.length} seeds`;
-      return html`<strong>${held}</strong>; price: ${describePrice(remedy, terms)}`;
+      return html`<strong>${held}</strong>; price: ${describeRemedyCost(remedy, terms)}`;
     }
     const isInTable =
       rejection?.kind === 'misses' &&
@@ -93,7 +93,7 @@ function triedTable(search: RemedySearch, { figures: terms }: RunRecord): Html {
   );
   return scrollingTable(
     'Changes that were tried',
-    [textHeadings('Change'), numberHeadings(...labels), textHeadings('Verdict')],
+    [textHeadings('Change'), numericColumnHeadings(...labels), textHeadings('Verdict')],
     [tableRow(rowHeading('As it ran', 'text'), cells(columns, 'before'), tableCell('', 'text')), rows],
     'tiles replays',
   );

@@ -1,12 +1,12 @@
 import type { Comparison, RunRecord } from '../../../sim/record/schema.ts';
-import { counted, formatMs, formatNumber, shorten } from '../../answer/format.ts';
+import { countWithNoun, formatMs, formatNumber, shorten } from '../../answer/format.ts';
 import type { Trials } from '../../compare/statistics/trials.ts';
 import { type Html, html } from '../html.ts';
-import type { PageParts } from '../parts.ts';
-import { numberHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+import type { ReportContent } from '../parts.ts';
+import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
 
 /** The replay commands, the environment and the settings of each variant. */
-export function replaySection({ comparison, all: trials, record, records }: PageParts): Html {
+export function reproductionSection({ comparison, all: trials, record, records }: ReportContent): Html {
   const { scenario } = record;
   const { environment } = comparison;
   const events = trials.ran().reduce((sum, run) => sum + run.events, 0);
@@ -58,7 +58,7 @@ function settingsTable(trials: Trials): Html {
 }
 
 function fingerprintTable({ trials }: Comparison): Html {
-  const head = [textHeadings('Variant'), numberHeadings('Seed'), textHeadings('Fingerprint', 'Record')];
+  const head = [textHeadings('Variant'), numericColumnHeadings('Seed'), textHeadings('Fingerprint', 'Record')];
   const rows = trials.map(({ variant, seed, fingerprint, file }) =>
     tableRow(
       tableCell(shorten(variant, 40), 'text name'),
@@ -74,5 +74,5 @@ function describeCluster(record: RunRecord): string {
   const roles = [...new Set(record.nodes.map((node) => node.role))];
   const zones = new Set(record.nodes.map((node) => node.zone)).size;
   const parts = roles.map((role) => `${record.nodes.filter((node) => node.role === role).length} ${role}`);
-  return `${parts.join(', ')} nodes in ${counted(zones, 'zone')}`;
+  return `${parts.join(', ')} nodes in ${countWithNoun(zones, 'zone')}`;
 }

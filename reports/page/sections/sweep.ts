@@ -5,7 +5,7 @@ import { sweepTableRows, variesByVariant } from '../../compare/answer.ts';
 import { cellOf, type ScorecardRow } from '../../compare/statistics/scorecard.ts';
 import { drawAtWidth } from '../figures/draw.ts';
 import { html, rawHtml } from '../html.ts';
-import type { PageParts } from '../parts.ts';
+import type { ReportContent } from '../parts.ts';
 
 /** The width of one sweep chart. It fits a phone, and a wide page shows several charts side by side. */
 const WIDTH_PX = 400;
@@ -15,7 +15,7 @@ const MAX_LEADING = 4;
  * Charts of each figure against the swept setting: the leading figures for the first screen, and the rest. Null without
  * a sweep.
  */
-export async function sweepCharts(parts: PageParts) {
+export async function sweepCharts(parts: ReportContent) {
   const { scorecard } = parts;
   const { sweep } = parts.comparison;
   if (sweep === undefined || scorecard.variants.length === 1) return null;
@@ -37,7 +37,11 @@ A triangle is a lower bound.</p></div>`;
   return { curves, rest };
 }
 
-function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, { scorecard, page }: PageParts): Trend {
+function trendOf(
+  sweep: NonNullable<Comparison['sweep']>,
+  row: ScorecardRow,
+  { scorecard, page }: ReportContent,
+): Trend {
   const colourOf = (variant: string | undefined) => page.variants.find(({ name }) => name === variant)?.colour;
   // With one line, each point keeps its variant's colour. With several, each line takes the lowest colour index of its
   // variants.

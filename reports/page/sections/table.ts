@@ -7,7 +7,7 @@ export function scrollingTable(label: string, head: HtmlValue, rows: HtmlValue, 
 }
 
 /** Headings of columns that hold numbers, which are aligned to the right. */
-export function numberHeadings(...titles: readonly HtmlValue[]): Html {
+export function numericColumnHeadings(...titles: readonly HtmlValue[]): Html {
   return html`${titles.map((title) => html`<th>${title}</th>`)}`;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { verdictLine } from '../testdata/check-events.ts';
-import { ElectionsCheck, type RaftState } from './elections.ts';
+import { ElectionsCheck, type RaftStateEvent } from './elections.ts';
 
 function stage() {
   const check = new ElectionsCheck();
@@ -8,7 +8,7 @@ function stage() {
     node: string,
     term: number,
     vote: string,
-    more: Partial<RaftState> = {},
+    more: Partial<RaftStateEvent> = {},
     committed = { index: 0, term: 0 },
   ) =>
     check.onState(

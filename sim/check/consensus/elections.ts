@@ -3,10 +3,10 @@ import type { StoreEvent } from '../../store/events.ts';
 import { Check } from '../check.ts';
 
 /** The event that a member of the metadata Raft group changed its term, vote or role. */
-export type RaftState = Extract<StoreEvent, { kind: 'raft-state' }>;
+export type RaftStateEvent = Extract<StoreEvent, { kind: 'raft-state' }>;
 
 /** The event that a member applied a change of the Raft group's membership. */
-export type RaftMembers = Extract<StoreEvent, { kind: 'raft-members' }>;
+export type RaftMembershipEvent = Extract<StoreEvent, { kind: 'raft-members' }>;
 
 /** Number of newest terms whose leaders are remembered. */
 const REMEMBERED = 4_096;
@@ -28,7 +28,7 @@ export class ElectionsCheck extends Check {
 
   /** Checks a member's new term, vote and role. `committed` is the newest entry that any member has applied. */
   onState(
-    event: RaftState,
+    event: RaftStateEvent,
     node: NodeId,
     committed: { readonly index: number; readonly term: number },
     nowMs: number,
@@ -63,7 +63,7 @@ export class ElectionsCheck extends Check {
    * pending at once, and their majorities need not overlap (Ongaro's thesis, 2014, §4.1). Changes that the leader
    * inherited are ignored, since former leaders may have applied each before the next.
    */
-  onMembers({ index, lastIndex, term, entryTerm }: RaftMembers, node: NodeId, nowMs: number): void {
+  onMembers({ index, lastIndex, term, entryTerm }: RaftMembershipEvent, node: NodeId, nowMs: number): void {
     if (term === 0) return;
     const before = this.#changes.get(node);
     this.#changes.set(node, { term, lastIndex });

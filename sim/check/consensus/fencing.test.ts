@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { verdictLine } from '../testdata/check-events.ts';
-import { type BlockAccepted, FencingCheck } from './fencing.ts';
+import { type BlockAcceptedEvent, FencingCheck } from './fencing.ts';
 import { SplitBrainCheck } from './one-content.ts';
 
-const block = (change: Partial<BlockAccepted>): BlockAccepted => ({
+const block = (change: Partial<BlockAcceptedEvent>): BlockAcceptedEvent => ({
   kind: 'block-accepted',
   id: 'x',
   partition: 3,

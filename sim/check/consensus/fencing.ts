@@ -3,7 +3,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import { Check } from '../check.ts';
 
 /** The event that a data node made a write durable. */
-export type BlockAccepted = Extract<StoreEvent, { kind: 'block-accepted' }>;
+export type BlockAcceptedEvent = Extract<StoreEvent, { kind: 'block-accepted' }>;
 
 /** Checks epoch fencing: a replica rejects writers with an old map once a writer with a newer map has written to it. */
 export class FencingCheck extends Check {
@@ -13,7 +13,7 @@ export class FencingCheck extends Check {
   /** The newest map epoch under which each node has accepted a write, by partition. */
   readonly #newest = new Map<NodeId, Map<number, number>>();
 
-  onBlock({ id, partition, writerEpoch, nodeEpoch }: BlockAccepted, node: NodeId, nowMs: number): void {
+  onBlock({ id, partition, writerEpoch, nodeEpoch }: BlockAcceptedEvent, node: NodeId, nowMs: number): void {
     let newest = this.#newest.get(node);
     if (newest === undefined) {
       newest = new Map();

@@ -3,7 +3,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import { Check } from '../check.ts';
 
 /** The event that a member of the metadata Raft group applied a committed log entry. */
-export type RaftApplied = Extract<StoreEvent, { kind: 'raft-applied' }>;
+export type RaftAppliedEvent = Extract<StoreEvent, { kind: 'raft-applied' }>;
 
 /** Size of the ring buffer that holds the newest log entries. It must be a power of two. */
 const WINDOW = 65_536;
@@ -45,7 +45,7 @@ export class LogAgreementCheck extends Check {
     return { index: this.#lastIndex, term: this.#lastTerm };
   }
 
-  onApplied({ index, term, digest }: RaftApplied, node: NodeId, nowMs: number): void {
+  onApplied({ index, term, digest }: RaftAppliedEvent, node: NodeId, nowMs: number): void {
     const witness = { timeMs: nowMs, node, event: 'raft-applied' };
     const position = this.#positionOf(node, index);
     if (index !== position.index + 1) {

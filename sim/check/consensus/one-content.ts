@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import type { OperationEvent } from '../../record/operations.ts';
 import { Check } from '../check.ts';
-import type { BlockAccepted } from './fencing.ts';
+import type { BlockAcceptedEvent } from './fencing.ts';
 
 /** The number of recent generations, and of recent blocks, that are remembered. It must be a power of two. */
 const REMEMBERED = 8_192;
@@ -39,7 +39,7 @@ export class SplitBrainCheck extends Check {
   }
 
   /** Checks that a newly stored replica of a block has the same checksum as the previous one. */
-  onBlock({ id, partition, generation, checksum }: BlockAccepted, node: NodeId, nowMs: number): void {
+  onBlock({ id, partition, generation, checksum }: BlockAcceptedEvent, node: NodeId, nowMs: number): void {
     const slot = slotOf(id);
     const same = this.#blockIds[slot] === id && this.#blockGenerations[slot] === generation;
     const other = this.#blockChecksums[slot] ?? 0;

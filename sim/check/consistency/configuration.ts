@@ -2,7 +2,7 @@
  * A possible linearization of the history so far: the state of the object, and which open operations have already taken
  * effect. Operations are bits of a mask.
  */
-export interface Configuration<State> {
+export interface PartialLinearization<State> {
   readonly state: State;
   /** A string that identifies the state, from the model's `keyOf`. */
   readonly stateKey: string;
@@ -18,8 +18,8 @@ export interface Configuration<State> {
  * only that one is kept: it allows all that the other does. Without pruning, a history with n such operations can have
  * 2^n redundant configurations.
  */
-export class ConfigurationSet<State> {
-  readonly #bySituation = new Map<string, Configuration<State>[]>();
+export class VisitedLinearizations<State> {
+  readonly #bySituation = new Map<string, PartialLinearization<State>[]>();
   #size = 0;
 
   get size(): number {
@@ -27,7 +27,7 @@ export class ConfigurationSet<State> {
   }
 
   /** Adds a configuration. Returns false if the set already holds it, or one that dominates it. */
-  add(configuration: Configuration<State>): boolean {
+  add(configuration: PartialLinearization<State>): boolean {
     const { stateKey, taken, spent } = configuration;
     const situation = taken === 0n ? stateKey : `${stateKey}\n${taken.toString(36)}`;
     const known = this.#bySituation.get(situation);
@@ -45,7 +45,7 @@ export class ConfigurationSet<State> {
   }
 
   /** Returns all configurations, grouped by state and `taken` mask, in the order in which each group was added. */
-  all(): Configuration<State>[] {
+  all(): PartialLinearization<State>[] {
     return [...this.#bySituation.values()].flat();
   }
 }

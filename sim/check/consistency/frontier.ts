@@ -1,4 +1,4 @@
-import { type Configuration, ConfigurationSet } from './configuration.ts';
+import { type PartialLinearization, VisitedLinearizations } from './configuration.ts';
 import type { SequentialModel } from './model.ts';
 
 export interface SearchLimits {
@@ -34,7 +34,7 @@ export interface OpenOperation<Op> {
 export class LinearizationFrontier<State, Op> {
   readonly #model: SequentialModel<State, Op>;
   readonly #limits: SearchLimits;
-  #configurations: readonly Configuration<State>[];
+  #configurations: readonly PartialLinearization<State>[];
   /** The operations that were called and have not returned, in the order of their calls. */
   readonly #open = new Set<OpenOperation<Op>>();
   /** The operations of unknown outcome, grouped by their effect, each group in the order of the calls. */
@@ -128,10 +128,10 @@ export class LinearizationFrontier<State, Op> {
    * The fast path: linearizes a read that fits all configurations, or the only open operation, without a search.
    * Returns undefined if a search is needed.
    */
-  #placeAtOnce({ op, bit, read }: OpenOperation<Op>): readonly Configuration<State>[] | undefined {
+  #placeAtOnce({ op, bit, read }: OpenOperation<Op>): readonly PartialLinearization<State>[] | undefined {
     const isAlone = this.#open.size === 1 && this.#doubts === 0;
     if (!read && !isAlone) return undefined;
-    const configs: Configuration<State>[] = [];
+    const configs: PartialLinearization<State>[] = [];
     for (const config of this.#configurations) {
       if ((config.taken & bit) !== 0n) {
         configs.push(withTaken(config, config.taken & ~bit));
@@ -150,10 +150,10 @@ export class LinearizationFrontier<State, Op> {
    * The configurations that remain once an operation has taken effect. `complete` keeps only those in which all other
    * open operations can still take effect.
    */
-  #search(operation: OpenOperation<Op>, complete: boolean): readonly Configuration<State>[] | 'undecided' {
+  #search(operation: OpenOperation<Op>, complete: boolean): readonly PartialLinearization<State>[] | 'undecided' {
     const lastStep = this.#steps + this.#limits.steps;
-    const visited = new ConfigurationSet<State>();
-    const placed = new ConfigurationSet<State>();
+    const visited = new VisitedLinearizations<State>();
+    const placed = new VisitedLinearizations<State>();
     const work: Step<State>[] = [];
     const reach = ({ config, byDoubt }: Step<State>) => {
       const read = this.#answerReads(config, complete);
@@ -199,7 +199,7 @@ export class LinearizationFrontier<State, Op> {
    * Linearizes all open reads that match the state. Reads change nothing, so this loses no configuration. Returns
    * undefined if `complete` is set and some open operation can no longer take effect.
    */
-  #answerReads(from: Configuration<State>, complete: boolean): Configuration<State> | undefined {
+  #answerReads(from: PartialLinearization<State>, complete: boolean): PartialLinearization<State> | undefined {
     let { taken } = from;
     for (const { op, bit, read } of this.#open) {
       if ((taken & bit) !== 0n) continue;
@@ -210,7 +210,7 @@ export class LinearizationFrontier<State, Op> {
     return taken === from.taken ? from : withTaken(from, taken);
   }
 
-  #step(from: Configuration<State>, op: Op): { readonly state: State; readonly stateKey: string } | undefined {
+  #step(from: PartialLinearization<State>, op: Op): { readonly state: State; readonly stateKey: string } | undefined {
     this.#steps += 1;
     const state = this.#model.step(from.state, op);
     if (state === undefined) return undefined;
@@ -244,12 +244,15 @@ export class LinearizationFrontier<State, Op> {
  * Copies a configuration field by field. A spread would create another hidden class in V8, and slow down all code that
  * reads configurations.
  */
-function withTaken<State>({ state, stateKey, spent }: Configuration<State>, taken: bigint): Configuration<State> {
+function withTaken<State>(
+  { state, stateKey, spent }: PartialLinearization<State>,
+  taken: bigint,
+): PartialLinearization<State> {
   return { state, stateKey, taken, spent };
 }
 
 /** A configuration in a search, and whether its last operation was of unknown outcome. */
 interface Step<State> {
-  readonly config: Configuration<State>;
+  readonly config: PartialLinearization<State>;
   readonly byDoubt: boolean;
 }

@@ -1,14 +1,14 @@
 import type { OperationEvent } from '../../record/operations.ts';
 import { Check, type Violation } from '../check.ts';
 import { EMPTY_CHECKSUM, type KeyHistory } from './key-history.ts';
-import { type ExplainingWrite, PendingReads } from './pending-reads.ts';
+import { type ExplainingWrite, UnexplainedReads } from './pending-reads.ts';
 
 /** Checks invariant I11: no client ever gets bytes that no client wrote. */
 export class IntegrityCheck extends Check {
   readonly id = 'I11';
   readonly statement =
     'Every body that a client receives has the content of a version that was written under that key.';
-  readonly #pending = new PendingReads();
+  readonly #pending = new UnexplainedReads();
   #unjudged = 0;
 
   /**
@@ -33,7 +33,8 @@ export class IntegrityCheck extends Check {
       if (known.checksum === checksum) return this.tally.pass();
       return this.tally.failAt(
         { timeMs: nowMs, node, key, event: 'get' },
-        `a read of ${key}, generation ${generation}, gave bytes with checksum ${checksum}; written was ${known.checksum === EMPTY_CHECKSUM ? 'an empty body' : known.checksum}`,
+        `a read of ${key}, generation ${generation}, gave bytes with checksum ${checksum}; ` +
+          `written was ${known.checksum === EMPTY_CHECKSUM ? 'an empty body' : known.checksum}`,
       );
     }
     if (history.mayHold(checksum) || (generation === 0 && history.held(checksum))) return this.tally.pass();

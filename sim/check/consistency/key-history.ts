@@ -1,5 +1,5 @@
 import { lastOf } from '../../collections.ts';
-import { SAME_INSTANT_MS } from '../check.ts';
+import { TIME_TOLERANCE_MS } from '../check.ts';
 import type { LinearizabilityMonitor } from './linearizability-monitor.ts';
 
 /** A sentinel for the checksum of an empty object. Its real checksum is 0, which here means unknown. */
@@ -153,5 +153,5 @@ export class KeyHistory {
 }
 
 function isCertain(version: KnownVersion, calledMs: number): boolean {
-  return version.sinceMs < calledMs - SAME_INSTANT_MS;
+  return version.sinceMs < calledMs - TIME_TOLERANCE_MS;
 }

@@ -1,7 +1,7 @@
 import type { OperationEvent } from '../../record/operations.ts';
 import { EMPTY_CHECKSUM, KeyHistory } from './key-history.ts';
 
-export interface KeyListener {
+export interface KeyTrackingListener {
   onKey(key: string): void;
   onDropped(key: string): void;
 }
@@ -11,9 +11,9 @@ export interface KeyListener {
  * sample if there are too many. When it is full, the keys whose hash is in the upper half are dropped and no longer
  * accepted: adaptive sampling (Wegman 1984; Flajolet, "On adaptive sampling", Computing 1990).
  */
-export class KeyModel {
+export class KeyHistories {
   /** The listener is told when a key enters the sample or is dropped from it. */
-  listener: KeyListener | undefined;
+  listener: KeyTrackingListener | undefined;
   readonly #most: number;
   readonly #histories = new Map<string, KeyHistory>();
   /** A key is in the sample if its hash is below this threshold. */

@@ -6,7 +6,7 @@ import { Check } from '../check.ts';
 type Missed = Extract<StoreEvent, { kind: 'read-missed' }>;
 
 /** Checks that a read does not fail on replicas that lack a block while another replica holds it (invariant I8). */
-export class LastCopyCheck extends Check {
+export class SurvivingCopyReadCheck extends Check {
   readonly id = 'I8-last-copy';
   readonly statement = 'No read fails for a missing block while a healthy replica of the newest map holds it.';
   override readonly kind = 'liveness';

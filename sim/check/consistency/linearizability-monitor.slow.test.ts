@@ -6,7 +6,7 @@ import { isLinearizable } from '../testdata/brute-force.ts';
 import { judge } from '../testdata/history-judge.ts';
 import { linearizableHistory, type ReportedOperation } from '../testdata/reference-register.ts';
 import { LinearizabilityMonitor, MONITOR_LIMITS, type MonitorLimits } from './linearizability-monitor.ts';
-import { type KeyState, type StoreOp, storeModel } from './store-model.ts';
+import { type KeyState, type StoreOp, sequentialKeyModel } from './store-model.ts';
 
 const put = (generation: number, checksum = generation): StoreOp => ({ kind: 'write', generation, checksum });
 const remove = (generation: number): StoreOp => ({ kind: 'delete', generation });
@@ -361,7 +361,7 @@ describe('LinearizabilityMonitor on random histories', () => {
     fc.assert(
       fc.property(linearizableHistory(120), fc.nat(), fc.integer({ min: -3, max: 3 }), (reports, choice, shift) => {
         const spoilt = withWrongRead(reports, choice, shift);
-        const whole = judge(storeModel, asHistory(spoilt)).verdict;
+        const whole = judge(sequentialKeyModel, asHistory(spoilt)).verdict;
         wrong += whole === 'violated' ? 1 : 0;
         expect(findingsOn(spoilt).violated.length > 0).toBe(whole === 'violated');
       }),
@@ -375,7 +375,7 @@ describe('LinearizabilityMonitor on random histories', () => {
     fc.assert(
       fc.property(linearizableHistory(7), fc.nat(), fc.integer({ min: -2, max: 2 }), (reports, choice, shift) => {
         const spoilt = withWrongRead(reports, choice, shift);
-        const right = isLinearizable(storeModel, asHistory(spoilt));
+        const right = isLinearizable(sequentialKeyModel, asHistory(spoilt));
         wrong += right ? 0 : 1;
         expect(findingsOn(spoilt).violated.length === 0).toBe(right);
       }),

@@ -1,6 +1,6 @@
-import { SAME_INSTANT_MS, type Violation } from '../check.ts';
+import { TIME_TOLERANCE_MS, type Violation } from '../check.ts';
 import { LinearizationFrontier, type OpenOperation, type SearchLimits } from './frontier.ts';
-import { type KeyState, NEVER_WRITTEN, type StoreOp, storeModel } from './store-model.ts';
+import { type KeyState, NEVER_WRITTEN, type StoreOp, sequentialKeyModel } from './store-model.ts';
 
 export interface MonitorListener {
   /** Called for an operation that can be linearized. */
@@ -80,7 +80,7 @@ export class LinearizabilityMonitor {
     this.#key = key;
     this.#listener = listener;
     this.#limits = limits;
-    this.#frontier = new LinearizationFrontier(storeModel, limits.search, start);
+    this.#frontier = new LinearizationFrontier(sequentialKeyModel, limits.search, start);
     this.#settledMs = sinceMs;
     if (start.kind === 'version' && start.exact) {
       this.#plainGeneration = start.generation;
@@ -109,7 +109,7 @@ export class LinearizabilityMonitor {
 
   /** Records a finished operation. Operations must be reported in the order in which they ended. */
   report(op: StoreOp, certain: boolean, calledMs: number, returnedMs: number): void {
-    const from = calledMs - SAME_INSTANT_MS;
+    const from = calledMs - TIME_TOLERANCE_MS;
     if (certain) this.#notePlain(op, from, returnedMs);
     if (from <= this.#settledMs) {
       this.#reportLate(op);
@@ -212,7 +212,7 @@ export class LinearizabilityMonitor {
    */
   #reportLate(op: StoreOp): void {
     this.#leaveOut(op);
-    if (!storeModel.isRead(op)) this.#forgive();
+    if (!sequentialKeyModel.isRead(op)) this.#forgive();
   }
 
   /** Skips an operation whose call lies in the already checked history. A write is kept as one of unknown outcome. */
@@ -241,14 +241,15 @@ export class LinearizabilityMonitor {
     const states = this.#frontier.states();
     const known = states.slice(0, 3).join(' or ') + (states.length > 3 ? ' or …' : '');
     const writers = this.#reported.filter(
-      (other) => !other.done && other.handle !== undefined && !storeModel.isRead(other.op),
+      (other) => !other.done && other.handle !== undefined && !sequentialKeyModel.isRead(other.op),
     );
-    const beside = writers.slice(0, 3).map((other) => storeModel.describe(other.op));
+    const beside = writers.slice(0, 3).map((other) => sequentialKeyModel.describe(other.op));
     const during = beside.length > 0 ? `, with ${beside.join(', ')} under way` : '';
     const key = this.#key;
     return {
       what: (at) =>
-        `${key}: ${storeModel.describe(op)}, from ${at(calledMs)} to ${at(returnedMs)}, fits nowhere: the key was ${known}${during}`,
+        `${key}: ${sequentialKeyModel.describe(op)}, ` +
+        `from ${at(calledMs)} to ${at(returnedMs)}, fits nowhere: the key was ${known}${during}`,
       witness: { timeMs: returnedMs, key, event: op.kind === 'found' || op.kind === 'missing' ? 'get' : op.kind },
     };
   }

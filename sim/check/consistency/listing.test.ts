@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { OperationEvent } from '../../record/operations.ts';
 import type { Listing } from '../../store/events.ts';
 import { operation, verdictLine } from '../testdata/check-events.ts';
-import { KeyModel } from './key-model.ts';
+import { KeyHistories } from './key-model.ts';
 import { ListingCheck } from './listing.ts';
 import { ResurrectionCheck } from './resurrection.ts';
 
 /** Keys a, b and d/1, d/2 written by generations 1 to 4 in this order; b deleted by 5. */
 function stage() {
-  const model = new KeyModel(1_000);
+  const model = new KeyHistories(1_000);
   const resurrection = new ResurrectionCheck();
   const check = new ListingCheck(model, resurrection);
   const write = (nowMs: number, change: Partial<OperationEvent>) => {

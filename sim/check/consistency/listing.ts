@@ -2,9 +2,9 @@ import type { NodeId } from '../../host.ts';
 import type { OperationEvent } from '../../record/operations.ts';
 import type { Listing } from '../../store/events.ts';
 import { SortedKeys } from '../../store/metadata/state/sorted-keys.ts';
-import { Check, SAME_INSTANT_MS, type ViolationText } from '../check.ts';
+import { Check, TIME_TOLERANCE_MS, type ViolationText } from '../check.ts';
 import type { KeyHistory } from './key-history.ts';
-import type { KeyModel } from './key-model.ts';
+import type { KeyHistories } from './key-model.ts';
 import type { ResurrectionCheck } from './resurrection.ts';
 
 /**
@@ -34,7 +34,7 @@ export class ListingCheck extends Check {
   readonly id = 'I3';
   readonly statement =
     'Each page of a list equals the keys at one revision within its interval, complete and in order, and all pages of one listing show the same revision.';
-  readonly #model: KeyModel;
+  readonly #model: KeyHistories;
   readonly #resurrection: ResurrectionCheck;
   readonly #clock = new RevisionClock();
   readonly #pending: Page[] = [];
@@ -45,7 +45,7 @@ export class ListingCheck extends Check {
   #keys: SortedKeys | undefined;
   #unjudged = 0;
 
-  constructor(model: KeyModel, resurrection: ResurrectionCheck) {
+  constructor(model: KeyHistories, resurrection: ResurrectionCheck) {
     super();
     this.#model = model;
     this.#resurrection = resurrection;
@@ -279,7 +279,7 @@ class RevisionClock {
     const oldest = Math.max(0, this.#count - REMEMBERED);
     for (let i = this.#count - 1; i >= oldest; i--) {
       const slot = i & (REMEMBERED - 1);
-      if ((this.#timesMs[slot] ?? 0) < calledMs - SAME_INSTANT_MS) return this.#revisions[slot] ?? 0;
+      if ((this.#timesMs[slot] ?? 0) < calledMs - TIME_TOLERANCE_MS) return this.#revisions[slot] ?? 0;
     }
     return 0;
   }

@@ -1,7 +1,7 @@
 import type { Violation } from '../check.ts';
 
 /** A read whose result only a write that has not ended yet can explain. */
-export interface PendingRead {
+export interface UnexplainedRead {
   readonly key: string;
   /** The time at which the read ended. A write that was called later cannot explain its result. */
   readonly readMs: number;
@@ -20,12 +20,12 @@ export interface ExplainingWrite {
 const MAX_OPEN = 10_000;
 
 /** Holds reads whose results are unexplained so far, until a concurrent write ends and explains them. */
-export class PendingReads {
-  readonly #byKey = new Map<string, PendingRead[]>();
+export class UnexplainedReads {
+  readonly #byKey = new Map<string, UnexplainedRead[]>();
   #size = 0;
 
   /** Adds a pending read. Returns false, and drops the read, if too many are pending. */
-  add(read: PendingRead): boolean {
+  add(read: UnexplainedRead): boolean {
     if (this.#size >= MAX_OPEN) return false;
     this.#size++;
     const same = this.#byKey.get(read.key);

@@ -1,7 +1,7 @@
 import type { OperationEvent } from '../../record/operations.ts';
 import { Check, type Violation } from '../check.ts';
 import type { KeyHistory, KnownVersion } from './key-history.ts';
-import { type ExplainingWrite, PendingReads } from './pending-reads.ts';
+import { type ExplainingWrite, UnexplainedReads } from './pending-reads.ts';
 
 /**
  * Checks the cheap part of invariant I2: a read sees every version that was acknowledged or read before its call. This
@@ -11,7 +11,7 @@ export class SessionGuaranteesCheck extends Check {
   readonly id = 'I2';
   readonly statement =
     'A read returns a version no older than any that was acknowledged or read before the read was called; what is there stays until it is deleted.';
-  readonly #pending = new PendingReads();
+  readonly #pending = new UnexplainedReads();
   #unjudged = 0;
   #unfinished = 0;
 

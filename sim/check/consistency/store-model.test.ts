@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type KeyState, type StoreOp, storeModel } from './store-model.ts';
+import { type KeyState, type StoreOp, sequentialKeyModel } from './store-model.ts';
 
 const generation = fc.integer({ min: 1, max: 5 });
 const checksum = fc.integer({ min: 0, max: 2 });
@@ -25,18 +25,18 @@ const RUN = { seed: 1, numRuns: 3_000 };
 
 /** The state after operations, those that can't be left out. */
 function stateAfter(start: KeyState, ops: readonly StoreOp[]): KeyState {
-  return ops.reduce((now, next) => storeModel.step(now, next) ?? now, start);
+  return ops.reduce((now, next) => sequentialKeyModel.step(now, next) ?? now, start);
 }
 
-describe('storeModel', () => {
+describe('sequentialKeyModel', () => {
   it('holds conditional writes to their conditions', () => {
     const there: KeyState = { kind: 'version', generation: 3, exact: true, checksum: 1 };
     const above: KeyState = { ...there, exact: false };
     const gone: KeyState = { kind: 'absent', generation: 3 };
     const open: KeyState = { kind: 'anything', generation: 3 };
     const fits = (from: KeyState, onlyIf: number) => [
-      storeModel.step(from, { kind: 'write', generation: 9, checksum: 2, onlyIf }) !== undefined,
-      storeModel.step(from, { kind: 'refused', onlyIf }) !== undefined,
+      sequentialKeyModel.step(from, { kind: 'write', generation: 9, checksum: 2, onlyIf }) !== undefined,
+      sequentialKeyModel.step(from, { kind: 'refused', onlyIf }) !== undefined,
     ];
     expect([0, 2, 3, 4].map((onlyIf) => fits(there, onlyIf))).toEqual([
       [false, true],
@@ -63,7 +63,9 @@ describe('storeModel', () => {
   it('has one key for each state', () => {
     fc.assert(
       fc.property(state, state, (a, b) => {
-        expect(storeModel.keyOf(a) === storeModel.keyOf(b)).toBe(JSON.stringify(a) === JSON.stringify(b));
+        expect(sequentialKeyModel.keyOf(a) === sequentialKeyModel.keyOf(b)).toBe(
+          JSON.stringify(a) === JSON.stringify(b),
+        );
       }),
       RUN,
     );
@@ -73,9 +75,9 @@ describe('storeModel', () => {
     let late = 0;
     fc.assert(
       fc.property(state, op, fc.array(op, { maxLength: 4 }), (start, wanted, others) => {
-        if (!storeModel.isTooLate?.(start, wanted)) return;
+        if (!sequentialKeyModel.isTooLate?.(start, wanted)) return;
         late += 1;
-        expect(storeModel.step(stateAfter(start, others), wanted)).toBeUndefined();
+        expect(sequentialKeyModel.step(stateAfter(start, others), wanted)).toBeUndefined();
       }),
       RUN,
     );
@@ -86,13 +88,13 @@ describe('storeModel', () => {
     let ordered = 0;
     fc.assert(
       fc.property(state, op, op, fc.array(op, { maxLength: 3 }), (start, first, second, between) => {
-        const a = storeModel.rankOf?.(first);
-        const b = storeModel.rankOf?.(second);
+        const a = sequentialKeyModel.rankOf?.(first);
+        const b = sequentialKeyModel.rankOf?.(second);
         if (a === undefined || b === undefined || a <= b) return;
-        const then = storeModel.step(start, first);
+        const then = sequentialKeyModel.step(start, first);
         if (then === undefined) return;
         ordered += 1;
-        expect(storeModel.step(stateAfter(then, between), second)).toBeUndefined();
+        expect(sequentialKeyModel.step(stateAfter(then, between), second)).toBeUndefined();
       }),
       RUN,
     );
@@ -104,10 +106,10 @@ describe('storeModel', () => {
       fc.property(state, op, op, (start, doubt, overwrite) => {
         const unknown: StoreOp =
           doubt.kind === 'write' || doubt.kind === 'delete' ? { ...doubt, generation: undefined } : doubt;
-        if (storeModel.isRead(unknown) || !storeModel.isOverwrite?.(overwrite)) return;
-        const between = storeModel.step(start, unknown);
-        const beside = between === undefined ? undefined : storeModel.step(between, overwrite);
-        const alone = storeModel.step(start, overwrite);
+        if (sequentialKeyModel.isRead(unknown) || !sequentialKeyModel.isOverwrite?.(overwrite)) return;
+        const between = sequentialKeyModel.step(start, unknown);
+        const beside = between === undefined ? undefined : sequentialKeyModel.step(between, overwrite);
+        const alone = sequentialKeyModel.step(start, overwrite);
         // Two lost operations that leave nothing where nothing was are the same as none.
         if (beside === undefined || (alone === undefined && overwrite.kind === 'delete')) return;
         expect(beside).toEqual(alone);

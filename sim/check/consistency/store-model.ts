@@ -34,7 +34,7 @@ export const NEVER_WRITTEN: KeyState = { kind: 'absent', generation: 0 };
  * The sequential specification of one key of the store. A read returns the newest write, by generation and content. A
  * deleted key is missing until it is written again.
  */
-export const storeModel: SequentialModel<KeyState, StoreOp> = {
+export const sequentialKeyModel: SequentialModel<KeyState, StoreOp> = {
   initial: NEVER_WRITTEN,
   step(state, op) {
     switch (op.kind) {

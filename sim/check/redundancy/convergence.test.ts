@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { RunFacts } from '../checker-input.ts';
+import type { FinishedRunFacts } from '../checker-input.ts';
 import { ABC, checkerFixture, crash } from '../testdata/checker-fixture.ts';
 
 describe('I8 convergence', () => {
-  const run = (script: (staged: ReturnType<typeof checkerFixture>) => void, facts: Partial<RunFacts> = {}) => {
+  const run = (script: (staged: ReturnType<typeof checkerFixture>) => void, facts: Partial<FinishedRunFacts> = {}) => {
     const staged = checkerFixture();
     staged.map(0, 1, [ABC, ABC]);
     staged.checker.nodeState('b', 'down', 20_000);
@@ -61,7 +61,7 @@ describe('I8 convergence', () => {
   });
 
   it('does not judge what a fault without an end forbids', () => {
-    const forGood = (kind: string, targets: string[]): Partial<RunFacts> => ({
+    const forGood = (kind: string, targets: string[]): Partial<FinishedRunFacts> => ({
       faults: [crash, { ...crash, kind, targets, endMs: null }],
       faultsPlanned: 2,
     });

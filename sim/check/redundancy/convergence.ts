@@ -1,4 +1,4 @@
-import type { ReplicaTruth } from '../../record/cluster/replica-truth.ts';
+import type { ActualReplicaState } from '../../record/cluster/replica-truth.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
@@ -11,7 +11,7 @@ export class ConvergenceCheck extends Check {
   readonly statement =
     'Within the stated time after the last fault and the end of traffic every partition has N complete replicas on running nodes, if there are nodes enough.';
   override readonly kind = 'liveness';
-  readonly #truth: ReplicaTruth;
+  readonly #truth: ActualReplicaState;
   readonly #deadline: ConvergenceDeadline;
   #whole = true;
   #wholeSinceMs = Number.NEGATIVE_INFINITY;
@@ -19,7 +19,7 @@ export class ConvergenceCheck extends Check {
   #notJudged = 'the run has not ended';
   #dueMs = Number.POSITIVE_INFINITY;
 
-  constructor(truth: ReplicaTruth, deadline: ConvergenceDeadline) {
+  constructor(truth: ActualReplicaState, deadline: ConvergenceDeadline) {
     super();
     this.#truth = truth;
     this.#deadline = deadline;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import type { CopiedEvent } from './needless-copies.ts';
 
-export interface DeadlineInput {
+export interface ConvergenceDeadlineConfig {
   /** Within this time after the last fault, redundancy must be restored. */
   readonly convergeWithinMs: number;
   /** How long metadata may hold a healthy node suspect, as after flapping; 0 by default. */
@@ -27,7 +27,7 @@ interface Hold {
 export class ConvergenceDeadline {
   readonly withinMs: number;
   readonly #mostSuspectMs: number;
-  readonly #stallMs: DeadlineInput['stallMs'];
+  readonly #stallMs: ConvergenceDeadlineConfig['stallMs'];
   readonly #suspects = new Set<NodeId>();
   readonly #stopped = new Set<NodeId>();
   /** The periods in which some running node was suspect, in time order. Overlapping periods are merged. */
@@ -40,7 +40,7 @@ export class ConvergenceDeadline {
   #progressMs = Number.NEGATIVE_INFINITY;
   #stalledMs = Number.NEGATIVE_INFINITY;
 
-  constructor(input: DeadlineInput) {
+  constructor(input: ConvergenceDeadlineConfig) {
     this.withinMs = input.convergeWithinMs;
     this.#mostSuspectMs = input.mostSuspectMs ?? 0;
     this.#stallMs = input.stallMs;

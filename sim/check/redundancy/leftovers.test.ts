@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { verdictLine } from '../testdata/check-events.ts';
-import { type LeftoverDeadlines, type Leftovers, LeftoversCheck } from './leftovers.ts';
+import { type LeftoverDeadlines, LeftoversCheck, type LeftoverWorkAndBlocks } from './leftovers.ts';
 
 const IDLE = { leader: 'm', repairs: 0, moves: 0, transfers: 0 };
 const CALM: LeftoverDeadlines = {
@@ -11,7 +11,7 @@ const CALM: LeftoverDeadlines = {
   canBeReached: () => true,
 };
 
-function judge(left: Partial<Leftovers>, due: Partial<LeftoverDeadlines> = {}, hasOrders = false): string {
+function judge(left: Partial<LeftoverWorkAndBlocks>, due: Partial<LeftoverDeadlines> = {}, hasOrders = false): string {
   const check = new LeftoversCheck(200_000);
   const unknown = [
     { id: 'old', partition: 3, ageMs: 300_000 },

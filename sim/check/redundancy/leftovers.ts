@@ -3,7 +3,7 @@ import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
 
 /** The numbers of repairs, moves and transfers that the metadata leader has not finished. */
-export interface OpenWork {
+export interface UnfinishedWorkCounts {
   readonly leader: NodeId;
   readonly repairs: number;
   readonly moves: number;
@@ -11,7 +11,7 @@ export interface OpenWork {
 }
 
 /** A block on a data node that metadata does not know. */
-export interface UnknownBlock {
+export interface OrphanedBlock {
   readonly id: string;
   readonly partition: number;
   /** The time since the node stored the block, or found it at startup. */
@@ -22,15 +22,15 @@ export interface UnknownBlock {
 export interface NodeInventory {
   readonly node: NodeId;
   readonly blocks: number;
-  readonly unknown: readonly UnknownBlock[];
+  readonly unknown: readonly OrphanedBlock[];
   /** Whether the node has pending orders from metadata, which may still delete some of its blocks. */
   readonly hasOrders: boolean;
 }
 
 /** The unfinished repairs and moves, and the blocks on each node, at the end of a run. */
-export interface Leftovers {
+export interface LeftoverWorkAndBlocks {
   /** The metadata leader's unfinished work; undefined if no leader could be inspected. */
-  readonly work: OpenWork | undefined;
+  readonly work: UnfinishedWorkCounts | undefined;
   /** The block inventories of the data nodes that could be compared with the leader's state. */
   readonly inventories: readonly NodeInventory[];
 }
@@ -76,7 +76,7 @@ export class LeftoversCheck extends Check {
     else if (untilMs !== undefined && untilMs > nowMs) this.#suspectUntilMs.set(node, nowMs);
   }
 
-  close({ work, inventories }: Leftovers, due: LeftoverDeadlines): void {
+  close({ work, inventories }: LeftoverWorkAndBlocks, due: LeftoverDeadlines): void {
     if (work === undefined) {
       this.#notJudged = 'there was no metadata leader to inspect';
       return;
@@ -89,14 +89,19 @@ export class LeftoversCheck extends Check {
       blocks += inventory.blocks;
       young += this.#closeInventory(inventory, due);
     }
-    this.#detail = `${blocks} blocks on ${inventories.length} nodes, ${young} of them unknown to metadata but not yet due for deletion`;
+    this.#detail =
+      `${blocks} blocks on ${inventories.length} nodes, ${young} ` +
+      'of them unknown to metadata but not yet due for deletion';
   }
 
   protected details(): [string, string] {
     return [this.#detail, this.#notJudged];
   }
 
-  #closeWork({ leader, repairs, moves, transfers }: OpenWork, { nowMs, workDueMs, blocker }: LeftoverDeadlines): void {
+  #closeWork(
+    { leader, repairs, moves, transfers }: UnfinishedWorkCounts,
+    { nowMs, workDueMs, blocker }: LeftoverDeadlines,
+  ): void {
     const open = `${repairs} repairs, ${moves} moves and ${transfers} transfers`;
     if (repairs + moves + transfers === 0) return this.tally.pass();
     if (blocker !== undefined) this.#notJudged = `${open} are open, but ${blocker}`;

@@ -4,7 +4,7 @@ import type { Disruption } from '../../algorithms/placements/placement.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { verdictLine } from '../testdata/check-events.ts';
 import { NeedlessCopiesCheck } from './needless-copies.ts';
-import { type BlocksOf, PartitionBytes } from './partition-bytes.ts';
+import { type KeyBlocksLookup, PartitionSizeTracker } from './partition-bytes.ts';
 
 const join: FaultRecord = {
   kind: 'add-nodes',
@@ -18,17 +18,17 @@ const join: FaultRecord = {
 const GARBAGE_MS = 5_000;
 
 /** The blocks of the version that was committed last. */
-let committed: ReturnType<BlocksOf> = [];
+let committed: ReturnType<KeyBlocksLookup> = [];
 
 /** 100 partitions of 10 bytes each, long before anything moves. */
-function inventory(): PartitionBytes {
-  const stored = new PartitionBytes(() => committed);
+function inventory(): PartitionSizeTracker {
+  const stored = new PartitionSizeTracker(() => committed);
   for (let key = 0; key < 100; key++) put(stored, key, 10, 0);
   stored.countTurnoverFrom(join.startMs, GARBAGE_MS);
   return stored;
 }
 
-function put(stored: PartitionBytes, key: number, sizeBytes: number, nowMs: number): void {
+function put(stored: PartitionSizeTracker, key: number, sizeBytes: number, nowMs: number): void {
   committed = [{ id: `${key} at ${nowMs}`, partition: key, sizeBytes }];
   stored.onWrite(String(key), nowMs);
 }
@@ -44,7 +44,7 @@ function verdict(
     followsPlacement = true,
   }: {
     faults?: FaultRecord[];
-    stored?: PartitionBytes;
+    stored?: PartitionSizeTracker;
     disruption?: Disruption;
     outcome?: 'done' | 'failed';
     followsPlacement?: boolean;

@@ -2,7 +2,7 @@ import type { Disruption } from '../../algorithms/placements/placement.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { Check } from '../check.ts';
-import type { PartitionBytes } from './partition-bytes.ts';
+import type { PartitionSizeTracker } from './partition-bytes.ts';
 
 export type CopiedEvent = Extract<StoreEvent, { kind: 'copied' }>;
 type MoveEnded = Extract<StoreEvent, { kind: 'move-ended' }>;
@@ -24,7 +24,7 @@ export class NeedlessCopiesCheck extends Check {
   readonly id = 'I9';
   readonly statement =
     'Nodes that join, are drained or change their weight move hardly more bytes than that demands, or than placement promises.';
-  readonly #stored: PartitionBytes;
+  readonly #stored: PartitionSizeTracker;
   readonly #disruption: Disruption;
   readonly #followsPlacement: boolean;
   /** The partition and the bytes copied so far of each unfinished transfer, by transfer id. */
@@ -41,7 +41,7 @@ export class NeedlessCopiesCheck extends Check {
    * @param followsPlacement - Whether replicas move only to the nodes that placement chooses; if not, moves for balance
    * are not counted.
    */
-  constructor(stored: PartitionBytes, disruption: Disruption = {}, followsPlacement = true) {
+  constructor(stored: PartitionSizeTracker, disruption: Disruption = {}, followsPlacement = true) {
     super();
     this.#stored = stored;
     this.#disruption = disruption;

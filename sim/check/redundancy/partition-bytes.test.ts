@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type BlocksOf, PartitionBytes } from './partition-bytes.ts';
+import { type KeyBlocksLookup, PartitionSizeTracker } from './partition-bytes.ts';
 
 /** A stand-in for metadata's versions, and the count of their bytes. `commit` returns the new total. */
 function committedVersions(dataShards = 1) {
-  const versions = new Map<string, ReturnType<BlocksOf>>();
-  const stored = new PartitionBytes((key) => versions.get(key) ?? [], dataShards);
-  const commit = (key: string, blocks: ReturnType<BlocksOf>, nowMs = 0) => {
+  const versions = new Map<string, ReturnType<KeyBlocksLookup>>();
+  const stored = new PartitionSizeTracker((key) => versions.get(key) ?? [], dataShards);
+  const commit = (key: string, blocks: ReturnType<KeyBlocksLookup>, nowMs = 0) => {
     versions.set(key, blocks);
     stored.onWrite(key, nowMs);
     return stored.total;
@@ -15,7 +15,7 @@ function committedVersions(dataShards = 1) {
 
 const block = (id: string, partition: number, sizeBytes: number) => ({ id, partition, sizeBytes });
 
-describe('PartitionBytes', () => {
+describe('PartitionSizeTracker', () => {
   it('counts each block of the newest version where it lies', () => {
     const { stored, commit } = committedVersions();
     commit('k', [block('a', 2, 100), block('b', 1, 50)]);

@@ -2,7 +2,7 @@ import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { Check, MAX_CLOCK_DRIFT, type Violation } from '../check.ts';
-import type { ZoneGuard } from './zone-losses.ts';
+import type { AutoRemovalLimits } from './zone-losses.ts';
 
 /** Safe mode: a new leader declares no node down until enough nodes have sent heartbeats, or a time limit passes. */
 export interface SafeMode {
@@ -13,7 +13,7 @@ export interface SafeMode {
 
 /** The limits on metadata's taking nodes out of service automatically. */
 export interface MassFailureLimits {
-  readonly zoneGuard: ZoneGuard;
+  readonly zoneGuard: AutoRemovalLimits;
   readonly safeMode: SafeMode;
 }
 
@@ -117,7 +117,7 @@ export class MassFailureCheck extends Check {
  * Returns why the guard forbids replacing a node, or undefined if it does not. Down nodes whose replicas have all been
  * rebuilt do not count against the limits.
  */
-function whyGuarded(node: NodeId, map: ClusterMap, guard: ZoneGuard): string | undefined {
+function whyGuarded(node: NodeId, map: ClusterMap, guard: AutoRemovalLimits): string | undefined {
   const members = map.nodes.filter(({ membership }) => membership !== 'left');
   const owners = new Set(map.partitions.flatMap(({ replicas }) => replicas));
   const isOut = ({ id, liveness }: MapNode) => liveness === 'down' && owners.has(id);

@@ -18,7 +18,7 @@ interface Revived {
 }
 
 /** The ids of all blocks of a node's current or last process. */
-export type BlocksOn = (node: NodeId) => Iterable<string>;
+export type NodeBlocksLookup = (node: NodeId) => Iterable<string>;
 
 /**
  * Checks that a block that a data node has removed from its log does not reappear after a restart. Clients need not
@@ -27,7 +27,7 @@ export type BlocksOn = (node: NodeId) => Iterable<string>;
 export class BlockResurrectionCheck extends Check {
   readonly id = 'I16-blocks';
   readonly statement = 'A block that a data node has removed does not reappear after a restart.';
-  readonly #blocksOn: BlocksOn;
+  readonly #blocksOn: NodeBlocksLookup;
   readonly #removed = new Map<NodeId, Set<string>>();
   /** Nodes whose process has not read its log yet. */
   readonly #starting = new Set<NodeId>();
@@ -35,7 +35,7 @@ export class BlockResurrectionCheck extends Check {
   readonly #corrupted = new Set<NodeId>();
   readonly #revived: Revived[] = [];
 
-  constructor(blocksOn: BlocksOn) {
+  constructor(blocksOn: NodeBlocksLookup) {
     super();
     this.#blocksOn = blocksOn;
   }

@@ -10,7 +10,7 @@ type Stored = Extract<StoreEvent, { kind: 'stripe-stored' }>;
 const MIN_STRIPES = 8_192;
 
 /** Checks invariant I6 under an erasure code: each node stores the shard that belongs to its position in the map. */
-export class ShardsCheck extends Check {
+export class ShardPositionCheck extends Check {
   readonly id = 'I6-shards';
   readonly statement = 'A node stores the shard of its position, and a write is acknowledged by W distinct positions.';
   readonly #writeQuorum: number;

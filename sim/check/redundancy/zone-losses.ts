@@ -2,7 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 
 /** Limits how much of the cluster metadata may take out of service without an operator. */
-export interface ZoneGuard {
+export interface AutoRemovalLimits {
   /** The largest fraction of the nodes that metadata may take out of service at once. */
   readonly maxFraction: number;
   /** Whether metadata may take a whole zone out of service, if that zone has several nodes. */
@@ -19,7 +19,7 @@ export interface ZoneGuard {
 export function whyNotReplaced(
   { nodes, replication }: ClusterMap,
   canBeReached: (node: NodeId) => boolean,
-  guard: ZoneGuard | undefined,
+  guard: AutoRemovalLimits | undefined,
 ): string | undefined {
   const members = nodes.filter(({ membership }) => membership !== 'left');
   const gone = members.filter(({ id }) => !canBeReached(id));

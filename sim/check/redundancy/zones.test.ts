@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { mapOf, verdictLine } from '../testdata/check-events.ts';
-import { ZonesCheck } from './zones.ts';
+import { ZoneSpreadCheck } from './zones.ts';
 
 /** A partition on a and b, another one whose two replicas are in the same zone. */
 function verdict(canTake: (id: string) => boolean, early?: string): string {
@@ -13,7 +13,7 @@ function verdict(canTake: (id: string) => boolean, early?: string): string {
     2,
   );
   const crowded = { ...map, nodes: map.nodes.map((node) => (node.id === 'd' ? { ...node, zone: 'zone-c' } : node)) };
-  const check = new ZonesCheck();
+  const check = new ZoneSpreadCheck();
   check.close(crowded, ({ id }) => canTake(id), early, 1_000);
   return verdictLine(check);
 }
@@ -33,7 +33,7 @@ describe('I8 zones', () => {
     expect(verdict(() => true, 'the run ended')).toBe(
       'not-judged: 1 partitions are in fewer than 2 zones, but the run ended',
     );
-    const check = new ZonesCheck();
+    const check = new ZoneSpreadCheck();
     check.close(undefined, () => true, undefined, 0);
     expect(verdictLine(check)).toBe('not-judged: there was no cluster map');
   });

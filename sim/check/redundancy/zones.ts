@@ -5,7 +5,7 @@ import { crowdedPartitions } from '../../algorithms/codes/exposure.ts';
 import { Check } from '../check.ts';
 
 /** Checks that each partition's replicas end up in distinct zones, since replicas in one zone fail together. */
-export class ZonesCheck extends Check {
+export class ZoneSpreadCheck extends Check {
   readonly id = 'I8-zones';
   readonly statement =
     'Within the stated time after the last fault the replicas of every partition are in distinct zones, as far as there are zones with nodes that can take them.';

@@ -1,7 +1,7 @@
 import type { CheckResult, FaultRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { Checker } from '../checker.ts';
-import type { CheckerInput, RunFacts } from '../checker-input.ts';
+import type { CheckerConfig, FinishedRunFacts } from '../checker-input.ts';
 
 type Operation = Extract<StoreEvent, { kind: 'operation' }>;
 
@@ -15,7 +15,7 @@ export const crash: FaultRecord = {
 };
 
 /** A checker over two partitions on nodes a, b, c with N = 3 and W = 2. Keys "0…" are in partition 0, others in 1. */
-export function checkerFixture(change: Partial<CheckerInput> = {}) {
+export function checkerFixture(change: Partial<CheckerConfig> = {}) {
   const checker = new Checker({
     writeQuorum: 2,
     convergeWithinMs: 60_000,
@@ -70,7 +70,7 @@ export function checkerFixture(change: Partial<CheckerInput> = {}) {
       },
       nowMs,
     );
-  const finish = (facts: Partial<RunFacts> = {}): Map<string, CheckResult> => {
+  const finish = (facts: Partial<FinishedRunFacts> = {}): Map<string, CheckResult> => {
     const all = {
       nowMs: 200_000,
       faults: [],
@@ -84,7 +84,7 @@ export function checkerFixture(change: Partial<CheckerInput> = {}) {
     };
     return new Map(checker.finish(all).map((result) => [result.id, result]));
   };
-  const verdict = (id: string, facts: Partial<RunFacts> = {}) => {
+  const verdict = (id: string, facts: Partial<FinishedRunFacts> = {}) => {
     const result = finish(facts).get(id);
     return `${result?.verdict}: ${result?.detail}`;
   };

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { UserError } from '../../errors.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
-import { DEFAULT_OUT, readConfig } from '../../experiment/scenario/file/config.ts';
+import { DEFAULT_OUTPUT_DIR, readConfig } from '../../experiment/scenario/file/config.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { measureCauses } from '../../studies/causes/study.ts';
 import type { ComparisonOptions } from '../../studies/compare/options.ts';
@@ -41,7 +41,7 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
   const root = process.cwd();
   const config = await readConfig(root);
   const {
-    out = config.out ?? DEFAULT_OUT,
+    out = config.out ?? DEFAULT_OUTPUT_DIR,
     cache = config.cache ?? '.evenkeel',
     jobs = config.jobs,
     ...asked
@@ -76,7 +76,9 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
 
 /** Parses a program's options with the command line's parser, so that both are validated alike. */
 function parseAsCommandOptions(options: object): ComparisonOptions {
-  const command = withRunOptions(new Command(), DEFAULT_OUT).addOption(sweepOption()).addOption(remediesOption());
+  const command = withRunOptions(new Command(), DEFAULT_OUTPUT_DIR)
+    .addOption(sweepOption())
+    .addOption(remediesOption());
   command.configureOutput({ writeErr: () => {} }).exitOverride(({ message }) => {
     throw new UserError(message.replace(/^error: /, ''));
   });

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
-import { DEFAULT_OUT, readConfig } from '../../experiment/scenario/file/config.ts';
+import { DEFAULT_OUTPUT_DIR, readConfig } from '../../experiment/scenario/file/config.ts';
 import type { ScenarioDefinition } from '../../experiment/schema/define-scenario.ts';
 import type { WithUnits } from '../../experiment/schema/with-units.ts';
 import { writeAtomically } from '../../files.ts';
@@ -15,7 +15,7 @@ export type ScenarioChoice = string | ScenarioDefinition | WithUnits<ScenarioDef
 export async function scenarioReference(scenario: ScenarioChoice, folder: string | undefined): Promise<string> {
   if (typeof scenario === 'string') return scenario;
   const root = process.cwd();
-  const out = folder ?? (await readConfig(root)).out ?? DEFAULT_OUT;
+  const out = folder ?? (await readConfig(root)).out ?? DEFAULT_OUTPUT_DIR;
   const text = JSON.stringify(
     scenario,
     (field, value) => {

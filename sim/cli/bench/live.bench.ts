@@ -1,7 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { inSentence } from '../../../reports/answer/format.ts';
-import { formatLead, type LiveRow, type LiveSummary, liveSummary } from '../../../reports/compare/answer.ts';
+import { labelInSentence } from '../../../reports/answer/format.ts';
+import {
+  formatWinningMargin,
+  type LiveSummary,
+  liveSummary,
+  type SimVersusLiveRow,
+} from '../../../reports/compare/answer.ts';
 import { markdownTable } from '../../../reports/export/markdown.ts';
 import { itemAt } from '../../collections.ts';
 import { HOME } from '../../installation.ts';
@@ -60,7 +65,7 @@ function withoutDriftCorrection(live: LiveComparison): LiveComparison {
   return { ...live, trials };
 }
 
-function errorOf(rows: readonly LiveRow[], figure: string, withInterval: boolean): string {
+function errorOf(rows: readonly SimVersusLiveRow[], figure: string, withInterval: boolean): string {
   const { error = '', interval = '' } = rows.find(({ id }) => id === figure) ?? {};
   return withInterval ? `${error} ${interval}`.trim() : error;
 }
@@ -70,7 +75,7 @@ function describeWin(choice: LiveSummary['choices'][number], variant: string): s
   const worlds = [simulated, live];
   if (!worlds.some(({ isTie, winners }) => !isTie && winners.includes(variant))) return [];
   const leads = worlds.map(({ isTie, winners, lead }) =>
-    isTie ? 'tie' : winners.includes(variant) ? formatLead(lead, unit) : 'loses',
+    isTie ? 'tie' : winners.includes(variant) ? formatWinningMargin(lead, unit) : 'loses',
   );
-  return [`${inSentence(label)}: ${leads.join(', ')}, ${agreeingRounds} of ${rounds}`];
+  return [`${labelInSentence(label)}: ${leads.join(', ')}, ${agreeingRounds} of ${rounds}`];
 }

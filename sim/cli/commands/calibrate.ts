@@ -4,8 +4,8 @@ import Table from 'cli-table3';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { formatMs, uncapitalised } from '../../../reports/answer/format.ts';
-import { describeStolenCalibration } from '../../../reports/compare/answer.ts';
-import { quoted } from '../../experiment/runner/command.ts';
+import { describeCalibrationCpuSteal } from '../../../reports/compare/answer.ts';
+import { quoteForShell } from '../../experiment/runner/command.ts';
 import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
 import { writeAtomically } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
@@ -41,7 +41,7 @@ export function calibrateCommand(): Command {
     .action(async (options: SetupOptions & { readonly out: string; readonly duration: number }) => {
       const plan = { ...CALIBRATION, durationMs: options.duration };
       const machine = await withSetup(options, (setup) => writeCalibration(setup, options.out, plan));
-      const next = `${commandLine('compare', 'compare')} web-day --machine ${quoted(options.out)}`;
+      const next = `${commandLine('compare', 'compare')} web-day --machine ${quoteForShell(options.out)}`;
       process.stdout.write(`${machine.measured?.on}\n${costTable(machine)}\nmachine ${options.out}\nuse it  ${next}\n`);
     });
 }
@@ -83,7 +83,9 @@ export async function writeCalibration(setup: LiveSetup, file: string, plan: Cal
   for (const reason of disturbed)
     process.stderr.write(`${pc.yellow('warning')} ${file}: its times may be too long, because ${reason}\n`);
   if (stolenCores !== undefined)
-    process.stderr.write(`${pc.yellow('warning')} ${file}: ${uncapitalised(describeStolenCalibration(stolenCores))}\n`);
+    process.stderr.write(
+      `${pc.yellow('warning')} ${file}: ${uncapitalised(describeCalibrationCpuSteal(stolenCores))}\n`,
+    );
   return calibration.machine;
 }
 

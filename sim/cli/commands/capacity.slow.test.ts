@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { shapeAnswer } from '../../../reports/answer/answer.ts';
+import { assembleAnswer } from '../../../reports/answer/answer.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import { overrides, parseOverride } from '../../experiment/scenario/file/override.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
@@ -111,7 +111,7 @@ it.each([
 it('notes where the simulated cluster is not the listed one', async () => {
   const cluster = 'scenarios/examples/small-24';
   const { notices } = await planCapacity(process.cwd(), 'outages', { cluster, set: [], cache: false, out: '' });
-  const { notes } = shapeAnswer({ headline: '', lines: [], notices });
+  const { notes } = assembleAnswer({ headline: '', lines: [], notices });
   expect(notes[0]?.text).toMatch(/all data counts as 3 copies/i);
 });
 

@@ -13,9 +13,9 @@ import { studyDurability } from '../../studies/durability/study.ts';
 import { parseDuration } from '../../units.ts';
 import {
   numberParser,
+  parseBandwidthRange,
   parseCount,
   parseNames,
-  parseRates,
   parseWholeNumber,
   rejectArgument,
   wholeNumberParser,
@@ -85,7 +85,7 @@ function addRepairOptions(command: Command): void {
     )
     .addOption(
       new Option('--backfill-rate <MB/s>', 'of one disk: a rate or a range (default with --cluster: 11-60)')
-        .argParser(parseRates)
+        .argParser(parseBandwidthRange)
         .conflicts(['repairTime', 'repairSpeed']),
     )
     .addOption(

@@ -16,7 +16,7 @@ import { replayCommand } from '../../search/scenario-file.ts';
 import { type Counts, type Finding, type SearchResult, search } from '../../search/search.ts';
 import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
-import { jobsOption, parseTime, parseTrialCount, parseWholeNumber } from '../options.ts';
+import { jobsOption, parseDurationArgument, parseTrialCount, parseWholeNumber } from '../options.ts';
 import { fuzzProgress } from '../output/progress.ts';
 
 /** The value of `--focus` that checks the reported figures instead of the store. */
@@ -50,8 +50,13 @@ export function fuzzCommand(): Command {
     )
     .option('--failed-before', 'also run the trials that failed in the past')
     .addOption(jobsOption())
-    .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseTime)
-    .option('--trial-limit <time>', 'a trial that takes more processor time counts as hung', parseTime, 60_000)
+    .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseDurationArgument)
+    .option(
+      '--trial-limit <time>',
+      'a trial that takes more processor time counts as hung',
+      parseDurationArgument,
+      60_000,
+    )
     .option('--shrink-runs <n>', 'maximum trials for shrinking one failure; 0: no shrinking', parseWholeNumber, 200)
     .option('--out <dir>', 'folder for the scenarios of failures', FUZZ_FINDINGS_DIR)
     .option('--keep-going', 'go on after the first failure')

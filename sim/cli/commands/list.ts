@@ -18,11 +18,13 @@ export function listCommand(): Command {
     .action(async (what: string, words: readonly string[], { names }: { readonly names?: true }) => {
       const root = process.cwd();
       if (what === 'settings')
-        process.stdout.write((await import('../output/settings.ts')).settingsList(words, process.stdout.columns));
+        process.stdout.write(
+          (await import('../output/settings.ts')).formatMatchingSettings(words, process.stdout.columns),
+        );
       else if (words.length > 0)
         throw new UserError(`list ${what}: found '${words.join(' ')}'; accepted: words after list settings`);
       else if (what === 'algorithms')
-        process.stdout.write((await import('../output/catalogue.ts')).formatCatalogue(process.stdout.columns));
+        process.stdout.write((await import('../output/catalogue.ts')).formatAlgorithmCatalogue(process.stdout.columns));
       else process.stdout.write(names ? `${(await scenarioNames(root)).join('\n')}\n` : await listScenarios(root));
     });
 }

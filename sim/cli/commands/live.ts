@@ -5,7 +5,7 @@ import pc from 'picocolors';
 import { type LiveSummary, liveSummary } from '../../../reports/compare/answer.ts';
 import { bullet, wrapText } from '../../../reports/export/terminal.ts';
 import { UserError, withErrorPrefix } from '../../errors.ts';
-import { quoted } from '../../experiment/runner/command.ts';
+import { quoteForShell } from '../../experiment/runner/command.ts';
 import { displayPath } from '../../experiment/scenario/file/find.ts';
 import { readMachineFile } from '../../experiment/scenario/file/machine-file.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
@@ -61,7 +61,7 @@ async function runLive(
   if (!complete || records.length === 0) return;
   const machine = readMachineFile(root, options.machine);
   const rounds = await compareLive({ ...planned, machine, records }, setup);
-  const result = { ...rounds, command: [commandLine('live'), ...words.map(quoted)].join(' ') };
+  const result = { ...rounds, command: [commandLine('live'), ...words.map(quoteForShell)].join(' ') };
   const summary = liveSummary(result);
   setExitCode({ isInterrupted: interrupt.aborted });
   if (!options.json) printSummary(summary);

@@ -11,7 +11,7 @@ import { MutantProcess } from '../../search/mutation/mutant-process.ts';
 import { formatResultTable, type Row, writeTable } from '../../search/mutation/report.ts';
 import { requireKnown } from '../../studies/known-names.ts';
 import { setExitCode } from '../failure.ts';
-import { parseNames, parseTime, parseTrialCount, parseWholeNumber } from '../options.ts';
+import { parseDurationArgument, parseNames, parseTrialCount, parseWholeNumber } from '../options.ts';
 
 interface MutantOptions {
   readonly only?: readonly string[];
@@ -33,7 +33,7 @@ export function mutantsCommand(): Command {
     .option('--only <ids>', 'only these mutants, comma-separated', parseNames)
     .option('--trials <n>', 'maximum trials per mutant', parseTrialCount, 200)
     .option('--seed <n>', 'seed of the first trial', parseWholeNumber, 1)
-    .option('--time-limit <time>', 'time limit per mutant, such as 90s', parseTime, 600_000)
+    .option('--time-limit <time>', 'time limit per mutant, such as 90s', parseDurationArgument, 600_000)
     .option('--shrink-runs <n>', 'maximum trials for shrinking a finding; 0: no shrinking', parseWholeNumber, 0)
     .option('--fresh', 'forget what earlier runs have found')
     .addOption(new Option('--write', `put the results into ${README}; they are about all mutants`).conflicts('only'))

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { counted } from '../../../reports/answer/format.ts';
+import { countWithNoun } from '../../../reports/answer/format.ts';
 import { type RecoverOptions, type Recovery, recover } from '../../live/serve/recovery/recover.ts';
 
 const NOT_ACCEPTED = 1;
@@ -32,7 +32,7 @@ export function recoverCommand(): Command {
 
 function describeRecovery(recovery: Recovery, isAccepted: boolean): readonly string[] {
   if (recovery.kind === 'needless') return [NEEDLESS[recovery.because]];
-  const keys = `${counted(recovery.objects, 'key')}, those of buckets and uploads included`;
+  const keys = `${countWithNoun(recovery.objects, 'key')}, those of buckets and uploads included`;
   const toAccept = 'Nothing was changed. To go on, run this command again with --accept-loss.';
   if (recovery.kind === 'older-metadata')
     return [

@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import pc from 'picocolors';
-import { counted } from '../../../reports/answer/format.ts';
+import { countWithNoun } from '../../../reports/answer/format.ts';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import { hasRefusedDrain } from '../../../reports/compare/statistics/failures.ts';
 import { wrapText } from '../../../reports/export/terminal.ts';
@@ -65,5 +65,5 @@ async function runCatalogue(root: string, { only, seeds, ...options }: Catalogue
     if (!result.complete) break;
   }
   const outcome = unexpected.length === 0 ? 'nothing unexpected' : `not as expected: ${unexpected.join(', ')}`;
-  process.stdout.write(`${pc.bold(wrapText(`${counted(played, 'scenario')}, ${outcome}`))}\n`);
+  process.stdout.write(`${pc.bold(wrapText(`${countWithNoun(played, 'scenario')}, ${outcome}`))}\n`);
 }

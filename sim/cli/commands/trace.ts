@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import { rankNotices } from '../../../reports/answer/notices.ts';
 import { bullet } from '../../../reports/export/terminal.ts';
 import { logFormatOf } from '../../experiment/custom/load-plugins.ts';
-import { quoted } from '../../experiment/runner/command.ts';
+import { quoteForShell } from '../../experiment/runner/command.ts';
 import { checkOutputFolder, STUDY_FILES, writeAtomically } from '../../files.ts';
 import { keySpaceStudy, mitigationCommands } from '../../studies/key-space/answer.ts';
 import type { TraceOptions } from '../../studies/trace-options.ts';
@@ -15,7 +15,7 @@ import { type ReadOptions, readTrace } from '../../traffic/trace/read-trace.ts';
 import { summariseTrace } from '../../traffic/trace/summarise-trace.ts';
 import { withTraceOptions } from '../options.ts';
 import { presentStudy, reproducibleCommandLine, type StudyOptions } from '../output/study.ts';
-import { CHART_WIDTH, originAsJson, traceAnswer, traceDescription } from '../output/trace-description.ts';
+import { CHART_WIDTH, originAsJson, summariseTraceAsAnswer, traceDescription } from '../output/trace-description.ts';
 
 interface ProfileCommandOptions extends TraceOptions {
   readonly name?: string;
@@ -45,7 +45,7 @@ function describeCommand(): Command {
       if (out !== undefined)
         return drawKeySpace(file, options, { out, ...(json && { json }), ...(verbose && { verbose }) }, command);
       const description = describeTrace(await readTrace(file, await resolveReadOptions(file, options)), CHART_WIDTH);
-      const { headline, notices } = traceAnswer(description);
+      const { headline, notices } = summariseTraceAsAnswer(description);
       const result = { headline, ...description, origin: originAsJson(description.origin), notices };
       process.stdout.write(json ? `${JSON.stringify(result, null, 2)}\n` : traceDescription(description, verbose));
     });
@@ -64,7 +64,11 @@ async function drawKeySpace(file: string, options: TraceOptions, output: StudyOp
     return value === undefined ? [] : `${option.long}=${value}${unit}`;
   });
   const remedies = mitigationCommands(mapped, flags);
-  const study = keySpaceStudy(mapped, remedies, `${reproducibleCommandLine(command)} --out ${quoted(output.out)}`);
+  const study = keySpaceStudy(
+    mapped,
+    remedies,
+    `${reproducibleCommandLine(command)} --out ${quoteForShell(output.out)}`,
+  );
   await presentStudy(process.cwd(), '', study, { ...mapped, origin: originAsJson(mapped.origin), remedies }, output);
 }
 

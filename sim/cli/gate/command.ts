@@ -13,8 +13,13 @@ import { writeGateReports } from '../../studies/gate/reports.ts';
 import { DEFAULT_FOLDERS, planSuite, type Suite, suiteRun } from '../../studies/gate/suite.ts';
 import { exitCodeOf } from '../failure.ts';
 import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
-import { printShard } from '../output/comparison.ts';
-import { checkResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
+import { printShardLocation } from '../output/comparison.ts';
+import {
+  type ResultFileOptions,
+  validateResultFilePaths,
+  withResultFileOptions,
+  writeResultFiles,
+} from '../output/result-files.ts';
 import { runTrials } from '../run-comparison.ts';
 import { shardOption } from '../shard-option.ts';
 import { acceptCommand } from './accept.ts';
@@ -22,7 +27,7 @@ import { historyCommand } from './history.ts';
 import { powerCommand } from './power.ts';
 import { type SuiteFlags, withRunner } from './runner.ts';
 
-interface GateOptions extends SuiteFlags, ResultFiles {
+interface GateOptions extends SuiteFlags, ResultFileOptions {
   readonly against?: string;
   readonly ifBaselines?: true;
   readonly wallClock: boolean;
@@ -30,7 +35,7 @@ interface GateOptions extends SuiteFlags, ResultFiles {
 }
 
 export function gateCommand(): Command {
-  const command = withResultFiles(withSuiteOptions(new Command('gate')))
+  const command = withResultFileOptions(withSuiteOptions(new Command('gate')))
     .description(
       'run the gate suite and compare it with the committed baselines; exits 1 if a figure or a trait regressed, 2 if it cannot judge, 3 or 4 if a check of correctness or liveness is violated',
     )
@@ -64,7 +69,7 @@ async function gate(root: string, options: GateOptions): Promise<void> {
     process.stderr.write(`${skipped}\n`);
     return writeResultFiles(root, {}, { markdown: () => `## ${escapeMarkdown(skipped)}\n` });
   }
-  await checkResultFiles(root, options, options.baselines);
+  await validateResultFilePaths(root, options, options.baselines);
   requireReplaceable(resolve(root, options.out, 'traits.html'), 'page');
   const suite = await planSuite(root, options);
   if (options.shard !== undefined) return runShard(root, suite, options);
@@ -98,7 +103,7 @@ async function runShard(root: string, { plans }: Suite, options: GateOptions): P
   for (const planned of plans) {
     const trials = await runTrials(root, planned, options);
     if (!trials.complete) return;
-    printShard(root, trials);
+    printShardLocation(root, trials);
   }
 }
 

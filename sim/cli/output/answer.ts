@@ -1,6 +1,6 @@
 import pc from 'picocolors';
-import type { ShapedAnswer } from '../../../reports/answer/answer.ts';
-import { counted } from '../../../reports/answer/format.ts';
+import type { FormattedAnswer } from '../../../reports/answer/answer.ts';
+import { countWithNoun } from '../../../reports/answer/format.ts';
 import { bullet, labelledLine, wrapText } from '../../../reports/export/terminal.ts';
 
 /** The table and the further lines that the terminal prints with an answer. */
@@ -17,7 +17,7 @@ export interface AnswerDetails {
 /**
  * Formats an answer for the terminal: the headline, its lines, the table, at most three notes, and the report's path.
  */
-export function answerText(answer: ShapedAnswer, evidence: AnswerDetails, verbose = false): string {
+export function answerText(answer: FormattedAnswer, evidence: AnswerDetails, verbose = false): string {
   const { table, always = [], more = [], paths } = evidence;
   const notes = verbose ? [...answer.notes, ...answer.details] : answer.notes;
   const hidden = verbose ? 0 : answer.moreNotes;
@@ -27,7 +27,7 @@ export function answerText(answer: ShapedAnswer, evidence: AnswerDetails, verbos
     table,
     ...always,
     ...notes.map(({ text }) => bullet(text)),
-    hidden > 0 ? pc.dim(`- ${counted(hidden, 'more note')}: --verbose`) : '',
+    hidden > 0 ? pc.dim(`- ${countWithNoun(hidden, 'more note')}: --verbose`) : '',
     ...(verbose ? more : []),
     ...paths,
   ];

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { afterEach, expect, it, vi } from 'vitest';
 import { comparing } from '../../../reports/testdata/comparing.ts';
-import { batchDisplay } from './batch-display.ts';
+import { terminalBatchProgress } from './batch-display.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -11,7 +11,7 @@ function display() {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
   const screen = () => stripVTControlCharacters(String(write.mock.lastCall?.[0])).trim();
-  return { progress: batchDisplay('day'), now, screen };
+  return { progress: terminalBatchProgress('day'), now, screen };
 }
 
 it('estimates the time that remains from the trials that really ran', () => {

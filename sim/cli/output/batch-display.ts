@@ -1,21 +1,21 @@
 import pc from 'picocolors';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
-import { describeRunningTrial, describeTrial } from './describe-trial.ts';
+import { describeFinishedTrial, describeRunningTrial } from './describe-trial.ts';
 import { clearProgress, maxProgressLines, redrawProgress } from './progress-display.ts';
-import { TimeLeft } from './time-left.ts';
+import { TimeLeftEstimator } from './time-left.ts';
 import { variantTable } from './variant-table.ts';
 
 const BAR_WIDTH = 12;
 
 /** Shows a batch of trials on a terminal: a progress bar, and below it a results table of the finished seeds. */
-export function batchDisplay(label: string): BatchProgress {
+export function terminalBatchProgress(label: string): BatchProgress {
   let total = 0;
   let done = 0;
   let last = 'starting';
   let mayGrow = false;
   let isOver = false;
-  const clock = new TimeLeft();
+  const clock = new TimeLeftEstimator();
   let table: readonly string[] = [];
   let newest: Parameters<NonNullable<BatchProgress['onResults']>>[0] | undefined;
   let isUpdating = false;
@@ -55,7 +55,7 @@ export function batchDisplay(label: string): BatchProgress {
     },
     onTrial(report, finished, isCached = false) {
       done = finished;
-      last = describeTrial(report);
+      last = describeFinishedTrial(report);
       if (!isCached) clock.countTrial();
       draw();
     },

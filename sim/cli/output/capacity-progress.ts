@@ -1,5 +1,5 @@
 import pc from 'picocolors';
-import { counted, formatNumber, shorten } from '../../../reports/answer/format.ts';
+import { countWithNoun, formatNumber, shorten } from '../../../reports/answer/format.ts';
 import { UNITS } from '../../studies/capacity/answer.ts';
 import type { Sought } from '../../studies/capacity/estimate.ts';
 import type { LimitRange } from '../../studies/capacity/load-limit.ts';
@@ -49,7 +49,7 @@ function rangesBestFirst({ ranges }: SearchState, sought: Sought): SearchState['
 
 function describeStage({ stage }: SearchState, sought: Sought): string {
   return stage.kind === 'searching'
-    ? `searching the limit on ${counted(stage.seeds, 'seed')}`
+    ? `searching the limit on ${countWithNoun(stage.seeds, 'seed')}`
     : `confirming ${formatNumber(stage.level)} ${UNITS[sought]} with ${stage.variant} in full trials`;
 }
 

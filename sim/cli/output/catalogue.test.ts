@@ -6,10 +6,10 @@ import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
 import { gatewayConfigSchema } from '../../store/gateway/config.ts';
 import { policies } from '../../store/policies.ts';
-import { formatCatalogue } from './catalogue.ts';
+import { formatAlgorithmCatalogue } from './catalogue.ts';
 
 describe('the catalogue', () => {
-  const text = formatCatalogue(100);
+  const text = formatAlgorithmCatalogue(100);
   const lines = text.split('\n');
   const joined = text.replaceAll(/\s+/g, ' ');
 

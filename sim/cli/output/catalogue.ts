@@ -19,7 +19,7 @@ const MARGIN = '  ';
  *
  * @param width - The line width, in columns.
  */
-export function formatCatalogue(width = DEFAULT_WIDTH): string {
+export function formatAlgorithmCatalogue(width = DEFAULT_WIDTH): string {
   const families: readonly (readonly [string, Iterable<AlgorithmInfo & Partial<Options>>])[] = [
     ['balancers: which replica answers a read', balancers.values()],
     ['placements: which nodes hold a partition', placements.values()],

@@ -1,5 +1,5 @@
 import pc from 'picocolors';
-import { counted } from '../../../reports/answer/format.ts';
+import { countWithNoun } from '../../../reports/answer/format.ts';
 import { compactTable } from '../../../reports/export/terminal.ts';
 import { hostAndPort } from '../../live/host/connection.ts';
 import { printable } from '../../live/serve/monitoring/access-log.ts';
@@ -25,7 +25,7 @@ export function describeStatus(status: ClusterStatus): string {
       : [
           `${leader} leads`,
           `${partitionsShort} of ${partitions} partitions short of copies`,
-          `${counted(moves.length, 'move')} under way`,
+          `${countWithNoun(moves.length, 'move')} under way`,
         ];
   const notes = nodes.flatMap(({ name, notes }) => (notes.length === 0 ? [] : `${name}: ${notes.join('; ')}`));
   const transfers = (moves ?? []).map(
@@ -54,7 +54,7 @@ function describeProblem(problem: Problem, { replication, code }: ClusterStatus)
     case 'older-metadata':
       return describeHalt(problem.nodesAhead).join('\n  ');
     case 'crowded':
-      return `${describeFatalLoss(problem)} (${counted(problem.partitions, 'partition')})`;
+      return `${describeFatalLoss(problem)} (${countWithNoun(problem.partitions, 'partition')})`;
     case 'file-system-full':
       return `the file system of ${problem.node} is full: ${formatBytes(problem.freeBytes, 1024)} free`;
     case 'none-up':
@@ -62,10 +62,10 @@ function describeProblem(problem: Problem, { replication, code }: ClusterStatus)
     case 'safe-mode':
       return `safe mode holds repairs back: ${problem.waitsFor}`;
     case 'lost-blocks':
-      return `${counted(problem.blocks, 'block')} lost`;
+      return `${countWithNoun(problem.blocks, 'block')} lost`;
     case 'short-partitions': {
       const left = `${replication - problem.lacking} of ${replication} ${code === null ? 'copies' : 'shards'}`;
-      return `${counted(problem.partitions, 'partition')} with ${left}`;
+      return `${countWithNoun(problem.partitions, 'partition')} with ${left}`;
     }
     case 'node':
       return `${problem.node} is ${problem.state}`;

@@ -7,7 +7,7 @@ export function describeRunningTrial({ variant, seed, activity, share }: TrialPr
   return `${activity}${percent === 0 ? '' : `, ${percent} %`}: ${variant} seed ${seed}`;
 }
 
-export function describeTrial({ variant, seed, requests, violated }: TrialReport): string {
+export function describeFinishedTrial({ variant, seed, requests, violated }: TrialReport): string {
   const checks = violated.length === 0 ? '' : `, VIOLATED ${violated.join(' ')}`;
   return `${variant} seed ${seed}, ${requests} requests${checks}`;
 }

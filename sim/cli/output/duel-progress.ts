@@ -1,6 +1,6 @@
 import pc from 'picocolors';
-import { counted, formatValue } from '../../../reports/answer/format.ts';
-import { describeIngredients } from '../../../reports/answer/messages/duel.ts';
+import { countWithNoun, formatValue } from '../../../reports/answer/format.ts';
+import { describeCaseConditions } from '../../../reports/answer/messages/duel.ts';
 import type { DuelProgress } from '../../studies/duel/match.ts';
 import { progressLogger } from './progress.ts';
 import { canRedraw, clearProgress, redrawProgress } from './progress-display.ts';
@@ -32,8 +32,9 @@ function describeStage({ stage, trials }: DuelProgress): string {
 function progressDisplayLines(state: DuelProgress): string[] {
   const { figure, worst } = state;
   const cases = worst.flatMap(({ subject, ingredients, means, seeds }) => [
-    `  ${subject}: ${means.map((mean) => formatValue(mean, figure.unit)).join(' against ')} on ${counted(seeds, 'seed')}`,
-    pc.dim(`    ${describeIngredients(ingredients)}`),
+    `  ${subject}: ${means.map((mean) => formatValue(mean, figure.unit)).join(' against ')} ` +
+      `on ${countWithNoun(seeds, 'seed')}`,
+    pc.dim(`    ${describeCaseConditions(ingredients)}`),
   ]);
   const title = cases.length === 0 ? [] : [pc.yellow(`Provisional, the worst case so far (${figure.label}):`)];
   return [`duel: ${describeStage(state)}`, ...title, ...cases];

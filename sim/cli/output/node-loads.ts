@@ -1,5 +1,5 @@
 import { formatBytes, formatNumber, formatPercent } from '../../../reports/answer/format.ts';
-import { MAX_SIDE_BY_SIDE } from '../../../reports/compare/statistics/scorecard.ts';
+import { MAX_VARIANTS_SIDE_BY_SIDE } from '../../../reports/compare/statistics/scorecard.ts';
 import { compactTable, ruledTable } from '../../../reports/export/terminal.ts';
 import { NODE_STATES, type RunRecord } from '../../record/schema.ts';
 
@@ -34,7 +34,7 @@ export function nodeLoadTable(records: readonly RunRecord[]): string {
     formatLoadRange(nodes, 'busyShare', formatPercent),
   ]);
   const summary = `${title}\n${compactTable(['least and most', 'requests', 'busy while up'], ranges)}\n`;
-  if (ids.length > MAX_LISTED || all.length > MAX_SIDE_BY_SIDE) return summary;
+  if (ids.length > MAX_LISTED || all.length > MAX_VARIANTS_SIDE_BY_SIDE) return summary;
   const rows = byNode(({ requests }) => requests);
   return `${summary}${ruledTable(['requests', ...variants], rows, { style: { compact: true, 'padding-left': 0 } })}\n`;
 }

@@ -1,17 +1,17 @@
 import { Presets, SingleBar } from 'cli-progress';
-import { counted } from '../../../reports/answer/format.ts';
+import { countWithNoun } from '../../../reports/answer/format.ts';
 import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
 import type { SearchProgress } from '../../search/search.ts';
 import { type ReadShare, readProgress } from '../../traffic/trace/read-progress.ts';
-import { batchDisplay } from './batch-display.ts';
-import { describeRunningTrial, describeTrial } from './describe-trial.ts';
+import { terminalBatchProgress } from './batch-display.ts';
+import { describeFinishedTrial, describeRunningTrial } from './describe-trial.ts';
 import { canRedraw } from './progress-display.ts';
-import { TimeLeft } from './time-left.ts';
+import { TimeLeftEstimator } from './time-left.ts';
 
 /** Shows a batch of trials on stderr as it runs: redrawn on a terminal, as lines elsewhere. */
 export function batchProgressOf(label: string, quiet: boolean): BatchProgress {
   if (quiet) return { onStart: () => {}, onTrial: () => {} };
-  return canRedraw() ? batchDisplay(label) : batchLines(label);
+  return canRedraw() ? terminalBatchProgress(label) : batchLines(label);
 }
 
 /** Returns a function that writes labelled progress lines to stderr, except under `--quiet` or `--json`. */
@@ -30,7 +30,7 @@ function batchLines(label: string): BatchProgress {
   let total = 0;
   let done = 0;
   let mayGrow = false;
-  const clock = new TimeLeft();
+  const clock = new TimeLeftEstimator();
   let lastLineMs = performance.now();
   let silenceMs = FIRST_SILENCE_MS;
   const sayIfDue = (text: string) => {
@@ -41,7 +41,7 @@ function batchLines(label: string): BatchProgress {
   };
   return {
     onStart: (trials, isSequential = false) => {
-      if (total === 0) write(counted(trials, 'trial'));
+      if (total === 0) write(countWithNoun(trials, 'trial'));
       total = trials;
       mayGrow = isSequential;
       clock.start();
@@ -50,8 +50,8 @@ function batchLines(label: string): BatchProgress {
       if (!isCached) clock.countTrial();
       const isFirst = done === 0;
       done = finished;
-      if (isFirst) write(`${done}/${total} ${describeTrial(report)}`);
-      else sayIfDue(describeTrial(report));
+      if (isFirst) write(`${done}/${total} ${describeFinishedTrial(report)}`);
+      else sayIfDue(describeFinishedTrial(report));
     },
     onProgress: (trial) => {
       clock.noteProgress(trial);
@@ -110,7 +110,7 @@ function fuzzLines(): SearchProgress {
   return {
     onStart: (trials) => {
       total = trials;
-      say(counted(trials, 'trial'));
+      say(countWithNoun(trials, 'trial'));
     },
     onTrial: (seed, { failures }, done) => {
       for (const { check, detail } of failures) say(`seed ${seed} VIOLATED ${check}: ${detail}`);

@@ -14,9 +14,9 @@ const FLAGS = {
 const FORMATS = Object.keys(FLAGS) as (keyof typeof FLAGS)[];
 
 /** Additional output files for CI. */
-export type ResultFiles = { readonly [Format in keyof typeof FLAGS]?: string };
+export type ResultFileOptions = { readonly [Format in keyof typeof FLAGS]?: string };
 
-export function withResultFiles(command: Command): Command {
+export function withResultFileOptions(command: Command): Command {
   return command
     .option('--junit <file>', 'write the result as JUnit XML, too')
     .option('--markdown <file>', 'write the result as Markdown, too');
@@ -28,7 +28,11 @@ export function withResultFiles(command: Command): Command {
  * @param baselines - The gate's folder of baselines, in which no result file may be written.
  * @throws UserError if a file cannot be written, is named twice, or is among the baselines
  */
-export async function checkResultFiles(root: string, files: ResultFiles, baselines?: string): Promise<void> {
+export async function validateResultFilePaths(
+  root: string,
+  files: ResultFileOptions,
+  baselines?: string,
+): Promise<void> {
   const claimed = new Set<string>();
   for (const format of FORMATS) {
     const option = FLAGS[format];
@@ -46,8 +50,8 @@ export async function checkResultFiles(root: string, files: ResultFiles, baselin
 /** Writes a result to the files that were asked for; on GitHub also to the job's summary. */
 export async function writeResultFiles(
   root: string,
-  files: ResultFiles,
-  writers: { readonly [Format in keyof ResultFiles]: () => Promise<string> | string },
+  files: ResultFileOptions,
+  writers: { readonly [Format in keyof ResultFileOptions]: () => Promise<string> | string },
 ): Promise<void> {
   for (const format of FORMATS) {
     const file = files[format];

@@ -1,15 +1,15 @@
 import { wrapText } from '../../../reports/export/terminal.ts';
 import { allSettings, findSettings, type SettingDescription } from '../../experiment/scenario/reference/settings.ts';
 import { SETTING_SYNONYMS, synonymsMatching } from '../../experiment/scenario/reference/synonyms.ts';
-import { findChoices } from '../../experiment/scenario/review/unknown-choices.ts';
+import { findAlgorithmsAndKinds } from '../../experiment/scenario/review/unknown-choices.ts';
 import { didYouMean } from '../../names.ts';
 
 /** Lists the algorithms, kinds and settings that match the given words, wrapped to `width` columns. */
-export function settingsList(words: readonly string[], width = 100): string {
+export function formatMatchingSettings(words: readonly string[], width = 100): string {
   const name = words.join(' ');
   const remarks = synonymsMatching(name, SETTING_SYNONYMS).flatMap(({ remark }) => remark ?? []);
   const entries = [
-    ...findChoices(name).map(({ path, tag, name, summary }) =>
+    ...findAlgorithmsAndKinds(name).map(({ path, tag, name, summary }) =>
       formatEntry(`${path}: ${tag === 'kind' ? `{ kind: ${name} }` : name}`, summary, width),
     ),
     ...findSettings(words).map((setting) => formatSetting(setting, width)),

@@ -1,13 +1,13 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import type { TrialProgress } from '../../experiment/runner/trial-progress.ts';
-import { TimeLeft } from './time-left.ts';
+import { TimeLeftEstimator } from './time-left.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
 /** A clock that started at 0, and has had these reports at these seconds. */
-function after(...reports: [second: number, progress: Partial<TrialProgress>][]): TimeLeft {
+function after(...reports: [second: number, progress: Partial<TrialProgress>][]): TimeLeftEstimator {
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
-  const clock = new TimeLeft();
+  const clock = new TimeLeftEstimator();
   clock.start();
   for (const [second, progress] of reports) {
     now.mockReturnValue(1_000 * second);

@@ -13,7 +13,7 @@ interface Sample extends TrialProgress {
  * Estimates a batch's remaining time from the pace of the trials that ran, ignoring cache hits. Until the first trial
  * ends, the estimate extrapolates the running trial's progress.
  */
-export class TimeLeft {
+export class TimeLeftEstimator {
   #startMs: number | undefined;
   #trials = 0;
   #lastEndMs = 0;

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { plot } from 'asciichart';
-import { type ShapedAnswer, shapeAnswer } from '../../../reports/answer/answer.ts';
-import { counted, formatBytes, formatMs, formatNumber, formatPercent } from '../../../reports/answer/format.ts';
+import { assembleAnswer, type FormattedAnswer } from '../../../reports/answer/answer.ts';
+import { countWithNoun, formatBytes, formatMs, formatNumber, formatPercent } from '../../../reports/answer/format.ts';
 import { line } from '../../../reports/answer/lines.ts';
 import { formatNotice } from '../../../reports/answer/notices.ts';
 import { ruledTable } from '../../../reports/export/terminal.ts';
@@ -20,15 +20,17 @@ const KEY_MAP_HINT = '--out DIR draws the keys, and finds hot prefixes and seque
 const LAYOUT = { chars: { mid: '', 'left-mid': '', 'mid-mid': '', 'right-mid': '' } };
 
 /** Summarises a trace: its size and rate in the headline, then its typical request, hottest key and peak rate. */
-export function traceAnswer(trace: TraceDescription): ShapedAnswer {
+export function summariseTraceAsAnswer(trace: TraceDescription): FormattedAnswer {
   const { requests, durationMs, keys, mix, objectBytes, hottest, rate, origin } = trace;
   const perS = (1_000 * requests) / durationMs;
   const [[op, most] = ['', 0]] = Object.entries(mix).sort(([, a], [, b]) => b - a);
   const peakPerS = Math.max(perS, (1_000 * Math.max(...rate.requests)) / rate.binMs);
   const usual = `${formatPercent(most / requests)} are ${op}s, and the median object has ${formatBytes(objectBytes.median)}`;
   const peak = `the busiest ${formatMs(rate.binMs)} had ${formatNumber(peakPerS)} requests a second`;
-  return shapeAnswer({
-    headline: `${counted(requests, 'request')} in ${formatMs(durationMs)} (${formatNumber(perS)}/s), for ${counted(keys, 'key')}`,
+  return assembleAnswer({
+    headline:
+      `${countWithNoun(requests, 'request')} in ${formatMs(durationMs)} (${formatNumber(perS)}/s), ` +
+      `for ${countWithNoun(keys, 'key')}`,
     lines: [
       line('result', usual),
       ...hottest
@@ -51,7 +53,7 @@ export function traceDescription(trace: TraceDescription, verbose: boolean): str
     ]);
   const hottest = ruledTable(['hottest keys', 'requests', 'share', 'size'], keys, LAYOUT);
   const table = `${ruledTable([], traceFigureRows(trace), LAYOUT)}\n${hottest}\n${rateChart(trace)}`;
-  return answerText(traceAnswer(trace), { table, paths: [KEY_MAP_HINT] }, verbose);
+  return answerText(summariseTraceAsAnswer(trace), { table, paths: [KEY_MAP_HINT] }, verbose);
 }
 
 /** Converts the facts about a trace's file for `--json`, with the notices as plain texts in `notes`. */

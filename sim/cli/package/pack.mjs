@@ -5,9 +5,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import { build } from 'esbuild';
-import { PAGE_SOURCES } from '../../../reports/page/document/bundle.ts';
+import { SCRIPT_ENTRY_POINTS } from '../../../reports/page/document/bundle.ts';
 import { isInFolder } from '../../experiment/platform.ts';
-import { WORKER } from '../../experiment/runner/worker-pool.ts';
+import { WORKER_ENTRY_PATH } from '../../experiment/runner/worker-pool.ts';
 import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
 import { MATH, PACKED_SOURCES } from '../../packed-sources.ts';
 import { PLAYGROUND_SOURCES } from '../../studies/playground/bundle.ts';
@@ -57,7 +57,7 @@ function remove() {
 
 /** What a package bundles when it is asked to: the store with a planted defect, and pages' scripts and styles. */
 async function writeSources() {
-  const entryPoints = [WORKER, ...[PAGE_SOURCES, PLAYGROUND_SOURCES].flatMap(Object.values)];
+  const entryPoints = [WORKER_ENTRY_PATH, ...[SCRIPT_ENTRY_POINTS, PLAYGROUND_SOURCES].flatMap(Object.values)];
   const { metafile } = await build({ ...LIBRARY, entryPoints, outdir: PACKAGED_PROGRAM, write: false, metafile: true });
   const sheets = readdirSync(join(HOME, 'reports/page'), { recursive: true })
     .filter((file) => file.endsWith('.css'))

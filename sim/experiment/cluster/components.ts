@@ -11,7 +11,7 @@ import { type GatewayView, gateway } from '../../store/gateway/gateway.ts';
 import { type MetadataSettings, metadataConfigSchema } from '../../store/metadata/config.ts';
 import { metadataNode } from '../../store/metadata/metadata-node.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
-import { clusterCode } from '../schema/cluster-code.ts';
+import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { type Machine, machineOf } from './machines.ts';
 import { parseSettings } from './settings.ts';
@@ -28,14 +28,14 @@ export interface ClusterNode {
   readonly standby: boolean;
 }
 
-export type Component =
+export type ComponentConfig =
   | { readonly role: 'data'; readonly config: DataNodeConfig }
   | { readonly role: 'gateway'; readonly config: GatewayConfig }
   | { readonly role: 'metadata'; readonly config: MetadataSettings }
   | { readonly role: 'client'; readonly config: ClientConfig };
 
 /** Callbacks by role, called each time a component starts. */
-export interface OnStart {
+export interface ComponentStartHooks {
   readonly data?: (node: DataNode) => void;
   readonly gateway?: (view: GatewayView) => void;
   readonly metadata?: (view: MetadataView) => void;
@@ -43,7 +43,11 @@ export interface OnStart {
 }
 
 /** The role and configuration of a node's component. @throws UserError if the settings for this role are invalid. */
-export function componentOf(node: ClusterNode, nodes: readonly ClusterNode[], cluster: ClusterSpec): Component {
+export function componentConfigOf(
+  node: ClusterNode,
+  nodes: readonly ClusterNode[],
+  cluster: ClusterSpec,
+): ComponentConfig {
   const { id, role, zone, rack, weight } = node;
   const { settings, writeQuorum } = cluster;
   const all = (wanted: Role) => nodes.filter((other) => other.role === wanted);
@@ -79,7 +83,7 @@ export function componentOf(node: ClusterNode, nodes: readonly ClusterNode[], cl
           members: metadata.slice(0, cluster.metadata.count),
           partitions: cluster.partitions,
           replication: cluster.replication,
-          dataShards: clusterCode(cluster).dataShards,
+          dataShards: redundancySchemeOf(cluster).dataShards,
           writeQuorum,
           placement: cluster.placement,
           rebalancer: cluster.rebalancer,
@@ -99,7 +103,11 @@ export function componentOf(node: ClusterNode, nodes: readonly ClusterNode[], cl
 }
 
 /** The function that starts a component on a host. @throws AlgorithmError on an unknown algorithm or option. */
-export function bootOf({ role, config }: Component, onStart: OnStart = {}, keyLayout?: KeyLayout): Boot {
+export function bootFunctionOf(
+  { role, config }: ComponentConfig,
+  onStart: ComponentStartHooks = {},
+  keyLayout?: KeyLayout,
+): Boot {
   switch (role) {
     case 'data':
       return dataNode(config, onStart.data);
@@ -130,7 +138,7 @@ const SERVICE_RACK = '(services)';
  *
  * @throws UserError if gateways or metadata are to stand in a rack that no data node has.
  */
-export function layOut(cluster: ClusterSpec): readonly ClusterNode[] {
+export function layOutClusterNodes(cluster: ClusterSpec): readonly ClusterNode[] {
   const { zones, racksPerZone, data, gateways, metadata, clients } = cluster;
   const place = (position: number) => ({
     zone: zones[position % zones.length] ?? '',

@@ -14,9 +14,9 @@ import { type ClusterImportSpec, importSchema } from '../schema/cluster-import.t
 import { scenarioSchema } from '../schema/scenario-schema.ts';
 import { type ExpandedScenario, type Warning, warning, warningsAt } from '../warning.ts';
 import { targetsIn } from './fault-targets.ts';
-import { importedPartitions, lacksUsedBytesForLongRun, willBeLongRun } from './imported-size.ts';
-import { withSystemRules } from './imported-system.ts';
-import { layOutDevices } from './layout.ts';
+import { lacksUsedBytesForLongRun, partitionCountForImport, willBeLongRun } from './imported-size.ts';
+import { withImportedSystemDefaults } from './imported-system.ts';
+import { devicesToDataNodes } from './layout.ts';
 import type { ClusterSource } from './source.ts';
 import { withSubstituteTargets } from './stand-ins.ts';
 
@@ -117,7 +117,7 @@ async function readTopology(file: string, request: ImportRequest): Promise<{ top
 function rewriteScenario(topology: Topology, isLong: boolean, request: ImportRequest): ExpandedScenario {
   const { raw, options, setPaths } = request;
   const room = isLong && options.capacity === undefined ? assumedRoom(topology, request.cluster['stored']) : undefined;
-  const layout = layOutDevices(topology.devices, { ...options, capacity: room ?? options.capacity });
+  const layout = devicesToDataNodes(topology.devices, { ...options, capacity: room ?? options.capacity });
   const { cluster, replicas } = importedClusterSpec(topology, layout, request);
   const keepsFaults = setPaths.some((set) => set.split('.')[0] === 'faults');
   const { faults, warnings } = keepsFaults
@@ -125,7 +125,7 @@ function rewriteScenario(topology: Topology, isLong: boolean, request: ImportReq
     : retargetFaults(layout.data.count, raw, fieldsOf(request.cluster['data']));
   const expanded = { ...raw, ...faults, cluster };
   const context = { isForOtherCluster: isForOtherCluster(request), isRoomAssumed: room !== undefined };
-  const withRules = isLong ? withSystemRules(expanded, topology, context) : undefined;
+  const withRules = isLong ? withImportedSystemDefaults(expanded, topology, context) : undefined;
   const isGuessed = options.capacity === undefined && isFillGuessed(topology, isLong);
   const assumedBytes = room === undefined ? layout.meanDiskBytes : null;
   return {
@@ -141,7 +141,11 @@ function rewriteScenario(topology: Topology, isLong: boolean, request: ImportReq
 }
 
 /** The scenario's `cluster` with the imported data nodes. `replicas` is set if replication had to be lowered. */
-function importedClusterSpec(topology: Topology, layout: ReturnType<typeof layOutDevices>, request: ImportRequest) {
+function importedClusterSpec(
+  topology: Topology,
+  layout: ReturnType<typeof devicesToDataNodes>,
+  request: ImportRequest,
+) {
   const { raw, cluster, setPaths } = request;
   const { zones, data } = layout;
   const settings = listedSettings(topology, request);
@@ -152,7 +156,7 @@ function importedClusterSpec(topology: Topology, layout: ReturnType<typeof layOu
     overrides[node] = withOverride(overrides[node], override);
   const partitions = setPaths.includes('cluster.partitions')
     ? {}
-    : importedPartitions({ ...raw, cluster: { ...cluster, ...settings } }, topology);
+    : partitionCountForImport({ ...raw, cluster: { ...cluster, ...settings } }, topology);
   const dataNodes = { weight: data.weight, ...own, count: data.count, overrides };
   return { cluster: { ...cluster, ...partitions, ...settings, ...replicas, zones, data: dataNodes }, replicas };
 }
@@ -180,7 +184,10 @@ function withOverride(imported: unknown, own: unknown): object {
   return { ...base, ...change, ...disk };
 }
 
-function standbyNodes({ data, standby }: ReturnType<typeof layOutDevices>, written: object): Record<string, object> {
+function standbyNodes(
+  { data, standby }: ReturnType<typeof devicesToDataNodes>,
+  written: object,
+): Record<string, object> {
   // Invalid input is ignored here; validating the whole scenario reports it later.
   const own = scenarioSchema.shape.cluster.shape.data.safeParse({ weight: data.weight, ...written, count: 1 }).data;
   if (own === undefined) return {};

@@ -3,7 +3,7 @@ import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
 import { NodeNames } from '../../topology/node-names.ts';
 import type { Scenario } from '../schema/scenario-schema.ts';
-import { LiveRoles } from './live-roles.ts';
+import { DynamicTargetResolver } from './live-roles.ts';
 
 type Fault = Readonly<Record<string, unknown>>;
 
@@ -38,7 +38,7 @@ export function targetsIn(faults: readonly Fault[]): readonly string[] {
 
 /** Matches the fault targets that are valid in every cluster, such as `data-3`, `role:data` or `leader`. */
 const GENERIC = new RegExp(
-  `^(?:(?:data|gateway|metadata|client)-\\d+|all|zone|role|${new LiveRoles().names.join('|')})(?::|$)`,
+  `^(?:(?:data|gateway|metadata|client)-\\d+|all|zone|role|${new DynamicTargetResolver().names.join('|')})(?::|$)`,
 );
 
 /**
@@ -46,7 +46,7 @@ const GENERIC = new RegExp(
  *
  * @throws UserError if the disks have names, and a fault's target is not in the cluster.
  */
-export function withNamesResolved(scenario: Scenario, place: string): Scenario {
+export function withFaultTargetsResolved(scenario: Scenario, place: string): Scenario {
   const nodes = Object.entries(scenario.cluster.data.overrides).map(([id, node]) => ({ id, ...node }));
   const names = new NodeNames(nodes);
   const rackCalled = (name: string) => {
@@ -73,6 +73,6 @@ export function withNamesResolved(scenario: Scenario, place: string): Scenario {
 }
 
 /** Replaces node ids such as `data-6` in a message of the store with the names of the imported disks. */
-export function withUsersNames(text: string, { data }: Scenario['cluster']): string {
+export function replaceNodeIdsWithNames(text: string, { data }: Scenario['cluster']): string {
   return text.replace(/\bdata-\d+\b/g, (id) => data.overrides[id]?.name ?? id);
 }

@@ -7,7 +7,7 @@ export function targetsHottest({ target, other }: FaultInput): boolean {
 }
 
 /** Chooses the node that the target `hottest` means, for each such fault in turn. */
-export class HottestNodes {
+export class HottestNodeChooser {
   readonly chosen: (NodeId | undefined)[] = [];
   readonly #preset: readonly (NodeId | undefined)[];
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { partitionOf } from '../../algorithms/hashes/hash.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import { LiveRoles } from './live-roles.ts';
+import { DynamicTargetResolver } from './live-roles.ts';
 
 function election(term: number, leader: string): StoreEvent {
   return { kind: 'election', term, leader };
@@ -15,7 +15,7 @@ describe('dynamic targets among data nodes', () => {
   });
 
   it('hottest: the node with the most recent answers', () => {
-    const roles = new LiveRoles();
+    const roles = new DynamicTargetResolver();
     expect(roles.resolve('hottest')).toEqual([]);
     for (let i = 0; i < 5_000; i++) roles.onEvent('data-1', served);
     expect(roles.resolve('hottest')).toEqual(['data-1']);
@@ -24,7 +24,7 @@ describe('dynamic targets among data nodes', () => {
   });
 
   it('replicas of a key or a partition, by the newest map', () => {
-    const roles = new LiveRoles();
+    const roles = new DynamicTargetResolver();
     expect(roles.resolve('replicas-of:k')).toEqual([]);
     roles.onEvent('metadata-1', map(2, [['data-1'], ['data-2']]));
     roles.onEvent('metadata-2', map(1, [['data-8'], ['data-9']]));
@@ -38,7 +38,7 @@ describe('dynamic targets among data nodes', () => {
 
 describe('the current metadata leader', () => {
   it('is the winner of the highest term, in any order of events', () => {
-    const roles = new LiveRoles();
+    const roles = new DynamicTargetResolver();
     expect(roles.resolve('leader')).toEqual([]);
     roles.onEvent('metadata-1', election(2, 'metadata-2'));
     roles.onEvent('metadata-1', election(3, 'metadata-3'));

@@ -3,12 +3,12 @@ import { fittedOptions } from '../../algorithms/placements/fitted-options.ts';
 import type { PlacementDefinition, PlacementNode } from '../../algorithms/placements/placement.ts';
 import { createPlacement, placements } from '../../algorithms/placements/registry.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
-import { layOut } from './components.ts';
+import { layOutClusterNodes } from './components.ts';
 
 type Definition = PlacementDefinition<unknown>;
 
 /** Per-seed changes to the two inputs that a placement can hash: node ids and partition numbers. */
-export interface Salt {
+export interface PlacementSalt {
   /** Digits inserted before each node's number, which keeps the order of the ids: data-7 becomes data-0007. */
   readonly ids: string;
   /** An offset that is added to each partition's number. */
@@ -19,7 +19,7 @@ export interface Salt {
 const MAX_LAYOUTS = 1024;
 const MAX_LEADING_ZEROS = 128;
 const MAX_PROBED_PARTITIONS = 64;
-const NO_SALT: Salt = { ids: '', partitions: 0 };
+const NO_SALT: PlacementSalt = { ids: '', partitions: 0 };
 const LEVELS = ['zone', 'rack', 'host', 'id'] as const;
 /** The placements that assign partitions round robin from partition 0; their partition numbers are not salted. */
 const ROUND_ROBIN_PLACEMENTS = ['modulo', 'kafka', 'directory'];
@@ -34,7 +34,7 @@ const ROUND_ROBIN_PLACEMENTS = ['modulo', 'kafka', 'directory'];
 export function withSeededLayout<Scenario extends { readonly cluster: ClusterSpec }>(
   scenario: Scenario,
   seed: number,
-  tap?: (definition: Definition, salt: Salt) => Definition['create'],
+  tap?: (definition: Definition, salt: PlacementSalt) => Definition['create'],
 ): Scenario {
   const layout = scenario.cluster.layout === 'fixed' ? 0 : (seed + MAX_LAYOUTS - 1) % MAX_LAYOUTS;
   const cluster = withFittedPlacement(scenario.cluster, layout);
@@ -57,7 +57,7 @@ function withFittedPlacement(cluster: ClusterSpec, layout: number): ClusterSpec 
   return { ...cluster, placement: { ...placement, options: { ...fitted, ...placement.options } } };
 }
 
-function shippedSalt(layout: number, definition: Definition, cluster: ClusterSpec): Salt {
+function shippedSalt(layout: number, definition: Definition, cluster: ClusterSpec): PlacementSalt {
   return {
     ids: namesNodes(definition, cluster) ? '' : `${layout}000`,
     partitions: ROUND_ROBIN_PLACEMENTS.includes(definition.name) ? 0 : layout * cluster.partitions,
@@ -68,7 +68,7 @@ function shippedSalt(layout: number, definition: Definition, cluster: ClusterSpe
  * Custom code may give ids and partition numbers a meaning, so it gets the smallest salt that varies its layout.
  * Leading zeros change an id's hash but not its number. Partition numbers are salted only if that is not enough.
  */
-function customSalt(layout: number, definition: Definition, cluster: ClusterSpec): Salt {
+function customSalt(layout: number, definition: Definition, cluster: ClusterSpec): PlacementSalt {
   if (namesNodes(definition, cluster)) return NO_SALT;
   const ids = (each: number) => ({ ids: '0'.repeat(each % MAX_LEADING_ZEROS) });
   const partitions = (each: number) => ({ partitions: each * cluster.partitions });
@@ -87,7 +87,11 @@ function namesNodes(definition: Definition, { placement }: ClusterSpec): boolean
  * The levels (zone, rack, host, node) at which a salt changes which replicas are placed together. Merely swapping whole
  * nodes does not count.
  */
-function levelsVariedBy(salt: (layout: number) => Partial<Salt>, definition: Definition, cluster: ClusterSpec) {
+function levelsVariedBy(
+  salt: (layout: number) => Partial<PlacementSalt>,
+  definition: Definition,
+  cluster: ClusterSpec,
+) {
   try {
     const samples = [1, MAX_LAYOUTS - 1].map((layout) =>
       sampleOwners(saltedPlacement(definition, { ...NO_SALT, ...salt(layout) }), cluster),
@@ -104,7 +108,7 @@ function levelsVariedBy(salt: (layout: number) => Partial<Salt>, definition: Def
 }
 
 function sampleOwners(definition: Definition, cluster: ClusterSpec): PlacementNode[] {
-  const nodes = layOut(cluster)
+  const nodes = layOutClusterNodes(cluster)
     .filter(({ role }) => role === 'data')
     .map(({ id, weight, zone, rack }) => ({ id, weight, zone, rack, host: cluster.data.overrides[id]?.host ?? id }));
   const placement = createPlacement(definition, cluster.placement.options, nodes);
@@ -115,11 +119,11 @@ function sampleOwners(definition: Definition, cluster: ClusterSpec): PlacementNo
 }
 
 /** Turns a salted node id back into the real id. */
-export function unsaltedId(alias: string, { ids }: Salt): string {
+export function unsaltedId(alias: string, { ids }: PlacementSalt): string {
   return alias.replace(/\d+$/, (number) => (number.startsWith(ids) && number.slice(ids.length)) || number);
 }
 
-function saltedPlacement(definition: Definition, salt: Salt): Definition {
+function saltedPlacement(definition: Definition, salt: PlacementSalt): Definition {
   const aliasOf = (node: PlacementNode): PlacementNode => {
     const id = node.id.replace(/\d+$/, (number) => `${salt.ids}${number}`);
     return { ...node, id, host: node.host === node.id ? id : node.host };

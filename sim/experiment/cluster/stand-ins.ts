@@ -2,7 +2,7 @@ import { type ExpandedScenario, type Warning, warning } from '../warning.ts';
 import { mapFaultTargets, targetsIn } from './fault-targets.ts';
 
 /** The number of data nodes that a scenario generates, without standbys. */
-export interface SyntheticNodes {
+export interface GeneratedNodeCounts {
   readonly count: number;
   readonly standby: number;
 }
@@ -23,7 +23,7 @@ const MIN_GROWTH = 2;
  */
 export function withSubstituteTargets(
   faults: Faults,
-  before: SyntheticNodes,
+  before: GeneratedNodeCounts,
   count: number,
 ): { faults: Faults } & Pick<ExpandedScenario, 'warnings'> {
   const named = new Set(targetsIn(faults));

@@ -7,22 +7,22 @@ import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import type { Host } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
-import { type Salt, withSeededLayout } from './seeded-layout.ts';
+import { type PlacementSalt, withSeededLayout } from './seeded-layout.ts';
 
 /**
  * Wrappers with which an observer sees the calls to a cluster's algorithms, hosts and clients. A wrapper must behave
  * exactly like the part that it wraps.
  */
-export interface Tap {
+export interface ClusterInterceptors {
   balancer?(definition: BalancerDefinition<unknown>): BalancerDefinition<unknown>['create'];
-  placement?(definition: PlacementDefinition<unknown>, salt: Salt): PlacementDefinition<unknown>['create'];
+  placement?(definition: PlacementDefinition<unknown>, salt: PlacementSalt): PlacementDefinition<unknown>['create'];
   rebalancer?(definition: RebalancerDefinition<unknown>): RebalancerDefinition<unknown>['create'];
   host?(host: Host): Host;
   client?(client: StoreClient): StoreClient;
 }
 
 /** Returns the cluster's specification with the placement salted for one seed, and the algorithms wrapped by `tap`. */
-export function tappedCluster(spec: ClusterSpec, seed: number, tap: Tap = {}): ClusterSpec {
+export function instrumentedClusterSpec(spec: ClusterSpec, seed: number, tap: ClusterInterceptors = {}): ClusterSpec {
   const { cluster } = withSeededLayout({ cluster: spec }, seed, tap.placement);
   const balancer = findAlgorithm('balancer', balancers, cluster.balancer.name);
   const rebalancer = findAlgorithm('rebalancer', rebalancers, cluster.rebalancer.name);

@@ -1,6 +1,6 @@
 import { completed, parseOptions } from '../../algorithms/algorithm.ts';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
-import { Tally, type Witness } from '../../check/check.ts';
+import { ViolationTally, type Witness } from '../../check/check.ts';
 import type { NodeId } from '../../host.ts';
 import { roundNullable } from '../../record/round.ts';
 import type { CheckResult, Figure, RunRecord } from '../../record/schema.ts';
@@ -104,7 +104,7 @@ function startCheck(
 ): Measure<CheckResult> {
   const { name, statement, kind = 'correctness' } = definition;
   const watch = new CallWatch('check', name, globals);
-  const tally = new Tally({ id: name, statement, kind });
+  const tally = new ViolationTally({ id: name, statement, kind });
   let witness = AT_THE_END;
   const pass = () => tally.pass();
   const fail = (message: string) => tally.fail(String(message), witness);

@@ -7,7 +7,7 @@ import { recordSchema } from '../../record/schema.ts';
 import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { readTrace } from '../../traffic/trace/read-trace.ts';
 import { differenceInRerun } from '../runner/worker.ts';
-import { resultInputsOf } from '../scenario/file/result-inputs.ts';
+import { inputsAffectingResults } from '../scenario/file/result-inputs.ts';
 import { loadScenario, resolveVariant } from '../scenario/load.ts';
 import type { CustomCheck, CustomFigure, CustomLayer, CustomLogFormat } from '../schema/custom-parts.ts';
 import type { ScenarioInput } from '../schema/scenario-schema.ts';
@@ -62,7 +62,7 @@ describe('the examples in the manual', () => {
       files.map((file) => join(before.root, file)),
     );
     const [base, head] = [before, after].map(({ variant }) =>
-      flattenJson(JSON.parse(JSON.stringify(resultInputsOf(variant.scenario, undefined)))),
+      flattenJson(JSON.parse(JSON.stringify(inputsAffectingResults(variant.scenario, undefined)))),
     );
     expect(changedAlgorithms(base, head)).toEqual(files.map((file) => expect.stringContaining(file)));
   });

@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections.ts';
 import { type DefaultHardware, GROUPS, settingOf } from '../../notices/resources.ts';
 import type { ScenarioFacts } from '../../notices/scenario.ts';
-import { type PoolDemand, UTILISATION_TARGETS } from './demand.ts';
+import { type ResourcePoolUtilisation, UTILISATION_TARGETS } from './demand.ts';
 
 /** The speeds at which Ethernet is sold, in Gbit/s. */
 const LINK_SPEEDS = [1, 2.5, 5, 10, 25, 50, 100, 200, 400, 800];
@@ -10,8 +10,8 @@ const LINK_SPEEDS = [1, 2.5, 5, 10, 25, 50, 100, 200, 400, 800];
  * Finds the pools that are overloaded because of default hardware, and settings that relieve all of them. Adding
  * gateways and clients is preferred to faster links, which would also change the data nodes under study.
  */
-export function findLimitingDefaults(
-  demand: readonly PoolDemand[],
+export function findDefaultHardwareBottlenecks(
+  demand: readonly ResourcePoolUtilisation[],
   defaults: DefaultHardware,
 ): ScenarioFacts['limiting-defaults'] | undefined {
   const { counts, cores, linkBytesPerS } = defaults;
@@ -34,14 +34,14 @@ export function findLimitingDefaults(
     groupBy(needed, ({ path }) => path),
     ([path, same]) => {
       const most = Math.max(...same.map(({ value }) => value));
-      return `${path}=${path.endsWith('PerS') ? `${usualLinkGbps(most)}Gbps` : most}`;
+      return `${path}=${path.endsWith('PerS') ? `${roundUpToEthernetGbps(most)}Gbps` : most}`;
     },
   );
   return { pools: lifts.map(({ pool }) => pool), defaults, set };
 }
 
 /** The slowest standard Ethernet speed, in Gbit/s, that carries this rate. Below 1 Gbit/s, the rate itself. */
-export function usualLinkGbps(bytesPerS: number): number {
+export function roundUpToEthernetGbps(bytesPerS: number): number {
   const needed = (8 * bytesPerS) / 1e9;
   if (needed < 1) return Number(needed.toPrecision(2));
   return LINK_SPEEDS.find((speed) => speed >= needed) ?? Math.ceil(needed);

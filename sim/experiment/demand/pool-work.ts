@@ -5,10 +5,10 @@ import { GROUPS, type Pool, type Role } from '../../notices/resources.ts';
 import { HEADER_BYTES } from '../../simulator/fabric.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { SECOND_MS } from '../../units.ts';
-import { layOut } from '../cluster/components.ts';
+import { layOutClusterNodes } from '../cluster/components.ts';
 import { dataMachines, type Machine, machineOf } from '../cluster/machines.ts';
 import { cpuMs, transferMs } from '../cluster/work.ts';
-import { clusterCode } from '../schema/cluster-code.ts';
+import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 export interface RequestTotals {
@@ -33,7 +33,7 @@ const MIN_COMMIT_BYTES = 64;
 
 /** The cost model of each resource pool that requests pass through: disks, CPUs and links. */
 export function poolCostModels(cluster: ClusterSpec): PoolCostModel[] {
-  const code = clusterCode(cluster);
+  const code = redundancySchemeOf(cluster);
   const nodes = dataMachines(cluster);
   const { disk } = machineOf('metadata', cluster.metadata);
   return [
@@ -139,7 +139,7 @@ function hostLinks(cluster: ClusterSpec, { overhead }: Code): PoolCostModel[] {
 function uplinks(cluster: ClusterSpec, { overhead }: Code): PoolCostModel[] {
   const { rackUplinkPerS } = cluster.network;
   if (rackUplinkPerS === undefined) return [];
-  const running = layOut(cluster).filter(({ standby }) => !standby);
+  const running = layOutClusterNodes(cluster).filter(({ standby }) => !standby);
   const racks = Array.from(groupBy(running, ({ zone, rack }) => `${zone}/${rack}`).values(), (nodes) => {
     const shareOf = (role: Role) => nodes.filter((node) => node.role === role).length / cluster[GROUPS[role]].count;
     return { client: shareOf('client'), gateway: shareOf('gateway'), data: shareOf('data') };

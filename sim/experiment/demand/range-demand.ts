@@ -1,17 +1,17 @@
 import { sumSimple } from 'simple-statistics';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { previewStream } from '../../traffic/preview-stream.ts';
-import { keyLayoutOf, rangeLengthOf } from '../cluster/key-ranges.ts';
+import { keyLayoutOf, partitionsPerRangeOf } from '../cluster/key-ranges.ts';
 import { defaultDataMachine } from '../cluster/machines.ts';
 import { serviceTimeEstimator } from '../cluster/work.ts';
-import { clusterCode } from '../schema/cluster-code.ts';
+import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** Estimates the utilisation of the nodes that hold the busiest key range, assuming that all other load is even. */
 export function busiestRangeUtilisation(cluster: ClusterSpec, plan: TrafficPlan): number {
   const layout = keyLayoutOf(cluster, plan);
-  const length = rangeLengthOf(cluster);
-  const { dataShards, width } = clusterCode(cluster);
+  const length = partitionsPerRangeOf(cluster);
+  const { dataShards, width } = redundancySchemeOf(cluster);
   const workMs = serviceTimeEstimator(defaultDataMachine(cluster));
   const byRange = new Array<number>(Math.ceil(cluster.partitions / length)).fill(0);
   for (const { source } of plan.loads(previewStream)) {

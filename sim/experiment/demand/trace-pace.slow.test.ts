@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { smallScenario, variantOf } from '../../testdata/trials.ts';
 import { openTraffic } from '../../traffic/open.ts';
 import { type TraceSpec, trafficSchema } from '../../traffic/schema.ts';
-import { demandOf } from './demand.ts';
+import { estimateUtilisation } from './demand.ts';
 import { chooseReplayPace } from './trace-pace.ts';
 
 /** Six data nodes for 3 s; each can do some 240 gets per second. */
@@ -35,7 +35,7 @@ async function played(trace: TraceSpec) {
   const pace = await chooseReplayPace(root, scenario, trace);
   const plan = await openTraffic({ ...trace, ...pace }, { root, durationMs: scenario.duration });
   expect(plan.durationMs).toBe(scenario.duration);
-  return { ...pace, busy: demandOf(scenario, plan).mean };
+  return { ...pace, busy: estimateUtilisation(scenario, plan).mean };
 }
 
 describe('the pace of a trace that suits a cluster', () => {

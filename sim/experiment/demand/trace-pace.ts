@@ -3,7 +3,7 @@ import type { TraceSpec } from '../../traffic/schema.ts';
 import { type Pace, TracePacing } from '../../traffic/trace/pace.ts';
 import { comparesReadCaches } from '../cluster/machines.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
-import { busiestPool, demandOf, maxGetsPerS, UTILISATION_TARGETS } from './demand.ts';
+import { busiestResourcePool, estimateUtilisation, maxGetsPerS, UTILISATION_TARGETS } from './demand.ts';
 import { busiestRangeUtilisation } from './range-demand.ts';
 
 /** Accepted relative error of the estimated cost per request. */
@@ -22,7 +22,7 @@ const HOT_RANGE_AIM = 0.8;
  * @throws TrafficError if the trace can't be read
  */
 export async function chooseReplayPace(root: string, scenario: TrialScenario, trace: TraceSpec): Promise<Pace> {
-  const pacing = await pacingOf(root, scenario, trace);
+  const pacing = await tracePacingStatsOf(root, scenario, trace);
   let pace = await paceForEvenLoad(root, scenario, trace, pacing);
   // A speed that suits an even load could overload a hot range and leave no latency to compare, so it is lowered.
   for (let round = 0; scenario.cluster.keyLayout === 'ordered' && round < MAX_ROUNDS; round++) {
@@ -48,15 +48,19 @@ async function paceForEvenLoad(
     // The estimate is refined on the actual requests, since only they show how many are writes or read no bytes.
     const plan = await openAsPlayed(root, scenario, { ...trace, ...pace });
     // Cache hits are ignored, so that all variants play at the same speed.
-    const { mean, uncached, requestsPerS } = demandOf(scenario, plan);
-    const found = requestsPerS / busiestPool(uncached).mean / trace.sample;
+    const { mean, uncached, requestsPerS } = estimateUtilisation(scenario, plan);
+    const found = requestsPerS / busiestResourcePool(uncached).mean / trace.sample;
     if (mean === 0 || Math.abs(found / capacityPerS - 1) < TOLERANCE) return pace;
     capacityPerS = found;
   }
 }
 
 /** Statistics of a trace as the scenario plays it. @throws TrafficError if it can't be read */
-export function pacingOf(root: string, { duration, cluster }: TrialScenario, trace: TraceSpec): Promise<TracePacing> {
+export function tracePacingStatsOf(
+  root: string,
+  { duration, cluster }: TrialScenario,
+  trace: TraceSpec,
+): Promise<TracePacing> {
   return TracePacing.of(trace, Math.min(duration, trace.duration ?? duration), root, comparesReadCaches(cluster));
 }
 

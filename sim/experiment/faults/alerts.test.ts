@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { outageTable } from './outage-table.ts';
+import { parseOutageTable } from './outage-table.ts';
 
-const read = (...lines: string[]) => outageTable(lines.join('\n')).map(({ node, endMs }) => `${node} ${endMs}`);
+const read = (...lines: string[]) => parseOutageTable(lines.join('\n')).map(({ node, endMs }) => `${node} ${endMs}`);
 
 it('leaves out the problems of a monitor that are no outages', () => {
   expect(

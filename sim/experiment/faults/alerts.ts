@@ -1,5 +1,5 @@
 import { naming } from '../../input/notices.ts';
-import type { Warn } from './failure.ts';
+import type { NoticeHandler } from './failure.ts';
 import { isUp, toLowerCaseWords } from './state-changes.ts';
 
 /** The fields in which a row of an outage table describes the problem. */
@@ -40,11 +40,11 @@ const THRESHOLD =
  *
  * @param namesAlerts - True if a column has a title such as `alertname`.
  */
-export function withoutAlerts<Line>(
+export function withoutNonOutageAlerts<Line>(
   lines: readonly Line[],
   reportOf: (line: Line) => ProblemDescription,
   namesAlerts: boolean,
-  warn: Warn,
+  warn: NoticeHandler,
 ): readonly Line[] {
   const reports = lines.map(reportOf);
   const hasAlertStates = reports.some(

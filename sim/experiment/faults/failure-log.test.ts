@@ -2,18 +2,18 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { formatWarnings } from '../../../reports/answer/warnings.ts';
+import { toStoredWarnings } from '../../../reports/answer/warnings.ts';
 import { smallScenario } from '../../testdata/trials.ts';
 import { checkScenario } from '../scenario/file/validate.ts';
 import { type ScenarioInput, scenarioSchema } from '../schema/scenario-schema.ts';
-import { withFailureLogs } from './expand.ts';
-import type { Failure, FailureReader } from './failure.ts';
-import { FAILURE_FORMATS, formatOf } from './formats.ts';
+import { expandFailureLogs } from './expand.ts';
+import type { FailureReader, LoggedFailure } from './failure.ts';
+import { detectFailureLogFormat, FAILURE_FORMATS } from './formats.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'failure-log-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function read(reader: FailureReader, lines: readonly string[]): readonly Failure[] {
+function read(reader: FailureReader, lines: readonly string[]): readonly LoggedFailure[] {
   return reader(lines.join('\n'));
 }
 
@@ -96,7 +96,7 @@ describe('failure-log among the faults of a scenario', () => {
       { kind: 'pause', target: 'data-1', at: '1s', duration: '1s' },
       { kind: 'failure-log', file: 'log.csv', ...more },
     ];
-    const scenario = scenarioSchema.parse((await withFailureLogs(smallScenario({ faults }), folder, 'mine.ts')).raw);
+    const scenario = scenarioSchema.parse((await expandFailureLogs(smallScenario({ faults }), folder, 'mine.ts')).raw);
     checkScenario('mine.ts', scenario);
     return scenario.faults;
   };
@@ -114,9 +114,13 @@ describe('failure-log among the faults of a scenario', () => {
     const played = async (lines: string, log: object, changes: Partial<ScenarioInput> = {}) => {
       writeFileSync(join(folder, 'log.csv'), `node,start,end,cause\n${lines}`);
       const faults = [{ kind: 'failure-log', file: 'log.csv', ...log }];
-      const { raw, warnings } = await withFailureLogs(smallScenario({ faults, ...changes }), folder, 'mine.ts');
+      const { raw, warnings } = await expandFailureLogs(smallScenario({ faults, ...changes }), folder, 'mine.ts');
       const { outages, faults: crashes } = scenarioSchema.parse(raw);
-      return { outages, crashes, warnings: formatWarnings(warnings).map(({ path, message }) => `${path}: ${message}`) };
+      return {
+        outages,
+        crashes,
+        warnings: toStoredWarnings(warnings).map(({ path, message }) => `${path}: ${message}`),
+      };
     };
     const fitted = await played(DAYS, { timeScale: 'fit' });
     expect(fitted.warnings).toEqual([]);
@@ -152,10 +156,14 @@ describe('failure-log among the faults of a scenario', () => {
   });
 
   it('has its format recognised', () => {
-    expect(formatOf('System,machine type,nodes,Prob Started,Prob Fixed\n')).toBe('lanl');
-    expect(formatOf('0,5,1,HofLGzk1Or/8Ildj2+Lqv0UGGvY82NLoni8+J/Yy0RU=,0.5,0.2493\n')).toBe('google-machine-events');
-    expect(formatOf('time_us,machine_id,event_type,platform_id,cpus,memory\n')).toBe('google-machine-events');
-    expect(formatOf('7,1000,2000,fan\n')).toBe('csv');
+    expect(detectFailureLogFormat('System,machine type,nodes,Prob Started,Prob Fixed\n')).toBe('lanl');
+    expect(detectFailureLogFormat('0,5,1,HofLGzk1Or/8Ildj2+Lqv0UGGvY82NLoni8+J/Yy0RU=,0.5,0.2493\n')).toBe(
+      'google-machine-events',
+    );
+    expect(detectFailureLogFormat('time_us,machine_id,event_type,platform_id,cpus,memory\n')).toBe(
+      'google-machine-events',
+    );
+    expect(detectFailureLogFormat('7,1000,2000,fan\n')).toBe('csv');
   });
 
   it('is refused with the place of the issue, what was found and what is accepted', async () => {

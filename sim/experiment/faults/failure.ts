@@ -1,7 +1,7 @@
 import { InputError } from '../../input/input-error.ts';
 import type { Notice } from '../../notices/notice.ts';
 
-export interface Failure {
+export interface LoggedFailure {
   /** The machine's name in the log. */
   readonly node: string;
   /** The one disk of that machine that failed, if the log has a column for it. */
@@ -30,22 +30,22 @@ export interface Outage {
 }
 
 /** Receives notices about parts of a file that were ignored or whose meaning was guessed. */
-export type Warn = (notices: readonly Notice[]) => void;
+export type NoticeHandler = (notices: readonly Notice[]) => void;
 
 /**
  * Parses a whole log of one format.
  *
  * @throws InputError naming the line, what was found and what is accepted.
  */
-export type FailureReader = (text: string, warn?: Warn) => readonly Failure[];
+export type FailureReader = (text: string, warn?: NoticeHandler) => readonly LoggedFailure[];
 
-export function requireEndAfterStart(failure: Failure): Failure {
+export function requireEndAfterStart(failure: LoggedFailure): LoggedFailure {
   if (failure.endMs === null || failure.endMs >= failure.startMs) return failure;
   throw new InputError('found an end before the start; accepted: one after it');
 }
 
 /** The crashes that a `failure-log` fault expanded into: the scenario's faults from `from` to `to`, exclusive. */
-export interface ExpandedLog {
+export interface FailureLogFaultRange {
   readonly file: string;
   readonly from: number;
   readonly to: number;

@@ -9,7 +9,7 @@ import { faultRegistry } from './operations.ts';
 /** A cached fault registry for validation. Building its schemas takes longer than validating a whole scenario. */
 let cachedRegistry: FaultRegistry | undefined;
 
-export function validatingRegistry(): FaultRegistry {
+export function validationOnlyFaultRegistry(): FaultRegistry {
   cachedRegistry ??= faultRegistry(() => undefined);
   return cachedRegistry;
 }
@@ -20,7 +20,10 @@ export function validatingRegistry(): FaultRegistry {
  *
  * @throws UserError naming the fault by its position, the field, what was found and what is accepted.
  */
-export function faultSpecs(faults: readonly FaultInput[], registry = validatingRegistry()): readonly FaultSpec[] {
+export function faultSpecs(
+  faults: readonly FaultInput[],
+  registry = validationOnlyFaultRegistry(),
+): readonly FaultSpec[] {
   const schema = faultSchema(registry);
   return faults.map(({ at, duration, ...rest }, position) => {
     const place = `faults.${position}`;

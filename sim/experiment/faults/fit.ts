@@ -11,7 +11,7 @@ export interface TimeBudget {
 }
 
 /** Outages in simulated time, where time 0 is the start of the first outage. */
-export interface FittedOutages {
+export interface TimeCompressedOutages {
   readonly outages: readonly Outage[];
   /** Speed-up over the log, outside the skipped quiet periods. */
   readonly timeScale: number;
@@ -34,7 +34,11 @@ interface Transition {
  * @param outages - In the log's time; no two of a target overlap.
  * @param repairTime - How long it takes to copy what a lost machine held, in the log's time.
  */
-export function fitOutages(outages: readonly Outage[], budget: TimeBudget, repairTime: number): FittedOutages {
+export function compressOutageTimeline(
+  outages: readonly Outage[],
+  budget: TimeBudget,
+  repairTime: number,
+): TimeCompressedOutages {
   const transitions = outages
     .flatMap((outage, position) => transitionsOf(outage, position, repairTime))
     // At equal times, a return counts before a failure.

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { formatNotice } from '../../../reports/answer/notices.ts';
-import { FAILURE_FORMATS, formatOf } from './formats.ts';
+import { detectFailureLogFormat, FAILURE_FORMATS } from './formats.ts';
 
 const read = (text: string) =>
-  FAILURE_FORMATS[formatOf(text)](text).map(({ node, startMs, endMs }) => `${node} ${startMs} ${endMs}`);
+  FAILURE_FORMATS[detectFailureLogFormat(text)](text).map(({ node, startMs, endMs }) => `${node} ${startMs} ${endMs}`);
 
 it.each([
   ['events', 'node,time,event_type\na,1,fault_start\nb,2,fault_start\na,5,fault_end'],

@@ -2,12 +2,13 @@ import { datesLike } from '../../input/dates.ts';
 import { hasJson, readAsTable } from '../../input/embedded-json.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { tableOf } from '../../input/table.ts';
-import { type Failure, type FailureReader, requireEndAfterStart } from './failure.ts';
-import { outageTable } from './outage-table.ts';
+import { type FailureReader, type LoggedFailure, requireEndAfterStart } from './failure.ts';
+import { parseOutageTable } from './outage-table.ts';
 
 export const FAILURE_FORMATS = {
   /** Reads a table or JSON objects, with one entry for each outage, or one for each start and each end. */
-  csv: (text, warn?) => (hasJson(text) ? readAsTable(text, (csv) => outageTable(csv, warn)) : outageTable(text, warn)),
+  csv: (text, warn?) =>
+    hasJson(text) ? readAsTable(text, (csv) => parseOutageTable(csv, warn)) : parseOutageTable(text, warn),
   /** Los Alamos National Laboratory, "Raw operational failure data", LA-UR-05-7318: 21 systems over ten years. */
   lanl: readLanl,
   /** Google cluster data 2011, `machine_events`: a machine is gone from its REMOVE to its next ADD. */
@@ -15,7 +16,7 @@ export const FAILURE_FORMATS = {
 } as const satisfies Record<string, FailureReader>;
 
 /** Detects the format of a failure log from its first lines. */
-export function formatOf(text: string): keyof typeof FAILURE_FORMATS {
+export function detectFailureLogFormat(text: string): keyof typeof FAILURE_FORMATS {
   const [line = '', next = ''] = text.split('\n', 2);
   if (hasJson(line)) return 'csv';
   if (line.includes('Prob Started')) return 'lanl';
@@ -56,7 +57,7 @@ const LANL = [
 ];
 const LANL_CAUSES = LANL.slice(LANL.indexOf('Facilities'), LANL.indexOf('Same Event'));
 
-function readLanl(text: string): Failure[] {
+function readLanl(text: string): LoggedFailure[] {
   const table = tableOf(text, Object.fromEntries(LANL.map((name) => [name, [name]])), { order: LANL });
   const timeMs = datesLike(['12/31/2005']);
   return (table?.rows ?? []).map(({ line, cell }) =>
@@ -87,9 +88,9 @@ const ADD = '0';
 const REMOVE = '1';
 const UPDATE = '2';
 
-function readGoogleMachineEvents(text: string): Failure[] {
-  const removed = new Map<string, Failure>();
-  const failures: Failure[] = [];
+function readGoogleMachineEvents(text: string): LoggedFailure[] {
+  const removed = new Map<string, LoggedFailure>();
+  const failures: LoggedFailure[] = [];
   for (const { line, cell } of tableOf(text, GOOGLE, { order: GOOGLE_ORDER })?.rows ?? []) {
     const time = cell('time');
     const node = cell('machine');

@@ -11,7 +11,7 @@ const RANGES = /^(.*?)\[(\d+(?:-\d+)?(?:,\s*\d+(?:-\d+)?)*)\](.*)$/;
  * @param cells - All cells of the column. A word that fills a cell on its own is known to be a name.
  * @throws InputError
  */
-export function machinesIn(cell: string, cells: ReadonlySet<string>): string[] {
+export function parseMachineNames(cell: string, cells: ReadonlySet<string>): string[] {
   const names = cell.split(SEPARATOR).flatMap((part) => {
     const words = part.match(/\S+/g) ?? [];
     // A name may contain spaces, as in `rack1 node3` or `osd 5`, so words are split only if they follow one pattern.

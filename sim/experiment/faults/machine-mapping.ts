@@ -1,20 +1,20 @@
 import { type NamedNode, NodeNames } from '../../topology/node-names.ts';
-import type { Failure } from './failure.ts';
-import type { FailureLog } from './schema.ts';
+import type { LoggedFailure } from './failure.ts';
+import type { FailureLogSpec } from './schema.ts';
 
 /**
  * Maps each logged machine to a fixed node of the cluster. A machine whose name or host the cluster has is mapped to
  * itself. If the cluster has none of the log's machines, they are assigned to its nodes round robin, in the order of
  * their first failure.
  */
-export class MachineMapping {
+export class LoggedMachineToNodeMap {
   readonly assigned = new Map<string, string>();
   /** Logged machines for which the cluster has no node. */
   readonly unknown = new Set<string>();
   readonly #candidates: readonly string[];
   readonly #byName: ReadonlyMap<string, string> | undefined;
 
-  constructor(chosen: FailureLog['nodes'], nodes: readonly NamedNode[], failures: readonly Failure[]) {
+  constructor(chosen: FailureLogSpec['nodes'], nodes: readonly NamedNode[], failures: readonly LoggedFailure[]) {
     this.#candidates = Array.isArray(chosen) ? chosen : nodes.map(({ id }) => id);
     if (chosen === undefined) this.#byName = matchByName(nodes, failures);
     else if (!Array.isArray(chosen)) this.#byName = new Map(Object.entries(chosen));
@@ -34,7 +34,7 @@ export class MachineMapping {
 /** Maps logged machines to the cluster's nodes of the same name; undefined if no name matches. */
 function matchByName(
   nodes: readonly NamedNode[],
-  failures: readonly Failure[],
+  failures: readonly LoggedFailure[],
 ): ReadonlyMap<string, string> | undefined {
   const names = new NodeNames(nodes);
   const known = new Map<string, string>();

@@ -1,35 +1,35 @@
 import { FaultRegistry, WORLD_FAULTS } from '../../simulator/faults/registry.ts';
-import { disable, reload } from './operations/gateways.ts';
-import { acceptLoss, pauseMoves, scrub } from './operations/maintenance.ts';
+import { defineDisableBackends, defineReloadGateways } from './operations/gateways.ts';
+import { defineAcceptMetadataLoss, definePauseMoves, defineScrub } from './operations/maintenance.ts';
 import {
-  addMetadataMember,
-  addNodes,
-  drain,
-  leave,
-  removeMetadataMember,
-  setWeight,
-  transferLeader,
+  defineAddMetadataMember,
+  defineAddNodes,
+  defineDrain,
+  defineGracefulLeave,
+  defineRemoveMetadataMember,
+  defineSetWeight,
+  defineTransferLeader,
 } from './operations/membership.ts';
 import type { ClusterGetter } from './operations/operated-cluster.ts';
-import { askPlan, askStatus, askTrace } from './operations/queries.ts';
+import { defineKeyLocationQuery, defineMovePlanQuery, defineStatusQuery } from './operations/queries.ts';
 
 /** All operator actions, in the order of the reference page. A scenario lists them among its faults. */
 const OPERATIONS = [
-  reload,
-  disable,
-  addNodes,
-  drain,
-  setWeight,
-  transferLeader,
-  leave,
-  addMetadataMember,
-  removeMetadataMember,
-  scrub,
-  pauseMoves,
-  acceptLoss,
-  askStatus,
-  askPlan,
-  askTrace,
+  defineReloadGateways,
+  defineDisableBackends,
+  defineAddNodes,
+  defineDrain,
+  defineSetWeight,
+  defineTransferLeader,
+  defineGracefulLeave,
+  defineAddMetadataMember,
+  defineRemoveMetadataMember,
+  defineScrub,
+  definePauseMoves,
+  defineAcceptMetadataLoss,
+  defineStatusQuery,
+  defineMovePlanQuery,
+  defineKeyLocationQuery,
 ];
 
 export type OperationKind = ReturnType<(typeof OPERATIONS)[number]>;

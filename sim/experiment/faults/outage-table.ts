@@ -8,16 +8,16 @@ import { inZone, zoneIn, zoneNotices } from '../../input/time-zones.ts';
 import type { Notice } from '../../notices/notice.ts';
 import { isDiskName } from '../../topology/node-names.ts';
 import { DAY_MS, MINUTE_MS, msPer, TIME_UNIT_NAMES } from '../../units.ts';
-import { withoutAlerts } from './alerts.ts';
-import { type Failure, requireEndAfterStart, type Warn } from './failure.ts';
-import { machinesIn } from './machine-list.ts';
+import { withoutNonOutageAlerts } from './alerts.ts';
+import { type LoggedFailure, type NoticeHandler, requireEndAfterStart } from './failure.ts';
+import { parseMachineNames } from './machine-list.ts';
 import {
   areDownAndUpEvents,
+  containsDownKeyword,
   isDown,
   isUp,
   pairIntoOutages,
   refuseAmbiguousStarts,
-  saysDown,
   withoutRepeatedAlerts,
 } from './state-changes.ts';
 
@@ -72,11 +72,11 @@ const MIN_DATE_NUMBER = 36_526;
 
 interface Line {
   readonly row: Row<Column>;
-  readonly failure: Failure;
+  readonly failure: LoggedFailure;
 }
 
 /** Parses a table with one row for each outage, or with separate rows for starts and ends. @throws InputError */
-export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
+export function parseOutageTable(text: string, warn: NoticeHandler = () => {}): LoggedFailure[] {
   const table = tableOf(text, COLUMNS, { order: ['node', 'start', 'end', 'cause'], rest: 'cause', hasHints: true });
   const missing = (['node', 'start'] as const).find((column) => table?.columns[column] === undefined);
   if (table === undefined || missing !== undefined) {
@@ -91,7 +91,7 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
     severity: cell('severity'),
     state: cell('event'),
   });
-  const rows = withoutAlerts(ofNodes, reportOf, columns.alert !== undefined, warn);
+  const rows = withoutNonOutageAlerts(ofNodes, reportOf, columns.alert !== undefined, warn);
   if (rows.length === 0 && ofNodes[0] !== undefined)
     throw new InputError(
       `has alerts that are not outages, such as '${reportOf(ofNodes[0]).cause}'; accepted: lines of machines that were down`,
@@ -134,12 +134,12 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
 /**
  * Converts rows that each hold a whole outage. A row's state may show that it is no outage, or contradict its end time.
  */
-function wholeOutages(lines: readonly Line[], title: string, warn: Warn) {
+function wholeOutages(lines: readonly Line[], title: string, warn: NoticeHandler) {
   const all = lines.map(({ row, failure }) => ({ failure, state: row.cell('event') }));
   // If rows in the state "down" have an end, the state describes that period, so rows in the state "up" are uptime.
   const arePeriods = all.some(({ state, failure }) => /^(?:down|offline)/i.test(state) && failure.endMs !== null);
   const kept = all.filter(({ state }) => !arePeriods || !/^(?:up|online|ok)$/i.test(state));
-  const odd = kept.flatMap(({ state }) => (NONE.test(state) || isUp(state) || saysDown(state) ? [] : state));
+  const odd = kept.flatMap(({ state }) => (NONE.test(state) || isUp(state) || containsDownKeyword(state) ? [] : state));
   const unended = kept.flatMap(({ state, failure }) => (isUp(state) && failure.endMs === null ? failure.node : []));
   const failures = withoutRepeatedAlerts(kept.map(({ failure }) => failure));
   const passing = failures.flatMap(({ node, endMs, cause }) =>
@@ -177,12 +177,12 @@ function clockNotices(lines: readonly Line[], clock: ReturnType<typeof timeReade
 
 function machinesReader({ columns, samples, title }: Table<Column>) {
   const cells = new Set(samples('node'));
-  return ({ cell }: Row<Column>): Pick<Failure, 'node' | 'disk'>[] => {
-    const namesIn = (column: Column) => (NONE.test(cell(column)) ? [] : machinesIn(cell(column), cells));
+  return ({ cell }: Row<Column>): Pick<LoggedFailure, 'node' | 'disk'>[] => {
+    const namesIn = (column: Column) => (NONE.test(cell(column)) ? [] : parseMachineNames(cell(column), cells));
     // If a row names an OSD, only that OSD failed; the host column merely says where it is.
     const osds = namesIn('osd').flatMap((name) => /^(?:osd[.\-_ ]?)?(\d+)$/i.exec(name)?.[1] ?? []);
     if (osds.length > 0) return osds.map((id) => ({ node: `osd.${id}` }));
-    const nodes = machinesIn(cell('node'), cells);
+    const nodes = parseMachineNames(cell('node'), cells);
     if (nodes.length === 0) throw new InputError('node: found nothing; accepted: a name');
     // A column titled `device` may also name a fan or a network card, so its values must look like disks.
     const isDisk = (name: string) => (/device/i.test(title('disk') ?? '') ? isDiskName(name) : !/^all$/i.test(name));

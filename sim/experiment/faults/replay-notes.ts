@@ -4,9 +4,9 @@ import { isDiskName } from '../../topology/node-names.ts';
 import { listed } from '../../topology/notes.ts';
 import { formatMs } from '../../units.ts';
 import { type Warning, warning } from '../warning.ts';
-import type { Failure } from './failure.ts';
-import type { Replay } from './replay.ts';
-import type { FailureLog } from './schema.ts';
+import type { LoggedFailure } from './failure.ts';
+import type { OutageReplayPlan } from './replay.ts';
+import type { FailureLogSpec } from './schema.ts';
 
 /**
  * A replay's description mentions skipped quiet periods if the log is this many times as long as the time scale alone
@@ -17,7 +17,7 @@ const MIN_SKIP_RATIO = 1.1;
 /** Describes a replay, such as `outages.csv: 31 days of outages in 32 s, without quiet time; ceph-07 is data-1`. */
 export function describeLogReplay(
   file: string,
-  { outages, loggedMs, timeScale, standIns }: Replay,
+  { outages, loggedMs, timeScale, standIns }: OutageReplayPlan,
   endMs: number,
 ): string {
   const firstMs = outages[0]?.startMs ?? 0;
@@ -34,8 +34,8 @@ export function describeLogReplay(
  */
 export function replayWarnings(
   path: string,
-  { nodes, timeScale: wanted }: FailureLog,
-  { outages, omitted, timeScale, repairTime, standIns, unknown, widened }: Replay,
+  { nodes, timeScale: wanted }: FailureLogSpec,
+  { outages, omitted, timeScale, repairTime, standIns, unknown, widened }: OutageReplayPlan,
   { replacedMs, copyMs }: { readonly replacedMs: number; readonly copyMs: number },
 ): readonly Warning[] {
   const targets = new Set(standIns.values()).size;
@@ -59,7 +59,7 @@ export function replayWarnings(
 }
 
 /** Notices about where a replay on the user's own cluster departs from what really happened. */
-export function replayNotices({ downFor }: FailureLog, { failures, isInTurn }: Replay): Notice[] {
+export function replayNotices({ downFor }: FailureLogSpec, { failures, isInTurn }: OutageReplayPlan): Notice[] {
   const lastStarts = new Map(failures.map(({ node, startMs }) => [node, startMs]));
   const returned = failures.flatMap(({ node, startMs, endMs }) =>
     endMs === null && downFor === undefined && startMs !== lastStarts.get(node) ? node : [],
@@ -75,7 +75,7 @@ export function replayNotices({ downFor }: FailureLog, { failures, isInTurn }: R
 }
 
 /** Whether the machine came back without its data, judging by the cause: a new disk loses data, a new fan does not. */
-function returnedWithoutData({ node, disk, cause }: Failure): boolean {
+function returnedWithoutData({ node, disk, cause }: LoggedFailure): boolean {
   if (/\b(?:wiped?|zapped|reformat|re-?imag)/i.test(cause)) return true;
   const isOfDisk = disk !== undefined || isDiskName(node) || /\b(?:disk|drive|hdd|ssd|nvme)s?\b/i.test(cause);
   return isOfDisk && /\b(?:replac|swap|rma\b)/i.test(cause) && !/cable|controller|backplane/i.test(cause);

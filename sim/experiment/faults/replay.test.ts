@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatNotice } from '../../../reports/answer/notices.ts';
-import type { Failure } from './failure.ts';
-import { replay } from './replay.ts';
+import type { LoggedFailure } from './failure.ts';
+import { planOutageReplay } from './replay.ts';
 import { replayNotices } from './replay-notes.ts';
 import { failureLogSchema } from './schema.ts';
 
@@ -10,8 +10,13 @@ const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
 const settings = (more: object = {}) => failureLogSchema.parse({ kind: 'failure-log', file: 'x', ...more });
-const failure = (node: string, startMs: number, endMs: number | null): Failure => ({ node, startMs, endMs, cause: '' });
-const times = ({ outages }: ReturnType<typeof replay>) =>
+const failure = (node: string, startMs: number, endMs: number | null): LoggedFailure => ({
+  node,
+  startMs,
+  endMs,
+  cause: '',
+});
+const times = ({ outages }: ReturnType<typeof planOutageReplay>) =>
   outages.map(({ target, startMs, endMs }) => [target, startMs, endMs]);
 
 /** A replay target with these nodes. A fitted log starts after a tenth of the run. */
@@ -25,7 +30,7 @@ describe('a log replayed on another cluster', () => {
   it('runs faster, from its first failure or later on, and ends with the scenario', () => {
     const log = [failure('x', 10 * HOUR, 11 * HOUR), failure('y', 14 * HOUR, 20 * HOUR), failure('z', 40 * HOUR, null)];
     const replayed = (more: object, endMs = 60_000) =>
-      times(replay(log, settings({ timeScale: 3_600, ...more }), stage(['a', 'b'], endMs)));
+      times(planOutageReplay(log, settings({ timeScale: 3_600, ...more }), stage(['a', 'b'], endMs)));
     expect(replayed({ at: 500 })).toEqual([
       ['a', 500, 1_500],
       ['b', 4_500, 10_500],
@@ -47,13 +52,15 @@ describe('a log replayed on another cluster', () => {
       failure('x', 95, 99),
       failure('z', 200, 200),
     ];
-    expect(times(replay(log, settings(), stage(['a', 'b'])))).toEqual([
+    expect(times(planOutageReplay(log, settings(), stage(['a', 'b'])))).toEqual([
       ['a', 0, 90],
       ['b', 10, 20],
       ['a', 95, 99],
       ['a', 200, 201],
     ]);
-    expect(times(replay(log, settings({ nodes: { y: 'gateway-1' } }), stage(['a'])))).toEqual([['gateway-1', 10, 20]]);
+    expect(times(planOutageReplay(log, settings({ nodes: { y: 'gateway-1' } }), stage(['a'])))).toEqual([
+      ['gateway-1', 10, 20],
+    ]);
   });
 
   it('targets machines by their names, or those of their hosts, where the cluster has them', () => {
@@ -69,7 +76,7 @@ describe('a log replayed on another cluster', () => {
       'ceph-07',
       'ceph-07',
     ]);
-    const { outages, standIns, unknown } = replay(log, settings(), cluster);
+    const { outages, standIns, unknown } = planOutageReplay(log, settings(), cluster);
     expect(outages.map(({ target }) => target)).toEqual(['host:ceph-07', 'data-1', 'data-2']);
     expect([...standIns]).toContainEqual(['Ceph-07.example.net', 'host:ceph-07']);
     expect([...unknown]).toEqual(['web-1']);
@@ -78,8 +85,8 @@ describe('a log replayed on another cluster', () => {
 
 describe('a fitted log', () => {
   const RUN = 40_000;
-  const fitting = (log: readonly Failure[], more: object = {}, endMs = RUN) =>
-    replay(log, settings({ timeScale: 'fit', ...more }), stage(['a', 'b', 'c'], endMs));
+  const fitting = (log: readonly LoggedFailure[], more: object = {}, endMs = RUN) =>
+    planOutageReplay(log, settings({ timeScale: 'fit', ...more }), stage(['a', 'b', 'c'], endMs));
 
   it('plays a month in the available time, and keeps the ratios of durations', () => {
     const log = [
@@ -136,7 +143,7 @@ it.each([
   [[{ ...failure('a', 0, HOUR), cause: 'Disk replaced' }], ['it was gone: a']],
   [[{ ...failure('a', 0, HOUR), cause: 'fan replaced' }, failure('a', DAY, null)], []],
 ])('says where the log contradicts its replay: %j', (log, cautions) => {
-  const played = replay(log, settings({ timeScale: 1 }), stage(['a', 'b'], Infinity));
+  const played = planOutageReplay(log, settings({ timeScale: 1 }), stage(['a', 'b'], Infinity));
   expect(replayNotices(settings(), played).map(formatNotice)).toEqual(
     cautions.map((text) => expect.stringContaining(text)),
   );

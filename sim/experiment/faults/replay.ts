@@ -1,10 +1,10 @@
 import { type NamedNode, NodeNames } from '../../topology/node-names.ts';
-import type { Failure, Outage } from './failure.ts';
-import { fitOutages, type TimeBudget } from './fit.ts';
-import { MachineMapping } from './machine-mapping.ts';
-import type { FailureLog } from './schema.ts';
+import type { LoggedFailure, Outage } from './failure.ts';
+import { compressOutageTimeline, type TimeBudget } from './fit.ts';
+import { LoggedMachineToNodeMap } from './machine-mapping.ts';
+import type { FailureLogSpec } from './schema.ts';
 
-export interface Replay {
+export interface OutageReplayPlan {
   /** The outages to play, in the scenario's time. */
   readonly outages: readonly Outage[];
   /** Time in the log from the first start to the last known end. */
@@ -18,7 +18,7 @@ export interface Replay {
   /** The machines that fail as a whole, since the cluster does not have the disk that the log names. */
   readonly widened: readonly string[];
   /** The logged failures that were mapped onto the cluster, sorted by start. */
-  readonly failures: readonly Failure[];
+  readonly failures: readonly LoggedFailure[];
   /** True if the cluster has none of the log's machine names, so that they are assigned to its nodes round robin. */
   readonly isInTurn: boolean;
   readonly timeScale: number;
@@ -47,7 +47,11 @@ const ASSUMED_REPAIR_MS = 21_600_000;
  * Several logged machines may share a node; their overlapping failures become one outage. This keeps the log's
  * correlations: bursts, and machines that fail repeatedly.
  */
-export function replay(failures: readonly Failure[], log: FailureLog, { nodes, endMs, budget }: ReplayTarget): Replay {
+export function planOutageReplay(
+  failures: readonly LoggedFailure[],
+  log: FailureLogSpec,
+  { nodes, endMs, budget }: ReplayTarget,
+): OutageReplayPlan {
   const { from, until = Number.POSITIVE_INFINITY, only = '', downFor = Number.POSITIVE_INFINITY } = log;
   const known = new NodeNames(log.nodes === undefined ? nodes : []);
   const wanted = failures
@@ -55,7 +59,7 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
     .map((failure) => narrowToDisk(failure, known))
     .sort((a, b) => a.startMs - b.startMs);
   const firstMs = wanted[0]?.startMs ?? 0;
-  const standIns = new MachineMapping(log.nodes, nodes, wanted);
+  const standIns = new LoggedMachineToNodeMap(log.nodes, nodes, wanted);
   const chosen = wanted.filter(({ startMs }) => startMs >= firstMs + from && startMs < firstMs + until);
   const logged = mergeOverlapping(
     chosen.flatMap(({ node, startMs, endMs: fixedMs, cause }) => {
@@ -83,7 +87,7 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
   };
 }
 
-function narrowToDisk(failure: Failure, known: NodeNames): Failure {
+function narrowToDisk(failure: LoggedFailure, known: NodeNames): LoggedFailure {
   const path = `${failure.node}/${failure.disk}`;
   return failure.disk !== undefined && known.targetOf(path) !== undefined ? { ...failure, node: path } : failure;
 }
@@ -91,10 +95,10 @@ function narrowToDisk(failure: Failure, known: NodeNames): Failure {
 /** Converts outages to the scenario's time, by the log's `timeScale` or by a scale that fits them into the run. */
 function toScenarioTime(
   logged: readonly Outage[],
-  { at, timeScale, repairTime }: FailureLog,
+  { at, timeScale, repairTime }: FailureLogSpec,
   originMs: number,
   budget: ReplayTarget['budget'],
-): Pick<Replay, 'outages' | 'timeScale' | 'repairTime'> {
+): Pick<OutageReplayPlan, 'outages' | 'timeScale' | 'repairTime'> {
   const mapTimes = (outages: readonly Outage[], time: (ms: number) => number) =>
     outages.map((outage) => ({ ...outage, startMs: time(outage.startMs), endMs: time(outage.endMs) }));
   if (timeScale !== 'fit') {
@@ -103,7 +107,7 @@ function toScenarioTime(
   }
   const atMs = at ?? budget.atMs;
   const repairMs = repairTime ?? ASSUMED_REPAIR_MS;
-  const fit = fitOutages(logged, { ...budget, lengthMs: budget.lengthMs + budget.atMs - atMs }, repairMs);
+  const fit = compressOutageTimeline(logged, { ...budget, lengthMs: budget.lengthMs + budget.atMs - atMs }, repairMs);
   return { outages: mapTimes(fit.outages, (ms) => atMs + ms), timeScale: fit.timeScale, repairTime: repairMs };
 }
 

@@ -2,7 +2,7 @@ import { type Notice, notice } from '../../notices/notice.ts';
 import type { MetadataSettings } from '../../store/metadata/config.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import { metadataSettings } from '../cluster/settings.ts';
-import { clusterCode } from '../schema/cluster-code.ts';
+import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec, TrialScenario } from '../schema/scenario-schema.ts';
 
 /** The shortest scaled heartbeat interval. More frequent heartbeats would dominate the simulation's work. */
@@ -26,11 +26,11 @@ const PLAN_ROUNDS_PER_COPY = 30;
  *
  * @param stored - The objects stored when the log begins.
  */
-export function scaledToOutages(scenario: TrialScenario, stored: Iterable<StoredObject>): TrialScenario {
+export function withTimeScaledRepair(scenario: TrialScenario, stored: Iterable<StoredObject>): TrialScenario {
   const { cluster, outages, faults } = scenario;
   const real = metadataSettings(cluster);
   if (outages?.repairTime === undefined || real === undefined) return scenario;
-  const speed = copySpeed(cluster);
+  const speed = maxRepairBytesPerS(cluster);
   // The stated repair time holds for the scenario's base settings. A variant may repair faster, or not at all.
   const repairTime = speed === 0 ? 0 : (outages.repairTime * (outages.copySpeed ?? speed)) / speed;
   const copyMs = repairTime / outages.timeScale;
@@ -51,17 +51,19 @@ export function scaledToOutages(scenario: TrialScenario, stored: Iterable<Stored
 }
 
 /** How many bytes per second all repairs together may copy, by the cluster's settings. */
-export function copySpeed(cluster: ClusterSpec): number {
+export function maxRepairBytesPerS(cluster: ClusterSpec): number {
   const { repairs = 0, perNode = 0, bytesPerSecond = 0 } = metadataSettings(cluster)?.transfers ?? {};
   // Each repair occupies its target node and one source node per data shard.
-  return Math.min(repairs, (perNode * cluster.data.count) / (1 + clusterCode(cluster).dataShards)) * bytesPerSecond;
+  return (
+    Math.min(repairs, (perNode * cluster.data.count) / (1 + redundancySchemeOf(cluster).dataShards)) * bytesPerSecond
+  );
 }
 
 /** Mean bytes per data node. */
 export function bytesPerNode(cluster: ClusterSpec, stored: Iterable<StoredObject>): number {
   let bytes = 0;
   for (const { sizeBytes } of stored) bytes += sizeBytes;
-  return (bytes * clusterCode(cluster).overhead) / cluster.data.count;
+  return (bytes * redundancySchemeOf(cluster).overhead) / cluster.data.count;
 }
 
 /** A notice that says by how much the failure logs were sped up; none if they play at their real speed. */

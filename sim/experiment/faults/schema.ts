@@ -48,4 +48,4 @@ export const failureLogSchema = strict({
     .describe('duration of failures without an end, on the clock of the log; permanent by default'),
 });
 
-export type FailureLog = z.output<typeof failureLogSchema>;
+export type FailureLogSpec = z.output<typeof failureLogSchema>;

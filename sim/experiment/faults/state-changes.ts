@@ -1,9 +1,9 @@
 import { InputError } from '../../input/input-error.ts';
 import { naming } from '../../input/notices.ts';
-import type { Failure, Warn } from './failure.ts';
+import type { LoggedFailure, NoticeHandler } from './failure.ts';
 
 /** A logged event in which a machine went down or came back, at `startMs`. */
-interface StateChange extends Failure {
+interface StateChange extends LoggedFailure {
   readonly isDown: boolean;
 }
 
@@ -25,7 +25,7 @@ export function isUp(event: string): boolean {
   return UP.test(toLowerCaseWords(event)) && !/\bnot\b/.test(toLowerCaseWords(event));
 }
 
-export function saysDown(event: string): boolean {
+export function containsDownKeyword(event: string): boolean {
   return DOWN.test(toLowerCaseWords(event));
 }
 
@@ -61,8 +61,8 @@ export function refuseAmbiguousStarts(events: readonly string[]): void {
 }
 
 /** Drops repeated alerts: a monitor resends an alert without an end while it fires, and once more with its end. */
-export function withoutRepeatedAlerts(failures: readonly Failure[]): Failure[] {
-  const idOf = ({ node, disk, startMs, cause }: Failure) => `${node} ${disk} ${startMs} ${cause}`;
+export function withoutRepeatedAlerts(failures: readonly LoggedFailure[]): LoggedFailure[] {
+  const idOf = ({ node, disk, startMs, cause }: LoggedFailure) => `${node} ${disk} ${startMs} ${cause}`;
   const ended = new Set(failures.filter(({ endMs }) => endMs !== null).map(idOf));
   return failures.filter((failure) => failure.endMs !== null || !ended.has(idOf(failure)));
 }
@@ -72,9 +72,9 @@ export function withoutRepeatedAlerts(failures: readonly Failure[]): Failure[] {
  * that names the cause of an open fault ends only that fault; any other end closes the outage. An end without a start
  * is ignored.
  */
-export function pairIntoOutages(changes: readonly StateChange[], warn: Warn): Failure[] {
-  const open = new Map<string, { readonly failure: Failure; readonly causes: Set<string> }>();
-  const ended: Failure[] = [];
+export function pairIntoOutages(changes: readonly StateChange[], warn: NoticeHandler): LoggedFailure[] {
+  const open = new Map<string, { readonly failure: LoggedFailure; readonly causes: Set<string> }>();
+  const ended: LoggedFailure[] = [];
   const unstarted: string[] = [];
   for (const { isDown, ...failure } of changes.toSorted((a, b) => a.startMs - b.startMs)) {
     const machine = `${failure.node} ${failure.disk}`.toLowerCase();

@@ -1,12 +1,12 @@
 import type { NodeId } from '../../host.ts';
-import type { CopyLimit } from '../../record/schema.ts';
+import type { TransferBottleneck } from '../../record/schema.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import type { World } from '../../simulator/world.ts';
 import { transferMs } from '../cluster/work.ts';
 
 /** A disk, CPU or network link that a data transfer passes through. */
-export interface CopyDevice {
-  readonly kind: Extract<CopyLimit, 'disk' | 'cpu' | 'link' | 'uplink'>;
+export interface TransferPathResource {
+  readonly kind: Extract<TransferBottleneck, 'disk' | 'cpu' | 'link' | 'uplink'>;
   /** Identifies the device; equal for all transfers that share it. */
   readonly key: unknown;
   /** The total time for which the device has been fully busy so far, with any work. */
@@ -15,7 +15,7 @@ export interface CopyDevice {
   leastMs(bytes: number): number;
 }
 
-export function devicesBetween(world: World, from: NodeId, to: NodeId): CopyDevice[] {
+export function transferPathResources(world: World, from: NodeId, to: NodeId): TransferPathResource[] {
   const links = world.fabric.links.between(world.node(from).place, world.node(to).place);
   return [
     ...devicesOf(world, from, meanOf(world.node(from).spec.disk.seekMs)),
@@ -23,7 +23,7 @@ export function devicesBetween(world: World, from: NodeId, to: NodeId): CopyDevi
     ...devicesOf(world, to, 0),
     ...(['link', 'uplink'] as const).flatMap((kind) =>
       links[kind].map(
-        (link): CopyDevice => ({
+        (link): TransferPathResource => ({
           kind,
           key: link,
           busyMs: () => link.busyMs,
@@ -37,7 +37,7 @@ export function devicesBetween(world: World, from: NodeId, to: NodeId): CopyDevi
 /**
  * A node's disk and CPU. The disk counts twice, since either its queue depth or its bandwidth can be the bottleneck.
  */
-function devicesOf(world: World, id: NodeId, accessMs: number): CopyDevice[] {
+function devicesOf(world: World, id: NodeId, accessMs: number): TransferPathResource[] {
   const { disk, cpu, spec } = world.node(id);
   const fullyBusyMs = ({ gauge }: typeof disk | typeof cpu) => {
     const { busyMs, servers } = gauge.read(world.kernel.nowMs);

@@ -17,7 +17,7 @@ interface WatchedBlock extends DamagedBlock {
 }
 
 /** Follows the damage that faults do to the data nodes' disks, from the fault until a good copy replaces it. */
-export class DamageWatch implements InjectedDamage {
+export class DiskDamageTracker implements InjectedDamage {
   readonly failingDisks = new Map<NodeId, ReadFailure>();
   readonly #cluster: Cluster;
   readonly #onChange: (partition?: number) => void;

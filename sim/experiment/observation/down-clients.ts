@@ -7,7 +7,7 @@ import type { Cluster } from '../cluster/cluster.ts';
  * Counts the requests that crashed clients lose. Such a client reports nothing, but the traffic still hands it
  * requests, which stay open forever, so the growth of its open requests is the loss.
  */
-export class DownClients {
+export class CrashedClientLossCounter {
   readonly #down = new Map<NodeId, { readonly client: StoreClient; reported: number }>();
   readonly #onLost: (id: NodeId, requests: number) => void;
 

@@ -1,7 +1,7 @@
-import type { RunFacts } from '../../check/checker-input.ts';
+import type { FinishedRunFacts } from '../../check/checker-input.ts';
 import type { ConservationEquation } from '../../check/conservation.ts';
 import type { GatewayCounts } from '../../check/gateway.ts';
-import type { NodeInventory, OpenWork, UnknownBlock } from '../../check/redundancy/leftovers.ts';
+import type { NodeInventory, OrphanedBlock, UnfinishedWorkCounts } from '../../check/redundancy/leftovers.ts';
 import type { NodeId } from '../../host.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
@@ -10,7 +10,7 @@ import type { Backlog, MetadataView } from '../../store/metadata/view.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 /** The counters and leftovers that the checks inspect after a run. */
-export type EndState = Required<Pick<RunFacts, 'balances' | 'gateways' | 'leftovers'>>;
+export type EndState = Required<Pick<FinishedRunFacts, 'balances' | 'gateways' | 'leftovers'>>;
 
 export function endStateOf(kernel: Kernel, cluster: Cluster): EndState {
   const { leader } = cluster;
@@ -76,7 +76,7 @@ function takeInventories({ world, dataNodes }: Cluster, view: MetadataView | und
   const condemned = new Set(view?.condemned());
   return [...dataNodes].flatMap(([node, process]): Inventory[] => {
     if (world.node(node).state === 'down') return [];
-    const unknown: UnknownBlock[] = [];
+    const unknown: OrphanedBlock[] = [];
     let blocks = 0;
     let diskBytes = 0;
     for (const block of process.inventory()) {
@@ -123,7 +123,7 @@ function gatewayCounts({ gatewayViews }: Cluster): GatewayCounts[] {
   );
 }
 
-function openWorkOf(leader: NodeId, { repairs, moves, transfers }: Backlog): OpenWork {
+function openWorkOf(leader: NodeId, { repairs, moves, transfers }: Backlog): UnfinishedWorkCounts {
   return { leader, repairs, moves, transfers: transfers.length };
 }
 

@@ -1,11 +1,11 @@
 import { LRUCache } from 'lru-cache';
-import type { KeyFacts, ServedEvent } from '../../record/hotspots/node-work.ts';
+import type { KeyspaceInfo, ServedEvent } from '../../record/hotspots/node-work.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { keyMapOf } from '../../traffic/key-space/key-map.ts';
 import { KeySample } from '../../traffic/key-space/key-sample.ts';
 import type { Load, TrafficPlan } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
-import { rangeLengthOf } from '../cluster/key-ranges.ts';
+import { partitionsPerRangeOf } from '../cluster/key-ranges.ts';
 import { hasNewDataPolicy } from '../schema/new-data.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
@@ -13,7 +13,7 @@ import type { ClusterSpec } from '../schema/scenario-schema.ts';
 const MAX_REMEMBERED = 50_000;
 
 /** Records which keys the loads request, for the key map of ordered keys and to attribute requests to tenants. */
-export class KeyWatch implements KeyFacts {
+export class RequestedKeyTracker implements KeyspaceInfo {
   readonly rangeLength: number | undefined;
   readonly placesNewData: boolean;
   readonly #plan: TrafficPlan;
@@ -25,7 +25,7 @@ export class KeyWatch implements KeyFacts {
     this.placesNewData = hasNewDataPolicy(cluster);
     if (plan.names.length > 1) this.#tenants = new LRUCache({ max: MAX_REMEMBERED });
     if (cluster.keyLayout !== 'ordered') return;
-    this.rangeLength = rangeLengthOf(cluster);
+    this.rangeLength = partitionsPerRangeOf(cluster);
     this.#sample = new KeySample();
   }
 

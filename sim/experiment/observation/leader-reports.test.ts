@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { mapOf } from '../../check/testdata/check-events.ts';
 import type { Inherited, StoreEvent } from '../../store/events.ts';
-import { LeaderReports } from './leader-reports.ts';
+import { LeaderEventMerger } from './leader-reports.ts';
 
 const move = {
   kind: 'move-started',
@@ -28,11 +28,11 @@ const epoch = (
 
 /**
  * Feeds the old leader's early events, an election, the new leader's first event and the old leader's late events to
- * `LeaderReports`, and returns the events that pass after the election.
+ * `LeaderEventMerger`, and returns the events that pass after the election.
  */
 function afterElection(before: StoreEvent[], first: StoreEvent, late: StoreEvent[] = []): StoreEvent[] {
   const passed: StoreEvent[] = [];
-  const reports = new LeaderReports((_, event) => passed.push(event));
+  const reports = new LeaderEventMerger((_, event) => passed.push(event));
   for (const event of before) reports.onEvent('old', event);
   reports.onEvent('new', { kind: 'election', term: 2, leader: 'new' });
   reports.onEvent('new', first);

@@ -1,6 +1,6 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
-import { ReportedLosses } from '../../record/cluster/reported-losses.ts';
+import { ReportedLostBlocks } from '../../record/cluster/reported-losses.ts';
 import type { Inherited, StoreEvent } from '../../store/events.ts';
 
 type MoveStarted = Extract<StoreEvent, { kind: 'move-started' }>;
@@ -10,10 +10,10 @@ type MoveStarted = Extract<StoreEvent, { kind: 'move-started' }>;
  * reporting it, or report it only after it was deposed. So each leader first reports the state that it inherits, which
  * fills the gap, and later reports of its predecessors are dropped. Other events pass unchanged.
  */
-export class LeaderReports {
+export class LeaderEventMerger {
   readonly #deliver: (node: NodeId, event: StoreEvent) => void;
   readonly #open = new Map<number, { readonly move: MoveStarted; bytes: number; blocks: number }>();
-  readonly #losses = new ReportedLosses();
+  readonly #losses = new ReportedLostBlocks();
   #map: ClusterMap | undefined;
   #leader: NodeId | undefined;
   #term = 0;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMap, MapNode, Membership } from '../../algorithms/cluster-map.ts';
-import { PartitionBytes } from '../../check/redundancy/partition-bytes.ts';
+import { PartitionSizeTracker } from '../../check/redundancy/partition-bytes.ts';
 import { MinimumMovement } from './membership.ts';
 
 /** 12 partitions of 10 bytes, one replica each, given to `owners` in turn. */
@@ -26,7 +26,7 @@ function mapOf(epoch: number, members: Readonly<Record<string, Membership>>, own
 }
 
 function followed(...maps: readonly ClusterMap[]): MinimumMovement {
-  const stored = new PartitionBytes((key) => [{ id: key, partition: Number(key), sizeBytes: 10 }]);
+  const stored = new PartitionSizeTracker((key) => [{ id: key, partition: Number(key), sizeBytes: 10 }]);
   for (let key = 0; key < 12; key++) stored.onWrite(String(key));
   const bytes = new MinimumMovement(stored);
   const [first, ...others] = maps;

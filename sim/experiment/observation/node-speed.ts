@@ -12,7 +12,7 @@ const SIZES_SAMPLED = 1_000;
  * Returns a function that gives a data node's speed and fair share of the requests. The share follows the user's
  * weights if there are any, and otherwise read speed. Imported weights are disk sizes, which say nothing about speed.
  */
-export function nodeSpeeds(cluster: ClusterSpec, plan: TrafficPlan) {
+export function nodeSpeedEstimator(cluster: ClusterSpec, plan: TrafficPlan) {
   const overrides = Object.values(cluster.data.overrides);
   const isImported = overrides.some(({ name, host, disk }) => name && host && disk?.capacity);
   const hasWeights = !isImported && overrides.some(({ weight }) => weight !== undefined);

@@ -3,9 +3,9 @@ import { Buckets } from '../../record/buckets.ts';
 import { HarmedOperations } from '../../record/causes/harmed-operations.ts';
 import { figuresOfProbe } from '../../record/figures.ts';
 import { ClientHarm } from '../../record/harm/client-harm.ts';
-import { LoadFigures, type LoadOperation } from '../../record/loads.ts';
-import { type OperationEvent, Operations } from '../../record/operations.ts';
-import type { HarmedByFigure, RunRecord } from '../../record/schema.ts';
+import { type EndedKeyedOperation, LoadFigures } from '../../record/loads.ts';
+import { ClientOperationStats, type OperationEvent } from '../../record/operations.ts';
+import type { HarmedRequestsRecord, RunRecord } from '../../record/schema.ts';
 import type { WorldEvent } from '../../simulator/events.ts';
 import type { ResolvedTargets } from '../../simulator/faults/injector.ts';
 import type { KernelObserver } from '../../simulator/kernel/kernel.ts';
@@ -14,15 +14,15 @@ import type { Load, TrafficPlan } from '../../traffic/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Trial } from '../trial-input.ts';
 import type { TrafficDriver } from '../workload/driver.ts';
-import { limitsOf } from './describe-trial.ts';
-import { DownClients } from './down-clients.ts';
-import { inTrueTime } from './true-time.ts';
+import { sloLimitsOf } from './describe-trial.ts';
+import { CrashedClientLossCounter } from './down-clients.ts';
+import { correctClockDrift } from './true-time.ts';
 
 /** The reduced record of a probe, which is a trial that measures only the clients' figures and runs no checks. */
 export interface ProbeRecord extends Pick<RunRecord, 'seed' | 'fingerprint' | 'operations' | 'figures' | 'checks'> {
   readonly variant: { readonly name: string };
   /** The number of requests that count against each figure, as in a full record. */
-  readonly harmed?: readonly Omit<HarmedByFigure, 'causes'>[] | undefined;
+  readonly harmed?: readonly Omit<HarmedRequestsRecord, 'causes'>[] | undefined;
   /**
    * Client outcomes by the time of sending, with the same series as a full record. A probe does not split its totals at
    * the first disturbance.
@@ -35,7 +35,7 @@ export interface ProbeRecord extends Pick<RunRecord, 'seed' | 'fingerprint' | 'o
 }
 
 /** A rule that ends a probe early, once the bad operations exceed `share` of all operations expected in the run. */
-export interface ProbeStop {
+export interface EarlyStopRule {
   readonly figure: string;
   readonly share: number;
   /**
@@ -49,20 +49,20 @@ export interface ProbeStop {
 const STOP_MARGIN = 1.5;
 
 /** A lightweight observer that counts the clients' operations as the recorder does, and nothing else. */
-export class Probe implements KernelObserver {
+export class ClientMetricsObserver implements KernelObserver {
   readonly everyMs: number;
   readonly #trial: Trial;
   readonly #plan: TrafficPlan;
   readonly #buckets: Buckets;
-  readonly #operations: Operations;
+  readonly #operations: ClientOperationStats;
   readonly #loads: LoadFigures;
   readonly #harmed: HarmedOperations;
   readonly #harm: ClientHarm;
-  readonly #downClients = new DownClients((_client, requests) => {
+  readonly #downClients = new CrashedClientLossCounter((_client, requests) => {
     this.#operations.addUnknownToBucket(requests);
     this.#harm.onLostByClient(requests, this.#nowMs());
   });
-  readonly #stops: readonly { readonly stop: ProbeStop; bad: number }[];
+  readonly #stops: readonly { readonly stop: EarlyStopRule; bad: number }[];
   #cluster: Cluster | undefined;
   #originMs = 0;
   /** The index of the open bucket. */
@@ -73,15 +73,15 @@ export class Probe implements KernelObserver {
   #taken = 0;
   #stoppedBy: string | undefined;
 
-  constructor(trial: Trial, plan: TrafficPlan, stops: readonly ProbeStop[]) {
+  constructor(trial: Trial, plan: TrafficPlan, stops: readonly EarlyStopRule[]) {
     const { duration: durationMs, warmup: warmupMs, slo, slowAbove } = trial.variant.scenario;
     this.#trial = trial;
     this.#plan = plan;
     this.#buckets = new Buckets(durationMs);
     this.everyMs = this.#buckets.widthMs;
-    this.#operations = new Operations(this.#buckets);
+    this.#operations = new ClientOperationStats(this.#buckets);
     this.#loads = new LoadFigures(plan.names, this.#buckets, { warmupMs, durationMs });
-    const limits = { slo: limitsOf(slo), slowAboveMs: slowAbove };
+    const limits = { slo: sloLimitsOf(slo), slowAboveMs: slowAbove };
     const traffic = { durationMs, warmupMs, loads: plan.names, isClosedLoop: plan.isClosed };
     this.#harmed = new HarmedOperations(limits, this.#buckets);
     this.#harm = new ClientHarm({ ...limits, ...traffic, disturbedAtMs: null }, this.#buckets);
@@ -117,12 +117,12 @@ export class Probe implements KernelObserver {
     const cluster = this.#cluster;
     if (cluster === undefined) return;
     if (event.kind === 'operation')
-      this.#onOperation(inTrueTime(event, cluster.world.node(node).drift, cluster.world.kernel.nowMs));
+      this.#onOperation(correctClockDrift(event, cluster.world.node(node).drift, cluster.world.kernel.nowMs));
     else if (event.kind === 'process-started' || event.kind === 'process-ended')
       this.#downClients.onEvent(node, event, cluster);
   }
 
-  onLoadOperation(load: string, ended: LoadOperation): void {
+  onLoadOperation(load: string, ended: EndedKeyedOperation): void {
     this.#loads.record(load, ended, this.#nowMs());
     this.#harm.onLoadOperation(load, ended, this.#nowMs());
     this.#harmed.onLoad(load);
@@ -192,7 +192,7 @@ export class Probe implements KernelObserver {
   }
 }
 
-function isBad({ op, status, latencyMs }: OperationEvent, { slow }: ProbeStop): boolean {
+function isBad({ op, status, latencyMs }: OperationEvent, { slow }: EarlyStopRule): boolean {
   if (slow === undefined) return status !== 'ok';
   return status === 'ok' && latencyMs > slow.overMs && (slow.op === op || slow.op === 'all');
 }

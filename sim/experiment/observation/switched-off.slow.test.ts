@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatNotice } from '../../../reports/answer/notices.ts';
-import { switchedOffNotices } from '../../../reports/compare/topics/explanations.ts';
+import { selfDisabledPolicyNotices } from '../../../reports/compare/topics/explanations.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
@@ -23,7 +23,7 @@ it('a record says which policy did nothing, and why', async () => {
   expect(off.switchedOff).toEqual([
     { policy: 'zone-aware', why: 'all gateways are in one zone', nodes: ['gateway-1'] },
   ]);
-  expect(switchedOffNotices([off, off]).map(formatNotice)).toEqual([
+  expect(selfDisabledPolicyNotices([off, off]).map(formatNotice)).toEqual([
     'only: zone-aware switched itself off: all gateways are in one zone',
   ]);
   expect((await record(3)).switchedOff).toBeUndefined();

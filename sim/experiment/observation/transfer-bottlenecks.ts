@@ -1,14 +1,14 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
-import type { CopyMeasurements } from '../../record/moves/move-time.ts';
+import type { TransferBottleneckTimes } from '../../record/moves/move-time.ts';
 import type { NodeLoss } from '../../record/moves/timeline.ts';
 import type { Recorder } from '../../record/recorder.ts';
-import type { CopyLimit } from '../../record/schema.ts';
+import type { TransferBottleneck } from '../../record/schema.ts';
 import type { World } from '../../simulator/world.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { type MetadataSettings, metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
-import { type CopyDevice, devicesBetween } from './copy-devices.ts';
+import { type TransferPathResource, transferPathResources } from './copy-devices.ts';
 
 type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
 
@@ -35,7 +35,7 @@ interface OpenCopy {
   readonly loss: NodeLoss | undefined;
   readonly start: Progress;
   /** For each possible source node, the devices on the path to the receiver and their busy times at the start. */
-  readonly paths: ReadonlyMap<NodeId, readonly { readonly device: CopyDevice; readonly busyMs: number }[]>;
+  readonly paths: ReadonlyMap<NodeId, readonly { readonly device: TransferPathResource; readonly busyMs: number }[]>;
   readonly sources: Set<NodeId>;
   lastByte: Progress;
   bytes: number;
@@ -48,8 +48,8 @@ export class TransferBottlenecks {
   readonly #isAtBackfillRate: boolean;
   readonly #recorder: Recorder;
   readonly #open = new Map<number, OpenCopy>();
-  readonly #limitedMs = new Map<CopyLimit, number>();
-  readonly #byLoss = new Map<NodeLoss, Map<CopyLimit, number>>();
+  readonly #limitedMs = new Map<TransferBottleneck, number>();
+  readonly #byLoss = new Map<NodeLoss, Map<TransferBottleneck, number>>();
   /** For each device, the minimum time that it needs for all blocks copied through it. */
   readonly #leastMs = new Map<unknown, number>();
   #now: Progress = { atMs: 0, allowedBytes: 0, sharedMs: 0, sharedInTrafficMs: 0 };
@@ -75,7 +75,7 @@ export class TransferBottlenecks {
     else if (event.kind === 'move-ended') this.#end(event.transferId, nowMs);
   }
 
-  finish(nowMs: number): CopyMeasurements {
+  finish(nowMs: number): TransferBottleneckTimes {
     for (const transferId of this.#open.keys()) this.#end(transferId, nowMs);
     return {
       limitedMs: this.#limitedMs,
@@ -103,7 +103,7 @@ export class TransferBottlenecks {
     const start = this.#advance(nowMs);
     const holders = blocks === 0 ? [] : (map?.partitions[partition]?.replicas ?? []);
     const pathFrom = (from: NodeId) =>
-      devicesBetween(this.#world, from, to).map((device) => ({ device, busyMs: device.busyMs() }));
+      transferPathResources(this.#world, from, to).map((device) => ({ device, busyMs: device.busyMs() }));
     const paths = new Map(holders.map((from) => [from, pathFrom(from)]));
     const pool = cause === 'repair' ? 'repairs' : 'moves';
     const loss = this.#recorder.openTransfer(transferId)?.loss;
@@ -141,15 +141,15 @@ export class TransferBottlenecks {
     this.#addShare(copy, 'round-trips', 1 - pacedShare);
   }
 
-  #addShare({ start, loss }: OpenCopy, by: CopyLimit, share: number): void {
+  #addShare({ start, loss }: OpenCopy, by: TransferBottleneck, share: number): void {
     addTo(this.#limitedMs, by, share * (this.#now.sharedInTrafficMs - start.sharedInTrafficMs));
     if (loss === undefined) return;
-    const limitedMs = this.#byLoss.get(loss) ?? new Map<CopyLimit, number>();
+    const limitedMs = this.#byLoss.get(loss) ?? new Map<TransferBottleneck, number>();
     addTo(limitedMs, by, share * (this.#now.sharedMs - start.sharedMs));
     this.#byLoss.set(loss, limitedMs);
   }
 
-  #saturatedDevice({ start, paths, sources }: OpenCopy): CopyLimit | undefined {
+  #saturatedDevice({ start, paths, sources }: OpenCopy): TransferBottleneck | undefined {
     const [busiest] = [...sources]
       .flatMap((source) => paths.get(source) ?? [])
       .map(({ device, busyMs }) => ({ kind: device.kind, ms: device.busyMs() - busyMs }))
@@ -157,7 +157,7 @@ export class TransferBottlenecks {
     return busiest && busiest.ms >= MIN_BUSY_SHARE * (this.#now.atMs - start.atMs) ? busiest.kind : undefined;
   }
 
-  #bindingSetting({ start, pool, to, sources }: OpenCopy): CopyLimit {
+  #bindingSetting({ start, pool, to, sources }: OpenCopy): TransferBottleneck {
     const limits = this.#limits;
     const meanRate = (1_000 * (this.#now.allowedBytes - start.allowedBytes)) / (this.#now.atMs - start.atMs);
     if (meanRate < MIN_UNTHROTTLED_SHARE * limits.bytesPerSecond) return 'latency';

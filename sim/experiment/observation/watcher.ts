@@ -2,7 +2,7 @@ import type { NodeId, TraceEvent } from '../../host.ts';
 import type { PartialRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { Tap } from '../cluster/tap.ts';
+import type { ClusterInterceptors } from '../cluster/tap.ts';
 import type { ReadBack } from '../workload/bulk-requests.ts';
 import type { TrialActivity } from './activity.ts';
 
@@ -36,7 +36,7 @@ export interface Subrun {
  * Callbacks with which tests and tools observe a trial. A watcher that only reads does not change the trial's events.
  */
 export interface TrialWatcher {
-  readonly tap?: Tap;
+  readonly tap?: ClusterInterceptors;
   /**
    * Called when a subrun begins, and with undefined between subruns, where algorithms run only to check settings and
    * results.

@@ -2,7 +2,7 @@ import type { NodeId } from '../../host.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
 
 /** Tracks wiped disks whose loss metadata has not noticed. It notices when the node registers with a new disk. */
-export class WipedDisks {
+export class UndetectedDiskWipes {
   readonly #views: ReadonlyMap<NodeId, MetadataView>;
   /** For each node, the disk ids that the metadata members knew when its disk was wiped. */
   readonly #ids = new Map<NodeId, readonly string[]>();

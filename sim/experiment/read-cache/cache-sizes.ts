@@ -1,13 +1,13 @@
 import { mapValues } from '../../collections.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { clusterCode } from '../schema/cluster-code.ts';
+import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** The mean bytes that a data node stores of the objects that exist at time 0. */
 export function bytesPerDataNode(cluster: ClusterSpec, { keySpace }: Pick<TrafficPlan, 'keySpace'>): number {
   let bytes = 0;
   for (const { sizeBytes } of keySpace) bytes += sizeBytes;
-  return (bytes * clusterCode(cluster).overhead) / cluster.data.count;
+  return (bytes * redundancySchemeOf(cluster).overhead) / cluster.data.count;
 }
 
 /** Converts each `cacheBytes` that is a percentage into bytes. */

@@ -11,7 +11,7 @@ import type { BlockRef } from '../../store/model.ts';
 import { positionsIn } from '../../store/stripes/stripe.ts';
 import type { Streams, TrafficRequest } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { clusterCode } from '../schema/cluster-code.ts';
+import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { DryGateway } from './dry-gateway.ts';
 import { DryNode } from './dry-node.ts';
@@ -56,7 +56,7 @@ export class CacheWarmer {
     this.#cluster = cluster;
     this.#metadata = metadata;
     this.#spec = spec;
-    this.#isStriped = clusterCode(spec).striped;
+    this.#isStriped = redundancySchemeOf(spec).striped;
     const running = [...dataNodes].filter(([id]) => hasMemory(world.node(id)));
     this.nodes = new Map(running.map(([id, process]) => [id, new DryNode(world.node(id), process)]));
     const zones = gatewayIds.map((id) => world.node(id).spec.zone);

@@ -7,7 +7,7 @@ import { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 import { dataMachines } from '../cluster/machines.ts';
-import { clusterCode } from '../schema/cluster-code.ts';
+import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { earlierRequests, lastPassStartMs, nextPassStartMs } from './earlier-requests.ts';
 import { OpeningTraffic } from './opening-traffic.ts';
@@ -33,7 +33,7 @@ export class ExpectedHits {
   #nextPassMs = Infinity;
 
   constructor(cluster: ClusterSpec, plan: TrafficPlan) {
-    const { overhead, striped } = clusterCode(cluster);
+    const { overhead, striped } = redundancySchemeOf(cluster);
     const sizes = dataMachines(cluster).map(({ disk }) => disk.cacheBytes ?? 0);
     this.#lru = new Lru(sum(sizes), cluster.data.cachePolicy);
     this.#readCopies = striped || mayHaveKeyAffinity(cluster) ? 1 : overhead;

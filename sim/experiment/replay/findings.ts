@@ -5,7 +5,7 @@ import type { PlannedMove, RebalanceView, Standstill } from '../../algorithms/re
 import type { NodeId } from '../../host.ts';
 import type { Phase } from '../../simulator/queueing/stopwatch.ts';
 import type { Verdict } from '../../store/metadata/moves/verdict.ts';
-import type { Salt } from '../cluster/seeded-layout.ts';
+import type { PlacementSalt } from '../cluster/seeded-layout.ts';
 import type { Family } from '../schema/scenario-schema.ts';
 
 /** The questions and results of a replay, as plain data that `--json` prints. All times are on the report's clock. */
@@ -56,7 +56,7 @@ export interface PlanCall extends Call {
 
 export interface PlacementCall extends Call {
   /** The salt with which the seed has changed this call's node ids and partition numbers. */
-  readonly salt: Salt;
+  readonly salt: PlacementSalt;
   readonly nodes: readonly PlacementNode[];
   readonly before: PlacementTable | undefined;
   readonly partitions: PlacedPartition[];

@@ -1,6 +1,6 @@
 import { UserError } from '../../errors.ts';
 import { seconds } from '../../units.ts';
-import type { Tap } from '../cluster/tap.ts';
+import type { ClusterInterceptors } from '../cluster/tap.ts';
 import type { Subrun } from '../observation/watcher.ts';
 import { isLongRun } from '../real-size.ts';
 import type { Family } from '../schema/scenario-schema.ts';
@@ -52,7 +52,7 @@ class MomentPass extends Pass {
   };
   /** The fingerprint of each subrun at the requested time, or at the subrun's end if that comes first. */
   readonly marks: string[] = [];
-  protected readonly tap: Tap = {
+  protected readonly tap: ClusterInterceptors = {
     placement: (definition, salt) => tappedPlacement(definition, salt, this.logs.placement),
     rebalancer: (definition) => tappedRebalancer(definition, this.logs.rebalancer),
     balancer: (definition) =>

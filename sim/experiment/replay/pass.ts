@@ -1,5 +1,5 @@
 import { UserError } from '../../errors.ts';
-import type { Tap } from '../cluster/tap.ts';
+import type { ClusterInterceptors } from '../cluster/tap.ts';
 import { PluginError } from '../custom/plugin-error.ts';
 import type { Subrun, TrialWatcher } from '../observation/watcher.ts';
 import { runTrial } from '../trial.ts';
@@ -27,7 +27,7 @@ export abstract class Pass {
   /** The fingerprint of the whole trial; null unless the pass reached the trial's end. */
   fingerprint: string | null = null;
   failure: PluginError | undefined;
-  protected abstract readonly tap: Tap;
+  protected abstract readonly tap: ClusterInterceptors;
   #isStopped = false;
 
   get nowMs(): number | null {

@@ -2,7 +2,7 @@ import type { Exchange, Message, NodeId } from '../../host.ts';
 import { SimulatedCall } from '../../simulator/call.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import { ROUNDING_MS, Stopwatch, timeNext } from '../../simulator/queueing/stopwatch.ts';
-import { type Activity, type Span, SpanTracker } from '../workload/span-tracker.ts';
+import { type Span, type SpanAttributes, SpanTracker } from '../workload/span-tracker.ts';
 import type { Step } from './findings.ts';
 
 const SERVICES: readonly Step['phase'][] = ['network', 'cpu', 'disk', 'faulty-disk'];
@@ -18,7 +18,7 @@ export class RequestTrace extends SpanTracker {
     super(kernel, Infinity);
   }
 
-  override begin(parent: Span, node: NodeId, activity: Activity): Span | undefined {
+  override begin(parent: Span, node: NodeId, activity: SpanAttributes): Span | undefined {
     const span = super.begin(parent, node, activity);
     if (span === undefined) return undefined;
     this.#children.set(parent, [...(this.#children.get(parent) ?? []), span]);

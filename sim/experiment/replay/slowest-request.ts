@@ -2,7 +2,7 @@ import { UserError } from '../../errors.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { OutcomeHandler } from '../../store/client/outcome.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import type { Tap } from '../cluster/tap.ts';
+import type { ClusterInterceptors } from '../cluster/tap.ts';
 import type { Subrun } from '../observation/watcher.ts';
 import { simulatedTrafficSpan } from '../real-size.ts';
 import { trafficOf } from '../trial.ts';
@@ -69,7 +69,7 @@ interface Tally {
 
 class TimingPass extends Pass {
   readonly tally: Tally = { sent: 0, among: 0, slowestOkMs: null };
-  protected readonly tap: Tap = {
+  protected readonly tap: ClusterInterceptors = {
     client: (client) => tappedClient(client, (send) => this.#time(client, send)),
     host: (host) => {
       const emit = (event: StoreEvent) => {
@@ -110,7 +110,7 @@ class TimingPass extends Pass {
 class TracingPass extends Pass {
   found: { readonly latencyMs: number; readonly steps: readonly Step[] } | undefined;
   readonly picks: PickCall[] = [];
-  protected readonly tap: Tap;
+  protected readonly tap: ClusterInterceptors;
   readonly #toEnd: boolean;
   #trace: RequestTrace | undefined;
 

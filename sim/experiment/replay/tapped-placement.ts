@@ -1,6 +1,6 @@
 import type { PlacementDefinition } from '../../algorithms/placements/placement.ts';
 import type { NodeId } from '../../host.ts';
-import type { Salt } from '../cluster/seeded-layout.ts';
+import type { PlacementSalt } from '../cluster/seeded-layout.ts';
 import type { CallLog } from './call-log.ts';
 import type { PlacementCall } from './findings.ts';
 import { unguardedMethod } from './pass.ts';
@@ -10,7 +10,7 @@ import { unguardedMethod } from './pass.ts';
  */
 export function tappedPlacement(
   definition: PlacementDefinition<unknown>,
-  salt: Salt,
+  salt: PlacementSalt,
   log: CallLog<PlacementCall>,
 ): PlacementDefinition<unknown>['create'] {
   const answers = new Map<number, readonly NodeId[]>();

@@ -9,7 +9,7 @@ import { computeCacheKeys, type TrialCacheKeys } from './trial-keys.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';
 import type { TrialTask } from './worker.ts';
 
-export interface CachePlan {
+export interface BatchCacheOptions {
   readonly root: string;
   readonly loaded: LoadedScenario;
   readonly variants: readonly string[];
@@ -19,12 +19,12 @@ export interface CachePlan {
 
 /** Looks up a batch's trials in the cache, and stores new ones. */
 export class CachedTrials {
-  readonly #plan: CachePlan;
+  readonly #plan: BatchCacheOptions;
   readonly #keyed: TrialCacheKeys;
   readonly #cache: TrialCache;
   readonly #note: (text: string) => void;
 
-  private constructor(plan: CachePlan, keyed: TrialCacheKeys, note: (text: string) => void) {
+  private constructor(plan: BatchCacheOptions, keyed: TrialCacheKeys, note: (text: string) => void) {
     this.#plan = plan;
     this.#keyed = keyed;
     this.#cache = new TrialCache(plan.cache, note);
@@ -35,7 +35,7 @@ export class CachedTrials {
    * Opens the cache. Returns undefined if the trials' cache keys cannot be computed; `note` then gets the reason, as it
    * gets other problems of the cache.
    */
-  static async open(plan: CachePlan, note: (text: string) => void): Promise<CachedTrials | undefined> {
+  static async open(plan: BatchCacheOptions, note: (text: string) => void): Promise<CachedTrials | undefined> {
     // The cache is off under a debugger, since a cached trial would hit no breakpoint.
     if (isDebugged()) return undefined;
     try {

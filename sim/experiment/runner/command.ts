@@ -2,7 +2,7 @@ import { commandLine } from '../../installation.ts';
 import { joinNames } from '../../names.ts';
 import { narrowAlgorithmList } from '../scenario/file/algorithm-list.ts';
 import { isAtOrBelow } from '../scenario/file/override.ts';
-import { type Setting, settingText } from '../scenario/file/set-path.ts';
+import { type SettingAssignment, settingText } from '../scenario/file/set-path.ts';
 
 /**
  * The command line that runs the same trials again.
@@ -13,7 +13,7 @@ import { type Setting, settingText } from '../scenario/file/set-path.ts';
 export function reproductionCommand(
   command: 'run' | 'compare',
   reference: string,
-  overrides: readonly Setting[],
+  overrides: readonly SettingAssignment[],
   variants: readonly string[],
   seeds: readonly number[] | 'auto',
   pilot?: string,
@@ -27,11 +27,11 @@ export function reproductionCommand(
     !overrides.some((set) => isAtOrBelow(set, 'variants'));
   const settings = overrides.map((set) => {
     const list = narrowAlgorithmList(listed, set);
-    return list === undefined ? `--set ${quoted(settingText(set))}` : quoted(`--${settingText(list)}`);
+    return list === undefined ? `--set ${quoteForShell(settingText(set))}` : quoteForShell(`--${settingText(list)}`);
   });
-  const chosen = isListed ? [] : ['--variants', quoted(joinNames(variants, known))];
+  const chosen = isListed ? [] : ['--variants', quoteForShell(joinNames(variants, known))];
   const words = [...chosen, '--seeds', seeds === 'auto' ? seeds : seedList(seeds), ...settings];
-  return [commandLine(command), quoted(reference), ...words].join(' ');
+  return [commandLine(command), quoteForShell(reference), ...words].join(' ');
 }
 
 /**
@@ -44,7 +44,7 @@ function seedList(seeds: readonly number[]): string {
 }
 
 /** Quotes a word for the user's shell. */
-export function quoted(word: string): string {
+export function quoteForShell(word: string): string {
   return process.platform === 'win32' ? quotedForWindows(word) : quotedForSh(word);
 }
 

@@ -6,7 +6,7 @@ import { version } from '../../installation.ts';
 import { type Comparison, RECORD_VERSION } from '../../record/schema.ts';
 import { hasCustomAlgorithms } from '../custom/plugins.ts';
 import { resolveVariant } from '../scenario/load.ts';
-import { selectableNames } from '../scenario/loaded-scenario.ts';
+import { selectableVariantNames } from '../scenario/loaded-scenario.ts';
 import type { BatchPlan } from './batch-plan.ts';
 import { reproductionCommand } from './command.ts';
 import type { TrialReport } from './trial-report.ts';
@@ -27,7 +27,7 @@ export async function comparisonOf(
       plan.variants,
       plan.nextRound ? 'auto' : plan.seeds,
       plan.variants.map((name) => resolveVariant(plan.loaded, name).pilot?.name).find(Boolean),
-      selectableNames(plan.loaded),
+      selectableVariantNames(plan.loaded),
     ),
     variants: [...plan.variants],
     baseline: baselineOf(plan),

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
 import { ROOT } from '../../testdata/trials.ts';
-import { programOf } from './program.ts';
+import { bundleForEntry } from './program.ts';
 
 it('the digest of a program changes with any code that it holds, and not with a comment', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-program-'));
@@ -15,7 +15,7 @@ it('the digest of a program changes with any code that it holds, and not with a 
     const worker = relative(ROOT, join(copy, 'experiment/runner/worker.ts'));
     let bundles = 0;
     // A process bundles an entry once, so each digest spells its path in another way.
-    const codeDigest = async () => (await programOf('./'.repeat(bundles++) + worker)).digest;
+    const codeDigest = async () => (await bundleForEntry('./'.repeat(bundles++) + worker)).digest;
     const file = join(copy, 'simulator/kernel/kernel.ts');
     const text = await readFile(file, 'utf8');
     const before = await codeDigest();

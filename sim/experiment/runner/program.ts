@@ -8,13 +8,13 @@ import { ScratchFolder, writeAtomically } from '../../files.ts';
 import { builtEntry, HOME } from '../../installation.ts';
 
 /** A module bundled with all its imports into one JavaScript file. */
-export interface Program {
+export interface CodeBundle {
   /** A hash of the code that ignores comments, types and formatting. */
   readonly digest: string;
   readonly file: string;
 }
 
-const programs = new Map<string, Promise<Program>>();
+const programs = new Map<string, Promise<CodeBundle>>();
 
 /**
  * Returns the bundle that worker threads run. A process that runs from source bundles it once, so all its trials run
@@ -22,7 +22,7 @@ const programs = new Map<string, Promise<Program>>();
  *
  * @param entry - The module to start with, relative to evenkeel's folder.
  */
-export function programOf(entry: string): Promise<Program> {
+export function bundleForEntry(entry: string): Promise<CodeBundle> {
   const file = builtEntry(entry);
   const known =
     programs.get(entry) ??
@@ -33,7 +33,7 @@ export function programOf(entry: string): Promise<Program> {
   return known;
 }
 
-async function bundleProgram(entry: string): Promise<Program> {
+async function bundleProgram(entry: string): Promise<CodeBundle> {
   const { outputFiles } = await build({
     ...bundleOptions(`export { default } from ${JSON.stringify(entry)};`),
     outfile: PROGRAM,
@@ -62,7 +62,7 @@ const EXTERNAL_INPUT =
   /(?<![.\w$])(process|globalThis|global|fetch|require|eval)\s*[.[(]|\bimport\.meta\b|\bimport\s*\(/;
 
 /** Names a feature of Node that custom code uses and a browser lacks; undefined if there is none. */
-export async function externalInputOf(files: readonly string[]): Promise<string | undefined> {
+export async function findNodeOnlyFeature(files: readonly string[]): Promise<string | undefined> {
   const { metafile, outputFiles } = await build({
     ...bundleOptions(reexportAll(files)),
     packages: 'external',

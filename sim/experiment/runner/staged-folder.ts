@@ -26,7 +26,7 @@ const EXPORTED_TABLES = `trials figures operations latencies nodes imbalance dur
   moves flows requests decisions epochs checks course fills`.split(/\s+/);
 
 /** A page, or a file that a page needs, which is published with the records that it shows. */
-export interface PageFile {
+export interface ReportPageFile {
   readonly name: string;
   readonly kind: FileKind;
   readonly text: string;
@@ -87,7 +87,7 @@ export class StagedFolder {
    * After each step a comparison file lists all records in the folder, so the next command can clean up after a kill.
    * Neither a signal handler nor another command runs between the steps.
    */
-  async publish(comparison: Comparison, pages: readonly PageFile[] = []): Promise<string> {
+  async publish(comparison: Comparison, pages: readonly ReportPageFile[] = []): Promise<string> {
     await writeComparison(this.path, comparison);
     for (const { name, text } of pages) await writeAtomically(join(this.path, name), text);
     const final = this.#final;

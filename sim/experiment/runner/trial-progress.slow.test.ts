@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
-import { createProgressCell, readProgress, writeProgress } from './trial-progress.ts';
+import { createProgressBuffer, readProgress, writeProgress } from './trial-progress.ts';
 
 it.each(['bulk', 'clients'] as const)('follows a trial through its activities (fill: %s)', async (fill) => {
-  const cell = createProgressCell();
+  const cell = createProgressBuffer();
   const seen = [readProgress(cell)];
   await runTrial(trialOf(variantOf(smallScenario({ fill, duration: '1s' }), 'only'), 1), {
     onProgress(activity, share) {

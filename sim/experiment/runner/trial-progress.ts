@@ -19,17 +19,17 @@ const WHOLE = (1 << SHARE_BITS) - 1;
  * Shared memory in which a worker writes its trial's progress and the main thread polls it, so a trial needs no clock.
  * Activity and share are packed into one word, so that they are read consistently.
  */
-export type ProgressCell = Int32Array<SharedArrayBuffer>;
+export type SharedProgressBuffer = Int32Array<SharedArrayBuffer>;
 
-export function createProgressCell(): ProgressCell {
+export function createProgressBuffer(): SharedProgressBuffer {
   return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
 }
 
-export function writeProgress(cell: ProgressCell, activity: TrialActivity, share = 0): void {
+export function writeProgress(cell: SharedProgressBuffer, activity: TrialActivity, share = 0): void {
   Atomics.store(cell, 0, (TRIAL_ACTIVITIES.indexOf(activity) << SHARE_BITS) | Math.round(WHOLE * Math.min(1, share)));
 }
 
-export function readProgress(cell: ProgressCell): Pick<TrialProgress, 'activity' | 'share'> {
+export function readProgress(cell: SharedProgressBuffer): Pick<TrialProgress, 'activity' | 'share'> {
   const word = Atomics.load(cell, 0);
   return { activity: TRIAL_ACTIVITIES[word >> SHARE_BITS] ?? 'starting', share: (word & WHOLE) / WHOLE };
 }

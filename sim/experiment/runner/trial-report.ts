@@ -1,4 +1,4 @@
-import { isViolated, type RunRecord } from '../../record/schema.ts';
+import { isUnexpectedViolation, type RunRecord } from '../../record/schema.ts';
 import type { ObservedImport } from '../custom/modules/observed-imports.ts';
 import type { ObservedRead } from '../custom/modules/observed-reads.ts';
 import type { ProbeRecord } from '../observation/probe.ts';
@@ -27,7 +27,7 @@ export function reportOf(record: ProbeRecord, file: string): TrialReport {
     file,
     fingerprint: record.fingerprint,
     requests: record.operations.find(({ op }) => op === 'all')?.requests ?? 0,
-    violated: record.checks.filter(isViolated).map(({ id }) => id),
+    violated: record.checks.filter(isUnexpectedViolation).map(({ id }) => id),
   };
 }
 

@@ -7,7 +7,7 @@ import { readUncheckedRecord } from '../../record/read.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Ablation } from '../ablation.ts';
 import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
-import type { ProbeRecord, ProbeStop } from '../observation/probe.ts';
+import type { EarlyStopRule, ProbeRecord } from '../observation/probe.ts';
 import { type BatchPlan, type BatchScenario, nextBatchId, plannedTrials, taskOf } from './batch-plan.ts';
 import { CachedTrials } from './cached-trials.ts';
 import { describeFailure, runRound, type TrialListener } from './run-tasks.ts';
@@ -26,7 +26,7 @@ export type RunTrials = (subject: BatchScenario, how?: Pick<TrialTask, 'runTwice
  */
 export type RunProbes = (
   subject: BatchScenario,
-  stops: readonly ProbeStop[],
+  stops: readonly EarlyStopRule[],
   ablation?: Ablation,
 ) => Promise<readonly ProbeRecord[]>;
 

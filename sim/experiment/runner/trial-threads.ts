@@ -1,5 +1,5 @@
 import type { TrialOutcome, TrialTask } from './worker.ts';
-import { WORKER, WorkerPool } from './worker-pool.ts';
+import { WORKER_ENTRY_PATH, WorkerPool } from './worker-pool.ts';
 
 /** A pool of threads that run trials. It belongs to one batch at a time. */
 export type TrialThreads = WorkerPool<TrialTask, TrialOutcome>;
@@ -16,7 +16,7 @@ export async function acquireThreads(maxThreads: number): Promise<TrialThreads> 
   idle = undefined;
   if (threads?.options.maxThreads === maxThreads) return threads;
   await threads?.destroy();
-  const fresh: TrialThreads = await WorkerPool.of(WORKER, maxThreads);
+  const fresh: TrialThreads = await WorkerPool.of(WORKER_ENTRY_PATH, maxThreads);
   // Prints the console output of custom code. On a terminal it overwrites the progress display, which is redrawn.
   fresh.on('message', (line) => process.stderr.write(`${process.stderr.isTTY ? '\r\x1b[J' : ''}${line}`));
   return fresh;

@@ -1,4 +1,4 @@
-import { measuredV8Flags } from '../platform.ts';
+import { v8FlagsIfSupported } from '../platform.ts';
 
 /**
  * V8 flags that start a thread with the heap that a trial needs, instead of growing it through many garbage
@@ -23,4 +23,4 @@ const CHEAPER_COMPILER = [
 const CHEAPER_COLLECTOR = ['--no-parallel-scavenge', '--no-memory-reducer'];
 
 /** The flags of the threads that run trials, and of the processes that run tests. */
-export const V8_FLAGS = measuredV8Flags([...INITIAL_HEAP, ...CHEAPER_COMPILER, ...CHEAPER_COLLECTOR]);
+export const V8_FLAGS = v8FlagsIfSupported([...INITIAL_HEAP, ...CHEAPER_COMPILER, ...CHEAPER_COLLECTOR]);

@@ -1,11 +1,11 @@
 import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
 import { describeOutOfMemory } from '../scenario/heap-limit.ts';
-import { programOf } from './program.ts';
+import { bundleForEntry } from './program.ts';
 import { V8_FLAGS } from './v8-flags.ts';
 
 /** The entry point of trial workers. It imports all code that affects a record. */
-export const WORKER = 'sim/experiment/runner/worker-entry.mjs';
+export const WORKER_ENTRY_PATH = 'sim/experiment/runner/worker-entry.mjs';
 
 /** The size of V8's young generation. A trial makes much short-lived garbage, so this saves a quarter of its time. */
 const YOUNG_GENERATION_MB = 64;
@@ -32,6 +32,6 @@ export class WorkerPool<Task, Result> extends Piscina<Task, Result> {
 
   /** @param entry - The module to run, relative to the root. */
   static async of<Task, Result>(entry: string, threads: number): Promise<WorkerPool<Task, Result>> {
-    return new WorkerPool((await programOf(entry)).file, threads);
+    return new WorkerPool((await bundleForEntry(entry)).file, threads);
   }
 }

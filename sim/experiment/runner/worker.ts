@@ -13,7 +13,7 @@ import { observedImports } from '../custom/modules/observed-imports.ts';
 import { observedReads, observeReads } from '../custom/modules/observed-reads.ts';
 import { PluginError } from '../custom/plugin-error.ts';
 import { type PluginOrigin, pluginsOf } from '../custom/plugins.ts';
-import type { ProbeStop } from '../observation/probe.ts';
+import type { EarlyStopRule } from '../observation/probe.ts';
 import type { TrialWatcher } from '../observation/watcher.ts';
 import type { Findings, Question } from '../replay/findings.ts';
 import { replayMoment } from '../replay/moment.ts';
@@ -25,7 +25,7 @@ import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { runProbe, runTrial } from '../trial.ts';
 import { PluginConsole } from './plugin-console.ts';
 import { resolvedDigest } from './resolved-digest.ts';
-import { type ProgressCell, writeProgress } from './trial-progress.ts';
+import { type SharedProgressBuffer, writeProgress } from './trial-progress.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';
 
 /** One trial for a worker thread. The worker loads the scenario itself: algorithms are code and can't be sent. */
@@ -53,11 +53,11 @@ export interface TrialTask {
   readonly resolved: string;
   /** Shared memory through which the watchdog sees calls of custom code. */
   readonly watchdogState: Int32Array<SharedArrayBuffer>;
-  readonly progress: ProgressCell;
+  readonly progress: SharedProgressBuffer;
   /** If set, the task is a replay, which returns findings and writes no record. */
   readonly question?: Question;
   /** If set, the task is a probe, which ends at the first of these stop rules and writes a `ProbeRecord`. */
-  readonly stops?: readonly ProbeStop[];
+  readonly stops?: readonly EarlyStopRule[];
   /** The faults and traffic phases that a probe omits. */
   readonly ablation?: Ablation | undefined;
   /** The port at which the thread waits for a debugger. */

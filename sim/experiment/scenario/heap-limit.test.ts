@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkHeap } from './heap-limit.ts';
+import { checkKeySpaceFitsHeap } from './heap-limit.ts';
 
 const MIB = 1024 * 1024;
 const keys = (keyCount: number, sizeBytes: number) => ({
@@ -8,11 +8,13 @@ const keys = (keyCount: number, sizeBytes: number) => ({
 });
 
 it('refuses more keys than the heap can hold, and names a limit that would do', () => {
-  expect(() => checkHeap(keys(2_000, 10), 3, MIB)).toThrow(/found 2000 keys, .* of 1 MiB; .*--max-old-space-size=5 /);
-  expect(() => checkHeap(keys(2_000, 10), 3, 5 * MIB)).not.toThrow();
+  expect(() => checkKeySpaceFitsHeap(keys(2_000, 10), 3, MIB)).toThrow(
+    /found 2000 keys, .* of 1 MiB; .*--max-old-space-size=5 /,
+  );
+  expect(() => checkKeySpaceFitsHeap(keys(2_000, 10), 3, 5 * MIB)).not.toThrow();
 });
 
 it('accepts as many with one replica, or without content', () => {
-  expect(() => checkHeap(keys(2_000, 10), 1, MIB)).not.toThrow();
-  expect(() => checkHeap(keys(2_000, 0), 3, MIB)).not.toThrow();
+  expect(() => checkKeySpaceFitsHeap(keys(2_000, 10), 1, MIB)).not.toThrow();
+  expect(() => checkKeySpaceFitsHeap(keys(2_000, 0), 3, MIB)).not.toThrow();
 });

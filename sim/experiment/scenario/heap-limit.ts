@@ -1,7 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { UserError } from '../../errors.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { keyCounts } from './file/limits.ts';
+import { keyCountsByLoad } from './file/limits.ts';
 
 /**
  * Heap bytes per key (in metadata and checks) and per replica of a key's first block. Both are slightly below the
@@ -15,7 +15,7 @@ const REPLICA_BYTES = 230;
  *
  * @throws UserError
  */
-export function checkHeap(
+export function checkKeySpaceFitsHeap(
   plan: Pick<TrafficPlan, 'keyCount' | 'keySpace'>,
   replication: number,
   limitBytes = heapLimitBytes(),
@@ -36,7 +36,7 @@ export function checkHeap(
  */
 export function checkKeyCounts(place: string, scenario: unknown): void {
   const limitBytes = heapLimitBytes();
-  for (const [path, count] of keyCounts(scenario))
+  for (const [path, count] of keyCountsByLoad(scenario))
     if (typeof count === 'number' && count * KEY_BYTES > limitBytes)
       throw tooManyKeys(`${place}: ${path}`, count, KEY_BYTES + 3 * REPLICA_BYTES, limitBytes);
 }

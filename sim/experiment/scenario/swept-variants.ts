@@ -7,14 +7,14 @@ import { UserError } from '../../errors.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
 import { selectsDiskPreset } from './file/named-disks.ts';
 import { formatWithUnit } from './file/quantities.ts';
-import { type Setting, valueAt } from './file/set-path.ts';
+import { type SettingAssignment, valueAt } from './file/set-path.ts';
 import type { LoadedScenario, ResolvedVariant } from './loaded-scenario.ts';
 
 interface Loader {
   /** Reloads the scenario as if with one more `--set`, since the value may name a file that must be read. */
-  load(setting: Setting): Promise<LoadedScenario>;
+  load(setting: SettingAssignment): Promise<LoadedScenario>;
   /** Resolves a variant, with extra settings that override the variant's own. */
-  resolve(loaded: LoadedScenario, name: string, overrides: readonly Setting[]): ResolvedVariant;
+  resolve(loaded: LoadedScenario, name: string, overrides: readonly SettingAssignment[]): ResolvedVariant;
 }
 
 /** A variant of the scenario, resolved with each value of the sweep. */
@@ -82,8 +82,12 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
   };
 }
 
-async function sweepSetting(base: LoadedScenario, settings: readonly Setting[], loader: Loader): Promise<Line[]> {
-  const steps: { loaded: LoadedScenario; overrides: Setting[] }[] = [];
+async function sweepSetting(
+  base: LoadedScenario,
+  settings: readonly SettingAssignment[],
+  loader: Loader,
+): Promise<Line[]> {
+  const steps: { loaded: LoadedScenario; overrides: SettingAssignment[] }[] = [];
   for (const setting of settings) {
     const loaded = await loader.load(setting);
     // Loading replaces an algorithm's path with its code and expands settings such as `cluster.import`, so the loaded
@@ -103,7 +107,12 @@ async function sweepSetting(base: LoadedScenario, settings: readonly Setting[], 
  * Sweeps an algorithm's option. A variant whose algorithm lacks the option runs unchanged. If all variants lack it,
  * resolving them throws an error that lists the accepted options.
  */
-function sweepOption(base: LoadedScenario, family: Family, settings: readonly Setting[], loader: Loader): Line[] {
+function sweepOption(
+  base: LoadedScenario,
+  family: Family,
+  settings: readonly SettingAssignment[],
+  loader: Loader,
+): Line[] {
   const option = settings[0]?.path.split('.')[3] ?? '';
   const variants = Object.keys(base.scenario.variants).map((name) => loader.resolve(base, name, []));
   const lacksOption = ({ scenario }: ResolvedVariant) =>

@@ -1,7 +1,7 @@
 import { clientConfigSchema } from '../../store/client/config.ts';
 import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { Scenario } from '../schema/scenario-schema.ts';
-import { type Setting, valueAt, withSetting } from './file/set-path.ts';
+import { type SettingAssignment, valueAt, withSetting } from './file/set-path.ts';
 
 /** The store requires its timers in a certain order. Default timers are adjusted to fit those that a scenario sets. */
 
@@ -30,7 +30,7 @@ const ORDER = [
 ].map((rule) => ({ times: 1, marginMs: 0, ...rule }));
 
 /** The paths of all constrained timers, each listed after the timers that must be shorter. */
-export const TIMERS = [...new Set(ORDER.flatMap(({ shorter, longer }) => [shorter, longer]))];
+export const CONSTRAINED_TIMER_PATHS = [...new Set(ORDER.flatMap(({ shorter, longer }) => [shorter, longer]))];
 
 /** The minimum of an adjusted timer. More frequent heartbeats would dominate the simulation's work. */
 const MIN_TIMER_MS = 20;
@@ -43,20 +43,20 @@ const DEFAULTS = {
 type Times = ReadonlyMap<string, number>;
 
 /** A timer that cannot keep its default, by its path below `cluster.settings`. */
-interface AdjustedTimer extends Setting {
+interface AdjustedTimer extends SettingAssignment {
   readonly value: number;
 }
 
 /** The default timers that must change to fit the timers that the scenario sets; empty if all defaults fit. */
 export function adjustedTimers(settings: unknown): AdjustedTimer[] {
   const written = new Map<string, number>();
-  for (const timer of TIMERS) {
+  for (const timer of CONSTRAINED_TIMER_PATHS) {
     const value = valueAt(settings, timer);
     if (typeof value === 'number' && value > 0) written.set(timer, value);
   }
   const factor = detectionFactor(written);
   const times = new Map(written);
-  for (const timer of TIMERS.filter((each) => valueAt(settings, each) === undefined)) {
+  for (const timer of CONSTRAINED_TIMER_PATHS.filter((each) => valueAt(settings, each) === undefined)) {
     const wanted = Math.round(defaultOf(timer) * (DETECTION.includes(timer) ? factor : 1));
     const allowed = Math.min(wanted, Math.floor(upperBound(timer, written)));
     times.set(timer, Math.max(allowed, lowerBound(timer, times), MIN_TIMER_MS));

@@ -6,7 +6,7 @@ import { accepted } from '../../input/fields.ts';
 
 export const DEFAULT_WRITE_QUORUM = 2;
 
-export const codeSchema = z
+export const erasureCodeSchema = z
   .union([z.string(), z.number()], accepted(ACCEPTED_CODES))
   .refine((written) => parseCode(written) !== undefined, accepted(ACCEPTED_CODES))
   .transform((written) => parseCode(written)?.name ?? '')
@@ -18,7 +18,7 @@ interface Redundancy {
   readonly writeQuorum: number;
 }
 
-export function clusterCode({ code = '', replication }: Omit<Redundancy, 'writeQuorum'>): Code {
+export function redundancySchemeOf({ code = '', replication }: Omit<Redundancy, 'writeQuorum'>): Code {
   return parseCode(code) ?? codeOf(1, replication - 1);
 }
 
@@ -26,9 +26,9 @@ export function clusterCode({ code = '', replication }: Omit<Redundancy, 'writeQ
  * Sets replication and write quorum from the cluster's code. Replication is the code's width; the default quorum is one
  * more than a read needs, k + 1.
  */
-export function withCodeApplied<Cluster extends Redundancy>(cluster: Cluster): Cluster {
+export function withErasureCodeApplied<Cluster extends Redundancy>(cluster: Cluster): Cluster {
   if (cluster.code === undefined) return cluster;
-  const { width, dataShards } = clusterCode(cluster);
+  const { width, dataShards } = redundancySchemeOf(cluster);
   const isDefault = cluster.writeQuorum === DEFAULT_WRITE_QUORUM;
   const writeQuorum = isDefault ? Math.min(width, dataShards + 1) : cluster.writeQuorum;
   return { ...cluster, replication: width, writeQuorum };

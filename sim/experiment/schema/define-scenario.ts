@@ -1,4 +1,4 @@
-import type { DiskName } from '../../record/schema.ts';
+import type { DiskMediaType } from '../../record/schema.ts';
 import type { ImportInput } from './cluster-import.ts';
 import type { OptionalScenarioField, ScenarioInput } from './scenario-schema.ts';
 import type { SettingHints } from './setting-hints.ts';
@@ -28,7 +28,7 @@ type TerseLoad<T> = T extends { readonly loads: Readonly<Record<string, infer Lo
   : Widened<T, 'sizes', number | string>;
 type TerseNodes<T> = {
   [Name in keyof T]: Name extends 'disk'
-    ? T[Name] | DiskName
+    ? T[Name] | DiskMediaType
     : Name extends 'overrides'
       ? TerseGroups<T[Name], string>
       : T[Name];

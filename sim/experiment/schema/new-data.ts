@@ -19,7 +19,7 @@ export function hasNewDataPolicy({ client, settings }: ClusterSpec): boolean {
  * Whether the rebalancer is set to leave existing data in place when a node joins, so that the node is due no share of
  * it.
  */
-export function keepsOldDataOnJoin({ rebalancer }: ClusterSpec): boolean {
+export function skipsRebalanceOnJoin({ rebalancer }: ClusterSpec): boolean {
   return rebalancer.name === 'placement-target' && rebalancer.options['onlyReserved'] === true;
 }
 

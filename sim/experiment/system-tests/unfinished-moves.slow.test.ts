@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { PartitionBytes } from '../../check/redundancy/partition-bytes.ts';
+import { PartitionSizeTracker } from '../../check/redundancy/partition-bytes.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
@@ -125,7 +125,7 @@ it.each([
 });
 
 it('allows a join the bytes that were written since it began', async () => {
-  const turnover = vi.spyOn(PartitionBytes.prototype, 'turnover');
+  const turnover = vi.spyOn(PartitionSizeTracker.prototype, 'turnover');
   onTestFinished(() => turnover.mockRestore());
   const scenario = smallScenario({
     duration: '10s',

@@ -5,7 +5,7 @@ import { groupBy } from '../../collections.ts';
 export type ProcessorMeter = () => number;
 
 /** Measures all threads of this process. */
-export function ownProcessMeter(): ProcessorMeter {
+export function ownProcessCpuMeter(): ProcessorMeter {
   return meterOf(() => {
     const { user, system } = process.cpuUsage();
     return (user + system) / 1_000;

@@ -1,4 +1,4 @@
-import { ownProcessMeter, type ProcessorMeter, processTreeMeter } from './processor-time.ts';
+import { ownProcessCpuMeter, type ProcessorMeter, processTreeMeter } from './processor-time.ts';
 import { type Overrun, TimeBudget, type TimeLimit, tickMsOf } from './time-budget.ts';
 
 /**
@@ -23,7 +23,7 @@ const busyThreads = new Set<WatchdogOptions>();
  * @returns A function that stops watching.
  */
 export function watchThread(watch: WatchdogOptions): () => void {
-  const meter = ownProcessMeter();
+  const meter = ownProcessCpuMeter();
   busyThreads.add(watch);
   const stop = startWatch(watch, () => meter() / busyThreads.size);
   return () => {

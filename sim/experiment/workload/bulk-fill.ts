@@ -32,7 +32,7 @@ const ENTRY_BYTES = 32 * 1024;
 /** The approximate size of one block's row in a metadata log entry. */
 const BLOCK_ROW_BYTES = 70;
 
-export interface LoadedObject extends StoredObject {
+export interface PreloadedObject extends StoredObject {
   readonly generation: number;
   readonly checksum: number;
 }
@@ -50,7 +50,7 @@ export function fillInBulk(
   cluster: Cluster,
   objects: Iterable<StoredObject>,
   runUntil: RunUntil,
-  onLoaded: (object: LoadedObject) => void,
+  onLoaded: (object: PreloadedObject) => void,
 ): StoredObject[] {
   const { clients, dataNodes, world } = cluster;
   const left: StoredObject[] = [];
@@ -146,7 +146,7 @@ interface Appends {
 }
 
 /** An object that the bulk fill is storing. */
-class ObjectLoad implements LoadedObject {
+class ObjectLoad implements PreloadedObject {
   readonly key: string;
   readonly sizeBytes: number;
   readonly checksum: number;

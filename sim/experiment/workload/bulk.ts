@@ -3,7 +3,7 @@ import type { StoreClient } from '../../store/client/client.ts';
 import type { Outcome, OutcomeHandler } from '../../store/client/outcome.ts';
 
 /** Starts the operation for one item of a bulk run on a client. */
-export type BulkStep<Item> = (client: StoreClient, item: Item, handler: OutcomeHandler, tag: number) => void;
+export type BulkItemOperation<Item> = (client: StoreClient, item: Item, handler: OutcomeHandler, tag: number) => void;
 
 /**
  * Works through a list with a bounded number of operations open: fills the store before a run and reads it back after
@@ -11,10 +11,10 @@ export type BulkStep<Item> = (client: StoreClient, item: Item, handler: OutcomeH
  * treated as permanent for all items. Each failure halves the number in flight and each success adds one (AIMD), so
  * that a store with short timeouts is not overloaded by the bulk run itself.
  */
-export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
+export class BulkRequestRunner<Item> implements OutcomeHandler, TimerHandler {
   readonly #clients: readonly StoreClient[];
   readonly #items: Iterator<Item>;
-  readonly #step: BulkStep<Item>;
+  readonly #step: BulkItemOperation<Item>;
   /** The most operations that may be open at once, including those that wait for a retry. */
   readonly #maxWindow: number;
   readonly #maxTries: number;
@@ -34,7 +34,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
     clients: readonly StoreClient[],
     items: Iterable<Item>,
     window: number,
-    step: BulkStep<Item>,
+    step: BulkItemOperation<Item>,
     onDone: (item: Item, outcome: Outcome) => void,
     maxTries = MAX_TRIES,
   ) {

@@ -1,5 +1,5 @@
 import type { Body } from '../../host.ts';
-import type { LoadOperation } from '../../record/loads.ts';
+import type { EndedKeyedOperation } from '../../record/loads.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { ListQuery } from '../../store/client/list-query.ts';
 import type { Outcome, OutcomeHandler } from '../../store/client/outcome.ts';
@@ -7,8 +7,8 @@ import type { Condition } from '../../store/model.ts';
 import type { Load } from '../../traffic/plan.ts';
 import type { Operation, TrafficRequest } from '../../traffic/request.ts';
 import { syntheticBody } from './body.ts';
-import { firstUseEvictor } from './first-uses.ts';
-import type { Schedule } from './herd.ts';
+import { createCacheEvictor } from './first-uses.ts';
+import type { EventScheduler } from './herd.ts';
 import { KnownGenerations } from './known-generations.ts';
 import { playLoad } from './load-player.ts';
 import { type UploadRequests, uploadInParts } from './multipart-upload.ts';
@@ -22,7 +22,7 @@ const NO_BODY: Body = { sizeBytes: 0, bytes: new Uint8Array(0) };
 const READ = 0;
 
 /** A write that was sent and not answered yet. */
-export interface OpenWrite {
+export interface InFlightWrite {
   readonly op: 'put' | 'delete' | 'copy';
   readonly key: string;
   /** The written body; empty unless the write puts a whole object. */
@@ -38,19 +38,19 @@ export interface OpenWrite {
 type Done = (isAnswered: boolean) => void;
 
 /** Called when an operation of a named load ends. */
-export type LoadListener = (load: string, ended: LoadOperation) => void;
+export type OperationEndListener = (load: string, ended: EndedKeyedOperation) => void;
 
 /** Plays traffic on the clients, each load at its own pace (`load-player.ts`). */
 export class TrafficDriver implements OutcomeHandler {
-  readonly #kernel: Schedule;
+  readonly #kernel: EventScheduler;
   readonly #clients: readonly StoreClient[];
   readonly #loads: readonly Load[];
   readonly #originMs: number;
-  readonly #listener: LoadListener;
+  readonly #listener: OperationEndListener;
   readonly #sampler: RequestSampler | undefined;
   readonly #bodyOf: typeof syntheticBody;
   /** The writes in flight, by request number. */
-  readonly #openWrites = new Map<number, OpenWrite>();
+  readonly #openWrites = new Map<number, InFlightWrite>();
   readonly #generations = new KnownGenerations();
   /** Open operations of each named load. */
   readonly openByLoad = new Map<string, number>();
@@ -59,11 +59,11 @@ export class TrafficDriver implements OutcomeHandler {
   answered = 0;
 
   constructor(
-    kernel: Schedule,
+    kernel: EventScheduler,
     clients: readonly StoreClient[],
     loads: readonly Load[],
     originMs: number,
-    listener: LoadListener = () => {},
+    listener: OperationEndListener = () => {},
     sampler?: RequestSampler,
     bodyOf = syntheticBody,
   ) {
@@ -78,7 +78,7 @@ export class TrafficDriver implements OutcomeHandler {
 
   start(): void {
     for (const load of this.#loads) {
-      const forget = firstUseEvictor(this.#clients, load);
+      const forget = createCacheEvictor(this.#clients, load);
       playLoad(this.#kernel, load, this.#originMs, (request, done) => {
         forget?.(request);
         this.#sampler?.sending(request);
@@ -97,7 +97,7 @@ export class TrafficDriver implements OutcomeHandler {
   }
 
   /** Writes whose outcome stays unknown once the traffic is over: they may or may not have been carried out. */
-  get openWrites(): Iterable<OpenWrite> {
+  get openWrites(): Iterable<InFlightWrite> {
     return this.#openWrites.values();
   }
 
@@ -211,7 +211,7 @@ export class TrafficDriver implements OutcomeHandler {
     client.list({ ...query, token }, { onOutcome }, READ);
   }
 
-  #open(write: OpenWrite): number {
+  #open(write: InFlightWrite): number {
     this.#openWrites.set(this.sent, write);
     return this.sent;
   }

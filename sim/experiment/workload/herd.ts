@@ -3,7 +3,7 @@ import type { Load } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 
 /** The part of the kernel that traffic uses. A live trial implements it with the wall clock. */
-export interface Schedule {
+export interface EventScheduler {
   readonly nowMs: number;
   schedule(delayMs: number, handler: EventHandler, op: number, arg: unknown): void;
   scheduleAt(timeMs: number, handler: EventHandler, op: number, arg: unknown): void;
@@ -20,7 +20,7 @@ const RETRY = 1;
  * Each client keeps only its last failed request, which bounds the herd.
  */
 export class Herd implements EventHandler {
-  readonly #kernel: Schedule;
+  readonly #kernel: EventScheduler;
   readonly #herd: NonNullable<Load['herd']>;
   readonly #endMs: number;
   readonly #send: Send;
@@ -28,7 +28,7 @@ export class Herd implements EventHandler {
   #isProbing = false;
 
   /** @param endMs - The kernel time after which no request is repeated. */
-  constructor(kernel: Schedule, herd: NonNullable<Load['herd']>, endMs: number, send: Send) {
+  constructor(kernel: EventScheduler, herd: NonNullable<Load['herd']>, endMs: number, send: Send) {
     this.#kernel = kernel;
     this.#herd = herd;
     this.#endMs = endMs;

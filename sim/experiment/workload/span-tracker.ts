@@ -13,7 +13,7 @@ export interface TracedRequest {
 }
 
 /** The work that a span stands for, as text and as fields. */
-export interface Activity {
+export interface SpanAttributes {
   readonly what: string;
   /** The kind of request that is sent or served. */
   readonly message?: string;
@@ -23,7 +23,7 @@ export interface Activity {
 }
 
 /** A unit of work for a request: a call, its handling, or a disk operation. */
-export interface Span extends Activity {
+export interface Span extends SpanAttributes {
   readonly request: TracedRequest;
   /** The span that caused this span; null for the root span. */
   readonly parent: Span | null;
@@ -103,7 +103,7 @@ export class SpanTracker {
   }
 
   /** Starts a child span. Undefined if `parent` has ended: later work is background work. */
-  begin(parent: Span, node: NodeId, activity: Activity): Span | undefined {
+  begin(parent: Span, node: NodeId, activity: SpanAttributes): Span | undefined {
     const { request } = parent;
     if (parent.endMs !== null || request.endMs !== null || request.spans.length >= this.#maxSpans) return undefined;
     return this.#add({ request, parent, node, ...activity, startMs: this.nowMs, endMs: null, outcome: '' });

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterNode } from '../../experiment/cluster/components.ts';
-import { LiveRoles } from '../../experiment/cluster/live-roles.ts';
+import { DynamicTargetResolver } from '../../experiment/cluster/live-roles.ts';
 import type { NodeId } from '../../host.ts';
 import type { ProcessState } from '../../simulator/runtime.ts';
 import type { Member, ProcessPool } from './process-pool.ts';
@@ -19,7 +19,7 @@ export interface ClusterLog {
 export class LiveCluster {
   readonly nodes: readonly ClusterNode[];
   readonly log: ClusterLog = { batches: [], states: [] };
-  readonly roles = new LiveRoles();
+  readonly roles = new DynamicTargetResolver();
   readonly #plan: ClusterPlan;
   readonly #pool: ProcessPool;
   readonly #current = new Map<NodeId, Member>();

@@ -1,5 +1,11 @@
 import { join } from 'node:path';
-import { bootOf, type ClusterNode, componentOf, layOut, machineFor } from '../../experiment/cluster/components.ts';
+import {
+  bootFunctionOf,
+  type ClusterNode,
+  componentConfigOf,
+  layOutClusterNodes,
+  machineFor,
+} from '../../experiment/cluster/components.ts';
 import { withSeededLayout } from '../../experiment/cluster/seeded-layout.ts';
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Host, NodeId } from '../../host.ts';
@@ -106,7 +112,7 @@ export class LiveNode {
       random: { stream: (purpose) => (purpose === 'balancer' ? draws : live.random.stream(purpose)) },
       abort: (reason) => live.abort(reason),
     };
-    bootOf(componentOf(node, layOut(cluster), cluster), {
+    bootFunctionOf(componentConfigOf(node, layOutClusterNodes(cluster), cluster), {
       client: (client) => {
         this.#load = new LoadGenerator(client, this.#scenario, this.#root, seed);
       },

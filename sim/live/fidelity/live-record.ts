@@ -1,5 +1,5 @@
 import type { ClusterNode } from '../../experiment/cluster/components.ts';
-import { LeaderReports } from '../../experiment/observation/leader-reports.ts';
+import { LeaderEventMerger } from '../../experiment/observation/leader-reports.ts';
 import type { NodeId } from '../../host.ts';
 import type { GaugeSource, NodeGauges } from '../../record/cluster/gauges.ts';
 import { Recorder } from '../../record/recorder.ts';
@@ -48,7 +48,7 @@ export function liveRecord(
     gauges,
   );
   let atMs = 0;
-  const reports = new LeaderReports((node, event) => {
+  const reports = new LeaderEventMerger((node, event) => {
     if (atMs > 0 || event.kind === 'epoch') recorder.onEvent(node, event, atMs);
   });
   for (const entry of entries) {

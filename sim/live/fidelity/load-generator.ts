@@ -1,7 +1,7 @@
 import { randomFillSync } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { layOut } from '../../experiment/cluster/components.ts';
-import { OperatorOrders } from '../../experiment/faults/operations/operator-orders.ts';
+import { layOutClusterNodes } from '../../experiment/cluster/components.ts';
+import { AdminCommandSender } from '../../experiment/faults/operations/operator-orders.ts';
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { fillStore } from '../../experiment/workload/bulk-requests.ts';
 import { TrafficDriver } from '../../experiment/workload/driver.ts';
@@ -25,18 +25,18 @@ export class LoadGenerator {
   readonly #seed: number;
   readonly #share: Share;
   readonly #plan: Promise<TrafficPlan>;
-  readonly #orders: OperatorOrders;
+  readonly #orders: AdminCommandSender;
   #objects: readonly StoredObject[] = [];
   #loads: readonly Load[] = [];
   #schedule: WallSchedule | undefined;
 
   constructor(client: StoreClient, { cluster, traffic, duration }: TrialScenario, root: string, seed: number) {
-    const clients = layOut(cluster).filter(({ role }) => role === 'client');
+    const clients = layOutClusterNodes(cluster).filter(({ role }) => role === 'client');
     this.#client = client;
     this.#seed = seed;
     this.#share = { position: clients.findIndex(({ id }) => id === client.host.id), of: clients.length };
     this.#plan = openTraffic(traffic, { root, seed, durationMs: duration });
-    this.#orders = new OperatorOrders({ clients: [client], livingClients: [client] });
+    this.#orders = new AdminCommandSender({ clients: [client], livingClients: [client] });
   }
 
   async rehearse(durationMs: number): Promise<void> {

@@ -1,4 +1,4 @@
-import type { OperatorOrders } from '../../experiment/faults/operations/operator-orders.ts';
+import type { AdminCommandSender } from '../../experiment/faults/operations/operator-orders.ts';
 import { type ClusterSpec, scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
@@ -75,7 +75,7 @@ export function atCapacity(
 }
 
 /** Drains a node, so that data moves, and takes it back unless it has left by then. */
-export function rehearseMoves({ host }: StoreClient, orders: OperatorOrders, durationMs: number): void {
+export function rehearseMoves({ host }: StoreClient, orders: AdminCommandSender, durationMs: number): void {
   const give = (kind: 'admin.drain' | 'admin.undrain', share: number) =>
     host.timers.after(share * durationMs, { onTimer: () => orders.give({ kind, node: 'data-1', epoch: 'any' }) }, 0);
   give('admin.drain', 0.1);

@@ -1,5 +1,5 @@
 import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
-import type { Setting } from '../../experiment/scenario/file/set-path.ts';
+import type { SettingAssignment } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario, ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
 import type { LiveComparison, RunRecord } from '../../record/schema.ts';
@@ -86,7 +86,7 @@ async function paired(played: Played, { measured }: MachineFile, { root, onProgr
 }
 
 /** Settings that override the speeds in the machine file. Real processes can't follow them. */
-function simulatedHardware({ scenario, settings }: ResolvedVariant, given: readonly Setting[]): string[] {
+function simulatedHardware({ scenario, settings }: ResolvedVariant, given: readonly SettingAssignment[]): string[] {
   const ofNodes = Object.entries(scenario.cluster.data.overrides).flatMap(([node, { cpu, disk = {} }]) =>
     [...(cpu ? ['cpu'] : []), ...Object.keys(disk).map((field) => `disk.${field}`)].map(
       (path) => `cluster.data.overrides.${node}.${path}`,

@@ -1,8 +1,8 @@
-import type { Schedule } from '../../experiment/workload/herd.ts';
+import type { EventScheduler } from '../../experiment/workload/herd.ts';
 import type { EventHandler } from '../../simulator/kernel/kernel.ts';
 
 /** Runs the events of the traffic on this process's clock, and remembers which were late. */
-export class WallSchedule implements Schedule {
+export class WallSchedule implements EventScheduler {
   readonly #leadMs: number;
   readonly #late: { readonly fromMs: number; readonly toMs: number; readonly plannedMs: number }[] = [];
   #plannedMs: number | undefined;

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { FieldError, UserError } from '../../errors.ts';
-import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
+import { bootFunctionOf, type ComponentConfig, componentConfigOf } from '../../experiment/cluster/components.ts';
 import { withClusterPluginsLoaded } from '../../experiment/custom/load-plugins.ts';
 import { parseQuantities } from '../../experiment/scenario/file/quantities.ts';
-import { clusterCode } from '../../experiment/schema/cluster-code.ts';
+import { redundancySchemeOf } from '../../experiment/schema/cluster-code.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { Role } from '../../notices/resources.ts';
 import { differences, isAmong } from '../../store/change-settings.ts';
@@ -84,7 +84,7 @@ export async function componentFor<Wanted extends Role>(
   node: NodeConfig,
   config: ClusterConfig,
   file: string,
-): Promise<Extract<Component, { role: Wanted }>> {
+): Promise<Extract<ComponentConfig, { role: Wanted }>> {
   const { nodes, balancer, placement, rebalancer, settings, ...numbers } = config;
   const ofRole = {
     data: { settings: { dataNode: { segmentBytes: segmentBytesFor(node), ...settings.dataNode } } },
@@ -102,13 +102,13 @@ export async function componentFor<Wanted extends Role>(
   try {
     const loaded = await withClusterPluginsLoaded(written, resolve(file), process.cwd());
     const cluster = scenarioSchema.shape.cluster.parse(parseQuantities(loaded));
-    const component = componentOf({ ...laidOut(node), role }, nodes.map(laidOut), cluster);
+    const component = componentConfigOf({ ...laidOut(node), role }, nodes.map(laidOut), cluster);
     // Nodes of new zones may join at any time.
     if (component.role === 'metadata') component.config.zones = [];
     if (component.role === 'client') component.config.gateways = [node.name];
     // Refuses unknown algorithms and options.
-    bootOf(component);
-    return component as Extract<Component, { role: Wanted }>;
+    bootFunctionOf(component);
+    return component as Extract<ComponentConfig, { role: Wanted }>;
   } catch (error) {
     if (!(error instanceof FieldError)) throw error;
     // A cluster file has at its top what a scenario has under `cluster`.
@@ -119,8 +119,8 @@ export async function componentFor<Wanted extends Role>(
 /** @throws UserError if `next` changes what the stored data depends on. */
 export function checkFixed(stored: ClusterConfig, next: ClusterConfig): void {
   if (stored.code !== next.code) {
-    const found = clusterCode(next).name;
-    const accepted = clusterCode(stored).name;
+    const found = redundancySchemeOf(next).name;
+    const accepted = redundancySchemeOf(stored).name;
     throw new UserError(`code: found ${found}; accepted: ${accepted}, with which the cluster was created`);
   }
   const relevant = (config: ClusterConfig) => {

@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { measuredV8Flags, refuseWindows } from '../../experiment/platform.ts';
+import { refuseWindows, v8FlagsIfSupported } from '../../experiment/platform.ts';
 import { nodeArguments } from '../../installation.ts';
 
 /** How a process ended. */
@@ -54,7 +54,7 @@ export class NodeProcess<Start extends object, Report, Command extends object = 
   start(): void {
     if (this.#child !== undefined) return;
     const options = this.#options;
-    const flags = measuredV8Flags([...GC_FLAGS, ...(options.flags ?? [])]);
+    const flags = v8FlagsIfSupported([...GC_FLAGS, ...(options.flags ?? [])]);
     // Detached, it gets no Ctrl-C from the terminal: the parent decides the order of stopping.
     const child = spawn(process.execPath, [...flags, ...nodeArguments(options.entry), options.name], {
       stdio: ['ignore', 2, 2, 'ipc'],

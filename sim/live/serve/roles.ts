@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { bootOf } from '../../experiment/cluster/components.ts';
+import { bootFunctionOf } from '../../experiment/cluster/components.ts';
 import type { Host } from '../../host.ts';
 import { differences } from '../../store/change-settings.ts';
 import { StoreClient } from '../../store/client/client.ts';
@@ -37,7 +37,9 @@ const IDLE_LIMIT_MS = 3_000;
 export const ROLES: Readonly<Record<NodeConfig['role'], StartRole>> = {
   async metadata(node, config, { host, file, listening }) {
     let view: MetadataView;
-    bootOf(await componentFor('metadata', node, config, file), { metadata: (started) => (view = started) })(host);
+    bootFunctionOf(await componentFor('metadata', node, config, file), { metadata: (started) => (view = started) })(
+      host,
+    );
     return {
       ready: listening,
       reconfigure: async (...next) => view.reconfigure((await componentFor('metadata', ...next, file)).config),
@@ -61,7 +63,7 @@ export const ROLES: Readonly<Record<NodeConfig['role'], StartRole>> = {
   async gateway(node, config, { host, file, s3, listening }) {
     let view: GatewayView;
     let current = await componentFor('gateway', node, config, file);
-    bootOf(current, { gateway: (started) => (view = started) })(host);
+    bootFunctionOf(current, { gateway: (started) => (view = started) })(host);
     let client = startClient(host, (await componentFor('client', node, config, file)).config);
     const endpoint = s3 && (await (await import('../s3/endpoint.ts')).startS3Endpoint(client, s3));
     return {

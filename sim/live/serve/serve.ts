@@ -5,7 +5,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { exposureOn } from '../../algorithms/codes/exposure.ts';
 import { messageOf, UserError, withErrorPrefix } from '../../errors.ts';
 import { refuseWindows } from '../../experiment/platform.ts';
-import { clusterCode } from '../../experiment/schema/cluster-code.ts';
+import { redundancySchemeOf } from '../../experiment/schema/cluster-code.ts';
 import { hostAndPort } from '../host/connection.ts';
 import { writeDurably } from '../host/durable.ts';
 import {
@@ -233,7 +233,7 @@ class Server {
   }
 
   #announceReady(): void {
-    const code = clusterCode(this.#config);
+    const code = redundancySchemeOf(this.#config);
     const exposure = exposureOn(code, withRole(this.#config, 'data'));
     if (exposure !== undefined)
       this.#log(`warning: ${exposure.code.name} does not survive the loss of a ${exposure.level}`);

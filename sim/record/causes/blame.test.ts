@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { OperationEvent } from '../operations.ts';
-import { type BadAttempt, blameOf } from './blame.ts';
+import { type BadAttempt, findBlamedStep } from './blame.ts';
 
 const operation = (latencyMs: number, error = '', metadataMs = 0): OperationEvent => ({
   kind: 'operation',
@@ -88,6 +88,6 @@ it.each<[string, OperationEvent, BadAttempt[], string]>([
   ['the gateway that shed it', operation(2, 'overloaded'), [], 'gateway overloaded'],
   ['no node for time that no step took', operation(100, '', 5), [at('data-1', 'slow', 0, 20)], 'none slow'],
 ])('blames %s', (_, event, setbacks, expected) => {
-  const { role, how, node } = blameOf(event, setbacks);
+  const { role, how, node } = findBlamedStep(event, setbacks);
   expect(`${role} ${how} ${node}`.trim()).toBe(expected);
 });

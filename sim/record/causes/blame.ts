@@ -13,7 +13,7 @@ export interface BadAttempt {
   readonly toMs: number;
 }
 
-export interface Blame extends Pick<HarmCause, 'role' | 'how'> {
+export interface BlamedStep extends Pick<HarmCause, 'role' | 'how'> {
   /** The node to blame; '' if no single node is known. */
   readonly node: NodeId;
 }
@@ -21,7 +21,7 @@ export interface Blame extends Pick<HarmCause, 'role' | 'how'> {
 /** A step explains an operation's latency if it took at least this share of it. */
 const MIN_LATENCY_SHARE = 1 / 3;
 const METADATA_ERRORS = ['metadata-unavailable', 'commit-unanswered', 'unanswered', 'no-map'];
-const REFUSALS = new Map<string, Blame>([
+const REFUSALS = new Map<string, BlamedStep>([
   ['overloaded', { role: 'gateway', how: 'overloaded', node: '' }],
   ['unavailable', { role: 'gateway', how: 'no-replica', node: '' }],
   ['no-space', { role: 'data', how: 'no-space', node: '' }],
@@ -32,7 +32,7 @@ const REFUSALS = new Map<string, Blame>([
  *
  * @param trail - The slow or failed attempts on the operation's key that began during it, ordered by their ends.
  */
-export function blameOf(operation: OperationEvent, trail: readonly BadAttempt[]): Blame {
+export function findBlamedStep(operation: OperationEvent, trail: readonly BadAttempt[]): BlamedStep {
   const attempts = trail.map((attempt) => innermost(attempt, trail));
   const { status, error } = operation;
   const isLate = status === 'ok' || error === 'timeout' || METADATA_ERRORS.includes(error);
@@ -59,7 +59,7 @@ function innermost(call: BadAttempt, trail: readonly BadAttempt[]): BadAttempt {
   return { ...call, role: 'data', node: longestOf(inner).node };
 }
 
-function longestStep(operation: OperationEvent, attempts: readonly BadAttempt[]): Omit<Blame, 'how'> | undefined {
+function longestStep(operation: OperationEvent, attempts: readonly BadAttempt[]): Omit<BlamedStep, 'how'> | undefined {
   const { latencyMs, metadataMs = 0, gatewayMs = 0, slowestGateway = '' } = operation;
   const attemptsMs = coveredMs(attempts);
   // A gateway's answer includes its wait for data nodes.

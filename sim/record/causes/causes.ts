@@ -4,16 +4,16 @@ import type { ExplainingEvent } from '../../store/interventions.ts';
 import type { Buckets } from '../buckets.ts';
 import type { NodeTable } from '../cluster/node-table.ts';
 import type { RunRecord } from '../schema.ts';
-import { forcedSpreadIn } from './forced-spread.ts';
+import { findDomainForcedSkew } from './forced-spread.ts';
 import { HarmedOperations } from './harmed-operations.ts';
-import { Interventions } from './interventions.ts';
+import { InterventionCounter } from './interventions.ts';
 
 /** Records the causes behind a run's figures: what harmed requests, and when the store's policies intervened. */
 export class CauseRecorder {
   readonly harmed: HarmedOperations;
   /** Data nodes that clients cannot reach over the network. */
   cutOff: ReadonlySet<NodeId> = new Set();
-  readonly #interventions = new Interventions();
+  readonly #interventions = new InterventionCounter();
   readonly #scenario: RunRecord['scenario'];
   readonly #table: NodeTable;
 
@@ -38,7 +38,7 @@ export class CauseRecorder {
   ): Pick<RunRecord, 'harmed' | 'interventions' | 'forcedSpread'> {
     const harmed = this.harmed.finish();
     const interventions = this.#interventions.finish(setsPassiveHealth);
-    const forcedSpread = map && forcedSpreadIn(map);
+    const forcedSpread = map && findDomainForcedSkew(map);
     return {
       ...(harmed.length > 0 && { harmed }),
       ...(interventions.length > 0 && { interventions }),

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { nodeOf } from '../../store/testdata/policy-rig.ts';
-import { forcedSpreadIn } from './forced-spread.ts';
+import { findDomainForcedSkew } from './forced-spread.ts';
 
 const PARTITIONS = 256;
 
@@ -19,7 +19,7 @@ function mapOf(zones: string, weightOf = (_zone: string) => 1, placedIn = zones)
 }
 
 it('counts the replicas that a light zone gets beyond its weight', () => {
-  const found = forcedSpreadIn(mapOf('aaaaaaaaaabbbb', (zone) => (zone === 'b' ? 0.1 : 1)));
+  const found = findDomainForcedSkew(mapOf('aaaaaaaaaabbbb', (zone) => (zone === 'b' ? 0.1 : 1)));
   expect(found).toMatchObject({
     level: 'zone',
     domain: 'b',
@@ -28,12 +28,12 @@ it('counts the replicas that a light zone gets beyond its weight', () => {
 });
 
 it('counts those that a heavy zone may not take', () => {
-  expect(forcedSpreadIn(mapOf('aaabcd'))?.replicas).toBe(PARTITIONS / 2);
+  expect(findDomainForcedSkew(mapOf('aaabcd'))?.replicas).toBe(PARTITIONS / 2);
 });
 
 it('finds none where the weights allow it, or the placement ignores zones', () => {
-  expect(forcedSpreadIn(mapOf('abcabc'))).toBeUndefined();
-  expect(forcedSpreadIn(mapOf('aaaabb'))).toBeUndefined();
-  const byWeight = forcedSpreadIn(mapOf('aaaaaaaaaabbbb', (zone) => (zone === 'b' ? 0.1 : 1), 'a'.repeat(14)));
+  expect(findDomainForcedSkew(mapOf('abcabc'))).toBeUndefined();
+  expect(findDomainForcedSkew(mapOf('aaaabb'))).toBeUndefined();
+  const byWeight = findDomainForcedSkew(mapOf('aaaaaaaaaabbbb', (zone) => (zone === 'b' ? 0.1 : 1), 'a'.repeat(14)));
   expect(byWeight?.replicas ?? 0).toBeLessThan(10);
 });

@@ -3,14 +3,14 @@ import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import { DOMAIN_LEVELS, type DomainLevel } from '../../algorithms/codes/domain-limit.ts';
 import { groupBy, itemAt } from '../../collections.ts';
 import { roundValue } from '../round.ts';
-import type { ForcedSpread } from '../schema.ts';
+import type { DomainForcedSkew } from '../schema.ts';
 
 /**
  * Counts the replicas that failure domains force away from where the weights would put them; undefined if there are
  * none. Keeping a partition's replicas apart gives each top-level domain a minimum and a maximum share of all replicas.
  * The count is capped by what the map shows, because a placement with its own rule may not keep replicas apart.
  */
-export function forcedSpreadIn({ nodes, partitions, replication }: ClusterMap): ForcedSpread | undefined {
+export function findDomainForcedSkew({ nodes, partitions, replication }: ClusterMap): DomainForcedSkew | undefined {
   const members = nodes.filter(({ membership }) => membership === 'active' || membership === 'joining');
   const level = DOMAIN_LEVELS.find((each) => groupBy(members, (node) => node[each]).size > 1);
   if (level === undefined || replication === 1) return undefined;

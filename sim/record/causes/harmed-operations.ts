@@ -5,16 +5,16 @@ import type { Buckets } from '../buckets.ts';
 import type { ScenarioLatencyLimits } from '../harm/slow-limit.ts';
 import type { OperationEvent } from '../operations.ts';
 import {
-  figureOfLoad,
   type HarmCause,
-  type HarmedByFigure,
+  type HarmedRequestsRecord,
   type HarmSpan,
   isAbout,
   isLatency,
-  scopeOf,
+  qualifiedFigureName,
+  requestScopeOf,
 } from '../schema.ts';
 import { type AttemptTrail, BadAttempts } from './bad-attempts.ts';
-import { type Blame, blameOf } from './blame.ts';
+import { type BlamedStep, findBlamedStep } from './blame.ts';
 import { CountsByNode } from './counts-by-node.ts';
 
 const AVAILABILITY = 'availability';
@@ -69,14 +69,14 @@ export class HarmedOperations {
 
   constructor({ slo, slowAboveMs }: ScenarioLatencyLimits, buckets: Buckets, timeoutsMs: readonly number[] = []) {
     this.#buckets = buckets;
-    const loads = slo.flatMap(({ figure }) => (isAbout(figure, 'harm') ? scopeOf(figure).load : []));
+    const loads = slo.flatMap(({ figure }) => (isAbout(figure, 'harm') ? requestScopeOf(figure).load : []));
     const counts = [...new Set(['', ...loads])].map((load) => ({
-      figure: figureOfLoad(load, 'harmedRequests'),
+      figure: qualifiedFigureName(load, 'harmedRequests'),
       max: slowAboveMs,
     }));
     const latencies = [...slo.filter(({ figure }) => isLatency(figure)), ...counts];
     this.#limits = latencies.flatMap(({ figure, max }) =>
-      max === undefined ? [] : { figure, ...scopeOf(figure), maxMs: max, answered: 0 },
+      max === undefined ? [] : { figure, ...requestScopeOf(figure), maxMs: max, answered: 0 },
     );
     this.#strictestMs = Math.min(...this.#limits.map(({ maxMs }) => maxMs));
     const ofTimeoutMs = LONG_SHARE_OF_TIMEOUT * Math.min(...timeoutsMs);
@@ -101,7 +101,7 @@ export class HarmedOperations {
       for (const limit of this.#limits) if (covers(limit, load, this.#answeredOp)) limit.answered += 1;
     if (this.#last === undefined) return;
     const { event, figures } = this.#last;
-    if (event.status !== 'ok') figures.push(figureOfLoad(load, AVAILABILITY));
+    if (event.status !== 'ok') figures.push(qualifiedFigureName(load, AVAILABILITY));
     else
       for (const limit of this.#limits)
         if (event.latencyMs > limit.maxMs && covers(limit, load, event.op)) figures.push(limit.figure);
@@ -115,7 +115,7 @@ export class HarmedOperations {
     this.#countHarm(AVAILABILITY, { role: 'client', how: 'down', node: client }, nowMs, requests);
   }
 
-  finish(): HarmedByFigure[] {
+  finish(): HarmedRequestsRecord[] {
     this.#blameUntil(Number.POSITIVE_INFINITY);
     return Array.from(this.#counts, ([figure, byCause]) => {
       const causes = Array.from(byCause.values(), (cause) => this.#summarise(cause));
@@ -134,12 +134,12 @@ export class HarmedOperations {
     const firstOpen = this.#unblamed.findIndex(({ trail }) => trail.untilMs > nowMs);
     const due = this.#unblamed.splice(0, firstOpen < 0 ? this.#unblamed.length : firstOpen);
     for (const { event, calledMs, trail, figures } of due) {
-      const blame = blameOf(event, trail.attempts);
+      const blame = findBlamedStep(event, trail.attempts);
       for (const figure of figures) this.#countHarm(figure, blame, calledMs);
     }
   }
 
-  #countHarm(figure: string, { role, how, node }: Blame, atMs: number, requests = 1): void {
+  #countHarm(figure: string, { role, how, node }: BlamedStep, atMs: number, requests = 1): void {
     const byCause = this.#counts.get(figure) ?? new Map<string, CauseCount>();
     const cause = byCause.get(role + how) ?? { role, how, tally: new CountsByNode(), bucketsByNode: new Map() };
     this.#counts.set(figure, byCause.set(role + how, cause));

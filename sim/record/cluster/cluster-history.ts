@@ -4,18 +4,18 @@ import type { NodeId } from '../../host.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
-import { LateRaceDetector } from '../moves/late-race.ts';
+import { TransferRaceDetector } from '../moves/late-race.ts';
 import type { MoveTimeline, Transfer } from '../moves/timeline.ts';
 import { roundTime } from '../round.ts';
-import { type DecisionRecord, OPERATOR, type RunRecord } from '../schema.ts';
+import { DECIDED_BY_OPERATOR, type DecisionRecord, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
-import { crowdingBetween } from './crowding.ts';
+import { findDomainCrowding } from './crowding.ts';
 import { RedundancyTracker } from './durability.ts';
 import type { InjectedDamage } from './injected-damage.ts';
-import type { Ledger } from './ledger.ts';
+import type { TransferLedger } from './ledger.ts';
 import type { NodeChange, NodeTable, ProcessState } from './node-table.ts';
-import { ReplicaTruth } from './replica-truth.ts';
-import { ReportedLosses } from './reported-losses.ts';
+import { ActualReplicaState } from './replica-truth.ts';
+import { ReportedLostBlocks } from './reported-losses.ts';
 
 /** All events except the three kinds that occur for every request. */
 export type ClusterEvent = Exclude<StoreEvent, { kind: 'served' | 'attempt' | 'operation' }>;
@@ -26,9 +26,9 @@ type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
  */
 export class ClusterHistory {
   readonly #table: NodeTable;
-  readonly #ledger: Ledger;
-  readonly truth = new ReplicaTruth();
-  readonly lateRace: LateRaceDetector;
+  readonly #ledger: TransferLedger;
+  readonly truth = new ActualReplicaState();
+  readonly lateRace: TransferRaceDetector;
   readonly #durability: RedundancyTracker;
   readonly #decisions = new CappedList<DecisionRecord>(2_000);
   readonly #leaders = new CappedList<{ atMs: number; node: NodeId; untilMs?: number }>(2_000);
@@ -37,7 +37,7 @@ export class ClusterHistory {
   readonly changes = new CappedList<NodeChange>(1_000);
   readonly #corruptions = new Map<string, number>();
   readonly #run: { readonly warmupMs: number; readonly durationMs: number };
-  readonly #losses = new ReportedLosses();
+  readonly #losses = new ReportedLostBlocks();
   #elections = 0;
   #epoch = -1;
   #map: ClusterMap | undefined;
@@ -49,7 +49,7 @@ export class ClusterHistory {
 
   constructor(
     table: NodeTable,
-    ledger: Ledger,
+    ledger: TransferLedger,
     timeline: MoveTimeline,
     buckets: Buckets,
     run: { readonly warmupMs: number; readonly durationMs: number },
@@ -58,7 +58,7 @@ export class ClusterHistory {
     this.#ledger = ledger;
     this.#timeline = timeline;
     this.#run = run;
-    this.lateRace = new LateRaceDetector(run.durationMs);
+    this.lateRace = new TransferRaceDetector(run.durationMs);
     this.#durability = new RedundancyTracker(this.truth, buckets, run.durationMs);
     for (const node of table.all) this.truth.setRunning(node.info.id, node.process === 'up');
   }
@@ -169,7 +169,7 @@ export class ClusterHistory {
       ...this.#durability.finish(observedUntilMs),
       elections: this.#elections,
       decisions,
-      crowding: this.#firstMap && this.#map ? crowdingBetween(this.#firstMap, this.#map) : [],
+      crowding: this.#firstMap && this.#map ? findDomainCrowding(this.#firstMap, this.#map) : [],
       leaders: this.#leaders.entries,
       epochs: this.#epochs.entries,
     };
@@ -253,7 +253,7 @@ export class ClusterHistory {
     const copies = rejected.map((each) => ({ ...each }));
     this.#decisions.add(
       { atMs: roundTime(nowMs), by, subject, chose, why, ...(move && { move }), rejected: copies },
-      by === OPERATOR,
+      by === DECIDED_BY_OPERATOR,
     );
   }
 

@@ -8,7 +8,7 @@ import type { DomainCrowding } from '../schema.ts';
  * partition had at the start, the widest level first. Under an erasure code, a domain may hold as many shards as the
  * code has parity shards.
  */
-export function crowdingBetween(first: ClusterMap, last: ClusterMap): DomainCrowding[] {
+export function findDomainCrowding(first: ClusterMap, last: ClusterMap): DomainCrowding[] {
   if (first.partitions === last.partitions) return [];
   const { striped, parityShards } = codeIn(last);
   const maxOf = (sizes: readonly number[]) => sizes.reduce((a, b) => Math.max(a, b), 1);

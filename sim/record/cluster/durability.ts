@@ -3,7 +3,7 @@ import type { Buckets } from '../buckets.ts';
 import { roundTime } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
-import type { ReplicaTruth } from './replica-truth.ts';
+import type { ActualReplicaState } from './replica-truth.ts';
 
 type Span = RunRecord['durability']['spans'][number];
 
@@ -28,13 +28,13 @@ interface LevelTrack {
 
 /** Series and spans of reduced redundancy, updated after each change of replicas and at the end of each bucket. */
 export class RedundancyTracker {
-  readonly #truth: ReplicaTruth;
+  readonly #truth: ActualReplicaState;
   readonly #buckets: Buckets;
   readonly #durationMs: number;
   readonly #levels: Record<(typeof LEVELS)[number], LevelTrack>;
   readonly spans = new CappedList<Span>(500);
 
-  constructor(truth: ReplicaTruth, buckets: Buckets, durationMs: number) {
+  constructor(truth: ActualReplicaState, buckets: Buckets, durationMs: number) {
     this.#truth = truth;
     this.#buckets = buckets;
     this.#durationMs = durationMs;

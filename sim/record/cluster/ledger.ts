@@ -5,26 +5,26 @@ import type { Buckets } from '../buckets.ts';
 import { exactOrLowerBound, type FigureValue } from '../figure-value.ts';
 import { TRANSFER_RACE_REASON } from '../moves/late-race.ts';
 import { roundTime, roundValue } from '../round.ts';
-import { type LedgerEntry, MOVE_CAUSES, type MoveCause, type RunRecord } from '../schema.ts';
+import { MOVE_CAUSES, type MoveCause, type RunRecord, type TransferRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
-import { Flows } from './flows.ts';
+import { MovedBytesTracker } from './flows.ts';
 
 type Started = Extract<StoreEvent, { kind: 'move-started' }>;
 type Ended = Extract<StoreEvent, { kind: 'move-ended' }>;
 type Copied = Extract<StoreEvent, { kind: 'copied' }>;
-type Move = { readonly entry: LedgerEntry; readonly before: number | null };
+type Move = { readonly entry: TransferRecord; readonly before: number | null };
 
 /** Records moves and repairs. The first 2,000 are listed one by one, and the totals count all of them. */
-export class Ledger {
+export class TransferLedger {
   readonly #buckets: Buckets;
   readonly #measureImbalance: () => number | null;
   #imbalance: { readonly second: number; readonly value: number | null } | undefined;
   /** Moves that have completed since the last cluster map arrived. */
   readonly #justDone: Move[] = [];
-  readonly #entries = new CappedList<LedgerEntry>(2_000);
+  readonly #entries = new CappedList<TransferRecord>(2_000);
   readonly #open = new Map<number, Move>();
   readonly #movedBytes = new Map<MoveCause, number[]>();
-  readonly #flows = new Flows();
+  readonly #flows = new MovedBytesTracker();
   /** Bytes that repairs have read. Rebuilding a shard counts the reads from all its sources. */
   readonly #repairReads = { inTraffic: 0, later: 0 };
 
@@ -36,7 +36,7 @@ export class Ledger {
 
   start(event: Started, nowMs: number): void {
     const { cause, partition, from, to, blocks, why } = event;
-    const entry: LedgerEntry = {
+    const entry: TransferRecord = {
       cause,
       partition,
       from,

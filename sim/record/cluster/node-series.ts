@@ -5,7 +5,7 @@ import { roundValue } from '../round.ts';
 import { type NodeRecord, nodeSchema } from '../schema.ts';
 import type { GaugeSource, NodeGauges } from './gauges.ts';
 import type { NodeInfo, TrackedNode } from './node-table.ts';
-import type { NodeTotal } from './whole-run.ts';
+import type { NodeLoadTotal } from './whole-run.ts';
 
 const COMMON_SERIES = nodeSchema.shape.series.omit({ cacheHitRatio: true }).keyof().options;
 
@@ -126,7 +126,7 @@ export class NodeSeries {
     return this.#node.info.role === 'data' || this.#node.info.role === 'client';
   }
 
-  total(spanMs: number): NodeTotal {
+  total(spanMs: number): NodeLoadTotal {
     const { requests, bytes, busyMs, liveMs } = this.#sum;
     return {
       node: this.#node,

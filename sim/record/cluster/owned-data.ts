@@ -15,7 +15,7 @@ interface Sample extends OwnershipSample, Pick<MoveTimeline, 'bytesByDueMs'> {}
  * Samples the data that the cluster map assigns to each node. Disk usage would not show moves: it also grows with
  * overwritten blocks, and shrinks only long after a replica has left.
  */
-export class OwnedData {
+export class OwnedBytesSampler {
   readonly #nodes: readonly TrackedNode[];
   readonly #gauges: GaugeSource;
   readonly #history: ClusterHistory;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
 
 /** The blocks that metadata reported as lost. A report is retracted when a replaced node returns with the block. */
-export class ReportedLosses {
+export class ReportedLostBlocks {
   /** For each lost block, by partition: the replaced nodes that may still hold it. */
   readonly #partitions = new Map<number, Map<string, Set<NodeId>>>();
   #retracted = 0;

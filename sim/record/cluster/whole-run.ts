@@ -10,7 +10,7 @@ const MIN_REQUESTS_PER_NODE = 10;
 const MIN_LIVE_SHARE = 0.1;
 
 /** Load of one node in the buckets that begin after warm-up. */
-export interface NodeTotal extends NonNullable<NodeRecord['total']> {
+export interface NodeLoadTotal extends NonNullable<NodeRecord['total']> {
   readonly node: TrackedNode;
   /** The share of the time after warm-up for which the node was live. */
   readonly liveShare: number;
@@ -28,7 +28,7 @@ export interface WholeRunEvenness {
  * Measures evenness over the whole run. Bytes are divided by weight, but busy time is not: a node with twice the weight
  * and twice the load is equally busy.
  */
-export function wholeRunEvenness(totals: readonly NodeTotal[]): WholeRunEvenness {
+export function wholeRunEvenness(totals: readonly NodeLoadTotal[]): WholeRunEvenness {
   const live = (role: string) =>
     totals.filter(({ node, liveShare }) => node.info.role === role && liveShare >= MIN_LIVE_SHARE);
   const nodes = live('data');

@@ -1,17 +1,17 @@
 import { itemAt } from '../../collections.ts';
 import { exactOrAbsent } from '../figure-value.ts';
-import { type Figure, type RunRecord, WORK_COUNTS } from '../schema.ts';
+import { type Figure, IO_PER_OP_FIGURES, type RunRecord } from '../schema.ts';
 import type { GaugeSource } from './gauges.ts';
 import type { NodeInfo } from './node-table.ts';
 
 /**
  * Measures each role's network and disk work per client operation, from the end of warm-up to the end of the traffic.
  */
-export class WorkMeter {
+export class IoPerOperationMeter {
   readonly #nodes: readonly NodeInfo[];
   readonly #gauges: GaugeSource;
   readonly #snapshotTimesMs: readonly number[];
-  /** The counter totals at each snapshot time that has passed, in the order of {@link WORK_COUNTS}. */
+  /** The counter totals at each snapshot time that has passed, in the order of {@link IO_PER_OP_FIGURES}. */
   readonly #snapshots: (readonly number[])[] = [];
   #operations = 0;
 
@@ -28,7 +28,7 @@ export class WorkMeter {
   read(): void {
     const nodes = this.#nodes.map(({ id, role }) => ({ role, work: this.#gauges.work?.(id) }));
     this.#snapshots.push(
-      WORK_COUNTS.map(({ role, counter }) =>
+      IO_PER_OP_FIGURES.map(({ role, counter }) =>
         nodes.filter((node) => node.role === role).reduce((sum, { work }) => sum + (work?.[counter] ?? 0), 0),
       ),
     );
@@ -42,7 +42,7 @@ export class WorkMeter {
     const [first, last] = this.#snapshots;
     if (first === undefined || last === undefined) return {};
     return Object.fromEntries(
-      WORK_COUNTS.map(({ name, about }, i) => {
+      IO_PER_OP_FIGURES.map(({ name, about }, i) => {
         const total = itemAt(last, i) - itemAt(first, i);
         const value = this.#operations === 0 ? null : total / this.#operations;
         return [name, { ...about, ...exactOrAbsent(value, 'no operation ended during the traffic') }];

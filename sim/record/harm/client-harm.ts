@@ -5,7 +5,7 @@ import { absent, exact, exactOrLowerBound, type FigureValue, OUTLASTS_TRAFFIC_RE
 import type { EndedOperation } from '../operations.ts';
 import type { RunRecord } from '../schema.ts';
 import { RequestGroupCounter } from './group-counter.ts';
-import { Outages, outageLengthMs } from './outages.ts';
+import { LongestOutageFinder, outageLengthMs } from './outages.ts';
 import { hasSlowLimit, type ScenarioLatencyLimits, slowLimitMs } from './slow-limit.ts';
 
 const NO_LIMIT = 'the scenario has neither slowAbove nor an objective on a p99';
@@ -18,7 +18,7 @@ interface Run extends ScenarioLatencyLimits, Pick<RunRecord['scenario'], 'warmup
   readonly disturbedAtMs: number | null;
 }
 
-export interface HarmValues {
+export interface ClientHarmFigures {
   readonly harmedRequests: FigureValue;
   readonly outageMs: FigureValue;
 }
@@ -27,8 +27,8 @@ export interface HarmValues {
 export class ClientHarm {
   readonly #run: Run;
   readonly #buckets: Buckets;
-  readonly #outages: Outages;
-  readonly #outagesByLoad: ReadonlyMap<string, Outages>;
+  readonly #outages: LongestOutageFinder;
+  readonly #outagesByLoad: ReadonlyMap<string, LongestOutageFinder>;
   /** The request counters, by load and then by kind of operation. */
   readonly #groups: ReadonlyMap<string, Map<string, RequestGroupCounter>>;
   readonly #unanswered: number[];
@@ -36,8 +36,8 @@ export class ClientHarm {
   constructor(run: Run, buckets: Buckets) {
     this.#run = run;
     this.#buckets = buckets;
-    this.#outages = new Outages(run);
-    this.#outagesByLoad = new Map(run.loads.map((load) => [load, new Outages(run)]));
+    this.#outages = new LongestOutageFinder(run);
+    this.#outagesByLoad = new Map(run.loads.map((load) => [load, new LongestOutageFinder(run)]));
     this.#groups = new Map((run.loads.length > 0 ? run.loads : ['']).map((load) => [load, new Map()]));
     this.#unanswered = buckets.zeros();
   }
@@ -63,7 +63,7 @@ export class ClientHarm {
    *
    * @param unanswered - The number of requests that never ended, which count as lost.
    */
-  figureValues(unanswered: number, load?: string): HarmValues {
+  figureValues(unanswered: number, load?: string): ClientHarmFigures {
     const loads = load === undefined ? [...this.#groups.keys()] : [load];
     const groups = loads.flatMap((name) => [...(this.#groups.get(name)?.values() ?? [])]);
     const harmed = unanswered + sumSimple(groups.map((group) => group.harmed));
@@ -84,7 +84,7 @@ export class ClientHarm {
     return { sent: { disturbedAtMs, isClosedLoop, groups, unanswered: this.#unanswered }, ...(outage && { outage }) };
   }
 
-  #record(load: string, outages: Outages | undefined, ended: EndedOperation, nowMs: number): void {
+  #record(load: string, outages: LongestOutageFinder | undefined, ended: EndedOperation, nowMs: number): void {
     const { op, status, latencyMs } = ended;
     if (nowMs - latencyMs >= this.#run.durationMs) return;
     outages?.record(status === 'ok', latencyMs, nowMs);

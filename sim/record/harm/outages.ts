@@ -48,7 +48,7 @@ interface CandidatePeriod {
  * Finds the longest period in which requests were waiting or failing and almost none succeeded. It uses Kadane's
  * maximum-subarray scan, in constant memory.
  */
-export class Outages {
+export class LongestOutageFinder {
   readonly #run: Run;
   readonly #sent = new Uint32Array(KEPT_SLOTS);
   readonly #ok = new Uint32Array(KEPT_SLOTS);

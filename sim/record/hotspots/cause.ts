@@ -39,7 +39,7 @@ const MIN_TENANT_EXCESS = 0.2;
 const MIN_ITEMS = 10;
 
 /** Returns the most specific cause that explains a hot node. */
-export function causeOfNode(evidence: HotNodeEvidence, rangeLength: number | undefined): HotspotCause {
+export function diagnoseHotNode(evidence: HotNodeEvidence, rangeLength: number | undefined): HotspotCause {
   const { busyShare, clientWork, copyWork, compactionWork, coldWork } = evidence;
   const { dataRatio, readTimeRatio, hasDeviceFault, items } = evidence;
   const work = clientWork.own + copyWork.own + compactionWork.own;
@@ -64,7 +64,10 @@ export function causeOfNode(evidence: HotNodeEvidence, rangeLength: number | und
   return isTenant ? { kind: 'tenant', tenant } : { kind: 'requests' };
 }
 
-export function causeOfPartition(items: readonly RequestWorkSample[], rangeLength: number | undefined): HotspotCause {
+export function diagnoseHotPartition(
+  items: readonly RequestWorkSample[],
+  rangeLength: number | undefined,
+): HotspotCause {
   if (dominantGroup(items, ({ isPlaced }) => isPlaced, MIN_EXPLAINED_SHARE)[0]?.isPlaced) return { kind: 'new-data' };
   return dominantKeys(items, MIN_EXPLAINED_SHARE, rangeLength) ?? { kind: 'requests', ...dominantTenant(items) };
 }

@@ -11,7 +11,7 @@ export interface HotspotRule {
 }
 
 /** A hotspot episode that has not ended yet. Its load and fair share are sums over its windows. */
-export interface Episode {
+export interface OngoingHotEpisode {
   readonly startMs: number;
   /** The end of the latest hot window. */
   hotUntilMs: number;
@@ -56,13 +56,13 @@ export class HotEpisodeDetector {
    * up.
    */
   #dip = { load: 0, fair: 0 };
-  #episode: Episode | null = null;
+  #episode: OngoingHotEpisode | null = null;
 
   constructor(rule: HotspotRule) {
     this.#rule = rule;
   }
 
-  get episode(): Episode | null {
+  get episode(): OngoingHotEpisode | null {
     return this.#episode;
   }
 
@@ -79,7 +79,7 @@ export class HotEpisodeDetector {
   }
 
   /** Adds a finished window. Returns the episode that ended with this window, if any. */
-  push(load: number, fair: number, endMs: number): Episode | null {
+  push(load: number, fair: number, endMs: number): OngoingHotEpisode | null {
     this.#loads.push(load);
     this.#fairShares.push(fair);
     if (this.#loads.length > this.#rule.windows) {
@@ -113,7 +113,7 @@ export class HotEpisodeDetector {
     this.#pendingFair = 0;
   }
 
-  #continueEpisode(episode: Episode, load: number, fair: number, endMs: number): Episode | null {
+  #continueEpisode(episode: OngoingHotEpisode, load: number, fair: number, endMs: number): OngoingHotEpisode | null {
     this.#pendingLoad += load;
     this.#pendingFair += fair;
     const exit = EXIT_RATIO * this.#rule.factor;

@@ -2,7 +2,7 @@ import type { NodeChange } from '../cluster/node-table.ts';
 import { TopK } from '../cluster/top-k.ts';
 import { roundTime, roundValue } from '../round.ts';
 import type { FaultRecord, Hotspot } from '../schema.ts';
-import { type Episode, HotEpisodeDetector, type HotspotRule } from './hot-episode-detector.ts';
+import { HotEpisodeDetector, type HotspotRule, type OngoingHotEpisode } from './hot-episode-detector.ts';
 
 /** The number of keys whose requests are counted for each hot node or partition. */
 const MAX_TRACKED_KEYS = 64;
@@ -14,7 +14,7 @@ const MIN_LISTED_SHARE = 0.01;
 const MIN_TOP_KEY_SHARE = 0.3;
 
 /** A finished hotspot episode, with the facts from which {@link endReason} explains its end. */
-export interface HotEpisode extends Omit<Hotspot, 'ended'> {
+export interface FinishedHotEpisode extends Omit<Hotspot, 'ended'> {
   /** The partition of a hot key, or the hot partition itself. Undefined for a node. */
   readonly partition?: number | undefined;
   /** The episode's top key, if that key's request rate has since fallen by more than half. */
@@ -61,7 +61,7 @@ export class HotspotCandidate {
    * Adds a finished window: the subject's load and fair share, the cluster's total load, and the top key's load over
    * the whole cluster. Returns the episode that ended with this window, if any.
    */
-  push(load: number, fair: number, total: number, topKeyLoad: number, endMs: number): HotEpisode | null {
+  push(load: number, fair: number, total: number, topKeyLoad: number, endMs: number): FinishedHotEpisode | null {
     const ended = this.#track.push(load, fair, endMs);
     const episode = ended ?? this.#track.episode;
     if (episode === null) return null;
@@ -71,7 +71,7 @@ export class HotspotCandidate {
   }
 
   /** Returns the episode that is still open at the end of the run, if any. */
-  close(): HotEpisode | null {
+  close(): FinishedHotEpisode | null {
     const episode = this.#track.episode;
     return episode === null ? null : this.#summarise(episode, this.#track.isCooling ? episode.hotUntilMs : null);
   }
@@ -100,7 +100,7 @@ export class HotspotCandidate {
     this.#windowsAfter++;
   }
 
-  #summarise(episode: Episode, endMs: number | null): HotEpisode {
+  #summarise(episode: OngoingHotEpisode, endMs: number | null): FinishedHotEpisode {
     const after = Math.max(1, this.#windowsAfter);
     const topKey = this.#topKeys[0];
     const cooled =
@@ -135,7 +135,7 @@ export interface EpisodeEndContext {
 }
 
 /** Converts an episode to the record's form. */
-export function toHotspot(episode: HotEpisode, context: EpisodeEndContext): Hotspot {
+export function toHotspot(episode: FinishedHotEpisode, context: EpisodeEndContext): Hotspot {
   const { subject, id, startMs, endMs, keys } = episode;
   return {
     subject,
@@ -153,7 +153,7 @@ export function toHotspot(episode: HotEpisode, context: EpisodeEndContext): Hots
  * Says what ended an episode. The candidates, strongest first: the node itself stopped; the top key cooled; a fault
  * ended or another node changed at that time; the total load fell; the load evened out.
  */
-export function endReason(episode: HotEpisode, context: EpisodeEndContext): string {
+export function endReason(episode: FinishedHotEpisode, context: EpisodeEndContext): string {
   const { endMs } = episode;
   if (endMs === null) return 'still hot at the end';
   const near = (atMs: number) => atMs > endMs - context.withinMs && atMs <= endMs + context.withinMs / 4;

@@ -18,11 +18,11 @@ import {
 import { dominantTenant } from './cause.ts';
 import { Diagnosis } from './diagnosis.ts';
 import { HarmedRequests } from './harm.ts';
-import { type EpisodeEndContext, type HotEpisode, toHotspot } from './hotspot-candidate.ts';
+import { type EpisodeEndContext, type FinishedHotEpisode, toHotspot } from './hotspot-candidate.ts';
 import { mergeOverlapping, type NodeEpisode, saturatedEpisode } from './node-episodes.ts';
-import { type KeyFacts, NodeWork, type ServedEvent } from './node-work.ts';
+import { type KeyspaceInfo, NodeWorkTracker, type ServedEvent } from './node-work.ts';
 import { OverShareDetector } from './over-share.ts';
-import { runningBuckets } from './peers.ts';
+import { bucketsWhileNodeRuns } from './peers.ts';
 import { findLinkSaturation, findSaturation } from './saturation.ts';
 
 const MAX_HOTSPOTS = 1_000;
@@ -38,10 +38,15 @@ export class Hotspots {
   readonly harmed: HarmedRequests;
   readonly #scenario: RunRecord['scenario'];
   readonly #buckets: Buckets;
-  readonly #keys: KeyFacts;
-  readonly #work: ReadonlyMap<string, NodeWork>;
+  readonly #keys: KeyspaceInfo;
+  readonly #work: ReadonlyMap<string, NodeWorkTracker>;
 
-  constructor(scenario: RunRecord['scenario'], data: readonly TrackedNode[], buckets: Buckets, keys: KeyFacts = {}) {
+  constructor(
+    scenario: RunRecord['scenario'],
+    data: readonly TrackedNode[],
+    buckets: Buckets,
+    keys: KeyspaceInfo = {},
+  ) {
     const { hotspot, durationMs, partitions, warmupMs } = scenario;
     this.overShare = new OverShareDetector(hotspot, durationMs, partitions, data, warmupMs);
     this.harmed = new HarmedRequests(scenario, buckets);
@@ -49,7 +54,7 @@ export class Hotspots {
     this.#buckets = buckets;
     this.#keys = keys;
     const sampleSize = Math.max(SAMPLE_SIZE.node, SAMPLE_SIZE.cluster / data.length);
-    this.#work = new Map(data.map(({ info }) => [info.id, new NodeWork(info, buckets, keys, sampleSize)]));
+    this.#work = new Map(data.map(({ info }) => [info.id, new NodeWorkTracker(info, buckets, keys, sampleSize)]));
   }
 
   served(node: TrackedNode, event: ServedEvent, bucket: number): void {
@@ -112,7 +117,7 @@ export class Hotspots {
   }
 
   /** Converts the episode of a key or partition to a hotspot. Returns undefined for a node's episode. */
-  #keyOrPartitionHotspot(episode: HotEpisode, diagnosis: Diagnosis, context: EpisodeEndContext) {
+  #keyOrPartitionHotspot(episode: FinishedHotEpisode, diagnosis: Diagnosis, context: EpisodeEndContext) {
     const { subject, id, partition } = episode;
     if (partition === undefined) return undefined;
     const span = this.#spanOf(episode);
@@ -121,7 +126,9 @@ export class Hotspots {
   }
 
   #overloadOf(span: BucketSpan, nodes: readonly NodeRecord[], diagnosis: Diagnosis): Overload {
-    const shares = nodes.flatMap((node) => runningBuckets(node, span).map((i) => itemAt(node.series.utilisation, i)));
+    const shares = nodes.flatMap((node) =>
+      bucketsWhileNodeRuns(node, span).map((i) => itemAt(node.series.utilisation, i)),
+    );
     return {
       startMs: this.#buckets.startMs(span.from),
       endMs: Math.min(this.#scenario.durationMs, this.#buckets.startMs(span.to)),
@@ -133,7 +140,7 @@ export class Hotspots {
     };
   }
 
-  #spanOf({ startMs, endMs }: HotEpisode): BucketSpan {
+  #spanOf({ startMs, endMs }: FinishedHotEpisode): BucketSpan {
     const { count, widthMs } = this.#buckets;
     return { from: this.#buckets.at(startMs), to: Math.min(count, Math.ceil((endMs ?? Infinity) / widthMs)) };
   }

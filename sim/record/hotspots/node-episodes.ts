@@ -1,10 +1,10 @@
 import { sumSimple } from 'simple-statistics';
 import type { Buckets } from '../buckets.ts';
 import type { BucketSpan, NodeRecord } from '../schema.ts';
-import type { HotEpisode } from './hotspot-candidate.ts';
-import { runningBuckets, sumOver } from './peers.ts';
+import type { FinishedHotEpisode } from './hotspot-candidate.ts';
+import { bucketsWhileNodeRuns, sumOver } from './peers.ts';
 
-export interface NodeEpisode extends HotEpisode {
+export interface NodeEpisode extends FinishedHotEpisode {
   readonly isSaturated?: boolean;
 }
 
@@ -19,7 +19,7 @@ export function saturatedEpisode(
   buckets: Buckets,
 ): NodeEpisode {
   const shareOf = (value: (each: NodeRecord) => number) => value(node) / sumSimple(nodes.map(value));
-  const fair = shareOf((each) => (each.loadWeight ?? each.weight) * runningBuckets(each, span).length);
+  const fair = shareOf((each) => (each.loadWeight ?? each.weight) * bucketsWhileNodeRuns(each, span).length);
   const factor = fair > 0 ? shareOf(({ series }) => sumOver(series.requests, span)) / fair || 0 : 0;
   return {
     subject: 'node',

@@ -9,7 +9,7 @@ import type { BucketSpan } from '../schema.ts';
 export type ServedEvent = Extract<StoreEvent, { kind: 'served' }>;
 
 /** Facts about keys that the harness knows and the store does not. */
-export interface KeyFacts {
+export interface KeyspaceInfo {
   /** How many neighbouring partitions make a range; absent if keys are hashed. */
   readonly rangeLength?: number | undefined;
   /** Whether a policy, and not its key, decides where a new block goes. */
@@ -29,7 +29,7 @@ export interface RequestWorkSample {
 }
 
 /** Accounts for one data node's work, measured in the time that a healthy node would take for it. */
-export class NodeWork {
+export class NodeWorkTracker {
   /** The work for clients' requests in each bucket. `copyMs` is the work for repairs and moves. */
   readonly clientMs: number[];
   readonly copyMs: number[];
@@ -46,10 +46,15 @@ export class NodeWork {
   readonly missMs: number[];
   readonly workMs: NonNullable<NodeInfo['workMs']>;
   readonly #sample: StreamSample<RequestWorkSample>;
-  readonly #keys: KeyFacts;
+  readonly #keys: KeyspaceInfo;
   readonly #hasCache: boolean;
 
-  constructor({ workMs = () => 1, cacheBytes = 0 }: NodeInfo, buckets: Buckets, keys: KeyFacts, sampleSize: number) {
+  constructor(
+    { workMs = () => 1, cacheBytes = 0 }: NodeInfo,
+    buckets: Buckets,
+    keys: KeyspaceInfo,
+    sampleSize: number,
+  ) {
     this.clientMs = buckets.zeros();
     this.copyMs = buckets.zeros();
     this.compactionMs = buckets.zeros();

@@ -1,7 +1,7 @@
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
 import { NodeTable } from '../cluster/node-table.ts';
-import { endReason, type HotEpisode } from './hotspot-candidate.ts';
+import { endReason, type FinishedHotEpisode } from './hotspot-candidate.ts';
 import { OverShareDetector } from './over-share.ts';
 
 interface Play {
@@ -26,7 +26,7 @@ function play({
   factor = 2,
   forMs = 2_000,
   ...script
-}: Play): HotEpisode[] {
+}: Play): FinishedHotEpisode[] {
   const table = new NodeTable(
     Array.from({ length: nodes }, (_, i) => ({
       id: `data-${i}`,
@@ -205,7 +205,7 @@ describe('Hotspots', () => {
   });
 
   it('says that a fault ended, or the total load fell, where that is what happened', () => {
-    const base: HotEpisode = {
+    const base: FinishedHotEpisode = {
       subject: 'node',
       id: 'data-0',
       startMs: 0,

@@ -5,7 +5,7 @@ import { type NodeLoad, NodeLoadCounter } from '../cluster/node-load-counter.ts'
 import type { TrackedNode } from '../cluster/node-table.ts';
 import { TopK } from '../cluster/top-k.ts';
 import type { HotspotRule } from './hot-episode-detector.ts';
-import { type HotEpisode, HotspotCandidate } from './hotspot-candidate.ts';
+import { type FinishedHotEpisode, HotspotCandidate } from './hotspot-candidate.ts';
 
 /** The minimum duration of a hotspot is divided into this many windows. */
 const WINDOWS_PER_MIN_DURATION = 8;
@@ -37,7 +37,7 @@ export class OverShareDetector {
   readonly #counts: Uint32Array;
   /** Partitions with requests in this window. */
   readonly #touched: number[] = [];
-  readonly #episodes = new CappedList<HotEpisode>(1_000);
+  readonly #episodes = new CappedList<FinishedHotEpisode>(1_000);
   readonly #warmupMs: number;
   readonly #durationMs: number;
   #hotNodeMs = 0;
@@ -111,7 +111,7 @@ export class OverShareDetector {
   }
 
   /** All episodes in order of their start. */
-  finish(): HotEpisode[] {
+  finish(): FinishedHotEpisode[] {
     for (const subject of this.#subjects()) this.#addEpisode(subject.close());
     return this.#episodes.entries.toSorted((a, b) => a.startMs - b.startMs || byName(a.id, b.id));
   }
@@ -165,7 +165,7 @@ export class OverShareDetector {
     this.#addEpisode(subject.push(load, fair, total, topKeyLoad, nowMs));
   }
 
-  #addEpisode(episode: HotEpisode | null): void {
+  #addEpisode(episode: FinishedHotEpisode | null): void {
     if (episode === null) return;
     if (episode.subject === 'node') {
       const endMs = Math.min(this.#durationMs, episode.endMs ?? this.#durationMs);

@@ -44,7 +44,7 @@ export function peerComparer(
   };
 }
 
-export function runningBuckets({ series }: NodeRecord, { from, to }: BucketSpan): number[] {
+export function bucketsWhileNodeRuns({ series }: NodeRecord, { from, to }: BucketSpan): number[] {
   const running: number[] = [];
   for (let i = from; i < to; i++) if (RUNNING.includes(itemAt(series.state, i))) running.push(i);
   return running;

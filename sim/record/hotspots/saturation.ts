@@ -1,6 +1,12 @@
 import { sumSimple } from 'simple-statistics';
 import type { Buckets } from '../buckets.ts';
-import { type BucketSpan, markedSpans, type NodeRecord, type NodeResources, SATURATED_UTILISATION } from '../schema.ts';
+import {
+  type BucketSpan,
+  type NodeRecord,
+  type NodeResources,
+  nonZeroSpans,
+  SATURATED_UTILISATION,
+} from '../schema.ts';
 import { peerComparer, sumOver } from './peers.ts';
 
 /** Saturation must last this long. Chance can keep even a moderately loaded node busy for a shorter time. */
@@ -40,9 +46,9 @@ export function findSaturation(nodes: readonly NodeRecord[], buckets: Buckets) {
       if (busy(node, span).own <= SATURATED_UTILISATION) continue;
       (havePeersHeadroom(node, span) ? marks : overloaded).fill(1, span.from, span.to);
     }
-    return { node, spans: markedSpans(marks) };
+    return { node, spans: nonZeroSpans(marks) };
   });
-  return { hot, overloaded: markedSpans(overloaded) };
+  return { hot, overloaded: nonZeroSpans(overloaded) };
 }
 
 /**

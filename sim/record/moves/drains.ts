@@ -6,7 +6,7 @@ import type { FaultRecord } from '../schema.ts';
 export type InjectedFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
 
 /** Times each drain, from the operator's order until the node owns no partition. */
-export class Drains {
+export class DrainDurationTracker {
   readonly #faults: () => readonly InjectedFault[];
   /** The times at which each drained node became empty. */
   readonly #emptiedMs = new Map<NodeId, number[]>();

@@ -29,7 +29,7 @@ export interface TransferRace {
  * rebalancing moves the same bytes with or without clients. In a race, client load decides which side comes first, and
  * so how many bytes move.
  */
-export class LateRaceDetector {
+export class TransferRaceDetector {
   readonly #untilMs: number;
   /**
    * The distinct causes of transfers after the traffic: the time of the fault for a repair, and undefined for any other

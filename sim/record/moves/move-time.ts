@@ -1,28 +1,28 @@
 import { sum } from 'simple-statistics';
 import { roundTime } from '../round.ts';
-import type { CopyLimit, RunRecord } from '../schema.ts';
-import type { Span, Spans } from './spans.ts';
+import type { RunRecord, TransferBottleneck } from '../schema.ts';
+import type { IntervalUnion, Span } from './spans.ts';
 import type { MoveTimeline, NodeLoss } from './timeline.ts';
 
 /** Measurements of what limited the transfers' speed. */
-export interface CopyMeasurements {
+export interface TransferBottleneckTimes {
   /** The transfer time attributed to each bottleneck. Concurrent transfers split their time. */
-  readonly limitedMs: ReadonlyMap<CopyLimit, number>;
+  readonly limitedMs: ReadonlyMap<TransferBottleneck, number>;
   readonly boundMs: number;
   /** The end of the traffic in an ordinary run. `limitedMs` and `boundMs` stop there, as the time to balance does. */
   readonly untilMs?: number;
   /** The transfer time by bottleneck for the repair of each node loss, including time after the traffic. */
-  readonly byLoss?: ReadonlyMap<NodeLoss, CopyMeasurements['limitedMs']>;
+  readonly byLoss?: ReadonlyMap<NodeLoss, TransferBottleneckTimes['limitedMs']>;
 }
 
 /** Breaks the time of repair and rebalancing down into waiting and copying, each by its cause. */
-export function moveTimeOf(timeline: MoveTimeline, found: CopyMeasurements): Pick<RunRecord, 'moveTime'> {
+export function breakDownMoveTime(timeline: MoveTimeline, found: TransferBottleneckTimes): Pick<RunRecord, 'moveTime'> {
   if (timeline.periods.length === 0) return {};
   const { untilMs = Infinity } = found;
   const divide = (
     periods: readonly Span[],
-    copying: Spans,
-    limitedMs: CopyMeasurements['limitedMs'],
+    copying: IntervalUnion,
+    limitedMs: TransferBottleneckTimes['limitedMs'],
     lossMs?: number,
   ) => {
     const idle = periods.flatMap((period) => copying.gapsIn(period));
@@ -49,7 +49,7 @@ export function moveTimeOf(timeline: MoveTimeline, found: CopyMeasurements): Pic
   };
 }
 
-function coveredMs(periods: readonly Span[], spans: Spans): number {
+function coveredMs(periods: readonly Span[], spans: IntervalUnion): number {
   return sum(periods.map(({ startMs, endMs }) => spans.totalMs(startMs, endMs)));
 }
 

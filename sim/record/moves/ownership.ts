@@ -56,7 +56,7 @@ function fairBytesOf(nodes: readonly NodeOwnership[]): number[] {
 }
 
 /** Derives a node's kept, gained and given bytes from its net change, for runs that know only totals. */
-export function netChange(beforeBytes: number, nowBytes: number) {
+export function keptGainedGivenBytes(beforeBytes: number, nowBytes: number) {
   const keptBytes = Math.min(beforeBytes, nowBytes);
   return { keptBytes, gainedBytes: nowBytes - keptBytes, givenBytes: beforeBytes - keptBytes };
 }

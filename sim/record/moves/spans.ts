@@ -6,7 +6,7 @@ export interface Span {
 }
 
 /** A union of spans of time. */
-export class Spans {
+export class IntervalUnion {
   /** The disjoint spans, in order of time. */
   readonly all: Span[] = [];
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Waits } from './waits.ts';
+import { MoveWaitTracker } from './waits.ts';
 
 it('charges a repair’s wait to its timers, but for the time without a leader', () => {
-  const waits = new Waits();
+  const waits = new MoveWaitTracker();
   waits.setPlannerWait('holdMs', 0);
   waits.beginOutage('data-1', 10);
   waits.markDown('data-1', 15);

@@ -18,7 +18,7 @@ interface Outage {
 }
 
 /** Records what repair and rebalancing wait for. */
-export class Waits {
+export class MoveWaitTracker {
   readonly #leaderless: WaitSpan[] = [];
   readonly #ofPlanner: WaitSpan[] = [];
   readonly #outages: Outage[] = [];

@@ -22,7 +22,7 @@ const harmCauseSchema = z.strictObject({
 });
 
 /** The requests that count against a figure, because they were lost or slower than its objective allows. */
-export const harmedSchema = z.strictObject({
+export const harmedRequestsSchema = z.strictObject({
   figure: z.string().describe('availability for lost requests, with the name of a load in front for its own'),
   requests: count,
   answered: count.optional().describe('of a latency: all successful requests that it covers'),
@@ -55,7 +55,7 @@ export const interventionSchema = z.strictObject({
 });
 
 /** Replicas that failure domains force away from where the weights alone would put them. */
-export const forcedSpreadSchema = z.strictObject({
+export const domainForcedSkewSchema = z.strictObject({
   level: z.enum(['zone', 'rack', 'host']),
   replicas: count,
   domain: z.string().describe('the one that is furthest over its share'),
@@ -65,6 +65,6 @@ export const forcedSpreadSchema = z.strictObject({
 
 export type HarmSpan = z.infer<typeof harmSpanSchema>;
 export type HarmCause = z.infer<typeof harmCauseSchema>;
-export type HarmedByFigure = z.infer<typeof harmedSchema>;
+export type HarmedRequestsRecord = z.infer<typeof harmedRequestsSchema>;
 export type InterventionRecord = z.infer<typeof interventionSchema>;
-export type ForcedSpread = z.infer<typeof forcedSpreadSchema>;
+export type DomainForcedSkew = z.infer<typeof domainForcedSkewSchema>;

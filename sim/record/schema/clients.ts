@@ -14,7 +14,7 @@ const latency = z.strictObject({
 });
 
 /** Results of one kind of operation. */
-export const operationSchema = z.strictObject({
+export const operationStatsSchema = z.strictObject({
   op: z.string().describe("'all', 'get', 'put', 'head', 'delete', 'list' or 'copy'"),
   requests: count,
   ok: count,
@@ -32,7 +32,7 @@ export const operationSchema = z.strictObject({
 });
 
 /** Response times in the recorded log, of the requests that were replayed after warm-up. */
-export const loggedTimesSchema = z.strictObject({
+export const loggedLatenciesSchema = z.strictObject({
   timeScale: z.number().positive().describe('replay speed relative to the log'),
   covers: z.string().describe('the part of a request that the logged times cover'),
   gridMs: z.number().nonnegative().describe('resolution of the logged times; 0 if finer than 1 ms'),
@@ -87,6 +87,6 @@ export const requestTraceSchema = z.strictObject({
     .describe('calls, handlers and disk operations, in order of start'),
 });
 
-export type LoggedTimes = z.infer<typeof loggedTimesSchema>;
-export type OperationRecord = z.infer<typeof operationSchema>;
+export type LoggedLatencies = z.infer<typeof loggedLatenciesSchema>;
+export type OperationStatsRecord = z.infer<typeof operationStatsSchema>;
 export type PhaseRecord = z.infer<typeof phaseSchema>;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { loggedBackendsSchema } from './backends.ts';
+import { fittedBackendModelSchema } from './backends.ts';
 import { count, ms, notice, RECORD_VERSION } from './fields.ts';
 import { remedySearchSchema } from './remedies.ts';
 import { replaysSchema } from './replays.ts';
@@ -12,7 +12,7 @@ export const firstDivergenceSchema = z.strictObject({
 });
 
 /** Response times in the recorded log and in the simulated cluster, both at the log's pace. */
-export const logAgreementSchema = z.strictObject({
+export const logLatencyComparisonSchema = z.strictObject({
   variant: z.string().describe('the variant that the logged cluster is assumed to run'),
   command: z.string().describe('the run that was compared with the log'),
   covers: z.string().describe('the part of a request that the logged times cover'),
@@ -142,10 +142,10 @@ export const comparisonSchema = z.strictObject({
     .array(z.strictObject({ path: z.string(), message: z.string(), notice: notice.optional() }))
     .default([])
     .describe('settings that are valid but probably unintended'),
-  resemblance: logAgreementSchema.optional().describe('present if the traffic is a log with latencies'),
+  resemblance: logLatencyComparisonSchema.optional().describe('present if the traffic is a log with latencies'),
   replay: replaySchema.optional().describe('absent where the traffic is not one recorded trace'),
   sweep: sweepSchema.optional().describe('which value of a swept setting each variant has'),
-  backends: loggedBackendsSchema.optional().describe('written by compare backends'),
+  backends: fittedBackendModelSchema.optional().describe('written by compare backends'),
   live: liveSchema.optional().describe('written by evenkeel live'),
   causes: replaysSchema.optional().describe('present if a harmed trial was replayed to find its causes'),
   remedies: remedySearchSchema.optional().describe('present if --remedies made a search'),
@@ -189,4 +189,4 @@ export const comparisonSchema = z.strictObject({
     .describe('present in the output of one shard; numbers count from 1'),
 });
 export type Comparison = z.infer<typeof comparisonSchema>;
-export type LogAgreement = z.infer<typeof logAgreementSchema>;
+export type LogLatencyComparison = z.infer<typeof logLatencyComparisonSchema>;

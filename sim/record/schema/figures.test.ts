@@ -1,7 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { likelySubject } from './custom-figures.ts';
-import { definitionOf, figuresWhere, isAbout, isDuration, isTail, scopeOf, wholeRunQuantile } from './figures.ts';
+import {
+  definitionOf,
+  figuresWhere,
+  isAbout,
+  isDuration,
+  isTail,
+  requestScopeOf,
+  wholeRunQuantile,
+} from './figures.ts';
 import { judgeObjective } from './verdicts.ts';
 
 it('has the figures of every run in the manual, in their order', () => {
@@ -21,8 +29,8 @@ it('gives every latency an operation and a quantile', () => {
 });
 
 it('looks up the figure of a load by its last part', () => {
-  expect(scopeOf('get.v2.putP99Ms')).toEqual({ load: 'get.v2', op: 'put' });
-  expect(scopeOf('availability')).toEqual({ load: '', op: 'all' });
+  expect(requestScopeOf('get.v2.putP99Ms')).toEqual({ load: 'get.v2', op: 'put' });
+  expect(requestScopeOf('availability')).toEqual({ load: '', op: 'all' });
   expect(['web.getP50Ms', 'getP999Ms', 'worstP99Ms'].map(wholeRunQuantile)).toEqual([0.5, 0.999, undefined]);
   expect(['web.getP50Ms', 'getP999Ms', 'outageMs'].map(isTail)).toEqual([false, true, false]);
   expect(['timeToDrainMs', 'unavailableSeconds', 'bytesMoved'].map(isDuration)).toEqual([true, true, false]);

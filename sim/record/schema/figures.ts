@@ -1,5 +1,5 @@
 import type { Figure } from './verdicts.ts';
-import { WORK_COUNTS } from './work.ts';
+import { IO_PER_OP_FIGURES } from './work.ts';
 
 /**
  * What a figure is about.
@@ -161,7 +161,7 @@ export const FIGURES = {
 
 const DEFINITIONS = new Map<string, FigureDefinition>([
   ...Object.entries(FIGURES),
-  ...WORK_COUNTS.map(({ name, about }) => [name, { ...about, subject: 'work', needs: 'simulation' }] as const),
+  ...IO_PER_OP_FIGURES.map(({ name, about }) => [name, { ...about, subject: 'work', needs: 'simulation' }] as const),
   ...Object.entries<FigureDefinition>(FIGURES).flatMap(([name, { label, op, span }]) =>
     op && !span
       ? [[underStressName(name), figure(`${label} under stress`, 'ms', 'harm', { op, needs: 'comparison' })] as const]
@@ -180,18 +180,18 @@ export function figuresWhere(passes: (definition: FigureDefinition) => unknown):
 }
 
 /** Splits `users.getP99Ms` into its load and its name in the table. The load is '' for a figure of all requests. */
-export function splitFigure(figure: string): { readonly load: string; readonly name: string } {
+export function splitFigureName(figure: string): { readonly load: string; readonly name: string } {
   const dot = figure.lastIndexOf('.');
   return { load: figure.slice(0, Math.max(0, dot)), name: figure.slice(dot + 1) };
 }
 
-export function figureOfLoad(load: string, name: string): string {
+export function qualifiedFigureName(load: string, name: string): string {
   return load === '' ? name : `${load}.${name}`;
 }
 
 /** Returns the definition of a built-in figure, overall or per load. It is empty for any other name. */
 export function definitionOf(figure: string): Partial<FigureDefinition> {
-  return DEFINITIONS.get(splitFigure(figure).name) ?? {};
+  return DEFINITIONS.get(splitFigureName(figure).name) ?? {};
 }
 
 export function isAbout(figure: string, ...subjects: readonly FigureSubject[]): boolean {
@@ -217,8 +217,8 @@ export function isDuration(figure: string): boolean {
 }
 
 /** The requests that a figure is about: their load, or '' for all loads, and their operation, or `all`. */
-export function scopeOf(figure: string): { readonly load: string; readonly op: string } {
-  return { load: splitFigure(figure).load, op: definitionOf(figure).op ?? 'all' };
+export function requestScopeOf(figure: string): { readonly load: string; readonly op: string } {
+  return { load: splitFigureName(figure).load, op: definitionOf(figure).op ?? 'all' };
 }
 
 /** The quantile of a latency that covers the whole run; undefined for any other figure. */
@@ -231,6 +231,6 @@ export function wholeRunQuantile(figure: string): number | undefined {
  * Whether a figure's value can prove that an objective's maximum is met. A lower bound usually cannot, since the true
  * value may be higher.
  */
-export function canProveMaximum(name: string, found: Pick<Figure, 'atLeast' | 'isEndless'> | undefined): boolean {
+export function canProveWithinLimit(name: string, found: Pick<Figure, 'atLeast' | 'isEndless'> | undefined): boolean {
   return found?.atLeast !== true || (definitionOf(name).isWithinTraffic === true && found.isEndless !== true);
 }

@@ -23,7 +23,7 @@ export const WAIT_REASONS = [
 /**
  * The bottlenecks that can limit copying: a setting of `transfers`, the client latency limit, or a piece of hardware.
  */
-export const COPY_LIMITS = [
+export const TRANSFER_BOTTLENECKS = [
   'repairs',
   'moves',
   'perNode',
@@ -40,7 +40,7 @@ const timePartsSchema = z.strictObject({
     .array(z.strictObject({ by: z.enum(WAIT_REASONS), ms: z.number() }))
     .describe('the time without a transfer, the longest part first; `downAfterMs` is that of detecting a loss'),
   copying: z
-    .array(z.strictObject({ by: z.enum([...COPY_LIMITS, 'cpu', 'round-trips']), ms: z.number() }))
+    .array(z.strictObject({ by: z.enum([...TRANSFER_BOTTLENECKS, 'cpu', 'round-trips']), ms: z.number() }))
     .describe('the time with open transfers, by what limited them, the longest part first'),
 });
 
@@ -59,4 +59,4 @@ export const moveTimeSchema = timePartsSchema.extend({
 export type MoveTimeBreakdown = z.infer<typeof timePartsSchema>;
 export type MoveTime = z.infer<typeof moveTimeSchema>;
 export type WaitReason = (typeof WAIT_REASONS)[number];
-export type CopyLimit = MoveTime['copying'][number]['by'];
+export type TransferBottleneck = MoveTime['copying'][number]['by'];

@@ -88,10 +88,10 @@ export const replaysSchema = z.strictObject({
 export type CauseReplays = z.infer<typeof replaysSchema>;
 export type ScriptEntry = z.infer<typeof scriptEntrySchema>;
 export type MeasuredHarm = z.infer<typeof measuredHarmSchema>;
-export type EntryEffect = z.infer<typeof entryEffectSchema>;
+export type OmissionEffect = z.infer<typeof entryEffectSchema>;
 export type LateLoadEffect = z.infer<typeof lateLoadSchema>;
 export type CauseFinding = z.infer<typeof findingSchema>;
-export type LiftedSafeguard = z.infer<typeof liftedSafeguardSchema>;
+export type DisabledSafeguardEffect = z.infer<typeof liftedSafeguardSchema>;
 
 /** The harmed requests beyond those that the objective allows: half of all requests may exceed a median's limit. */
 export function excessHarm({ harmed, allowed = 0 }: MeasuredHarm): number {

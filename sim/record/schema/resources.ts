@@ -30,7 +30,10 @@ export interface BucketSpan {
   readonly to: number;
 }
 
-export function meanBusy({ utilisation }: Pick<ResourceRecord, 'utilisation'>, { from, to }: BucketSpan): number {
+export function meanUtilisationOver(
+  { utilisation }: Pick<ResourceRecord, 'utilisation'>,
+  { from, to }: BucketSpan,
+): number {
   return meanOf(utilisation.slice(from, to)) ?? 0;
 }
 
@@ -50,7 +53,9 @@ export class NodeResources {
 
   /** The mean utilisation of these nodes' resource. A link counts in its busier direction. */
   busyShare(ids: readonly string[], resource: Resource, span: BucketSpan): number {
-    return meanOf(ids.map((id) => Math.max(0, ...this.of(id, resource).map((each) => meanBusy(each, span))))) ?? 0;
+    return (
+      meanOf(ids.map((id) => Math.max(0, ...this.of(id, resource).map((each) => meanUtilisationOver(each, span))))) ?? 0
+    );
   }
 
   /**
@@ -69,6 +74,6 @@ export class NodeResources {
 }
 
 /** Returns the spans of consecutive buckets whose mark is not 0. */
-export function markedSpans(marks: readonly number[]): BucketSpan[] {
+export function nonZeroSpans(marks: readonly number[]): BucketSpan[] {
   return marks.flatMap((mark, from) => (mark && !marks[from - 1] ? { from, to: [...marks, 0].indexOf(0, from) } : []));
 }

@@ -42,7 +42,7 @@ export function judgeObjective(
 }
 
 /** State of a run after its faults had ended, from best to worst (Bronson, HotOS'21; Huang, OSDI'22). */
-export const RUN_STATES = ['stable', 'vulnerable', 'metastable'] as const;
+export const STABILITY_STATES = ['stable', 'vulnerable', 'metastable'] as const;
 
 export const checkSchema = z.strictObject({
   id: z.string().describe('I1 to I18, or a name'),
@@ -67,10 +67,10 @@ export const checkSchema = z.strictObject({
 });
 
 export type Figure = z.infer<typeof figureSchema>;
-export type RunState = (typeof RUN_STATES)[number];
+export type StabilityState = (typeof STABILITY_STATES)[number];
 export type CheckResult = z.infer<typeof checkSchema>;
 
 /** True for a violation that the scenario does not expect. */
-export function isViolated({ verdict, expected }: Pick<CheckResult, 'verdict' | 'expected'>): boolean {
+export function isUnexpectedViolation({ verdict, expected }: Pick<CheckResult, 'verdict' | 'expected'>): boolean {
   return verdict === 'violated' && expected === undefined;
 }

@@ -22,10 +22,10 @@ const ROLES = [
 ] as const;
 
 /** A node's network and disk counters since its first start. */
-export type WorkCounters = Readonly<Record<(typeof WORK_KINDS)[number]['counter'], number>>;
+export type NodeIoCounters = Readonly<Record<(typeof WORK_KINDS)[number]['counter'], number>>;
 
 /** The per-operation work figures: one for each role and each kind of network or disk work that it does. */
-export const WORK_COUNTS = ROLES.flatMap(({ role, title, kinds }) =>
+export const IO_PER_OP_FIGURES = ROLES.flatMap(({ role, title, kinds }) =>
   kinds.map(({ counter, suffix, noun, unit }) => ({
     name: `${role}${suffix}`,
     role,
@@ -37,15 +37,15 @@ export const WORK_COUNTS = ROLES.flatMap(({ role, title, kinds }) =>
 
 /** The label, unit and direction of each work figure. Runs on real processes and older records lack these figures. */
 const WORK_FIGURES: Readonly<Record<string, Omit<Figure, 'value'>>> = Object.fromEntries(
-  WORK_COUNTS.map(({ name, about }) => [name, about]),
+  IO_PER_OP_FIGURES.map(({ name, about }) => [name, about]),
 );
 
 /** Whether a figure is a built-in work counter. Older records lack `isCustom`, so the label must match too. */
-export function isWorkCount(name: string, figure: Pick<Figure, 'label' | 'isCustom'> | undefined): boolean {
+export function isIoPerOpFigure(name: string, figure: Pick<Figure, 'label' | 'isCustom'> | undefined): boolean {
   return figure !== undefined && !figure.isCustom && WORK_FIGURES[name]?.label === figure.label;
 }
 
 /** Returns the value of a work counter in a record; null if the record has none of this name. */
-export function workCountIn({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
-  return isWorkCount(name, figures[name]) ? (figures[name]?.value ?? null) : null;
+export function ioPerOpValue({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
+  return isIoPerOpFigure(name, figures[name]) ? (figures[name]?.value ?? null) : null;
 }

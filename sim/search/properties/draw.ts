@@ -1,5 +1,5 @@
 import { createRebalancer, rebalancers } from '../../algorithms/rebalancers/registry.ts';
-import { layOutDevices } from '../../experiment/cluster/layout.ts';
+import { devicesToDataNodes } from '../../experiment/cluster/layout.ts';
 import type { FaultInput, ScenarioInput, TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { readTopology } from '../../topology/read.ts';
 import type { FuzzTrial } from '../fuzz-trial.ts';
@@ -83,7 +83,7 @@ function drawCluster(random: RandomChoices, isLong: boolean) {
   const count = width + random.pick([0, 1, 2, 3, 5, 7]);
   const sizes = Array.from({ length: count }, () => random.pick([4, 4, 8]));
   const { devices } = readTopology(diskTableCsv(['r1', 'r2', 'r3'], sizes), {});
-  const imported = random.flipCoin(0.25) ? layOutDevices(devices, { each: 'disk' }) : undefined;
+  const imported = random.flipCoin(0.25) ? devicesToDataNodes(devices, { each: 'disk' }) : undefined;
   const zones = imported?.zones ?? [...random.pick([['a'], ['a', 'b', 'c']])];
   // Only a cluster with one zone and one rack is filled this far. Unequal failure domains would lack the space to keep
   // replicas apart.

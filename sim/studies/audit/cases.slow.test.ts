@@ -6,7 +6,7 @@ import { firstSeeds, plannedTrials } from '../../experiment/runner/batch-plan.ts
 import { resolvedDigest } from '../../experiment/runner/resolved-digest.ts';
 import { parseOverride } from '../../experiment/scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
-import { canProveMaximum, type Figure, isViolated, type RunRecord } from '../../record/schema.ts';
+import { canProveWithinLimit, type Figure, isUnexpectedViolation, type RunRecord } from '../../record/schema.ts';
 import { runTrialsInProcess, statementForRecords } from './in-process.ts';
 
 const root = join(import.meta.dirname, 'testdata');
@@ -23,7 +23,7 @@ async function compared(name: string, settings?: object) {
   const records = await runTrialsInProcess(await subjectOf(name, settings));
   const all = (figure: string) => records.map(({ figures }) => figures[figure] as Figure);
   const values = (figure: string) => all(figure).map(({ value }) => value as number);
-  const violated = records.flatMap(({ checks }) => checks.filter(isViolated));
+  const violated = records.flatMap(({ checks }) => checks.filter(isUnexpectedViolation));
   return { records, all, values, violated, ...statementForRecords(records, records[0]?.variant.name ?? '') };
 }
 
@@ -148,7 +148,7 @@ it('has no full availability beside data that is lost or out of reach', { tags: 
   const { all, values } = await compared('lost-yet-available');
   expect(values('availability').map((share) => share < 1)).toEqual([true, false, true]);
   const [close, , back] = all('unavailableSeconds');
-  expect([Number(close?.value) > 3_600, canProveMaximum('unavailableSeconds', close)]).toEqual([true, false]);
+  expect([Number(close?.value) > 3_600, canProveWithinLimit('unavailableSeconds', close)]).toEqual([true, false]);
   expect(Number(back?.value) / 60).toBeCloseTo(40, 1);
 });
 

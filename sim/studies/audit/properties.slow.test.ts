@@ -3,11 +3,11 @@ import { afterEach, expect, it, vi } from 'vitest';
 import * as lead from '../../../reports/compare/answer.ts';
 import { Cluster } from '../../experiment/cluster/cluster.ts';
 import * as components from '../../experiment/cluster/components.ts';
-import { HottestNodes } from '../../experiment/cluster/hottest.ts';
+import { HottestNodeChooser } from '../../experiment/cluster/hottest.ts';
 import { Outages } from '../../experiment/long-run/observers/outages.ts';
-import { WipedDisks } from '../../experiment/observation/wiped-disks.ts';
+import { UndetectedDiskWipes } from '../../experiment/observation/wiped-disks.ts';
 import * as workLeft from '../../experiment/observation/work-left.ts';
-import { ReplicaTruth } from '../../record/cluster/replica-truth.ts';
+import { ActualReplicaState } from '../../record/cluster/replica-truth.ts';
 import { MoveTimeline } from '../../record/moves/timeline.ts';
 import { readTrial } from '../../search/failed-trials.ts';
 import { audit } from '../../search/properties/audit.ts';
@@ -69,9 +69,9 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
       cluster: { ...cluster, metadata: { count: 3 } },
       faults: [crash('leader'), { kind: 'wipe-disk', target: 'data-1', at: 600, duration: 500 }],
     },
-    returning(WipedDisks.prototype, 'isUnnoticed', false),
+    returning(UndetectedDiskWipes.prototype, 'isUnnoticed', false),
   ],
-  'silent-damage': [{}, returning(ReplicaTruth.prototype, 'setDamage', undefined)],
+  'silent-damage': [{}, returning(ActualReplicaState.prototype, 'setDamage', undefined)],
   unfinished: [{ cluster: { ...cluster, rebalancer: 'none' } }, alwaysDone],
   crowding: [
     { cluster: { ...cluster, zones: ['a', 'b', 'c'] }, faults: [drain('data-1'), drain('data-4')] },
@@ -88,7 +88,7 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
   ],
   'hottest-runs': [
     { faults: [crash('hottest'), crash('hottest', 900)] },
-    returning(HottestNodes.prototype, 'next', ['data-1']),
+    returning(HottestNodeChooser.prototype, 'next', ['data-1']),
   ],
   questions: [{}, scaled('timeToBalanceMs', 1.01, 'follow-up')],
   names: [{}, scaled('availability', 0.99, 'follow-up')],

@@ -1,19 +1,19 @@
 import type { TopLevelSpec } from 'vega-lite';
 import {
   capitalised,
-  counted,
+  countWithNoun,
   formatLimits,
   formatList,
   formatNumber,
   formatPercent,
-  inSentence,
+  labelInSentence,
   uncapitalised,
 } from '../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
-import { type Line, line, named, namedList } from '../../../reports/answer/lines.ts';
-import { formatResourcesAsSubject, namePool } from '../../../reports/answer/messages/resources.ts';
+import { type Line, line, markVariant, markVariantList } from '../../../reports/answer/lines.ts';
+import { formatResourcesAsSubject, nameResourcePool } from '../../../reports/answer/messages/resources.ts';
 import { setupLine } from '../../../reports/answer/setup.ts';
-import type { Study, StudyRanking } from '../../../reports/answer/study.ts';
+import type { StudyRanking, StudyReport } from '../../../reports/answer/study.ts';
 import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { notice } from '../../notices/notice.ts';
 import { type Growth, isCloseToLeader, monthsUntilFull, type ObjectiveResult } from './estimate.ts';
@@ -29,7 +29,7 @@ const MAX_STEADY_PEAK_TO_MEAN = 1.25;
 /** The chart draws at most one line for each colour of the palette. */
 const MAX_LINES = 8;
 
-export function capacityStudy(result: CapacityResult, command: string): Study {
+export function capacityStudy(result: CapacityResult, command: string): StudyReport {
   const { scenario, sought, fixedQuantity, capacities, growth, curves, current } = result;
   const [leader] = capacities;
   const drawn = curves[0]?.results[0];
@@ -40,7 +40,7 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
       sought === 'rate'
         ? `How much load does ${scenario} carry?`
         : `How many data nodes does ${scenario} need for ${formatNumber(fixedQuantity(leader?.variant ?? ''))} requests/s?`,
-    subject: `Capacity of ${scenario} · ${counted(capacities.length, 'variant')}, ${result.condition}`,
+    subject: `Capacity of ${scenario} · ${countWithNoun(capacities.length, 'variant')}, ${result.condition}`,
     headline: headlineOf(result),
     lines: [
       ...explainHeadline(result),
@@ -130,7 +130,7 @@ function explainHeadline(result: CapacityResult): readonly Line[] {
   const [leader] = capacities;
   const objectives = formatList((curves[0]?.results ?? []).map(describeObjective));
   if (leader?.held == null) {
-    const missed = formatList((leader?.limitedBy ?? []).map(inSentence));
+    const missed = formatList((leader?.limitedBy ?? []).map(labelInSentence));
     return [line('result', `the objectives are ${objectives}${missed === '' ? '' : `; runs miss ${missed}`}`)];
   }
   const peak = hasPronouncedPeak(leader, result)
@@ -162,10 +162,10 @@ function describeOtherVariants({
   const today = others.find((other) => other.variant === current && !close.includes(other));
   const names = close.map(({ variant }) => variant);
   return [
-    ...(names.length === 0 ? [] : [`${namedList(names)} ${names.length === 1 ? 'is' : 'are'} about as good`]),
+    ...(names.length === 0 ? [] : [`${markVariantList(names)} ${names.length === 1 ? 'is' : 'are'} about as good`]),
     ...(today?.held == null
       ? []
-      : [`${named(current)} ${sought === 'rate' ? 'carries' : 'needs'} ${formatNumber(today.held)}`]),
+      : [`${markVariant(current)} ${sought === 'rate' ? 'carries' : 'needs'} ${formatNumber(today.held)}`]),
   ];
 }
 
@@ -180,7 +180,7 @@ function describeMethod(result: CapacityResult, hasPeak: boolean): readonly stri
       ? ['Variants that could no longer lead got fewer seeds; more may lower their figures']
       : []),
     'Rates are means over the run, and the peak is its busiest second. The objectives hold over the whole run',
-    `By the utilization law, ${namePool(result.saturated)} saturate at ${level(saturation.mean)}, ` +
+    `By the utilization law, ${nameResourcePool(result.saturated)} saturate at ${level(saturation.mean)}, ` +
       'if evenly loaded and without caches',
     ...(hasPeak
       ? [`The peak saturates them at ${sought === 'rate' ? 'a mean of ' : ''}${level(saturation.peak)}`]
@@ -195,7 +195,7 @@ function describeMethod(result: CapacityResult, hasPeak: boolean): readonly stri
 }
 
 function describeObjective({ label, bound, limit, unit }: ObjectiveResult): string {
-  return `${inSentence(label)} ${formatLimits(bound === 'max' ? limit : null, bound === 'min' ? limit : null, unit)}`;
+  return `${labelInSentence(label)} ${formatLimits(bound === 'max' ? limit : null, bound === 'min' ? limit : null, unit)}`;
 }
 
 function describeGrowth(capacity: number, growth: Growth): string {
@@ -222,7 +222,7 @@ function tableRowOf(
     ...(growth ? [held === null ? '' : formatNumber(monthsUntilFull(held, growth), 2)] : []),
     estimate === null ? '' : `${formatNumber(estimate.value)}${interval}`,
     String(bySeed.length),
-    limitedBy.map(inSentence).join(', ') || 'the range searched',
+    limitedBy.map(labelInSentence).join(', ') || 'the range searched',
   ];
 }
 

@@ -1,9 +1,9 @@
 import { UserError } from '../../errors.ts';
-import type { ProbeRecord, ProbeStop } from '../../experiment/observation/probe.ts';
+import type { EarlyStopRule, ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { didYouMean } from '../../names.ts';
 import { isClientFigure } from '../../record/figures.ts';
-import { judgeObjective, scopeOf, splitFigure, wholeRunQuantile } from '../../record/schema.ts';
+import { judgeObjective, requestScopeOf, splitFigureName, wholeRunQuantile } from '../../record/schema.ts';
 import { type AskedObjectives, type Objective, readObjectives } from '../compare/objectives.ts';
 import type { ObjectiveResult } from './estimate.ts';
 
@@ -38,7 +38,7 @@ export function objectivesWithAvailability(scenario: Scenario, given: AskedObjec
 export function needOnlyClientFigures(objectives: readonly Objective[], { figures = [] }: Scenario): boolean {
   const custom = figures.map(({ name }) => (typeof name === 'string' ? name : name.name));
   return objectives.every(
-    ({ figure }) => !custom.includes(figure) && isClientFigure(figure) && scopeOf(figure).load === '',
+    ({ figure }) => !custom.includes(figure) && isClientFigure(figure) && requestScopeOf(figure).load === '',
   );
 }
 
@@ -46,11 +46,11 @@ export function needOnlyClientFigures(objectives: readonly Objective[], { figure
 const EARLY_STOP_FACTOR = 3;
 
 /** The rules by which a probe stops early because it has clearly missed an objective. */
-export function earlyStopRules(objectives: readonly Objective[]): readonly ProbeStop[] {
-  return objectives.flatMap(({ figure, limit, bound }): ProbeStop[] => {
+export function earlyStopRules(objectives: readonly Objective[]): readonly EarlyStopRule[] {
+  return objectives.flatMap(({ figure, limit, bound }): EarlyStopRule[] => {
     if (figure === DEFAULT_AVAILABILITY.figure && bound !== 'max')
       return [{ figure, share: EARLY_STOP_FACTOR * (1 - limit) }];
-    const { load, op } = scopeOf(figure);
+    const { load, op } = requestScopeOf(figure);
     const quantile = wholeRunQuantile(figure);
     if (quantile === undefined || load !== '' || bound === 'min') return [];
     return [{ figure, share: 1 - quantile, slow: { op, overMs: EARLY_STOP_FACTOR * limit } }];
@@ -79,7 +79,7 @@ export function objectiveResultsOf(
       throw new UserError(
         `--slo: ${figure} gets better with more load; accepted: figures that get worse, such as getP99Ms`,
       );
-    if (value === null && splitFigure(figure).name === 'harmedRequests' && !found.isCustom)
+    if (value === null && splitFigureName(figure).name === 'harmedRequests' && !found.isCustom)
       throw new UserError(
         `--slo: ${figure} is not counted, since ${found.why}; accepted: a short trial with --set slowAbove=100ms`,
       );

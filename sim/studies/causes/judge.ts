@@ -1,4 +1,4 @@
-import { type EntryEffect, excessHarm, type MeasuredHarm } from '../../record/schema.ts';
+import { excessHarm, type MeasuredHarm, type OmissionEffect } from '../../record/schema.ts';
 
 /** A fault or traffic phase is a cause if it accounts for at least this share of the failed or slow requests. */
 export const MIN_CAUSE_SHARE = 1 / 4;
@@ -10,7 +10,7 @@ export const MAX_HARMLESS_SHARE = 0.1;
  */
 const MIN_DEVIATIONS = 2;
 
-export interface HarmReduction extends Pick<EntryEffect, 'role'> {
+export interface HarmReduction extends Pick<OmissionEffect, 'role'> {
   /** The reduction in harm, as a share of the original run's harm. */
   readonly share: number;
 }

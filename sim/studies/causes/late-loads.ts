@@ -4,8 +4,8 @@ import {
   type CauseFinding,
   countLatencies,
   type LateLoadEffect,
+  requestScopeOf,
   roundToBinEnd,
-  scopeOf,
   wholeRunQuantile,
 } from '../../record/schema.ts';
 import { judgeHarmReduction, MIN_CAUSE_SHARE } from './judge.ts';
@@ -39,7 +39,7 @@ export async function judgeLateLoad(
 ): Promise<LateLoadEffect | undefined> {
   const own = (run: Run) => harmIn(run, figure, (each) => each === load);
   const others = (run: Run) => harmIn(run, figure, (each) => each !== load);
-  if (!['', load].includes(scopeOf(figure.figure).load) || own(real).harmed === 0) return undefined;
+  if (!['', load].includes(requestScopeOf(figure.figure).load) || own(real).harmed === 0) return undefined;
   const gainOfOthers = (from: Run, to: Run): LateLoadEffect | undefined =>
     others(from).harmed > 0 && judgeHarmReduction(others(from), others(to), others(real)).role === 'cause'
       ? { entry, role: 'harms-others', with: others(from).harmed, without: others(to).harmed }
@@ -81,7 +81,7 @@ type LoadHarm = ReturnType<typeof harmIn>;
  */
 function harmIn({ sent }: Run, { figure, limitMs }: Figure, isCounted: (load: string) => boolean) {
   const groups = (sent?.groups ?? []).filter(({ load }) => isCounted(load));
-  const ofOp = groups.filter(({ op }) => op === scopeOf(figure).op);
+  const ofOp = groups.filter(({ op }) => op === requestScopeOf(figure).op);
   const tallies = (ofOp.length > 0 ? ofOp : groups).flatMap(({ before, after, slowAboveMs }) =>
     [before, after].map(({ lost, slow, latencies }) => {
       const requests = lost + countLatencies(latencies);

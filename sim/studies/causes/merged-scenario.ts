@@ -7,7 +7,7 @@ import type { ReplayPlan } from './study.ts';
  * Loads the scenario that the merged shards ran. Returns undefined unless the local scenario file, traces and code are
  * identical to the shards', since a replay would otherwise explain a different run.
  */
-export async function findMergedScenario(
+export async function loadScenarioOfShards(
   root: string,
   { source, inputs, comparison: { variants, seeds } }: MergedComparison,
 ): Promise<ReplayPlan | undefined> {

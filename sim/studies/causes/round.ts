@@ -1,4 +1,4 @@
-import { type EntryEffect, excessHarm, type MeasuredHarm } from '../../record/schema.ts';
+import { excessHarm, type MeasuredHarm, type OmissionEffect } from '../../record/schema.ts';
 import { type HarmReduction, judgeHarmReduction } from './judge.ts';
 
 /** A fault, traffic phase or late-starting load of the scenario that may have caused failed or slow requests. */
@@ -11,7 +11,7 @@ export interface SuspectedCause {
 /** Replays the trial without the faults or phases at these scenario paths, and returns its harm or why it failed. */
 export type MeasureHarmWithout = (omitted: readonly string[]) => Promise<MeasuredHarm | { readonly failure: string }>;
 
-export type RankedEffect = EntryEffect & HarmReduction;
+export type RankedEffect = OmissionEffect & HarmReduction;
 
 /** The state that all rounds of one root-cause search share. */
 interface Search {
@@ -53,7 +53,7 @@ export class AblationRound {
   }
 
   /** Returns the next round, which always omits these causes and the suspects that depend on them. */
-  after(causes: readonly EntryEffect[]): AblationRound {
+  after(causes: readonly OmissionEffect[]): AblationRound {
     const group = this.suspects.filter(({ path }) => causes.some(({ entries }) => entries.includes(path)));
     return new AblationRound(this.#search, [...this.#found, ...pathsOf([...group, ...this.#dependents(group)])]);
   }
@@ -141,7 +141,10 @@ export class AblationRound {
   }
 }
 
-function unproven(tested: Pick<EntryEffect, 'entries' | 'dependents'>, { failure }: { failure: string }): RankedEffect {
+function unproven(
+  tested: Pick<OmissionEffect, 'entries' | 'dependents'>,
+  { failure }: { failure: string },
+): RankedEffect {
   return { ...tested, role: 'unproven', with: null, without: null, failure, share: 0 };
 }
 

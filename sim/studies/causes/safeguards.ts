@@ -4,12 +4,12 @@ import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchScenario } from '../../experiment/runner/batch-plan.ts';
 import type { RunProbes } from '../../experiment/runner/trial-runner.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
-import type { LiftedSafeguard, MeasuredHarm, RunRecord } from '../../record/schema.ts';
+import type { DisabledSafeguardEffect, MeasuredHarm, RunRecord } from '../../record/schema.ts';
 import { type Settings, setArguments, withSetArguments } from '../changed-variant.ts';
 import { judgeHarmReduction, MIN_CAUSE_SHARE } from './judge.ts';
 import { recordedFaultTargets } from './script.ts';
 
-type Kind = LiftedSafeguard['kinds'][number];
+type Kind = DisabledSafeguardEffect['kinds'][number];
 
 const UNLIMITED = { ratio: 1, burst: 1e9 };
 
@@ -36,7 +36,7 @@ export async function replayWithoutSafeguards(
   plan: Pick<BatchScenario, 'root' | 'reference' | 'loaded'>,
   record: RunRecord,
   probe: RunProbes,
-): Promise<LiftedSafeguard[]> {
+): Promise<DisabledSafeguardEffect[]> {
   const variant = record.variant.name;
   const subject = { ...plan, variants: [variant], seeds: [record.seed] };
   const ablation = {
@@ -45,7 +45,7 @@ export async function replayWithoutSafeguards(
     pinned: recordedFaultTargets(resolveVariant(plan.loaded, variant), record),
   };
   const real = lossesOf(record);
-  const lift = async (kinds: Kind[]): Promise<LiftedSafeguard[]> => {
+  const lift = async (kinds: Kind[]): Promise<DisabledSafeguardEffect[]> => {
     const set = kinds.flatMap((kind) => setArguments(plan.loaded, variant, LIFTED_BY[kind]));
     try {
       const replays = await probe(await withSetArguments(subject, set), [], ablation);

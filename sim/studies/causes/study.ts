@@ -1,4 +1,4 @@
-import { curveOf, curveSubjectForCause } from '../../../reports/charts/data/curves.ts';
+import { curveOf, plottedMetricForCause } from '../../../reports/charts/data/curves.ts';
 import {
   availabilityFigureOf,
   chooseHarmedTrial,
@@ -162,7 +162,7 @@ async function explainFigure(
   return {
     ...finding,
     ...(!hasCause && { withoutAll: { ...harmOf(shown), requestsPerS } }),
-    curve: curveOf(replayed, curveSubjectForCause(figure, limitMs, isBySending)),
+    curve: curveOf(replayed, plottedMetricForCause(figure, limitMs, isBySending)),
     ...(isBySending && { isBySending }),
     ...(isMasked && { curveWithout: omitted }),
   };

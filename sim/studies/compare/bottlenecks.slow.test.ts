@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { formatNotice } from '../../../reports/answer/notices.ts';
-import { answerComparison, findBusiest, findHotPlaces } from '../../../reports/compare/answer.ts';
+import { answerComparison, findBusiest, hotspotTableRows } from '../../../reports/compare/answer.ts';
 import { animationOf } from '../../../reports/page/motion/run-animation.ts';
-import { choosePageParts } from '../../../reports/page/parts.ts';
-import { busiestPool, demandOf, demandWithPeaks } from '../../experiment/demand/demand.ts';
+import { selectReportContent } from '../../../reports/page/parts.ts';
+import {
+  busiestResourcePool,
+  estimateUtilisation,
+  estimateUtilisationWithPeaks,
+} from '../../experiment/demand/demand.ts';
 import { chooseReplayPace } from '../../experiment/demand/trace-pace.ts';
 import { lint } from '../../experiment/scenario/lint/lint.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
@@ -109,10 +113,10 @@ describe('a planted bottleneck', () => {
       expect(where).toMatch(words);
       expect(answer.scorecard.fitness.fit).toEqual([]);
       expect(answer.bottlenecks).toMatchObject([{ role, resource }]);
-      expect(findHotPlaces(record)[0]).toMatchObject({ resource });
+      expect(hotspotTableRows(record)[0]).toMatchObject({ resource });
       expect(findBusiest(record)).toMatchObject({ role, resource });
-      const { pools } = demandOf(variant.scenario, await trafficOf(ROOT, variant, 1));
-      expect(busiestPool(pools)).toMatchObject({ role, resource });
+      const { pools } = estimateUtilisation(variant.scenario, await trafficOf(ROOT, variant, 1));
+      expect(busiestResourcePool(pools)).toMatchObject({ role, resource });
 
       const cured = await play(plant, mix, cure);
       expect([cured.answer.scorecard.fitness.fit, cured.answer.bottlenecks]).toEqual([['only'], []]);
@@ -123,7 +127,7 @@ describe('a planted bottleneck', () => {
 it.each(['get', 'put'])('measures what the estimate of demand foresees, under %ss', async (op) => {
   const slow = [slowCpu('gateways', 0.05), slowCpu('data', 0.1), { [DISK]: 40e6, [LINK]: 80e6, [UPLINK]: 80e6 }];
   const { variant, record } = await play(...slow, { 'traffic.mix': { [op]: 1 } });
-  const { pools } = demandOf(variant.scenario, await trafficOf(ROOT, variant, 1));
+  const { pools } = estimateUtilisation(variant.scenario, await trafficOf(ROOT, variant, 1));
   const loaded = pools.filter(({ mean }) => mean > 0.02);
   expect(loaded).toHaveLength(7);
   for (const { role, resource, mean } of loaded) {
@@ -135,7 +139,7 @@ it.each(['get', 'put'])('measures what the estimate of demand foresees, under %s
 
 it('shows full links in the picture and the heatmap, and tries faster ones', async () => {
   const { variant, record, input } = await play(links(8e6, 9, 2, 9));
-  const { page, programme } = choosePageParts(input);
+  const { page, programme } = selectReportContent(input);
   expect(page.heatmap).toEqual({ heat: 'link', role: 'gateway' });
   expect(page.variants[0]?.heat['gateway']?.metrics.link.map((row) => row.at(-1))).toEqual([1, 1]);
   const animation = programme.reels[0]?.film;
@@ -177,14 +181,14 @@ it('fits the pace of a log to the links', async () => {
     ...resolveVariant(load(), 'only'),
     scenario: { ...scenario, traffic: { ...scenario.traffic, ...pace } },
   };
-  const { mean } = busiestPool(demandOf(paced.scenario, await trafficOf(ROOT, paced, 1)).pools);
+  const { mean } = busiestResourcePool(estimateUtilisation(paced.scenario, await trafficOf(ROOT, paced, 1)).pools);
   expect(Math.abs(mean - 0.4)).toBeLessThan(0.3);
 });
 
 it('looks for no later peak while all but the disks are idle', async () => {
   const variant = resolveVariant(load({ duration: '300s' }), 'only');
   const plan = await trafficOf(ROOT, variant, 1);
-  expect(demandWithPeaks(variant.scenario, plan)).toEqual(demandOf(variant.scenario, plan));
+  expect(estimateUtilisationWithPeaks(variant.scenario, plan)).toEqual(estimateUtilisation(variant.scenario, plan));
 });
 
 it.each([
@@ -232,7 +236,7 @@ it('does not take disks that share their syncs for full', async () => {
   };
   const { record, answer } = await play(writes, links(52e6, 6, 2, 9));
   const full = { resource: 'link', role: 'gateway' };
-  expect([...answer.bottlenecks, findBusiest(record), findHotPlaces(record)[0]]).toMatchObject([full, full, full]);
+  expect([...answer.bottlenecks, findBusiest(record), hotspotTableRows(record)[0]]).toMatchObject([full, full, full]);
   expect((await play(writes)).answer.bottlenecks).toEqual([]);
 });
 

@@ -1,11 +1,11 @@
 import { parseCode } from '../../algorithms/codes/code.ts';
 import { algorithmListSettings } from '../../experiment/scenario/file/algorithm-list.ts';
 import { needsFullReplicas } from '../../experiment/scenario/file/erasure-code-issues.ts';
-import { findScenario, isShipped } from '../../experiment/scenario/file/find.ts';
+import { findScenario, isBuiltInScenario } from '../../experiment/scenario/file/find.ts';
 import { isAtOrBelow, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
-import { type LoadedScenario, selectableNames } from '../../experiment/scenario/loaded-scenario.ts';
+import { type LoadedScenario, selectableVariantNames } from '../../experiment/scenario/loaded-scenario.ts';
 import type { Warning } from '../../experiment/warning.ts';
 import { warning } from '../../experiment/warning.ts';
 import { type ComparisonOptions, namedVariants } from './options.ts';
@@ -27,7 +27,7 @@ export async function adaptScenarioToCodes(
   options: ComparisonOptions,
 ): Promise<ScenarioAdaptation> {
   const dataShards = Math.max(1, ...(options.code ?? []).map((name) => parseCode(name)?.dataShards ?? 1));
-  if (dataShards === 1 || !isShipped(await findScenario(root, reference))) return UNCHANGED;
+  if (dataShards === 1 || !isBuiltInScenario(await findScenario(root, reference))) return UNCHANGED;
   const loaded = await loadScenario(root, reference, []);
   const { cluster, variants } = loaded.scenario;
   if ([cluster, ...Object.values(variants)].some(({ code }) => code !== undefined)) return UNCHANGED;
@@ -58,7 +58,7 @@ function dropVariantsNeedingCopies(loaded: LoadedScenario, options: ComparisonOp
   const { variants, baseline, predictions = [] } = loaded.scenario;
   const areReplaced = options.code?.length !== 1 || algorithmListSettings.some((list) => options[list] !== undefined);
   if (areReplaced || options.set.some((set) => isAtOrBelow(set, 'variants', 'cluster.rebalancer'))) return UNCHANGED;
-  const named = [baseline, ...(namedVariants(options, selectableNames(loaded)) ?? [])];
+  const named = [baseline, ...(namedVariants(options, selectableVariantNames(loaded)) ?? [])];
   const unfit = Object.keys(variants).filter(
     (name) => !named.includes(name) && needsFullReplicas(resolveVariant(loaded, name).scenario.cluster.rebalancer),
   );

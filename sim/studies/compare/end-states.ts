@@ -29,7 +29,7 @@ const LASTING_FAULTS = ['crash', 'drain', 'add-nodes'];
 /**
  * Replaces long runs' final disk fills with those that the real store would reach, and rewrites the changed records.
  */
-export async function withEndStates(
+export async function correctFinalDiskFills(
   root: string,
   loaded: LoadedScenario,
   { folder, comparison }: Pick<BatchResult, 'folder' | 'comparison'>,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
-import { loggedTimes } from '../../record/operations.ts';
+import { summariseLoggedLatencies } from '../../record/operations.ts';
 import { fitHardware } from './hardware-fit.ts';
-import { compareTimes } from './log-agreement-times.ts';
+import { compareLoggedLatencies } from './log-agreement-times.ts';
 
 const { cluster } = scenarioSchema.parse({
   name: 'x',
@@ -38,9 +38,9 @@ function answersOf({ seekMs, networkMs, mibPerS }: Machines, largestMib: number)
 /** The proposed settings for a log from different hardware. */
 async function fittingOptions(other: Partial<Machines>, { largestMib = 0.1, ops = ['get', 'put'] } = {}) {
   const pick = (machines: Machines) =>
-    loggedTimes(answersOf(machines, largestMib)).operations.filter(({ op }) => ops.includes(op));
+    summariseLoggedLatencies(answersOf(machines, largestMib)).operations.filter(({ op }) => ops.includes(op));
   const logged = { gridMs: 0, operations: pick({ ...SIMULATED, ...other }) };
-  const compare = (machines: Machines) => compareTimes(logged, pick(machines));
+  const compare = (machines: Machines) => compareLoggedLatencies(logged, pick(machines));
   const tried: string[] = [];
   const found = await fitHardware(cluster, compare(SIMULATED), async (set) => {
     tried.push(settingText(set));

@@ -1,17 +1,17 @@
 import { defaultDataMachine } from '../../experiment/cluster/machines.ts';
-import { quoted } from '../../experiment/runner/command.ts';
+import { quoteForShell } from '../../experiment/runner/command.ts';
 import type { Override } from '../../experiment/scenario/file/override.ts';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
 import { exp, ln } from '../../math.ts';
-import type { LogAgreement } from '../../record/schema.ts';
+import type { LogLatencyComparison } from '../../record/schema.ts';
 import { meanOf, withMean } from '../../simulator/queueing/sampler.ts';
-import { type ComparedTime, largestLogRatio, MAX_LATENCY_RATIO } from './log-agreement-times.ts';
+import { type ComparedLatency, largestLatencyError, MAX_LATENCY_RATIO } from './log-agreement-times.ts';
 
-type HardwareFit = LogAgreement['remedies'][number];
+type HardwareFit = LogLatencyComparison['remedies'][number];
 
 /** Reruns the simulation with one more `--set`, and compares its latencies with the log's. */
-export type TrySetting = (set: Override) => Promise<readonly ComparedTime[]>;
+export type RerunWithSetting = (set: Override) => Promise<readonly ComparedLatency[]>;
 
 /** A hardware setting on which latency depends linearly while queues are short. */
 interface MachineSetting {
@@ -50,15 +50,15 @@ const NEGLIGIBLE_ERROR = ln(1.1);
  */
 export async function fitHardware(
   cluster: ClusterSpec,
-  times: readonly ComparedTime[],
-  attempt: TrySetting,
+  times: readonly ComparedLatency[],
+  attempt: RerunWithSetting,
 ): Promise<HardwareFit[]> {
   const found: HardwareFit[] = [];
   for (const setting of machineSettings(cluster)) {
     const fit = await tuneSetting(setting, times, attempt);
     if (fit !== undefined) found.push(fit);
   }
-  const off = ({ simulatedMs }: HardwareFit) => largestLogRatio(times, simulatedMs);
+  const off = ({ simulatedMs }: HardwareFit) => largestLatencyError(times, simulatedMs);
   const least = Math.min(...found.map(off));
   return found.filter((each) => off(each) <= least + NEGLIGIBLE_ERROR).sort((one, other) => off(one) - off(other));
 }
@@ -99,12 +99,12 @@ function roundToTwoDigits(value: number): number {
 
 async function tuneSetting(
   setting: MachineSetting,
-  times: readonly ComparedTime[],
-  attempt: TrySetting,
+  times: readonly ComparedLatency[],
+  attempt: RerunWithSetting,
 ): Promise<HardwareFit | undefined> {
   const setOf = (value: number): Override => ({ path: setting.path, value: setting.write(value), origin: 'study' });
   const textOf = (value: number) => settingText(setOf(value));
-  const off = ({ simulatedMs }: TriedValue) => largestLogRatio(times, simulatedMs);
+  const off = ({ simulatedMs }: TriedValue) => largestLatencyError(times, simulatedMs);
   const isSlower = times.every(({ loggedMs, simulatedMs }) => loggedMs > simulatedMs);
   let last: TriedValue = { value: setting.now, simulatedMs: times.map(({ simulatedMs }) => simulatedMs) };
   let value = isSlower ? Math.min(setting.most, setting.now * 2) : Math.max(setting.least, setting.now / 2);
@@ -121,7 +121,7 @@ async function tuneSetting(
     value = wanted.value;
   }
   if (best.value >= setting.most || off(best) > MAX_MATCHING_ERROR) return undefined;
-  return { option: `--set ${quoted(textOf(best.value))}`, simulatedMs: [...best.simulatedMs] };
+  return { option: `--set ${quoteForShell(textOf(best.value))}`, simulatedMs: [...best.simulatedMs] };
 }
 
 /**
@@ -130,7 +130,7 @@ async function tuneSetting(
  */
 function interpolateBestValue(
   { least, most }: MachineSetting,
-  times: readonly ComparedTime[],
+  times: readonly ComparedLatency[],
   one: TriedValue,
   other: TriedValue,
 ): TriedValue {
@@ -142,6 +142,6 @@ function interpolateBestValue(
   };
   const steps = Array.from({ length: GRID_STEPS + 1 }, (_, i) => at(least * exp((i / GRID_STEPS) * ln(most / least))));
   return steps.reduce((best, each) =>
-    largestLogRatio(times, each.simulatedMs) < largestLogRatio(times, best.simulatedMs) ? each : best,
+    largestLatencyError(times, each.simulatedMs) < largestLatencyError(times, best.simulatedMs) ? each : best,
   );
 }

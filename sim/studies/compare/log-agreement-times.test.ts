@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { loggedTimes } from '../../record/operations.ts';
-import { compareTimes } from './log-agreement-times.ts';
+import { summariseLoggedLatencies } from '../../record/operations.ts';
+import { compareLoggedLatencies } from './log-agreement-times.ts';
 
 /** Latencies spread evenly up to `most` ms. */
 const upTo = (most: number, count: number) => Array.from({ length: count }, (_, i) => (most * (i + 1)) / count);
-const timesOf = (op: string, tookMs: readonly number[]) => loggedTimes([{ op, tookMs }]);
+const timesOf = (op: string, tookMs: readonly number[]) => summariseLoggedLatencies([{ op, tookMs }]);
 const compare = (logged: readonly number[], simulated: readonly number[], op = 'get') =>
-  compareTimes(timesOf(op, logged), timesOf(op, simulated).operations);
+  compareLoggedLatencies(timesOf(op, logged), timesOf(op, simulated).operations);
 
 describe('logged and simulated times', () => {
   it('are compared by median and p99, with the confidence interval of the logged ones', () => {
@@ -39,6 +39,6 @@ describe('logged and simulated times', () => {
     expect(compare(upTo(100, 399), upTo(100, 1_000))).toEqual([]);
     expect(compare(upTo(100, 1_000), upTo(100, 399))).toEqual([]);
     expect(compare(upTo(100, 1_000), upTo(100, 1_000), 'list')).toEqual([]);
-    expect(compareTimes(undefined, timesOf('get', upTo(100, 1_000)).operations)).toEqual([]);
+    expect(compareLoggedLatencies(undefined, timesOf('get', upTo(100, 1_000)).operations)).toEqual([]);
   });
 });

@@ -1,11 +1,11 @@
 import { ln } from '../../math.ts';
 import { Histogram } from '../../record/histogram.ts';
 import { roundValue } from '../../record/round.ts';
-import type { LogAgreement, LoggedTimes, OperationRecord } from '../../record/schema.ts';
+import type { LoggedLatencies, LogLatencyComparison, OperationStatsRecord } from '../../record/schema.ts';
 
-type Latency = OperationRecord['latency'];
+type Latency = OperationStatsRecord['latency'];
 
-export type ComparedTime = LogAgreement['times'][number];
+export type ComparedLatency = LogLatencyComparison['times'][number];
 
 /**
  * Simulated and logged latencies that differ by more than this factor do not describe the same cluster. Disks twice as
@@ -23,10 +23,10 @@ const QUANTILES = [0.5, 0.99];
 const Z_95 = 1.96;
 
 /** Compares the logged median and p99 latency with the simulated ones; empty if there are too few samples. */
-export function compareTimes(
-  logged: Pick<LoggedTimes, 'gridMs' | 'operations'> | undefined,
+export function compareLoggedLatencies(
+  logged: Pick<LoggedLatencies, 'gridMs' | 'operations'> | undefined,
   simulated: readonly { readonly op: string; readonly latency: Latency }[],
-): ComparedTime[] {
+): ComparedLatency[] {
   return OPS.flatMap((op) => {
     const ofLog = logged?.operations.find((each) => each.op === op)?.latency;
     const ofRun = simulated.find((each) => each.op === op)?.latency;
@@ -52,17 +52,17 @@ export function compareTimes(
   });
 }
 
-function judgeLatencyGap(one: Estimate, other: Estimate): ComparedTime['apart'] {
+function judgeLatencyGap(one: Estimate, other: Estimate): ComparedLatency['apart'] {
   if (one.lowMs > MAX_LATENCY_RATIO * other.highMs || other.lowMs > MAX_LATENCY_RATIO * one.highMs) return 'surely';
   return one.ms > MAX_LATENCY_RATIO * other.ms || other.ms > MAX_LATENCY_RATIO * one.ms ? 'perhaps' : 'no';
 }
 
-export function hasLatencyMismatch(times: readonly ComparedTime[]): boolean {
+export function hasLatencyMismatch(times: readonly ComparedLatency[]): boolean {
   return times.some(({ apart }) => apart !== 'no');
 }
 
 /** The largest error of the simulated latencies against the logged ones, on a log scale. */
-export function largestLogRatio(times: readonly ComparedTime[], simulatedMs: readonly number[]): number {
+export function largestLatencyError(times: readonly ComparedLatency[], simulatedMs: readonly number[]): number {
   const off = times.map(({ loggedMs, highMs }, i) => ln((simulatedMs[i] ?? 0) / (loggedMs || highMs)));
   return Math.max(...off.map(Math.abs));
 }

@@ -7,10 +7,10 @@ import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts'
 import { trafficOf } from '../../experiment/trial.ts';
 import { withScratchFolder } from '../../files.ts';
 import { readComparison } from '../../record/comparison-file.ts';
-import type { LogAgreement, RunRecord } from '../../record/schema.ts';
+import type { LogLatencyComparison, RunRecord } from '../../record/schema.ts';
 import type { TraceSpec } from '../../traffic/schema.ts';
 import { fitHardware } from './hardware-fit.ts';
-import { compareTimes, hasLatencyMismatch, MAX_LATENCY_RATIO, MIN_SAMPLES } from './log-agreement-times.ts';
+import { compareLoggedLatencies, hasLatencyMismatch, MAX_LATENCY_RATIO, MIN_SAMPLES } from './log-agreement-times.ts';
 
 /** The log is replayed for long enough to answer this many gets, but between MIN_REPLAY_MS and MAX_REPLAY_MS. */
 const WANTED_GETS = 5 * MIN_SAMPLES;
@@ -35,11 +35,11 @@ interface Subject extends Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'job
  * @param onNote - Receives a progress note, and the reason if the comparison fails.
  * @returns undefined if the traffic is not a log with latencies, or the log has too few of them
  */
-export async function logAgreementOf(
+export async function compareLatenciesWithLog(
   subject: Subject,
   onNote: (text: string) => void,
   interrupt: AbortSignal,
-): Promise<LogAgreement | undefined> {
+): Promise<LogLatencyComparison | undefined> {
   try {
     return await compareWithLog(subject, onNote, interrupt);
   } catch (error) {
@@ -53,7 +53,7 @@ async function compareWithLog(
   subject: Subject,
   onNote: (text: string) => void,
   interrupt: AbortSignal,
-): Promise<LogAgreement | undefined> {
+): Promise<LogLatencyComparison | undefined> {
   const { root, loaded, variant } = subject;
   const resolved = resolveVariant(loaded, variant);
   const { traffic, cluster } = resolved.scenario;
@@ -67,7 +67,7 @@ async function compareWithLog(
   const duration = Math.floor(Math.min(enoughMs, replay.lengthMs));
   const warmup = Math.min(WARMUP_MS, Math.floor(duration / 10));
   const sets = settingsForLoggedPace(loaded, { ...traffic, from: replay.fromMs, duration }, warmup);
-  const compare = ({ scenario, operations }: RunRecord) => compareTimes(scenario.logged, operations);
+  const compare = ({ scenario, operations }: RunRecord) => compareLoggedLatencies(scenario.logged, operations);
   const record = await runOnce(subject, sets, interrupt);
   const { logged } = record.scenario;
   const times = compare(record);

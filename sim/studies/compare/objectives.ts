@@ -1,5 +1,5 @@
 import { UserError } from '../../errors.ts';
-import { unknownFigures } from '../../experiment/scenario/file/figure-names.ts';
+import { unknownFigureErrors } from '../../experiment/scenario/file/figure-names.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { parseQuantities } from '../../experiment/scenario/file/quantities.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
@@ -35,7 +35,7 @@ function parseObjective(prefix: string, text: string): Objective {
   const limit = Number(parseQuantities(written, `slo.${figure}.max`));
   // The figure's name determines the limit's unit, so an unreadable limit may really be a misspelt name.
   const isMisnamed = figure !== undefined && !figure.includes('.') && !Number.isFinite(limit);
-  const [issue] = isMisnamed ? unknownFigures('--slo', [figure], figureLabels([])) : [];
+  const [issue] = isMisnamed ? unknownFigureErrors('--slo', [figure], figureLabels([])) : [];
   if (issue !== undefined) throw new UserError(issue);
   if (figure === undefined || !Number.isFinite(limit))
     throw new UserError(
@@ -53,7 +53,7 @@ export function readObjectives({ traffic }: Scenario, asked: AskedObjectives): r
 }
 
 /** Merges the objectives of `--slo` into the scenario's, replacing the scenario's limits for the same figures. */
-export function withObjectives(scenario: Scenario, asked: AskedObjectives): readonly Override[] {
+export function objectiveOverrides(scenario: Scenario, asked: AskedObjectives): readonly Override[] {
   const { slo, figures = [] } = scenario;
   const custom = figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name));
   const limits: Record<string, object> = {};

@@ -2,7 +2,7 @@ import { algorithmListSettings } from '../../experiment/scenario/file/algorithm-
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { parseValue, type Sweep } from '../../experiment/scenario/file/set-path.ts';
 import { splitNames } from '../../names.ts';
-import type { Shard } from '../../record/shard.ts';
+import type { ComparisonShard } from '../../record/shard.ts';
 import type { TraceOptions } from '../trace-options.ts';
 import type { AskedObjectives } from './objectives.ts';
 
@@ -32,7 +32,7 @@ export interface ComparisonOptions
   /** The folder of the trial cache; false turns the cache off. */
   readonly cache: string | false;
   /** Runs only this shard of the trials; `evenkeel merge` combines the shards. */
-  readonly shard?: Shard;
+  readonly shard?: ComparisonShard;
   /** Whether a trial with failed or slow requests is replayed to find their causes. */
   readonly causes?: boolean;
   /** Whether to search for a configuration change that meets the objectives if no variant does. */

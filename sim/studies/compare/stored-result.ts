@@ -1,4 +1,4 @@
-import { formatWarnings } from '../../../reports/answer/warnings.ts';
+import { toStoredWarnings } from '../../../reports/answer/warnings.ts';
 import { notice } from '../../notices/notice.ts';
 import { readComparison, recordOfTrial } from '../../record/comparison-file.ts';
 import type { CauseReplays, Comparison, RemedySearch, RunRecord } from '../../record/schema.ts';
@@ -25,7 +25,7 @@ export async function openResult(folder: string): Promise<StoredResult> {
     .filter((trial) => trial.fingerprint !== recordOfTrial(records, trial)?.fingerprint)
     .map(({ file }) => file);
   const voiding = notice('foreign-records', 'voids', { files, command: comparison.command });
-  const warnings = formatWarnings(files.length === 0 ? [] : [{ path: 'trials', notice: voiding }]);
+  const warnings = toStoredWarnings(files.length === 0 ? [] : [{ path: 'trials', notice: voiding }]);
   return {
     comparison: { ...comparison, warnings: [...warnings, ...comparison.warnings] },
     records,
@@ -42,7 +42,7 @@ function withoutForeignReplays(comparison: Comparison, records: readonly RunReco
   const { variant, seed } = foreign;
   const path = foreign === causes ? 'causes' : 'remedies';
   const note = { path, notice: notice('foreign-replays', 'decisive', { variant, seed }) };
-  return { ...rest, warnings: [...formatWarnings([note]), ...rest.warnings] };
+  return { ...rest, warnings: [...toStoredWarnings([note]), ...rest.warnings] };
 }
 
 function belongTo(

@@ -1,8 +1,8 @@
-import { counted, formatValue, inSentence, NO_SAMPLE, shorten } from '../../../reports/answer/format.ts';
-import { firstFittingHeadline, MAX_HEADLINE } from '../../../reports/answer/headline.ts';
-import { line, named } from '../../../reports/answer/lines.ts';
-import { describeIngredients } from '../../../reports/answer/messages/duel.ts';
-import type { KeyFigure, Study } from '../../../reports/answer/study.ts';
+import { countWithNoun, formatValue, labelInSentence, NO_SAMPLE, shorten } from '../../../reports/answer/format.ts';
+import { firstFittingHeadline, MAX_HEADLINE_LENGTH } from '../../../reports/answer/headline.ts';
+import { line, markVariant } from '../../../reports/answer/lines.ts';
+import { describeCaseConditions } from '../../../reports/answer/messages/duel.ts';
+import type { KeyFigure, StudyReport } from '../../../reports/answer/study.ts';
 import { formatEffectSize } from '../../../reports/compare/answer.ts';
 import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
 import type { PairedDifference } from '../../../reports/compare/statistics/paired.ts';
@@ -19,7 +19,7 @@ type Compared = DuelFigures['figure'];
 /** With these objections a loss is not confirmed, yet the algorithm may well be worse than its opponent. */
 const INCONCLUSIVE_OBJECTIONS: readonly Objection[] = ['no-samples', 'unfinished', 'violated', 'fails-more'];
 
-export function duelStudy(figures: DuelFigures, command: string): Study {
+export function duelStudy(figures: DuelFigures, command: string): StudyReport {
   const { figure, worst, base, cases, trials } = figures;
   const names = worst.map(({ subject }) => subject.variant);
   const rows = [
@@ -39,7 +39,7 @@ export function duelStudy(figures: DuelFigures, command: string): Study {
   const [asked, other] = isCustomAlgorithmUnbeaten(worst) ? [ranked[1], ranked[0]] : ranked;
   const colours = worst.map((each) => (each === asked ? BLUE : BLACK));
   return {
-    subject: `Duel of two ${figures.family}s · ${counted(cases, 'case')}, ${counted(trials, 'trial')}`,
+    subject: `Duel of two ${figures.family}s · ${countWithNoun(cases, 'case')}, ${countWithNoun(trials, 'trial')}`,
     question: `Where does ${asked.subject.variant} lose to ${asked.opponent.variant}, and the reverse?`,
     ...answerOf(figures),
     keyFigures: [asked, other].map((each) => keyFigureOf(each, figure)),
@@ -84,13 +84,14 @@ function isCustomAlgorithmUnbeaten(worst: DuelFigures['worst']): boolean {
   return !first.isCustom && second.isCustom && !second.confirmed;
 }
 
-function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study, 'headline' | 'lines'> {
+function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<StudyReport, 'headline' | 'lines'> {
   const [first, second] = rankWorstCases(worst);
-  const label = shorten(inSentence(figure.label), 40);
+  const label = shorten(labelInSentence(figure.label), 40);
   const formatBothMeans = ({ subject, opponent }: WorstCase) =>
     `${formatMean(subject, figure)} against ${formatMean(opponent, figure)}`;
   const loses = (each: WorstCase) =>
-    `${named(each.subject.variant)} loses ${describeIngredients(each.ingredients)}: ${label} ${formatBothMeans(each)}`;
+    `${markVariant(each.subject.variant)} ` +
+    `loses ${describeCaseConditions(each.ingredients)}: ${label} ${formatBothMeans(each)}`;
   if (violation !== null)
     return {
       headline: `A check was violated under ${shorten(violation.variant)}`,
@@ -105,7 +106,8 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
       lines: [
         line(
           'result',
-          `neither ${named(first.subject.variant)} nor ${named(second.subject.variant)} lost its worst case on fresh seeds`,
+          `neither ${markVariant(first.subject.variant)} ` +
+            `nor ${markVariant(second.subject.variant)} lost its worst case on fresh seeds`,
         ),
       ],
     };
@@ -118,9 +120,9 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
   }
   const reverse = second.confirmed
     ? line('result', `in turn, ${loses(second)}`)
-    : line('result', `no case was confirmed in which ${named(second.subject.variant)} loses`);
+    : line('result', `no case was confirmed in which ${markVariant(second.subject.variant)} loses`);
   const { text: headline } = line('result', loses(first));
-  if (headline.length <= MAX_HEADLINE) return { headline, lines: [reverse] };
+  if (headline.length <= MAX_HEADLINE_LENGTH) return { headline, lines: [reverse] };
   const [loser, winner] = [first.subject, first.opponent].map(({ variant }) => shorten(variant, 30));
   return {
     headline: firstFittingHeadline(
@@ -128,7 +130,10 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
       `At its worst, ${loser} loses: ${label} ${formatBothMeans(first)}`,
       `At its worst, ${loser} loses: ${formatBothMeans(first)}`,
     ),
-    lines: [line('where', `${named(first.subject.variant)} loses ${describeIngredients(first.ingredients)}`), reverse],
+    lines: [
+      line('where', `${markVariant(first.subject.variant)} loses ${describeCaseConditions(first.ingredients)}`),
+      reverse,
+    ],
   };
 }
 
@@ -139,7 +144,7 @@ function formatMean({ mean, atLeast }: DuelScore, { unit }: Compared): string {
 function keyFigureOf({ subject, opponent, ingredients, confirmed }: WorstCase, figure: Compared): KeyFigure {
   const label = `${shorten(subject.variant)} at its worst`;
   if (!confirmed) return { label, value: 'no loss', note: 'was confirmed on fresh seeds' };
-  const note = `against ${formatMean(opponent, figure)}, ${describeIngredients(ingredients)}`;
+  const note = `against ${formatMean(opponent, figure)}, ${describeCaseConditions(ingredients)}`;
   return { label, value: formatMean(subject, figure), note };
 }
 
@@ -156,12 +161,12 @@ function describeCase({ subject, opponent, ingredients, drawn }: WorstCase): str
     ? 'It also fails more: its'
     : 'Its';
   return (
-    `${subject.variant} did worst ${describeIngredients(ingredients)}${shrunk}. ` +
+    `${subject.variant} did worst ${describeCaseConditions(ingredients)}${shrunk}. ` +
     `${availability} availability is ${answered.join(' against ')}`
   );
 }
 
-function nextSteps({ worst, violation }: DuelFigures): NonNullable<Study['steps']> {
+function nextSteps({ worst, violation }: DuelFigures): NonNullable<StudyReport['steps']> {
   const losses = rankWorstCases(worst).filter(({ confirmed }) => confirmed);
   return [
     ...(violation === null ? [] : [{ title: 'To replay the violation', lines: [violation.command] }]),

@@ -1,15 +1,15 @@
 import { join, resolve } from 'node:path';
 import { stringify } from 'yaml';
-import { describeIngredients } from '../../../reports/answer/messages/duel.ts';
+import { describeCaseConditions } from '../../../reports/answer/messages/duel.ts';
 import { UserError } from '../../errors.ts';
 import { isPath } from '../../experiment/custom/load-plugins.ts';
-import { quoted } from '../../experiment/runner/command.ts';
+import { quoteForShell } from '../../experiment/runner/command.ts';
 import { displayPath } from '../../experiment/scenario/file/find.ts';
 import type { Family, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import { checkOutputFolder, removeGeneratedFile, STUDY_FILES, writeGeneratedFile } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { didYouMean } from '../../names.ts';
-import { type CheckResult, figuresWhere, isViolated, type RunRecord } from '../../record/schema.ts';
+import { type CheckResult, figuresWhere, isUnexpectedViolation, type RunRecord } from '../../record/schema.ts';
 import { SCRIPT_CHECK } from '../../search/judge.ts';
 import { BASES, type Case, DEFAULT_CASES, scenarioOf } from './cases.ts';
 import { type Contestant, contestantsOf, familyOf, slugOf, variantsOf } from './contestants.ts';
@@ -150,7 +150,7 @@ function casePlayer({ family, pair, figure }: Match, run: RunScenario, violation
     const outcomeOf = ({ variant }: Contestant): Outcome => {
       const { figures, checks: all = [] }: Partial<RunRecord> =
         records.find((each) => each.variant.name === variant) ?? {};
-      const violated = all.filter(isViolated);
+      const violated = all.filter(isUnexpectedViolation);
       const checks = violated.filter(({ id }) => id !== SCRIPT_CHECK);
       if (checks.length > 0) violations.push({ ingredients, variant, seed, checks });
       return {
@@ -179,13 +179,13 @@ async function saveFinding(match: Match, side: 0 | 1, { ingredients, drawn, outc
   const file = await saveScenario(match, {
     ...scenarioOf(match.family, ingredients),
     name: worstCaseName(match.pair[side]),
-    question: `Does ${subject.variant} lose to ${opponent.variant} ${describeIngredients(texts)}?`,
+    question: `Does ${subject.variant} lose to ${opponent.variant} ${describeCaseConditions(texts)}?`,
     hypothesis: reason === null ? 'It does: a duel confirmed it.' : `A duel did not confirm it: ${reason}.`,
     baseline: opponent.variant,
     answeredBy: [match.figure.name],
     seeds: outcomes.length,
   });
-  const command = `${commandLine('compare')} ${quoted(file)}`;
+  const command = `${commandLine('compare')} ${quoteForShell(file)}`;
   return { ingredients: texts, drawn, isCustom: isPath(match.pair[side].name), ...verdict, file, command };
 }
 
@@ -198,7 +198,7 @@ function worstCaseName(contestant: Contestant): string {
 /** Saves the scenario of a failed trial, and returns the command that replays it. */
 async function saveFailure(match: Match, input: ScenarioInput, seed: number): Promise<string> {
   const file = await saveScenario(match, { ...input, name: FAILURE_SCENARIO, question: `What fails on seed ${seed}?` });
-  return `${commandLine('run')} ${quoted(file)} --seeds ${seed},`;
+  return `${commandLine('run')} ${quoteForShell(file)} --seeds ${seed},`;
 }
 
 async function saveScenario({ root, folder, family, pair }: Match, input: ScenarioInput): Promise<string> {

@@ -1,4 +1,4 @@
-import { describeObjection } from '../../../reports/answer/messages/duel.ts';
+import { describeWhyUnconfirmed } from '../../../reports/answer/messages/duel.ts';
 import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
 import {
   type PairedDifference,
@@ -61,7 +61,7 @@ export function judgeCase(subject: DuelScore, opponent: DuelScore, better: Figur
   return {
     confirmed: objection === null,
     objection,
-    reason: objection && describeObjection(objection, subject.variant, opponent.variant),
+    reason: objection && describeWhyUnconfirmed(objection, subject.variant, opponent.variant),
     subject,
     opponent,
     difference: withLowerBounds(difference, opponent.atLeast, subject.atLeast),

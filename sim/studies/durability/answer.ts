@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import {
-  counted,
+  countWithNoun,
   formatBytes,
   formatChance,
   formatList,
@@ -10,7 +10,7 @@ import {
   shorten,
 } from '../../../reports/answer/format.ts';
 import { type Line, line } from '../../../reports/answer/lines.ts';
-import type { Study } from '../../../reports/answer/study.ts';
+import type { StudyReport } from '../../../reports/answer/study.ts';
 import type { DurabilityAssessment, Row } from './durability.ts';
 import { assumptionNotes, formatDriveAge, methodNotes, noticesOf } from './notes.ts';
 import { riskChart } from './picture.ts';
@@ -33,7 +33,7 @@ export function durabilityStudy(
   file: string | undefined,
   command: string,
   replay: string,
-): Study {
+): StudyReport {
   const [base] = result.durability;
   const { nodes, hosts, datacenter } = result.assumptions.cluster;
   const where = datacenter ? ` in ${shorten(datacenter, 24)}` : '';
@@ -43,8 +43,8 @@ export function durabilityStudy(
   return {
     subject:
       file === undefined
-        ? `${counted(nodes, 'node')} in ${counted(base.zones, 'zone')}`
-        : `${basename(file)}: ${counted(nodes, 'disk')} on ${counted(hosts, 'host')}`,
+        ? `${countWithNoun(nodes, 'node')} in ${countWithNoun(base.zones, 'zone')}`
+        : `${basename(file)}: ${countWithNoun(nodes, 'disk')} on ${countWithNoun(hosts, 'host')}`,
     question: 'How likely is a loss of data within a year?',
     headline: `The chance of losing data${where} within a year is ${about}${formatRisk(base)}`,
     lines: [
@@ -153,7 +153,10 @@ function describeMainCause({ durability: [base], pools: [worst, second], assumpt
   const cause = `main cause is ${formatList(events)}${detail}`;
   if (worst && second && probabilityOrBound(worst) > MIN_SIGNIFICANT_FACTOR * probabilityOrBound(second))
     return `most of the risk is in the pool ${shorten(worst.name)} (${formatRedundancy(worst)}), and its ${cause}`;
-  return `with ${second ? 'your pools' : formatRedundancy(base)} on ${counted(assumptions.cluster.nodes, 'disk')}, the ${cause}`;
+  return (
+    `with ${second ? 'your pools' : formatRedundancy(base)} ` +
+    `on ${countWithNoun(assumptions.cluster.nodes, 'disk')}, the ${cause}`
+  );
 }
 
 /** Names the safest alternative design, and what it costs. */
@@ -184,7 +187,7 @@ function designLabel(row: Row, base: Row, pools: readonly Pool[]): string {
     formatDriveAge(design.ageYears ?? 0),
     formatRedundancy(design),
     design.placement,
-    counted(design.zones, 'zone'),
+    countWithNoun(design.zones, 'zone'),
     `${formatBytes(design.repairBytesPerS ?? 0)}/s`,
     `repair in ${formatMs(design.repairMs)}`,
   ];
@@ -196,7 +199,7 @@ function designLabel(row: Row, base: Row, pools: readonly Pool[]): string {
 }
 
 function formatRedundancy({ code, replicas }: Pick<Row, 'code' | 'replicas'>): string {
-  return code === String(replicas) ? counted(replicas, 'replica') : `code ${code}`;
+  return code === String(replicas) ? countWithNoun(replicas, 'replica') : `code ${code}`;
 }
 
 function probabilityOrBound({ probability, high }: Risk): number {

@@ -8,8 +8,8 @@ import type { PlacementNode } from '../../algorithms/placements/placement.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { withinLimit } from '../../algorithms/placements/shared/within-limit.ts';
 import { UserError } from '../../errors.ts';
-import { layOut } from '../../experiment/cluster/components.ts';
-import { layOutDevices } from '../../experiment/cluster/layout.ts';
+import { layOutClusterNodes } from '../../experiment/cluster/components.ts';
+import { devicesToDataNodes } from '../../experiment/cluster/layout.ts';
 import { withFreshPrograms } from '../../experiment/custom/fresh-programs.ts';
 import { withPluginsLoaded } from '../../experiment/custom/load-plugins.ts';
 import { expandOverrides } from '../../experiment/scenario/file/algorithm-list.ts';
@@ -80,7 +80,7 @@ export async function importedHardware(root: string, file: string, wanted: DiskS
     const topology = await readCluster(resolve(root, file), choice).catch((error: unknown) => {
       throw error instanceof InputError ? new UserError(`--cluster: ${error.about(file)}`) : error;
     });
-    const { zones, data } = layOutDevices(topology.devices, { each: 'disk' });
+    const { zones, data } = devicesToDataNodes(topology.devices, { each: 'disk' });
     return { ...hardwareOf({ zones, data }), topology };
   };
   const whole = await read({ byPool: true });
@@ -97,7 +97,7 @@ export async function importedHardware(root: string, file: string, wanted: DiskS
 function hardwareOf(fields: object): Hardware {
   // Only the nodes matter here, since each design sets its own redundancy.
   const { cluster } = clusterSchema.parse({ cluster: fields });
-  const nodes = layOut(cluster)
+  const nodes = layOutClusterNodes(cluster)
     .filter(({ role }) => role === 'data')
     .map(({ id, weight, zone, rack }) => ({ id, weight, zone, rack, host: cluster.data.overrides[id]?.host ?? id }));
   return { fields, nodes };

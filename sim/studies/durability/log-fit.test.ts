@@ -1,13 +1,13 @@
 import { sumSimple } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
-import type { Failure } from '../../experiment/faults/failure.ts';
+import type { LoggedFailure } from '../../experiment/faults/failure.ts';
 import { FAILURE_FORMATS } from '../../experiment/faults/formats.ts';
 import { uniformHardware } from './designs.ts';
 import { FailureSource } from './failure-source.ts';
 import { countClosePairs, fitLog, logHazards, upperBoundFit } from './log-fit.ts';
 import { DAY_MS, YEAR_MS } from './model.ts';
 
-function outage(node: string, day: number, days: number | null = null, cause = ''): Failure {
+function outage(node: string, day: number, days: number | null = null, cause = ''): LoggedFailure {
   return { node, startMs: day * DAY_MS, endMs: days === null ? null : (day + days) * DAY_MS, cause };
 }
 

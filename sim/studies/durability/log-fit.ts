@@ -1,7 +1,7 @@
 import { max, min, sumSimple } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
-import type { Failure } from '../../experiment/faults/failure.ts';
+import type { LoggedFailure } from '../../experiment/faults/failure.ts';
 import { log2 } from '../../math.ts';
 import { parseDuration } from '../../units.ts';
 import { independentFailures } from './hazards.ts';
@@ -49,7 +49,7 @@ export interface LogFit {
   /** True if `share` is taken from Google's trace, because the log shows that machines return, but not which ones. */
   readonly isShareAssumed: boolean;
   /** The outages that match a rule, in order of time. Each destroys data with the chance `share`. */
-  readonly destructive: readonly Failure[];
+  readonly destructive: readonly LoggedFailure[];
   /** For each rule, the number of destructive outages that it was the first to match. */
   readonly byRule: readonly { readonly rule: string; readonly count: number }[];
   /**
@@ -67,7 +67,7 @@ export interface LogFit {
  * @param whole - The complete log, of which `logged` is a part. It determines the period covered.
  * @throws UserError if the options contradict the log, or the log is too short to give a rate.
  */
-export function fitLog(logged: readonly Failure[], options: LogOptions, whole = logged): LogFit {
+export function fitLog(logged: readonly LoggedFailure[], options: LogOptions, whole = logged): LogFit {
   const hasEnds = whole.some(({ endMs }) => endMs !== null);
   const earlier = hasEnds
     ? []
@@ -89,7 +89,7 @@ export function fitLog(logged: readonly Failure[], options: LogOptions, whole = 
         'time for which it was kept, such as 90d',
     );
   const lastMs = max(whole.map(({ startMs, endMs }) => endMs ?? startMs));
-  const ruleOf = (failure: Failure) => destroys.find((rule) => matchesRule(rule, failure, lastMs));
+  const ruleOf = (failure: LoggedFailure) => destroys.find((rule) => matchesRule(rule, failure, lastMs));
   const destructive = withoutRepeats(failures.filter((failure) => ruleOf(failure) !== undefined));
   const byRule = groupBy(destructive, ruleOf);
   const guessed = options.destroys ? [] : DISK_WORDS.flatMap((word) => byRule.get(word) ?? []);
@@ -114,7 +114,7 @@ export function fitLog(logged: readonly Failure[], options: LogOptions, whole = 
 /**
  * Whether an outage matches a rule. An outage without an end has lasted at least until `lastMs`, the end of the log.
  */
-function matchesRule(rule: string, { startMs, endMs, cause }: Failure, lastMs: number): boolean {
+function matchesRule(rule: string, { startMs, endMs, cause }: LoggedFailure, lastMs: number): boolean {
   if (rule === 'all') return true;
   if (rule === 'no-end') return endMs === null;
   const leastMs = parseDuration(rule);
@@ -133,7 +133,7 @@ function normalizeWords(text: string): string {
 }
 
 /** Drops log entries about a machine that is still down, since they describe the same failure. */
-function withoutRepeats(failures: readonly Failure[]): readonly Failure[] {
+function withoutRepeats(failures: readonly LoggedFailure[]): readonly LoggedFailure[] {
   const downUntilMs = new Map<string, number>();
   return [...failures]
     .sort((a, b) => a.startMs - b.startMs)
@@ -144,7 +144,7 @@ function withoutRepeats(failures: readonly Failure[]): readonly Failure[] {
     });
 }
 
-function burstsIn(failures: readonly Failure[], withinMs: number): Pick<LogFit, 'singles' | 'bursts'> {
+function burstsIn(failures: readonly LoggedFailure[], withinMs: number): Pick<LogFit, 'singles' | 'bursts'> {
   let firstMs = Number.NEGATIVE_INFINITY;
   const bursts = groupBy(failures, ({ startMs }) => {
     if (startMs - firstMs >= withinMs) firstMs = startMs;

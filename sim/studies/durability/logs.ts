@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
-import type { Failure } from '../../experiment/faults/failure.ts';
+import type { LoggedFailure } from '../../experiment/faults/failure.ts';
 import { isDiskName, NodeNames } from '../../topology/node-names.ts';
 import type { Hardware } from './designs.ts';
 import { DEFAULT_AFR } from './hazards.ts';
@@ -42,7 +42,7 @@ export interface Log extends LogFit {
  * @param hasRate - True if the user gave the failure rate of drives.
  */
 export function fitLogsByUnit(
-  all: readonly Failure[],
+  all: readonly LoggedFailure[],
   cluster: Hardware | undefined,
   options: LogChoice,
   hasRate: boolean,
@@ -80,7 +80,11 @@ export function fitLogsByUnit(
  * The outages to leave out because they belong to other device classes. None with `--machines`, which counts the whole
  * log.
  */
-export function outagesInOtherClasses(all: readonly Failure[], cluster: Hardware | undefined, options: LogChoice) {
+export function outagesInOtherClasses(
+  all: readonly LoggedFailure[],
+  cluster: Hardware | undefined,
+  options: LogChoice,
+) {
   if (cluster?.whole === undefined || options.machines !== undefined) return [];
   const inWhole = failureIdentifier(cluster.whole, options);
   const inClass = failureIdentifier(cluster, options);
@@ -97,7 +101,10 @@ function hasTooFewFailures({ destructive: { length }, machines, periodMs, share 
   return expected <= high && length < (expected >= low ? ENOUGH_FAILURES : MIN_FAILURES);
 }
 
-function filterByPrefix(all: readonly Failure[], { only = '', failures: file }: LogChoice): readonly Failure[] {
+function filterByPrefix(
+  all: readonly LoggedFailure[],
+  { only = '', failures: file }: LogChoice,
+): readonly LoggedFailure[] {
   if (all[0] === undefined) throw new UserError(`--failures: found no outage in ${file}; accepted: at least one`);
   const failures = all.filter(({ node }) => node.startsWith(only));
   if (failures.length > 0) return failures;
@@ -114,7 +121,7 @@ function failureIdentifier(cluster: Hardware | undefined, { each }: LogChoice) {
   const disks = new Set(
     cluster?.topology?.devices.flatMap(({ name, host }) => (name === host ? [] : names.targetOf(name))),
   );
-  return (failure: Failure) => {
+  return (failure: LoggedFailure) => {
     const name =
       failure.disk === undefined || failure.disk === failure.node ? failure.node : `${failure.node}/${failure.disk}`;
     const target = names.targetOf(name);

@@ -1,6 +1,6 @@
 import { sumSimple } from 'simple-statistics';
 import {
-  counted,
+  countWithNoun,
   formatBytes,
   formatList,
   formatMs,
@@ -81,7 +81,7 @@ export function methodNotes({ durability: [base], assumptions }: DurabilityAsses
 }
 
 export function formatDriveAge(years: number): string {
-  return years === 0 ? 'new drives' : `drives ${counted(years, 'year')} old`;
+  return years === 0 ? 'new drives' : `drives ${countWithNoun(years, 'year')} old`;
 }
 
 function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>, rows: readonly Row[]): string {
@@ -100,7 +100,7 @@ function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>
 
 function logNotes(log: Log, isPart: boolean): readonly string[] {
   const unit = log.unit === 'node' ? 'disk' : 'host';
-  const outages = `${counted(log.outages, 'outage')}${isPart ? ` of ${unit}s` : ''}`;
+  const outages = `${countWithNoun(log.outages, 'outage')}${isPart ? ` of ${unit}s` : ''}`;
   if (!log.hasDrives && log.isTooShort && log.destructive === 0)
     return [`Of ${outages} in the log, none counts as destroying a host’s data (--destroys)`];
   const { bursts } = log;
@@ -127,12 +127,12 @@ function logNotes(log: Log, isPart: boolean): readonly string[] {
     ...(log.share < 1
       ? [`Each of those destroys data only with a chance of ${formatPercent(log.share, 3)} (--share).${assumed}`]
       : []),
-    `The log is taken to cover ${counted(log.machines, isPart ? unit : 'machine')} (--machines: ` +
+    `The log is taken to cover ${countWithNoun(log.machines, isPart ? unit : 'machine')} (--machines: ` +
       `${MACHINES_FROM[log.machinesFrom]}), all in service for ${formatNumber(log.periodMs / DAY_MS, 4)} days ` +
       `(--period). ${rate}`,
     burstCount === 0
       ? `The log has no burst of destructive outages ${within}. Bursts too rare to show in it are not in the interval`
-      : `The log has ${counted(burstCount, 'burst')} of up to ${bursts.at(-1)?.size} such outages ` +
+      : `The log has ${countWithNoun(burstCount, 'burst')} of up to ${bursts.at(-1)?.size} such outages ` +
         `${within}. Bursts strike machines at random, across racks and zones. Bursts too rare to show ` +
         'in the log are not in the interval',
   ];
@@ -165,8 +165,8 @@ function modelNotes(base: Row, { cluster, copying, drives, outages, log, timed }
       ? 'No outages of whole racks or zones are assumed (--outages)'
       : `Correlated outages${log ? ', in addition to the log' : ''} (--outages): ` +
         `${kinds.join('; ')}. Domains fail independently`,
-    `The base design has ${counted(cluster.hosts, 'host')}, ${counted(cluster.racks, 'rack')} ` +
-      `and ${counted(cluster.partitions, 'partition')} (--cluster, --nodes, --partitions). Each ` +
+    `The base design has ${countWithNoun(cluster.hosts, 'host')}, ${countWithNoun(cluster.racks, 'rack')} ` +
+      `and ${countWithNoun(cluster.partitions, 'partition')} (--cluster, --nodes, --partitions). Each ` +
       'other row changes one thing',
     ...(base.placement === 'ceph'
       ? ['Your pools lie where Ceph maps their PGs. Rows with another code put all data on evenkeel’s own placement']

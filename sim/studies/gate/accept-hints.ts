@@ -1,5 +1,5 @@
 import { acceptHint } from '../../../reports/gate/words.ts';
-import { quoted } from '../../experiment/runner/command.ts';
+import { quoteForShell } from '../../experiment/runner/command.ts';
 import { DEFAULT_FOLDERS, type SuiteOptions } from './suite.ts';
 
 /**
@@ -8,8 +8,8 @@ import { DEFAULT_FOLDERS, type SuiteOptions } from './suite.ts';
  */
 export function acceptHints(options: SuiteOptions) {
   const folders = (['suite', 'baselines'] as const).flatMap((flag) =>
-    options[flag] === DEFAULT_FOLDERS[flag] ? [] : [`--${flag}`, quoted(options[flag])],
+    options[flag] === DEFAULT_FOLDERS[flag] ? [] : [`--${flag}`, quoteForShell(options[flag])],
   );
-  const only = options.only === undefined ? [] : ['--only', quoted(options.only.join(','))];
+  const only = options.only === undefined ? [] : ['--only', quoteForShell(options.only.join(','))];
   return { whole: acceptHint(folders), selected: acceptHint([...folders, ...only]) };
 }

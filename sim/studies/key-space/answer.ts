@@ -3,9 +3,9 @@ import { capitalised, formatMs, formatNumber, formatPercent, uncapitalised } fro
 import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { line } from '../../../reports/answer/lines.ts';
 import { describePattern, formatKey, formatPatternKeys } from '../../../reports/answer/messages/hotspot.ts';
-import type { Study } from '../../../reports/answer/study.ts';
-import { keyMapPicture } from '../../../reports/page/sections/key-map.ts';
-import { quoted } from '../../experiment/runner/command.ts';
+import type { StudyReport } from '../../../reports/answer/study.ts';
+import { keyHeatmapPicture } from '../../../reports/page/sections/key-map.ts';
+import { quoteForShell } from '../../experiment/runner/command.ts';
 import { commandLine } from '../../installation.ts';
 import type { mapTrace } from '../../traffic/key-space/map-trace.ts';
 
@@ -27,11 +27,11 @@ const MIN_REQUESTS = 600;
  */
 export function mitigationCommands({ origin, keyMap }: MappedTrace, flags: readonly string[]): string[] {
   const scenarios = new Set(keyMap.patterns.map(({ kind }) => KINDS[kind].scenario));
-  const trace = ['--trace', origin.path, ...flags].map(quoted).join(' ');
+  const trace = ['--trace', origin.path, ...flags].map(quoteForShell).join(' ');
   return Array.from(scenarios, (scenario) => `${commandLine('compare')} ${scenario} ${trace}`);
 }
 
-export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], command: string): Study {
+export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], command: string): StudyReport {
   const { origin, requests, keyMap } = mapped;
   const { patterns, sampledShare, durationMs } = keyMap;
   const leading = patterns.filter(({ kind }, i) => patterns.findIndex((other) => other.kind === kind) === i);
@@ -62,7 +62,7 @@ export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], 
       head: ['keys', 'pattern', 'requests'],
       rows: rows.length > 0 ? rows : [['all', 'none', formatPercent(1)]],
     },
-    picture: keyMapPicture(keyMap, 'Keys against time'),
+    picture: keyHeatmapPicture(keyMap, 'Keys against time'),
     notices: origin.notices,
     more: [
       ...lines.slice(2).map(({ text }) => capitalised(text)),

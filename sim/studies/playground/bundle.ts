@@ -3,11 +3,11 @@ import { join, parse } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { z } from 'zod';
 import { gzipBase64 } from '../../../reports/page/document/bundle.ts';
-import { policyHash } from '../../../reports/page/document/style.ts';
+import { cspHash } from '../../../reports/page/document/style.ts';
 import { build } from '../../bundler.ts';
 import { mapValues } from '../../collections.ts';
 import { messageOf } from '../../errors.ts';
-import { externalInputOf } from '../../experiment/runner/program.ts';
+import { findNodeOnlyFeature } from '../../experiment/runner/program.ts';
 import { isReplaceable, writeAtomically } from '../../files.ts';
 import { isPackaged, programFolder } from '../../installation.ts';
 import { PACKED_SOURCES, sourceFolder, sourceResolution } from '../../packed-sources.ts';
@@ -51,7 +51,7 @@ async function loadOrBuildBundle(cache: string | undefined): Promise<Bundle> {
     isPackaged ? PACKED_SOURCES : join(sourceFolder(), PLAYGROUND_SOURCES.style),
     'latin1',
   );
-  const key = policyHash(programFolder + sources);
+  const key = cspHash(programFolder + sources);
   const file = join(cache, 'playground.json');
   try {
     return bundleSchema.extend({ key: z.literal(key) }).parse(JSON.parse(await readFile(file, 'utf8')));
@@ -77,7 +77,7 @@ async function buildSharedBundle(): Promise<Bundle> {
     (name) => outputFiles.find(({ path }) => parse(path).name === name)?.text,
   );
   return {
-    application: { packed: gzipBase64(application), digest: policyHash(application), style },
+    application: { packed: gzipBase64(application), digest: cspHash(application), style },
     simulator: gzipBase64(simulator),
   };
 }
@@ -101,7 +101,7 @@ export async function bundleCustomCode(
   const imports = files.map((file, i) => `import * as part${i} from ${JSON.stringify(file)};`);
   const contents = `${imports.join('\n')}\nexport default [${files.map((_, i) => `part${i}`)}];`;
   try {
-    const outside = await externalInputOf(files);
+    const outside = await findNodeOnlyFeature(files);
     if (outside !== undefined) return { kind: 'needs-node', what: outside.replace(/\W+$/, '') };
     const options = { format: 'cjs', minify: true, keepNames: true, stdin: { contents, resolveDir: root } } as const;
     const { outputFiles } = await build({ ...BROWSER_BUILD_OPTIONS, ...options, external: ['evenkeel'] });

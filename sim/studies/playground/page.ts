@@ -1,11 +1,11 @@
-import { formatList, formatSome, shorten } from '../../../reports/answer/format.ts';
+import { formatList, formatShortList, shorten } from '../../../reports/answer/format.ts';
 import { formatNotice } from '../../../reports/answer/notices.ts';
 import { gzipBase64 } from '../../../reports/page/document/bundle.ts';
 import { scriptedPage } from '../../../reports/page/document/scripted-page.ts';
 import { topBar } from '../../../reports/page/document/top-bar.ts';
 import { html, rawHtml } from '../../../reports/page/html.ts';
 import { groupBy } from '../../collections.ts';
-import { scaledToOutages, speedUpNotices } from '../../experiment/faults/scaled-repair.ts';
+import { speedUpNotices, withTimeScaledRepair } from '../../experiment/faults/scaled-repair.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Bundle, CustomCode } from './bundle.ts';
 import { renderForm } from './form.ts';
@@ -15,7 +15,7 @@ import { describeUnsupported } from './unsupported.ts';
 export async function playgroundPage(scenario: Scenario, plan: Plan, bundle: Bundle, custom: CustomCode) {
   const { config } = plan;
   // If a failure log is sped up, the repair of faults that the reader adds is sped up too, so the page warns of it.
-  const outages = speedUpNotices(scaledToOutages(scenario, [])).map(formatNotice);
+  const outages = speedUpNotices(withTimeScaledRepair(scenario, [])).map(formatNotice);
   const links = html`<a href="report.html">Report</a><a href="#" aria-current="true">Playground</a>`;
   const body = html`${topBar(links)}<main><p class="eyebrow"><b>${config.name}</b> · the simulator runs in this page</p>
 <h1>${scenario.question}</h1>
@@ -45,5 +45,5 @@ function* pageWarnings({ leftOut }: Plan, { unportable }: CustomCode): Generator
     yield `Custom code uses ${formatList(unportable)}, so its runs here may differ from those in Node. ` +
       'The functions that evenkeel exports, such as ln, exp and pow, give the same results everywhere';
   for (const [why, members] of groupBy(leftOut, ({ unsupported }) => describeUnsupported(unsupported)))
-    yield `This page leaves out ${formatSome(members.map(({ variant }) => variant))}: ${why}`;
+    yield `This page leaves out ${formatShortList(members.map(({ variant }) => variant))}: ${why}`;
 }

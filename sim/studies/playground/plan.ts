@@ -4,8 +4,8 @@ import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { isUserError } from '../../errors.ts';
 import { metadataSettings } from '../../experiment/cluster/settings.ts';
 import { holdsCode } from '../../experiment/custom/modules/import-module.ts';
-import { importedBytes } from '../../experiment/real-size.ts';
-import { quoted } from '../../experiment/runner/command.ts';
+import { importedUsedBytes } from '../../experiment/real-size.ts';
+import { quoteForShell } from '../../experiment/runner/command.ts';
 import { isAtOrBelow } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
@@ -70,9 +70,9 @@ export async function planPlayground(question: Question): Promise<Plan | Unsuppo
     yaml,
     profiles: await profilesOf(needed, root),
     parts: files.pluginInfos,
-    choices: [...offered.map((name) => ({ name, shellWord: quoted(name), variant: name })), ...others],
+    choices: [...offered.map((name) => ({ name, shellWord: quoteForShell(name), variant: name })), ...others],
     pilot: pilot?.name,
-    hasImportedBytes: needed.some(({ scenario }) => importedBytes(scenario.cluster) > 0),
+    hasImportedBytes: needed.some(({ scenario }) => importedUsedBytes(scenario.cluster) > 0),
     initialEdits: { sides: offered.slice(0, 2), seed, loadFactor: 1, faults: [] },
     timing: timingOf(compared.filter(({ name }) => offered.includes(name))),
     figure: figure ?? '',

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { busiestMovesMs } from '../../../reports/page/motion/moments.ts';
+import { peakMoveRateAtMs } from '../../../reports/page/motion/moments.ts';
 import { animationOf } from '../../../reports/page/motion/run-animation.ts';
 import { syntheticRecord } from '../../../reports/testdata/synthetic.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
@@ -113,7 +113,7 @@ it('says how long a run must be to hold a repair, and that run holds it', async 
   expect(summarizeRuns([short], faults).warnings[0]).toContain(`set Duration to ${neededMs / 1_000} s`);
   const long = await played(neededMs);
   expect(durationForMoves([long])).toBeUndefined();
-  expect(busiestMovesMs([animationOf(long)], 2_000)).toBeGreaterThan(15_000);
+  expect(peakMoveRateAtMs([animationOf(long)], 2_000)).toBeGreaterThan(15_000);
 });
 
 it('sends partial records during a first trial, which match the start of its record and change nothing', async () => {

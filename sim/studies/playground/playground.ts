@@ -1,8 +1,8 @@
 import { basename, resolve } from 'node:path';
 import { answerComparison } from '../../../reports/compare/answer.ts';
-import { chooseRival } from '../../../reports/page/pair.ts';
+import { chooseComparedVariant } from '../../../reports/page/pair.ts';
 import { PLAYGROUND_FILE } from '../../../reports/page/playground-link.ts';
-import type { PageFile } from '../../experiment/runner/staged-folder.ts';
+import type { ReportPageFile } from '../../experiment/runner/staged-folder.ts';
 import { writeGeneratedFile } from '../../files.ts';
 import type { ComparisonOptions } from '../compare/options.ts';
 import type { ComparisonPlan } from '../compare/plan.ts';
@@ -18,14 +18,18 @@ export async function buildPlayground(
   { loaded }: Pick<ComparisonPlan, 'loaded'>,
   trials: ComparisonTrials,
   options: Pick<ComparisonOptions, 'cache'>,
-): Promise<PageFile[] | UnsupportedReason> {
+): Promise<ReportPageFile[] | UnsupportedReason> {
   const { folder, comparison, records } = trials;
   if (comparison.backends !== undefined) return { kind: 'log' };
   const [seed] = comparison.seeds;
   if (records.length === 0 || seed === undefined) return { kind: 'no-trial' };
   const { scorecard, decision } = answerComparison(trials);
   const variants = [
-    ...new Set([scorecard.baseline, chooseRival(scorecard, decision) ?? scorecard.baseline, ...scorecard.variants]),
+    ...new Set([
+      scorecard.baseline,
+      chooseComparedVariant(scorecard, decision) ?? scorecard.baseline,
+      ...scorecard.variants,
+    ]),
   ];
   const plan = await planPlayground({ root, folder, loaded, variants, seed, figure: decision.figure });
   if ('kind' in plan) return plan;

@@ -1,10 +1,10 @@
-import { quoted } from '../../experiment/runner/command.ts';
+import { quoteForShell } from '../../experiment/runner/command.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { rawVariantScenario } from '../../experiment/scenario/variant.ts';
 import type { TriedChange } from '../../record/schema.ts';
 import { overlaps, type Settings, setArguments } from '../changed-variant.ts';
 import { applicableChanges, type ConfigChange } from './catalogue.ts';
-import type { Problem } from './problem.ts';
+import type { VariantMissingObjectives } from './problem.ts';
 import { variantConfigOf } from './setup.ts';
 import { symptomsOf } from './symptoms.ts';
 import { resetsToDefaults } from './undo.ts';
@@ -15,7 +15,7 @@ export interface RemedyCandidate extends Pick<TriedChange, 'changes' | 'set'> {
 }
 
 /** Lists the single changes to try: settings before hardware, and in each group first those that fit the symptoms. */
-export function listCandidates({ plan, variant, harmed, missed }: Problem): RemedyCandidate[] {
+export function listCandidates({ plan, variant, harmed, missed }: VariantMissingObjectives): RemedyCandidate[] {
   const { loaded, fittedTimeScale } = plan;
   const symptoms = symptomsOf(harmed, missed);
   const rank = ({ helps }: ConfigChange) =>
@@ -46,7 +46,7 @@ export function combineWithEach(first: RemedyCandidate, others: readonly RemedyC
 }
 
 export function formatSetOptions(set: readonly string[]): string {
-  return set.map((argument) => `--set ${quoted(argument)}`).join(' ');
+  return set.map((argument) => `--set ${quoteForShell(argument)}`).join(' ');
 }
 
 function touches(settings: Settings, paths: readonly string[]): boolean {

@@ -7,7 +7,7 @@ import { formatSetOptions, type RemedyCandidate } from './candidates.ts';
 import { findRejection, headroomOf } from './judge.ts';
 import { judgeOverload } from './losses.ts';
 import { costOfRemedy, meanChange, type RunPair } from './price.ts';
-import type { Problem } from './problem.ts';
+import type { VariantMissingObjectives } from './problem.ts';
 import type { RemedyTrialRunner } from './trials.ts';
 import { upgradeFactorsOf } from './upgrades.ts';
 
@@ -28,7 +28,7 @@ const FEW_EFFECTS = 20;
  */
 export async function confirmRemedy(
   candidate: RemedyCandidate,
-  problem: Problem,
+  problem: VariantMissingObjectives,
   trials: RemedyTrialRunner,
 ): Promise<Remedy | RemedyRejection> {
   const { changes, settings, set } = candidate;
@@ -72,7 +72,7 @@ export async function confirmRemedy(
  * Extra `--set` arguments that keep the suggested command from failing its checks because the remedy works: a fault may
  * lose all effect, or an expected collapse may not happen.
  */
-function waiversFor(pairs: readonly RunPair[], { plan: { loaded }, variant }: Problem): string[] {
+function waiversFor(pairs: readonly RunPair[], { plan: { loaded }, variant }: VariantMissingObjectives): string[] {
   const avoidsFault = pairs.some(({ before, after }) =>
     after.faults.some(({ effects }, i) => effects <= Math.min(FEW_EFFECTS, (before.faults[i]?.effects ?? 0) / 3)),
   );

@@ -2,8 +2,8 @@ import { mean, sampleStandardDeviation, sum } from 'simple-statistics';
 import {
   availabilityFigureOf,
   harmedRequests,
-  hasLossObjective,
-  isLossFigure,
+  hasRequestLossObjective,
+  isRequestLossFigure,
 } from '../../../reports/compare/answer.ts';
 import { type FailedRequirement, failedRequirements } from '../../../reports/compare/statistics/requirements.ts';
 import { meanOf } from '../../collections.ts';
@@ -51,7 +51,8 @@ export function findRejection(
   const lossy = objectives
     .flatMap(({ figure }) => (isLatency(figure) ? availabilityFigureOf(figure) : []))
     .find(
-      (figure) => !hasLossObjective(figure, objectives) && (run.figures[figure]?.value ?? 1) < IMPLIED_AVAILABILITY,
+      (figure) =>
+        !hasRequestLossObjective(figure, objectives) && (run.figures[figure]?.value ?? 1) < IMPLIED_AVAILABILITY,
     );
   if (lossy !== undefined)
     return { kind: 'loses-requests', seed: run.seed, ...figureChangeOf(lossy, [untreated], [run]) };
@@ -102,7 +103,8 @@ function losesTooMany(
   objectives: readonly RecordedObjective[],
 ): boolean {
   const own = objectives.filter(({ figure }) => availabilityFigureOf(figure) === availability);
-  if (own.some(({ figure }) => !isLossFigure(figure))) return losesMoreRequests(availability, [untreated], [run]);
+  if (own.some(({ figure }) => !isRequestLossFigure(figure)))
+    return losesMoreRequests(availability, [untreated], [run]);
   // A load with only availability objectives is judged by those. Overall availability is judged load by load.
   if (own.length > 0 || availability === 'availability') return false;
   const { before, after } = figureChangeOf(availability, [untreated], [run]);
@@ -130,7 +132,7 @@ export function distanceFromObjectives(
     const lost = harmedRequests(run, availabilityFigureOf(figure));
     if (isLatency(figure)) return ln(1 + excessHarm(measureHarm(run, figure, max ?? null)) + lost);
     if (!isMissed(run, objective, untreated)) return 0;
-    if (isLossFigure(figure)) return ln(1 + lost);
+    if (isRequestLossFigure(figure)) return ln(1 + lost);
     const value = run.figures[figure]?.value ?? Number.MAX_SAFE_INTEGER;
     const limit = min !== undefined && value < min ? min : (max ?? 0);
     return 1 + Math.abs(limit > 0 && value > 0 ? ln(value / limit) : ln(1 + Math.abs(value - limit)));

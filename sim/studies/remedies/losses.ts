@@ -1,5 +1,5 @@
 import { harmedRequests } from '../../../reports/compare/answer.ts';
-import { MIN_AMOUNT } from '../../../reports/compare/statistics/harm/gaps.ts';
+import { MIN_LARGE_GAP } from '../../../reports/compare/statistics/harm/gaps.ts';
 import { meanOf } from '../../collections.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { Remedy } from '../../record/schema.ts';
@@ -19,7 +19,12 @@ const MIN_LOST_IN_OVERLOAD = 20;
  * Whether a change loses more of a load's requests. The test uses a ratio and a minimum count, so its result does not
  * depend on how much fault-free time the run has.
  */
-export function losesMoreRequests(availability: string, before: Runs, after: Runs, least = MIN_AMOUNT.lost): boolean {
+export function losesMoreRequests(
+  availability: string,
+  before: Runs,
+  after: Runs,
+  least = MIN_LARGE_GAP.lost,
+): boolean {
   const lostShare = (runs: Runs) => 1 - meanShare(availability, runs);
   if (lostShare(after) <= MIN_RATIO * lostShare(before)) return false;
   const lost = meanOf(after.map((run) => harmedRequests(run, availability))) ?? 0;

@@ -1,5 +1,5 @@
 import { mean, sum } from 'simple-statistics';
-import { isLarge } from '../../../reports/compare/statistics/harm/gaps.ts';
+import { isLargeGap } from '../../../reports/compare/statistics/harm/gaps.ts';
 import { findIncident, measureHarm } from '../../../reports/compare/statistics/harm/incident.ts';
 import {
   countLatencies,
@@ -10,8 +10,8 @@ import {
   isLatency,
   type Remedy,
   type RunRecord,
+  requestScopeOf,
   STALL_FIGURES,
-  scopeOf,
   wholeRunQuantile,
 } from '../../record/schema.ts';
 import type { Settings } from '../changed-variant.ts';
@@ -29,7 +29,7 @@ export interface RunPair {
 const PRICED: readonly (readonly [isPriced: (figure: string) => boolean, margin: number])[] = [
   [isTimeToFinish, 0.1],
   // Percentiles above p99 are ignored, since they depend on too few requests.
-  [(figure) => scopeOf(figure).op !== 'all' && (wholeRunQuantile(figure) ?? 1) <= 0.99, 0.1],
+  [(figure) => requestScopeOf(figure).op !== 'all' && (wholeRunQuantile(figure) ?? 1) <= 0.99, 0.1],
   [(figure) => isAbout(figure, 'goodput'), 0.05],
   [(figure) => figure === 'attemptsPerRequest', 0.03],
   [(figure) => figure === 'bytesMoved', 0.1],
@@ -81,7 +81,8 @@ function lossesOfLoads(pairs: readonly RunPair[]): FigureChange[] {
   const after = pairs.map((pair) => pair.after);
   return Object.keys(before[0]?.figures ?? {})
     .filter(
-      (figure) => isAbout(figure, 'losses') && scopeOf(figure).load !== '' && losesMoreRequests(figure, before, after),
+      (figure) =>
+        isAbout(figure, 'losses') && requestScopeOf(figure).load !== '' && losesMoreRequests(figure, before, after),
     )
     .map((figure) => figureChangeOf(figure, before, after));
 }
@@ -95,7 +96,7 @@ function moreStalls(pairs: readonly RunPair[]): FigureChange[] {
     const stalled = (side: keyof RunPair) => Math.round(mean(pairs.map((pair) => countOver(pair[side], overMs))));
     return { figure, before: stalled('before'), after: stalled('after') };
   });
-  return changes.filter(({ before, after }) => isLarge('harmed', before, after)).slice(-1);
+  return changes.filter(({ before, after }) => isLargeGap('harmed', before, after)).slice(-1);
 }
 
 function countOver({ sent }: RunRecord, ms: number): number {
@@ -109,7 +110,7 @@ function moreSlowRequests(pairs: readonly RunPair[]): FigureChange[] {
   if (incident === null) return [];
   const slow = (side: keyof RunPair) => Math.round(mean(pairs.map((pair) => measureHarm(pair[side], incident).slow)));
   const change = { figure: 'slowRequests', before: slow('before'), after: slow('after') };
-  return isLarge('harmed', change.before, change.after) ? [change] : [];
+  return isLargeGap('harmed', change.before, change.after) ? [change] : [];
 }
 
 export function meanChange(figure: string, pairs: readonly RunPair[]): FigureChange {

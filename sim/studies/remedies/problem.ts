@@ -1,11 +1,11 @@
-import { answerComparison, chooseUnmetVariant } from '../../../reports/compare/answer.ts';
+import { answerComparison, chooseVariantToRemedy } from '../../../reports/compare/answer.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { FinishedComparison, ReplayPlan } from '../causes/study.ts';
 import type { ComparisonPlan } from '../compare/plan.ts';
 import { distanceFromObjectives, isMissed, type RecordedObjective } from './judge.ts';
 
 /** A variant that misses its objectives. */
-export interface Problem {
+export interface VariantMissingObjectives {
   readonly plan: ReplayPlan & Pick<ComparisonPlan, 'fittedTimeScale'>;
   readonly variant: string;
   /** The records of the variant's trials in the comparison. */
@@ -18,8 +18,11 @@ export interface Problem {
 }
 
 /** Describes how the best variant misses its objectives. Undefined if some variant meets them. */
-export function findProblem(plan: Problem['plan'], finished: FinishedComparison): Problem | undefined {
-  const variant = chooseUnmetVariant(answerComparison(finished));
+export function findMissedObjectives(
+  plan: VariantMissingObjectives['plan'],
+  finished: FinishedComparison,
+): VariantMissingObjectives | undefined {
+  const variant = chooseVariantToRemedy(answerComparison(finished));
   const records = finished.records.filter((record) => record.variant.name === variant);
   const objectives = records[0]?.scenario.slo ?? [];
   const missed = objectives.filter((objective) => records.some((record) => isMissed(record, objective)));

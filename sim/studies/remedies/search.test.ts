@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Remedy, RemedyRejection } from '../../record/schema.ts';
-import { type AttemptResult, CHANGE_BUDGET, searchRemedies } from './search.ts';
+import { type AttemptResult, MAX_CHANGES_TRIED, searchRemedies } from './search.ts';
 
 const MISS: RemedyRejection = { kind: 'misses', seed: 1, figure: 'getP99Ms', before: 900, after: 800 };
 const SOUND = { factor: 1.5, before: 0.96, after: 0.96, isWorse: false };
@@ -58,11 +58,11 @@ it('pairs the closest change that breaks nothing with each other', async () => {
 it('gives up at its budget, with the closest', async () => {
   const names = Array.from({ length: 50 }, (_, i) => `c${i}`);
   const { tried, found, closest } = await search(names, { c7: { gain: 1 }, c7c2: { gain: 2 } });
-  expect([tried.length, found, closest]).toEqual([CHANGE_BUDGET, [], 'c7c2']);
+  expect([tried.length, found, closest]).toEqual([MAX_CHANGES_TRIED, [], 'c7c2']);
 });
 
 it.each([1, 3])('spends no budget on changes that cannot be played, on %i threads', async (jobs) => {
-  const names = Array.from({ length: CHANGE_BUDGET }, (_, i) => `c${i}`);
+  const names = Array.from({ length: MAX_CHANGES_TRIED }, (_, i) => `c${i}`);
   const unplayable: Effects = Object.fromEntries(
     names.map((name) => [name, { rejection: { kind: 'fails', failure: '' } }]),
   );

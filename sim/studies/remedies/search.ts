@@ -24,7 +24,7 @@ export interface CandidateTester {
   onTried(change: TriedChange, count: number): void;
 }
 
-export const CHANGE_BUDGET = 64;
+export const MAX_CHANGES_TRIED = 64;
 /** The search continues after finding a remedy with a drawback, until it has found this many remedies. */
 const MAX_REMEDIES = 4;
 /** A failed change is reported as the closest only if it reduces the distance to the objectives by about 10 %. */
@@ -39,7 +39,7 @@ export async function searchRemedies(singles: readonly RemedyCandidate[], tester
   const found: Remedy[] = [];
   const played = () => log.filter(hasTrialRun);
   const isDone = () =>
-    played().length >= CHANGE_BUDGET ||
+    played().length >= MAX_CHANGES_TRIED ||
     found.length >= MAX_REMEDIES ||
     found.some((remedy) => drawbackOf(remedy) === 0);
   const tryInOrder = async (candidates: readonly RemedyCandidate[]) => {

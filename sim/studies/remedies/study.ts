@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { curveOf, curveSubjectForRemedy } from '../../../reports/charts/data/curves.ts';
+import { curveOf, plottedMetricForRemedy } from '../../../reports/charts/data/curves.ts';
 import { isUserError } from '../../errors.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import type { Comparison, RemedyRejection, RemedySearch } from '../../record/schema.ts';
@@ -7,8 +7,8 @@ import type { FinishedComparison } from '../causes/study.ts';
 import { listCandidates, type RemedyCandidate } from './candidates.ts';
 import { confirmRemedy } from './confirm.ts';
 import { distanceFromObjectives, figureChangeOf, findRejection, findSideEffect } from './judge.ts';
-import { findProblem, type Problem } from './problem.ts';
-import { type AttemptResult, type CandidateTester, CHANGE_BUDGET, searchRemedies } from './search.ts';
+import { findMissedObjectives, type VariantMissingObjectives } from './problem.ts';
+import { type AttemptResult, type CandidateTester, MAX_CHANGES_TRIED, searchRemedies } from './search.ts';
 import { RemedyTrialRunner } from './trials.ts';
 
 interface Progress extends Pick<CandidateTester, 'onTried'> {
@@ -26,19 +26,19 @@ const MAX_JOBS = 4;
  * @throws the reason of `interrupt`
  */
 export async function findRemedies(
-  plan: Problem['plan'],
+  plan: VariantMissingObjectives['plan'],
   finished: FinishedComparison,
   interrupt: AbortSignal,
   progress?: Progress,
 ): Promise<Comparison> {
   const { comparison } = finished;
-  const problem = comparison.interrupted === undefined ? findProblem(plan, finished) : undefined;
+  const problem = comparison.interrupted === undefined ? findMissedObjectives(plan, finished) : undefined;
   if (problem === undefined) {
     progress?.onSkip();
     return comparison;
   }
   const { seed, fingerprint } = problem.harmed;
-  const search = { variant: problem.variant, seed, fingerprint, budget: CHANGE_BUDGET };
+  const search = { variant: problem.variant, seed, fingerprint, budget: MAX_CHANGES_TRIED };
   progress?.onStart(search);
   return withTrialRunner(plan, interrupt, async (run, probe) => {
     const trials = new RemedyTrialRunner(problem, run, probe);
@@ -53,7 +53,7 @@ export async function findRemedies(
     const curves = cured.flatMap(({ before, after }) =>
       problem.missed.map((figure) => ({
         figure,
-        values: curveOf(after, curveSubjectForRemedy(before, figure, true)),
+        values: curveOf(after, plottedMetricForRemedy(before, figure, true)),
         isBySending: true as const,
       })),
     );
@@ -63,7 +63,7 @@ export async function findRemedies(
 
 async function attempt(
   { set }: RemedyCandidate,
-  { harmed, objectives, missed }: Problem,
+  { harmed, objectives, missed }: VariantMissingObjectives,
   trials: RemedyTrialRunner,
 ): Promise<AttemptResult> {
   try {

@@ -1,6 +1,6 @@
 import { ROLE_NOUNS } from '../../../reports/answer/messages/resources.ts';
 import { machineOf } from '../../experiment/cluster/machines.ts';
-import { usualLinkGbps } from '../../experiment/demand/limiting-defaults.ts';
+import { roundUpToEthernetGbps } from '../../experiment/demand/limiting-defaults.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
 import { GROUPS, type Pool, RESOURCES, ROLES, settingOf } from '../../notices/resources.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
@@ -35,7 +35,7 @@ function upgradeOf(pool: Pool, cluster: ClusterSpec, factor: number): Upgrade | 
   const size = factor * sizeOf(pool, cluster);
   const path = settingOf(pool);
   if (role === null || resource === 'link') {
-    const speed = usualLinkGbps(size);
+    const speed = roundUpToEthernetGbps(size);
     return { words: `${resource}s of ${speed} Gbit/s`, settings: { [path]: `${speed}Gbps` } };
   }
   if (resource === 'cpu') return { words: `${size} cores for each ${ROLE_NOUNS[role]}`, settings: { [path]: size } };

@@ -1,7 +1,7 @@
-import { formatList, formatNumber, formatSome, shorten } from '../../../reports/answer/format.ts';
+import { formatList, formatNumber, formatShortList, shorten } from '../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { line } from '../../../reports/answer/lines.ts';
-import type { Study } from '../../../reports/answer/study.ts';
+import type { StudyReport } from '../../../reports/answer/study.ts';
 import { describeTraitValue, exampleOf, formatTraitValue } from '../../../reports/traits/format.ts';
 import {
   gradedStarts,
@@ -44,7 +44,7 @@ function algorithmWithLowest(
   return measured.length === 0 ? undefined : highest(measured, (each) => -(read(each) ?? 0));
 }
 
-export function traitsStudy({ family, algorithms }: Examination, command: string): Study {
+export function traitsStudy({ family, algorithms }: Examination, command: string): StudyReport {
   const [own, ...others] = algorithms;
   const notices: Notice[] = [
     ...algorithms
@@ -190,7 +190,7 @@ function answerForAllAlgorithms(algorithms: readonly ExaminedAlgorithm[]) {
     ),
     lines: [
       line('doubt', 'traits are trade-offs, so choose by those that you need; the page shows each'),
-      ...(names.length === 0 ? [] : [line('result', `no algorithm does well at ${formatSome(names, 3)}`)]),
+      ...(names.length === 0 ? [] : [line('result', `no algorithm does well at ${formatShortList(names, 3)}`)]),
     ],
     table: {
       head: ['', 'well', 'partly', 'badly', 'not attempted', `time of ${mainCosts(first)[0].timed?.call}`, 'memory'],

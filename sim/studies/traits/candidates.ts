@@ -1,7 +1,7 @@
 import { UserError } from '../../errors.ts';
 import { isPath } from '../../experiment/custom/load-plugins.ts';
 import { importPlugin } from '../../experiment/custom/plugin-file.ts';
-import { algorithmsIn, parseOneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
+import { parseAlgorithmList, parseOneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
 import { familyOf } from '../duel/contestants.ts';
 import type { Source } from './worker.ts';
@@ -33,7 +33,7 @@ export async function candidatesOf(root: string, words: readonly string[], lists
     throw new UserError('traits: found no algorithm; accepted: a file or a name, or a list such as --balancers all');
   const family = listed ?? (await familyOf(root, words));
   const own = words.map((word) => parseOneAlgorithm(family, word, root));
-  const all = [...own, ...algorithmsIn(family, lists[`${family}s`] ?? DEFAULT_RIVALS[family], root)];
+  const all = [...own, ...parseAlgorithmList(family, lists[`${family}s`] ?? DEFAULT_RIVALS[family], root)];
   const candidates = new Map<string, Candidate>();
   for (const choice of all) {
     const { variant, name, options } = choice;

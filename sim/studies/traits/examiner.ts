@@ -4,7 +4,7 @@ import { itemAt } from '../../collections.ts';
 import { messageOf } from '../../errors.ts';
 import { createWatchdogState } from '../../experiment/custom/call-watch.ts';
 import { CALL_LIMIT_MS, watchForHang } from '../../experiment/custom/hang-watch.ts';
-import { measuredV8Flags } from '../../experiment/platform.ts';
+import { v8FlagsIfSupported } from '../../experiment/platform.ts';
 import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
 import { formatOverrun } from '../../experiment/watchdog/time-budget.ts';
 import { failedTraits } from './measure.ts';
@@ -14,7 +14,7 @@ const WORKER = 'sim/studies/traits/worker.ts';
 /**
  * V8's background compiler is turned off: it allocates and frees up to 400 kB at any time, and lags on a busy machine.
  */
-const V8_FLAGS = measuredV8Flags(['--no-concurrent-recompilation']);
+const V8_FLAGS = v8FlagsIfSupported(['--no-concurrent-recompilation']);
 /** Each hang costs the full call time-out, so an algorithm is given up after this many hangs. */
 const MAX_HANGS = 2;
 

@@ -1,6 +1,6 @@
-import { asProse } from '../../../reports/answer/answer.ts';
+import { sentencesAsParagraph } from '../../../reports/answer/answer.ts';
 import { formatNumber } from '../../../reports/answer/format.ts';
-import { answerOfStudy, type Study } from '../../../reports/answer/study.ts';
+import { answerOfStudy, type StudyReport } from '../../../reports/answer/study.ts';
 import { answerLines } from '../../../reports/page/first-screen/lines.ts';
 import { type Html, html } from '../../../reports/page/html.ts';
 import { studyTable } from '../../../reports/page/study.ts';
@@ -14,16 +14,16 @@ import type { Examination, ExaminedAlgorithm } from './study.ts';
 import { bestAt, weaknessesOf } from './weaknesses.ts';
 
 /** The answer, the worst traits of the user's algorithm, the matrix of all grades, and the costs. */
-export function traitsPage({ algorithms }: Examination, study: Study): Promise<string> {
+export function traitsPage({ algorithms }: Examination, study: StudyReport): Promise<string> {
   const { headline, lines, notes, details } = answerOfStudy(study);
   const own = itemAt(algorithms, 0);
   const flaws = own.isOwn ? flawsOf(own, algorithms.slice(1)) : [];
   const body = html`<p class="answer">${headline}</p>${answerLines(lines)}
-${notes.map(({ text }) => html`<p class="warnings">${asProse([text])}</p>`)}
+${notes.map(({ text }) => html`<p class="warnings">${sentencesAsParagraph([text])}</p>`)}
 ${flawList(`The worst traits of ${own.name}`, flaws)}${traitMatrix('All traits', algorithms, flaws[0]?.trait.name)}
 <section><h2>Cost</h2><p class="look">Times are this machine's. Their ratios to the fastest say more.</p>
 ${costTables(algorithms)}</section>
-<section><h2>Method and limits</h2>${details.map(({ text }) => html`<p>${asProse([text])}</p>`)}
+<section><h2>Method and limits</h2>${details.map(({ text }) => html`<p>${sentencesAsParagraph([text])}</p>`)}
 <h2>Repeat it</h2><pre class="study">${study.command}</pre></section>`;
   return traitsDocument(study.question, body);
 }

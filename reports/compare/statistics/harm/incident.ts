@@ -7,15 +7,15 @@ import {
 } from '../../../../sim/record/schema.ts';
 import { addOutcomes, countRequests, outcomesByBucket, outcomesOf, type RequestOutcomes, tallyAt } from './outcomes.ts';
 import {
-  findSlowLimits,
-  groupsOf,
+  findSlowThresholds,
   isDisturbed,
-  limitOf,
-  MIN_CALM_REQUESTS,
-  MIN_REQUESTS,
+  MIN_P99_SAMPLE_SIZE,
+  MIN_REQUEST_SAMPLE_SIZE,
   type RequestHistory,
   type RequestScope,
-  type SlowLimit,
+  requestGroupsInScope,
+  type SlowRequestThreshold,
+  slowLimitOf,
   splitByVariant,
 } from './slow-limits.ts';
 
@@ -35,7 +35,7 @@ export interface TimeSpan {
  * the chance tail of the calm time after it adds neither counts nor noise.
  */
 export interface Incident extends TimeSpan {
-  readonly limits: readonly SlowLimit[];
+  readonly limits: readonly SlowRequestThreshold[];
   /** The span in which each variant lost or delayed requests. A variant that harmed none has no entry. */
   readonly spans: readonly (TimeSpan & { readonly variant: string })[];
 }
@@ -50,7 +50,7 @@ export interface TrialHarm {
 }
 
 /** Finds the span in which requests were lost or slow. Null if none was, or if the records are too old to tell. */
-export function findIncident(runs: readonly RequestHistory[], limits = findSlowLimits(runs)): Incident | null {
+export function findIncident(runs: readonly RequestHistory[], limits = findSlowThresholds(runs)): Incident | null {
   if (runs.some(({ sent }) => sent === undefined)) return null;
   const spans = splitByVariant(runs).flatMap((own) => harmedSpan(own, limits) ?? []);
   if (spans.length === 0) return null;
@@ -66,7 +66,7 @@ export function findIncident(runs: readonly RequestHistory[], limits = findSlowL
 /** The span from a variant's first lost request or slow period to its last, over all its seeds. */
 function harmedSpan(
   runs: readonly RequestHistory[],
-  limits: readonly SlowLimit[],
+  limits: readonly SlowRequestThreshold[],
 ): Incident['spans'][number] | undefined {
   const [first] = runs;
   if (first === undefined) return undefined;
@@ -119,12 +119,12 @@ function boundsOfSlowPeriods(surplus: readonly number[], least: number): number[
  * Splits a group's requests into those before the disturbance, which give the usual rate of slow requests, and those
  * judged against that rate. In an undisturbed trial all requests count as usual, unless `slowAbove` is set.
  */
-function splitAtDisturbance(run: RequestHistory, group: RequestGroup, limits: readonly SlowLimit[]) {
-  const limit = limitOf(group, limits);
+function splitAtDisturbance(run: RequestHistory, group: RequestGroup, limits: readonly SlowRequestThreshold[]) {
+  const limit = slowLimitOf(group, limits);
   const before = outcomesOf(group.before, limit);
   const after = outcomesOf(group.after, limit);
   const hasCalm = isDisturbed(run)
-    ? countRequests(before) >= MIN_CALM_REQUESTS
+    ? countRequests(before) >= MIN_REQUEST_SAMPLE_SIZE
     : run.scenario.slowAboveMs === undefined;
   return hasCalm ? { calm: before, judged: after } : { calm: addOutcomes([]), judged: addOutcomes([before, after]) };
 }
@@ -140,7 +140,7 @@ export function measureHarm(run: RequestHistory, incident: Incident): TrialHarm 
     const calmRate = calm.slow / Math.max(1, calm.good + calm.slow);
     return Math.max(0, judged.slow - rest.slow - calmRate * (judged.good + judged.slow - rest.good - rest.slow));
   });
-  const within = bucketsOf(run, incident);
+  const within = bucketsInSpan(run, incident);
   const ofClients = { good: 0, slow: 0, lost: sum(within.map((bucket) => unanswered[bucket] ?? 0)) };
   return {
     lost: ofClients.lost + sum(groups.map(({ before, after }) => before.lost + after.lost)),
@@ -149,13 +149,17 @@ export function measureHarm(run: RequestHistory, incident: Incident): TrialHarm 
   };
 }
 
-function outcomesIn(group: RequestGroup, buckets: readonly number[], limits: readonly SlowLimit[]): RequestOutcomes {
-  const limit = limitOf(group, limits);
+function outcomesIn(
+  group: RequestGroup,
+  buckets: readonly number[],
+  limits: readonly SlowRequestThreshold[],
+): RequestOutcomes {
+  const limit = slowLimitOf(group, limits);
   return addOutcomes(buckets.map((bucket) => outcomesOf(tallyAt(group, bucket), limit)));
 }
 
-export function talliesIn(run: RequestHistory, buckets: readonly number[], scope: RequestScope): RequestTally[] {
-  return groupsOf([run], scope).flatMap((group) => buckets.map((bucket) => tallyAt(group, bucket)));
+export function requestTalliesIn(run: RequestHistory, buckets: readonly number[], scope: RequestScope): RequestTally[] {
+  return requestGroupsInScope([run], scope).flatMap((group) => buckets.map((bucket) => tallyAt(group, bucket)));
 }
 
 /** A latency quantile of the requests sent in the given time buckets, to two digits; null with too few requests. */
@@ -164,9 +168,9 @@ export function quantileInMs(
   buckets: readonly number[],
   scope: RequestScope,
   quantile: number,
-  minRequests = MIN_REQUESTS,
+  minRequests = MIN_P99_SAMPLE_SIZE,
 ): number | null {
-  const histograms = talliesIn(run, buckets, scope).map(({ latencies }) => latencies);
+  const histograms = requestTalliesIn(run, buckets, scope).map(({ latencies }) => latencies);
   const valueMs = coarseQuantileMs(histograms, quantile);
   if (valueMs === null || sum(histograms.map((histogram) => countLatencies(histogram))) < minRequests) return null;
   // Latencies cluster just above a round timeout, and interpolation would spread them over the whole bin.
@@ -177,11 +181,11 @@ export function quantileInMs(
 
 /** The indexes of the time buckets that begin after a span. */
 export function bucketsAfter(run: RequestHistory, { toMs }: TimeSpan): number[] {
-  return bucketsOf(run, { fromMs: Math.ceil(toMs / run.buckets.widthMs) * run.buckets.widthMs, toMs: Infinity });
+  return bucketsInSpan(run, { fromMs: Math.ceil(toMs / run.buckets.widthMs) * run.buckets.widthMs, toMs: Infinity });
 }
 
 /** The indexes of the time buckets that a span touches. */
-export function bucketsOf({ buckets: { widthMs, count } }: RequestHistory, { fromMs, toMs }: TimeSpan): number[] {
+export function bucketsInSpan({ buckets: { widthMs, count } }: RequestHistory, { fromMs, toMs }: TimeSpan): number[] {
   const first = Math.floor(fromMs / widthMs);
   return Array.from({ length: Math.min(count, Math.ceil(toMs / widthMs)) - first }, (_, i) => first + i);
 }

@@ -1,5 +1,5 @@
 import type { HarmGap } from './gaps.ts';
-import { HARM_STEPS } from './steps.ts';
+import { HARM_CRITERIA } from './steps.ts';
 
 /**
  * Goes through the kinds of harm, the gravest first, and drops each variant that is far behind a remaining one. Returns
@@ -8,7 +8,7 @@ import { HARM_STEPS } from './steps.ts';
 export function eliminateByHarm(variants: readonly string[], gaps: readonly HarmGap[]) {
   let ahead = variants;
   const behind: HarmGap[] = [];
-  for (const step of HARM_STEPS) {
+  for (const step of HARM_CRITERIA) {
     const own = gaps.filter((gap) => gap.step === step && ahead.includes(gap.better));
     const left = ahead.filter((variant) => !own.some(({ worse }) => worse === variant));
     // Variants that stopped early are compared on fewer seeds, so gaps can form a circle.
@@ -23,20 +23,22 @@ export function eliminateByHarm(variants: readonly string[], gaps: readonly Harm
 }
 
 /** The gaps in harm by which one variant beats another, up to the first kind of harm in which it is behind. */
-export function harmLeadsOver(one: string, other: string, gaps: readonly HarmGap[]): HarmGap[] {
+export function harmGapsInFavourOf(one: string, other: string, gaps: readonly HarmGap[]): HarmGap[] {
   const between = gaps.filter(({ better, worse }) => [better, worse].every((each) => each === one || each === other));
   const behind = between.findIndex(({ better }) => better === other);
   return behind < 0 ? between : between.slice(0, behind);
 }
 
 /** The first significant gap in harm by which one variant beats another, or else its first gap of any kind. */
-export function harmLeadOver(one: string, other: string, gaps: readonly HarmGap[]): HarmGap | undefined {
-  const leads = harmLeadsOver(one, other, gaps);
+export function mainHarmGapInFavourOf(one: string, other: string, gaps: readonly HarmGap[]): HarmGap | undefined {
+  const leads = harmGapsInFavourOf(one, other, gaps);
   return leads.find(({ isClear }) => isClear) ?? leads[0];
 }
 
 /** The strongest evidence for the leading variants: their first significant gap in harm, or else their first gap. */
 export function decidingGap(ahead: readonly string[], gaps: readonly HarmGap[]): HarmGap | undefined {
-  const leads = gaps.filter((gap) => ahead.includes(gap.better) && gap === harmLeadOver(gap.better, gap.worse, gaps));
+  const leads = gaps.filter(
+    (gap) => ahead.includes(gap.better) && gap === mainHarmGapInFavourOf(gap.better, gap.worse, gaps),
+  );
   return leads.find(({ isClear }) => isClear) ?? leads[0];
 }

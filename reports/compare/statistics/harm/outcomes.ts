@@ -1,6 +1,6 @@
 import { itemAt } from '../../../../sim/collections.ts';
 import { countLatencies, type RequestGroup, type RequestTally } from '../../../../sim/record/schema.ts';
-import { countSlow, limitOf, type RequestHistory, type SlowLimit } from './slow-limits.ts';
+import { countSlow, type RequestHistory, type SlowRequestThreshold, slowLimitOf } from './slow-limits.ts';
 
 const READS = ['get', 'head', 'list'];
 
@@ -11,7 +11,7 @@ export interface RequestOutcomes {
   readonly lost: number;
 }
 
-export function outcomesOf(tally: RequestTally, limit: SlowLimit | undefined): RequestOutcomes {
+export function outcomesOf(tally: RequestTally, limit: SlowRequestThreshold | undefined): RequestOutcomes {
   const slow = countSlow(tally, limit);
   return { good: countLatencies(tally.latencies) - slow, slow, lost: tally.lost };
 }
@@ -37,7 +37,7 @@ export function tallyAt({ series }: RequestGroup, bucket: number): RequestTally 
 /** The outcomes of the requests sent in each time bucket. Older records bucket requests by the time of the answer. */
 export function outcomesByBucket(
   { sent, operations }: RequestHistory,
-  limits: readonly SlowLimit[] = [],
+  limits: readonly SlowRequestThreshold[] = [],
 ): RequestOutcomes[] {
   if (sent === undefined) {
     const { requests = [], failed = [], unknown = [] } = operations.find(({ op }) => op === 'all')?.series ?? {};
@@ -46,7 +46,7 @@ export function outcomesByBucket(
       return { good: all - lost, slow: 0, lost };
     });
   }
-  const groups = sent.groups.map((group) => ({ group, limit: limitOf(group, limits) }));
+  const groups = sent.groups.map((group) => ({ group, limit: slowLimitOf(group, limits) }));
   return sent.unanswered.map((lost, bucket) =>
     addOutcomes([
       { good: 0, slow: 0, lost },

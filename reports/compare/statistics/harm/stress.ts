@@ -1,9 +1,9 @@
-import { builtInFigure, type RunRecord, scopeOf, wholeRunQuantile } from '../../../../sim/record/schema.ts';
-import { bucketsOf, quantileInMs, type TimeSpan } from './incident.ts';
-import { MIN_CALM_REQUESTS } from './slow-limits.ts';
+import { builtInFigure, type RunRecord, requestScopeOf, wholeRunQuantile } from '../../../../sim/record/schema.ts';
+import { bucketsInSpan, quantileInMs, type TimeSpan } from './incident.ts';
+import { MIN_REQUEST_SAMPLE_SIZE } from './slow-limits.ts';
 
 /** The shortest span over which a figure is judged. In a shorter one, a few requests make any figure look bad. */
-export const MIN_SPAN_MS = 1_000;
+export const MIN_JUDGED_SPAN_MS = 1_000;
 
 /**
  * A latency percentile under stress: the highest of its values during the incident, during faults, and while data is
@@ -18,12 +18,12 @@ export function latencyUnderStressMs(record: RunRecord, figure: string, incident
   );
   const values = [ofIncident, ofFaults, copyingSpans(record)].flatMap((spans) => {
     const buckets = spans.flatMap(({ fromMs, toMs }) =>
-      bucketsOf(record, {
+      bucketsInSpan(record, {
         fromMs: Math.max(fromMs, record.scenario.warmupMs),
-        toMs: Math.max(toMs, fromMs + MIN_SPAN_MS),
+        toMs: Math.max(toMs, fromMs + MIN_JUDGED_SPAN_MS),
       }),
     );
-    return quantileInMs(record, [...new Set(buckets)], scopeOf(figure), quantile, MIN_CALM_REQUESTS) ?? [];
+    return quantileInMs(record, [...new Set(buckets)], requestScopeOf(figure), quantile, MIN_REQUEST_SAMPLE_SIZE) ?? [];
   });
   return values.length === 0 ? null : Math.max(...values);
 }
@@ -32,7 +32,7 @@ export function latencyUnderStressMs(record: RunRecord, figure: string, incident
  * The spans in which copied bytes arrived. They come from the time series, since the list of moves may be truncated.
  */
 function copyingSpans({ ledger, buckets: { widthMs } }: RunRecord): TimeSpan[] {
-  const around = (atMs: number) => ({ fromMs: atMs - MIN_SPAN_MS / 2, toMs: atMs + MIN_SPAN_MS / 2 });
+  const around = (atMs: number) => ({ fromMs: atMs - MIN_JUDGED_SPAN_MS / 2, toMs: atMs + MIN_JUDGED_SPAN_MS / 2 });
   return Object.values(ledger.movedBytes).flatMap((series) =>
     series.flatMap((bytes, i) => (bytes > 0 ? around((i + 0.5) * widthMs) : [])),
   );

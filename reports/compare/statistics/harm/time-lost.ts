@@ -6,15 +6,15 @@ import {
   type RunRecord,
   sumOverLatencies,
 } from '../../../../sim/record/schema.ts';
-import { bucketsAfter, bucketsOf, findIncident, type TimeSpan, talliesIn } from './incident.ts';
-import { findWaitLimits, limitOf, type SlowLimit } from './slow-limits.ts';
+import { bucketsAfter, bucketsInSpan, findIncident, requestTalliesIn, type TimeSpan } from './incident.ts';
+import { findTimeLostThresholds, type SlowRequestThreshold, slowLimitOf } from './slow-limits.ts';
 
 /** The time that one lost request adds to time lost. A late answer never adds more than this. */
-export const LOST_REQUEST_MS = 10_000;
+export const LOST_REQUEST_PENALTY_MS = 10_000;
 
 /** The span and the latency limits within which time lost is counted. They are the same for all variants. */
 export interface TimeLostWindow extends TimeSpan {
-  readonly limits: readonly SlowLimit[];
+  readonly limits: readonly SlowRequestThreshold[];
 }
 
 /**
@@ -22,7 +22,7 @@ export interface TimeLostWindow extends TimeSpan {
  * any more. Later slow requests would only add noise. An undisturbed run counts in full.
  */
 export function findTimeLostWindow(records: readonly RunRecord[]): TimeLostWindow {
-  const limits = findWaitLimits(records);
+  const limits = findTimeLostThresholds(records);
   const incident = findIncident(records, limits);
   const harmedUntilMs = incident?.toMs ?? 0;
   const spans = records.map(({ scenario: { warmupMs, durationMs, trafficPhases = [] }, faults, sent }) => {
@@ -55,20 +55,21 @@ export function measureTimeLost(
     sum(
       groups.map((group) => {
         const over = (tallies: readonly RequestTally[]) =>
-          sum(tallies.map((tally) => measure(tally, limitOf(group, waiting.limits)?.ms ?? Infinity)));
+          sum(tallies.map((tally) => measure(tally, slowLimitOf(group, waiting.limits)?.ms ?? Infinity)));
         return (
-          over(beginsEarlier ? [group.before, group.after] : [group.after]) - over(talliesIn(record, later, group))
+          over(beginsEarlier ? [group.before, group.after] : [group.after]) -
+          over(requestTalliesIn(record, later, group))
         );
       }),
     );
-  const ofClients = sum(bucketsOf(record, waiting).map((bucket) => unanswered[bucket] ?? 0));
+  const ofClients = sum(bucketsInSpan(record, waiting).map((bucket) => unanswered[bucket] ?? 0));
   return {
-    ms: Math.max(0, Math.round(ofClients * LOST_REQUEST_MS + total(timeLostIn))),
+    ms: Math.max(0, Math.round(ofClients * LOST_REQUEST_PENALTY_MS + total(timeLostIn))),
     sent: ofClients + total(({ lost, latencies }) => lost + countLatencies(latencies)),
   };
 }
 
 function timeLostIn({ lost, latencies }: RequestTally, limitMs: number): number {
-  const waitedMs = sumOverLatencies(latencies, (ms) => Math.min(LOST_REQUEST_MS, Math.max(0, ms - limitMs)));
-  return lost * LOST_REQUEST_MS + waitedMs;
+  const waitedMs = sumOverLatencies(latencies, (ms) => Math.min(LOST_REQUEST_PENALTY_MS, Math.max(0, ms - limitMs)));
+  return lost * LOST_REQUEST_PENALTY_MS + waitedMs;
 }

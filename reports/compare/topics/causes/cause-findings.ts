@@ -1,19 +1,19 @@
 import {
   type CauseFinding,
   type CauseReplays,
-  type EntryEffect,
   excessHarm,
   type LateLoadEffect,
   type MeasuredHarm,
-  scopeOf,
+  type OmissionEffect,
+  requestScopeOf,
   suspectsAmong,
 } from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
-import { counted, formatNumber, formatPercent, formatSome, formatValue } from '../../../answer/format.ts';
+import { countWithNoun, formatNumber, formatPercent, formatShortList, formatValue } from '../../../answer/format.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
-import { isPhase, nameEntry } from './entry-names.ts';
-import { countHarmed, describeHarmedRequests } from './harm-findings.ts';
-import { isPlayedAlone } from './measured.ts';
+import { isPhase, nameFaultOrPhase } from './entry-names.ts';
+import { describeHarmedRequests, formatHarmedCount } from './harm-findings.ts';
+import { wasReplayedAlone } from './measured.ts';
 
 /** A fault or phase is a necessary part of a combined cause if omitting it lowers the harm by this share. */
 const MIN_NEEDED_SHARE = 0.9;
@@ -28,12 +28,12 @@ interface Replayed extends CauseFinding, Pick<CauseReplays, 'entries'> {
 const finding = defineFindings({
   caused: {
     label: 'cause',
-    format: ({ cause, ...facts }: Replayed & { cause: EntryEffect }) => {
+    format: ({ cause, ...facts }: Replayed & { cause: OmissionEffect }) => {
       const { entries, alsoMuted, without } = cause;
       const hidden =
         alsoMuted === undefined
           ? ''
-          : `, once ${nameEntries(alsoMuted, facts)} ${alsoMuted.length > 1 ? 'are' : 'is'} left out`;
+          : `, once ${nameFaultsAndPhases(alsoMuted, facts)} ${alsoMuted.length > 1 ? 'are' : 'is'} left out`;
       const omitted = `${entries.length > 1 ? 'them' : 'it'}${describeDependents(cause, facts)}`;
       const proof = describeProof(without, { ...facts, real: (alsoMuted && cause.with) ?? facts.real });
       return [`${nameCauses([cause], facts)}${hidden}: without ${omitted}, ${proof}`, nameTrial(facts.trial)];
@@ -42,25 +42,26 @@ const finding = defineFindings({
   'harms-others': {
     label: 'cause',
     format: ({ load, ...facts }: Replayed & { load: LateLoadEffect }) => [
-      `${nameEntry(load.entry, facts)}: it also harms the other loads, which have ` +
-        `${counted(load.with, `${describeOutcome(facts)} request`)} with it and ${formatNumber(load.without, 9)} without`,
+      `${nameFaultOrPhase(load.entry, facts)}: it also harms the other loads, which have ` +
+        `${countWithNoun(load.with, `${describeOutcome(facts)} request`)} ` +
+        `with it and ${formatNumber(load.without, 9)} without`,
       nameTrial(facts.trial),
     ],
   },
   'harms-itself': {
     label: 'cause',
     format: ({ load, ...facts }: Replayed & { load: LateLoadEffect }) => [
-      `${nameEntry(load.entry, facts)} by itself: with no fault or phase of traffic, ` +
-        `it has ${counted(load.with, `${describeOutcome(facts)} request`)}`,
+      `${nameFaultOrPhase(load.entry, facts)} by itself: with no fault or phase of traffic, ` +
+        `it has ${countWithNoun(load.with, `${describeOutcome(facts)} request`)}`,
       nameTrial(facts.trial),
     ],
   },
   together: {
     label: 'cause',
-    format: ({ needed, ...facts }: Replayed & { needed: readonly EntryEffect[] }) => {
+    format: ({ needed, ...facts }: Replayed & { needed: readonly OmissionEffect[] }) => {
       const most = Math.max(...needed.map(({ without }) => without?.harmed ?? 0));
       const names = nameCauses(needed, facts);
-      const proof = `${most > 0 ? 'at most ' : ''}${countHarmed(most, facts)}`;
+      const proof = `${most > 0 ? 'at most ' : ''}${formatHarmedCount(most, facts)}`;
       return [
         `${names} together: without ${needed.length === 2 ? 'either' : 'any one'}, ${proof}`,
         nameTrial(facts.trial),
@@ -69,8 +70,8 @@ const finding = defineFindings({
   },
   'each-alone': {
     label: 'cause',
-    format: ({ alone, ...facts }: Replayed & { alone: readonly EntryEffect[] }) => {
-      const least = countHarmed(Math.min(...alone.map((cause) => cause.with?.harmed ?? 0)), facts);
+    format: ({ alone, ...facts }: Replayed & { alone: readonly OmissionEffect[] }) => {
+      const least = formatHarmedCount(Math.min(...alone.map((cause) => cause.with?.harmed ?? 0)), facts);
       const proof = alone.length === 1 ? `with it alone, ${least}` : `with any one alone, at least ${least}`;
       const calm = formatNumber(Math.max(...alone.map(({ without }) => without?.harmed ?? 0)), 9);
       return [`${nameCauses(alone, facts)}: ${proof}, and ${calm} without it`, nameTrial(facts.trial)];
@@ -87,7 +88,7 @@ const finding = defineFindings({
     label: 'cause',
     format: (facts: Replayed) => {
       const { harmed = 0, requestsPerS = 0 } = facts.withoutAll ?? {};
-      const proof = `${countHarmed(harmed, facts)} at ${formatNumber(requestsPerS)} requests/s`;
+      const proof = `${formatHarmedCount(harmed, facts)} at ${formatNumber(requestsPerS)} requests/s`;
       return [
         `no ${entryNoun(facts)}: even ${facts.entries.length > 1 ? 'without any' : withoutAny(facts)}, ${proof}`,
         nameTrial(facts.trial),
@@ -117,7 +118,7 @@ export function findingsOfReplays(measured: CauseFinding, replays: CauseReplays,
   const { verdict } = measured;
   const causes = measured.effects.filter(({ role }) => role === 'cause');
   if (verdict !== 'caused' && verdict !== 'together' && verdict !== 'each-alone') return [finding(verdict, facts)];
-  const alone = causes.filter((cause) => isPlayedAlone(cause, measured) && entries.length > 1);
+  const alone = causes.filter((cause) => wasReplayedAlone(cause, measured) && entries.length > 1);
   const needed = causes.filter(
     (cause) => verdict === 'together' && !cause.alsoMuted && shareOf(cause, measured) >= MIN_NEEDED_SHARE,
   );
@@ -126,16 +127,19 @@ export function findingsOfReplays(measured: CauseFinding, replays: CauseReplays,
     if (needed.includes(cause)) return cause === needed[0] ? finding('together', { ...facts, needed }) : [];
     const load = measured.lateLoads?.find(({ entry }) => entry === cause.entries.join());
     // Omitting a load trivially removes the harm to that load's own figure, so other evidence is needed.
-    if (load !== undefined && load.role !== 'suffers' && scopeOf(measured.figure).load !== '')
+    if (load !== undefined && load.role !== 'suffers' && requestScopeOf(measured.figure).load !== '')
       return finding(load.role, { ...facts, load });
     return finding('caused', { ...facts, cause });
   });
 }
 
 /** Names all that one replay omitted: `the addition of data-7, and so without the drain of data-7`. */
-export function nameOmitted({ entries, dependents, alsoMuted = [] }: EntryEffect, replays: CauseReplays): string {
-  const names = nameEntries([...entries, ...alsoMuted], replays);
-  return dependents.length === 0 ? names : `${names}, and so without ${nameEntries(dependents, replays)}`;
+export function nameOmittedFaultsAndPhases(
+  { entries, dependents, alsoMuted = [] }: OmissionEffect,
+  replays: CauseReplays,
+): string {
+  const names = nameFaultsAndPhases([...entries, ...alsoMuted], replays);
+  return dependents.length === 0 ? names : `${names}, and so without ${nameFaultsAndPhases(dependents, replays)}`;
 }
 
 /** A figure's label and the format of its values. */
@@ -154,23 +158,23 @@ function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed)
   const harmed = replay?.harmed ?? 0;
   // Give a percentage, because this seed's original count would clash with the mean that the answer prints.
   const fewer = formatPercent(Math.min(0.99, 1 - harmed / facts.real.harmed));
-  const proof = countHarmed(harmed, facts) + (harmed > 0 ? `, ${fewer} fewer` : '');
+  const proof = formatHarmedCount(harmed, facts) + (harmed > 0 ? `, ${fewer} fewer` : '');
   // Say so if the objective is met: a median can be within its limit despite hundreds of slow requests.
   const isAllowed = harmed > 0 && replay != null && excessHarm(replay) === 0;
   return isAllowed ? `${proof}, and the objective is met` : proof;
 }
 
 /** Names causes. Each is one fault or phase, or a group of consecutive ones that too few replays were left to split. */
-function nameCauses(causes: readonly EntryEffect[], script: Pick<CauseReplays, 'entries'>): string {
+function nameCauses(causes: readonly OmissionEffect[], script: Pick<CauseReplays, 'entries'>): string {
   const names = causes.map(({ entries: [first = '', ...more] }) =>
-    more.length === 0 ? nameEntry(first, script) : `the group of ${first} to ${more.at(-1)}`,
+    more.length === 0 ? nameFaultOrPhase(first, script) : `the group of ${first} to ${more.at(-1)}`,
   );
-  return formatSome(names, 4);
+  return formatShortList(names, 4);
 }
 
-export function nameEntries(paths: readonly string[], script: Pick<CauseReplays, 'entries'>): string {
-  const names = paths.map((path) => nameEntry(path, script));
-  return formatSome(names, 4);
+export function nameFaultsAndPhases(paths: readonly string[], script: Pick<CauseReplays, 'entries'>): string {
+  const names = paths.map((path) => nameFaultOrPhase(path, script));
+  return formatShortList(names, 4);
 }
 
 function entryNoun({ entries }: Replayed): string {
@@ -179,14 +183,17 @@ function entryNoun({ entries }: Replayed): string {
 
 function withoutAny(facts: Replayed): string {
   const [only, ...others] = facts.entries;
-  return `without ${only === undefined || others.length > 0 ? `any ${entryNoun(facts)}` : nameEntry(only.path, facts)}`;
+  return `without ${only === undefined || others.length > 0 ? `any ${entryNoun(facts)}` : nameFaultOrPhase(only.path, facts)}`;
 }
 
-function describeDependents({ dependents }: EntryEffect, facts: Replayed): string {
+function describeDependents({ dependents }: OmissionEffect, facts: Replayed): string {
   if (dependents.length === 0) return '';
-  return ` (and ${nameEntries(dependents, facts)}, which ${dependents.length === 1 ? 'depends' : 'depend'} on it)`;
+  return (
+    ` (and ${nameFaultsAndPhases(dependents, facts)}, ` +
+    `which ${dependents.length === 1 ? 'depends' : 'depend'} on it)`
+  );
 }
 
-function shareOf({ without }: EntryEffect, { real }: CauseFinding): number {
+function shareOf({ without }: OmissionEffect, { real }: CauseFinding): number {
   return 1 - excessHarm(without ?? real) / excessHarm(real);
 }

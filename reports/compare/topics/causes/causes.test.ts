@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { CauseFinding, CauseReplays, EntryEffect } from '../../../../sim/record/schema.ts';
-import { lineOf } from '../../../answer/findings.ts';
+import type { CauseFinding, CauseReplays, OmissionEffect } from '../../../../sim/record/schema.ts';
+import { findingAsLine } from '../../../answer/findings.ts';
 import { comparing, type Values } from '../../../testdata/comparing.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
 import { findingsOfReplays } from './cause-findings.ts';
@@ -42,14 +42,14 @@ describe('a finding', () => {
     { path: 'faults[1]', kind: 'crash', of: ['data-1'], atMs: 9_000 },
     { path: 'traffic.loads.sale.phases[0]', kind: 'flash-crowd', of: ['sale'], atMs: 0 },
   ];
-  const cause = (position: number, value: number, harmed: number): EntryEffect => ({
+  const cause = (position: number, value: number, harmed: number): OmissionEffect => ({
     entries: [entries[position]?.path ?? ''],
     dependents: [],
     role: 'cause',
     with: real,
     without: { value, harmed },
   });
-  const replaysOf = (verdict: CauseFinding['verdict'], effects: EntryEffect[], more = {}): CauseReplays => ({
+  const replaysOf = (verdict: CauseFinding['verdict'], effects: OmissionEffect[], more = {}): CauseReplays => ({
     variant: 'base',
     seed: 1,
     entries,
@@ -58,7 +58,7 @@ describe('a finding', () => {
   const wordsOf = (replays: CauseReplays) =>
     replays.findings
       .flatMap((each) => findingsOfReplays(each, replays, { variant: null, seed: null }))
-      .map((finding) => lineOf(finding).text);
+      .map((finding) => findingAsLine(finding).text);
   const withoutAll = (value: number, harmed: number) => ({ withoutAll: { value, harmed, requestsPerS: 800 } });
 
   it.each([
@@ -100,7 +100,7 @@ describe('a finding', () => {
   });
 
   describe('beside one with another cause', () => {
-    const bystander = (position: number, ms: number): EntryEffect => ({
+    const bystander = (position: number, ms: number): OmissionEffect => ({
       ...cause(position, ms, 400),
       role: 'harmless',
     });

@@ -12,7 +12,7 @@ const GROUPS: Readonly<Record<string, string>> = {
 };
 
 /** Names a fault or traffic phase: `the delay on data-2`. Entries with the same name also get their time, or path. */
-export function nameEntry(path: string, { entries }: Pick<CauseReplays, 'entries'>): string {
+export function nameFaultOrPhase(path: string, { entries }: Pick<CauseReplays, 'entries'>): string {
   const entry = entries.find((each) => each.path === path);
   if (entry === undefined) return path;
   const name = plainName(entry);

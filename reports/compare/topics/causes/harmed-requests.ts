@@ -1,4 +1,4 @@
-import { type RunRecord, splitFigure } from '../../../../sim/record/schema.ts';
+import { type RunRecord, splitFigureName } from '../../../../sim/record/schema.ts';
 import { availabilityFigureOf } from '../../statistics/survivors.ts';
 
 /** The client results that both a full trial and a probe run record. */
@@ -7,7 +7,7 @@ interface ClientResults extends Pick<RunRecord, 'operations' | 'figures'> {
 }
 
 export function isHarmCount(figure: string): boolean {
-  return splitFigure(figure).name === 'harmedRequests';
+  return splitFigureName(figure).name === 'harmedRequests';
 }
 
 /**

@@ -2,7 +2,11 @@ import { type Notice, notice } from '../../../../sim/notices/notice.ts';
 import type { DecidedComparison } from '../topic.ts';
 
 /** Names the safeguard that lost the most requests, if a replay without it has shown that. */
-export function blameSafeguard({ comparison: { causes: replays }, records, scorecard }: DecidedComparison): Notice[] {
+export function harmfulSafeguardNotices({
+  comparison: { causes: replays },
+  records,
+  scorecard,
+}: DecidedComparison): Notice[] {
   const [lifted] = (replays?.safeguards ?? [])
     .filter(({ role }) => role === 'cause')
     .sort((a, b) => a.without.harmed - b.without.harmed);

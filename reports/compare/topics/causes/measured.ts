@@ -1,4 +1,4 @@
-import type { CauseFinding, CauseReplays, Comparison, EntryEffect } from '../../../../sim/record/schema.ts';
+import type { CauseFinding, CauseReplays, Comparison, OmissionEffect } from '../../../../sim/record/schema.ts';
 
 /** A fault or phase that multiplies a latency by this factor is harmful, even if it adds no slow requests. */
 const MIN_HARMFUL_RATIO = 1.25;
@@ -41,7 +41,7 @@ export function listCauses({ causes: replays }: Pick<Comparison, 'causes'>): Mea
 }
 
 /** Whether a fault or phase was replayed without any other. Older comparisons show that only through their verdict. */
-export function isPlayedAlone({ isAlone, alsoMuted }: EntryEffect, { verdict }: CauseFinding): boolean {
+export function wasReplayedAlone({ isAlone, alsoMuted }: OmissionEffect, { verdict }: CauseFinding): boolean {
   return isAlone ?? (verdict === 'each-alone' && alsoMuted === undefined);
 }
 
@@ -50,7 +50,7 @@ export function causesOf({ effects }: CauseFinding): string[] {
 }
 
 /** Whether faults or phases harmed no figure. One that turns slow requests into lost ones looks harmless in latency. */
-export function areHarmless({ entries }: EntryEffect, { findings }: CauseReplays): boolean {
+export function areHarmless({ entries }: OmissionEffect, { findings }: CauseReplays): boolean {
   return findings.every(({ effects, limitMs }) =>
     effects
       .filter((effect) => effect.entries.some((path) => entries.includes(path)))
@@ -58,6 +58,6 @@ export function areHarmless({ entries }: EntryEffect, { findings }: CauseReplays
   );
 }
 
-function raisesLatency(effect: EntryEffect, limitMs: number): boolean {
+function raisesLatency(effect: OmissionEffect, limitMs: number): boolean {
   return (effect.with?.value ?? 0) > Math.max(limitMs, MIN_HARMFUL_RATIO * (effect.without?.value ?? Infinity));
 }

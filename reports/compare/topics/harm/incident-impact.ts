@@ -1,13 +1,13 @@
 import { mean, sum } from 'simple-statistics';
 import { builtInFigure } from '../../../../sim/record/schema.ts';
-import { MIN_AMOUNT } from '../../statistics/harm/gaps.ts';
+import { MIN_LARGE_GAP } from '../../statistics/harm/gaps.ts';
 import { measureHarm, type TimeSpan } from '../../statistics/harm/incident.ts';
 import { addOutcomes, countRequests, doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
-import type { SlowLimit } from '../../statistics/harm/slow-limits.ts';
+import type { SlowRequestThreshold } from '../../statistics/harm/slow-limits.ts';
 import { TIE_MARGIN } from '../../statistics/margins.ts';
-import { arrangeTrials } from '../../statistics/trials.ts';
+import { indexTrials } from '../../statistics/trials.ts';
 import type { DecidedComparison } from '../topic.ts';
-import { findTransientMiss, type TransientMiss } from './transient-miss.ts';
+import { findTransientSloMiss, type TransientSloMiss } from './transient-miss.ts';
 
 /** The requests that one variant lost or delayed during the incident, as means over the seeds. */
 export interface IncidentImpact extends TimeSpan {
@@ -21,8 +21,8 @@ export interface IncidentImpact extends TimeSpan {
   /** The lost requests as a share of all requests sent in the span. */
   readonly lostShare: number;
   readonly slowShare: number;
-  readonly limits: readonly SlowLimit[];
-  readonly strain: TransientMiss | undefined;
+  readonly limits: readonly SlowRequestThreshold[];
+  readonly strain: TransientSloMiss | undefined;
 }
 
 /** An outage that occurs on every seed, with its mean length. */
@@ -40,11 +40,11 @@ export function findIncidentImpact(
   const { incident } = scorecard.harm;
   const ownSpan = incident?.spans.find((each) => each.variant === variant);
   if (incident === null || ownSpan === undefined) return undefined;
-  const runs = arrangeTrials(comparison, records).ran(variant);
+  const runs = indexTrials(comparison, records).ran(variant);
   const harms = runs.map((run) => measureHarm(run, incident));
   const lost = mean(harms.map((harm) => harm.lost));
   const slow = Math.round(mean(harms.map((harm) => harm.slow)));
-  const isMany = lost + slow >= MIN_AMOUNT.harmed;
+  const isMany = lost + slow >= MIN_LARGE_GAP.harmed;
   // A few long waits can decide a comparison.
   const isDeciding = slow > 0 && decision.figure === scorecard.harm.names.time && variant === decision.front?.against;
   if (lost === 0 && !isMany && !isDeciding) return undefined;
@@ -63,15 +63,15 @@ export function findIncidentImpact(
     lostShare: sent.lost / countRequests(sent),
     slowShare: sent.slow / countRequests(sent),
     limits: incident.limits,
-    strain: isMany ? findTransientMiss(runs, scorecard, { fromMs: span.fromMs, toMs: span.toMs }) : undefined,
+    strain: isMany ? findTransientSloMiss(runs, scorecard, { fromMs: span.fromMs, toMs: span.toMs }) : undefined,
   };
 }
 
 export function findLongOutage(variant: string, { comparison, records }: DecidedComparison): LongOutage | undefined {
-  const runs = arrangeTrials(comparison, records).ran(variant);
+  const runs = indexTrials(comparison, records).ran(variant);
   const figures = runs.map((run) => builtInFigure(run, 'outageMs'));
   const lengths = figures.map((figure) => figure?.value ?? 0);
-  if (lengths.length === 0 || lengths.includes(0) || mean(lengths) < MIN_AMOUNT.outage) return undefined;
+  if (lengths.length === 0 || lengths.includes(0) || mean(lengths) < MIN_LARGE_GAP.outage) return undefined;
   return {
     ms: mean(lengths),
     isTotal: runs.every(({ outage }) => outage?.ok === 0),

@@ -2,29 +2,29 @@ import { sum } from 'simple-statistics';
 import {
   countLatencies,
   type RunRecord,
-  scopeOf,
-  splitFigure,
+  requestScopeOf,
+  splitFigureName,
   underStressName,
 } from '../../../../sim/record/schema.ts';
 import { isMetOnEverySeed, type SloOutcome } from '../../statistics/failures.ts';
-import { bucketsOf, type TimeSpan, talliesIn } from '../../statistics/harm/incident.ts';
-import { MIN_SPAN_MS } from '../../statistics/harm/stress.ts';
+import { bucketsInSpan, requestTalliesIn, type TimeSpan } from '../../statistics/harm/incident.ts';
+import { MIN_JUDGED_SPAN_MS } from '../../statistics/harm/stress.ts';
 import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
 
 /** An objective is far missed if the latency, or the share of lost requests, is this many times what it allows. */
 const MIN_MISS_RATIO = 2;
 
 /** An objective that is met over the whole run, but missed by far during part of it. */
-export interface TransientMiss extends TimeSpan, Pick<SloOutcome, 'label' | 'unit'> {
+export interface TransientSloMiss extends TimeSpan, Pick<SloOutcome, 'label' | 'unit'> {
   readonly limit: number;
   readonly value: number;
 }
 
-export function findTransientMiss(
+export function findTransientSloMiss(
   runs: readonly RunRecord[],
   scorecard: Scorecard,
   harmed: TimeSpan,
-): TransientMiss | undefined {
+): TransientSloMiss | undefined {
   const met = scorecard.slos.filter((slo) => slo.variant === runs[0]?.variant.name && isMetOnEverySeed(slo));
   const [ofLatency] = met.flatMap(({ figure, variant, label, unit, max }) => {
     const stressedMs = (name: string) => meanOfFigure(scorecard, underStressName(figure), name);
@@ -51,21 +51,21 @@ function findStrainedAvailability(runs: readonly RunRecord[], slos: readonly Slo
       toMs: Math.min(endMs ?? startMs, harmed.toMs),
     }));
   for (const { fromMs, toMs } of [harmed, ...ofFaults]) {
-    const span = { fromMs, toMs: Math.min(first.scenario.durationMs, Math.max(toMs, fromMs + MIN_SPAN_MS)) };
+    const span = { fromMs, toMs: Math.min(first.scenario.durationMs, Math.max(toMs, fromMs + MIN_JUDGED_SPAN_MS)) };
     const [strain] = slos.flatMap((slo) => judgeWithin(span, slo, runs) ?? []);
     if (strain !== undefined) return strain;
   }
   return undefined;
 }
 
-function judgeWithin(span: TimeSpan, slo: SloOutcome, runs: readonly RunRecord[]): TransientMiss | undefined {
+function judgeWithin(span: TimeSpan, slo: SloOutcome, runs: readonly RunRecord[]): TransientSloMiss | undefined {
   const { figure, label, unit, min } = slo;
-  const scope = scopeOf(figure);
-  if (splitFigure(figure).name !== 'availability' || min === null) return undefined;
-  const tallies = runs.flatMap((run) => talliesIn(run, bucketsOf(run, span), scope));
+  const scope = requestScopeOf(figure);
+  if (splitFigureName(figure).name !== 'availability' || min === null) return undefined;
+  const tallies = runs.flatMap((run) => requestTalliesIn(run, bucketsInSpan(run, span), scope));
   const answered = sum(tallies.map(({ latencies }) => countLatencies(latencies)));
   const ofClients =
-    scope.load === '' ? runs.flatMap((run) => bucketsOf(run, span).map((i) => run.sent?.unanswered[i] ?? 0)) : [];
+    scope.load === '' ? runs.flatMap((run) => bucketsInSpan(run, span).map((i) => run.sent?.unanswered[i] ?? 0)) : [];
   const value = answered / (answered + sum(tallies.map(({ lost }) => lost)) + sum(ofClients));
   return 1 - value > MIN_MISS_RATIO * (1 - min) ? { ...span, label, unit, limit: min, value } : undefined;
 }

@@ -6,8 +6,8 @@ import {
   type HarmSpan,
   HIGH_UTILISATION,
   isOperatorQuery,
-  markedSpans,
-  meanBusy,
+  meanUtilisationOver,
+  nonZeroSpans,
   type PartialRecord,
   QUEUEING_UTILISATION,
   type ResourceRecord,
@@ -15,12 +15,12 @@ import {
   SATURATED_UTILISATION,
 } from '../../../../sim/record/schema.ts';
 import type { HotSpan } from '../../../answer/messages/hotspot.ts';
-import type { OwnedResources } from '../../../answer/messages/resources.ts';
+import type { ResourcesWithOwners } from '../../../answer/messages/resources.ts';
 import { spanOfEpisodes } from './groups.ts';
 
 /** Busy resources of one kind in a run. The answer, the page, `capacity` and `--remedies` all report these values. */
 
-export interface BusyResources extends OwnedResources {
+export interface BusyResources extends ResourcesWithOwners {
   readonly busyShare: number;
   /**
    * Whether these disks mostly sync. One sync serves all waiting writes, so they have headroom however busy they look.
@@ -57,7 +57,7 @@ const MIN_SHARE_OF_WORST = { time: 0.5, busy: 0.7 };
 /** Finds the saturated resources of a run, those with the most busy time first. */
 export function findBottlenecks(record: PartialRecord): Bottleneck[] {
   const { buckets, scenario } = record;
-  const measured = bucketsOf(record);
+  const measured = timeBucketRange(record);
   const length = Math.ceil(windowMs(record) / buckets.widthMs);
   const timeOf = ({ from, to }: BucketSpan) => ({
     startMs: from * buckets.widthMs,
@@ -71,7 +71,7 @@ export function findBottlenecks(record: PartialRecord): Bottleneck[] {
     const full = worstOwners(marked, MIN_SHARE_OF_WORST.time);
     const [first] = full;
     if (first === undefined) return [];
-    const periods = markedSpans(first.marks.map((_, i) => Number(full.some(({ marks }) => marks[i])))).map(timeOf);
+    const periods = nonZeroSpans(first.marks.map((_, i) => Number(full.some(({ marks }) => marks[i])))).map(timeOf);
     return {
       ...ownersOf(first.resource, full, record),
       busyShare: mean(full.flatMap(({ resource, marks }) => resource.utilisation.filter((_, i) => marks[i]))),
@@ -94,7 +94,10 @@ export function findNotableBottlenecks(record: PartialRecord): Bottleneck[] {
 /** The busiest resources in a span, or else after warm-up, however much room they have left. */
 export function findBusiest(record: PartialRecord, span?: HarmSpan): BusyResources | undefined {
   const found = poolsOf(record).flatMap((pool) => {
-    const scored = pool.map((resource) => ({ resource, score: meanBusy(resource, bucketsOf(record, span)) }));
+    const scored = pool.map((resource) => ({
+      resource,
+      score: meanUtilisationOver(resource, timeBucketRange(record, span)),
+    }));
     const busy = worstOwners(scored, MIN_SHARE_OF_WORST.busy);
     return busy[0]
       ? { ...ownersOf(busy[0].resource, busy, record), busyShare: mean(busy.map(({ score }) => score)) }
@@ -135,7 +138,7 @@ export function isOnRequestPath(busy: BusyResources, symptom: HarmCause, record:
   return first.length > 1 && first.every(({ id }) => busy.nodes.includes(id));
 }
 
-export function bucketsOf({ buckets, scenario }: PartialRecord, span?: HarmSpan): BucketSpan {
+export function timeBucketRange({ buckets, scenario }: PartialRecord, span?: HarmSpan): BucketSpan {
   const { fromMs = scenario.warmupMs, toMs = scenario.durationMs } = span ?? {};
   return { from: Math.ceil(fromMs / buckets.widthMs), to: Math.min(buckets.count, Math.ceil(toMs / buckets.widthMs)) };
 }

@@ -67,12 +67,12 @@ export function isCausedByRequests({ kind }: HotspotCause): boolean {
 }
 
 /** A period in which a node was hot. Without an `id`, all data nodes were. */
-export type Episode = Pick<Hotspot, 'startMs' | 'endMs'> & { readonly id?: string };
+export type HotNodePeriod = Pick<Hotspot, 'startMs' | 'endMs'> & { readonly id?: string };
 
 /** A hotspot or harm is reported as "on and off" if it pauses for more than this share of its span. */
-export const MIN_PAUSE_SHARE = 0.25;
+export const INTERMITTENT_PAUSE_SHARE = 0.25;
 
-export function spanOfEpisodes(episodes: readonly Episode[], durationMs: number): HotSpan {
+export function spanOfEpisodes(episodes: readonly HotNodePeriod[], durationMs: number): HotSpan {
   const ordered = episodes.toSorted((a, b) => a.startMs - b.startMs);
   const startMs = ordered[0]?.startMs ?? 0;
   let endMs = startMs;
@@ -81,11 +81,15 @@ export function spanOfEpisodes(episodes: readonly Episode[], durationMs: number)
     pausedMs += Math.max(0, episode.startMs - endMs);
     endMs = Math.min(durationMs, Math.max(endMs, episode.endMs ?? durationMs));
   }
-  return { startMs, endMs, ...(pausedMs > MIN_PAUSE_SHARE * (endMs - startMs) && { hasPause: true }) };
+  return { startMs, endMs, ...(pausedMs > INTERMITTENT_PAUSE_SHARE * (endMs - startMs) && { hasPause: true }) };
 }
 
 /** Whether a node was hot for at least half of a span of harm. Only then is the harm put down to the heat. */
-export function isHotDuring(episodes: readonly Episode[], node: string | null, { fromMs, toMs }: HarmSpan): boolean {
+export function isHotDuring(
+  episodes: readonly HotNodePeriod[],
+  node: string | null,
+  { fromMs, toMs }: HarmSpan,
+): boolean {
   const own = episodes.filter(({ id }) => id === undefined || id === node);
   const hotMs = sum(
     own.map(({ startMs, endMs }) => Math.max(0, Math.min(toMs, endMs ?? toMs) - Math.max(fromMs, startMs))),

@@ -8,7 +8,7 @@ import {
   type RunRecord,
 } from '../../../../sim/record/schema.ts';
 import type { HotNodeLoad } from '../../../answer/messages/hotspot.ts';
-import { bucketsOf } from './bottlenecks.ts';
+import { timeBucketRange } from './bottlenecks.ts';
 import { groupHotspots, loadOfGroup } from './groups.ts';
 
 export interface Span {
@@ -114,7 +114,7 @@ export function nodesByUtilisation(record: RunRecord, span: Span, resource?: Hot
 }
 
 function bucketsIn(record: RunRecord, { startMs, endMs }: Span) {
-  return bucketsOf(record, { fromMs: startMs, toMs: endMs });
+  return timeBucketRange(record, { fromMs: startMs, toMs: endMs });
 }
 
 const RUNNING_STATES = [NODE_STATES.indexOf('up'), NODE_STATES.indexOf('draining')];

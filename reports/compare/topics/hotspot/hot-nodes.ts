@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
 import { meanOf } from '../../../../sim/collections.ts';
-import type { Hotspot, HotspotCause, KeyPattern, RunRecord } from '../../../../sim/record/schema.ts';
+import type { Hotspot, HotspotCause, KeyAccessPattern, RunRecord } from '../../../../sim/record/schema.ts';
 import type { HotSpan } from '../../../answer/messages/hotspot.ts';
 import { groupHotspots, keyRangesOverlap } from './groups.ts';
 
@@ -36,6 +36,6 @@ export function findHotNodes(record: RunRecord): HotNodes | null {
   };
 }
 
-export function patternExplainsCause(pattern: KeyPattern, cause: HotspotCause): boolean {
+export function patternExplainsCause(pattern: KeyAccessPattern, cause: HotspotCause): boolean {
   return cause.kind === (pattern.kind === 'key' ? 'key' : 'range') && keyRangesOverlap(pattern, cause);
 }

@@ -1,21 +1,21 @@
 import { sum } from 'simple-statistics';
 import { isDataHardware } from '../../../../sim/notices/resources.ts';
 import {
-  type HarmedByFigure,
+  type HarmedRequestsRecord,
   type HarmSpan,
   isAbout,
   isTail,
   type Overload,
   type RunRecord,
-  scopeOf,
+  requestScopeOf,
 } from '../../../../sim/record/schema.ts';
 import type { RequestScope } from '../../statistics/harm/slow-limits.ts';
 import { type Bottleneck, explainsSymptom, findNotableBottlenecks } from './bottlenecks.ts';
-import { type Episode, groupHotspots, type HotspotGroup, isHotDuring, spanOfEpisodes } from './groups.ts';
+import { groupHotspots, type HotNodePeriod, type HotspotGroup, isHotDuring, spanOfEpisodes } from './groups.ts';
 import { patternExplainsCause } from './hot-nodes.ts';
 
 /** One row of what was hot: the hotspots of one cause, an overload of all data nodes, or other saturated resources. */
-export interface HotPlace extends Omit<HotspotGroup, 'episodes'> {
+export interface HotspotTableRow extends Omit<HotspotGroup, 'episodes'> {
   readonly overload?: Overload;
   readonly bottleneck?: Bottleneck;
   /** The number of client requests that were lost at this place, or exceeded a latency limit of the scenario there. */
@@ -26,7 +26,7 @@ export interface HotPlace extends Omit<HotspotGroup, 'episodes'> {
  * Finds what was hot in a run, the most harmful first. Each harmed request is charged only once, to the first place
  * that was hot at its node while it was sent.
  */
-export function findHotPlaces(record: RunRecord): HotPlace[] {
+export function hotspotTableRows(record: RunRecord): HotspotTableRow[] {
   const { overloads = [], scenario } = record;
   const places = [
     ...groupHotspots(record).map((group) => ({ ...group, cause: withKnownKeys(group.cause, record) })),
@@ -66,7 +66,7 @@ export function findHotPlaces(record: RunRecord): HotPlace[] {
 
 /** Whether a hotspot or an overload already stands for these resources. */
 function covers(
-  { overload, resource, episodes }: HotPlace & { episodes: readonly Episode[] },
+  { overload, resource, episodes }: HotspotTableRow & { episodes: readonly HotNodePeriod[] },
   bottleneck: Bottleneck,
 ): boolean {
   if (overload !== undefined) return isDataHardware(bottleneck);
@@ -74,7 +74,7 @@ function covers(
 }
 
 /** Replaces a hot range's ends, which a node only samples, by those of the key map, so that they match the answer. */
-function withKnownKeys(cause: HotPlace['cause'], { keyMap }: RunRecord): HotPlace['cause'] {
+function withKnownKeys(cause: HotspotTableRow['cause'], { keyMap }: RunRecord): HotspotTableRow['cause'] {
   if (cause?.kind !== 'range') return cause;
   const range = keyMap?.patterns.find((each) => each.kind === 'range' && patternExplainsCause(each, cause));
   const { firstKey, lastKey } = range ?? cause;
@@ -82,21 +82,21 @@ function withKnownKeys(cause: HotPlace['cause'], { keyMap }: RunRecord): HotPlac
 }
 
 /** Whether the scenario sets a latency limit. Without one, a record does not say where requests were slow. */
-export function hasWrittenLimit({ scenario: { slo, slowAboveMs } }: RunRecord): boolean {
+export function hasExplicitLatencyLimit({ scenario: { slo, slowAboveMs } }: RunRecord): boolean {
   return slowAboveMs !== undefined || slo.some(({ figure, max }) => isTail(figure) && max !== undefined);
 }
 
 /** Picks records of harm that share no request, since a request is recorded under every figure that covers it. */
-function distinctHarm({ harmed = [], scenario, sent }: RunRecord): HarmedByFigure[] {
-  const ofAllLoads = harmed.filter(({ figure }) => scopeOf(figure).load === '');
+function distinctHarm({ harmed = [], scenario, sent }: RunRecord): HarmedRequestsRecord[] {
+  const ofAllLoads = harmed.filter(({ figure }) => requestScopeOf(figure).load === '');
   if (scenario.slowAboveMs !== undefined) return ofAllLoads.filter(({ figure }) => isAbout(figure, 'losses', 'harm'));
-  const slow: HarmedByFigure[] = [];
+  const slow: HarmedRequestsRecord[] = [];
   for (const harm of harmed.filter(({ figure }) => isTail(figure)).sort((a, b) => b.requests - a.requests)) {
-    const scope = scopeOf(harm.figure);
+    const scope = requestScopeOf(harm.figure);
     const maxMs = scenario.slo.find(({ figure }) => figure === harm.figure)?.max ?? 0;
     // A more specific objective may allow some of these requests more time.
     const isTooStrict = sent?.groups.some((group) => shareRequests(group, scope) && (group.slowAboveMs ?? 0) > maxMs);
-    if (!isTooStrict && !slow.some(({ figure }) => shareRequests(scopeOf(figure), scope))) slow.push(harm);
+    if (!isTooStrict && !slow.some(({ figure }) => shareRequests(requestScopeOf(figure), scope))) slow.push(harm);
   }
   return [...ofAllLoads.filter(({ figure }) => isAbout(figure, 'losses')), ...slow];
 }

@@ -3,8 +3,8 @@ import {
   hasMeaningfulFills,
   highestDiskFill,
   isOverfull,
-  type LongRecord,
   lacksRoom,
+  type RecordWithLongRun,
 } from '../../statistics/long-runs.ts';
 
 /** The way in which a long run fails. `isSure` means that every seed fails so, and the disk fills are no estimate. */
@@ -27,8 +27,8 @@ export interface FullestDisk {
 
 /** @param seeds - The variant's runs on all seeds. The first argument is the worst of them. */
 export function findLongRunFailure(
-  { longRun, figures }: LongRecord,
-  seeds: readonly LongRecord[],
+  { longRun, figures }: RecordWithLongRun,
+  seeds: readonly RecordWithLongRun[],
 ): LongRunFailure | undefined {
   const { obstacle, endState } = longRun;
   if (figures['lostPartitions']?.value)
@@ -46,7 +46,10 @@ export function findLongRunFailure(
 }
 
 /** Finds the fullest disk. Undefined if the run only assumed ample capacity, or if the moves got stuck. */
-export function findFullestDisk({ longRun }: LongRecord, seeds: readonly LongRecord[]): FullestDisk | undefined {
+export function findFullestDisk(
+  { longRun }: RecordWithLongRun,
+  seeds: readonly RecordWithLongRun[],
+): FullestDisk | undefined {
   const { endState, assumed, obstacle } = longRun;
   const runs = seeds.map((each) => each.longRun);
   const worstOf = fillsDiffer(seeds) ? seeds.length : null;
@@ -68,7 +71,7 @@ export function findFullestDisk({ longRun }: LongRecord, seeds: readonly LongRec
 }
 
 /** Whether the disk fills differ by seed. A computed end state is the same on all seeds that fail the same disks. */
-export function fillsDiffer(seeds: readonly LongRecord[]): boolean {
+export function fillsDiffer(seeds: readonly RecordWithLongRun[]): boolean {
   const fills = seeds.map(({ longRun }) => longRun.endState?.fill);
   return fills.length > 1 && fills.some((fill) => fill === undefined || fill !== fills[0]);
 }

@@ -1,11 +1,11 @@
 import type { LongRunRecord } from '../../../../sim/record/schema.ts';
-import { counted, formatBytes, formatMs, formatNumber, formatValue, shorten } from '../../../answer/format.ts';
-import type { LongRecord } from '../../statistics/long-runs.ts';
+import { countWithNoun, formatBytes, formatMs, formatNumber, formatValue, shorten } from '../../../answer/format.ts';
+import type { RecordWithLongRun } from '../../statistics/long-runs.ts';
 
 type Outages = NonNullable<LongRunRecord['outages']>;
 
 /** Describes the total cost of a failure log: time unavailable, time under-replicated and bytes moved. */
-export function describeOutageTotals({ figures, longRun: { repairedBytes } }: LongRecord): string[] {
+export function describeOutageTotals({ figures, longRun: { repairedBytes } }: RecordWithLongRun): string[] {
   const time = (name: string) => {
     const { value = null, atLeast } = figures[name] ?? {};
     return `${atLeast ? 'at least ' : ''}${formatValue(value, 's')}`;
@@ -19,7 +19,10 @@ export function describeOutageTotals({ figures, longRun: { repairedBytes } }: Lo
   ];
 }
 
-export function describeClosestCall({ longRun: { outages, assumed, events }, scenario }: LongRecord): string[] {
+export function describeLowestRedundancy({
+  longRun: { outages, assumed, events },
+  scenario,
+}: RecordWithLongRun): string[] {
   if (outages?.closestCall === undefined) return [];
   const { atMs, forMs, shardsLeft, partitions, down } = outages.closestCall;
   const [k = 1, m] = assumed.code.split('+').map(Number);
@@ -27,7 +30,7 @@ export function describeClosestCall({ longRun: { outages, assumed, events }, sce
     m === undefined ? `${shardsLeft} of ${k} copies` : `${shardsLeft} of ${k + m} shards (a read needs ${k})`;
   const sinceMs = atMs - (events[0]?.atMs ?? 0);
   const when = sinceMs < 1 ? 'at the first outage' : `${formatMs(sinceMs)} after the first outage`;
-  const some = `${formatNumber(partitions, 6)} of ${counted(scenario.partitions, 'partition')}`;
+  const some = `${formatNumber(partitions, 6)} of ${countWithNoun(scenario.partitions, 'partition')}`;
   const cause = down && `, with ${shorten(down, 120)} away`;
   return [`The closest call is ${when}${cause}: ${some} are down to ${left}, for up to ${formatMs(forMs)}`];
 }

@@ -2,7 +2,7 @@ import type { RunRecord, WaitReason } from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { shorten } from '../../../answer/format.ts';
 import { lastIdleDecision } from '../../statistics/rebalancing.ts';
-import { type DecidedComparison, type Topic, trialOf } from '../topic.ts';
+import { type DecidedComparison, type TopicFindings, trialLabelOf } from '../topic.ts';
 import { MOVE_TIME_LABELS } from './time-labels.ts';
 
 const finding = defineFindings({
@@ -25,13 +25,13 @@ const finding = defineFindings({
 });
 
 /** Reports the recorded reason for each variant that moved no data, or whose moves are still waiting. */
-export function summariseIdleRebalancing({ records, scorecard, seed }: DecidedComparison): Topic | undefined {
+export function summariseIdleRebalancing({ records, scorecard, seed }: DecidedComparison): TopicFindings | undefined {
   const findings = scorecard.variants.flatMap((variant): Finding | [] => {
     const runs = records.filter((record) => record.variant.name === variant);
     const run = runs.find((record) => record.seed === seed) ?? runs[0];
     // The validity warnings already report stuck work.
     if (run === undefined || run.workLeft?.kind === 'stuck') return [];
-    const trial = trialOf(scorecard, variant, run.seed);
+    const trial = trialLabelOf(scorecard, variant, run.seed);
     const { kind, waitsFor } = run.workLeft ?? {};
     const isIdle = runs.every(hasDoneNothing);
     if (waitsFor !== undefined && (kind === 'due' || (kind === 'planned' && isIdle)))

@@ -1,13 +1,13 @@
-import { isThrottled, meanMoveTime, type TimePart } from '../../statistics/move-time.ts';
+import { isThrottled, type MoveTimePart, meanMoveTime } from '../../statistics/move-time.ts';
 import type { DecidedComparison } from '../topic.ts';
-import type { LargestPart } from './time-labels.ts';
+import type { LargestMoveTimePart } from './time-labels.ts';
 
 /** @param parts - The time breakdown of one repair, to use in place of that of all the variant's moves. */
-export function findLargestPart(
+export function findLargestMoveTimePart(
   variant: string,
   { records, scorecard }: DecidedComparison,
-  parts?: readonly TimePart[],
-): LargestPart | undefined {
+  parts?: readonly MoveTimePart[],
+): LargestMoveTimePart | undefined {
   const timeOf = (name: string) => meanMoveTime(records.filter((record) => record.variant.name === name));
   const part = (parts ?? timeOf(variant)?.parts)?.[0];
   const throttled = scorecard.variants.filter((name) => isThrottled(timeOf(name)));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { LedgerEntry, MoveTime } from '../../../../sim/record/schema.ts';
+import type { MoveTime, TransferRecord } from '../../../../sim/record/schema.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { findRepair } from './repair.ts';
 
@@ -15,7 +15,7 @@ const copy = {
   why: '',
   helped: null,
 } as const;
-const entries: LedgerEntry[] = [
+const entries: TransferRecord[] = [
   { ...copy, from: 'data-3', bytes: 10, startMs: 3_000, endMs: 4_000 },
   { ...copy, from: 'data-2', bytes: 20, startMs: 3_000, endMs: 9_000 },
 ];

@@ -5,7 +5,7 @@ import {
   type MoveTimeBreakdown,
   type RunRecord,
 } from '../../../../sim/record/schema.ts';
-import { meanParts, type TimePart } from '../../statistics/move-time.ts';
+import { type MoveTimePart, meanMoveTimeParts } from '../../statistics/move-time.ts';
 
 /** A period of reduced redundancy belongs to a crash if the two begin within this time of each other. */
 const MAX_LAG_MS = 1_000;
@@ -31,14 +31,14 @@ export function hasOnlyRepairs({ ledger }: RunRecord): boolean {
 export function findRepair(
   variant: string,
   runs: readonly RunRecord[],
-): { facts: Repair; parts: TimePart[] } | undefined {
+): { facts: Repair; parts: MoveTimePart[] } | undefined {
   const repairs = runs.flatMap((run) => repairOf(run) ?? []);
   const [first] = repairs;
   if (first === undefined || repairs.length < runs.length) return undefined;
   const nodes = repairs.every((repair) => String(repair.nodes) === String(first.nodes)) ? first.nodes : [];
   const ms = mean(repairs.map((repair) => repair.ms));
   const bytes = mean(repairs.map((repair) => repair.bytes));
-  const parts = meanParts(repairs.flatMap(({ time }) => time ?? []));
+  const parts = meanMoveTimeParts(repairs.flatMap(({ time }) => time ?? []));
   return bytes === 0 ? undefined : { facts: { variant, nodes, ms, bytes }, parts };
 }
 

@@ -1,10 +1,10 @@
 import { type FindingText, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { formatMs } from '../../../answer/format.ts';
-import { namedList } from '../../../answer/lines.ts';
-import type { TimePart } from '../../statistics/move-time.ts';
+import { markVariantList } from '../../../answer/lines.ts';
+import type { MoveTimePart } from '../../statistics/move-time.ts';
 
 /** A description of each part of the time that moves take, and the setting that decides that part's length. */
-export const MOVE_TIME_LABELS: Readonly<Record<TimePart['by'], readonly [activity: string, setting?: string]>> = {
+export const MOVE_TIME_LABELS: Readonly<Record<MoveTimePart['by'], readonly [activity: string, setting?: string]>> = {
   downAfterMs: ['detecting the loss', 'downAfterMs'],
   replaceAfterMs: ['waiting in case the node returns', 'replaceAfterMs'],
   settleMs: ['waiting for a stable membership', 'settleMs'],
@@ -33,16 +33,16 @@ export const MOVE_TIME_LABELS: Readonly<Record<TimePart['by'], readonly [activit
   'round-trips': ['round trips for blocks and hand-overs'],
 };
 
-export interface LargestPart {
-  readonly part: TimePart;
+export interface LargestMoveTimePart {
+  readonly part: MoveTimePart;
   /** The variants whose transfers the client latency limit throttles; null if the only variant is throttled. */
   readonly throttled: readonly string[] | null;
 }
 
 /** Continues a clause about moves with the largest part of their time, and remarks on the settings behind it. */
-export function withLargestPart(
+export function appendLargestTimePart(
   clause: string,
-  largest: LargestPart | undefined,
+  largest: LargestMoveTimePart | undefined,
   { hasTotal, trial }: { readonly hasTotal: boolean; readonly trial: TrialLabel },
 ): FindingText {
   if (largest === undefined) return [clause, nameTrial(trial)];
@@ -55,6 +55,6 @@ export function withLargestPart(
     setting,
     nameTrial(trial),
     isThrottleUnsaid &&
-      `transfers.clientP99LimitMs slows the copies${throttled ? ` of ${namedList(throttled, 'and', 50)}` : ''}`,
+      `transfers.clientP99LimitMs slows the copies${throttled ? ` of ${markVariantList(throttled, 'and', 50)}` : ''}`,
   ];
 }

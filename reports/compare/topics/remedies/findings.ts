@@ -7,8 +7,15 @@ import {
   type TriedChange,
 } from '../../../../sim/record/schema.ts';
 import { defineFindings, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
-import { counted, formatList, formatNumber, formatPercent, formatValue, inSentence } from '../../../answer/format.ts';
-import { markCommand, named } from '../../../answer/lines.ts';
+import {
+  countWithNoun,
+  formatList,
+  formatNumber,
+  formatPercent,
+  formatValue,
+  labelInSentence,
+} from '../../../answer/format.ts';
+import { markCommand, markVariant } from '../../../answer/lines.ts';
 import { ROLE_NOUNS } from '../../../answer/messages/resources.ts';
 
 /** The labels and units of figures, by name. */
@@ -36,7 +43,7 @@ export const finding = defineFindings({
     label: 'remedy',
     section: 'remedies',
     format: ({ changes, figures, options, trial, terms }: Remedy & { trial: TrialLabel; terms: Terms }) => {
-      const subject = trial.variant === null ? '' : `for ${named(trial.variant)} `;
+      const subject = trial.variant === null ? '' : `for ${markVariant(trial.variant)} `;
       const effects = formatList(figures.map((change) => describeFigure(change, terms)));
       return `${subject}with ${formatList(changes)}, ${effects}: ${markCommand(options)}`;
     },
@@ -44,7 +51,7 @@ export const finding = defineFindings({
   price: {
     label: 'price',
     section: 'remedies',
-    format: ({ terms, ...remedy }: Remedy & { terms: Terms }) => describePrice(remedy, terms, MAX_PRICED_FIGURES),
+    format: ({ terms, ...remedy }: Remedy & { terms: Terms }) => describeRemedyCost(remedy, terms, MAX_PRICED_FIGURES),
   },
   narrow: {
     label: 'doubt',
@@ -70,7 +77,7 @@ export const finding = defineFindings({
     }) => {
       const { tried, unplayed, closest, trial, terms, objectives } = facts;
       const others = unplayed > 0 ? `; ${unplayed} more could not be played` : '';
-      const none = `none of ${counted(tried, 'change')} met ${objectives > 1 ? 'them all' : 'it'}`;
+      const none = `none of ${countWithNoun(tried, 'change')} met ${objectives > 1 ? 'them all' : 'it'}`;
       if (!closest?.rejection) return [`${none}, or came close${others}`, nameTrial(trial)];
       const why = describeRejection(closest.rejection, terms);
       const fairly = closest.rejection.kind === 'misses' ? '' : ' without other harm';
@@ -80,12 +87,12 @@ export const finding = defineFindings({
   },
 });
 
-export function describePrice({ price, overload }: Remedy, terms: Terms, maxFigures = Infinity): string {
+export function describeRemedyCost({ price, overload }: Remedy, terms: Terms, maxFigures = Infinity): string {
   const traffic = `at ${overload.factor} × the traffic`;
   const machines = (['data', 'gateway', 'metadata'] as const).filter((role) => price.machines[role] > 0);
   const parts = [
     ...(overload.isWorse ? [`${traffic}, ${describeFigure({ figure: 'availability', ...overload }, terms)}`] : []),
-    ...machines.map((role) => counted(price.machines[role], `more ${ROLE_NOUNS[role]}`)),
+    ...machines.map((role) => countWithNoun(price.machines[role], `more ${ROLE_NOUNS[role]}`)),
     ...(price.upgrades ?? []).map(({ resource, factor }) =>
       resource === 'cpu'
         ? `${formatNumber(factor)} times as many cores`
@@ -130,5 +137,7 @@ function describeFigure(change: FigureChange, terms: Terms): string {
 
 function labelOf({ figure }: FigureChange, terms: Terms): string {
   const { label = figure, unit } = terms[figure] ?? COUNTED[figure] ?? {};
-  return unit === 'count' || figure === 'attemptsPerRequest' ? `the number of ${inSentence(label)}` : inSentence(label);
+  return unit === 'count' || figure === 'attemptsPerRequest'
+    ? `the number of ${labelInSentence(label)}`
+    : labelInSentence(label);
 }

@@ -1,11 +1,11 @@
 import { underStressName } from '../../../../sim/record/schema.ts';
-import { asSubject, formatList, formatValue, inSentence } from '../../../answer/format.ts';
-import { named } from '../../../answer/lines.ts';
+import { formatList, formatValue, labelAsSubject, labelInSentence } from '../../../answer/format.ts';
+import { markVariant } from '../../../answer/lines.ts';
 import { formatMean } from '../../decision/cell-text.ts';
 import type { Decision } from '../../decision/decide.ts';
 import type { Exclusion } from '../../decision/rule-out.ts';
 import { areMeansTied } from '../../decision/table-figures.ts';
-import { UNDER_STRESS } from '../../statistics/harm/limit-text.ts';
+import { STRESS_PERIOD_PHRASE } from '../../statistics/harm/limit-text.ts';
 import {
   beatsSignificantly,
   cellOf,
@@ -19,7 +19,7 @@ import {
  * Explains why good-looking variants do not lead: the first that meets its objective only over the whole run, and the
  * first that is ahead of a leader in this figure.
  */
-export function explainPassedOver(
+export function explainRejectedVariants(
   row: ScorecardRow,
   { front, ruledOut = [] }: Decision,
   scorecard: Scorecard,
@@ -38,8 +38,9 @@ export function explainPassedOver(
     .filter((each) => each !== undefined)
     .map((each) =>
       each.reason === 'calm-time' && each.figure === row.figure && each.variant === front?.against
-        ? `that is ${UNDER_STRESS}; with ${named(each.variant)}, ${describeWholeRun(each.variant, row.figure, scorecard)}`
-        : `with ${named(each.variant)}, ${describeExclusion(each, scorecard)}`,
+        ? `that is ${STRESS_PERIOD_PHRASE}; ` +
+          `with ${markVariant(each.variant)}, ${describeWholeRun(each.variant, row.figure, scorecard)}`
+        : `with ${markVariant(each.variant)}, ${describeExclusion(each, scorecard)}`,
     );
 }
 
@@ -51,13 +52,13 @@ export function describeExclusion(
   const row = rowOf(scorecard, figure);
   if (reason === 'yardstick') return 'it runs under another load, for reference';
   if (reason === 'unfit' || row === undefined) return describeRequirement(variant, scorecard);
-  const subject = asSubject(row.label, row.unit);
+  const subject = labelAsSubject(row.label, row.unit);
   const ours = formatMean(cellOf(row, variant), row.unit);
-  const theirs = `against ${formatMean(cellOf(row, rival), row.unit)} with ${named(rival ?? '')}`;
+  const theirs = `against ${formatMean(cellOf(row, rival), row.unit)} with ${markVariant(rival ?? '')}`;
   const against = `${theirs}${isClear ? '' : ', which may be chance'}`;
   switch (reason) {
     case 'calm-time':
-      return `${describeWholeRun(variant, row.figure, scorecard)}, but ${ours} ${UNDER_STRESS}, ${against}`;
+      return `${describeWholeRun(variant, row.figure, scorecard)}, but ${ours} ${STRESS_PERIOD_PHRASE}, ${against}`;
     case 'fast-by-failing':
       return `more requests fail, and ${subject} leaves those out`;
     case 'sent-more':
@@ -78,7 +79,9 @@ function describeWholeRun(variant: string, stressed: string, scorecard: Scorecar
   const row = rowOf(scorecard, slo?.figure);
   if (slo === undefined || row === undefined) return '';
   const mean = formatMean(cellOf(row, variant), row.unit);
-  return `${inSentence(row.label)} is ${mean} over the whole run and within your ${formatValue(slo.max, row.unit)}`;
+  return (
+    `${labelInSentence(row.label)} is ${mean} over the whole ` + `run and within your ${formatValue(slo.max, row.unit)}`
+  );
 }
 
 function describeRequirement(variant: string, scorecard: Scorecard): string {
@@ -87,7 +90,7 @@ function describeRequirement(variant: string, scorecard: Scorecard): string {
     missed = [],
     failedShare = 1,
   } = scorecard.fitness.unfit.find((each) => each.variant === variant) ?? {};
-  const labels = missed.map((figure) => inSentence(rowOf(scorecard, figure)?.label ?? figure));
+  const labels = missed.map((figure) => labelInSentence(rowOf(scorecard, figure)?.label ?? figure));
   const failure = labels.length > 0 ? `missed your limit on ${formatList(labels)}` : why;
   return `it ${failure}${failedShare < 1 ? ', on some seeds' : ''}`;
 }

@@ -104,7 +104,7 @@ async function baseRecords(
 const HERE = 'here';
 
 /** One variant, run on the same seeds by the working tree and by another revision. */
-export interface TwoRevisions {
+export interface RevisionPairResults {
   /** The other revision as the user named it, such as `main`. */
   readonly revision: string;
   readonly here: { readonly comparison: Comparison; readonly records: readonly RunRecord[] };
@@ -115,7 +115,7 @@ export interface TwoRevisions {
 }
 
 /** Builds a comparison in which each of two revisions is a variant, with the other revision as the baseline. */
-export function revisionsAsVariants({ revision, here, there, revisions, command }: TwoRevisions) {
+export function revisionsAsVariants({ revision, here, there, revisions, command }: RevisionPairResults) {
   const baseline = revision === HERE ? revisions.base : revision;
   const records = here.records.flatMap((own) => {
     const other = there.find(({ seed }) => seed === own.seed);

@@ -5,7 +5,7 @@ import type { ClusterGetter } from './operated-cluster.ts';
 
 /** Operations on the gateways, modelled on those of proxies such as HAProxy and nginx. */
 
-export function disable(cluster: ClusterGetter) {
+export function defineDisableBackends(cluster: ClusterGetter) {
   return defineFault({
     kind: 'disable',
     summary: "takes data nodes out of the running gateways' rotation for reads, like HAProxy's `disable server`",
@@ -28,7 +28,7 @@ export function disable(cluster: ClusterGetter) {
 }
 
 /** Reloads gateways with unchanged settings, which resets their balancers and health state. */
-export function reload(cluster: ClusterGetter) {
+export function defineReloadGateways(cluster: ClusterGetter) {
   return defineFault({
     kind: 'reload',
     summary:

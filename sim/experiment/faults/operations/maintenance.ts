@@ -1,23 +1,23 @@
 import { z } from 'zod';
 import { defineFault } from '../../../simulator/faults/fault.ts';
-import { NODE_ORDER, orderEach } from './node-orders.ts';
+import { NODE_COMMAND_FIELDS, sendCommandPerNode } from './node-orders.ts';
 import type { ClusterGetter } from './operated-cluster.ts';
-import { OperatorOrders } from './operator-orders.ts';
+import { AdminCommandSender } from './operator-orders.ts';
 
 /** Operations that control scrubbing, repair and rebalancing. */
 
-export function scrub(cluster: ClusterGetter) {
+export function defineScrub(cluster: ClusterGetter) {
   return defineFault({
     kind: 'scrub',
     summary: 'has nodes verify every block on their disks now',
-    ...NODE_ORDER,
+    ...NODE_COMMAND_FIELDS,
     describe: ({ target }) => `scrub ${target}`,
     start: ({ targets }) =>
-      orderEach(cluster, targets, (orders, node) => orders.give({ kind: 'admin.scrub', node, epoch: 'any' })),
+      sendCommandPerNode(cluster, targets, (orders, node) => orders.give({ kind: 'admin.scrub', node, epoch: 'any' })),
   });
 }
 
-export function pauseMoves(cluster: ClusterGetter) {
+export function definePauseMoves(cluster: ClusterGetter) {
   return defineFault({
     kind: 'pause-moves',
     summary: 'pauses automatic moves, repairs or both; they resume after the duration',
@@ -29,7 +29,7 @@ export function pauseMoves(cluster: ClusterGetter) {
     },
     describe: ({ params }) => `pause ${params.what === 'all' ? 'moves and repairs' : params.what}`,
     start: ({ params }) => {
-      const orders = new OperatorOrders(cluster());
+      const orders = new AdminCommandSender(cluster());
       orders.give({ kind: 'admin.pause', what: params.what, paused: true, epoch: 'any' });
       return {
         stop: () => orders.give({ kind: 'admin.pause', what: params.what, paused: false, epoch: 'any' }),
@@ -39,7 +39,7 @@ export function pauseMoves(cluster: ClusterGetter) {
   });
 }
 
-export function acceptLoss(cluster: ClusterGetter) {
+export function defineAcceptMetadataLoss(cluster: ClusterGetter) {
   return defineFault({
     kind: 'accept-loss',
     summary: 'lets metadata go on although data nodes have served a newer state of it, as after `roll-back-disk`',
@@ -49,7 +49,7 @@ export function acceptLoss(cluster: ClusterGetter) {
     params: {},
     describe: () => 'accept the loss of newer metadata',
     start: () => {
-      const orders = new OperatorOrders(cluster());
+      const orders = new AdminCommandSender(cluster());
       orders.give({ kind: 'admin.accept-loss', epoch: 'any' });
       return { stop: () => {}, effects: () => orders.accepted };
     },

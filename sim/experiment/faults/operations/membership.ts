@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { defineFault } from '../../../simulator/faults/fault.ts';
-import { NODE_ORDER, orderEach } from './node-orders.ts';
+import { NODE_COMMAND_FIELDS, sendCommandPerNode } from './node-orders.ts';
 import type { ClusterGetter } from './operated-cluster.ts';
-import { OperatorOrders } from './operator-orders.ts';
+import { AdminCommandSender } from './operator-orders.ts';
 
 /** Operations that change the members of the cluster, their weights or the metadata leader. */
 
-export function addNodes() {
+export function defineAddNodes() {
   return defineFault({
     kind: 'add-nodes',
     summary:
@@ -24,7 +24,7 @@ export function addNodes() {
   });
 }
 
-export function drain(cluster: ClusterGetter) {
+export function defineDrain(cluster: ClusterGetter) {
   return defineFault({
     kind: 'drain',
     summary: 'asks metadata to move all data off nodes, which then leave; cancelled after the duration, if any',
@@ -34,7 +34,7 @@ export function drain(cluster: ClusterGetter) {
     params: {},
     describe: ({ target }) => `drain ${target}`,
     start: ({ targets }) => {
-      const orders = new OperatorOrders(cluster());
+      const orders = new AdminCommandSender(cluster());
       for (const { id } of targets) orders.give({ kind: 'admin.drain', node: id, epoch: 'any' });
       return {
         stop: () => {
@@ -47,11 +47,11 @@ export function drain(cluster: ClusterGetter) {
   });
 }
 
-export function setWeight(cluster: ClusterGetter) {
+export function defineSetWeight(cluster: ClusterGetter) {
   return defineFault({
     kind: 'set-weight',
     summary: "changes the nodes' share of the data, but not their hardware",
-    ...NODE_ORDER,
+    ...NODE_COMMAND_FIELDS,
     params: {
       weight: z
         .number()
@@ -60,24 +60,24 @@ export function setWeight(cluster: ClusterGetter) {
     },
     describe: ({ target, params }) => `weight of ${target} to ${params.weight}`,
     start: ({ targets, params }) =>
-      orderEach(cluster, targets, (orders, node) =>
+      sendCommandPerNode(cluster, targets, (orders, node) =>
         orders.give({ kind: 'admin.weight', node, weight: params.weight, epoch: 'any' }),
       ),
   });
 }
 
-export function transferLeader(cluster: ClusterGetter) {
+export function defineTransferLeader(cluster: ClusterGetter) {
   return defineFault({
     kind: 'transfer-leader',
     summary: 'transfers leadership of the metadata service to the target',
-    ...NODE_ORDER,
+    ...NODE_COMMAND_FIELDS,
     describe: ({ target }) => `transfer leadership to ${target}`,
     start: ({ targets }) =>
-      orderEach(cluster, targets, (orders, to) => orders.give({ kind: 'admin.lead', to, epoch: 'any' })),
+      sendCommandPerNode(cluster, targets, (orders, to) => orders.give({ kind: 'admin.lead', to, epoch: 'any' })),
   });
 }
 
-export function leave(cluster: ClusterGetter) {
+export function defineGracefulLeave(cluster: ClusterGetter) {
   return defineFault({
     kind: 'leave',
     summary: 'asks nodes to leave: they keep serving until metadata has moved all their data away',
@@ -98,31 +98,31 @@ export function leave(cluster: ClusterGetter) {
   });
 }
 
-export function addMetadataMember(cluster: ClusterGetter) {
+export function defineAddMetadataMember(cluster: ClusterGetter) {
   return defineFault({
     kind: 'add-metadata-member',
     summary: 'starts standby metadata nodes (`cluster.metadata.standby`) and adds them to the group, one at a time',
-    ...NODE_ORDER,
+    ...NODE_COMMAND_FIELDS,
     acceptedTargets: 'standby nodes, which are numbered after the others; raise cluster.metadata.standby to have more',
     describe: ({ target }) => `add ${target} to metadata`,
     start: ({ world, targets }) => {
       for (const { id } of targets) world.start(id);
       // A node is admitted only after it has asked to join, which it does once it has started.
-      return orderEach(cluster, targets, (orders, member) =>
+      return sendCommandPerNode(cluster, targets, (orders, member) =>
         orders.give({ kind: 'admin.member', change: 'add', member, epoch: 'any' }, 'until accepted'),
       );
     },
   });
 }
 
-export function removeMetadataMember(cluster: ClusterGetter) {
+export function defineRemoveMetadataMember(cluster: ClusterGetter) {
   return defineFault({
     kind: 'remove-metadata-member',
     summary: 'removes nodes from the metadata group, one at a time; their processes keep running',
-    ...NODE_ORDER,
+    ...NODE_COMMAND_FIELDS,
     describe: ({ target }) => `remove ${target} from metadata`,
     start: ({ targets }) =>
-      orderEach(cluster, targets, (orders, member) =>
+      sendCommandPerNode(cluster, targets, (orders, member) =>
         orders.give({ kind: 'admin.member', change: 'remove', member, epoch: 'any' }, 'until accepted'),
       ),
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TimerHandler, TraceEvent } from '../../../host.ts';
 import type { MetadataReply, MetadataRequest } from '../../../store/messages/metadata.ts';
 import type { MetadataHandler } from '../../../store/metadata/channel.ts';
-import { type AdminClient, OperatorOrders } from './operator-orders.ts';
+import { type AdminClient, AdminCommandSender } from './operator-orders.ts';
 
 const done: MetadataReply = { kind: 'admin.done', epoch: 1 };
 const unknown: MetadataReply = { kind: 'metadata.unknown', detail: '' };
@@ -34,7 +34,7 @@ function stage() {
     /** The requests so far, in order. */
     kinds: () => asked.map(({ request }) => request.kind),
     order: (request: MetadataRequest, retry?: 'until accepted') => {
-      const orders = new OperatorOrders(cluster);
+      const orders = new AdminCommandSender(cluster);
       orders.give(request, retry);
       return orders;
     },
@@ -109,7 +109,7 @@ describe("an operator's orders", () => {
   });
 
   it('need a running client', () => {
-    expect(() => new OperatorOrders({ clients: [], livingClients: [] }).give(drain)).toThrow(
+    expect(() => new AdminCommandSender({ clients: [], livingClients: [] }).give(drain)).toThrow(
       'admin.drain: no client to give the order from',
     );
   });

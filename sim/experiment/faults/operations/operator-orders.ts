@@ -45,7 +45,7 @@ const newest = new WeakMap<AdminClients, Map<string, Order>>();
  * Sends an operator's orders from the first running client. An unanswered order is retried unless a newer order has the
  * same subject. An order that replaces another is repeated later, so that a late arrival of the first cannot undo it.
  */
-export class OperatorOrders implements MetadataHandler, TimerHandler {
+export class AdminCommandSender implements MetadataHandler, TimerHandler {
   /** The number of orders that metadata has carried out. */
   accepted = 0;
   readonly #cluster: AdminClients | undefined;

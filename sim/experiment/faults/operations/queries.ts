@@ -9,7 +9,7 @@ import { formatAnswer } from './operator-answers.ts';
 const QUERY = { counts: 'questions answered', target: 'none', duration: 'none', params: {}, isPassive: true } as const;
 const ASK_AGAIN_MS = 1_000;
 
-export function askStatus(cluster: ClusterGetter) {
+export function defineStatusQuery(cluster: ClusterGetter) {
   return defineFault({
     kind: 'ask-status',
     summary: 'asks metadata for the cluster status; the answer is listed among the decisions',
@@ -19,7 +19,7 @@ export function askStatus(cluster: ClusterGetter) {
   });
 }
 
-export function askPlan(cluster: ClusterGetter) {
+export function defineMovePlanQuery(cluster: ClusterGetter) {
   return defineFault({
     kind: 'ask-plan',
     summary: 'asks metadata for a dry run: the moves that it would make now, and their benefit',
@@ -29,7 +29,7 @@ export function askPlan(cluster: ClusterGetter) {
   });
 }
 
-export function askTrace(cluster: ClusterGetter) {
+export function defineKeyLocationQuery(cluster: ClusterGetter) {
   return defineFault({
     kind: 'ask-trace',
     summary: 'asks metadata where a key is, and why there',

@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import type { CopyMeasurements } from '../../../record/moves/move-time.ts';
+import type { TransferBottleneckTimes } from '../../../record/moves/move-time.ts';
 import { roundTime } from '../../../record/round.ts';
 import type { SpeedBottleneck } from '../../../record/schema.ts';
 import type { Copy } from '../model/copies.ts';
@@ -34,7 +34,7 @@ export class Bounds {
     }
   }
 
-  get copying(): CopyMeasurements {
+  get copying(): TransferBottleneckTimes {
     const limitedMs = new Map(Array.from(this.#ms, ([by, places]) => [by, sum([...places.values()])]));
     return { limitedMs, boundMs: Math.max(0, ...this.#busyMs.values()) };
   }

@@ -1,7 +1,7 @@
 import { evenness } from '../../../record/cluster/evenness.ts';
 import {
+  keptGainedGivenBytes,
   MAX_OWNERSHIP_SAMPLES,
-  netChange,
   type OwnershipSample,
   ownershipSeriesOf,
 } from '../../../record/moves/ownership.ts';
@@ -54,7 +54,7 @@ export class DiskUsage {
       const state = this.#stateOf(node);
       const usedBytes = state === 'up' || state === 'draining' ? node.usedBytes : 0;
       const weight = this.#state.nodes.get(node.disk.id)?.weight ?? 0;
-      return { ...netChange(this.#firstBytes[i] ?? 0, usedBytes), weight, state };
+      return { ...keptGainedGivenBytes(this.#firstBytes[i] ?? 0, usedBytes), weight, state };
     });
     return { atMs, nodes, peakToMean: peakToMeanOf(this.#nodes, this.#state, ({ held }) => held.size) };
   }

@@ -2,9 +2,9 @@ import { sum } from 'simple-statistics';
 import { createRebalancer } from '../../../algorithms/rebalancers/registry.ts';
 import type { NodeId } from '../../../host.ts';
 import { roundValue } from '../../../record/round.ts';
-import type { Blocker, LongRunRecord, WorkLeft } from '../../../record/schema.ts';
+import type { LongRunRecord, MoveBlocker, UnfinishedMoves } from '../../../record/schema.ts';
 import { isMember } from '../../../store/metadata/state/node-table.ts';
-import { persistentRefusal, TOO_FEW_REPLICAS } from '../../observation/work-left.ts';
+import { findRefusedDrain, TOO_FEW_REPLICAS } from '../../observation/work-left.ts';
 import type { LongRun } from '../long-run.ts';
 
 export type Leftover = Pick<LongRunRecord, 'leftBytes' | 'obstacle' | 'offTarget'>;
@@ -27,7 +27,7 @@ export function leftoverOf(run: LongRun): Leftover {
     : 0;
   const leftBytes = Math.max((redundancy.missing + undrained) * start.replicaBytes, shortBytes);
   const [unregistered] = run.cluster.refusals.values();
-  const refusal = persistentRefusal(run.script.faults.windows(), state.map)?.refused ?? unregistered;
+  const refusal = findRefusedDrain(run.script.faults.windows(), state.map)?.refused ?? unregistered;
   const found = { leftBytes, offTarget: awaiting?.length ?? 0 };
   if (run.isEndless) return { ...found, obstacle: { kind: 'endless' } };
   if (refusal !== undefined) return { ...found, obstacle: { kind: 'refused', why: refusal } };
@@ -42,7 +42,7 @@ const WHY_STUCK = {
 };
 
 /** Converts a long run's blocker into the description of unfinished work that all records use. */
-export function workLeftOf({ redundancy }: LongRun, blocker: Blocker | undefined): WorkLeft | undefined {
+export function workLeftOf({ redundancy }: LongRun, blocker: MoveBlocker | undefined): UnfinishedMoves | undefined {
   if (blocker !== undefined)
     return { kind: 'stuck', cause: blocker.kind, why: 'why' in blocker ? blocker.why : WHY_STUCK[blocker.kind] };
   return redundancy.unavailable.partitions.size > 0 ? TOO_FEW_REPLICAS : undefined;
@@ -57,7 +57,7 @@ export function workLeftOf({ redundancy }: LongRun, blocker: Blocker | undefined
 function blockerOf(
   { metadata, cluster, redundancy, start }: LongRun,
   awaiting: readonly NodeId[] | undefined,
-): Blocker {
+): MoveBlocker {
   const { state, planner, leader } = metadata;
   const { capacity, partitions, replication, transfers } = leader.settings;
   const isRepair = redundancy.missing > 0;

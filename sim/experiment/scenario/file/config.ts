@@ -10,7 +10,7 @@ import { ScenarioText } from './scenario-text.ts';
 export const CONFIG_FILES = ['evenkeel.config.ts', 'evenkeel.config.json'];
 
 /** Folder for records and reports, unless the configuration names another. */
-export const DEFAULT_OUT = 'reports/out';
+export const DEFAULT_OUTPUT_DIR = 'reports/out';
 
 const configSchema = strict({
   /** Folders in which names of scenarios are looked up, before the shipped ones. */

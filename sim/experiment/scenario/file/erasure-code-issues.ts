@@ -1,7 +1,7 @@
 import { AlgorithmError } from '../../../algorithms/algorithm.ts';
 import { createRebalancer, rebalancers } from '../../../algorithms/rebalancers/registry.ts';
 import { programIn } from '../../custom/fresh-programs.ts';
-import { clusterCode } from '../../schema/cluster-code.ts';
+import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 
 type Coded = Pick<ClusterSpec, 'code' | 'replication' | 'writeQuorum' | 'rebalancer'>;
@@ -9,7 +9,7 @@ type Coded = Pick<ClusterSpec, 'code' | 'replication' | 'writeQuorum' | 'rebalan
 /** Lists the cluster settings that conflict with its erasure code. Each line begins with the name of the field. */
 export function* erasureCodeIssues(cluster: Coded, dataNodes: number): Generator<string, void> {
   const { writeQuorum, rebalancer } = cluster;
-  const { name, striped, dataShards, width } = clusterCode(cluster);
+  const { name, striped, dataShards, width } = redundancySchemeOf(cluster);
   if (width > dataNodes) {
     const accepted = `at most ${dataNodes} shards or copies, one for each data node`;
     yield `code: found ${name}, which needs ${width} data nodes; accepted: ${accepted}`;

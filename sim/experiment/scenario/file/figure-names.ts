@@ -40,7 +40,7 @@ export function checkFigureNamesInLimits(place: string, raw: unknown): void {
   };
   const labels = figureLabels(keysAt('traffic.loads'));
   const paths = ['slo', 'gate', ...keysAt('variants').map((name) => `variants.${name}.expect.figures`)];
-  const issues = paths.flatMap((path) => unknownFigures(`${place}: ${path}`, keysAt(path), labels));
+  const issues = paths.flatMap((path) => unknownFigureErrors(`${place}: ${path}`, keysAt(path), labels));
   if (issues.length > 0) throw new UserError(issues.join('\n'));
 }
 
@@ -49,7 +49,11 @@ export function checkFigureNamesInLimits(place: string, raw: unknown): void {
  *
  * @param labels - The label of each known figure, by name.
  */
-export function unknownFigures(place: string, found: readonly string[], labels: ReadonlyMap<string, string>): string[] {
+export function unknownFigureErrors(
+  place: string,
+  found: readonly string[],
+  labels: ReadonlyMap<string, string>,
+): string[] {
   return found.flatMap((name) => {
     if (labels.has(name)) return [];
     const [best, ...others] = similarFigures(name, labels).map((each) => `'${each}' (${labels.get(each)})`);

@@ -3,11 +3,11 @@ import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { UserError } from '../../../errors.ts';
 import { HOME } from '../../../installation.ts';
 import { didYouMean } from '../../../names.ts';
-import { DEFAULT_OUT, readConfig } from './config.ts';
+import { DEFAULT_OUTPUT_DIR, readConfig } from './config.ts';
 
 const CATALOGUE = ['scenarios', 'scenarios/incidents'];
 /** The random search writes failing scenarios here. They load by name, but are not listed in the catalogue. */
-export const FUZZ_FINDINGS_DIR = `${DEFAULT_OUT}/fuzz`;
+export const FUZZ_FINDINGS_DIR = `${DEFAULT_OUTPUT_DIR}/fuzz`;
 
 export function isYamlOrJson(file: string): boolean {
   return /\.(ya?ml|json)(\.gz)?$/i.test(file);
@@ -30,7 +30,7 @@ export async function scenarioFiles(folder: string): Promise<readonly string[]> 
  * The folders in which scenario names are looked up. A project's scenario hides a shipped scenario of the same name.
  */
 export async function scenarioFolders(root: string) {
-  const { scenarios = CATALOGUE, out = DEFAULT_OUT } = await readConfig(root);
+  const { scenarios = CATALOGUE, out = DEFAULT_OUTPUT_DIR } = await readConfig(root);
   const project = [scenarios].flat().map((folder) => resolve(root, folder));
   const shipped = CATALOGUE.map((folder) => resolve(HOME, folder)).filter((folder) => !project.includes(folder));
   return { project, found: resolve(root, out, basename(FUZZ_FINDINGS_DIR)), shipped };
@@ -74,7 +74,7 @@ export async function findScenario(root: string, reference: string): Promise<str
   );
 }
 
-export function isShipped(file: string): boolean {
+export function isBuiltInScenario(file: string): boolean {
   return CATALOGUE.some((folder) => resolve(HOME, folder) === dirname(file));
 }
 

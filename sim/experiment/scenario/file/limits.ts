@@ -64,7 +64,7 @@ export function checkSizeLimits(place: string, raw: unknown): void {
 /**
  * The number of keys of each load, with its path. The limit on keys depends on the heap size and is checked separately.
  */
-export function keyCounts(raw: unknown): ReturnType<typeof valuesAt> {
+export function keyCountsByLoad(raw: unknown): ReturnType<typeof valuesAt> {
   return valuesAt(raw, inEachLoad('keys.count'));
 }
 

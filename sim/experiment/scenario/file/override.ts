@@ -2,7 +2,7 @@ import {
   keepTextForReparse,
   type ProvisionalArgument,
   parseSetting,
-  type Setting,
+  type SettingAssignment,
   userDefinedNamesIn,
 } from './set-path.ts';
 
@@ -10,7 +10,7 @@ import {
 export type Origin = `--${string}` | 'study';
 
 /** A value that replaces the scenario's own. Later overrides take precedence. */
-export interface Override extends Setting, ProvisionalArgument {
+export interface Override extends SettingAssignment, ProvisionalArgument {
   readonly origin: Origin;
 }
 
@@ -35,7 +35,7 @@ export function parseOverride(text: string): Override {
 export function reparseOverridesWithNames(
   given: readonly Override[],
   scenario: unknown,
-  settings: readonly Setting[],
+  settings: readonly SettingAssignment[],
 ): readonly Override[] {
   if (given.every(({ text }) => text === undefined)) return given;
   const names = [
@@ -46,6 +46,6 @@ export function reparseOverridesWithNames(
 }
 
 /** Whether a setting is one of these paths, or lies below one. */
-export function isAtOrBelow({ path }: Pick<Setting, 'path'>, ...places: readonly string[]): boolean {
+export function isAtOrBelow({ path }: Pick<SettingAssignment, 'path'>, ...places: readonly string[]): boolean {
   return places.some((place) => path === place || path.startsWith(`${place}.`));
 }

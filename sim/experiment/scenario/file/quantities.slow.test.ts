@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { formatWarnings } from '../../../../reports/answer/warnings.ts';
+import { toStoredWarnings } from '../../../../reports/answer/warnings.ts';
 import { HOME } from '../../../installation.ts';
 import { FIGURES } from '../../../record/schema.ts';
 import { faultRegistry } from '../../faults/operations.ts';
@@ -99,7 +99,7 @@ it('takes texts in a typed scenario', () => {
 it('says that 100TB is read as TiB', async () => {
   const path = 'cluster.data.disk.capacity';
   const message = '100TB is read as 100 TiB, which is 110 TB; a plain number, such as 4e12, is bytes';
-  expect(formatWarnings((await load({ [path]: '100TB' })).warnings)).toMatchObject([{ path, message }]);
+  expect(toStoredWarnings((await load({ [path]: '100TB' })).warnings)).toMatchObject([{ path, message }]);
   expect((await load({ [path]: '100TiB', question: '4TB' })).warnings).toEqual([]);
 });
 

@@ -6,7 +6,7 @@ import { isFormatFile } from '../../custom/load-plugins.ts';
 import { importData, inputFiles, mayExportDefault } from '../../custom/modules/import-module.ts';
 import { displayPath, isYamlOrJson } from './find.ts';
 import { ScenarioText } from './scenario-text.ts';
-import type { Setting } from './set-path.ts';
+import type { SettingAssignment } from './set-path.ts';
 
 /** The content of a scenario file, not yet validated. */
 export interface RawScenarioFile {
@@ -50,7 +50,7 @@ export async function readScenario(path: string, file: string, load = importData
 /** Runs `work`, and adds line numbers to its errors, except for values that the command line set. */
 export async function withErrorLineNumbers<T>(
   { file, text }: RawScenarioFile,
-  settings: readonly Setting[],
+  settings: readonly SettingAssignment[],
   work: () => Promise<T>,
 ): Promise<T> {
   try {

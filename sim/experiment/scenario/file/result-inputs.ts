@@ -6,7 +6,7 @@ import type { ClusterSpec, TrialScenario } from '../../schema/scenario-schema.ts
  * Everything that affects a variant's results: cluster, traffic, faults, times, plugins and a planted defect. Prose,
  * seeds, SLOs and budgets are left out.
  */
-export function resultInputsOf(scenario: TrialScenario, defect: Mutant | undefined): object {
+export function inputsAffectingResults(scenario: TrialScenario, defect: Mutant | undefined): object {
   const cluster = withoutNames(scenario.cluster);
   const { traffic, faults, duration, warmup, convergeWithin, outages, figures, checks } = scenario;
   // Without a repair time, `outages` has no effect beyond the faults, so it is left out.

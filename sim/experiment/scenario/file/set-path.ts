@@ -3,7 +3,7 @@ import { isObject } from '../../../input/fields.ts';
 import { firstToken } from '../../../names.ts';
 
 /** One `--set path=value`, or an entry of a variant's `set`. */
-export interface Setting {
+export interface SettingAssignment {
   /** The setting's path in the scenario, such as `traffic.rate` or `faults.0.target`. */
   readonly path: string;
   readonly value: unknown;
@@ -15,7 +15,7 @@ export interface Setting {
  * @param names - The result of {@link userDefinedNamesIn}. A dot or an equals sign within a name is part of it.
  * @throws UserError without a path or an equals sign.
  */
-export function parseSetting(text: string, names?: readonly string[]): Setting {
+export function parseSetting(text: string, names?: readonly string[]): SettingAssignment {
   const [path, value] = splitAtEquals(text, names) ?? [];
   if (path === undefined || value === undefined)
     throw new UserError(`--set: found '${text}'; accepted: path=value, such as traffic.rate=2000`);
@@ -80,7 +80,7 @@ export function userDefinedNamesIn(value: unknown, path = '', depth = 0): string
 }
 
 /** The text that {@link parseSetting} reads as this setting. */
-export function settingText({ path, value }: Setting): string {
+export function settingText({ path, value }: SettingAssignment): string {
   return `${path}=${typeof value === 'string' && parseValue(value) === value ? value : JSON.stringify(value)}`;
 }
 
@@ -135,7 +135,7 @@ export function parseValue(text: string): unknown {
 }
 
 /** A copy of `root` with one value replaced. Missing parents are created; the schema validates the result later. */
-export function withSetting(root: unknown, { path, value }: Setting): unknown {
+export function withSetting(root: unknown, { path, value }: SettingAssignment): unknown {
   return withValueAt(root, [], path.split('.'), value);
 }
 

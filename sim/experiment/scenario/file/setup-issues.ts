@@ -2,10 +2,10 @@ import { messageOf, UserError } from '../../../errors.ts';
 import { Targets } from '../../../simulator/faults/targets.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { World } from '../../../simulator/world.ts';
-import { type ClusterNode, componentOf, layOut } from '../../cluster/components.ts';
-import { LiveRoles } from '../../cluster/live-roles.ts';
+import { type ClusterNode, componentConfigOf, layOutClusterNodes } from '../../cluster/components.ts';
+import { DynamicTargetResolver } from '../../cluster/live-roles.ts';
 import { machineOf } from '../../cluster/machines.ts';
-import { faultSpecs, validatingRegistry } from '../../faults/faults.ts';
+import { faultSpecs, validationOnlyFaultRegistry } from '../../faults/faults.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
 
 /**
@@ -14,11 +14,11 @@ import type { TrialScenario } from '../../schema/scenario-schema.ts';
  */
 export function setupIssues(scenario: TrialScenario): string[] {
   return orRefusal(() => {
-    const nodes = layOut(scenario.cluster);
+    const nodes = layOutClusterNodes(scenario.cluster);
     const oneOfEachRole = new Map(nodes.map((node) => [node.role, node])).values();
     const ofSettings = [...oneOfEachRole].flatMap((node) =>
       orRefusal(() => {
-        componentOf(node, nodes, scenario.cluster);
+        componentConfigOf(node, nodes, scenario.cluster);
         return [];
       }),
     );
@@ -41,9 +41,9 @@ function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly Clust
   const world = new World(new Kernel('targets'), { latency, bandwidthBytesPerS: bandwidthPerS, lossRate: 0 }, () => {});
   for (const { id, role, zone, rack } of nodes)
     world.addNode({ id, role, zone, rack, host: cluster.data.overrides[id]?.host ?? id, ...machineOf(role) }, () => {});
-  const targets = new Targets(world, new LiveRoles());
+  const targets = new Targets(world, new DynamicTargetResolver());
   for (const [position, spec] of faultSpecs(faults).entries()) {
-    const { selectors, acceptedTargets } = validatingRegistry().get(spec.kind).bind(spec);
+    const { selectors, acceptedTargets } = validationOnlyFaultRegistry().get(spec.kind).bind(spec);
     const groups = [['target', spec.target ?? []] as const, ...selectors];
     for (const [field, selector] of groups.flatMap(([name, group]) =>
       [group].flat().map((part) => [name, part] as const),

@@ -23,13 +23,13 @@ import { clientConfigSchema } from '../../../store/client/config.ts';
 import { MAX_PARTITIONS, metadataConfigSchema } from '../../../store/metadata/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
 import { faultSpecs } from '../../faults/faults.ts';
-import { isLongRun, realSizeIssues } from '../../real-size.ts';
-import { clusterCode } from '../../schema/cluster-code.ts';
+import { isLongRun, storedSizeIssues } from '../../real-size.ts';
+import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
 import { hasNewDataPolicy } from '../../schema/new-data.ts';
 import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
 import { erasureCodeIssues } from './erasure-code-issues.ts';
-import { unknownFigures } from './figure-names.ts';
+import { unknownFigureErrors } from './figure-names.ts';
 
 /**
  * Validates rules that span several fields.
@@ -48,7 +48,7 @@ export function checkScenario(place: string, scenario: Scenario): void {
     ...customIssues('check', 'checks.custom', scenario.checks.custom, checkIds),
     ...timeIssues(scenario),
     ...lateLoadIssues(scenario),
-    ...realSizeIssues(scenario),
+    ...storedSizeIssues(scenario),
     ...faultIssues(scenario),
     ...variantIssues(scenario),
     ...unknownMeasures(scenario),
@@ -130,7 +130,7 @@ function* servingIssues({ cluster, traffic }: Scenario): Generator<string> {
   const loads = loadsByPath(traffic).length;
   if (clients.byLoad && clients.count < loads)
     yield `cluster.clients.count: found ${clients.count} with byLoad; accepted: at least one for each load, ${loads}`;
-  if (settings.metadata['primaries'] === 'stay' && clusterCode(cluster).striped)
+  if (settings.metadata['primaries'] === 'stay' && redundancySchemeOf(cluster).striped)
     yield `cluster.settings.metadata.primaries: found stay, but the code ${code} has no primary; accepted: return`;
 }
 
@@ -260,18 +260,18 @@ function unknownMeasures(scenario: Scenario): string[] {
     ...figureLabels('loads' in traffic ? Object.keys(traffic.loads) : []),
   ]);
   return [
-    ...unknownFigures('answeredBy', answeredBy, known),
+    ...unknownFigureErrors('answeredBy', answeredBy, known),
     ...predictions.flatMap(({ figure, best = [], worst = [] }, i) => [
-      ...unknownFigures(`predictions.${i}.figure`, [figure], known),
+      ...unknownFigureErrors(`predictions.${i}.figure`, [figure], known),
       // A resolved variant is validated alone, so the names of the other variants cannot be checked.
       ...(Object.keys(variants).length === 1
         ? []
         : unknownNames(`predictions.${i}`, [...best, ...worst], Object.keys(variants))),
     ]),
-    ...unknownFigures('slo', Object.keys(slo), known),
-    ...unknownFigures('gate', Object.keys(gate), known),
+    ...unknownFigureErrors('slo', Object.keys(slo), known),
+    ...unknownFigureErrors('gate', Object.keys(gate), known),
     ...Object.entries(variants).flatMap(([name, { expect }]) => [
-      ...unknownFigures(`variants.${name}.expect.figures`, Object.keys(expect?.figures ?? {}), known),
+      ...unknownFigureErrors(`variants.${name}.expect.figures`, Object.keys(expect?.figures ?? {}), known),
       ...unknownNames(`variants.${name}.expect.violates`, expect?.violates ?? [], [
         ...namesOf(checks.custom),
         ...checkIds(),

@@ -1,15 +1,15 @@
 import { exposureFacts, exposureOn } from '../../../algorithms/codes/exposure.ts';
-import { layOut } from '../../cluster/components.ts';
-import { clusterCode } from '../../schema/cluster-code.ts';
+import { layOutClusterNodes } from '../../cluster/components.ts';
+import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import { warning } from '../../warning.ts';
 import type { Rule } from './rule.ts';
 
 export const tooFewFailureDomains: Rule = (_scenario, variants) => {
   const found = variants.flatMap(({ scenario: { cluster } }) => {
-    const places = layOut(cluster)
+    const places = layOutClusterNodes(cluster)
       .filter(({ role, standby }) => role === 'data' && !standby)
       .map(({ id, zone, rack }) => ({ zone, rack, host: cluster.data.overrides[id]?.host ?? id }));
-    const exposure = exposureOn(clusterCode(cluster), places);
+    const exposure = exposureOn(redundancySchemeOf(cluster), places);
     // A single-zone cluster is not expected to survive the loss of its zone, so only the report mentions that.
     const isIntended = exposure?.level === 'zone' && cluster.zones.length === 1;
     return exposure === undefined || isIntended ? [] : [exposureFacts(exposure)];
@@ -19,7 +19,9 @@ export const tooFewFailureDomains: Rule = (_scenario, variants) => {
 };
 
 export const balancersComparedUnderErasureCode: Rule = (_scenario, variants) => {
-  const striped = variants.map(({ scenario }) => scenario.cluster).filter((cluster) => clusterCode(cluster).striped);
+  const striped = variants
+    .map(({ scenario }) => scenario.cluster)
+    .filter((cluster) => redundancySchemeOf(cluster).striped);
   if (new Set(striped.map(({ balancer }) => JSON.stringify(balancer))).size < 2) return [];
   return [warning('cluster.code', 'balancers-of-shards', {})];
 };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatWarnings } from '../../../../reports/answer/warnings.ts';
+import { toStoredWarnings } from '../../../../reports/answer/warnings.ts';
 import { ROOT, smallScenario } from '../../../testdata/trials.ts';
 import { type ScenarioInput, scenarioSchema } from '../../schema/scenario-schema.ts';
 import { checkScenario } from '../file/validate.ts';
@@ -23,7 +23,7 @@ async function warningsOf(changes: Case[1]): Promise<string[]> {
   const { warnings } = await lint(ROOT, { file: 'a test', scenario: scenarioSchema.parse(raw), raw, overrides: [] }, [
     'only',
   ]);
-  return formatWarnings(warnings)
+  return toStoredWarnings(warnings)
     .filter(({ path }) => /^(cluster|traffic.trace)/.test(path))
     .map(({ message }) => message);
 }

@@ -3,7 +3,7 @@ import type { NoticeFacts, NoticeKind } from '../../../notices/notice.ts';
 import type { FaultSpec } from '../../../simulator/faults/fault.ts';
 import { clientConfigSchema } from '../../../store/client/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
-import { rangeLengthOf } from '../../cluster/key-ranges.ts';
+import { partitionsPerRangeOf } from '../../cluster/key-ranges.ts';
 import { metadataSettings } from '../../cluster/settings.ts';
 import { faultSpecs } from '../../faults/faults.ts';
 import { warning } from '../../warning.ts';
@@ -61,7 +61,7 @@ const tooFewParts = warnOfFirstVariant('cluster.keyLayout', 'too-few-parts', (va
   const share = variant.ranges?.divisibleShare ?? 0;
   if (!splitsRanges(variant) || (share * cluster.data.count) / cluster.replication <= HEAT_SPLIT_TOLERANCE)
     return undefined;
-  return { variant: variant.name, parts: rangeLengthOf(cluster), share };
+  return { variant: variant.name, parts: partitionsPerRangeOf(cluster), share };
 });
 
 const splitUnfinished = warnOfFirstVariant('cluster.keyLayout', 'split-unfinished', (variant) => {

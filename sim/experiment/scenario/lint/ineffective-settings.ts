@@ -1,7 +1,7 @@
 import type { SettingNeed } from '../../../notices/settings.ts';
 import { definitionOf, likelySubject } from '../../../record/schema.ts';
 import { dataMachines, hasReadCache } from '../../cluster/machines.ts';
-import { clusterCode } from '../../schema/cluster-code.ts';
+import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import { type Warning, warning } from '../../warning.ts';
 import { isAtOrBelow } from '../file/override.ts';
 import { valueAt } from '../file/set-path.ts';
@@ -59,7 +59,7 @@ const IS_MET: Record<SettingNeed, (variant: LintedVariant) => boolean> = {
   },
   'second-replica': ({ scenario }) => scenario.cluster.replication > 1,
   'read-cache': ({ scenario }) => hasReadCache(scenario.cluster),
-  'erasure-code': ({ scenario }) => clusterCode(scenario.cluster).striped,
+  'erasure-code': ({ scenario }) => redundancySchemeOf(scenario.cluster).striped,
 };
 
 export function comparesBalancers(variants: readonly LintedVariant[]): boolean {

@@ -3,7 +3,7 @@ import { orderedLayout } from '../../../algorithms/key-layout.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';
 import { previewStream } from '../../../traffic/preview-stream.ts';
 import type { TrafficSource } from '../../../traffic/request.ts';
-import { cutKeySpace, rangeLengthOf } from '../../cluster/key-ranges.ts';
+import { cutKeySpace, partitionsPerRangeOf } from '../../cluster/key-ranges.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 
 /**
@@ -27,7 +27,7 @@ export function measureRangeTraffic(cluster: ClusterSpec, plan: TrafficPlan): Ra
   if (cluster.keyLayout !== 'ordered') return undefined;
   const partitions = cutKeySpace(cluster, plan);
   const layout = orderedLayout(partitions);
-  const length = rangeLengthOf(cluster);
+  const length = partitionsPerRangeOf(cluster);
   const rangeOf = (key: string) => Math.floor(layout(key, cluster.partitions) / length);
   const summaries = ['get', 'put'].flatMap((op) =>
     plan.loads(previewStream).map(({ source }) => summariseLoad(source, op, rangeOf)),

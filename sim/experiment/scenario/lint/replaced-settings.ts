@@ -11,7 +11,7 @@ import { rawVariantScenario, settingsOfVariant } from '../variant.ts';
 const CLIENT_NAMES: Readonly<Record<string, string>> = { staleWithin: 'staleWithinMs', reads: 'metadataReads' };
 
 /** Warns of values that the user gave, and that a variant, a sweep, a later `--set` or another setting replaces. */
-export function replacedSettings(loaded: LoadedScenario, resolved: readonly ResolvedVariant[]): Warning[] {
+export function overriddenSettingWarnings(loaded: LoadedScenario, resolved: readonly ResolvedVariant[]): Warning[] {
   const given = loaded.overrides.filter(({ origin }) => origin !== 'study' && origin !== '--sweep');
   const losses = resolved.flatMap(({ name: variant }) =>
     lossesIn(loaded, variant, given).map((loss) => ({ ...loss, variant })),

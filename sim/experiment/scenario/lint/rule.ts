@@ -1,18 +1,18 @@
 import type { Notice } from '../../../notices/notice.ts';
 import type { Comparison } from '../../../record/schema.ts';
-import type { Demand } from '../../demand/demand.ts';
+import type { UtilisationEstimate } from '../../demand/demand.ts';
 import type { Scenario } from '../../schema/scenario-schema.ts';
 import type { Warning } from '../../warning.ts';
 import type { ResolvedVariant } from '../loaded-scenario.ts';
 import type { RangeTraffic } from './range-traffic.ts';
-import type { HasRequest } from './sent-requests.ts';
+import type { RequestKindPredicate } from './sent-requests.ts';
 
 /** A variant with its estimated load. */
 export interface LintedVariant extends ResolvedVariant {
-  readonly demand: Demand;
+  readonly demand: UtilisationEstimate;
   /** About how many requests a trial plays, or each window of a long run. */
   readonly requests: number;
-  readonly sends: HasRequest;
+  readonly sends: RequestKindPredicate;
   readonly keyCount: number;
   /** The mean bytes that a data node stores; computed only if data nodes have caches. */
   readonly bytesPerNode: number;

@@ -2,7 +2,7 @@ import { notice } from '../../../notices/notice.ts';
 import type { Warning } from '../../warning.ts';
 import { valueAt } from '../file/set-path.ts';
 import type { LoadedScenario } from '../loaded-scenario.ts';
-import { TIMERS } from '../timers.ts';
+import { CONSTRAINED_TIMER_PATHS } from '../timers.ts';
 import { rawVariantScenario } from '../variant.ts';
 import type { LintedVariant } from './rule.ts';
 
@@ -22,7 +22,7 @@ export function adjustedTimerWarnings(loaded: LoadedScenario, variants: readonly
 
 function followedIn(loaded: LoadedScenario, { name, scenario, settings }: LintedVariant) {
   const written = rawVariantScenario(loaded, name);
-  return TIMERS.flatMap((timer) => {
+  return CONSTRAINED_TIMER_PATHS.flatMap((timer) => {
     const path = `cluster.settings.${timer}`;
     const ms = valueAt(scenario, path);
     const isWritten = path in settings || valueAt(written, path) !== undefined;

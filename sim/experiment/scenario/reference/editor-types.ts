@@ -6,7 +6,7 @@ const HEAD = `// Written from the schemas by: npm run generate -- reference
 `;
 
 /** The text of `../schema/setting-hints.ts`. Types inferred by zod would lack the meanings and defaults. */
-export function editorTypes(): string {
+export function generateSettingHintTypes(): string {
   const root = scenarioJsonSchema();
   const used = new Set<string>();
 

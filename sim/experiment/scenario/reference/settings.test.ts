@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { smallScenario } from '../../../testdata/trials.ts';
-import { componentOf, layOut } from '../../cluster/components.ts';
+import { componentConfigOf, layOutClusterNodes } from '../../cluster/components.ts';
 import { scenarioSchema } from '../../schema/scenario-schema.ts';
-import { editorTypes } from './editor-types.ts';
+import { generateSettingHintTypes } from './editor-types.ts';
 import { settingsPage } from './page.ts';
 import { allSettings, findSettings } from './settings.ts';
 
@@ -11,7 +11,7 @@ const settings = allSettings();
 describe('the reference of settings', () => {
   it('is committed as it is generated (npm run generate -- reference)', async () => {
     await expect(settingsPage()).toMatchFileSnapshot('../../../docs/reference/settings.md');
-    await expect(editorTypes()).toMatchFileSnapshot('../../schema/setting-hints.ts');
+    await expect(generateSettingHintTypes()).toMatchFileSnapshot('../../schema/setting-hints.ts');
   });
 
   it('gives every setting a meaning', () => {
@@ -34,10 +34,10 @@ describe('the reference of settings', () => {
   it.each(['client', 'gateway', 'dataNode', 'metadata'])('lists exactly what a %s accepts', (component) => {
     const input = smallScenario({ cluster: { data: { count: 3 }, settings: { [component]: { '?': 1 } } } });
     const { cluster } = scenarioSchema.parse(input);
-    const nodes = layOut(cluster);
+    const nodes = layOutClusterNodes(cluster);
     const listed = settings.flatMap(({ path }) => path.split(`cluster.settings.${component}.`)[1]?.split('.')[0] ?? []);
     const accepted = new RegExp(`accepted: ${[...new Set(listed)].join(', ')}$`);
-    expect(() => nodes.map((node) => componentOf(node, nodes, cluster))).toThrow(accepted);
+    expect(() => nodes.map((node) => componentConfigOf(node, nodes, cluster))).toThrow(accepted);
   });
 
   it('is searched by all words, in any case', () => {

@@ -4,7 +4,7 @@ import { definitionsOf, isSchema, type Schema } from './schema-parts.ts';
 const MIN_SHARED_LENGTH = 80;
 
 /** Shrinks a JSON Schema: a field that occurs in several places becomes one definition, named after the field. */
-export function withSharedFields(root: Schema): Schema {
+export function deduplicateSchemaFields(root: Schema): Schema {
   const uses = new Map<string, number>();
   mapFields(root, function count(field) {
     const text = JSON.stringify(field);

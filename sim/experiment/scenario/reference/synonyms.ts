@@ -1,4 +1,4 @@
-import { hasAll, wordsOf } from './words.ts';
+import { containsAllWords, wordsOf } from './words.ts';
 
 /** A synonym from other stores and proxies. Error messages and searches recognise synonyms; scenarios accept none. */
 
@@ -157,7 +157,7 @@ export const SETTING_SYNONYMS: readonly Synonym[] = [
 ];
 
 /** Synonyms for algorithms, and for kinds of faults, phases and distributions. */
-export const CHOICE_SYNONYMS: readonly Synonym[] = [
+export const ALGORITHM_AND_KIND_SYNONYMS: readonly Synonym[] = [
   { words: 'least connections|conn|requests, leastconn', means: ['least-outstanding'] },
   { words: 'least loaded|busy', means: ['least-outstanding'], relation: 'similar' },
   { words: 'consistent hash, hash ring, chash', means: ['ring-hash', 'ring'] },
@@ -225,7 +225,7 @@ export function synonymsWithin(name: string, entries: readonly Synonym[]): Synon
   return entries
     .flatMap((entry) =>
       wordsOfPhrases(entry)
-        .filter((phrase) => hasAll(words, phrase))
+        .filter((phrase) => containsAllWords(words, phrase))
         .map((phrase) => ({ ...entry, rest: words.filter((word) => !phrase.includes(word)) })),
     )
     .sort((a, b) => a.rest.length - b.rest.length);

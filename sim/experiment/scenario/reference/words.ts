@@ -29,17 +29,17 @@ export function wordsOf(name: string): string[] {
     .filter((word) => !EMPTY_WORDS.includes(word));
 }
 
-export function hasAll(words: readonly string[], wanted: readonly string[]): boolean {
+export function containsAllWords(words: readonly string[], wanted: readonly string[]): boolean {
   return wanted.length > 0 && wanted.every((word) => words.includes(word));
 }
 
 /** Whether two names differ only in case and separators. */
-export function isSameSpelling(a: string, b: string): boolean {
+export function equalsIgnoringCaseAndSeparators(a: string, b: string): boolean {
   const letters = (name: string) => name.toLowerCase().replace(/[-_ ]/g, '');
   return letters(a) === letters(b);
 }
 
-export function isSameName(a: string, b: string): boolean {
+export function hasSameWords(a: string, b: string): boolean {
   const spellings = (name: string) => [wordsOf(name).join(''), wordsOf(name).sort().join('')];
   return a === b || spellings(a).some((spelling) => spelling !== '' && spellings(b).includes(spelling));
 }

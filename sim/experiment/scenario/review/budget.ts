@@ -12,7 +12,7 @@ const STEPS = {
 } as const;
 
 /** Bounds the work of one review. It counts steps and not time, so that a file gets the same message everywhere. */
-export class Budget {
+export class ValidationStepBudget {
   #steps = 0;
 
   /** @throws Error once the budget is spent */

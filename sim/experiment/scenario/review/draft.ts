@@ -1,5 +1,5 @@
 import { isObject } from '../../../input/fields.ts';
-import { dotted, isWithin, type Path } from './schema-nodes.ts';
+import { isWithin, type Path, toDottedPath } from './schema-nodes.ts';
 
 const DATA = { count: 64 };
 const KEYS = { count: 100 };
@@ -22,7 +22,7 @@ const STAND_INS: readonly (readonly [path: string, value: unknown])[] = [
 /**
  * A working copy of an invalid scenario. Each error is corrected or set aside in it, so that it hides no other error.
  */
-export class Draft {
+export class ScenarioWorkingCopy {
   #value: unknown;
   readonly #moves: { readonly from: Path; readonly to: Path }[] = [];
   readonly #setAside: Path[] = [];
@@ -77,7 +77,10 @@ export class Draft {
     const group = path.slice(0, -1);
     const standIn = standInFor(path, this.at(path));
     const isRemovable = this.at(path) !== undefined && !Array.isArray(this.at(group));
-    if (this.#setAside.some((each) => dotted(each) === dotted(path)) || (standIn === undefined && !isRemovable)) {
+    if (
+      this.#setAside.some((each) => toDottedPath(each) === toDottedPath(path)) ||
+      (standIn === undefined && !isRemovable)
+    ) {
       this.setAside(group);
       return;
     }
@@ -116,9 +119,9 @@ export class Draft {
 }
 
 /** The path that a value has once its variant is applied. */
-export function effectiveSettingPath(path: Path): string {
-  if (path[0] !== 'variants' || path.length < 3) return dotted(path);
-  return dotted(path[2] === 'set' ? path.slice(3) : ['cluster', ...path.slice(2)]);
+export function pathAfterVariantApplied(path: Path): string {
+  if (path[0] !== 'variants' || path.length < 3) return toDottedPath(path);
+  return toDottedPath(path[2] === 'set' ? path.slice(3) : ['cluster', ...path.slice(2)]);
 }
 
 export function isVariantPath(path: Path): boolean {
@@ -127,7 +130,7 @@ export function isVariantPath(path: Path): boolean {
 
 function standInFor(path: Path, written: unknown): unknown {
   if (isVariantPath(path)) return {};
-  const setting = effectiveSettingPath(path);
+  const setting = pathAfterVariantApplied(path);
   if (!/^faults\.\d+$/.test(setting))
     return STAND_INS.find(([pattern]) => new RegExp(`^${pattern}$`).test(setting))?.[1];
   // A fault's time and target can be checked whatever else is wrong with it.

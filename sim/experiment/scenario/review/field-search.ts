@@ -6,20 +6,27 @@ import {
   synonymsMatching,
   synonymsWithin,
 } from '../reference/synonyms.ts';
-import { findNearSpellings, hasAll, isSameName, isSameSpelling, rankedByWords, wordsOf } from '../reference/words.ts';
+import {
+  containsAllWords,
+  equalsIgnoringCaseAndSeparators,
+  findNearSpellings,
+  hasSameWords,
+  rankedByWords,
+  wordsOf,
+} from '../reference/words.ts';
 import { isVariantPath } from './draft.ts';
 import { fitsSchema } from './forms.ts';
 import type { MatchKind } from './issue.ts';
 import {
-  choicesOf,
   commonPrefixLength,
   descriptionOf,
-  dotted,
   isWithin,
   matchingEnumValues,
   nameOf,
   type Path,
   type SchemaNode,
+  taggedUnionMembers,
+  toDottedPath,
 } from './schema-nodes.ts';
 
 /** Finds the setting that an unknown name stands for. */
@@ -27,7 +34,7 @@ import {
 /** Filler words that may accompany a synonym, as in `maxRetries` or `nodeCount`. */
 const FILLERS = ['max', 'count', 'total'];
 
-export interface FieldQuery {
+export interface UnknownFieldQuery {
   readonly name: string;
   readonly value: unknown;
   /** The path of the group that contains the unknown name. `siblings` are the fields that this group accepts. */
@@ -51,11 +58,11 @@ export interface SettingMatch extends SchemaNode {
 }
 
 /** The settings that an unknown name may mean and that accept its value. */
-export function suggestSettings(search: FieldQuery): SettingMatch[] {
+export function suggestSettings(search: UnknownFieldQuery): SettingMatch[] {
   return likeliestMatches(search, (place) => fitsSchema({ ...place, value: search.value }));
 }
 
-function likeliestMatches(search: FieldQuery, isPossible: (place: SchemaNode) => boolean): SettingMatch[] {
+function likeliestMatches(search: UnknownFieldQuery, isPossible: (place: SchemaNode) => boolean): SettingMatch[] {
   const { name, value, group, siblings, settings } = search;
   // A word such as `share` means something else in each group.
   const isCommon = synonymsMatching(name, FIELD_SYNONYMS).length > 0;
@@ -65,7 +72,8 @@ function likeliestMatches(search: FieldQuery, isPossible: (place: SchemaNode) =>
   const usual = (matches: readonly SynonymMatch[], places: readonly SchemaNode[]) =>
     synonymMatches(matches, (match) => placesOf(match, places, search).filter(isPossible));
   const related = settings.filter((place) => isRelated(place, group));
-  const isSpelt = (place: SchemaNode) => pathEndsWith(dotted(place.path), name) || isSameSpelling(name, nameOf(place));
+  const isSpelt = (place: SchemaNode) =>
+    pathEndsWith(toDottedPath(place.path), name) || equalsIgnoringCaseAndSeparators(name, nameOf(place));
   const spelt = named(closest(related.filter(isSpelt), search));
   const alike = named(namesakes({ ...search, settings: related }));
   const free = siblings.filter((place) => place.value === undefined);
@@ -76,7 +84,7 @@ function likeliestMatches(search: FieldQuery, isPossible: (place: SchemaNode) =>
     settings,
   );
   const likeliestFirst = [
-    named(siblings.filter((place) => isSameName(name, nameOf(place)))),
+    named(siblings.filter((place) => hasSameWords(name, nameOf(place)))),
     local.filter(({ match }) => match === 'meaning'),
     // A setting of the same name elsewhere in the schema takes precedence over a synonym.
     local.length > 0 ? [...alike, ...local] : [],
@@ -91,7 +99,7 @@ function likeliestMatches(search: FieldQuery, isPossible: (place: SchemaNode) =>
     ),
   ];
   const matches = likeliestFirst.find((each) => each.length > 0) ?? [];
-  return matches.filter((each) => each === matches.find(({ path }) => dotted(path) === dotted(each.path)));
+  return matches.filter((each) => each === matches.find(({ path }) => toDottedPath(path) === toDottedPath(each.path)));
 }
 
 /** The settings meant by the synonyms that match the most words of the name. */
@@ -100,7 +108,7 @@ function synonymMatches(
   placesFor: (match: SynonymMatch) => SchemaNode[],
 ): SettingMatch[] {
   const isPlain = ({ rest }: SynonymMatch, place: SchemaNode) =>
-    rest.every((word) => [...FILLERS, ...wordsOf(dotted(place.path))].includes(word));
+    rest.every((word) => [...FILLERS, ...wordsOf(toDottedPath(place.path))].includes(word));
   const found = matches
     .filter(({ relation }) => relation !== 'related')
     .flatMap((entry) => placesFor(entry).flatMap((place) => (isPlain(entry, place) ? { entry, place } : [])));
@@ -124,12 +132,14 @@ function isPart(group: Path): boolean {
  */
 function isRelated({ path }: SchemaNode, group: Path): boolean {
   return (
-    !isPart(group) || isWithin(group, path.slice(0, -1)) || hasAll(wordsOf(dotted(path)), wordsOf(group.at(-1) ?? ''))
+    !isPart(group) ||
+    isWithin(group, path.slice(0, -1)) ||
+    containsAllWords(wordsOf(toDottedPath(path)), wordsOf(group.at(-1) ?? ''))
   );
 }
 
 /** The settings most related to an unknown name, judged by synonyms, paths and descriptions. */
-export function nearestSettings(search: FieldQuery): Found {
+export function findRelatedSettings(search: UnknownFieldQuery): Found {
   const local = synonymsWithin(search.name, FIELD_SYNONYMS).find(
     (match) => match.relation === 'related' && placesOf(match, search.siblings, search).length > 0,
   );
@@ -141,9 +151,9 @@ export function nearestSettings(search: FieldQuery): Found {
   if (usual?.rest.length === 0 && related.length > 0) return { places: related, remark: usual.remark, isNamed: true };
   const textsOf = (place: SchemaNode) => [
     nameOf(place),
-    dotted(place.path),
+    toDottedPath(place.path),
     descriptionOf(place),
-    choicesOf(place.schema)
+    taggedUnionMembers(place.schema)
       .map(({ name }) => name)
       .join(' '),
   ];
@@ -152,26 +162,27 @@ export function nearestSettings(search: FieldQuery): Found {
   return { places: [...new Set(places)], remark: related.length > 0 ? usual?.remark : undefined };
 }
 
-function placesOf({ means }: SynonymMatch, places: readonly SchemaNode[], search: FieldQuery): SchemaNode[] {
+function placesOf({ means }: SynonymMatch, places: readonly SchemaNode[], search: UnknownFieldQuery): SchemaNode[] {
   return means.flatMap((end) =>
     closest(
-      places.filter(({ path }) => pathEndsWith(dotted(path), end)),
+      places.filter(({ path }) => pathEndsWith(toDottedPath(path), end)),
       search,
     ),
   );
 }
 
 /** The settings of the same name in other groups. The name may include words of their paths, as `gatewayCount` does. */
-function namesakes(search: FieldQuery): SchemaNode[] {
+function namesakes(search: UnknownFieldQuery): SchemaNode[] {
   const words = wordsOf(search.name);
   const same = search.settings.filter(
-    (place) => hasAll(words, wordsOf(nameOf(place))) && hasAll(wordsOf(dotted(place.path)), words),
+    (place) =>
+      containsAllWords(words, wordsOf(nameOf(place))) && containsAllWords(wordsOf(toDottedPath(place.path)), words),
   );
   return closest(same, search);
 }
 
 /** The setting whose path differs from a dotted name by one misspelt step. */
-function misspeltPath({ name, settings }: FieldQuery): SchemaNode[] {
+function misspeltPath({ name, settings }: UnknownFieldQuery): SchemaNode[] {
   const steps = name.split('.');
   return settings.filter(({ path }) => {
     const wrong = steps.flatMap((step, i) =>
@@ -181,16 +192,16 @@ function misspeltPath({ name, settings }: FieldQuery): SchemaNode[] {
   });
 }
 
-function closest(places: readonly SchemaNode[], search: FieldQuery): SchemaNode[] {
+function closest(places: readonly SchemaNode[], search: UnknownFieldQuery): SchemaNode[] {
   const [first] = byDistance(places, search);
   return places.filter((place) => first !== undefined && compareDistances(first, place, search) === 0);
 }
 
-function byDistance(places: readonly SchemaNode[], search: FieldQuery): SchemaNode[] {
+function byDistance(places: readonly SchemaNode[], search: UnknownFieldQuery): SchemaNode[] {
   return [...places].sort((a, b) => compareDistances(a, b, search));
 }
 
 /** Orders settings by closeness to the searched group: longest common path prefix first, then shortest path. */
-function compareDistances(a: SchemaNode, b: SchemaNode, { group }: FieldQuery): number {
+function compareDistances(a: SchemaNode, b: SchemaNode, { group }: UnknownFieldQuery): number {
   return commonPrefixLength(group, b.path) - commonPrefixLength(group, a.path) || a.path.length - b.path.length;
 }

@@ -5,12 +5,12 @@ import { commandLine } from '../../../installation.ts';
 import { isAtOrBelow, type Override } from '../file/override.ts';
 import type { RawScenarioFile } from '../file/read.ts';
 import { settingText } from '../file/set-path.ts';
-import { effectiveSettingPath, isVariantPath } from './draft.ts';
-import { type Correction, isGuess, type NameIssue, type NameSuggestion } from './issue.ts';
-import { withoutRepeats } from './repeats.ts';
-import type { Finding } from './review.ts';
-import { commonPrefixLength, dotted, type Path } from './schema-nodes.ts';
-import { messagesOf } from './value-issues.ts';
+import { isVariantPath, pathAfterVariantApplied } from './draft.ts';
+import { type Correction, isUncertainCorrection, type NameIssue, type NameSuggestion } from './issue.ts';
+import { mergeDuplicateIssues } from './repeats.ts';
+import type { LocatedIssue } from './review.ts';
+import { commonPrefixLength, type Path, toDottedPath } from './schema-nodes.ts';
+import { splitLoaderError } from './value-issues.ts';
 
 /** The most names that a message lists. For more, the message refers to the documentation. */
 const MAX_LISTED = 10;
@@ -21,12 +21,12 @@ const HOMES: Readonly<Record<string, string>> = { phases: 'phase of traffic', fa
 
 /** Formats one line for each error, in the order of the file. */
 export function formatFindings(
-  findings: readonly Finding[],
+  findings: readonly LocatedIssue[],
   { file, raw, text }: RawScenarioFile,
   overrides: readonly Override[],
 ): string {
   const lines = findings.map((finding) => {
-    const path = dotted(finding.written);
+    const path = toDottedPath(finding.written);
     const isUnknown = finding.kind === 'unknown-field';
     const override = overrides.findLast(
       (each) => isAtOrBelow({ path }, each.path) || (isUnknown && isAtOrBelow(each, path)),
@@ -38,7 +38,7 @@ export function formatFindings(
     return { offset: offset ?? Number.MAX_SAFE_INTEGER, place, message, problem };
   });
   lines.sort((a, b) => a.offset - b.offset);
-  return withoutRepeats(lines, raw)
+  return mergeDuplicateIssues(lines, raw)
     .map(({ place, message }) => `${file}${place}: ${message}`)
     .join('\n');
 }
@@ -46,8 +46,8 @@ export function formatFindings(
 /** Formats the loader's own error, for a scenario that the review cannot explain. */
 export function formatLoaderError(error: Error, { file, raw }: RawScenarioFile): string {
   if (!error.message.startsWith(`${file}: `)) return error.message;
-  const lines = messagesOf(error, file).map((message) => ({ message }));
-  return withoutRepeats(lines, raw)
+  const lines = splitLoaderError(error, file).map((message) => ({ message }));
+  return mergeDuplicateIssues(lines, raw)
     .map(({ message }) => `${file}: ${message}`)
     .join('\n');
 }
@@ -59,7 +59,7 @@ export function formatLoaderError(error: Error, { file, raw }: RawScenarioFile):
 function problemAndPlaces(nameIssue: NameIssue): string {
   const owner = 'owner' in nameIssue && nameIssue.corrections.length === 0 ? nameIssue.owner?.name : '';
   const places = nameIssue.corrections.map(({ path, value, changes, isRevised }) => [
-    dotted(path),
+    toDottedPath(path),
     isRevised && flowOf(changes ?? shortened(value)),
   ]);
   return [formatProblem(nameIssue), ...places.flat(), owner].join(': ');
@@ -67,7 +67,7 @@ function problemAndPlaces(nameIssue: NameIssue): string {
 
 function formatNameIssue(nameIssue: NameIssue, override: Override | undefined): string {
   const { corrections, remark } = nameIssue;
-  const isSure = !isGuess(nameIssue);
+  const isSure = !isUncertainCorrection(nameIssue);
   const offers = corrections.map((each) =>
     withMeaning({
       name: (override?.origin === '--set' && asOption(each)) || asYaml(each, groupOf(nameIssue)),
@@ -95,13 +95,16 @@ function formatProblem(nameIssue: NameIssue): string {
   const { path } = nameIssue;
   switch (nameIssue.kind) {
     case 'unknown-field':
-      return `${dotted(groupOf(nameIssue)) || 'scenario'}: unknown field ${dotted(path.slice(groupOf(nameIssue).length))}`;
+      return (
+        `${toDottedPath(groupOf(nameIssue)) || 'scenario'}: ` +
+        `unknown field ${toDottedPath(path.slice(groupOf(nameIssue).length))}`
+      );
     case 'unknown-choice':
-      return `${dotted(path)}: unknown ${subjectAt(path)} ${show(nameIssue.found)}`;
+      return `${toDottedPath(path)}: unknown ${subjectAt(path)} ${show(nameIssue.found)}`;
     case 'misplaced-choice':
-      return `${dotted(path)}: ${show(nameIssue.found)} is a ${HOMES[nameIssue.home] ?? nameIssue.home}`;
+      return `${toDottedPath(path)}: ${show(nameIssue.found)} is a ${HOMES[nameIssue.home] ?? nameIssue.home}`;
     case 'wrong-form':
-      return `${dotted(path)}: found ${Array.isArray(nameIssue.found) ? 'a list' : show(nameIssue.found)}`;
+      return `${toDottedPath(path)}: found ${Array.isArray(nameIssue.found) ? 'a list' : show(nameIssue.found)}`;
   }
 }
 
@@ -128,7 +131,7 @@ function referenceFor({ kind, path }: NameIssue): string {
 }
 
 function subjectAt(path: Path): string {
-  const setting = effectiveSettingPath(path);
+  const setting = pathAfterVariantApplied(path);
   return /^faults\.\d+$/.test(setting)
     ? 'fault kind'
     : (/\b(balancer|placement|rebalancer)$/.exec(setting)?.[0] ?? 'kind');
@@ -144,8 +147,8 @@ function withMeaning({ name, meaning, fields = [] }: NameSuggestion): string {
 function asOption({ path, value, changes }: Correction): string | undefined {
   // A group would replace the scenario's own, so its fields are set one by one, unless it names a new kind.
   const group = changes ?? (isObject(value) && !('kind' in value) ? value : {});
-  const fields = Object.entries(group).map(([name, inner]) => ({ path: dotted([...path, name]), value: inner }));
-  const settings = fields.length > 0 ? fields : [{ path: dotted(path), value }];
+  const fields = Object.entries(group).map(([name, inner]) => ({ path: toDottedPath([...path, name]), value: inner }));
+  const settings = fields.length > 0 ? fields : [{ path: toDottedPath(path), value }];
   const options = settings.map((setting) => `--set ${settingText(setting)}`).join(' ');
   return settings.every((setting) => /^[\w.=:/+{}-]+$/.test(settingText(setting))) ? `\`${options}\`` : undefined;
 }
@@ -159,8 +162,8 @@ function asYaml({ path, value, changes }: Correction, group: Path): string {
   const home = path.slice(0, Math.min(existing, path.length - 1));
   const nest = (inner: unknown, step: string) => (/^\d+$/.test(step) ? [inner] : { [step]: inner });
   const yaml = withoutBraces(path.slice(home.length).reduceRight(nest, shortened(value)));
-  if (dotted(home) === dotted(group)) return yaml;
-  return `${yaml} ${home.length === 0 ? 'at the top' : `under ${dotted(home)}`} instead`;
+  if (toDottedPath(home) === toDottedPath(group)) return yaml;
+  return `${yaml} ${home.length === 0 ? 'at the top' : `under ${toDottedPath(home)}`} instead`;
 }
 
 function shortened(value: unknown): unknown {

@@ -5,12 +5,12 @@ import type { Schema } from '../reference/schema-parts.ts';
 import { isVariantPath } from './draft.ts';
 import {
   acceptsType,
-  choicesOf,
-  dotted,
   expandAlternatives,
   nameOf,
   objectSchemaAt,
   type SchemaNode,
+  taggedUnionMembers,
+  toDottedPath,
 } from './schema-nodes.ts';
 
 /**
@@ -22,11 +22,11 @@ export function coerceToSchema(place: SchemaNode): unknown {
   if (Array.isArray(value)) return acceptsType(schema, 'array') ? value : (byName(place, value) ?? value);
   if (typeof value === 'string' && acceptsType(schema, 'number')) return numberIn(place, value) ?? value;
   if (value === null && isVariantPath(place.path)) return {};
-  if (dotted(place.path) === 'traffic' && areLoads(value)) return { loads: value };
+  if (toDottedPath(place.path) === 'traffic' && areLoads(value)) return { loads: value };
   if (value === null || value === undefined || acceptsType(schema, typeof value)) return value;
   const items = expandAlternatives(schema).find((form) => form.items)?.items;
   if (isObject(items)) return acceptsType(items, typeof value) ? [value] : value;
-  if (typeof value === 'string' && choicesOf(schema).length > 0 && /^[a-z][\w-]*$/i.test(value)) {
+  if (typeof value === 'string' && taggedUnionMembers(schema).length > 0 && /^[a-z][\w-]*$/i.test(value)) {
     const usual = expandAlternatives(schema).find((form) => Object(form.default).kind === value)?.default;
     return usual ?? { kind: value };
   }
@@ -43,8 +43,8 @@ export function fitsSchema(place: SchemaNode): boolean {
   const value = coerceToSchema(place);
   if (Array.isArray(value)) return acceptsType(place.schema, 'array');
   if (value === null || !acceptsType(place.schema, typeof value)) return false;
-  if (typeof value === 'object' || choicesOf(place.schema).length > 0) return true;
-  const unit = numericUnitAt(dotted(place.path));
+  if (typeof value === 'object' || taggedUnionMembers(place.schema).length > 0) return true;
+  const unit = numericUnitAt(toDottedPath(place.path));
   if (typeof value === 'string' && unit !== undefined) return unit.read(value) !== undefined;
   return expandAlternatives(place.schema).some(
     (form) => form.type && acceptsType(form, typeof value) && allows(form, value),
@@ -63,7 +63,7 @@ function byName({ path }: SchemaNode, items: readonly unknown[]): object | undef
   const named = items.filter(isObject).filter(({ name }) => typeof name === 'string');
   if (named.length === 0 || named.length < items.length) return undefined;
   const group = Object.fromEntries(named.map(({ name, ...fields }) => [name, fields]));
-  return dotted(path) === 'traffic' ? { loads: group } : group;
+  return toDottedPath(path) === 'traffic' ? { loads: group } : group;
 }
 
 function areLoads(value: unknown): boolean {

@@ -28,7 +28,7 @@ export interface NameSuggestion {
 }
 
 /** The corrections and suggestions for an unknown name. */
-export interface Advice {
+export interface UnknownNameAdvice {
   /** Alternative corrections, the likeliest first. */
   readonly corrections: readonly Correction[];
   readonly nearest?: readonly NameSuggestion[];
@@ -38,7 +38,7 @@ export interface Advice {
 }
 
 /** An unknown name or a wrongly shaped value in a scenario. `path` leads to what must be replaced. */
-export type NameIssue = Advice & { readonly path: Path } & (
+export type NameIssue = UnknownNameAdvice & { readonly path: Path } & (
     | {
         readonly kind: 'unknown-field';
         /** The nearest valid group that encloses the field, if that is not the field's parent. */
@@ -64,6 +64,6 @@ export interface ValueIssue {
 export type ValidationIssue = NameIssue | ValueIssue;
 
 /** Whether the corrections are only candidates, among which the user must choose. */
-export function isGuess({ corrections }: Advice): boolean {
+export function isUncertainCorrection({ corrections }: UnknownNameAdvice): boolean {
   return corrections.length > 1 || corrections[0]?.match === 'similar';
 }

@@ -3,23 +3,23 @@ import { isObject } from '../../../input/fields.ts';
 import { figureLabels } from '../../../record/loads.ts';
 import { isPath, isPlain } from '../../custom/load-plugins.ts';
 import { valueAt } from '../file/set-path.ts';
-import { isSameName } from '../reference/words.ts';
-import { Budget } from './budget.ts';
+import { hasSameWords } from '../reference/words.ts';
+import { ValidationStepBudget } from './budget.ts';
 import { withValue } from './draft.ts';
 import { coerceToSchema } from './forms.ts';
 import type { NameIssue } from './issue.ts';
 import {
   childOf,
-  choicesOf,
-  dotted,
   fieldsOf,
   nameOf,
   objectSchemaAt,
-  type ReviewRoot,
   rootNodeOf,
   type SchemaNode,
-  selectedChoice,
+  selectedUnionMember,
   splitPath,
+  taggedUnionMembers,
+  toDottedPath,
+  type ValidationRootNode,
 } from './schema-nodes.ts';
 import { explainUnknownChoice, suggestChoices } from './unknown-choices.ts';
 import { explainUnknownField } from './unknown-fields.ts';
@@ -34,9 +34,9 @@ const TAGS = ['kind', 'name', 'type', 'action'];
  * Finds the first unknown name or wrongly shaped value in a scenario; an unknown group yields several issues. The
  * search stops there, because the correction may change what the rest means.
  */
-export function firstNameIssues(
+export function findNextNameIssues(
   scenario: unknown,
-  budget = new Budget(),
+  budget = new ValidationStepBudget(),
   cleared = new Set<unknown>(),
 ): readonly NameIssue[] {
   const top = { ...rootNodeOf(scenario), budget, cleared };
@@ -44,23 +44,23 @@ export function firstNameIssues(
   return first;
 }
 
-function* nameIssuesAt(top: ReviewRoot, place: SchemaNode, parent: SchemaNode = top): Generator<NameIssue[]> {
+function* nameIssuesAt(top: ValidationRootNode, place: SchemaNode, parent: SchemaNode = top): Generator<NameIssue[]> {
   const { path, value } = place;
   if (value === undefined || isDefinition(value)) return;
   top.budget.spend('visit a value');
   const reformed = coerceToSchema(place);
   if (!Object.is(reformed, value))
     yield [{ kind: 'wrong-form', path, found: value, corrections: [{ path, value: reformed }] }];
-  if (choicesOf(place.schema).length > 0 && selectedChoice(place) === undefined)
+  if (taggedUnionMembers(place.schema).length > 0 && selectedUnionMember(place) === undefined)
     yield* choiceNameIssues(top, place, parent);
   if (!isPlain(value)) return;
   if (Array.isArray(value)) return yield* entryNameIssues(top, place, value);
-  const isByPath = dotted(path) === 'sweep' || (path[0] === 'variants' && path[2] === 'set' && path.length === 3);
+  const isByPath = toDottedPath(path) === 'sweep' || (path[0] === 'variants' && path[2] === 'set' && path.length === 3);
   if (isByPath && isObject(value)) return yield* pathNameIssues(top, place, value);
-  if (dotted(path) === 'slo') yield* misspeltFigures(top, value);
+  if (toDottedPath(path) === 'slo') yield* misspeltFigures(top, value);
   const isClosed = isObject(value) && objectSchemaAt(place)?.additionalProperties === false;
   for (const [name, inner] of isClosed ? Object.entries(value) : [])
-    if (childOf(place, name) === undefined && !UNLISTED_FIELD.test(dotted([...path, name])))
+    if (childOf(place, name) === undefined && !UNLISTED_FIELD.test(toDottedPath([...path, name])))
       yield explainUnknownField(top, place, name, inner);
   // In the schema's order, cluster and traffic are corrected before the faults and variants that refer to them.
   const children = isClosed ? fieldsOf(place) : Object.keys(value).flatMap((name) => childOf(place, name) ?? []);
@@ -71,7 +71,11 @@ function* nameIssuesAt(top: ReviewRoot, place: SchemaNode, parent: SchemaNode = 
  * Searches the entries of a list. The caller stops at the first issue, so an entry that was passed is remembered as
  * valid.
  */
-function* entryNameIssues(top: ReviewRoot, list: SchemaNode, entries: readonly unknown[]): Generator<NameIssue[]> {
+function* entryNameIssues(
+  top: ValidationRootNode,
+  list: SchemaNode,
+  entries: readonly unknown[],
+): Generator<NameIssue[]> {
   top.budget.spend('pass an entry', entries.length);
   for (const [position, entry] of entries.entries()) {
     const place = top.cleared.has(entry) ? undefined : childOf(list, String(position));
@@ -81,9 +85,9 @@ function* entryNameIssues(top: ReviewRoot, list: SchemaNode, entries: readonly u
   }
 }
 
-function* choiceNameIssues(top: ReviewRoot, place: SchemaNode, parent: SchemaNode): Generator<NameIssue[]> {
+function* choiceNameIssues(top: ValidationRootNode, place: SchemaNode, parent: SchemaNode): Generator<NameIssue[]> {
   const { path, value } = place;
-  const choices = choicesOf(place.schema);
+  const choices = taggedUnionMembers(place.schema);
   const tag = choices[0]?.tag ?? '';
   const found = isObject(value) ? value[tag] : value;
   // Where a kind is expected, a bare string is a time or a size. Where an algorithm is expected, it may be a file.
@@ -118,7 +122,7 @@ function* choiceNameIssues(top: ReviewRoot, place: SchemaNode, parent: SchemaNod
  * Finds figure names under `slo` that are merely spelt differently. Other unknown names are left to the loader, which
  * also knows the custom figures.
  */
-function* misspeltFigures({ value: scenario, budget }: ReviewRoot, slo: object): Generator<NameIssue[]> {
+function* misspeltFigures({ value: scenario, budget }: ValidationRootNode, slo: object): Generator<NameIssue[]> {
   if (valueAt(scenario, 'figures') !== undefined) return;
   const figures = [...figureLabels(Object.keys(Object(valueAt(scenario, 'traffic.loads')))).keys()];
   for (const [name, limit] of Object.entries(slo).filter(([name]) => !figures.includes(name))) {
@@ -127,7 +131,7 @@ function* misspeltFigures({ value: scenario, budget }: ReviewRoot, slo: object):
     for (const { steps, value } of [{ steps: [name], value: limit }, ...inner]) {
       budget.spend('compare with a name', figures.length);
       const corrections = figures
-        .filter((figure) => isSameName(dotted(steps), figure))
+        .filter((figure) => hasSameWords(toDottedPath(steps), figure))
         .map((figure) => ({ path: ['slo', figure], value }));
       if (corrections.length > 0)
         yield [{ kind: 'unknown-field', path: ['slo', ...steps], group: ['slo'], accepted: [], corrections }];
@@ -137,7 +141,7 @@ function* misspeltFigures({ value: scenario, budget }: ReviewRoot, slo: object):
 
 /** Finds issues under `set` or `sweep`, whose keys are paths from the root of the scenario. */
 function* pathNameIssues(
-  top: ReviewRoot,
+  top: ValidationRootNode,
   group: SchemaNode,
   values: Readonly<Record<string, unknown>>,
 ): Generator<NameIssue[]> {
@@ -160,7 +164,11 @@ function* pathNameIssues(
  */
 function follow(place: SchemaNode, [step, ...rest]: readonly string[]): SchemaNode | undefined {
   if (step === undefined) return place;
-  if (choicesOf(place.schema).length > 0 || dotted(place.path) === 'variants' || dotted(place.path) === 'slo')
+  if (
+    taggedUnionMembers(place.schema).length > 0 ||
+    toDottedPath(place.path) === 'variants' ||
+    toDottedPath(place.path) === 'slo'
+  )
     return { ...place, schema: {} };
   const child = childOf(place, step);
   if (child === undefined) return undefined;

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../collections.ts';
 import { firstToken } from '../../../names.ts';
 import { valueAt } from '../file/set-path.ts';
-import { NAMED_GROUPS } from './schema-nodes.ts';
+import { USER_KEYED_PATHS } from './schema-nodes.ts';
 
 const BEFORE_NAME = /(?<=\b(?:variants|loads)\.)/;
 const POSITION = /(?<=[a-z]\.)\d+(?=[.:])/g;
@@ -15,7 +15,7 @@ interface Reported {
 }
 
 /** Merges an error that several faults, phases, loads or variants share into one line, which lists the other paths. */
-export function withoutRepeats<T extends Reported>(issues: readonly T[], scenario: unknown): T[] {
+export function mergeDuplicateIssues<T extends Reported>(issues: readonly T[], scenario: unknown): T[] {
   const names = namesWithSeparators(scenario);
   const kindOf = ({ message, problem }: T) => withEntriesMasked(problem ?? message.replace(FOUND, ''), names);
   const placeOf = ({ message }: T) => message.split(': ').find((part) => !part.startsWith('--'));
@@ -32,7 +32,7 @@ export function withoutRepeats<T extends Reported>(issues: readonly T[], scenari
 
 /** The names of variants and loads that contain a separator, such as `v1.2`, and so make a path ambiguous. */
 function namesWithSeparators(scenario: unknown): string[] {
-  const names = NAMED_GROUPS.flatMap((path) => Object.keys(Object(valueAt(scenario, path))));
+  const names = USER_KEYED_PATHS.flatMap((path) => Object.keys(Object(valueAt(scenario, path))));
   return names.filter((name) => /\.|:\S/.test(name));
 }
 

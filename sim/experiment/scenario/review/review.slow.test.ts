@@ -8,10 +8,10 @@ import { ROOT } from '../../../testdata/trials.ts';
 import { scenarioFiles } from '../file/find.ts';
 import { checkSetup, loadScenario } from '../load.ts';
 import { allSettings, findSettings } from '../reference/settings.ts';
-import { CHOICE_SYNONYMS, pathEndsWith, SETTING_SYNONYMS } from '../reference/synonyms.ts';
-import { firstNameIssues } from './name-issues.ts';
+import { ALGORITHM_AND_KIND_SYNONYMS, pathEndsWith, SETTING_SYNONYMS } from '../reference/synonyms.ts';
+import { findNextNameIssues } from './name-issues.ts';
 import { findAllIssues } from './review.ts';
-import { findChoices } from './unknown-choices.ts';
+import { findAlgorithmsAndKinds } from './unknown-choices.ts';
 
 const CLUSTER = 'cluster: { data: { count: 6 } }';
 const TRAFFIC = 'traffic: { rate: 100, keys: { count: 50 } }';
@@ -19,7 +19,7 @@ const TRAFFIC = 'traffic: { rate: 100, keys: { count: 50 } }';
 const folder = await mkdtemp(join(tmpdir(), 'evenkeel-review-'));
 afterAll(() => rm(folder, { recursive: true }));
 
-const nameIssueIn = (line: string) => firstNameIssues({ ...parse(`${CLUSTER}\n${TRAFFIC}`), ...parse(line) })[0];
+const nameIssueIn = (line: string) => findNextNameIssues({ ...parse(`${CLUSTER}\n${TRAFFIC}`), ...parse(line) })[0];
 
 async function errorsOf(...lines: string[]): Promise<string[]> {
   await writeFile(join(folder, 'a.yaml'), lines.join('\n'));
@@ -89,7 +89,7 @@ describe('an unknown name', () => {
 
   it.each(['scenarios', 'scenarios/incidents', 'scenarios/gate'])('is found nowhere in %s', async (shipped) => {
     for (const file of await scenarioFiles(join(ROOT, shipped)))
-      expect.soft(firstNameIssues((await import(join(ROOT, shipped, file))).default), file).toEqual([]);
+      expect.soft(findNextNameIssues((await import(join(ROOT, shipped, file))).default), file).toEqual([]);
   });
 });
 
@@ -181,8 +181,8 @@ describe('usual words', () => {
       SETTING_SYNONYMS.flatMap(({ means }) => means).filter((end) => !paths.some((path) => pathEndsWith(path, end))),
     ).toEqual([]);
     expect(
-      CHOICE_SYNONYMS.flatMap(({ means }) => means).filter(
-        (name) => !findChoices(name).some((each) => each.name === name),
+      ALGORITHM_AND_KIND_SYNONYMS.flatMap(({ means }) => means).filter(
+        (name) => !findAlgorithmsAndKinds(name).some((each) => each.name === name),
       ),
     ).toEqual([]);
   });
@@ -193,8 +193,10 @@ describe('usual words', () => {
       'cluster.backfillRate',
       'cluster.settings.metadata.transfers.bytesPerSecond',
     ]);
-    expect(findChoices('least-connections')).toMatchObject([{ path: 'cluster.balancer', name: 'least-outstanding' }]);
-    expect(findChoices('noout')).toMatchObject([{ path: 'faults', name: 'pause-moves' }]);
+    expect(findAlgorithmsAndKinds('least-connections')).toMatchObject([
+      { path: 'cluster.balancer', name: 'least-outstanding' },
+    ]);
+    expect(findAlgorithmsAndKinds('noout')).toMatchObject([{ path: 'faults', name: 'pause-moves' }]);
   });
 });
 

@@ -3,12 +3,12 @@ import { mapValues } from '../../../collections.ts';
 import { isUserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { isPlain } from '../../custom/load-plugins.ts';
-import { Budget } from './budget.ts';
-import { Draft, withValue } from './draft.ts';
-import { isGuess, type NameIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
-import { firstNameIssues } from './name-issues.ts';
-import { dotted, isWithin, type Path } from './schema-nodes.ts';
-import { isFollowOnError, messagesOf, valueIssueOf } from './value-issues.ts';
+import { ValidationStepBudget } from './budget.ts';
+import { ScenarioWorkingCopy, withValue } from './draft.ts';
+import { isUncertainCorrection, type NameIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
+import { findNextNameIssues } from './name-issues.ts';
+import { isWithin, type Path, toDottedPath } from './schema-nodes.ts';
+import { isFollowOnError, splitLoaderError, valueIssueOf } from './value-issues.ts';
 
 /**
  * Finds all independent errors of a scenario that the loader has rejected. The review corrects the names in a draft,
@@ -23,14 +23,14 @@ export interface RejectedScenario {
 }
 
 /** An issue, with the path at which the user wrote it. The issue's own `path` reflects the earlier corrections. */
-export type Finding = ValidationIssue & { readonly written: Path };
+export type LocatedIssue = ValidationIssue & { readonly written: Path };
 
 /** @throws Error if the scenario needs more work than the budget allows */
-export async function findAllIssues(refused: RejectedScenario): Promise<Finding[]> {
-  const draft = new Draft(refused.scenario);
-  const budget = new Budget();
+export async function findAllIssues(refused: RejectedScenario): Promise<LocatedIssue[]> {
+  const draft = new ScenarioWorkingCopy(refused.scenario);
+  const budget = new ValidationStepBudget();
   const nameIssues = correctNames(draft, budget);
-  const findings: Finding[] = [...nameIssues];
+  const findings: LocatedIssue[] = [...nameIssues];
   // The draft adopts the first of several candidates. A field that it then lacks is not reported, since the other
   // candidates may not need it.
   const guessed = nameIssues.flatMap(({ corrections: [first, second] }) => (first && second ? [first.path] : []));
@@ -49,11 +49,11 @@ export async function findAllIssues(refused: RejectedScenario): Promise<Finding[
   }
 }
 
-function correctNames(draft: Draft, budget: Budget): (Finding & NameIssue)[] {
-  const findings: (Finding & NameIssue)[] = [];
+function correctNames(draft: ScenarioWorkingCopy, budget: ValidationStepBudget): (LocatedIssue & NameIssue)[] {
+  const findings: (LocatedIssue & NameIssue)[] = [];
   const cleared = new Set<unknown>();
   for (;;) {
-    const nameIssues = firstNameIssues(draft.value, budget, cleared);
+    const nameIssues = findNextNameIssues(draft.value, budget, cleared);
     if (nameIssues.length === 0) break;
     for (const nameIssue of nameIssues) {
       const {
@@ -62,7 +62,8 @@ function correctNames(draft: Draft, budget: Budget): (Finding & NameIssue)[] {
       } = nameIssue;
       budget.spend('pass an entry', findings.length);
       const finding = { ...nameIssue, written: draft.originOf(path) };
-      if (isGuess(finding) || !findings.some((earlier) => isSameAdvice(earlier, finding))) findings.push(finding);
+      if (isUncertainCorrection(finding) || !findings.some((earlier) => isSameAdvice(earlier, finding)))
+        findings.push(finding);
       if (correction === undefined) draft.setAside(path);
       else draft.correct(path, correction.path, correction.value);
       draft.prune(path.slice(0, -1));
@@ -75,7 +76,11 @@ function correctNames(draft: Draft, budget: Budget): (Finding & NameIssue)[] {
 }
 
 /** Whether later corrections have moved the whole corrected value elsewhere, which makes this correction wrong. */
-function isSuperseded({ corrections: [first] }: NameIssue, later: readonly NameIssue[], draft: Draft): boolean {
+function isSuperseded(
+  { corrections: [first] }: NameIssue,
+  later: readonly NameIssue[],
+  draft: ScenarioWorkingCopy,
+): boolean {
   if (first === undefined) return false;
   const isEmptied = draft.at(first.path) === undefined;
   return later
@@ -87,7 +92,7 @@ function isSuperseded({ corrections: [first] }: NameIssue, later: readonly NameI
  * Whether two findings correct the same value to the same paths. One line then suffices, since it shows the final
  * result.
  */
-function isSameAdvice(a: Finding & NameIssue, b: Finding & NameIssue): boolean {
+function isSameAdvice(a: LocatedIssue & NameIssue, b: LocatedIssue & NameIssue): boolean {
   const placesOf = ({ corrections }: NameIssue) => JSON.stringify(corrections.map(({ path }) => path));
   return isWithin(a.written, b.written) && isWithin(b.written, a.written) && placesOf(a) === placesOf(b);
 }
@@ -97,23 +102,27 @@ function isSameAdvice(a: Finding & NameIssue, b: Finding & NameIssue): boolean {
  * is a guess. In a list of variants, those with errors of their own are elided.
  */
 function withLaterCorrections(
-  finding: Finding & NameIssue,
+  finding: LocatedIssue & NameIssue,
   later: readonly NameIssue[],
-  draft: Draft,
-): Finding & NameIssue {
+  draft: ScenarioWorkingCopy,
+): LocatedIssue & NameIssue {
   const [first, ...others] = finding.corrections;
   if (first === undefined || draft.gaps.some((gap) => isWithin(first.path, gap))) return finding;
   const hasGuess = later.some(
-    (each) => isGuess(each) && (isWithin(each.path, first.path) || isWithin(first.path, each.path)),
+    (each) => isUncertainCorrection(each) && (isWithin(each.path, first.path) || isWithin(first.path, each.path)),
   );
   const whole = hasGuess ? first.value : (draft.at(first.path) ?? first.value);
   const hasLine = (name: string) => later.some(({ path }) => isWithin(path, [...first.path, name]));
-  const isRegrouped = finding.kind === 'wrong-form' && isObject(whole) && dotted(first.path) === 'variants';
+  const isRegrouped = finding.kind === 'wrong-form' && isObject(whole) && toDottedPath(first.path) === 'variants';
   const value = isRegrouped ? mapValues(whole, (item, name) => (hasLine(name) ? '…' : item)) : whole;
   return { ...finding, corrections: [{ ...first, value, isRevised: value !== first.value }, ...others] };
 }
 
-async function valueIssuesOf(draft: Draft, refused: RejectedScenario, budget: Budget): Promise<ValueIssue[]> {
+async function valueIssuesOf(
+  draft: ScenarioWorkingCopy,
+  refused: RejectedScenario,
+  budget: ValidationStepBudget,
+): Promise<ValueIssue[]> {
   const isSwept = draft.at(['sweep']) !== undefined;
   const lines = await errorsOf(isSwept ? withValue(draft.value, ['sweep'], undefined) : draft.value, refused, budget);
   if (lines.length === 0 && isSwept)
@@ -130,7 +139,11 @@ async function valueIssuesOf(draft: Draft, refused: RejectedScenario, budget: Bu
   return valueIssuesOf(draft, refused, budget);
 }
 
-async function errorsOf(scenario: unknown, { file, check }: RejectedScenario, budget: Budget): Promise<string[]> {
+async function errorsOf(
+  scenario: unknown,
+  { file, check }: RejectedScenario,
+  budget: ValidationStepBudget,
+): Promise<string[]> {
   const { variants, sweep, ...shared } = Object(scenario);
   const loads = (1 + Object.keys(Object(variants)).length) * countValues(sweep);
   budget.spend('load the scenario');
@@ -141,7 +154,7 @@ async function errorsOf(scenario: unknown, { file, check }: RejectedScenario, bu
     return [];
   } catch (error) {
     if (!isUserError(error)) throw error;
-    return messagesOf(error, file);
+    return splitLoaderError(error, file);
   }
 }
 

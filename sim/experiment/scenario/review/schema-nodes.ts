@@ -9,8 +9,8 @@ import {
   refNameOf,
   type Schema,
 } from '../reference/schema-parts.ts';
-import { isSameName } from '../reference/words.ts';
-import type { Budget } from './budget.ts';
+import { hasSameWords } from '../reference/words.ts';
+import type { ValidationStepBudget } from './budget.ts';
 
 /** Looks up what the JSON Schema allows at each path of an unvalidated scenario. */
 
@@ -18,7 +18,7 @@ import type { Budget } from './budget.ts';
 export type Path = readonly string[];
 
 /** The groups whose entries the user names. */
-export const NAMED_GROUPS = ['variants', 'traffic.loads'];
+export const USER_KEYED_PATHS = ['variants', 'traffic.loads'];
 
 export interface SchemaNode {
   readonly path: Path;
@@ -28,14 +28,14 @@ export interface SchemaNode {
 }
 
 /** The whole scenario under review. */
-export interface ReviewRoot extends SchemaNode {
-  readonly budget: Budget;
+export interface ValidationRootNode extends SchemaNode {
+  readonly budget: ValidationStepBudget;
   /** The list entries in which earlier searches found no issue. */
   readonly cleared: Set<unknown>;
 }
 
 /** An algorithm or a kind that a setting can select. `tag` is the discriminating field: `name` or `kind`. */
-export interface SchemaChoice {
+export interface TaggedUnionMember {
   readonly tag: string;
   readonly name: string;
   readonly summary: string;
@@ -76,18 +76,18 @@ export function descriptionOf({ schema }: SchemaNode): string {
 export function matchingEnumValues({ schema }: SchemaNode, word: string): unknown[] {
   return expandAlternatives(schema)
     .flatMap((form) => form.enum ?? [])
-    .filter((value) => isSameName(word, String(value)));
+    .filter((value) => hasSameWords(word, String(value)));
 }
 
-const knownChoices = new WeakMap<Schema, readonly SchemaChoice[]>();
+const knownChoices = new WeakMap<Schema, readonly TaggedUnionMember[]>();
 
-export function choicesOf(schema: Schema): readonly SchemaChoice[] {
+export function taggedUnionMembers(schema: Schema): readonly TaggedUnionMember[] {
   const choices = knownChoices.get(schema) ?? choicesAmong(expandAlternatives(schema));
   knownChoices.set(schema, choices);
   return choices;
 }
 
-function choicesAmong(forms: readonly Schema[]): SchemaChoice[] {
+function choicesAmong(forms: readonly Schema[]): TaggedUnionMember[] {
   return forms.flatMap((form) => {
     const [tag, name] = discriminatorOf(form.properties);
     if (tag === undefined || name === undefined) return [];
@@ -97,8 +97,8 @@ function choicesAmong(forms: readonly Schema[]): SchemaChoice[] {
 }
 
 /** The algorithm or kind that a value selects, or the default one if it selects none. */
-export function selectedChoice({ schema, value }: SchemaNode): SchemaChoice | undefined {
-  return choicesOf(schema).find(({ tag, name, form }) => {
+export function selectedUnionMember({ schema, value }: SchemaNode): TaggedUnionMember | undefined {
+  return taggedUnionMembers(schema).find(({ tag, name, form }) => {
     const written = isObject(value) ? value[tag] : value;
     return written === undefined ? !form.required?.includes(tag) : written === name;
   });
@@ -108,7 +108,7 @@ export function selectedChoice({ schema, value }: SchemaNode): SchemaChoice | un
  * The object schema that applies to a value: that of the selected kind, or the one that has most of the value's fields.
  */
 export function objectSchemaAt(place: SchemaNode): Schema | undefined {
-  if (choicesOf(place.schema).length > 0) return selectedChoice(place)?.form;
+  if (taggedUnionMembers(place.schema).length > 0) return selectedUnionMember(place)?.form;
   const written = isObject(place.value) ? Object.keys(place.value) : [];
   const known = ({ properties = {} }: Schema) => written.filter((name) => Object.hasOwn(properties, name)).length;
   return expandAlternatives(place.schema)
@@ -140,7 +140,7 @@ export function settingsBelow(place: SchemaNode): SchemaNode[] {
   // An algorithm that is given as a bare name gets no suggestions of options, since they would overwrite the name.
   const fields = typeof place.value === 'string' ? [] : fieldsOf(place);
   return [...fields, ...loads.flatMap((name) => childOf(place, name) ?? [])]
-    .filter((field) => !UNSEARCHED.includes(dotted(field.path)))
+    .filter((field) => !UNSEARCHED.includes(toDottedPath(field.path)))
     .flatMap((field) => [field, ...settingsBelow(field)]);
 }
 
@@ -148,7 +148,7 @@ export function nameOf({ path }: Pick<SchemaNode, 'path'>): string {
   return path.at(-1) ?? '';
 }
 
-export function dotted(path: Path): string {
+export function toDottedPath(path: Path): string {
   return path.join('.');
 }
 

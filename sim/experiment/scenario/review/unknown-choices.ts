@@ -1,25 +1,25 @@
 import { isObject } from '../../../input/fields.ts';
 import { families } from '../../schema/scenario-schema.ts';
-import { CHOICE_SYNONYMS, synonymsWithin } from '../reference/synonyms.ts';
-import { findNearSpellings, hasAll, isSameName, rankedByWords, wordsOf } from '../reference/words.ts';
-import { effectiveSettingPath } from './draft.ts';
-import { type FieldQuery, matchKindOf, type SettingMatch } from './field-search.ts';
+import { ALGORITHM_AND_KIND_SYNONYMS, synonymsWithin } from '../reference/synonyms.ts';
+import { containsAllWords, findNearSpellings, hasSameWords, rankedByWords, wordsOf } from '../reference/words.ts';
+import { pathAfterVariantApplied } from './draft.ts';
+import { matchKindOf, type SettingMatch, type UnknownFieldQuery } from './field-search.ts';
 import { fitsSchema } from './forms.ts';
 import type { Correction, MatchKind, NameIssue } from './issue.ts';
 import {
   childOf,
-  choicesOf,
   descriptionOf,
-  dotted,
   fieldsOf,
   isWithin,
   matchingEnumValues,
   nameOf,
-  type ReviewRoot,
   rootNodeOf,
-  type SchemaChoice,
   type SchemaNode,
   settingsBelow,
+  type TaggedUnionMember,
+  taggedUnionMembers,
+  toDottedPath,
+  type ValidationRootNode,
 } from './schema-nodes.ts';
 
 /** Words that only name what a fault hits, as in `zone-outage`. They are ignored, since `target` expresses that. */
@@ -30,19 +30,19 @@ const SUBJECTS = wordsOf(
 const NETWORK = 'network';
 
 /** A suggested algorithm or kind, with the extra fields that it needs to mean what the user wrote. */
-type Meant = SchemaChoice & {
+type Meant = TaggedUnionMember & {
   readonly fields?: object | undefined;
   readonly remark?: string | undefined;
   readonly match: MatchKind;
 };
 
 /** Explains the name of an algorithm or a kind that the setting does not accept. */
-export function explainUnknownChoice(top: ReviewRoot, place: SchemaNode, found: string): NameIssue {
+export function explainUnknownChoice(top: ValidationRootNode, place: SchemaNode, found: string): NameIssue {
   const { path, value } = place;
-  const choices = choicesOf(place.schema);
+  const choices = taggedUnionMembers(place.schema);
   const settings = settingsBelow(top);
   top.budget.spend('visit a value', settings.length);
-  const correctionsAt = (to: SchemaNode, meant = suggestChoices(found, choicesOf(to.schema))) =>
+  const correctionsAt = (to: SchemaNode, meant = suggestChoices(found, taggedUnionMembers(to.schema))) =>
     meant.map(({ tag, name, summary, fields, match, remark }) => {
       const about = { path: to.path, meaning: summary, match, remark };
       if (!isObject(value)) return { ...about, value: name };
@@ -56,7 +56,7 @@ export function explainUnknownChoice(top: ReviewRoot, place: SchemaNode, found: 
   if (here.length === 0 && elsewhere !== undefined) {
     // `ring` is a placement, but as a balancer it may well mean `ring-hash`.
     const longer = choices
-      .filter(({ name }) => hasAll(wordsOf(name), wordsOf(found)))
+      .filter(({ name }) => containsAllWords(wordsOf(name), wordsOf(found)))
       .map((choice): Meant => ({ ...choice, match: 'similar' }));
     const corrections = [...elsewhere.corrections, ...correctionsAt(place, longer)];
     return { kind: 'misplaced-choice', path, found, home: elsewhere.home, corrections };
@@ -71,7 +71,7 @@ export function explainUnknownChoice(top: ReviewRoot, place: SchemaNode, found: 
       ? here
       : [...namesakes, ...here.map((each) => ({ ...each, changes: undefined }))];
   if (corrections.length > 0) return { ...about, corrections, remark: here[0]?.remark };
-  const usual = synonymsWithin(found, CHOICE_SYNONYMS).flatMap(({ means }) =>
+  const usual = synonymsWithin(found, ALGORITHM_AND_KIND_SYNONYMS).flatMap(({ means }) =>
     choices.filter(({ name }) => means.includes(name)),
   );
   const ranked = new Set([...rankedByWords(found, choices, ({ name, summary }) => [name, summary]), ...usual]);
@@ -87,11 +87,11 @@ function unwritten(fields: object = {}, written: object = {}): object {
 function valuesBeside(settings: readonly SchemaNode[], { path }: SchemaNode, found: string): Correction[] {
   const groupOf = (setting: string) => setting.replace(/[^.]*$/, '');
   return settings
-    .filter((setting) => groupOf(dotted(setting.path)) === groupOf(effectiveSettingPath(path)))
+    .filter((setting) => groupOf(toDottedPath(setting.path)) === groupOf(pathAfterVariantApplied(path)))
     .flatMap((setting) =>
       matchingEnumValues(setting, found).map(
         (value): Correction => ({
-          path: path[0] === 'variants' ? [...path.slice(0, 2), 'set', dotted(setting.path)] : setting.path,
+          path: path[0] === 'variants' ? [...path.slice(0, 2), 'set', toDottedPath(setting.path)] : setting.path,
           value,
           meaning: descriptionOf(setting),
           match: 'similar',
@@ -101,13 +101,13 @@ function valuesBeside(settings: readonly SchemaNode[], { path }: SchemaNode, fou
 }
 
 /** The algorithms or kinds that an unknown name may mean. */
-export function suggestChoices(found: string, choices: readonly SchemaChoice[]): Meant[] {
+export function suggestChoices(found: string, choices: readonly TaggedUnionMember[]): Meant[] {
   const bare = wordsOf(found)
     .filter((word) => ![...SUBJECTS, NETWORK].includes(word))
     .join(' ');
-  const named = (some: readonly SchemaChoice[], match: MatchKind = 'name') =>
+  const named = (some: readonly TaggedUnionMember[], match: MatchKind = 'name') =>
     some.map((choice): Meant => ({ ...choice, match }));
-  const usual = synonymsWithin(found, CHOICE_SYNONYMS)
+  const usual = synonymsWithin(found, ALGORITHM_AND_KIND_SYNONYMS)
     .filter(({ rest }) => rest.every((word) => SUBJECTS.includes(word)))
     .map((entry) =>
       entry.means
@@ -115,10 +115,10 @@ export function suggestChoices(found: string, choices: readonly SchemaChoice[]):
         .map((choice): Meant => ({ ...choice, fields: entry.fields, remark: entry.remark, match: matchKindOf(entry) })),
     );
   const likeliestFirst = [
-    named(choices.filter(({ name }) => isSameName(found, name))),
+    named(choices.filter(({ name }) => hasSameWords(found, name))),
     ...usual,
     named(
-      choices.filter(({ name }) => isSameName(bare, name)),
+      choices.filter(({ name }) => hasSameWords(bare, name)),
       wordsOf(found).includes(NETWORK) ? 'similar' : 'name',
     ),
     named(findNearSpellings(found, choices, ({ name }) => name)),
@@ -130,10 +130,10 @@ export function suggestChoices(found: string, choices: readonly SchemaChoice[]):
  * Interprets an unknown field as a kind or an algorithm, as in `zipf: 1.2`. Returns the unset settings that accept it,
  * each with its new value.
  */
-export function interpretFieldAsChoice({ name, value, group, settings }: FieldQuery): SettingMatch[] {
+export function interpretFieldAsChoice({ name, value, group, settings }: UnknownFieldQuery): SettingMatch[] {
   const free = settings.filter((place) => place.value === undefined && isWithin(place.path, group));
   return free.flatMap((place) =>
-    suggestChoices(name, choicesOf(place.schema))
+    suggestChoices(name, taggedUnionMembers(place.schema))
       .filter(({ match }) => match !== 'similar')
       .flatMap((choice) => {
         const bare = { [choice.tag]: choice.name };
@@ -171,9 +171,9 @@ function otherHomes(
 }
 
 /** The algorithms and kinds that a name stands for, each with the setting that takes it. */
-export function findChoices(name: string): (Meant & { readonly path: string })[] {
+export function findAlgorithmsAndKinds(name: string): (Meant & { readonly path: string })[] {
   return settingsBelow(rootNodeOf({})).flatMap((setting) =>
-    suggestChoices(name, choicesOf((childOf(setting, '0') ?? setting).schema)).map((choice) => ({
+    suggestChoices(name, taggedUnionMembers((childOf(setting, '0') ?? setting).schema)).map((choice) => ({
       ...choice,
       path: setting.path.join('.'),
     })),

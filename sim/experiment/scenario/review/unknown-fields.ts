@@ -2,21 +2,21 @@ import { isObject } from '../../../input/fields.ts';
 import { parseByteSize, splitSize } from '../../../units.ts';
 import { families } from '../../schema/scenario-schema.ts';
 import { valueAt } from '../file/set-path.ts';
-import { type FieldQuery, nearestSettings, type SettingMatch, suggestSettings } from './field-search.ts';
+import { findRelatedSettings, type SettingMatch, suggestSettings, type UnknownFieldQuery } from './field-search.ts';
 import { coerceToSchema } from './forms.ts';
 import type { Correction, NameIssue } from './issue.ts';
 import {
-  choicesOf,
   descriptionOf,
-  dotted,
   fieldsOf,
   isWithin,
   nameOf,
   type Path,
-  type ReviewRoot,
   type SchemaNode,
-  selectedChoice,
+  selectedUnionMember,
   settingsBelow,
+  taggedUnionMembers,
+  toDottedPath,
+  type ValidationRootNode,
 } from './schema-nodes.ts';
 import { interpretFieldAsChoice } from './unknown-choices.ts';
 
@@ -24,10 +24,15 @@ import { interpretFieldAsChoice } from './unknown-choices.ts';
 const OF_VARIANT = [...families, 'code'].map((name) => `cluster.${name}`);
 
 /** Explains a field that its group does not have. An unknown group is explained field by field, if any is known. */
-export function explainUnknownField(top: ReviewRoot, group: SchemaNode, name: string, value: unknown): NameIssue[] {
+export function explainUnknownField(
+  top: ValidationRootNode,
+  group: SchemaNode,
+  name: string,
+  value: unknown,
+): NameIssue[] {
   const siblings = fieldsOf(group).filter((field) => nameOf(field) !== '$schema');
   const settings = searchedSettings(top, group);
-  const choice = selectedChoice(group);
+  const choice = selectedUnionMember(group);
   const about = {
     kind: 'unknown-field',
     group: group.path,
@@ -38,7 +43,13 @@ export function explainUnknownField(top: ReviewRoot, group: SchemaNode, name: st
   const explain = (steps: Path, value: unknown): NameIssue[] => {
     const path = [...group.path, ...steps];
     const sample = group.path[0] === 'sweep' && Array.isArray(value) ? value[0] : value;
-    const search: FieldQuery = { name: dotted(steps), value: sample, group: group.path, siblings, settings };
+    const search: UnknownFieldQuery = {
+      name: toDottedPath(steps),
+      value: sample,
+      group: group.path,
+      siblings,
+      settings,
+    };
     top.budget.spend('compare with a name', settings.length);
     const places = suggestSettings(search);
     const corrections = places
@@ -53,9 +64,11 @@ export function explainUnknownField(top: ReviewRoot, group: SchemaNode, name: st
       ? Object.entries(value).flatMap(([key, inner]) => explain([...steps, key], inner))
       : [];
     if (parts.some((part) => part.corrections.length > 0) || (parts.length > 0 && places.length > 0)) return parts;
-    const near = nearestSettings(search);
+    const near = findRelatedSettings(search);
     const nearest = near.places.map((place) => ({
-      name: siblings.some(({ path }) => dotted(path) === dotted(place.path)) ? nameOf(place) : dotted(place.path),
+      name: siblings.some(({ path }) => toDottedPath(path) === toDottedPath(place.path))
+        ? nameOf(place)
+        : toDottedPath(place.path),
       meaning: descriptionOf(place),
       fields: near.isNamed && fieldsOf(place).map(nameOf),
     }));
@@ -68,7 +81,7 @@ export function explainUnknownField(top: ReviewRoot, group: SchemaNode, name: st
  * The settings among which to search for an unknown field. Within a fault, a phase or a limit, only that entry's own
  * fields are searched.
  */
-function searchedSettings(top: ReviewRoot, group: SchemaNode): SchemaNode[] {
+function searchedSettings(top: ValidationRootNode, group: SchemaNode): SchemaNode[] {
   const [first = ''] = group.path;
   const isEntry = group.path.some((step) => /^\d+$/.test(step)) || ['slo', 'gate'].includes(first);
   if (
@@ -86,19 +99,19 @@ function searchedSettings(top: ReviewRoot, group: SchemaNode): SchemaNode[] {
  * would replace the scenario's whole group.
  */
 function canTake(place: SchemaNode, group: SchemaNode, value: unknown): boolean {
-  const isGroup = isObject(value) && choicesOf(place.schema).length === 0;
+  const isGroup = isObject(value) && taggedUnionMembers(place.schema).length === 0;
   if (group.path[0] === 'sweep') return true;
   if (group.path[0] === 'variants' && !isWithin(place.path, group.path)) return !isGroup || place.value === undefined;
-  return place.value === undefined || isGroup || dotted(place.path.slice(0, -1)) === dotted(group.path);
+  return place.value === undefined || isGroup || toDottedPath(place.path.slice(0, -1)) === toDottedPath(group.path);
 }
 
 /**
  * The value to suggest for a setting. A per-node size is multiplied by the node count for `cluster.stored`, which is a
  * total.
  */
-function valueFor(place: SchemaNode, top: ReviewRoot, from: Path, written: unknown): unknown {
+function valueFor(place: SchemaNode, top: ValidationRootNode, from: Path, written: unknown): unknown {
   const nodes = valueAt(top.value, 'cluster.data.count');
-  const isOfEachNode = dotted(place.path) === 'cluster.stored' && /\b(data|disk)\./.test(dotted(from));
+  const isOfEachNode = toDottedPath(place.path) === 'cluster.stored' && /\b(data|disk)\./.test(toDottedPath(from));
   if (!isOfEachNode || typeof nodes !== 'number' || parseByteSize(String(written)) === undefined) return written;
   const [count, unit] = splitSize(String(written));
   return `${Number((nodes * Number(count)).toPrecision(6))}${unit}`;
@@ -106,11 +119,11 @@ function valueFor(place: SchemaNode, top: ReviewRoot, from: Path, written: unkno
 
 function correctionTo(place: SettingMatch, from: Path, written: unknown): Correction {
   const about = { meaning: descriptionOf(place), match: place.match };
-  if (from[0] === 'sweep') return { ...about, path: ['sweep', dotted(place.path)], value: written };
+  if (from[0] === 'sweep') return { ...about, path: ['sweep', toDottedPath(place.path)], value: written };
   const value = coerceToSchema({ ...place, value: written });
   if (from[0] !== 'variants' || place.path[0] === 'variants') return { ...about, path: place.path, value };
   const variant = from.slice(0, 2);
-  const setting = dotted(place.path);
+  const setting = toDottedPath(place.path);
   if (typeof written === 'number' && isObject(value))
     return { ...about, path: [...variant, 'set', `${setting}.count`], value: written };
   const field = OF_VARIANT.includes(setting) ? [nameOf(place)] : ['set', setting];

@@ -1,9 +1,9 @@
 import { isObject } from '../../../input/fields.ts';
 import { firstToken } from '../../../names.ts';
 import { isAtOrBelow } from '../file/override.ts';
-import { type Draft, effectiveSettingPath } from './draft.ts';
+import { pathAfterVariantApplied, type ScenarioWorkingCopy } from './draft.ts';
 import type { ValueIssue } from './issue.ts';
-import { isWithin, NAMED_GROUPS, type Path, splitPath } from './schema-nodes.ts';
+import { isWithin, type Path, splitPath, USER_KEYED_PATHS } from './schema-nodes.ts';
 
 /**
  * Parses an error message of the loader: the option that set the value, if any, then the path, then any unknown key.
@@ -25,12 +25,12 @@ const DEPENDENCIES: readonly (readonly [dependent: RegExp, basis: RegExp])[] = [
 ];
 
 /** The messages in the loader's error, without the file's name. A message may go on over several lines. */
-export function messagesOf(error: Error, file: string): string[] {
+export function splitLoaderError(error: Error, file: string): string[] {
   return `\n${error.message}`.split(`\n${file}: `).flatMap((message) => message.trim() || []);
 }
 
 /** Finds the place in the draft that a line of the loader's error is about. */
-export function valueIssueOf(message: string, draft: Draft): ValueIssue {
+export function valueIssueOf(message: string, draft: ScenarioWorkingCopy): ValueIssue {
   const names = Object.keys(Object(draft.at(['variants'])));
   const variant = names.find((name) => message.startsWith(`variants.${name}: `));
   const inner = variant === undefined ? undefined : readPlace(message.slice(`variants.${variant}: `.length), draft);
@@ -46,8 +46,11 @@ export function valueIssueOf(message: string, draft: Draft): ValueIssue {
  * Extracts the path and any unknown key from an error message. The name of a variant or a load is matched first, since
  * it may contain spaces and colons.
  */
-function readPlace(message: string, draft: Draft): { setting: string; key: string | undefined } | undefined {
-  const entries = NAMED_GROUPS.filter((group) => message.startsWith(group)).flatMap((group) =>
+function readPlace(
+  message: string,
+  draft: ScenarioWorkingCopy,
+): { setting: string; key: string | undefined } | undefined {
+  const entries = USER_KEYED_PATHS.filter((group) => message.startsWith(group)).flatMap((group) =>
     Object.keys(Object(draft.at(group.split('.')))).map((name) => `${group}.${name}`),
   );
   const entry = entries.length > 0 ? firstToken(message, '.: ', entries) : '';
@@ -56,23 +59,25 @@ function readPlace(message: string, draft: Draft): { setting: string; key: strin
 }
 
 /** Whether an error may be only a consequence of a value that was set aside. */
-export function isFollowOnError({ path, setting }: ValueIssue, { gaps }: Draft): boolean {
+export function isFollowOnError({ path, setting }: ValueIssue, { gaps }: ScenarioWorkingCopy): boolean {
   return gaps.some((gap) => {
     // The placeholder for a fault keeps the user's time and target.
     const isKept = path.length > gap.length && /^faults\.\d+\.(at|target)$/.test(setting);
     if (isWithin(gap, path) || (isWithin(path, gap) && !isKept)) return true;
     if (gap[0] === 'variants' && gap.length > 1 && !isWithin(path, gap.slice(0, 2))) return false;
-    return DEPENDENCIES.some(([dependent, basis]) => dependent.test(setting) && basis.test(effectiveSettingPath(gap)));
+    return DEPENDENCIES.some(
+      ([dependent, basis]) => dependent.test(setting) && basis.test(pathAfterVariantApplied(gap)),
+    );
   });
 }
 
 /** The field of a variant that gives a setting its value, or else the variant as a whole. */
-function placeInVariant(draft: Draft, name: string, setting: string): Path {
+function placeInVariant(draft: ScenarioWorkingCopy, name: string, setting: string): Path {
   const variant = ['variants', name];
   const keysAt = (path: Path) => Object.keys(Object(draft.at(path))).map((key) => [...path, key]);
   const fields = [...keysAt(variant), ...keysAt([...variant, 'set'])];
-  const field = fields.findLast((each) => isAtOrBelow({ path: setting }, effectiveSettingPath(each)));
+  const field = fields.findLast((each) => isAtOrBelow({ path: setting }, pathAfterVariantApplied(each)));
   if (field === undefined)
-    return fields.findLast((each) => isAtOrBelow({ path: effectiveSettingPath(each) }, setting)) ?? variant;
-  return [...field, ...splitPath(draft.at(field), setting.slice(effectiveSettingPath(field).length + 1))];
+    return fields.findLast((each) => isAtOrBelow({ path: pathAfterVariantApplied(each) }, setting)) ?? variant;
+  return [...field, ...splitPath(draft.at(field), setting.slice(pathAfterVariantApplied(field).length + 1))];
 }

@@ -1,4 +1,4 @@
-import { formatSome } from '../../../../reports/answer/format.ts';
+import { formatShortList } from '../../../../reports/answer/format.ts';
 import { groupBy } from '../../../collections.ts';
 import { UserError } from '../../../errors.ts';
 import { noticeIf } from '../../../input/notices.ts';
@@ -59,7 +59,9 @@ export class Pools {
         : pools.find(({ name, backends }) => name === wanted || backends.includes(wanted));
     const others = pools.filter((pool) => pool !== found).map(({ name }) => name);
     if (found === undefined)
-      throw new UserError(`--pool: found '${wanted}'; accepted: a pool or a backend of the log: ${formatSome(others)}`);
+      throw new UserError(
+        `--pool: found '${wanted}'; accepted: a pool or a backend of the log: ${formatShortList(others)}`,
+      );
     const facts = { pool: found.name, others };
     return {
       ids: found.ids,

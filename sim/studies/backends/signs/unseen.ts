@@ -1,9 +1,13 @@
-import type { LoggedBackends } from '../../../record/schema.ts';
+import type { FittedBackendModel } from '../../../record/schema.ts';
 import type { ProxyLog } from '../log/read-log.ts';
 import { shareOf } from './measures.ts';
 
 /** Lists the problems that this log cannot reveal, each with the field to log or the place to look instead. */
-export function undetectableSigns(log: ProxyLog, isRoundRobin: boolean, isByUrl: boolean): LoggedBackends['unseen'] {
+export function undetectableSigns(
+  log: ProxyLog,
+  isRoundRobin: boolean,
+  isByUrl: boolean,
+): FittedBackendModel['unseen'] {
   const { proxy, requests, hasWholeSeconds } = log;
   const isNginx = proxy === 'nginx' || proxy === 'ingress-nginx';
   const isEnvoy = proxy === 'Envoy' || proxy === 'Istio';

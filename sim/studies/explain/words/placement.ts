@@ -1,8 +1,8 @@
-import { counted, formatNumber } from '../../../../reports/answer/format.ts';
+import { countWithNoun, formatNumber } from '../../../../reports/answer/format.ts';
 import { wrapText } from '../../../../reports/export/terminal.ts';
 import { unsaltedId } from '../../../experiment/cluster/seeded-layout.ts';
 import type { PlacedPartition, PlacementCall } from '../../../experiment/replay/findings.ts';
-import { clusterCode } from '../../../experiment/schema/cluster-code.ts';
+import { redundancySchemeOf } from '../../../experiment/schema/cluster-code.ts';
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import { effectOfPlacement } from '../effects.ts';
 import { firstLinesIndented, nodeName, nodeTable } from './screen.ts';
@@ -11,13 +11,13 @@ const hasChanged = ({ nodes, earlier = nodes }: PlacedPartition) => nodes.some((
 
 export function summarizePlacement({ partitions }: PlacementCall): string {
   const changed = partitions[0]?.earlier === undefined ? '' : `, ${partitions.filter(hasChanged).length} anew`;
-  return `placed ${counted(partitions.length, 'partition')}${changed}`;
+  return `placed ${countWithNoun(partitions.length, 'partition')}${changed}`;
 }
 
 /** Describes a placement's call. Nodes and partitions are named as in the report, without the seed's salt. */
 export function describePlacementInFull(call: PlacementCall, cluster: ClusterSpec): string[] {
   const { salt, partitions, before } = call;
-  const { nodes, limit, refused } = effectOfPlacement(call, clusterCode(cluster));
+  const { nodes, limit, refused } = effectOfPlacement(call, redundancySchemeOf(cluster));
   const ids = (aliases: readonly string[]) => aliases.map((alias) => unsaltedId(alias, salt)).join(', ');
   const named = (partition: number) => `partition ${partition - salt.partitions}`;
   const describe = ({ partition, nodes: owners, earlier, degraded }: PlacedPartition) =>
@@ -30,7 +30,7 @@ export function describePlacementInFull(call: PlacementCall, cluster: ClusterSpe
   ];
   return [
     wrapText(
-      `Given ${counted(nodes.length, 'node')}${before ? ' and its earlier table' : ''}` +
+      `Given ${countWithNoun(nodes.length, 'node')}${before ? ' and its earlier table' : ''}` +
         (renamed.length === 0 ? '' : `. To vary the layout, this seed passes ${renamed.join(' and ')}`),
     ),
     nodeTable(nodes, ({ share }) => share, {
@@ -50,8 +50,8 @@ export function describePlacementInFull(call: PlacementCall, cluster: ClusterSpe
     ),
     ...(limit && refused.length > 0
       ? [
-          `${counted(refused.length, 'owner')} refused: ` +
-            `a ${limit.level} holds at most ${counted(limit.maxShards, 'shard')} of a stripe`,
+          `${countWithNoun(refused.length, 'owner')} refused: ` +
+            `a ${limit.level} holds at most ${countWithNoun(limit.maxShards, 'shard')} of a stripe`,
         ]
       : []),
     ...firstLinesIndented(

@@ -1,4 +1,4 @@
-import { counted, formatBytes, formatNumber } from '../../../../reports/answer/format.ts';
+import { countWithNoun, formatBytes, formatNumber } from '../../../../reports/answer/format.ts';
 import { groupBy } from '../../../collections.ts';
 import type { PlanCall } from '../../../experiment/replay/findings.ts';
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
@@ -18,14 +18,14 @@ export function summarizePlan({ moves, serving, isDryRun }: PlanCall): string {
     return length === 0 ? [] : `${length} ${word}`;
   });
   const planned =
-    moves.length === 0 ? 'planned no move' : `planned ${counted(moves.length, 'move')}: ${counts.join(', ')}`;
-  return serving.length === 0 ? planned : `${planned}; ${counted(serving.length, 'change')} of who serves reads`;
+    moves.length === 0 ? 'planned no move' : `planned ${countWithNoun(moves.length, 'move')}: ${counts.join(', ')}`;
+  return serving.length === 0 ? planned : `${planned}; ${countWithNoun(serving.length, 'change')} of who serves reads`;
 }
 
 export function describePlanInFull(call: PlanCall, cluster: ClusterSpec): string[] {
   const { nodes, partitions, nowMs } = call.view;
   const moving = partitions.filter(({ joining }) => joining.length > 0).length;
-  const given = `${counted(nodes.length, 'node')} and ${counted(partitions.length, 'partition')}`;
+  const given = `${countWithNoun(nodes.length, 'node')} and ${countWithNoun(partitions.length, 'partition')}`;
   return [
     `Given ${given}, ${moving} of them moving; view.nowMs is ${nowMs}${call.isDryRun ? '; a dry run' : ''}`,
     nodeTable(effectOfPlan(call), mostUnevenShare, {

@@ -1,6 +1,6 @@
 import pc from 'picocolors';
 import { sum } from 'simple-statistics';
-import { counted, formatMs, shorten } from '../../../../reports/answer/format.ts';
+import { countWithNoun, formatMs, shorten } from '../../../../reports/answer/format.ts';
 import { fittedTable, wrapText } from '../../../../reports/export/terminal.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
 import type { PickCall, SlowestRequest, Step } from '../../../experiment/replay/findings.ts';
@@ -39,14 +39,14 @@ export function describeSlowestRequest(subject: ReplayedTrial, request: SlowestR
   const where = isLongRun(scenario) ? " in the report's window" : '';
   const slowestOk = slowestOkMs === null ? 'there was none' : `the slowest took ${formatMs(slowestOkMs)}`;
   const caveats = [
-    ...(unanswered > 0 ? [`Left out: ${counted(unanswered, 'request')} that never ended.`] : []),
+    ...(unanswered > 0 ? [`Left out: ${countWithNoun(unanswered, 'request')} that never ended.`] : []),
     ...(status === 'ok'
       ? []
       : [`It ended as ${status} (${error}). A report's latencies are of successful requests: ${slowestOk}.`]),
   ];
   return [
     trialHeading(subject),
-    pc.bold(`The slowest of ${counted(among, 'request')}${where} took ${formatMs(latencyMs)}`),
+    pc.bold(`The slowest of ${countWithNoun(among, 'request')}${where} took ${formatMs(latencyMs)}`),
     ...caveats.map((text) => wrapText(text)),
     fitToLine(`${client} sent it ${formatMoment(atMs)}: ${op} ${shorten(key)}`),
     fittedTable(

@@ -1,4 +1,4 @@
-import { formatSome } from '../../../../reports/answer/format.ts';
+import { formatShortList } from '../../../../reports/answer/format.ts';
 import { fittedTable, MAX_COLUMNS } from '../../../../reports/export/terminal.ts';
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import { formatCallTime } from '../../../units.ts';
@@ -20,7 +20,7 @@ export function fitToLine(text: string): string {
 
 export function trialHeading({ planned, variant, seed }: ReplayedTrial): string {
   const others = planned.variants.filter((name) => name !== variant.name);
-  const hint = others.length === 0 ? '' : ` (--variant for ${formatSome(others, 5)})`;
+  const hint = others.length === 0 ? '' : ` (--variant for ${formatShortList(others, 5)})`;
   return fitToLine(`${variant.scenario.name}, variant ${variant.name}, seed ${seed}${hint}`);
 }
 

@@ -1,11 +1,11 @@
 import { findIncident } from '../../../../reports/compare/statistics/harm/incident.ts';
-import { busiestMovesMs, initialPlayerPosition } from '../../../../reports/page/motion/moments.ts';
+import { initialPlayerPosition, peakMoveRateAtMs } from '../../../../reports/page/motion/moments.ts';
 import { withUserNodeNames } from '../../../../reports/page/node-names.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import './without-eval.ts';
 import { readPackedBlock } from '../../../../reports/page/browser/payload.ts';
 import { type NodeSelection, Player } from '../../../../reports/page/browser/player.ts';
-import { BLUE, PAIR_COLOURS } from '../../../../reports/page/colours.ts';
+import { BLUE, SIDE_BY_SIDE_COLOURS } from '../../../../reports/page/colours.ts';
 import { html } from '../../../../reports/page/html.ts';
 import { animationOf, type RunAnimation } from '../../../../reports/page/motion/run-animation.ts';
 import type { AnimationPanel } from '../../../../reports/page/motion/scene.ts';
@@ -120,7 +120,7 @@ class Playground {
   }
 
   #colourOf(side: string): number {
-    return PAIR_COLOURS[[...this.#trials.keys()].indexOf(side)] ?? BLUE;
+    return SIDE_BY_SIDE_COLOURS[[...this.#trials.keys()].indexOf(side)] ?? BLUE;
   }
 
   #showTrials(): void {
@@ -166,7 +166,7 @@ class Playground {
     const { subject, atMs } = this.#keepsPlayerTime
       ? this.#player.position
       : initialPlayerPosition(this.#animations, figure);
-    const repairMs = this.#repair && busiestMovesMs(this.#animations, this.#nextMs);
+    const repairMs = this.#repair && peakMoveRateAtMs(this.#animations, this.#nextMs);
     this.#player.show(
       this.#panels,
       repairMs === undefined ? { subject, atMs: this.#nextMs ?? atMs } : { subject: 'data', atMs: repairMs },

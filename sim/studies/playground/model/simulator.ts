@@ -4,7 +4,7 @@ import { messageOf } from '../../../errors.ts';
 import { guardedPlugin } from '../../../experiment/custom/plugins.ts';
 import type { TrialActivity } from '../../../experiment/observation/activity.ts';
 import type { TrialWatcher } from '../../../experiment/observation/watcher.ts';
-import { runTrialOn } from '../../../experiment/play.ts';
+import { runTrialWithRecordings } from '../../../experiment/play.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import type { Recordings } from '../../../traffic/plan-traffic.ts';
 import { type Edits, findProfile, type PlaygroundConfig, type PluginInfo } from './config.ts';
@@ -56,7 +56,8 @@ export async function runSide(
     const key = JSON.stringify([side, seed, trialInputKey(variant)]);
     const trial = { root: '', variant, seed, command: editedScenarioOf(config, { ...edits, sides: [side] }).command };
     const record =
-      recordCache.get(key) ?? (await runTrialOn(recordingsOf(config), trial, progressWatcher(request, send)));
+      recordCache.get(key) ??
+      (await runTrialWithRecordings(recordingsOf(config), trial, progressWatcher(request, send)));
     recordCache.set(key, record);
     send({ kind: 'done', record });
   } catch (error) {

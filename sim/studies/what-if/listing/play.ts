@@ -9,8 +9,8 @@ import { summaryOf } from '../../../experiment/long-run/results/summary.ts';
 import type { Start } from '../../../experiment/long-run/start/start.ts';
 import { DEFAULT_SEEDS } from '../../../experiment/schema/scenario-schema.ts';
 import { trafficOf } from '../../../experiment/trial.ts';
-import { crowdingBetween } from '../../../record/cluster/crowding.ts';
-import type { Blocker, LongRunRecord } from '../../../record/schema.ts';
+import { findDomainCrowding } from '../../../record/cluster/crowding.ts';
+import type { LongRunRecord, MoveBlocker } from '../../../record/schema.ts';
 import { domainTree } from '../../../topology/domains.ts';
 import type { Topology } from '../../../topology/read.ts';
 import { limitOn, SYSTEMS, type System } from '../../../topology/systems.ts';
@@ -175,7 +175,7 @@ function outcomeOf(
     plan: null,
     hasRealSizes: false,
     notices: [
-      ...crowdingBetween(run.firstMap, run.metadata.state.map)
+      ...findDomainCrowding(run.firstMap, run.metadata.state.map)
         .flatMap(({ level, partitions }) =>
           countNotices('crowded-domain', 'decisive', level === 'host' ? 0 : partitions),
         )
@@ -215,7 +215,7 @@ function withBalanceGoal(start: Start, { balance, reweight }: Question): Start {
   return withFullestFirst(start, balance === true ? 0 : 100 * balance);
 }
 
-function explainBlocker(blocker: Blocker, summary: LongRunRecord, fit: Fit, { balance }: Question): string {
+function explainBlocker(blocker: MoveBlocker, summary: LongRunRecord, fit: Fit, { balance }: Question): string {
   if (blocker.kind !== 'space') return describeBlocker(blocker, summary);
   const { neededFill } = blocker;
   const limit = fit.limitPercent / 100;

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { max, median, min } from 'simple-statistics';
 import {
   capitalised,
-  counted,
+  countWithNoun,
   formatBytes,
   formatDays,
   formatMs,
@@ -10,9 +10,9 @@ import {
   formatValue,
   shorten,
 } from '../../../../reports/answer/format.ts';
-import type { DiskPanel, KeyFigure, Study } from '../../../../reports/answer/study.ts';
+import type { DiskFillPanel, KeyFigure, StudyReport } from '../../../../reports/answer/study.ts';
 import { groupBy } from '../../../collections.ts';
-import { quoted } from '../../../experiment/runner/command.ts';
+import { quoteForShell } from '../../../experiment/runner/command.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
 import type { Question } from '../question.ts';
 import { type Bottleneck, type DiskFill, fullestFirst, hasFills, type Plan, type WhatIf } from '../result.ts';
@@ -34,7 +34,12 @@ const BRIEF_DISK_ROWS = 4;
 const MAX_DISK_ROWS = 8;
 
 /** Formats the result of `evenkeel what-if`. `scripts` holds the paths of plan.sh and undo.sh, if there is a plan. */
-export function whatIfStudy(result: WhatIf, question: Question, command: string, scripts: readonly string[]): Study {
+export function whatIfStudy(
+  result: WhatIf,
+  question: Question,
+  command: string,
+  scripts: readonly string[],
+): StudyReport {
   const changes = describeChanges(question);
   const { plan, growth, disks, placement } = result;
   const isStill = changes === '' && result.shardsToMove === 0;
@@ -52,7 +57,9 @@ export function whatIfStudy(result: WhatIf, question: Question, command: string,
   const part = result.datacenter ? `, datacenter ${result.datacenter}` : '';
   const asked = growth ? 'When are the disks full' : changes === '' ? 'How does the running backfill end' : '';
   return {
-    subject: `${basename(question.cluster)}${part}: ${counted(old.length, 'disk')} on ${counted(hosts, 'host')}`,
+    subject:
+      `${basename(question.cluster)}${part}: ${countWithNoun(old.length, 'disk')} ` +
+      `on ${countWithNoun(hosts, 'host')}`,
     question: asked === '' ? `What is the effect of ${changes}?` : `${asked}${changes && ` after ${changes}`}?`,
     ...headlineAndReason(result, question),
     notices: [...result.notices, ...secondWaveNotices(result)],
@@ -85,7 +92,7 @@ function keyFiguresOf(result: WhatIf): readonly KeyFigure[] {
   const moves = {
     label: 'Data to move',
     value: formatBytesToMove(result),
-    note: `in ${counted(shardsToMove, 'shard')}`,
+    note: `in ${countWithNoun(shardsToMove, 'shard')}`,
   };
   if (growth)
     return [
@@ -114,7 +121,7 @@ function keyFiguresOf(result: WhatIf): readonly KeyFigure[] {
 }
 
 /** One picture panel for each group of disks, starting with the group that has the fullest disk. */
-function diskPanels({ disks, isEstimate }: WhatIf, changes: string): readonly DiskPanel[] {
+function diskPanels({ disks, isEstimate }: WhatIf, changes: string): readonly DiskFillPanel[] {
   const groups = groupBy(disks, ({ group }) => group);
   return Array.from(new Set(fullestFirst(disks).map(({ group }) => group)), (group) => {
     const own = groups.get(group) ?? [];
@@ -136,7 +143,7 @@ function diskPanels({ disks, isEstimate }: WhatIf, changes: string): readonly Di
   });
 }
 
-function poolTable({ pools, plan }: WhatIf): Study['table'] {
+function poolTable({ pools, plan }: WhatIf): StudyReport['table'] {
   const sorted = pools.toSorted((a, b) => b.bytesToMove - a.bytesToMove);
   // With a plan, all pools are listed, since a plan also changes the free space of pools that it does not move.
   const rest = sorted.length > MAX_POOL_ROWS && !plan ? sorted.splice(MAX_POOL_ROWS - 1) : [];
@@ -169,15 +176,15 @@ function capacityTable({ pools }: Plan) {
   };
 }
 
-function planSteps({ plan }: WhatIf, [script, undo]: readonly string[]): NonNullable<Study['steps']> {
+function planSteps({ plan }: WhatIf, [script, undo]: readonly string[]): NonNullable<StudyReport['steps']> {
   if (!plan || !script || !undo) return [];
   const { before, after, beforeUndo } = plan.commands;
   return [
     {
       title: 'To run the plan',
-      lines: [...before, `sh ${quoted(script)}${after.map((next) => ` && ${next}`).join('')}`],
+      lines: [...before, `sh ${quoteForShell(script)}${after.map((next) => ` && ${next}`).join('')}`],
     },
-    { title: 'To undo it', lines: [...beforeUndo, `sh ${quoted(undo)}`] },
+    { title: 'To undo it', lines: [...beforeUndo, `sh ${quoteForShell(undo)}`] },
     ...(after.length > 0
       ? [{ title: 'If plan.sh fails, all backfill stays paused, even after undo.sh. To resume it', lines: after }]
       : []),
@@ -191,8 +198,8 @@ function planSteps({ plan }: WhatIf, [script, undo]: readonly string[]): NonNull
 function underWayNotes({ underWay }: WhatIf): readonly string[] {
   if (!underWay?.shardsToMove) return [];
   const { bytesToMove, shardsToMove, tooFull } = underWay;
-  const stuck = tooFull > 0 ? `, with ${counted(tooFull, 'PG')} stuck in backfill_toofull` : '';
-  return [`Pending in the dumps: ${formatBytes(bytesToMove)} in ${counted(shardsToMove, 'shard')}${stuck}`];
+  const stuck = tooFull > 0 ? `, with ${countWithNoun(tooFull, 'PG')} stuck in backfill_toofull` : '';
+  return [`Pending in the dumps: ${formatBytes(bytesToMove)} in ${countWithNoun(shardsToMove, 'shard')}${stuck}`];
 }
 
 function secondWaveNotices({ secondWave }: WhatIf): readonly Notice[] {
@@ -200,7 +207,7 @@ function secondWaveNotices({ secondWave }: WhatIf): readonly Notice[] {
   return [notice('second-wave', 'decisive', { bytes: secondWave.bytesToMove, shards: secondWave.shardsToMove })];
 }
 
-function diskTable(result: WhatIf, isStill: boolean): Study['table'] {
+function diskTable(result: WhatIf, isStill: boolean): StudyReport['table'] {
   const { disks } = result;
   const fullest = fullestFirst(disks).slice(0, MAX_DISK_ROWS);
   return {
@@ -217,7 +224,7 @@ function diskTable(result: WhatIf, isStill: boolean): Study['table'] {
 }
 
 /** The range of fills, for a placement that cannot say which disk gets which. */
-function estimateTable(result: WhatIf): Study['table'] {
+function estimateTable(result: WhatIf): StudyReport['table'] {
   const { disks } = result;
   const amountOf = (disk: DiskFill, percent: number) =>
     !hasFills(result) ? (disk.capacityBytes * percent) / 100 : percent;
@@ -239,7 +246,7 @@ function latencyNotes({ latency }: WhatIf): readonly string[] {
   if (latency === undefined) return [];
   const { before, during, transfers } = latency;
   const medians = `${formatValue(before.getP50Ms, 'ms')} to ${formatValue(during.getP50Ms, 'ms')}`;
-  return [`With ${counted(transfers, 'backfill')} running, the median of gets goes from ${medians}`];
+  return [`With ${countWithNoun(transfers, 'backfill')} running, the median of gets goes from ${medians}`];
 }
 
 function planNotes({ plan, fullest }: WhatIf): readonly string[] {
@@ -248,7 +255,7 @@ function planNotes({ plan, fullest }: WhatIf): readonly string[] {
   if (upmapEntries === 0) return ['The plan is empty, so no script is written'];
   const moved = without.bytesToMove > 0 ? `, after moving ${formatBytes(without.bytesToMove)}` : '';
   return [
-    `The plan remaps ${counted(upmapEntries, 'PG')}. ` +
+    `The plan remaps ${countWithNoun(upmapEntries, 'PG')}. ` +
       `Without it the fullest disk is at ${formatFill(without.fullestPercent)}${moved}`,
     ...(reachedPercent < fullest.percent
       ? [`The disks that it may use end at ${formatFill(reachedPercent)} or less`]
@@ -267,7 +274,7 @@ function healthNote(result: WhatIf): string {
 function durationNotes({ duration, isEstimate, isLowerBound, placement }: WhatIf): readonly string[] {
   if (duration === null) return [];
   const { fast, slow } = duration;
-  const backfills = `${counted(fast.backfillsPerDisk, 'backfill')} a disk (--max-backfills), `;
+  const backfills = `${countWithNoun(fast.backfillsPerDisk, 'backfill')} a disk (--max-backfills), `;
   const cause = (bottleneck: Bottleneck | null) => (bottleneck && !isEstimate ? describeBottleneck(bottleneck) : '');
   const bound = isLowerBound ? 'at least ' : '';
   const cases = fast.diskBytesPerS === slow.diskBytesPerS ? [fast] : [fast, slow];

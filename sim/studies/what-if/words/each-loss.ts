@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
-import { counted, formatBytes, formatList, formatNumber, shorten } from '../../../../reports/answer/format.ts';
+import { countWithNoun, formatBytes, formatList, formatNumber, shorten } from '../../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
-import type { Study } from '../../../../reports/answer/study.ts';
+import type { StudyReport } from '../../../../reports/answer/study.ts';
 import { groupBy } from '../../../collections.ts';
 import type { Question } from '../question.ts';
 import { type EachLoss, type Loss, verdictOf } from '../result.ts';
@@ -12,7 +12,7 @@ import { lossPicture } from './pictures.ts';
 const MAX_NAMED = 4;
 const BRIEF_ROWS = 8;
 
-export function eachLossStudy(result: EachLoss, question: Question, command: string): Study {
+export function eachLossStudy(result: EachLoss, question: Question, command: string): StudyReport {
   const { each, losses, limitPercent, notices } = result;
   const noun = each === 'osd' ? 'OSD' : each;
   const changes = describeChanges(question);
@@ -30,7 +30,7 @@ export function eachLossStudy(result: EachLoss, question: Question, command: str
     fits ? 'yes' : 'no',
   ]);
   return {
-    subject: `${basename(question.cluster)}: ${counted(losses.length, noun)}`,
+    subject: `${basename(question.cluster)}: ${countWithNoun(losses.length, noun)}`,
     question: `Which ${noun} can be lost${changes && ` while ${changes}`}?`,
     ...headlineAndReason(result, noun),
     notices,
@@ -54,7 +54,7 @@ export function eachLossStudy(result: EachLoss, question: Question, command: str
 function headlineAndReason(
   { losses, limitPercent, notices }: EachLoss,
   noun: string,
-): Pick<Study, 'headline' | 'lines'> {
+): Pick<StudyReport, 'headline' | 'lines'> {
   const [worst] = losses;
   if (worst === undefined) throw new RangeError(`there is no ${noun}`);
   const groups = groupBy(losses, verdictOf);
@@ -63,7 +63,7 @@ function headlineAndReason(
   const safe = groups.get('safe') ?? [];
   const anyOf = (some: readonly Loss[], most = MAX_NAMED) => {
     if (some.length === losses.length && some.length > 1) return `any one ${noun}`;
-    if (some.length > most) return `any one of ${counted(some.length, noun)}`;
+    if (some.length > most) return `any one of ${countWithNoun(some.length, noun)}`;
     return formatList(
       some.map(({ name }) => shorten(name)),
       'or',
@@ -82,9 +82,9 @@ function headlineAndReason(
       safe: `${hasDoubtfulInput({ notices }) ? 'It seems that you' : 'You'} can lose ${which}: the data stays available, and the repair fits`,
     })[verdict];
   const cause = {
-    lost: `${counted(lost, 'PG')} would be lost`,
-    inactive: `${counted(inactive, 'PG')} would be inactive`,
-    'no fit': unplaced > 0 ? `${counted(unplaced, 'PG')} would stay degraded` : `${peak}, above ${limit}`,
+    lost: `${countWithNoun(lost, 'PG')} would be lost`,
+    inactive: `${countWithNoun(inactive, 'PG')} would be inactive`,
+    'no fit': unplaced > 0 ? `${countWithNoun(unplaced, 'PG')} would stay degraded` : `${peak}, above ${limit}`,
     safe: `${peak}, below ${limit}`,
   }[verdict];
   const next =

@@ -1,7 +1,7 @@
 import { formatBytes, formatDays, formatNumber, formatPercent, shorten } from '../../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
-import type { Study, StudyPicture } from '../../../../reports/answer/study.ts';
+import type { StudyPicture, StudyReport } from '../../../../reports/answer/study.ts';
 import { isUnderWay } from '../../../topology/state.ts';
 import { type GrowthRate, PERIOD_DAYS, type Question } from '../question.ts';
 import type { Growth, Stage, WhatIf } from '../result.ts';
@@ -72,7 +72,7 @@ function formatDaysAhead(days: number): string {
 
 const STAGE_NAMES = { now: 'as it is', change: 'after the change', plan: 'with the plan' };
 
-export function growthTable({ stages }: Growth, result: WhatIf): Study['table'] {
+export function growthTable({ stages }: Growth, result: WhatIf): StudyReport['table'] {
   return {
     head: ['cluster', 'first full disk', 'its fill at first', 'at the limit', 'a host’s loss stops fitting'],
     rows: stages.map(({ name, disk, percent, daysToLimit, hostLoss }) => [

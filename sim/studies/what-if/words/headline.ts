@@ -1,11 +1,11 @@
 import {
   capitalised,
-  counted,
+  countWithNoun,
   formatBytes,
   formatMs,
   formatNumber,
   formatPercent,
-  formatSome,
+  formatShortList,
   formatValue,
   shorten,
   uncapitalised,
@@ -60,7 +60,7 @@ function describeOverfull(result: WhatIf, question: Question): readonly Line[] {
     result.disks.some((disk) => disk.isIn && disk.percent > disk.limitPercent)
   )
     return [];
-  const names = formatSome(over.map(({ name }) => shorten(name)));
+  const names = formatShortList(over.map(({ name }) => shorten(name)));
   const now = `${over.length > 1 ? 'are' : 'is'} above ${describeLimit(result, fullest, question)} now`;
   return [line('where', `${names} ${now}, at ${over.length > 1 ? 'up to ' : ''}${formatFill(fullest.percentBefore)}`)];
 }
@@ -254,7 +254,7 @@ function describeRefusal(refusal: PlacementFailure): string {
   if (refusal.tooFew === 'nodes-in-zones') return `too few nodes remain to spread copies over ${refusal.zones} zones`;
   const { tooFew, found, needed } = refusal;
   return tooFew === 'zones'
-    ? `the zone redundancy is ${needed}, with ${counted(found, 'zone')} left`
+    ? `the zone redundancy is ${needed}, with ${countWithNoun(found, 'zone')} left`
     : `${needed} copies need as many disks, with ${found} left`;
 }
 
@@ -266,7 +266,7 @@ function describeRemedy(result: WhatIf, question: Question): string {
     return `add disks: with the shards kept in different failure domains, the data passes ${listing?.limitName}`;
   if (unfinished) return uncapitalised(unfinished.why);
   if (health.unplaced > 0) return 'too few failure domains with room are left for all shards: add a host';
-  const passing = `${counted(disksOverLimit, 'disk')} ${disksOverLimit === 1 ? 'passes' : 'pass'}`;
+  const passing = `${countWithNoun(disksOverLimit, 'disk')} ${disksOverLimit === 1 ? 'passes' : 'pass'}`;
   const premise = result.isEstimate ? 'by this estimate, ' : '';
   const excess = `${premise}${passing} ${listing?.limitName ?? 'the limit'} by ${formatBytes(bytesOverLimit)}`;
   if (bytesMissing > 0) return `add disks: wherever the shards lie, room for ${formatBytes(bytesMissing)} is missing`;

@@ -1,4 +1,4 @@
-import { formatNumber, formatPercent, formatSome, shorten } from '../../../../reports/answer/format.ts';
+import { formatNumber, formatPercent, formatShortList, shorten } from '../../../../reports/answer/format.ts';
 import { type Line, line } from '../../../../reports/answer/lines.ts';
 import { SYSTEMS } from '../../../topology/systems.ts';
 import type { WhatIf } from '../result.ts';
@@ -14,7 +14,7 @@ export function describeListedState(result: WhatIf): readonly Line[] {
   const { down, leaving, joining, staying, gone, missing, sentShare } = result.listedState;
   const { copies = 0, lostPartitions = 0 } = missing ?? {};
   const about = (names: readonly string[], what: string) =>
-    names.length === 0 ? [] : [`${formatSome(names.map((name) => shorten(name)))} ${be(names.length)} ${what}`];
+    names.length === 0 ? [] : [`${formatShortList(names.map((name) => shorten(name)))} ${be(names.length)} ${what}`];
   const isCeph = result.listing?.system === SYSTEMS.ceph.name;
   const others = staying.map(({ name, state }) => `${name} (${state})`);
   const parts = [

@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
-import { counted, formatBytes, formatNumber, shorten } from '../../../../reports/answer/format.ts';
+import { countWithNoun, formatBytes, formatNumber, shorten } from '../../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
-import type { Study } from '../../../../reports/answer/study.ts';
+import type { StudyReport } from '../../../../reports/answer/study.ts';
 import type { Question } from '../question.ts';
 import type { ParsedListing, WhatIf } from '../result.ts';
 import { headlineAndReason } from './headline.ts';
@@ -18,11 +18,13 @@ export function describeParsedListing(
   listing: ParsedListing,
   question: Question,
   command: string,
-): Study {
+): StudyReport {
   const { fits, fullest, notices } = result;
   const { disks, summary, isPlayedOut } = listing;
   const end = isPlayedOut && headlineAndReason(result, question);
-  const size = `${counted(disks.length, 'disk')} on ${counted(new Set(disks.map(({ host }) => host)).size, 'host')}`;
+  const size =
+    `${countWithNoun(disks.length, 'disk')} ` +
+    `on ${countWithNoun(new Set(disks.map(({ host }) => host)).size, 'host')}`;
   const peak = fits === null ? '' : `; the fullest, ${shorten(fullest.name, 24)}, is at ${formatFill(fullest.percent)}`;
   const bytes = (count: number | null) => (count === null ? '' : formatBytes(count));
   const columns = Object.entries<(disk: ParsedListing['disks'][number]) => string>({

@@ -1,4 +1,10 @@
-import { counted, formatBytes, formatList, formatMs, formatSome } from '../../../../reports/answer/format.ts';
+import {
+  countWithNoun,
+  formatBytes,
+  formatList,
+  formatMs,
+  formatShortList,
+} from '../../../../reports/answer/format.ts';
 import type { NoticeKind } from '../../../notices/notice.ts';
 import type { Question } from '../question.ts';
 import type { WhatIf } from '../result.ts';
@@ -20,13 +26,14 @@ export function describeChanges({
       after && `changing to the maps in ${after}`,
       ...add.map(
         ({ like, count, under }) =>
-          `adding ${counted(count, 'host')} like ${like}${under?.includes(':') ? ` in ${readableTargets([under])}` : ''}`,
+          `adding ${countWithNoun(count, 'host')} ` +
+          `like ${like}${under?.includes(':') ? ` in ${readableTargets([under])}` : ''}`,
       ),
-      weights.length > 0 && `reweighting ${formatSome(weights)}`,
-      remove && `removing ${formatSome(readableTargets(remove))}`,
-      drain && `draining ${formatSome(readableTargets(drain))}`,
-      lose && `losing ${formatSome(readableTargets(lose))}`,
-      ...pgNum.map(({ pool, count }) => `splitting ${pool} into ${counted(count, 'PG')}`),
+      weights.length > 0 && `reweighting ${formatShortList(weights)}`,
+      remove && `removing ${formatShortList(readableTargets(remove))}`,
+      drain && `draining ${formatShortList(readableTargets(drain))}`,
+      lose && `losing ${formatShortList(readableTargets(lose))}`,
+      ...pgNum.map(({ pool, count }) => `splitting ${pool} into ${countWithNoun(count, 'PG')}`),
       balance && 'balancing',
     ].filter((change) => typeof change === 'string'),
   );
@@ -64,9 +71,9 @@ export function formatFullest(result: WhatIf): string {
 }
 
 export function formatPartitionCount(count: number, { placement, listing }: WhatIf): string {
-  if (listing?.rule === 'random-blocks') return counted(count, 'block');
-  if (listing?.rule === 'token-ring') return counted(count, 'token range');
-  return counted(count, placement === 'ceph' ? 'PG' : 'partition');
+  if (listing?.rule === 'random-blocks') return countWithNoun(count, 'block');
+  if (listing?.rule === 'token-ring') return countWithNoun(count, 'token range');
+  return countWithNoun(count, placement === 'ceph' ? 'PG' : 'partition');
 }
 
 export function formatFill(percent: number): string {
