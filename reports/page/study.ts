@@ -22,12 +22,13 @@ export async function studyPage(study: StudyReport): Promise<string> {
   const links = [{ title: 'Answer', id: 'answer' }, ...sections].map(
     ({ title, id }, i) => html`<a href="#${id}" aria-current="${String(i === 0)}">${title}</a>`,
   );
+  const verdict = answerOfStudy(study).headline;
   return staticDocument(
     study.question,
     html`${topBar(html`${links}`)}<main class="study-page">${await firstScreen(study)}
 ${sections.map(({ id, content }) => html`<section id="${id}">${content}</section>`)}</main>
 <footer>Written by evenkeel. <code>result.json</code> beside this page has its figures.</footer>
-${summaryJsonScript({ scenario: study.subject ?? '', question: study.question, verdict: answerOfStudy(study).headline })}`,
+${summaryJsonScript({ scenario: study.subject ?? '', question: study.question, verdict })}`,
   );
 }
 

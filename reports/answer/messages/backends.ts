@@ -201,7 +201,8 @@ function describeAllMarkedDown(sign: SignOf<'all-marked-down'>): SignText {
   return {
     ...withEvidence(
       `nginx marked all backends down, and answered 502 to ${formatPercent(sign.share)} of the requests`,
-      `${countWithNoun(sign.failures, 'failed request')}${sign.route === null ? '' : `, most on ${shorten(sign.route)},`} ` +
+      `${countWithNoun(sign.failures, 'failed request')}` +
+        `${sign.route === null ? '' : `, most on ${shorten(sign.route)},`} ` +
         'reached max_fails on each, and from 1.11.5 nginx then tries none until fail_timeout has passed',
     ),
     remedy:

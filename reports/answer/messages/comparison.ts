@@ -53,7 +53,8 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
       `as ${formatName(first)}${onSeed === undefined ? '' : ` for clients (seed ${onSeed})`}`;
     const [reason] = reasons;
     if (reason === undefined) return found;
-    return `${found}: ${others.length > 1 ? `under ${formatName(reason.variant)}, ` : ''}${describeWhyIdentical(reason)}`;
+    const underVariant = others.length > 1 ? `under ${formatName(reason.variant)}, ` : '';
+    return `${found}: ${underVariant}${describeWhyIdentical(reason)}`;
   },
   'ends-before-moves': () =>
     'The traffic ended before any repair or move had arrived, so latencies do not show their cost. Try a longer ' +

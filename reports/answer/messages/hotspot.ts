@@ -54,7 +54,8 @@ export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: Hot
 export const MIN_OVERLOAD_UTILISATION = 0.9;
 
 export function describeOverload({ busyShare, hasColdCaches }: Overload): string {
-  return `${busyShare >= MIN_OVERLOAD_UTILISATION ? 'overloaded' : 'near its limit'}${hasColdCaches ? ' from cold caches' : ''}`;
+  const state = busyShare >= MIN_OVERLOAD_UTILISATION ? 'overloaded' : 'near its limit';
+  return `${state}${hasColdCaches ? ' from cold caches' : ''}`;
 }
 
 export interface HotSpan {

@@ -51,7 +51,8 @@ export const finding = defineFindings({
       replays: readonly ReplayedLogPeriod[];
       isBestCase: boolean;
     }) =>
-      `${isBestCase ? 'at best, ' : ''}${markVariant(policy)} ${replays.map((replay) => describeChange(policy, replay)).join('; it ')}`,
+      `${isBestCase ? 'at best, ' : ''}${markVariant(policy)} ` +
+      replays.map((replay) => describeChange(policy, replay)).join('; it '),
   },
   'no-gain': {
     label: 'result',

@@ -81,7 +81,10 @@ function describeMissedObjectives(scorecard: Scorecard): string[] {
     const met = same.filter(isMetOnEverySeed).map((slo) => formatName(slo.variant));
     const open = same.filter(isUnjudged).map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
     return [
-      `The objective ${labelInSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} is missed by ${formatShortList(by)}${met.length > 0 ? `; met by ${formatShortList(met)}` : ''}${open.length > 0 ? `; open for ${formatShortList(open)}` : ''}`,
+      `The objective ${labelInSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} ` +
+        `is missed by ${formatShortList(by)}` +
+        (met.length > 0 ? `; met by ${formatShortList(met)}` : '') +
+        (open.length > 0 ? `; open for ${formatShortList(open)}` : ''),
     ];
   });
 }

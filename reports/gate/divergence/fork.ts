@@ -63,7 +63,8 @@ function formatEventRow(logged: LoggedEvent | undefined, other: LoggedEvent | un
   );
   const differing = isAlike ? differingField(event, other.event, []) : undefined;
   const what = (differing ? [...fields.slice(0, 1), differing] : fields).join(', ');
-  const row = `${atMs < 0 ? '−' : ''}${formatCallTime(Math.abs(atMs), ' ')}, ${node} ${event.kind}${what && `: ${what}`}`;
+  const time = `${atMs < 0 ? '−' : ''}${formatCallTime(Math.abs(atMs), ' ')}`;
+  const row = `${time}, ${node} ${event.kind}${what && `: ${what}`}`;
   return row.length > MAX_ROW_LENGTH ? `${row.slice(0, MAX_ROW_LENGTH - 1)}…` : row;
 }
 

@@ -34,9 +34,12 @@ export function rankingTable(
     best.length > 0 && '✓\u00a0recommended',
     unfit.length > 0 && `✗\u00a0${formatList([...new Set(unfit.map(({ why }) => why))], 'or')}`,
   ];
+  const rows = cellsByRank(row, scorecard).map((cell) =>
+    rankingRow(cell, row, scorecard, { axis, marked, best, colours }),
+  );
   return html`<table class="ranking"><caption>${shorten(row.label, 60)}
 <small>${row.better} is better${axis.isLog && ', log scale'}</small></caption>
-<tbody>${cellsByRank(row, scorecard).map((cell) => rankingRow(cell, row, scorecard, { axis, marked, best, colours }))}</tbody>
+<tbody>${rows}</tbody>
 <tfoot><tr><td></td><td>${axisEndLabels(axis, (value) => formatValue(value, row.unit))}</td></tr></tfoot></table>
 <p class="key">${key.filter(Boolean).join('. ')}.</p>`;
 }

@@ -30,13 +30,14 @@ export function rankingSection(scorecard: Scorecard, { figures, order, closer }:
     const cells = figures.map((row) => rankingCell(row, variant));
     return html`<tr class="${variant === scorecard.baseline && 'baseline'}">${name}${cells}</tr>`;
   });
+  const count = scorecard.variants.length;
   return html`<section id="standings"><h2>Standings</h2>
 <p class="look">${ranking} Beside each value is its difference to ${baseline}${significance}.${stoppedEarly}</p>
 <div class="scroll sticky" tabindex="0" role="region" aria-label="Standings">
 <table class="scorecard standings"><thead><tr><th class="text">Variant</th>
 ${figures.map((row) => html`<th>${shorten(row.label, 60)}</th>`)}</tr></thead><tbody>
 ${rows}</tbody></table></div>
-<p class="look">The rest of the page shows ${closer.length} of the ${scorecard.variants.length}: ${baseline} and its neighbours
+<p class="look">The rest of the page shows ${closer.length} of the ${count}: ${baseline} and its neighbours
 in this table, those that the answer recommends, the first in each of these figures, and the last. To see others,
 add <code>--variants</code> with their names to the same command; their trials are cached.</p>
 </section>`;

@@ -195,7 +195,8 @@ function describeMethod(result: CapacityResult, hasPeak: boolean): readonly stri
 }
 
 function describeObjective({ label, bound, limit, unit }: ObjectiveResult): string {
-  return `${labelInSentence(label)} ${formatLimits(bound === 'max' ? limit : null, bound === 'min' ? limit : null, unit)}`;
+  const limits = formatLimits(bound === 'max' ? limit : null, bound === 'min' ? limit : null, unit);
+  return `${labelInSentence(label)} ${limits}`;
 }
 
 function describeGrowth(capacity: number, growth: Growth): string {

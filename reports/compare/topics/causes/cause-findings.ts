@@ -183,7 +183,9 @@ function entryNoun({ entries }: Replayed): string {
 
 function withoutAny(facts: Replayed): string {
   const [only, ...others] = facts.entries;
-  return `without ${only === undefined || others.length > 0 ? `any ${entryNoun(facts)}` : nameFaultOrPhase(only.path, facts)}`;
+  const omitted =
+    only === undefined || others.length > 0 ? `any ${entryNoun(facts)}` : nameFaultOrPhase(only.path, facts);
+  return `without ${omitted}`;
 }
 
 function describeDependents({ dependents }: OmissionEffect, facts: Replayed): string {
