@@ -1,7 +1,7 @@
 import type { Cause, Mismatch } from '../../../sim/notices/backends.ts';
 import {
   type FittedBackendModel,
-  type FittedLogInterval,
+  type FittedLogPeriod,
   isLatency,
   type PolicyForecast,
   type Sign,
@@ -11,7 +11,7 @@ import { compareReplayWithLog, improvedFigures } from './forecasts.ts';
 import { isHashPolicy, makesForecastOptimistic, voidsAllForecasts } from './voiding.ts';
 
 /** One stretch of a proxy's log, with the forecast of each policy for that stretch. */
-export interface ReplayedLogPeriod extends FittedLogInterval {
+export interface ReplayedLogPeriod extends FittedLogPeriod {
   readonly name: 'whole' | 'worst' | 'usual';
   readonly current: PolicyForecast;
   readonly forecasts: readonly PolicyForecast[];
@@ -92,7 +92,7 @@ export function hasForecast(advice: Advice): boolean {
 }
 
 /** Whether the figures of a policy may be shown. */
-export function isPolicyShown(policy: string, advice: Advice, current: string): boolean {
+export function mayPrintPolicyFigures(policy: string, advice: Advice, current: string): boolean {
   if (policy === current) return true;
   if (advice.kind === 'mismatch' || abandonsHashing(current, policy)) return false;
   return advice.kind !== 'diagnosis' || advice.forecastsHold;

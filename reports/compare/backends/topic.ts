@@ -1,7 +1,7 @@
 import type {
   Comparison,
   FittedBackendModel,
-  FittedLogInterval,
+  FittedLogPeriod,
   PolicyForecast,
   RunRecord,
 } from '../../../sim/record/schema.ts';
@@ -12,7 +12,7 @@ import {
   adviceAsDecision,
   decideAdvice,
   hasForecast,
-  isPolicyShown,
+  mayPrintPolicyFigures,
   type ReplayedLogPeriod,
 } from './advice.ts';
 import { backendEvents } from './events.ts';
@@ -45,7 +45,7 @@ export function summariseForecasts(
 ) {
   const replayOf = (
     name: ReplayedLogPeriod['name'],
-    stretch: FittedLogInterval,
+    stretch: FittedLogPeriod,
     all: readonly PolicyForecast[],
   ): ReplayedLogPeriod[] =>
     all.filter((each) => each.policy === policy).map((current) => ({ ...stretch, name, current, forecasts: all }));
@@ -57,9 +57,9 @@ export function summariseForecasts(
   ] as const;
   const advice = decideAdvice(log, replays);
   const decision = adviceAsDecision(advice, policy);
-  const shows = (each: PolicyForecast) => isPolicyShown(each.policy, advice, policy);
+  const shows = (each: PolicyForecast) => mayPrintPolicyFigures(each.policy, advice, policy);
   const rows = replays.flatMap((replay) => {
-    const row = (name: string, figures: FittedLogInterval['logged']) =>
+    const row = (name: string, figures: FittedLogPeriod['logged']) =>
       policyRow(replay.name === 'whole' ? name : `${replay.name}: ${name}`, figures, replay);
     const others = replay.forecasts
       .filter((each) => each !== replay.current && shows(each))
@@ -151,8 +151,8 @@ function findingsOfAdvice(
 
 function policyRow(
   name: string,
-  { getP50Ms, getP99Ms, errors, shares }: FittedLogInterval['logged'],
-  log: FittedLogInterval,
+  { getP50Ms, getP99Ms, errors, shares }: FittedLogPeriod['logged'],
+  log: FittedLogPeriod,
 ) {
   const most = Math.max(...shares);
   const busiest = `${shorten(log.backends[shares.indexOf(most)]?.name ?? '', 24)}, ${formatPercent(most)}`;

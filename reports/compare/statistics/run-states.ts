@@ -19,7 +19,7 @@ export function groupSeedsByRunState(trials: Trials) {
 }
 
 /** Describes a variant's run states: "metastable", or "stable on 3, metastable on 2 of 5 seeds". */
-export function describeStates({ states }: SeedsByRunState): string {
+export function describeStabilityBySeed({ states }: SeedsByRunState): string {
   const name = (state: StabilityState | null) => state ?? 'undetermined';
   const [first] = states;
   if (first === undefined) return '';

@@ -1,6 +1,6 @@
 import { mean } from 'simple-statistics';
 import { groupBy } from '../../../sim/collections.ts';
-import type { LiveComparison } from '../../../sim/record/schema.ts';
+import type { RealProcessComparison } from '../../../sim/record/schema.ts';
 import { countWithNoun, formatList, formatNames, formatNumber, labelInSentence } from '../../answer/format.ts';
 
 /** Decides which variant wins in the simulation and on real processes, figure by figure, and says so. */
@@ -43,7 +43,7 @@ interface WorldRanking {
 }
 
 /** A figure that separates the variants in at least one world. */
-export interface RankingAgreement {
+export interface SimVersusLiveWinners {
   readonly figure: string;
   readonly label: string;
   readonly unit: Scale['unit'];
@@ -78,8 +78,8 @@ type World = 'simulated' | 'live';
  * Ranks the variants in both worlds. The simulation counts without the correction for drift, as in any forecast. With
  * the correction it would agree with the live runs on an order that the machine's changing speed alone has caused.
  */
-export function compareSimAndLiveRankings(trials: LiveComparison['trials']) {
-  const choices: RankingAgreement[] = [];
+export function compareSimAndLiveRankings(trials: RealProcessComparison['trials']) {
+  const choices: SimVersusLiveWinners[] = [];
   const incomplete: IncompleteFigure[] = [];
   for (const [figure, scale] of Object.entries(SCALES)) {
     const label = trials.flatMap(({ figures }) => figures).find(({ id }) => id === figure)?.label;
@@ -101,7 +101,7 @@ export function compareSimAndLiveRankings(trials: LiveComparison['trials']) {
   return { choices, incomplete };
 }
 
-function compareWorlds(samples: readonly Sample[], scale: Scale): Omit<RankingAgreement, 'figure' | 'label'> {
+function compareWorlds(samples: readonly Sample[], scale: Scale): Omit<SimVersusLiveWinners, 'figure' | 'label'> {
   const simulated = rank(samples, 'simulated', scale);
   const live = rank(samples, 'live', scale);
   const shared = simulated.winners.filter((variant) => live.winners.includes(variant));
@@ -142,11 +142,11 @@ function rank(samples: readonly Sample[], world: World, { unit, clearLead }: Sca
 }
 
 /** The headline: whether the simulation leads to the same choice as real processes do. */
-export function summariseRankingAgreement(
-  choices: readonly RankingAgreement[],
+export function summariseSimVersusLiveWinners(
+  choices: readonly SimVersusLiveWinners[],
   incomplete: readonly IncompleteFigure[],
 ): string {
-  const figuresWith = (wanted: RankingAgreement['agreement']) =>
+  const figuresWith = (wanted: SimVersusLiveWinners['agreement']) =>
     choices.filter(({ agreement }) => agreement === wanted).map(({ label }) => labelInSentence(label));
   const different = figuresWith('different');
   const same = figuresWith('same');
@@ -162,7 +162,7 @@ export function summariseRankingAgreement(
     : `${subject} agree on ${formatList(same)}, and ${inPart}`;
 }
 
-export function describeRankingAgreement(choice: RankingAgreement): string {
+export function describeSimVersusLiveWinners(choice: SimVersusLiveWinners): string {
   const { label, unit, agreement, simulated, live, rounds, agreeingRounds } = choice;
   const lead = ({ lead, winners, isTie }: WorldRanking) =>
     `${winners.length > 1 && !isTie ? 'up to ' : ''}${formatWinningMargin(lead, unit)}`;

@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { LiveComparison } from '../../../sim/record/schema.ts';
+import type { RealProcessComparison } from '../../../sim/record/schema.ts';
 import { realProcessComparisonSection } from '../../page/sections/live.ts';
 import { liveSummary } from './live.ts';
 
 /** By variant: the simulated p99, then the live one of each round. */
-function played(variants: Record<string, [number, ...(number | null)[]]>, unjudged: string[] = []): LiveComparison {
+function played(
+  variants: Record<string, [number, ...(number | null)[]]>,
+  unjudged: string[] = [],
+): RealProcessComparison {
   const trials = Object.entries(variants).flatMap(([variant, [simulated, ...rounds]]) =>
     rounds.map((live, seed) => ({
       variant,

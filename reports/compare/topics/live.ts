@@ -1,11 +1,11 @@
-import type { LiveComparison, LiveFigure } from '../../../sim/record/schema.ts';
+import type { LiveFigure, RealProcessComparison } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatValue, NO_SAMPLE } from '../../answer/format.ts';
 import { type Estimate, meanWithInterval, pairedDifference } from '../statistics/paired.ts';
 import {
   compareSimAndLiveRankings,
   describeIncomplete,
-  describeRankingAgreement,
-  summariseRankingAgreement,
+  describeSimVersusLiveWinners,
+  summariseSimVersusLiveWinners,
 } from './live-choices.ts';
 
 /** Compares simulated figures with those measured on real processes, in words for the terminal and the page. */
@@ -47,7 +47,7 @@ export interface SimVersusLiveRow {
 
 export type LiveSummary = ReturnType<typeof liveSummary>;
 
-export function liveSummary({ trials, unjudged, machine, warmUpMs, stolenInCalibration }: LiveComparison) {
+export function liveSummary({ trials, unjudged, machine, warmUpMs, stolenInCalibration }: RealProcessComparison) {
   const variants = [...new Set(trials.map(({ variant }) => variant))];
   const isJudged = unjudged.length === 0;
   const tables = variants.map((variant) => {
@@ -59,8 +59,8 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs, stolenInCalib
     : `The simulation is not judged against the real processes: ${unjudged.join('; ')}`;
   const hasChoice = isJudged && variants.length > 1;
   const { choices, incomplete } = compareSimAndLiveRankings(hasChoice ? trials : []);
-  const answer = hasChoice ? summariseRankingAgreement(choices, incomplete) : accuracy;
-  const ofChoices = [...choices.map(describeRankingAgreement), ...incomplete.map(describeIncomplete)];
+  const answer = hasChoice ? summariseSimVersusLiveWinners(choices, incomplete) : accuracy;
+  const ofChoices = [...choices.map(describeSimVersusLiveWinners), ...incomplete.map(describeIncomplete)];
   const rounds = trials.length / variants.length;
   const method = rounds === 1 ? 'One round' : `Means of ${rounds} rounds`;
   return {
@@ -95,7 +95,7 @@ export function describeCalibrationCpuSteal(cores: number): string {
   );
 }
 
-function describeSpeedDrift(trials: LiveComparison['trials']): string[] {
+function describeSpeedDrift(trials: RealProcessComparison['trials']): string[] {
   const drifts = trials.flatMap(({ drift }) => drift ?? []);
   if (drifts.length === 0) return [];
   const range = new Set([Math.min(...drifts), Math.max(...drifts)].map((drift) => drift.toFixed(2)));
@@ -108,7 +108,7 @@ function describeSpeedDrift(trials: LiveComparison['trials']): string[] {
 }
 
 /** One row for each figure. Of the nodes' loads, only the load with the largest error gets a row. */
-function liveRows(trials: LiveComparison['trials'], isJudged: boolean): SimVersusLiveRow[] {
+function liveRows(trials: RealProcessComparison['trials'], isJudged: boolean): SimVersusLiveRow[] {
   const figures = trials.flatMap((trial) => trial.figures);
   const distinct = [...new Map(figures.map((figure) => [figure.id, figure])).values()];
   const roundsOf = ({ id }: LiveFigure) => figures.filter((figure) => figure.id === id);

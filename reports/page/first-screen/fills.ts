@@ -3,7 +3,7 @@ import type { DiskFillPanel } from '../../answer/study.ts';
 import { naturalOrder } from '../../charts/data/names.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { type Column, columnChart, columnLegendEntries, columnLegendNote, fillScale } from '../motion/columns.ts';
+import { columnChart, columnLegendEntries, columnLegendNote, fillScale, type NodeColumn } from '../motion/columns.ts';
 import { legendOfMarks } from '../motion/legend.ts';
 
 const HEIGHT_PX = 216;
@@ -29,7 +29,7 @@ ${columnChart(columnsOf(disks), { label, scale: fillScale(limit), widthPx: WIDTH
 <div class="panels">${drawn}</div>${legendOfMarks(marks, [note])}</div>`;
 }
 
-function columnsOf(disks: readonly Disk[]): Column[] {
+function columnsOf(disks: readonly Disk[]): NodeColumn[] {
   return disks
     .toSorted((a, b) => naturalOrder(a.host, b.host))
     .map(({ name, host, before, after }) => {

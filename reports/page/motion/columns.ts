@@ -24,7 +24,7 @@ export interface ColumnHeights {
   readonly isDown?: boolean;
 }
 
-export interface Column extends ColumnHeights {
+export interface NodeColumn extends ColumnHeights {
   readonly id: string;
   readonly name: string;
   /** The node's group, such as its zone. The columns of a group must be adjacent. */
@@ -51,7 +51,7 @@ interface ChartOptions {
 }
 
 /** A column with its x position, measured in column widths. The column represents all nodes in `ids`. */
-interface Placed extends Column {
+interface Placed extends NodeColumn {
   readonly x: number;
   readonly ids: readonly string[];
 }
@@ -61,7 +61,7 @@ export function fillScale(limit: number): ColumnScale {
   return { top: 1, ticks: [0.5, 1].map((value) => ({ value, label: formatPercent(value) })), limit };
 }
 
-export function columnChart(all: readonly Column[], options: ChartOptions): Html {
+export function columnChart(all: readonly NodeColumn[], options: ChartOptions): Html {
   const { label, scale, heightPx, selected } = options;
   const { columns, slots } = placeColumns(all);
   const isDense = columns.length > MAX_TARGETS;
@@ -69,7 +69,7 @@ export function columnChart(all: readonly Column[], options: ChartOptions): Html
   const bottom = TOP_PX + heightPx;
   const x = (slot: number) => `${((100 * slot) / slots).toFixed(2)}%`;
   const y = (value: number) => Number((bottom - heightPx * Math.min(1, value / scale.top)).toFixed(1));
-  const bars = (kind: string, range: (column: Column) => readonly [low: number, high: number] | false) => {
+  const bars = (kind: string, range: (column: NodeColumn) => readonly [low: number, high: number] | false) => {
     const outlines = columns.map((column) => {
       const [low, high] = range(column) || [0, 0];
       return y(high) < y(low) ? `M${column.x},${y(low)}V${y(high)}h${width}V${y(low)}z` : '';
@@ -134,14 +134,14 @@ export function storedAmount({ kept, gained }: ColumnHeights): number {
   return kept + gained;
 }
 
-function fullest<T extends Column>(columns: readonly [T, ...T[]]): T {
+function fullest<T extends NodeColumn>(columns: readonly [T, ...T[]]): T {
   return columns.reduce((most, column) => (storedAmount(column) > storedAmount(most) ? column : most));
 }
 
 /**
  * Splits the columns into about `most` chunks of neighbours. A chunk never spans groups, unless groups are too many.
  */
-function chunksOf<T extends Column>(columns: readonly T[], most: number): [T, ...T[]][] {
+function chunksOf<T extends NodeColumn>(columns: readonly T[], most: number): [T, ...T[]][] {
   const size = Math.ceil(columns.length / most);
   const keepsGroups = new Set(columns.map(({ group }) => group)).size <= most;
   const chunks: [T, ...T[]][] = [];
@@ -153,7 +153,7 @@ function chunksOf<T extends Column>(columns: readonly T[], most: number): [T, ..
   return chunks;
 }
 
-function placeColumns(all: readonly Column[]): { columns: Placed[]; slots: number } {
+function placeColumns(all: readonly NodeColumn[]): { columns: Placed[]; slots: number } {
   const drawn = chunksOf(all, MAX_COLUMNS).map((part) => ({ ...fullest(part), ids: part.map(({ id }) => id) }));
   const groups = new Set(drawn.map(({ group }) => group)).size;
   const gap = groups === drawn.length || groups > MAX_TARGETS ? 0 : Math.max(0.6, drawn.length / 16 / (groups + 1));

@@ -3,7 +3,7 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { asProxyRecord } from '../proxy.ts';
-import { type Column, columnChart, storedAmount } from './columns.ts';
+import { columnChart, type NodeColumn, storedAmount } from './columns.ts';
 import { columnsAt } from './data-panel.ts';
 import { initialPlayerPosition } from './moments.ts';
 import { animationOf } from './run-animation.ts';
@@ -103,7 +103,7 @@ it.each([
   [300, 300, 102],
   [3_000, 375, 96],
 ])('draws %i nodes as %i columns, among them the fullest, with %i tooltips', (count, bars, tooltips) => {
-  const columns = Array.from({ length: count }, (_, i): Column => {
+  const columns = Array.from({ length: count }, (_, i): NodeColumn => {
     const id = `data-${i}`;
     const group = `zone ${Math.floor((3 * i) / count)}`;
     return { id, name: id, group, facts: '', kept: i === 1 ? 0.95 : 0.5, gained: 0, given: 0 };

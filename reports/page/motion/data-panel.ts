@@ -2,7 +2,14 @@ import { groupBy } from '../../../sim/collections.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, frameAt, overlapsFrameAt } from './clip.ts';
-import { type Column, type ColumnHeights, type ColumnScale, columnChart, fillScale, storedAmount } from './columns.ts';
+import {
+  type ColumnHeights,
+  type ColumnScale,
+  columnChart,
+  fillScale,
+  type NodeColumn,
+  storedAmount,
+} from './columns.ts';
 import type { DataAnimation, DataNodeSeries, MovesOutcome } from './data-animation.ts';
 
 export interface DataPanelOptions {
@@ -51,7 +58,7 @@ function heightsOf(node: DataNodeSeries, frame: number): Required<ColumnHeights>
   };
 }
 
-export function columnsAt(data: DataAnimation, frame: number): Column[] {
+export function columnsAt(data: DataAnimation, frame: number): NodeColumn[] {
   const format = data.fillLimit === null ? formatBytes : (share: number) => formatPercent(share, 3);
   return data.nodes.map((node) => {
     const heights = heightsOf(node, frame);

@@ -1,10 +1,10 @@
-import type { LiveComparison } from '../../../sim/record/schema.ts';
+import type { RealProcessComparison } from '../../../sim/record/schema.ts';
 import { liveSummary, type SimVersusLiveRow } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
 
 /** The section that compares the simulated figures with those of the same trials on real processes. */
-export function realProcessComparisonSection(live: LiveComparison | undefined): Html | null {
+export function realProcessComparisonSection(live: RealProcessComparison | undefined): Html | null {
   if (live === undefined) return null;
   const { answer, lines, tables, notes } = liveSummary(live);
   const comparisons = tables.map(({ variant, rows }) => {

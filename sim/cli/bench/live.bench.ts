@@ -11,7 +11,7 @@ import { markdownTable } from '../../../reports/export/markdown.ts';
 import { itemAt } from '../../collections.ts';
 import { HOME } from '../../installation.ts';
 import { readComparison } from '../../record/comparison-file.ts';
-import type { LiveComparison } from '../../record/schema.ts';
+import type { RealProcessComparison } from '../../record/schema.ts';
 import { MACHINE_FILE } from '../commands/calibrate.ts';
 
 /** The scenarios in `sim/testdata/choices`. All have as many processes, so the first one calibrates for all. */
@@ -57,7 +57,7 @@ export async function tabulateLiveResults(folder: string): Promise<string> {
   return markdownTable(HEAD, rows);
 }
 
-function withoutDriftCorrection(live: LiveComparison): LiveComparison {
+function withoutDriftCorrection(live: RealProcessComparison): RealProcessComparison {
   const trials = live.trials.map((trial) => ({
     ...trial,
     figures: trial.figures.map((figure) => ({ ...figure, simulated: figure.withoutDrift ?? figure.simulated })),

@@ -79,14 +79,17 @@ export async function writeCalibration(setup: LiveSetup, file: string, plan: Cal
   const onProgress = (text: string) => setup.onProgress(`calibration: ${text}`);
   const calibration = await calibrate({ ...setup, onProgress }, plan);
   await writeAtomically(file, machineText(calibration));
-  const { disturbed = [], stolenCores } = calibration.machine.measured ?? {};
-  for (const reason of disturbed)
-    process.stderr.write(`${pc.yellow('warning')} ${file}: its times may be too long, because ${reason}\n`);
-  if (stolenCores !== undefined)
-    process.stderr.write(
-      `${pc.yellow('warning')} ${file}: ${uncapitalised(describeCalibrationCpuSteal(stolenCores))}\n`,
-    );
+  for (const warning of calibrationWarnings(calibration.machine))
+    process.stderr.write(`${pc.yellow('warning')} ${file}: ${warning}\n`);
   return calibration.machine;
+}
+
+export function calibrationWarnings({ measured }: MachineFile): string[] {
+  const { disturbed = [], stolenCores } = measured ?? {};
+  return [
+    ...disturbed.map((reason) => `its times may be too long, because ${reason}`),
+    ...(stolenCores === undefined ? [] : [uncapitalised(describeCalibrationCpuSteal(stolenCores))]),
+  ];
 }
 
 function timeOption(flags: string, about: string, leastMs: number): Option {

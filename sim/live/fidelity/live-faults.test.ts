@@ -1,19 +1,18 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { playFault } from './live-faults.ts';
-
-const clock = vi.hoisted(() => ({ nowMs: 0 }));
-vi.mock('./protocol.ts', () => ({ machineMs: () => clock.nowMs }));
-vi.mock('node:timers/promises', () => ({
-  setTimeout: async (ms: number) => {
-    clock.nowMs += ms > 1 ? ms - 1 : ms;
-  },
-}));
+import { machineMs } from './protocol.ts';
 
 it('a fault neither starts nor ends before its time, although timers fire early', async () => {
+  // Against a clock at half speed, every timer is early.
+  const { bigint } = process.hrtime;
+  const clock = vi.spyOn(process.hrtime, 'bigint').mockImplementation(() => bigint() / 2n);
+  onTestFinished(() => clock.mockRestore());
+  const originMs = machineMs();
   const times: number[] = [];
-  const note = () => times.push(clock.nowMs);
+  const note = () => times.push(machineMs());
   const cluster = { stateOf: () => 'up', pause: note, resume: note };
-  const fault = { spec: { kind: 'pause', atMs: 3_000, durationMs: 500 }, simulated: { targets: ['data-1'] } };
-  await playFault(cluster as never, fault as never, 100, 10_000);
-  expect(times).toEqual([3_100, 3_600]);
+  const fault = { spec: { kind: 'pause', atMs: 30, durationMs: 20 }, simulated: { targets: ['data-1'] } };
+  await playFault(cluster as never, fault as never, originMs, 10_000);
+  expect(times[0]).toBeGreaterThanOrEqual(originMs + 30);
+  expect(times[1]).toBeGreaterThanOrEqual(originMs + 50);
 });

@@ -2,7 +2,7 @@ import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts
 import type { SettingAssignment } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario, ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
-import type { LiveComparison, RunRecord } from '../../record/schema.ts';
+import type { RealProcessComparison, RunRecord } from '../../record/schema.ts';
 import { driftOf } from './drift.ts';
 import { runDriftedTrial } from './drifted-trial.ts';
 import { pairFigures } from './figures.ts';
@@ -23,10 +23,13 @@ interface Played extends Omit<LiveResult, 'batches'> {
 }
 
 /** Plays every simulated trial live, and sets the figures of both worlds side by side. */
-export async function compareLive(simulation: Simulation, setup: LiveSetup): Promise<Omit<LiveComparison, 'command'>> {
+export async function compareLive(
+  simulation: Simulation,
+  setup: LiveSetup,
+): Promise<Omit<RealProcessComparison, 'command'>> {
   const { loaded, machine } = simulation;
   const played = await playRounds(simulation, setup);
-  const trials: LiveComparison['trials'] = [];
+  const trials: RealProcessComparison['trials'] = [];
   // After the last round, since collecting the garbage of a simulation would disturb the next.
   for (const each of played) trials.push(await paired(each, machine, setup));
   const unplayed = new Set(played.flatMap(({ variant }) => simulatedHardware(variant, loaded.overrides).slice(0, 1)));

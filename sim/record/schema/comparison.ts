@@ -95,7 +95,7 @@ const liveSchema = z.strictObject({
     }),
   ),
 });
-export type LiveComparison = z.infer<typeof liveSchema>;
+export type RealProcessComparison = z.infer<typeof liveSchema>;
 export type LiveFigure = z.infer<typeof liveFigureSchema>;
 
 const sweepSchema = z.strictObject({

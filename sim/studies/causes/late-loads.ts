@@ -47,7 +47,7 @@ export async function judgeLateLoad(
 
   const without = (isOmitted: (suspect: SuspectedCause) => boolean) =>
     script.some(isOmitted) ? play(script.filter(isOmitted).map(({ path }) => path)) : real;
-  // The load's traffic phases are tested separately, so both replays omit them.
+  // The load's traffic phases are tested separately, so the replays with and without the load both omit them.
   const isPhase = ({ needs }: SuspectedCause) => needs.includes(entry);
   const [plain, omitted] = await Promise.all([
     without(isPhase),
