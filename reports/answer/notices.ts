@@ -13,7 +13,7 @@ import { ALGORITHM_MESSAGES } from './messages/algorithm.ts';
 import { BACKENDS_MESSAGES } from './messages/backends.ts';
 import { CACHE_MESSAGES } from './messages/cache.ts';
 import { CAPACITY_MESSAGES } from './messages/capacity.ts';
-import { CLUSTER_MESSAGES } from './messages/cluster.ts';
+import { CLUSTER_STUDY_MESSAGES } from './messages/cluster.ts';
 import { COMPARISON_MESSAGES } from './messages/comparison.ts';
 import { DUEL_MESSAGES } from './messages/duel.ts';
 import { IMPORT_MESSAGES } from './messages/import.ts';
@@ -37,7 +37,7 @@ const ALL_INPUT_MESSAGES = {
 const MESSAGES: Messages<NoticeFacts> = {
   ...ALL_INPUT_MESSAGES,
   ...BACKENDS_MESSAGES,
-  ...CLUSTER_MESSAGES,
+  ...CLUSTER_STUDY_MESSAGES,
   ...STORE_MESSAGES,
   ...CACHE_MESSAGES,
   ...SETTING_MESSAGES,

@@ -27,7 +27,7 @@ export interface StudyReport {
   readonly subject?: string;
   /** Two to four figures that the page shows beside the picture. Their values match the headline and the table. */
   readonly keyFigures?: readonly KeyFigure[];
-  readonly ranking?: StudyRanking;
+  readonly ranking?: StudyRankingChart;
   /** One or two panels of disk fills, which the page shows above the picture. */
   readonly disks?: readonly DiskFillPanel[];
   /** Further pictures and tables, for the page only. */
@@ -55,7 +55,7 @@ export interface KeyFigure {
 }
 
 /** A chart that ranks variants, with a dot for each seed. */
-export interface StudyRanking {
+export interface StudyRankingChart {
   readonly title: string;
   /** A hint on how to read the chart, such as `lower is better`. */
   readonly note: string;

@@ -17,7 +17,7 @@ import {
   variantColour,
 } from './parts/layers.ts';
 import { objectiveLines } from './parts/objective-lines.ts';
-import { stripChartCaption, stripChartData, stripChartSpec } from './parts/strips.ts';
+import { stripChartData, stripChartSpec, stripVariantLabel } from './parts/strips.ts';
 import { timeoutLegend, timeoutsReached } from './parts/timeouts.ts';
 
 /** The chart of median and p99 latency over time, with one strip for each variant. */
@@ -86,7 +86,7 @@ export const latencyOverTime: Chart = {
       timeoutsOfVariant(variant, choice).map(({ ms }) => ({ kind: 'timeout', variant: variant.name, y: ms })),
     );
     return {
-      ...stripChartData(page, choice, [...points, ...timeouts], (variant) => stripChartCaption(page, variant, 40)),
+      ...stripChartData(page, choice, [...points, ...timeouts], (variant) => stripVariantLabel(page, variant, 40)),
       references: objectiveLines(page, latencyFigureNames(choice.operation)).rows.map(({ y }) => ({ y: floor(y) })),
     };
   },

@@ -17,7 +17,7 @@ import {
 import { objectiveLines } from './parts/objective-lines.ts';
 
 /** The chart of answered and failed requests. It always spans the whole run, and outlines the zoomed time window. */
-export const overview: Chart = {
+export const requestOutcomesChart: Chart = {
   id: 'overview',
   timed: true,
   marginPx: MARGIN_PX,

@@ -1,4 +1,4 @@
-import { findingAsLine, findingAsSentence, isWorthReporting } from '../answer/findings.ts';
+import { findingAsLine, findingAsSentence, hasFindingText } from '../answer/findings.ts';
 import { formatNotice } from '../answer/notices.ts';
 import type { TopicFindings } from './topics/topic.ts';
 
@@ -20,11 +20,11 @@ export function topicAsSummary({
   variant,
   ...rest
 }: TopicFindings): TopicSummary {
-  const all = [...(role && verdict ? [verdict] : []), ...findings, ...details].filter(isWorthReporting);
+  const all = [...(role && verdict ? [verdict] : []), ...findings, ...details].filter(hasFindingText);
   return {
     ...rest,
     ...(verdict && { headline: findingAsSentence(verdict) }),
-    why: findings.filter(isWorthReporting).map((finding) => findingAsLine(finding).text),
+    why: findings.filter(hasFindingText).map((finding) => findingAsLine(finding).text),
     sentences: all.length > 0 ? all.map(findingAsSentence) : (rest.notices ?? []).map(formatNotice),
   };
 }

@@ -1,4 +1,4 @@
-import { type Answer, formatCell, remarkOnVariant, tableFootnotes } from '../compare/answer.ts';
+import { type Answer, formatMeanWithSeedCount, remarkOnVariant, tableFootnotes } from '../compare/answer.ts';
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(answer: Answer, report: string): string {
@@ -9,7 +9,7 @@ export function comparisonMarkdown(answer: Answer, report: string): string {
     variant,
     ...(hasRemarks ? [remarkOnVariant(variant, scorecard)] : []),
     ...figures.flatMap((row) =>
-      row.cells.filter((cell) => cell.variant === variant).map((cell) => formatCell(cell, row)),
+      row.cells.filter((cell) => cell.variant === variant).map((cell) => formatMeanWithSeedCount(cell, row)),
     ),
   ]);
   const head = ['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)];

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkSchema, figureSchema, firstDivergenceSchema, isIoPerOpFigure } from '../../sim/record/schema.ts';
+import { checkSchema, figureSchema, isIoPerOpFigure, revisionDivergenceSchema } from '../../sim/record/schema.ts';
 import { STEP_LABELS } from './step-labels.ts';
 
 const RESULT_VERSION = 1;
@@ -90,10 +90,10 @@ const judgedTrait = z.strictObject({
 const divergence = z.strictObject({
   scenario: z.string(),
   variant: z.string(),
-  seed: firstDivergenceSchema.shape.seed,
+  seed: revisionDivergenceSchema.shape.seed,
   base: z.string().describe('commit whose code was played again'),
-  event: firstDivergenceSchema.shape.event,
-  decision: firstDivergenceSchema.shape.decision,
+  event: revisionDivergenceSchema.shape.event,
+  decision: revisionDivergenceSchema.shape.decision,
   before: z.string().describe('what the base did there, in one short row'),
   now: z.string().describe('what this revision does instead'),
   command: z.string().describe('replays this revision to that moment'),

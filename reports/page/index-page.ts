@@ -4,7 +4,7 @@ import { join, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { isReplaceable, writeAtomically } from '../../sim/files.ts';
 import { countWithNoun, shorten } from '../answer/format.ts';
-import { staticPage } from './document/style.ts';
+import { staticPageWithHeader } from './document/style.ts';
 import { type Html, html, rawHtml } from './html.ts';
 
 const summarySchema = z.object({
@@ -56,7 +56,7 @@ export async function writeIndex(outDir: string): Promise<{ path: string; report
 ${reports.map(({ file, summary, mtime }) => reportRow(file, summary, mtime))}</tbody></table></div>`;
   const path = join(folder, 'index.html');
   // The index is only a convenience, so it never overwrites an `index.html` of the user's own.
-  if (isReplaceable(path, 'page')) await writeAtomically(path, await staticPage('Reports', list));
+  if (isReplaceable(path, 'page')) await writeAtomically(path, await staticPageWithHeader('Reports', list));
   return { path, reports: reports.length };
 }
 

@@ -12,7 +12,7 @@ import { SplitBrainCheck } from './consensus/one-content.ts';
 import { MapAgreementCheck, MapsByEpoch } from './consensus/one-map.ts';
 import { MapWatchCheck } from './consensus/watch.ts';
 import { ConservationCheck } from './conservation.ts';
-import { AvailabilityCheck } from './consistency/availability.ts';
+import { PostRunAvailabilityCheck } from './consistency/availability.ts';
 import { DurabilityCheck } from './consistency/durability.ts';
 import { KeyHistories } from './consistency/key-model.ts';
 import { SurvivingCopyReadCheck } from './consistency/last-copy.ts';
@@ -28,7 +28,7 @@ import { ConvergenceDeadline } from './redundancy/deadline.ts';
 import { LeftoversCheck } from './redundancy/leftovers.ts';
 import { NeedlessCopiesCheck } from './redundancy/needless-copies.ts';
 import { PartitionSizeTracker } from './redundancy/partition-bytes.ts';
-import { RebalanceProgressCheck } from './redundancy/rebalance-progress.ts';
+import { HarmfulMovesCheck } from './redundancy/rebalance-progress.ts';
 import { MassFailureCheck } from './redundancy/restraint.ts';
 import { BlockResurrectionCheck } from './redundancy/revival.ts';
 import { ShardPositionCheck } from './redundancy/shards.ts';
@@ -56,7 +56,7 @@ export class CheckSet {
   readonly losses = new ReportedLostBlocks();
   readonly maps = new MapsByEpoch();
 
-  readonly availability = new AvailabilityCheck();
+  readonly availability = new PostRunAvailabilityCheck();
   readonly resurrection = new ResurrectionCheck();
   readonly splitBrain = new SplitBrainCheck();
   readonly fencing = new FencingCheck();
@@ -71,7 +71,7 @@ export class CheckSet {
   readonly durability: DurabilityCheck;
   readonly needlessCopies: NeedlessCopiesCheck;
   readonly restraint: MassFailureCheck;
-  readonly rebalance: RebalanceProgressCheck;
+  readonly rebalance: HarmfulMovesCheck;
   readonly revival: BlockResurrectionCheck;
   readonly lastCopy: SurvivingCopyReadCheck;
   /** The check of shards; undefined unless the cluster uses an erasure code. */
@@ -99,7 +99,7 @@ export class CheckSet {
     this.lastCopy = new SurvivingCopyReadCheck(blocksOn);
     const { model, truth, losses, availability, resurrection } = this;
     this.durability = new DurabilityCheck(model, truth, losses, availability, resurrection, this.missing, this.stored);
-    this.rebalance = new RebalanceProgressCheck(
+    this.rebalance = new HarmfulMovesCheck(
       input.sizesBy ?? (() => []),
       { hysteresisMs: input.hysteresisMs ?? HYSTERESIS_MS, holdMs: input.holdMs ?? 0 },
       input.targetBy,

@@ -6,7 +6,7 @@ import type { KeyHistories } from './consistency/key-model.ts';
 import { LinearizabilityCheck, type LinearizabilityScope } from './consistency/linearizability-check.ts';
 import { ListingCheck } from './consistency/listing.ts';
 import type { ResurrectionCheck } from './consistency/resurrection.ts';
-import { SessionGuaranteesCheck } from './consistency/session.ts';
+import { StaleReadCheck } from './consistency/session.ts';
 import type { GatewayCheck } from './gateway.ts';
 import type { CapacityCheck } from './redundancy/capacity.ts';
 import type { PartitionSizeTracker } from './redundancy/partition-bytes.ts';
@@ -28,7 +28,7 @@ interface OperationChecksInput {
  * the key is looked up once, and a read of the newest version, as nearly all are, ends after a few comparisons.
  */
 export class OperationChecks {
-  readonly session = new SessionGuaranteesCheck();
+  readonly session = new StaleReadCheck();
   readonly integrity = new IntegrityCheck();
   readonly linearizability: LinearizabilityCheck | undefined;
   readonly listing: ListingCheck;

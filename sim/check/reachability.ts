@@ -25,7 +25,7 @@ const READ_ONLY: ReadonlySet<string> = new Set(['full-disk', 'sync-failure']);
  * Tells which nodes are reachable at the end of a run: those that are running and not permanently cut off. Data on the
  * other nodes does not count as lost, and failures due to their absence are excused.
  */
-export class Reachability {
+export class EndOfRunReachability {
   /** Maps each unreachable node to the time at which it became unreachable. */
   readonly #lost = new Map<NodeId, number>();
   readonly #readOnly: ReadonlySet<NodeId>;
@@ -78,7 +78,7 @@ export class Reachability {
 }
 
 /** Returns an excuse if fewer nodes can take replicas than the replication factor needs. Draining nodes take none. */
-export function whyTooFewNodes({ nodes, replication }: ClusterMap, reach: Reachability): string | undefined {
+export function whyTooFewNodes({ nodes, replication }: ClusterMap, reach: EndOfRunReachability): string | undefined {
   const { length } = nodes.filter(({ id, membership }) => ['active', 'joining'].includes(membership) && reach.has(id));
   return length < replication ? `${length} data nodes can take replicas, too few for ${replication}` : undefined;
 }

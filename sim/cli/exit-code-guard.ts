@@ -24,7 +24,7 @@ export function failOnPrematureExit(): void {
 }
 
 /** Records the current exit code as the command's result, and ends the process even if a plugin left a handle open. */
-export function finalizeExitCode(): void {
+export function lockExitCodeAndScheduleExit(): void {
   finalCode = process.exitCode ?? 0;
   process.once('exit', (code) => {
     process.exitCode = code || finalCode;

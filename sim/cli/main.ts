@@ -1,6 +1,6 @@
 import { Console } from 'node:console';
 import { HOME, isPackaged } from '../installation.ts';
-import { failOnPrematureExit, finalizeExitCode } from './exit-code-guard.ts';
+import { failOnPrematureExit, lockExitCodeAndScheduleExit } from './exit-code-guard.ts';
 import { exitOnSignals } from './interrupt.ts';
 import { createCliParser } from './program.ts';
 import { resolveShippedExamples } from './shipped-examples.ts';
@@ -36,4 +36,4 @@ try {
 } catch (error) {
   process.exitCode = (await import('./failure.ts')).reportFailure(error);
 }
-finalizeExitCode();
+lockExitCodeAndScheduleExit();

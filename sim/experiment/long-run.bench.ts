@@ -2,10 +2,10 @@ import { LongRun } from './long-run/long-run.ts';
 import { longRunInput } from './long-run/long-trial.ts';
 import { playWindow } from './long-run/window.ts';
 import { resolveVariant } from './scenario/load.ts';
-import { type FaultInput, scenarioSchema } from './schema/scenario-schema.ts';
+import { type ParsedScenarioFault, scenarioSchema } from './schema/scenario-schema.ts';
 import { trafficOf } from './trial.ts';
 
-const EVENTS: Readonly<Record<string, FaultInput>> = {
+const EVENTS: Readonly<Record<string, ParsedScenarioFault>> = {
   'a rack is lost': { kind: 'crash', target: 'rack:z0/r0', mode: 'machine', at: 0 },
   '10 hosts join': { kind: 'add-nodes', target: 'role:data', at: 0 },
 };
@@ -36,7 +36,7 @@ export async function runLongRunBench(): Promise<string> {
   return lines.join('\n');
 }
 
-function scenarioWith(fault: FaultInput) {
+function scenarioWith(fault: ParsedScenarioFault) {
   const disks = Array.from({ length: 1_100 }, (_, i) => {
     const host = Math.floor(i / 10);
     return [`data-${i + 1}`, { host: `h${host}`, rack: `r${host % 20}`, zone: `z${host % 4}` }];

@@ -1,6 +1,6 @@
 import type { Buckets } from './buckets.ts';
 import { type CacheReads, cacheFigures } from './cache-figures.ts';
-import { figuresOfWorkload } from './figures.ts';
+import { figuresOfNamedLoad } from './figures.ts';
 import type { ClientHarm } from './harm/client-harm.ts';
 import { ClientOperationStats, type EndedOperation } from './operations.ts';
 import { type Figure, figuresWhere } from './schema.ts';
@@ -9,7 +9,7 @@ import { type Figure, figuresWhere } from './schema.ts';
 export type EndedKeyedOperation = EndedOperation & { readonly key: string };
 
 /** Names and labels of all figures of a run with these loads, for objectives and policies. */
-export function figureLabels(loads: readonly string[]): ReadonlyMap<string, string> {
+export function allFigureLabels(loads: readonly string[]): ReadonlyMap<string, string> {
   const perLoad = figuresWhere(({ isPerLoad }) => isPerLoad);
   const ofLoads = loads.flatMap((load) =>
     perLoad.map(([name, { label }]) => [`${load}.${name}`, `${label} (${load})`] as const),
@@ -68,7 +68,7 @@ export class LoadFigures {
       const stillOpen = open.get(load) ?? 0;
       operations.addUnanswered({ clientEnded: 0, stillOpen, byOp: {} });
       const run = { operations: operations.finish(), warmupMs: this.#warmupMs, durationMs: this.#endMs };
-      const all = figuresOfWorkload({ ...run, harm: harm.figureValues(stillOpen, load) });
+      const all = figuresOfNamedLoad({ ...run, harm: harm.figureValues(stillOpen, load) });
       const reads = this.#cacheReads.get(load);
       for (const [name, figure] of Object.entries({ ...all, ...cacheFigures(reads ? [reads] : []) }))
         figures[`${load}.${name}`] = { ...figure, label: `${figure.label} (${load})` };

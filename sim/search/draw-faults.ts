@@ -1,4 +1,4 @@
-import type { FaultInput, Scenario } from '../experiment/schema/scenario-schema.ts';
+import type { ParsedScenarioFault, Scenario } from '../experiment/schema/scenario-schema.ts';
 import { OLDER_DISK } from './draw-rollback.ts';
 import type { FaultSource, Mode } from './fault-source.ts';
 import { CHANGED_WEIGHT, FAULT_SOURCES } from './fault-sources.ts';
@@ -25,7 +25,7 @@ export function drawFaults(
   durationMs: number,
   mode: Mode,
   only?: readonly FaultSource[],
-): FaultInput[] {
+): ParsedScenarioFault[] {
   const random = new RandomChoices(seed, 'faults');
   const sources = only ?? random.subset(FAULT_SOURCES);
   const mayBePermanent = mode === 'safety' && random.flipCoin();
@@ -37,7 +37,7 @@ export function drawFaults(
         MIN_START_SHARE * durationMs,
     ),
   );
-  const faults: FaultInput[] = [];
+  const faults: ParsedScenarioFault[] = [];
   const context = { random, cluster, tolerance, mayBePermanent };
   // Few faults cause rebalancing, but a change of weight does.
   const weightChange =
@@ -63,7 +63,7 @@ export function drawFaults(
  * Faults on data nodes always end. If W replicas stay unreachable, the store must give them up, and the checks cannot
  * distinguish that from data loss.
  */
-function withEndOnDataNodes(fault: FaultInput, leftMs: number): FaultInput {
+function withEndOnDataNodes(fault: ParsedScenarioFault, leftMs: number): ParsedScenarioFault {
   if (!('duration' in fault) || fault['duration'] !== undefined) return fault;
   const targets: readonly unknown[] = [fault['target'], fault['other']].flat();
   const isService = (target: unknown) => /^(role:)?(metadata|gateway)|^leader$/.test(String(target ?? 'leader'));

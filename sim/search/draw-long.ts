@@ -1,4 +1,4 @@
-import type { FaultInput, ScenarioInput } from '../experiment/schema/scenario-schema.ts';
+import type { ParsedScenarioFault, ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { withDrawnCode } from './draw-code.ts';
 import { withCluster, withTraffic } from './focus-shapes.ts';
 import { RandomChoices } from './random-choices.ts';
@@ -19,7 +19,7 @@ export function asLongTrial(input: ScenarioInput, seed: number): ScenarioInput {
 }
 
 /** Most drawn faults are short. This lets half of them last for most of the remaining trial. */
-export function withLongFaults(drawn: readonly FaultInput[], seed: number): FaultInput[] {
+export function withLongFaults(drawn: readonly ParsedScenarioFault[], seed: number): ParsedScenarioFault[] {
   const random = new RandomChoices(seed, 'long faults');
   return drawn.map(withFewerRestarts).map((fault) => {
     if (typeof fault['duration'] !== 'number' || random.flipCoin()) return fault;
@@ -29,6 +29,6 @@ export function withLongFaults(drawn: readonly FaultInput[], seed: number): Faul
 }
 
 /** Metadata replays its log at each start, so thousands of restarts would exceed the time limit of a trial. */
-function withFewerRestarts(fault: FaultInput): FaultInput {
+function withFewerRestarts(fault: ParsedScenarioFault): ParsedScenarioFault {
   return fault.kind === 'restart-storm' ? { ...fault, upMs: Math.max(MIN_UP_MS, Number(fault['upMs'])) } : fault;
 }

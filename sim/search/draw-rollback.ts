@@ -1,4 +1,4 @@
-import type { FaultInput, Scenario } from '../experiment/schema/scenario-schema.ts';
+import type { ParsedScenarioFault, Scenario } from '../experiment/schema/scenario-schema.ts';
 import { nodeIds, permanentFault } from './fault-source.ts';
 import { RandomChoices } from './random-choices.ts';
 
@@ -18,17 +18,17 @@ const MIN_AGE_MS = 3_500;
  * node disturb the cluster, so some data node is sure to know a newer state. The `others` start after the rollback.
  */
 export function withOlderMetadata(
-  others: readonly FaultInput[],
+  others: readonly ParsedScenarioFault[],
   seed: number,
   cluster: Scenario['cluster'],
-): FaultInput[] {
+): ParsedScenarioFault[] {
   const random = new RandomChoices(seed, 'older-metadata');
   const at = random.integer(0, 2_000);
   const afterMs = random.integer(MIN_AGE_MS, 6_000);
   const rolledBackMs = at + afterMs;
   const restoredMs = at + afterMs + random.integer(100, 12_000);
   const [absent = '', reweighted = ''] = random.sample(nodeIds('data', cluster.data.count), 2);
-  const faults: FaultInput[] = [
+  const faults: ParsedScenarioFault[] = [
     { kind: 'roll-back-disk', target: 'role:metadata', at, afterMs, duration: restoredMs - at },
     // Gateways may have taken a map of the old copy. An operator restarts them with the rest of the cluster.
     { kind: 'crash', target: 'role:gateway', at: restoredMs + 1, duration: 20 },

@@ -1,4 +1,4 @@
-import type { FaultInput, Scenario } from '../experiment/schema/scenario-schema.ts';
+import type { ParsedScenarioFault, Scenario } from '../experiment/schema/scenario-schema.ts';
 import type { RandomChoices } from './random-choices.ts';
 import type { Tolerance } from './tolerance.ts';
 
@@ -25,7 +25,7 @@ export interface DrawContext {
  */
 export interface FaultSource {
   readonly kind: string;
-  draw(context: DrawContext): FaultInput | readonly FaultInput[] | undefined;
+  draw(context: DrawContext): ParsedScenarioFault | readonly ParsedScenarioFault[] | undefined;
 }
 
 /** Draws a fault's duration, from 20 ms to most of the remaining trial. Undefined means that the fault never ends. */

@@ -1,4 +1,4 @@
-import type { FaultInput } from '../experiment/schema/scenario-schema.ts';
+import type { ParsedScenarioFault } from '../experiment/schema/scenario-schema.ts';
 import type { FaultSource } from './fault-source.ts';
 import { nodeIds } from './fault-source.ts';
 import { FAULT_SOURCES } from './fault-sources.ts';
@@ -10,7 +10,7 @@ export const OPERATIONS = sourcesOfKinds('add-nodes', 'drain', 'set-weight', 'pa
 export const POWER_CUT: FaultSource = {
   kind: 'crash',
   draw: ({ random, cluster, leftMs }) => {
-    const target: FaultInput[string] = random.pick([
+    const target: ParsedScenarioFault[string] = random.pick([
       ['role:data'],
       ['role:metadata'],
       ['role:metadata', 'role:data'],
@@ -94,7 +94,7 @@ export const DISRUPTED_MEMBERS: FaultSource = {
   kind: 'pause',
   draw: ({ random, cluster, leftMs }) => {
     const members = random.sample(nodeIds('metadata', cluster.metadata.count), cluster.metadata.count);
-    const target: FaultInput[string] = random.flipCoin(0.6)
+    const target: ParsedScenarioFault[string] = random.flipCoin(0.6)
       ? 'leader'
       : random.sample(members, random.integer(1, members.length - 1));
     const duration = random.logUniform(300, Math.max(300, leftMs >> 1));

@@ -1,4 +1,4 @@
-import type { FaultInput, ScenarioInput } from '../experiment/schema/scenario-schema.ts';
+import type { ParsedScenarioFault, ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import type { Failure, Verdict } from './judge.ts';
 import { chunkRemovals, type Reducer, type ShrinkLimits, type Shrunk, shrink, smallerNumbers } from './shrink.ts';
@@ -146,7 +146,7 @@ function withDuration(input: ScenarioInput, duration: number): ScenarioInput {
   return { ...input, duration, faults };
 }
 
-function withFault(input: ScenarioInput, position: number, fault: FaultInput): ScenarioInput {
+function withFault(input: ScenarioInput, position: number, fault: ParsedScenarioFault): ScenarioInput {
   return { ...input, faults: (input.faults ?? []).with(position, fault) };
 }
 

@@ -12,7 +12,7 @@ import {
 import { DURABILITY_MESSAGES } from './durability.ts';
 import type { Messages } from './messages.ts';
 
-export const CLUSTER_MESSAGES: Messages<ClusterFacts> = {
+export const CLUSTER_STUDY_MESSAGES: Messages<ClusterFacts> = {
   ...DURABILITY_MESSAGES,
   'mapped-otherwise': ({ count }) =>
     `\`ceph pg dump\` has ${countWithNoun(count, 'PG')} elsewhere than the maps; take all dumps at one time`,

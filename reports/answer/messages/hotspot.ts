@@ -51,10 +51,10 @@ export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: Hot
 /**
  * The mean utilisation from which a cluster is called overloaded. Below it, nodes saturate in turn and not all at once.
  */
-export const MIN_OVERLOAD_UTILISATION = 0.9;
+export const CLUSTER_OVERLOAD_THRESHOLD = 0.9;
 
-export function describeOverload({ busyShare, hasColdCaches }: Overload): string {
-  const state = busyShare >= MIN_OVERLOAD_UTILISATION ? 'overloaded' : 'near its limit';
+export function describeClusterOverload({ busyShare, hasColdCaches }: Overload): string {
+  const state = busyShare >= CLUSTER_OVERLOAD_THRESHOLD ? 'overloaded' : 'near its limit';
   return `${state}${hasColdCaches ? ' from cold caches' : ''}`;
 }
 

@@ -1,10 +1,10 @@
 import type { ImportFacts } from '../../../sim/notices/scenario.ts';
 import { formatMs, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
-import { RULE_MESSAGES } from './rules.ts';
+import { IMPORT_ASSUMPTION_MESSAGES } from './rules.ts';
 
 export const IMPORT_MESSAGES: Messages<ImportFacts> = {
-  ...RULE_MESSAGES,
+  ...IMPORT_ASSUMPTION_MESSAGES,
   'own-placement': ({ system = 'Ceph', hasEndState }) =>
     hasEndState
       ? `Fills are as ${system} places the data. ` +

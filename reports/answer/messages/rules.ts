@@ -2,7 +2,7 @@ import type { RuleFacts } from '../../../sim/notices/cluster.ts';
 import { formatBytes, formatMs, formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
 
-export const RULE_MESSAGES: Messages<RuleFacts> = {
+export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
   'no-capacities': ({ assumedBytes }) =>
     (assumedBytes === null
       ? 'The file gives no capacities, so bytes and times are as if there were room, and it may not fit'

@@ -1,7 +1,7 @@
 import type { Cause, Mismatch } from '../../../sim/notices/backends.ts';
 import {
+  type BackendModelOfPeriod,
   type FittedBackendModel,
-  type FittedLogPeriod,
   isLatency,
   type PolicyForecast,
   type Sign,
@@ -11,7 +11,7 @@ import { compareReplayWithLog, improvedFigures } from './forecasts.ts';
 import { isHashPolicy, makesForecastOptimistic, voidsAllForecasts } from './voiding.ts';
 
 /** One stretch of a proxy's log, with the forecast of each policy for that stretch. */
-export interface ReplayedLogPeriod extends FittedLogPeriod {
+export interface ReplayedLogPeriod extends BackendModelOfPeriod {
   readonly name: 'whole' | 'worst' | 'usual';
   readonly current: PolicyForecast;
   readonly forecasts: readonly PolicyForecast[];

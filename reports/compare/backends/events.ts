@@ -1,13 +1,13 @@
-import type { FittedBackendModel, FittedLogPeriod } from '../../../sim/record/schema.ts';
+import type { BackendModelOfPeriod, FittedBackendModel } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import { formatPeriod } from '../../answer/messages/backends.ts';
 import { failsWithoutErrors } from './voiding.ts';
 
-type Period = FittedLogPeriod['allSlow'][number];
+type Period = BackendModelOfPeriod['allSlow'][number];
 
 /** Something that happened to a backend, within a stretch of the log. */
 export type BackendEvent = Period &
-  Pick<FittedLogPeriod, 'clockMs' | 'durationMs'> & { readonly isWhole: boolean } & (
+  Pick<BackendModelOfPeriod, 'clockMs' | 'durationMs'> & { readonly isWhole: boolean } & (
     | { readonly kind: 'slow'; readonly name: string; readonly factor: number }
     | { readonly kind: 'failing'; readonly name: string; readonly share: number }
     | { readonly kind: 'absent'; readonly name: string }
@@ -25,7 +25,7 @@ export function backendEvents(log: FittedBackendModel): BackendEvent[] {
     : [...eventsInStretch(log, false), ...eventsInStretch(log.usual, false)];
 }
 
-function eventsInStretch({ backends, allSlow, clockMs, durationMs }: FittedLogPeriod, isWhole: boolean) {
+function eventsInStretch({ backends, allSlow, clockMs, durationMs }: BackendModelOfPeriod, isWhole: boolean) {
   const events = backends.flatMap(({ name, slow, outages, absences }) => {
     const isOfOutage = ({ fromMs }: Period) => outages.some((each) => fromMs >= each.fromMs && fromMs <= each.untilMs);
     return [

@@ -1,6 +1,6 @@
 import { meanOf } from '../../../sim/collections.ts';
 import type { Mismatch } from '../../../sim/notices/backends.ts';
-import type { FittedLogPeriod, PolicyForecast, RunRecord } from '../../../sim/record/schema.ts';
+import type { BackendModelOfPeriod, PolicyForecast, RunRecord } from '../../../sim/record/schema.ts';
 import { failsMoreRequests, TIE_MARGIN } from '../statistics/margins.ts';
 import { beatsSignificantly, type Scorecard } from '../statistics/scorecard.ts';
 
@@ -14,7 +14,7 @@ const MAX_MISMATCH = { getP50Ms: 1.15, getP99Ms: 1.3, share: 0.02, errors: 0.005
 const MIN_DIFFERENCE_MS = 1.5;
 
 export function forecastPolicies(
-  log: FittedLogPeriod,
+  log: BackendModelOfPeriod,
   scorecard: Pick<Scorecard, 'variants' | 'seeds' | 'rows' | 'baseline'>,
   records: readonly RunRecord[],
 ): readonly PolicyForecast[] {
@@ -59,7 +59,7 @@ export function improvedFigures(one: PolicyForecast, over: PolicyForecast, reque
 }
 
 export function compareReplayWithLog(
-  { logged, requests, backends }: FittedLogPeriod,
+  { logged, requests, backends }: BackendModelOfPeriod,
   replay: PolicyForecast,
 ): Mismatch[] {
   const pair = <Figure extends Latency | 'errors'>(figure: Figure) => ({

@@ -1,7 +1,7 @@
 import type {
+  BackendModelOfPeriod,
   Comparison,
   FittedBackendModel,
-  FittedLogPeriod,
   PolicyForecast,
   RunRecord,
 } from '../../../sim/record/schema.ts';
@@ -45,7 +45,7 @@ export function summariseForecasts(
 ) {
   const replayOf = (
     name: ReplayedLogPeriod['name'],
-    stretch: FittedLogPeriod,
+    stretch: BackendModelOfPeriod,
     all: readonly PolicyForecast[],
   ): ReplayedLogPeriod[] =>
     all.filter((each) => each.policy === policy).map((current) => ({ ...stretch, name, current, forecasts: all }));
@@ -59,7 +59,7 @@ export function summariseForecasts(
   const decision = adviceAsDecision(advice, policy);
   const shows = (each: PolicyForecast) => mayPrintPolicyFigures(each.policy, advice, policy);
   const rows = replays.flatMap((replay) => {
-    const row = (name: string, figures: FittedLogPeriod['logged']) =>
+    const row = (name: string, figures: BackendModelOfPeriod['logged']) =>
       policyRow(replay.name === 'whole' ? name : `${replay.name}: ${name}`, figures, replay);
     const others = replay.forecasts
       .filter((each) => each !== replay.current && shows(each))
@@ -151,8 +151,8 @@ function findingsOfAdvice(
 
 function policyRow(
   name: string,
-  { getP50Ms, getP99Ms, errors, shares }: FittedLogPeriod['logged'],
-  log: FittedLogPeriod,
+  { getP50Ms, getP99Ms, errors, shares }: BackendModelOfPeriod['logged'],
+  log: BackendModelOfPeriod,
 ) {
   const most = Math.max(...shares);
   const busiest = `${shorten(log.backends[shares.indexOf(most)]?.name ?? '', 24)}, ${formatPercent(most)}`;

@@ -10,7 +10,7 @@ import {
   shorten,
 } from '../../answer/format.ts';
 import { describeUnmetExpectation } from '../statistics/expectations.ts';
-import { isMetOnEverySeed, isUnjudged, type SloOutcome, sloKey } from '../statistics/failures.ts';
+import { isMetOnEverySeed, isSloInconclusive, type SloOutcome, sloKey } from '../statistics/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
 /** Something that went wrong in a comparison. `broken`: a variant's custom code failed. */
@@ -74,12 +74,15 @@ function describeMissedObjectives(scorecard: Scorecard): string[] {
     if (first === undefined) return [];
     const by = same
       .filter((slo) => slo.failedSeeds.length > 0)
-      .map(
-        (slo) =>
-          `${formatName(slo.variant)} (${formatWorstMiss(slo)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${describeUnjudgedSeeds(slo)}` : ''})`,
-      );
+      .map((slo) => {
+        const seeds = `on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds`;
+        const unjudged = slo.unjudgedSeeds.length > 0 ? `, ${describeUnjudgedSeeds(slo)}` : '';
+        return `${formatName(slo.variant)} (${formatWorstSloValue(slo)} at worst, ${seeds}${unjudged})`;
+      });
     const met = same.filter(isMetOnEverySeed).map((slo) => formatName(slo.variant));
-    const open = same.filter(isUnjudged).map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
+    const open = same
+      .filter(isSloInconclusive)
+      .map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
     return [
       `The objective ${labelInSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} ` +
         `is missed by ${formatShortList(by)}` +
@@ -90,7 +93,7 @@ function describeMissedObjectives(scorecard: Scorecard): string[] {
 }
 
 /** The worst value of a missed objective. Rounding must not make it look like the limit. */
-export function formatWorstMiss({ worst, max, min, unit, atLeast }: SloOutcome): string {
+export function formatWorstSloValue({ worst, max, min, unit, atLeast }: SloOutcome): string {
   const text = formatValue(worst, unit, atLeast);
   if (text === formatValue(max, unit)) return `just over ${text}`;
   return text === formatValue(min, unit) ? `just under ${text}` : text;

@@ -1,5 +1,5 @@
 import { isAbout, isLatency, isMedian } from '../../../sim/record/schema.ts';
-import { type HarmGap, isLargeGap, MIN_LARGE_GAP } from '../statistics/harm/gaps.ts';
+import { isLargeGap, type LargeHarmGap, MIN_LARGE_GAP } from '../statistics/harm/gaps.ts';
 import { harmGapsInFavourOf } from '../statistics/harm/order.ts';
 import { FRACTION_TIE_MARGIN } from '../statistics/margins.ts';
 import {
@@ -32,7 +32,7 @@ export function variantsWithMisleadingValue(row: ScorecardRow, scorecard: Scorec
 }
 
 /** The gaps of variants that meet a latency objective over the whole run, but trail a rival by far under stress. */
-export function latencyGapsUnderStress({ harm: { gaps } }: Scorecard): HarmGap[] {
+export function latencyGapsUnderStress({ harm: { gaps } }: Scorecard): LargeHarmGap[] {
   return gaps.filter((gap) => gap.step === 'stress' && harmGapsInFavourOf(gap.better, gap.worse, gaps).includes(gap));
 }
 

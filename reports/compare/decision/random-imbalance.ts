@@ -48,7 +48,7 @@ function randomImbalanceNotices(scorecard: Scorecard): Notice[] {
 }
 
 /** The winner, if any, that may look more even than the loser only because it has more requests per node. */
-export function findWinnerFavouredByChance(
+export function findWinnerFavouredByVolume(
   figure: string,
   best: readonly string[],
   loser: string,

@@ -1,4 +1,4 @@
-import type { HarmGap } from '../statistics/harm/gaps.ts';
+import type { LargeHarmGap } from '../statistics/harm/gaps.ts';
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import {
   disqualifyingHarmGaps,
@@ -60,7 +60,7 @@ export function ruleOut(row: ScorecardRow, scorecard: Scorecard): Elimination {
 }
 
 /** The variants that could not lead in a figure, even if they were fit and had its best value. */
-export function excludedVariants(row: ScorecardRow, scorecard: Scorecard): readonly string[] {
+export function variantsBarredInFigure(row: ScorecardRow, scorecard: Scorecard): readonly string[] {
   return findBars(row, scorecard).map(({ variant }) => variant);
 }
 
@@ -69,7 +69,7 @@ export function variantsExcludedFor(reason: Exclusion['reason'], { barred }: Pic
 }
 
 /** The significant wins of the leaders over variants that move far more data. */
-export function winsByMovingLess({ barred, leaders }: Elimination) {
+export function listWinsByMovingLess({ barred, leaders }: Elimination) {
   return barred.flatMap(({ variant: worse, reason, figure, rival: better, isClear }) =>
     reason === 'behind' && isClear && figure && better && leaders.includes(better) ? { figure, better, worse } : [],
   );
@@ -152,7 +152,7 @@ function stepOf(row: ScorecardRow, scorecard: Scorecard): Exclusion['step'] {
   return isDecidingHarmRow(row, scorecard) ? 'harm' : 'other-figures';
 }
 
-function ofHarm({ worse, figure, better, isClear }: HarmGap): Exclusion {
+function ofHarm({ worse, figure, better, isClear }: LargeHarmGap): Exclusion {
   return { variant: worse, step: 'harm', reason: 'harm', figure, rival: better, isClear };
 }
 

@@ -3,9 +3,9 @@ import { isDecidingHarmRow } from './by-harm.ts';
 import {
   availabilityCaveats,
   type Caveat,
+  favouredByChanceCaveats,
   harmCaveats,
-  randomImbalanceCaveats,
-  runnerUpCaveats,
+  runnerUpTradeOffCaveats,
   tradeOffCaveats,
   unfinishedMoveCaveats,
   variantListCaveats,
@@ -37,12 +37,12 @@ function caveatsOnLeaders(
   const runnerUp = ruling.candidates.find((variant) => !leaders.includes(variant));
   return [
     ...(against === null ? [] : worstSeedCaveats(row, first, against)),
-    ...(against === null ? [] : randomImbalanceCaveats(row, leaders, against, scorecard)),
+    ...(against === null ? [] : favouredByChanceCaveats(row, leaders, against, scorecard)),
     ...harmCaveats(row, leaders, scorecard),
     ...availabilityCaveats(row, leaders, scorecard),
     ...unfinishedMoveCaveats(leaders, scorecard),
     ...(against === null ? [] : tradeOffCaveats(row, leaders, against, scorecard)),
-    ...runnerUpCaveats(row, leaders, against, runnerUp, scorecard),
+    ...runnerUpTradeOffCaveats(row, leaders, against, runnerUp, scorecard),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { isDecidingHarmRow, significantHarmLeads } from './by-harm.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
-import { type Elimination, variantsExcludedFor, winsByMovingLess } from './rule-out.ts';
+import { type Elimination, listWinsByMovingLess, variantsExcludedFor } from './rule-out.ts';
 import { groupBySloResult } from './split.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
@@ -52,7 +52,7 @@ function winsOfLeaders(ruling: Elimination, row: ScorecardRow, scorecard: Scorec
   const { candidates, leaders } = ruling;
   const winsInHarm = (ahead: readonly string[]): SignificantWin[] =>
     significantHarmLeads(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
-  const winsInCost = winsByMovingLess(ruling);
+  const winsInCost = listWinsByMovingLess(ruling);
   if (isDecidingHarmRow(row, scorecard)) return [...winsInCost, ...winsInHarm(candidates)];
   const wins = row.apart
     .filter(({ better }) => better === candidates[0])

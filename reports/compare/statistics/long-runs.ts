@@ -7,7 +7,7 @@ export function longRunRecords(records: readonly RunRecord[]): readonly RecordWi
 }
 
 /** The fill of the fullest disk at the end of a long run. Under a failure log, the peak during outages counts too. */
-export function highestDiskFill({ disks, outages }: LongRunRecord): number {
+export function highestFinalDiskFill({ disks, outages }: LongRunRecord): number {
   return disks.reduce((most, { after }) => Math.max(most, after ?? 0), outages?.peakFill ?? 0);
 }
 
@@ -15,7 +15,7 @@ export function highestDiskFill({ disks, outages }: LongRunRecord): number {
 export function isOverfull(run: LongRunRecord): boolean {
   if (run.endState) return !run.endState.fits;
   const { listing, capacity } = run.assumed;
-  return listing?.limitName !== undefined && run.bounds.length > 0 && highestDiskFill(run) > capacity.noBackfill;
+  return listing?.limitName !== undefined && run.bounds.length > 0 && highestFinalDiskFill(run) > capacity.noBackfill;
 }
 
 /** Whether the data does not fit: the moves got stuck for lack of space, or they overfilled a disk. */
@@ -60,7 +60,7 @@ export function pickWorstRun(
       isStuck(b) - isStuck(a) ||
       shardsLeft(a) - shardsLeft(b) ||
       Number(isOverfull(b.longRun)) - Number(isOverfull(a.longRun)) ||
-      highestDiskFill(b.longRun) - highestDiskFill(a.longRun) ||
+      highestFinalDiskFill(b.longRun) - highestFinalDiskFill(a.longRun) ||
       exposed(b) - exposed(a) ||
       b.longRun.endMs - a.longRun.endMs ||
       a.seed - b.seed,

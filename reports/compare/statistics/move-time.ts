@@ -9,10 +9,10 @@ import {
 } from '../../../sim/record/schema.ts';
 import { bytesMovedDuringTraffic } from './rebalancing.ts';
 
-export const MOVE_PHASES = ['detecting', 'waiting', 'copying'] as const;
+export const MOVE_TIME_PHASES = ['detecting', 'waiting', 'copying'] as const;
 
 export interface MoveTimePart {
-  readonly phase: (typeof MOVE_PHASES)[number];
+  readonly phase: (typeof MOVE_TIME_PHASES)[number];
   readonly by: WaitReason | TransferBottleneck;
   readonly ms: number;
 }
@@ -62,7 +62,7 @@ function exceedsTimeToBalance({ moveTime, figures }: RunRecord): boolean {
  * The mean bytes that had moved when the end of the traffic cut the time to balance short. Null if "Data moved" counts
  * no later bytes, and so fits that time.
  */
-export function meanBytesAtTrafficEnd(runs: readonly RunRecord[]): number | null {
+export function meanBytesMovedByTrafficEnd(runs: readonly RunRecord[]): number | null {
   const isCut = runs.some(
     ({ figures, ledger, longRun }) =>
       longRun === undefined &&

@@ -1,6 +1,6 @@
 import { isUnexpectedViolation, judgeObjective, type RunRecord } from '../../../sim/record/schema.ts';
-import { checksOf, hasRefusedDrain } from './failures.ts';
-import { highestDiskFill, isOverfull } from './long-runs.ts';
+import { checksExcusingRefusedDrains, hasRefusedDrain } from './failures.ts';
+import { highestFinalDiskFill, isOverfull } from './long-runs.ts';
 import { hasStoppedUnbalanced } from './rebalancing.ts';
 import { meetsLatencyByLosingRequests } from './survivors.ts';
 
@@ -43,7 +43,7 @@ export function failedRequirements(
   const unfinished = [...unjudged, ...goals]
     .filter((figure) => figures[figure]?.atLeast)
     .concat(goals.filter(lacksSample));
-  const checks = checksOf(record);
+  const checks = checksExcusingRefusedDrains(record);
   const lost = figures['lostPartitions']?.value ?? 0;
   return [
     ...objectivesThatAre('missed').map((figure) => ({ why: 'missed an objective', figure })),
@@ -82,7 +82,7 @@ export function ignoredMembershipChange(record: RunRecord, rivals: readonly RunR
 function leftDiskTooFull({ longRun }: RunRecord, rivals: readonly RunRecord[]): boolean {
   return (
     longRun !== undefined &&
-    highestDiskFill(longRun) > longRun.assumed.capacity.noBackfill &&
+    highestFinalDiskFill(longRun) > longRun.assumed.capacity.noBackfill &&
     rivals.some((rival) => rival.longRun && isOverfull(rival.longRun))
   );
 }

@@ -5,7 +5,7 @@ import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { answerComparison } from '../answer.ts';
 import { formatDifference } from '../decision/cell-text.ts';
 import { decide } from '../decision/decide.ts';
-import { formatWorstMiss, listFailures } from '../decision/failures.ts';
+import { formatWorstSloValue, listFailures } from '../decision/failures.ts';
 import { comparisonNotices } from '../decision/notices.ts';
 import { buildScorecard, isBest } from './scorecard.ts';
 
@@ -300,5 +300,5 @@ it('takes the value below the minimum as the worst, if no seed exceeds the maxim
 
 it('does not round the worst value of a missed objective to its limit', () => {
   const { slos } = scorecardWith({ a: [40, 50.04], b: [40, 60] }, { max: 50 });
-  expect(slos.map(formatWorstMiss)).toEqual(['just over 50 ms', '60 ms']);
+  expect(slos.map(formatWorstSloValue)).toEqual(['just over 50 ms', '60 ms']);
 });

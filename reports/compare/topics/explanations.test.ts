@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { DecisionRecord } from '../../../sim/record/schema.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
-import { isStillMigrating, lastIdleDecision } from '../statistics/rebalancing.ts';
+import { didMovesOutlastTraffic, finalDecisionIfIdle } from '../statistics/rebalancing.ts';
 
 const rest = {
   atMs: 9_000,
@@ -15,7 +15,7 @@ const move = { atMs: 5_000, by: 'rebalance', subject: 'partition 7', chose: 'a â
 const other = { atMs: 9_500, by: 'metadata', subject: 'term 2', chose: 'm', why: 'elected leader', rejected: [] };
 
 function endedWith(entries: DecisionRecord[], omitted = 0): DecisionRecord | null {
-  return lastIdleDecision({ ...syntheticRecord('p2c', 1), decisions: { entries, omitted } });
+  return finalDecisionIfIdle({ ...syntheticRecord('p2c', 1), decisions: { entries, omitted } });
 }
 
 it('finds why a rebalancer came to rest, whatever others decided afterwards', () => {
@@ -37,7 +37,7 @@ it('sees a repair of which more than a tenth ran after the traffic', () => {
   const record = syntheticRecord('p2c', 1);
   const figures = { bytesMoved: { label: '', unit: 'bytes', better: 'lower', value: 100 } } as const;
   const isLate = (movedBytes = {}, faults = record.faults) =>
-    isStillMigrating({ ...record, faults, figures, ledger: { ...record.ledger, entries: [], movedBytes } });
+    didMovesOutlastTraffic({ ...record, faults, figures, ledger: { ...record.ledger, entries: [], movedBytes } });
   expect([{}, { repair: [40, 40] }, { repair: [50, 45] }].map((during) => isLate(during))).toEqual([true, true, false]);
   expect(isLate({}, [])).toBe(false);
 });

@@ -4,7 +4,7 @@ import { beatsSignificantly, type Scorecard, type ScorecardRow } from '../statis
 
 type Axis = NonNullable<Comparison['sweep']>;
 
-export interface SweepWinner {
+export interface SweepVariantWins {
   /** The name of the scenario's variant, without the swept value. */
   readonly line: string;
   /** The swept values at which this variant significantly beats all other fit variants. */
@@ -18,7 +18,7 @@ export function winnersAcrossSweep(
   { values, lines }: Pick<Axis, 'values' | 'lines'>,
   row: Pick<ScorecardRow, 'apart'>,
   fit: Scorecard['fitness']['fit'],
-): SweepWinner[] {
+): SweepVariantWins[] {
   const wins = values.flatMap((value, i) => {
     const rivals = lines
       .map(({ name, variants }) => ({ line: name, variant: variants[i] ?? '' }))

@@ -6,7 +6,7 @@ import { rankableHeadlineRows, variesByVariant } from '../decision/deciding-figu
 import { ruleOut } from '../decision/rule-out.ts';
 import { decideSweep, decidingRowOfSweep } from '../decision/sweep.ts';
 import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { type SweepWinner, winnersAcrossSweep } from './sweep-winners.ts';
+import { type SweepVariantWins, winnersAcrossSweep } from './sweep-winners.ts';
 import type { DecidedComparison, TopicFindings } from './topic.ts';
 import { caveatFinding } from './verdict/caveats.ts';
 import { describeMiss, type MissedObjective } from './verdict/findings.ts';
@@ -20,7 +20,7 @@ const finding = defineFindings({
   'winner-changes': { label: 'result', format: (setting: string) => `the winner changes with ${shorten(setting)}` },
   winners: {
     label: 'result',
-    format: (winners: readonly SweepWinner[]) =>
+    format: (winners: readonly SweepVariantWins[]) =>
       winners
         .map(({ line, values }) => `${markVariant(line)} wins at ${formatList(values.map((text) => shorten(text)))}`)
         .join('; '),

@@ -2,7 +2,7 @@ import { countWithNoun, formatValue, shorten } from '../../answer/format.ts';
 import type { StudyPicture, StudyReport } from '../../answer/study.ts';
 import { trendSpec } from '../../charts/trend.ts';
 import { meanWithInterval } from '../../compare/statistics/paired.ts';
-import { staticPage } from '../../page/document/style.ts';
+import { staticPageWithHeader } from '../../page/document/style.ts';
 import { html } from '../../page/html.ts';
 import { studyFigure, studyTable } from '../../page/study.ts';
 import type { Baseline } from '../baseline.ts';
@@ -77,7 +77,7 @@ export async function historyPage(histories: readonly History[], notes: readonly
 <details><summary>${scenario}: the reasons for ${countWithNoun(commits.length, 'baseline')}</summary><ul>${reasons}</ul>
 </details>`;
   });
-  return staticPage(
+  return staticPageWithHeader(
     "How have the gate's figures changed?",
     html`<p>A point is the mean over the seeds, with its 95 % interval; a triangle is a lower bound. A line breaks where
 the scenario or evenkeel's model changed.</p>${await Promise.all(sections)}

@@ -11,7 +11,7 @@ import { firstFittingHeadline } from '../../answer/headline.ts';
 import type { StudyPicture, StudyReport } from '../../answer/study.ts';
 import { trendSpec } from '../../charts/trend.ts';
 import { scriptedPage } from '../../page/document/scripted-page.ts';
-import { bodyWithTitle, staticPage } from '../../page/document/style.ts';
+import { bodyWithTitle, staticPageWithHeader } from '../../page/document/style.ts';
 import { axisEndLabels, dotAxis, dotPlot } from '../../page/first-screen/dots.ts';
 import { type Html, html } from '../../page/html.ts';
 import { clusterPlayerHtml } from '../../page/motion/stage.ts';
@@ -96,7 +96,7 @@ ${picture && opening}
 <h2>Find the cause</h2>${causes}
 <p>The <a href="${reportFile}">report of this run</a> shows its nodes and requests. It ranks the variants against each
 other, not against the baseline.</p>`;
-  return motion ? scriptedPage(title, bodyWithTitle(title, body), motion) : staticPage(title, body);
+  return motion ? scriptedPage(title, bodyWithTitle(title, body), motion) : staticPageWithHeader(title, body);
 }
 
 /** The page of the algorithms whose traits regressed, each beside its earlier version. */

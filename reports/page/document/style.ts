@@ -26,7 +26,7 @@ export function cspHash(text: string): string {
 }
 
 /** A self-contained page in the style of the reports, which runs no script. */
-export function staticPage(title: string, body: Html): Promise<string> {
+export function staticPageWithHeader(title: string, body: Html): Promise<string> {
   return staticDocument(title, bodyWithTitle(title, body));
 }
 

@@ -1,5 +1,5 @@
 import { formatValue, shorten, withNoBreakUnits } from '../../answer/format.ts';
-import type { KeyFigure, StudyRanking } from '../../answer/study.ts';
+import type { KeyFigure, StudyRankingChart } from '../../answer/study.ts';
 import { colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
 import { axisEndLabels, dotAxis, dotPlot } from './dots.ts';
@@ -16,7 +16,7 @@ export function keyFigures(figures: readonly KeyFigure[] = []): Html | null {
 }
 
 /** A study's ranking table, in the same style as the ranking of a comparison. */
-export function studyRanking({ title, note, unit, rows }: StudyRanking): Html {
+export function studyRanking({ title, note, unit, rows }: StudyRankingChart): Html {
   const axis = dotAxis(
     rows.flatMap(({ bySeed }) => bySeed),
     unit,

@@ -62,7 +62,7 @@ export function clipOf(
 }
 
 /** Whether the timeline should chart good, slow and lost requests: the runs had an incident that harmed requests. */
-export function showsIncident(clips: readonly AnimationClip[]): boolean {
+export function shouldChartOutcomes(clips: readonly AnimationClip[]): boolean {
   const isHarmed = ({ clients }: AnimationClip) => [...clients.failed, ...(clients.answered?.slow ?? [])].some(Boolean);
   return clips.every(({ clients }) => clients.answered !== undefined) && clips.some(isHarmed);
 }

@@ -108,13 +108,13 @@ function describeEnding(ending: MovesOutcome, nowMs: number): string {
 }
 
 /** The moves to and from a node that have begun by this time. */
-export function movesOfNode(clip: AnimationClip, id: string, atMs: number): AnimationClip['moves'] {
+export function nodeMovesSoFar(clip: AnimationClip, id: string, atMs: number): AnimationClip['moves'] {
   const untilMs = (frameAt(clip, atMs) + 1) * clip.frameMs;
   return clip.moves.filter(({ from, to, startMs }) => (from === id || to === id) && startMs < untilMs);
 }
 
 function arrowsOf(clip: AnimationClip, id: string, atMs: number) {
-  const byPair = groupBy(movesOfNode(clip, id, atMs), ({ from, to }) => JSON.stringify([from, to]));
+  const byPair = groupBy(nodeMovesSoFar(clip, id, atMs), ({ from, to }) => JSON.stringify([from, to]));
   return [...byPair.values()].flatMap((moves) =>
     moves.slice(0, 1).map(({ from, to }) => ({ from, to, isOpen: moves.some(overlapsFrameAt(clip, atMs)) })),
   );

@@ -2,10 +2,10 @@ import { formatMs } from '../../answer/format.ts';
 import { describeSlowLimits } from '../../compare/statistics/harm/limit-text.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, type AnimationMode, clipOf, showsIncident } from './clip.ts';
+import { type AnimationClip, type AnimationMode, clipOf, shouldChartOutcomes } from './clip.ts';
 import { columnLegendEntries, columnLegendNote } from './columns.ts';
 import { columnHeightsAt } from './data-panel.ts';
-import { BUSY_THRESHOLD_PERCENT } from './load-panel.ts';
+import { BUSY_COLOUR_LEVELS_PERCENT } from './load-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
 import { type AnimationPanel, colourClassOf } from './scene.ts';
 
@@ -29,7 +29,7 @@ export function playerLegend(panels: readonly AnimationPanel[], subject: Animati
 
 function requestMarks(clips: readonly AnimationClip[]): Marks {
   const hasLost = clips.some(({ clients }) => clients.failed.some(Boolean));
-  if (!showsIncident(clips)) return { failed: hasLost && 'below the axis: requests fail' };
+  if (!shouldChartOutcomes(clips)) return { failed: hasLost && 'below the axis: requests fail' };
   const limits = clips[0]?.clients.answered?.limits ?? [];
   return {
     good: clips.every(({ clients }) => clients.answered?.haveAllLimits) ? 'good' : 'good, or without a limit',
@@ -53,8 +53,8 @@ function loadLegend(animations: readonly RunAnimation[]): { marks: Marks; notes:
   return {
     marks: {
       busy: 'how busy',
-      high: `from ${BUSY_THRESHOLD_PERCENT.high} %`,
-      full: `from ${BUSY_THRESHOLD_PERCENT.full} %`,
+      high: `from ${BUSY_COLOUR_LEVELS_PERCENT.high} %`,
+      full: `from ${BUSY_COLOUR_LEVELS_PERCENT.full} %`,
       queue: 'queued or in service',
       hot: animations.some(({ hotspots }) => hotspots.length > 0) && 'hotspot: far above its peers',
       leader: animations.some(({ leaders }) => leaders.length > 0) && 'leader of metadata',

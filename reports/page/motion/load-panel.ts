@@ -16,7 +16,7 @@ import { type Box, layOutTiles } from './tile-layout.ts';
 const CHARACTER_PX = 6.4;
 const DOT_PX = 6;
 /** The utilisation levels at which a node changes colour. Above `high` queues grow fast; at `full` it is saturated. */
-export const BUSY_THRESHOLD_PERCENT = { high: 85, full: 95 };
+export const BUSY_COLOUR_LEVELS_PERCENT = { high: 85, full: 95 };
 
 interface PanelOptions {
   readonly atMs: number;
@@ -103,8 +103,8 @@ function utilisationBars(members: readonly FrameNode[], { width, height }: Box):
 }
 
 function levelOf({ busyPercent }: FrameNode): string {
-  if (busyPercent >= BUSY_THRESHOLD_PERCENT.full) return 'full';
-  return busyPercent >= BUSY_THRESHOLD_PERCENT.high ? 'high' : 'low';
+  if (busyPercent >= BUSY_COLOUR_LEVELS_PERCENT.full) return 'full';
+  return busyPercent >= BUSY_COLOUR_LEVELS_PERCENT.high ? 'high' : 'low';
 }
 
 /**

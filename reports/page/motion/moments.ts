@@ -9,7 +9,7 @@ import {
   frameAt,
   longestDurationMs,
   type PlayerPosition,
-  showsIncident,
+  shouldChartOutcomes,
 } from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
 
@@ -76,7 +76,7 @@ export function peakMoveRateAtMs(clips: readonly AnimationClip[], fromMs = 0): n
 
 /** The moment at which the most requests are harmed, in the run that suffers most; undefined without an incident. */
 function worstMomentMs(animations: readonly RunAnimation[]): number | undefined {
-  if (!showsIncident(animations)) return undefined;
+  if (!shouldChartOutcomes(animations)) return undefined;
   const runs = animations.map(({ clients: { failed, answered }, frameMs, warmupMs }) => ({
     frameMs,
     harm: failed.map((lost, frame) =>

@@ -4,7 +4,7 @@ import { countWithNoun, formatBytes, formatMs, formatPercent, formatShortList, s
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, clipOf, frameAt, type PlayerPosition } from './clip.ts';
 import type { DataAnimation } from './data-animation.ts';
-import { columnsAt, movesOfNode } from './data-panel.ts';
+import { columnsAt, nodeMovesSoFar } from './data-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
 import { clusterFrameAt, describeNodeState, type FrameNode } from './scene.ts';
 
@@ -43,7 +43,7 @@ function loadFacts(animation: RunAnimation, node: FrameNode, atMs: number) {
 function dataFacts(data: DataAnimation, clip: AnimationClip, id: string, atMs: number) {
   const column = columnsAt(data, frameAt(clip, atMs)).find((each) => each.id === id);
   if (column === undefined) return undefined;
-  const moves = movesOfNode(clip, id, atMs);
+  const moves = nodeMovesSoFar(clip, id, atMs);
   const partners = (side: 'from' | 'to') => {
     const byPartner = groupBy(
       moves.filter((move) => move[side] !== id),

@@ -25,7 +25,7 @@ import { type MainOperation, mainOperationOf } from '../../compare/statistics/ma
 import { clientSeries } from './client-series.ts';
 import { type AnimationClip, truncateMoves } from './clip.ts';
 import { dataAnimationOf } from './data-animation.ts';
-import { arrangeTiles } from './tiles.ts';
+import { groupNodesIntoTiles } from './tiles.ts';
 
 const MIN_FRAMES = 25;
 /** Size limits that all animations of a page share, which keep the page small. */
@@ -104,7 +104,7 @@ export function animationOf(
       ...nodes.map((node) => nodeSeries(node, bins, nodeBins)),
       ...links.map((link) => linkSeries(link, bins, nodeBins)),
     ],
-    ...arrangeTiles(nodes, links),
+    ...groupNodesIntoTiles(nodes, links),
     leaders: leadersOf(record, nodes),
     states: nodeStateSpans(nodes, bins),
     data: dataAnimationOf(record, clip, { frames: maxFrames, moves: most('moves') }),

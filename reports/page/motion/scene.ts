@@ -1,7 +1,7 @@
 import { BLUE, colourClass, SIDE_BY_SIDE_COLOURS } from '../colours.ts';
 import { frameAt, overlapsFrameAt } from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
-import type { Tile } from './tiles.ts';
+import type { TileMembers } from './tiles.ts';
 
 /** A run's animation (`film`) with the labels of its panel. `role` is the variant's role, such as `baseline`. */
 export interface AnimationPanel {
@@ -62,7 +62,7 @@ export function isLink({ role }: FrameNode): boolean {
   return role === 'link' || role === 'uplink';
 }
 
-export function nodesOfTile({ nodes }: Tile, scene: ClusterFrame): FrameNode[] {
+export function nodesOfTile({ nodes }: TileMembers, scene: ClusterFrame): FrameNode[] {
   return nodes.flatMap((index) => scene.nodes[index] ?? []);
 }
 

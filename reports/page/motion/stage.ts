@@ -1,6 +1,13 @@
 import { formatBytes, formatMs, formatNumber, formatShortList, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, clipOf, frameAt, overlapsFrameAt, type PlayerPosition, showsIncident } from './clip.ts';
+import {
+  type AnimationClip,
+  clipOf,
+  frameAt,
+  overlapsFrameAt,
+  type PlayerPosition,
+  shouldChartOutcomes,
+} from './clip.ts';
 import { columnScaleOf, dataPanel } from './data-panel.ts';
 import { playerLegend } from './legend.ts';
 import { loadPanel } from './load-panel.ts';
@@ -57,7 +64,7 @@ export function timeDependentParts(
     widthPx: Math.floor((widthPx + PANEL_GAP_PX) / across - PANEL_GAP_PX),
     heightPx:
       ROOM_PX[subject][across < panels.length ? 'stacked' : 'beside'] -
-      (showsIncident(panels.map(({ film }) => clipOf(film, subject))) ? GIVEN_TO_STACKS_PX[subject] : 0),
+      (shouldChartOutcomes(panels.map(({ film }) => clipOf(film, subject))) ? GIVEN_TO_STACKS_PX[subject] : 0),
   };
   const scale = subject === 'data' ? columnScaleOf(panels.flatMap(({ film }) => film.data ?? [])) : null;
   const drawn = panels.map((panel, side) => {

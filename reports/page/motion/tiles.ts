@@ -8,7 +8,7 @@ const MAX_BLOCKS = 12;
 const LEVELS = ['cluster', 'zone', 'rack', 'host', 'node'] as const;
 
 /** A box in the cluster picture, which stands for one node, or for all nodes of a host, rack or zone. */
-export interface Tile {
+export interface TileMembers {
   readonly name: string;
   readonly nodes: readonly number[];
 }
@@ -16,7 +16,7 @@ export interface Tile {
 /** A labelled group of tiles: a failure domain, the nodes of a role other than data, or the saturated links. */
 export interface TileGroup {
   readonly name: string;
-  readonly tiles: readonly Tile[];
+  readonly tiles: readonly TileMembers[];
 }
 
 interface Member {
@@ -29,7 +29,7 @@ interface Member {
  * Arranges nodes into tiles and tile groups (`blocks`). Tiles use the finest topology level that fits, and groups use
  * the highest level that splits the tiles.
  */
-export function arrangeTiles(
+export function groupNodesIntoTiles(
   nodes: readonly NodeRecord[],
   links: readonly { readonly name: string; readonly role: string }[] = [],
 ): { tileOf: (typeof LEVELS)[number]; blocks: TileGroup[] } {

@@ -2,8 +2,8 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
 import { formatMs, shorten } from '../../answer/format.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, type AnimationMode, clipOf, longestDurationMs, showsIncident } from './clip.ts';
-import { type TimelineLane, timelineLanes } from './lanes.ts';
+import { type AnimationClip, type AnimationMode, clipOf, longestDurationMs, shouldChartOutcomes } from './clip.ts';
+import { type TimelineChart, timelineCharts } from './lanes.ts';
 import { requestOutcomeCharts } from './request-stacks.ts';
 import type { RunAnimation } from './run-animation.ts';
 import { type AnimationPanel, colourClassOf } from './scene.ts';
@@ -52,8 +52,8 @@ export function timelineSvg(
   const endMs = longestDurationMs(clips);
   const x = (ms: number) => `${((100 * Math.min(ms, endMs)) / endMs).toFixed(2)}%`;
   const axis = { endMs, x };
-  const lanes = timelineLanes(animations, subject);
-  const isIncident = showsIncident(clips);
+  const lanes = timelineCharts(animations, subject);
+  const isIncident = shouldChartOutcomes(clips);
   const stackPx = INCIDENT_PX.stacks / panels.length;
   const lanesTop = TOP_PX + (isIncident ? INCIDENT_PX.stacks : 0);
   const lanesPx = LANES_PX[subject] - (isIncident ? INCIDENT_PX.given : 0);
@@ -87,7 +87,7 @@ ${lanes.map((lane, i) => laneSvg(lane, panels, subject, { top: lanesTop + i * la
 }
 
 function laneSvg(
-  lane: TimelineLane,
+  lane: TimelineChart,
   panels: readonly AnimationPanel[],
   subject: AnimationMode,
   { top, heightPx }: { readonly top: number; readonly heightPx: number },

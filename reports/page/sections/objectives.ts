@@ -1,5 +1,5 @@
 import { formatLimits, formatValue, NO_SAMPLE, shorten } from '../../answer/format.ts';
-import { describeUnjudgedSeeds, formatCell, formatWorstMiss } from '../../compare/answer.ts';
+import { describeUnjudgedSeeds, formatMeanWithSeedCount, formatWorstSloValue } from '../../compare/answer.ts';
 import { isMetOnEverySeed, type SloOutcome, sloKey } from '../../compare/statistics/failures.ts';
 import {
   cellOf,
@@ -48,7 +48,9 @@ function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCe
     const open = found.unjudgedSeeds.length > 0 ? describeUnjudgedSeeds(found) : '';
     const tone = missed > 0 ? 'bad' : isMetOnEverySeed(found) ? 'good' : '';
     const text =
-      missed > 0 ? `missed ${formatWorstMiss(found)}` : `met ${formatValue(found.worst, found.unit, found.atLeast)}`;
+      missed > 0
+        ? `missed ${formatWorstSloValue(found)}`
+        : `met ${formatValue(found.worst, found.unit, found.atLeast)}`;
     const share = isPartly && html` <small>${shareMissed(found)}</small>`;
     return html`<td class="${tone}">${text}${share}${open && html`<br><small>${open}</small>`}</td>`;
   };
@@ -66,7 +68,7 @@ function otherFiguresTable(shown: ScorecardRow, order: readonly ScorecardCell[],
     .slice(0, MAX_OTHER_FIGURES);
   if (columns.length === 0) return null;
   const value = (row: ScorecardRow, variant: string) =>
-    html`<td>${formatCell(cellOf(row, variant), row)}${isBest(row, variant, scorecard) ? ' ★' : ''}</td>`;
+    html`<td>${formatMeanWithSeedCount(cellOf(row, variant), row)}${isBest(row, variant, scorecard) ? ' ★' : ''}</td>`;
   const heads = columns.map(({ label, better }) =>
     columnHeading(label, better === 'neither' ? '' : `${better} is better`),
   );

@@ -6,7 +6,7 @@ import { type Html, html } from '../html.ts';
  * The section on the first event and the first decision in which two revisions differ. Null unless revisions are
  * compared.
  */
-export function revisionsSection(comparison: Comparison): Html | null {
+export function revisionDivergenceSection(comparison: Comparison): Html | null {
   const { revisions, baseline, seeds, environment } = comparison;
   if (revisions === undefined) return null;
   const diverged = divergingSeeds(comparison);

@@ -1,7 +1,7 @@
 import { Check } from '../check.ts';
 
 /** Checks that the store answers reads again once the faults are over (part of invariant I8). */
-export class AvailabilityCheck extends Check {
+export class PostRunAvailabilityCheck extends Check {
   readonly id = 'I8-answers';
   readonly statement =
     'After the run every read of an acknowledged key is answered, if a gateway, a majority of metadata and W replicas can be reached.';

@@ -7,7 +7,7 @@ import { type ExplainingWrite, UnexplainedReads } from './pending-reads.ts';
  * Checks the cheap part of invariant I2: a read sees every version that was acknowledged or read before its call. This
  * implies read-your-writes and monotonic reads across all clients.
  */
-export class SessionGuaranteesCheck extends Check {
+export class StaleReadCheck extends Check {
   readonly id = 'I2';
   readonly statement =
     'A read returns a version no older than any that was acknowledged or read before the read was called; what is there stays until it is deleted.';

@@ -2,7 +2,7 @@ import type { ActualReplicaState } from '../../record/cluster/replica-truth.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
-import type { Reachability } from '../reachability.ts';
+import type { EndOfRunReachability } from '../reachability.ts';
 import type { ConvergenceDeadline } from './deadline.ts';
 
 /** Checks invariant I8: after the faults, the store restores full redundancy in time. */
@@ -48,7 +48,7 @@ export class ConvergenceCheck extends Check {
     faults: readonly FaultRecord[],
     trafficEndedMs: number,
     dataNodes: number,
-    reach: Pick<Reachability, 'decides' | 'divided' | 'hindrance'>,
+    reach: Pick<EndOfRunReachability, 'decides' | 'divided' | 'hindrance'>,
     nowMs: number,
     excuse?: string,
   ): void {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { MoveCause } from '../../algorithms/cluster-map.ts';
 import { mapOf, verdictLine } from '../testdata/check-events.ts';
-import { RebalanceProgressCheck } from './rebalance-progress.ts';
+import { HarmfulMovesCheck } from './rebalance-progress.ts';
 
 /** Four partitions of 100 bytes, one replica each; three of them on a. */
 function stage(target: readonly string[] = [], holdMs = 0) {
   const sizes = [100, 100, 100, 100];
-  const check = new RebalanceProgressCheck(
+  const check = new HarmfulMovesCheck(
     () => sizes,
     { hysteresisMs: 10_000, holdMs },
     () => target,

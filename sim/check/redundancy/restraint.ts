@@ -5,7 +5,7 @@ import { Check, MAX_CLOCK_DRIFT, type Violation } from '../check.ts';
 import type { AutoRemovalLimits } from './zone-losses.ts';
 
 /** Safe mode: a new leader declares no node down until enough nodes have sent heartbeats, or a time limit passes. */
-export interface SafeMode {
+export interface SafeModeThresholds {
   /** Safe mode ends once this fraction of the nodes that were up has sent a heartbeat. */
   readonly share: number;
   readonly limitMs: number;
@@ -14,7 +14,7 @@ export interface SafeMode {
 /** The limits on metadata's taking nodes out of service automatically. */
 export interface MassFailureLimits {
   readonly zoneGuard: AutoRemovalLimits;
-  readonly safeMode: SafeMode;
+  readonly safeMode: SafeModeThresholds;
 }
 
 /** A node's messages may still arrive this long after its process ended, or later if faults delay them. */

@@ -12,7 +12,7 @@ import { SYSTEMS } from '../../topology/systems.ts';
 import { DEFAULT_WRITE_QUORUM } from '../schema/cluster-code.ts';
 import { type ClusterImportSpec, importSchema } from '../schema/cluster-import.ts';
 import { scenarioSchema } from '../schema/scenario-schema.ts';
-import { type ExpandedScenario, type Warning, warning, warningsAt } from '../warning.ts';
+import { type ScenarioWithFileInlined, type Warning, warning, warningsAt } from '../warning.ts';
 import { targetsIn } from './fault-targets.ts';
 import { lacksUsedBytesForLongRun, partitionCountForImport, willBeLongRun } from './imported-size.ts';
 import { withImportedSystemDefaults } from './imported-system.ts';
@@ -40,7 +40,7 @@ export async function withImportedCluster(
   place: string,
   setPaths: readonly string[] = [],
 ): Promise<
-  ExpandedScenario & { readonly reading?: string; readonly topology?: Topology; readonly source?: ClusterSource }
+  ScenarioWithFileInlined & { readonly reading?: string; readonly topology?: Topology; readonly source?: ClusterSource }
 > {
   if (!isObject(raw) || !isObject(raw['cluster']) || raw['cluster']['import'] === undefined)
     return { raw, warnings: [] };
@@ -114,7 +114,7 @@ async function readTopology(file: string, request: ImportRequest): Promise<{ top
 }
 
 /** Rewrites the scenario for the imported disks, and warns of everything that had to be assumed or changed. */
-function rewriteScenario(topology: Topology, isLong: boolean, request: ImportRequest): ExpandedScenario {
+function rewriteScenario(topology: Topology, isLong: boolean, request: ImportRequest): ScenarioWithFileInlined {
   const { raw, options, setPaths } = request;
   const room = isLong && options.capacity === undefined ? assumedRoom(topology, request.cluster['stored']) : undefined;
   const layout = devicesToDataNodes(topology.devices, { ...options, capacity: room ?? options.capacity });

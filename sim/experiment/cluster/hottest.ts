@@ -1,8 +1,8 @@
 import type { NodeId } from '../../host.ts';
-import type { FaultInput } from '../schema/scenario-schema.ts';
+import type { ParsedScenarioFault } from '../schema/scenario-schema.ts';
 
 /** Whether a fault targets the `hottest` node, which is known only while the trial runs. */
-export function targetsHottest({ target, other }: FaultInput): boolean {
+export function targetsHottest({ target, other }: ParsedScenarioFault): boolean {
   return /"(rack-of:)*hottest"/.test(JSON.stringify([target, other]));
 }
 

@@ -1,4 +1,4 @@
-import { type ExpandedScenario, type Warning, warning } from '../warning.ts';
+import { type ScenarioWithFileInlined, type Warning, warning } from '../warning.ts';
 import { mapFaultTargets, targetsIn } from './fault-targets.ts';
 
 /** The number of data nodes that a scenario generates, without standbys. */
@@ -25,7 +25,7 @@ export function withSubstituteTargets(
   faults: Faults,
   before: GeneratedNodeCounts,
   count: number,
-): { faults: Faults } & Pick<ExpandedScenario, 'warnings'> {
+): { faults: Faults } & Pick<ScenarioWithFileInlined, 'warnings'> {
   const named = new Set(targetsIn(faults));
   const free = Array.from({ length: count }, (_, i) => `data-${count - i}`);
   const unnamed = free.filter((name) => !named.has(name));

@@ -6,7 +6,7 @@ import { changedAlgorithms, flattenJson } from '../../../reports/gate/shape.ts';
 import { recordSchema } from '../../record/schema.ts';
 import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { readTrace } from '../../traffic/trace/read-trace.ts';
-import { differenceInRerun } from '../runner/worker.ts';
+import { describeRerunSuspects } from '../runner/worker.ts';
 import { inputsAffectingResults } from '../scenario/file/result-inputs.ts';
 import { loadScenario, resolveVariant } from '../scenario/load.ts';
 import type { CustomCheck, CustomFigure, CustomLayer, CustomLogFormat } from '../schema/custom-parts.ts';
@@ -135,8 +135,8 @@ describe('custom figures, checks and layers', () => {
     const trial = trialOf(await variantWith(figure(() => ({ value: () => trials++ }))), 1);
     const first = await runTrial(trial);
     const second = await runTrial(trial);
-    expect(differenceInRerun(trial.variant.scenario, first, second)).toMatch(/^figure "mine": gave another result/);
-    expect(differenceInRerun(trial.variant.scenario, first, first)).toBeUndefined();
+    expect(describeRerunSuspects(trial.variant.scenario, first, second)).toMatch(/^figure "mine": gave another result/);
+    expect(describeRerunSuspects(trial.variant.scenario, first, first)).toBeUndefined();
   });
 
   const create = () => ({ value: () => 1 });

@@ -1,7 +1,7 @@
 import { openTraffic } from '../../traffic/open.ts';
 import type { TraceSpec } from '../../traffic/schema.ts';
 import { type Pace, TracePacing } from '../../traffic/trace/pace.ts';
-import { comparesReadCaches } from '../cluster/machines.ts';
+import { anyVariantHasReadCache } from '../cluster/machines.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { busiestResourcePool, estimateUtilisation, maxGetsPerS, UTILISATION_TARGETS } from './demand.ts';
 import { busiestRangeUtilisation } from './range-demand.ts';
@@ -22,7 +22,7 @@ const HOT_RANGE_AIM = 0.8;
  * @throws TrafficError if the trace can't be read
  */
 export async function chooseReplayPace(root: string, scenario: TrialScenario, trace: TraceSpec): Promise<Pace> {
-  const pacing = await tracePacingStatsOf(root, scenario, trace);
+  const pacing = await replayLoadPredictorOf(root, scenario, trace);
   let pace = await paceForEvenLoad(root, scenario, trace, pacing);
   // A speed that suits an even load could overload a hot range and leave no latency to compare, so it is lowered.
   for (let round = 0; scenario.cluster.keyLayout === 'ordered' && round < MAX_ROUNDS; round++) {
@@ -56,16 +56,16 @@ async function paceForEvenLoad(
 }
 
 /** Statistics of a trace as the scenario plays it. @throws TrafficError if it can't be read */
-export function tracePacingStatsOf(
+export function replayLoadPredictorOf(
   root: string,
   { duration, cluster }: TrialScenario,
   trace: TraceSpec,
 ): Promise<TracePacing> {
-  return TracePacing.of(trace, Math.min(duration, trace.duration ?? duration), root, comparesReadCaches(cluster));
+  return TracePacing.of(trace, Math.min(duration, trace.duration ?? duration), root, anyVariantHasReadCache(cluster));
 }
 
 function openAsPlayed(root: string, { duration, cluster }: TrialScenario, trace: TraceSpec) {
-  return openTraffic(trace, { root, seed: 1, durationMs: duration, warmsCaches: comparesReadCaches(cluster) });
+  return openTraffic(trace, { root, seed: 1, durationMs: duration, warmsCaches: anyVariantHasReadCache(cluster) });
 }
 
 function fittingScale(pacing: TracePacing, capacityPerS: number): number {

@@ -19,7 +19,7 @@ export function timeForEnoughRequests(scenario: TrialScenario, plan: TrafficPlan
 }
 
 /** The shortest window that covers the traffic's last change, plus enough requests after it to measure latency. */
-export function shortestWindowMs(scenario: TrialScenario, plan: TrafficPlan): number {
+export function minTrafficDurationMs(scenario: TrialScenario, plan: TrafficPlan): number {
   if (plan.expectedRequests <= WINDOW_REQUESTS) return plan.limitMs;
   const changes = changeTimes(scenario.traffic, plan.limitMs).filter((atMs) => atMs <= plan.limitMs);
   return Math.min(plan.limitMs, Math.max(0, ...changes) + timeForEnoughRequests(scenario, plan));

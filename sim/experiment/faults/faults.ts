@@ -3,7 +3,7 @@ import { show } from '../../input/fields.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { type FaultRegistry, faultSchema } from '../../simulator/faults/registry.ts';
 import { parseDuration } from '../../units.ts';
-import type { FaultInput } from '../schema/scenario-schema.ts';
+import type { ParsedScenarioFault } from '../schema/scenario-schema.ts';
 import { faultRegistry } from './operations.ts';
 
 /** A cached fault registry for validation. Building its schemas takes longer than validating a whole scenario. */
@@ -21,7 +21,7 @@ export function validationOnlyFaultRegistry(): FaultRegistry {
  * @throws UserError naming the fault by its position, the field, what was found and what is accepted.
  */
 export function faultSpecs(
-  faults: readonly FaultInput[],
+  faults: readonly ParsedScenarioFault[],
   registry = validationOnlyFaultRegistry(),
 ): readonly FaultSpec[] {
   const schema = faultSchema(registry);

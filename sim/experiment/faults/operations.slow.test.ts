@@ -3,7 +3,7 @@ import type { RunRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { TrialState } from '../observation/watcher.ts';
-import { type FaultInput, type ScenarioInput, scenarioSchema } from '../schema/scenario-schema.ts';
+import { type ParsedScenarioFault, type ScenarioInput, scenarioSchema } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 
 const cluster = { data: { count: 6 }, gateways: { count: 2 }, clients: { count: 2 }, partitions: 32 };
@@ -22,7 +22,11 @@ interface Played {
 }
 
 /** Plays a small scenario with some operations; `look` is shown the cluster when it has settled. */
-async function play(faults: FaultInput[], changes: Partial<ScenarioInput> = {}, look?: (state: TrialState) => void) {
+async function play(
+  faults: ParsedScenarioFault[],
+  changes: Partial<ScenarioInput> = {},
+  look?: (state: TrialState) => void,
+) {
   const events: { node: string; said: StoreEvent }[] = [];
   let counts = false;
   const scenario = smallScenario({ faults, ...changes });
@@ -158,7 +162,7 @@ describe('a standby', () => {
 
 describe('a reload', () => {
   it("resets each gateway's balancer repeatedly, without failing a request", async () => {
-    const spread = async (faults: FaultInput[]) => {
+    const spread = async (faults: ParsedScenarioFault[]) => {
       const { record } = await play(faults, {
         traffic: { ...traffic, rate: 100 },
         variants: { only: { balancer: 'round-robin' } },

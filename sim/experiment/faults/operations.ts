@@ -1,6 +1,6 @@
 import { FaultRegistry, WORLD_FAULTS } from '../../simulator/faults/registry.ts';
 import { defineDisableBackends, defineReloadGateways } from './operations/gateways.ts';
-import { defineAcceptMetadataLoss, definePauseMoves, defineScrub } from './operations/maintenance.ts';
+import { defineAcceptMetadataRollback, definePauseMoves, defineScrub } from './operations/maintenance.ts';
 import {
   defineAddMetadataMember,
   defineAddNodes,
@@ -26,7 +26,7 @@ const OPERATIONS = [
   defineRemoveMetadataMember,
   defineScrub,
   definePauseMoves,
-  defineAcceptMetadataLoss,
+  defineAcceptMetadataRollback,
   defineStatusQuery,
   defineMovePlanQuery,
   defineKeyLocationQuery,

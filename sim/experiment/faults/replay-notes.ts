@@ -59,7 +59,10 @@ export function replayWarnings(
 }
 
 /** Notices about where a replay on the user's own cluster departs from what really happened. */
-export function replayNotices({ downFor }: FailureLogSpec, { failures, isInTurn }: OutageReplayPlan): Notice[] {
+export function replayDeviationNotices(
+  { downFor }: FailureLogSpec,
+  { failures, isInTurn }: OutageReplayPlan,
+): Notice[] {
   const lastStarts = new Map(failures.map(({ node, startMs }) => [node, startMs]));
   const returned = failures.flatMap(({ node, startMs, endMs }) =>
     endMs === null && downFor === undefined && startMs !== lastStarts.get(node) ? node : [],

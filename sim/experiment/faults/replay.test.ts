@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { formatNotice } from '../../../reports/answer/notices.ts';
 import type { LoggedFailure } from './failure.ts';
 import { planOutageReplay } from './replay.ts';
-import { replayNotices } from './replay-notes.ts';
+import { replayDeviationNotices } from './replay-notes.ts';
 import { failureLogSchema } from './schema.ts';
 
 const MINUTE = 60_000;
@@ -144,7 +144,7 @@ it.each([
   [[{ ...failure('a', 0, HOUR), cause: 'fan replaced' }, failure('a', DAY, null)], []],
 ])('says where the log contradicts its replay: %j', (log, cautions) => {
   const played = planOutageReplay(log, settings({ timeScale: 1 }), stage(['a', 'b'], Infinity));
-  expect(replayNotices(settings(), played).map(formatNotice)).toEqual(
+  expect(replayDeviationNotices(settings(), played).map(formatNotice)).toEqual(
     cautions.map((text) => expect.stringContaining(text)),
   );
 });

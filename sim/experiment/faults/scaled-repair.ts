@@ -67,7 +67,7 @@ export function bytesPerNode(cluster: ClusterSpec, stored: Iterable<StoredObject
 }
 
 /** A notice that says by how much the failure logs were sped up; none if they play at their real speed. */
-export function speedUpNotices({ outages, cluster }: TrialScenario): Notice[] {
+export function failureLogSpeedUpNotices({ outages, cluster }: TrialScenario): Notice[] {
   const settings = metadataSettings(cluster);
   if (outages === undefined || outages.timeScale === 1 || settings === undefined) return [];
   const { timeScale, repairTime = null } = outages;

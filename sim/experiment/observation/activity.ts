@@ -1,5 +1,5 @@
 /** The activities that a trial reports as its progress, in order. */
-export const TRIAL_ACTIVITIES = [
+export const TRIAL_PROGRESS_LABELS = [
   'starting',
   'filling the store',
   'playing the traffic',
@@ -8,4 +8,4 @@ export const TRIAL_ACTIVITIES = [
   'moving the data',
   'measuring latency',
 ] as const;
-export type TrialActivity = (typeof TRIAL_ACTIVITIES)[number];
+export type TrialProgressLabel = (typeof TRIAL_PROGRESS_LABELS)[number];

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseMetadataConfig } from '../../store/metadata/config.ts';
 import { MetadataState } from '../../store/metadata/state/state.ts';
 import { accountsFor } from '../../store/metadata/view.ts';
-import { endStateOf } from './end-state.ts';
+import { collectFinalCheckInputs } from './end-state.ts';
 
 describe('leftover data on data nodes', () => {
   it('is unknown to metadata only if no object, no list of orphans and no partition to be dropped accounts for it', () => {
@@ -43,7 +43,7 @@ describe('leftover data on data nodes', () => {
       gatewayViews: new Map(),
     };
     const kernel = { census: () => ({ scheduled: 0, fired: 0, cancelled: 0, pending: 0 }) };
-    const [first] = endStateOf(kernel as never, cluster as never).leftovers.inventories;
+    const [first] = collectFinalCheckInputs(kernel as never, cluster as never).leftovers.inventories;
     expect(first).toMatchObject({ node: 'data-1', blocks: 7, hasOrders: false });
     expect(first?.unknown.map(({ id }) => id)).toEqual(['lost', 'misplaced']);
   });

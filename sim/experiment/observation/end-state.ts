@@ -10,9 +10,9 @@ import type { Backlog, MetadataView } from '../../store/metadata/view.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 /** The counters and leftovers that the checks inspect after a run. */
-export type EndState = Required<Pick<FinishedRunFacts, 'balances' | 'gateways' | 'leftovers'>>;
+export type FinalCheckInputs = Required<Pick<FinishedRunFacts, 'balances' | 'gateways' | 'leftovers'>>;
 
-export function endStateOf(kernel: Kernel, cluster: Cluster): EndState {
+export function collectFinalCheckInputs(kernel: Kernel, cluster: Cluster): FinalCheckInputs {
   const { leader } = cluster;
   const backlog = leader?.view.backlog();
   const inventories = takeInventories(cluster, leader?.view);
@@ -135,7 +135,7 @@ function nodeInventoriesOf({ world }: Cluster, inventories: readonly Inventory[]
 }
 
 /** The gateway policies that currently have no effect, with the affected nodes; undefined if there are none. */
-export function switchedOffPolicies({ gatewayViews }: Pick<Cluster, 'gatewayViews'>): RunRecord['switchedOff'] {
+export function ineffectiveGatewayPolicies({ gatewayViews }: Pick<Cluster, 'gatewayViews'>): RunRecord['switchedOff'] {
   const found = new Map<string, { policy: string; why: string; nodes: string[] }>();
   for (const [node, processes] of gatewayViews) {
     for (const { policy, why } of processes.at(-1)?.switchedOff() ?? []) {

@@ -12,7 +12,7 @@ const MIN_DEVIATIONS = 3;
  * Counts the new blocks for which no partition had the nodes that the policy for new data chose, and finds the node
  * that missed the most blocks.
  */
-export class UnmetPlacementCounter {
+export class UnmetNodeChoiceCounter {
   readonly #byNode = new Map<NodeId, { chosen: number; got: number }>();
   #blocks = 0;
   #unmet = 0;

@@ -1,7 +1,7 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { TransferBottleneckTimes } from '../../record/moves/move-time.ts';
-import type { NodeLoss } from '../../record/moves/timeline.ts';
+import type { NodeLossRepair } from '../../record/moves/timeline.ts';
 import type { Recorder } from '../../record/recorder.ts';
 import type { TransferBottleneck } from '../../record/schema.ts';
 import type { World } from '../../simulator/world.ts';
@@ -32,7 +32,7 @@ interface Progress {
 interface OpenCopy {
   readonly pool: 'repairs' | 'moves';
   readonly to: NodeId;
-  readonly loss: NodeLoss | undefined;
+  readonly loss: NodeLossRepair | undefined;
   readonly start: Progress;
   /** For each possible source node, the devices on the path to the receiver and their busy times at the start. */
   readonly paths: ReadonlyMap<NodeId, readonly { readonly device: TransferPathResource; readonly busyMs: number }[]>;
@@ -49,7 +49,7 @@ export class TransferBottlenecks {
   readonly #recorder: Recorder;
   readonly #open = new Map<number, OpenCopy>();
   readonly #limitedMs = new Map<TransferBottleneck, number>();
-  readonly #byLoss = new Map<NodeLoss, Map<TransferBottleneck, number>>();
+  readonly #byLoss = new Map<NodeLossRepair, Map<TransferBottleneck, number>>();
   /** For each device, the minimum time that it needs for all blocks copied through it. */
   readonly #leastMs = new Map<unknown, number>();
   #now: Progress = { atMs: 0, allowedBytes: 0, sharedMs: 0, sharedInTrafficMs: 0 };

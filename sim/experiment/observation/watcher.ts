@@ -4,7 +4,7 @@ import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ClusterInterceptors } from '../cluster/tap.ts';
 import type { ReadBack } from '../workload/bulk-requests.ts';
-import type { TrialActivity } from './activity.ts';
+import type { TrialProgressLabel } from './activity.ts';
 
 /**
  * The stages of a trial. `built`: nothing has started yet. `filled`: the store is filled and settled, at time 0.
@@ -46,7 +46,7 @@ export interface TrialWatcher {
   /** An alias of `onStage` that all revisions know, since the gate runs one revision's watcher in another revision. */
   onStation?(stage: TrialStage, state: TrialState): void;
   /** Reports what the trial is doing. `share` is how much of the activity is done, if its length is known. */
-  onProgress?(activity: TrialActivity, share?: number): void;
+  onProgress?(activity: TrialProgressLabel, share?: number): void;
   /** Receives every event of the store and the simulator, from the very start. `nowMs` is the kernel's time. */
   onEvent?(node: NodeId, event: TraceEvent, nowMs: number): void;
 }

@@ -1,7 +1,7 @@
 import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { comparesReadCaches, hasReadCache } from '../cluster/machines.ts';
+import { anyVariantHasReadCache, hasReadCache } from '../cluster/machines.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { CacheWarmer } from './cache-warmer.ts';
 import { LogWarming } from './log-warming.ts';
@@ -23,7 +23,7 @@ const MAX_SCRUB_LEAD_MS = 120_000;
  * scrubs.
  */
 export function scrubLeadMs(cluster: ClusterSpec): number {
-  if (!comparesReadCaches(cluster)) return 0;
+  if (!anyVariantHasReadCache(cluster)) return 0;
   const place = { metadata: ['-'], zone: '-', rack: '-', host: '-' };
   const config = dataNodeConfigSchema.safeParse({ ...cluster.settings.dataNode, ...place }).data;
   return config?.scrub === 'on' ? Math.min(MAX_SCRUB_LEAD_MS, config.scrubPassMs) : 0;

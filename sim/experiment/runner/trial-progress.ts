@@ -1,10 +1,10 @@
-import { TRIAL_ACTIVITIES, type TrialActivity } from '../observation/activity.ts';
+import { TRIAL_PROGRESS_LABELS, type TrialProgressLabel } from '../observation/activity.ts';
 
 /** The progress of a running trial. */
 export interface TrialProgress {
   readonly variant: string;
   readonly seed: number;
-  readonly activity: TrialActivity;
+  readonly activity: TrialProgressLabel;
   /** The share of the activity that is done; 0 if its length is not known. */
   readonly share: number;
   /** How many trials run at the same time, this one included. */
@@ -25,11 +25,15 @@ export function createProgressBuffer(): SharedProgressBuffer {
   return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
 }
 
-export function writeProgress(cell: SharedProgressBuffer, activity: TrialActivity, share = 0): void {
-  Atomics.store(cell, 0, (TRIAL_ACTIVITIES.indexOf(activity) << SHARE_BITS) | Math.round(WHOLE * Math.min(1, share)));
+export function writeProgress(cell: SharedProgressBuffer, activity: TrialProgressLabel, share = 0): void {
+  Atomics.store(
+    cell,
+    0,
+    (TRIAL_PROGRESS_LABELS.indexOf(activity) << SHARE_BITS) | Math.round(WHOLE * Math.min(1, share)),
+  );
 }
 
 export function readProgress(cell: SharedProgressBuffer): Pick<TrialProgress, 'activity' | 'share'> {
   const word = Atomics.load(cell, 0);
-  return { activity: TRIAL_ACTIVITIES[word >> SHARE_BITS] ?? 'starting', share: (word & WHOLE) / WHOLE };
+  return { activity: TRIAL_PROGRESS_LABELS[word >> SHARE_BITS] ?? 'starting', share: (word & WHOLE) / WHOLE };
 }

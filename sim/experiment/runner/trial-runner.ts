@@ -13,7 +13,7 @@ import { CachedTrials } from './cached-trials.ts';
 import { describeFailure, runRound, type TrialListener } from './run-tasks.ts';
 import type { TrialReport } from './trial-report.ts';
 import { acquireThreads, releaseThreads, type TrialThreads } from './trial-threads.ts';
-import type { TrialFailure, TrialTask } from './worker.ts';
+import type { TrialPluginFailure, TrialTask } from './worker.ts';
 
 /**
  * Runs the trials of a scenario and returns their records. Calls may overlap.
@@ -54,7 +54,7 @@ export async function withTrialRunner<Result>(
     const cached = cache === undefined ? undefined : await CachedTrials.open({ ...subject, cache }, () => {});
     const restored = await Promise.all(tasks.map((task) => cached?.restore(task)));
     const fresh = tasks.filter((_, i) => restored[i] === undefined);
-    const failures: TrialFailure[] = [];
+    const failures: TrialPluginFailure[] = [];
     const reports: TrialReport[] = [];
     const listener: TrialListener = {
       onReport: (report) => reports.push(report),

@@ -64,7 +64,7 @@ export interface TrialTask {
   readonly inspectPort?: number | undefined;
 }
 
-export type TrialOutcome = TrialReport | TrialUserError | TrialFailure | { readonly findings: Findings };
+export type TrialOutcome = TrialReport | TrialUserError | TrialPluginFailure | { readonly findings: Findings };
 
 /** A user error that shows only during the run. It is plain data, since errors lose their class between threads. */
 export interface TrialUserError {
@@ -72,7 +72,7 @@ export interface TrialUserError {
 }
 
 /** Custom code failed in the run. Only its variant fails. */
-export interface TrialFailure {
+export interface TrialPluginFailure {
   readonly variant: string;
   readonly seed: number;
   /** A one-line message that names the algorithm, what it did, and what is accepted. */
@@ -137,7 +137,7 @@ async function playTask(task: TrialTask, printer: PluginConsole): Promise<TrialO
   // The determinism rerun is skipped under a debugger, where it would hit every breakpoint again.
   if (task.runTwice && task.runsCustomCode && inspectPort === undefined) {
     printer.isOn = false;
-    const failure = differenceInRerun(variant.scenario, record, await runTrial(trial, watcher));
+    const failure = describeRerunSuspects(variant.scenario, record, await runTrial(trial, watcher));
     if (failure !== undefined) return { variant: task.variant, seed: task.seed, failure };
   }
   await writeRecord(join(task.folder, task.file), record);
@@ -167,7 +167,11 @@ function replayHooks(printer: PluginConsole, inspectPort: number | undefined): R
 }
 
 /** Names the plugins that may have made two runs of one trial differ; undefined if the runs agree. */
-export function differenceInRerun(scenario: TrialScenario, first: RunRecord, second: RunRecord): string | undefined {
+export function describeRerunSuspects(
+  scenario: TrialScenario,
+  first: RunRecord,
+  second: RunRecord,
+): string | undefined {
   const hasSameEvents = first.fingerprint === second.fingerprint;
   const isSuspect = ({ kind, name }: PluginOrigin) => {
     if (kind !== 'figure' && kind !== 'check') return !hasSameEvents;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
-import type { FaultInput } from '../schema/scenario-schema.ts';
+import type { ParsedScenarioFault } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 
-async function play(...faults: FaultInput[]) {
+async function play(...faults: ParsedScenarioFault[]) {
   const { cluster, traffic } = smallScenario();
   const scenario = smallScenario({
     duration: '20s',

@@ -19,7 +19,7 @@ const RETRY = 1;
  * A thundering herd of clients whose requests failed. One probes periodically; when it succeeds, all retry at once.
  * Each client keeps only its last failed request, which bounds the herd.
  */
-export class Herd implements EventHandler {
+export class RetryingClientHerd implements EventHandler {
   readonly #kernel: EventScheduler;
   readonly #herd: NonNullable<Load['herd']>;
   readonly #endMs: number;

@@ -1,6 +1,6 @@
 import { machineOf } from '../../experiment/cluster/machines.ts';
 import type { TrialWatcher } from '../../experiment/observation/watcher.ts';
-import type { ClusterSpec, FaultInput, TrialScenario } from '../../experiment/schema/scenario-schema.ts';
+import type { ClusterSpec, ParsedScenarioFault, TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import type { Trial } from '../../experiment/trial-input.ts';
 import type { Role } from '../../notices/resources.ts';
@@ -86,6 +86,6 @@ function slowed<Nodes extends Pick<ClusterSpec['data'], 'cpu' | 'disk'>>(
 }
 
 /** A live slow disk adds a multiple of the calibrated times, whatever the drift. */
-function withSameDelay(fault: FaultInput, drift: number): FaultInput {
+function withSameDelay(fault: ParsedScenarioFault, drift: number): ParsedScenarioFault {
   return fault.kind === 'slow-disk' ? { ...fault, factor: 1 + (Number(fault['factor']) - 1) / drift } : fault;
 }

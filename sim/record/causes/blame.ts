@@ -1,6 +1,6 @@
 import type { NodeId } from '../../host.ts';
 import type { OperationEvent } from '../operations.ts';
-import type { HarmCause } from '../schema.ts';
+import type { HarmSymptom } from '../schema.ts';
 
 /** An attempt at a data node or a gateway that was slow or failed. */
 export interface BadAttempt {
@@ -13,7 +13,7 @@ export interface BadAttempt {
   readonly toMs: number;
 }
 
-export interface BlamedStep extends Pick<HarmCause, 'role' | 'how'> {
+export interface BlamedStep extends Pick<HarmSymptom, 'role' | 'how'> {
   /** The node to blame; '' if no single node is known. */
   readonly node: NodeId;
 }

@@ -5,9 +5,9 @@ import type { Buckets } from '../buckets.ts';
 import type { ScenarioLatencyLimits } from '../harm/slow-limit.ts';
 import type { OperationEvent } from '../operations.ts';
 import {
-  type HarmCause,
   type HarmedRequestsRecord,
   type HarmSpan,
+  type HarmSymptom,
   isAbout,
   isLatency,
   qualifiedFigureName,
@@ -38,7 +38,7 @@ interface LatencyLimit {
   answered: number;
 }
 
-interface CauseCount extends Pick<HarmCause, 'role' | 'how'> {
+interface CauseCount extends Pick<HarmSymptom, 'role' | 'how'> {
   readonly tally: CountsByNode;
   /** For each node, the number of requests in each bucket that has any. */
   readonly bucketsByNode: Map<NodeId, Map<number, number>>;
@@ -149,7 +149,7 @@ export class HarmedOperations {
     cause.bucketsByNode.set(node, byBucket.set(bucket, (byBucket.get(bucket) ?? 0) + requests));
   }
 
-  #summarise({ role, how, tally, bucketsByNode }: CauseCount): HarmCause {
+  #summarise({ role, how, tally, bucketsByNode }: CauseCount): HarmSymptom {
     const { nodes, nodeCount } = tally.nodes();
     const spanAt = (ids: readonly NodeId[]) => {
       const byBucket = this.#buckets.zeros();

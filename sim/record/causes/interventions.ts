@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import type { Intervention } from '../../store/interventions.ts';
 import { roundTime } from '../round.ts';
-import type { InterventionRecord } from '../schema.ts';
+import type { SafeguardTriggerStats } from '../schema.ts';
 import { CountsByNode } from './counts-by-node.ts';
 
 const PASSIVE_HEALTH_KINDS: readonly Intervention[] = ['passive-health', 'tried-anyway', 'all-out', 'error-ignored'];
@@ -20,7 +20,7 @@ export class InterventionCounter {
     found.lastMs = nowMs;
   }
 
-  finish(isPassiveHealthConfigured: boolean): InterventionRecord[] {
+  finish(isPassiveHealthConfigured: boolean): SafeguardTriggerStats[] {
     return Array.from(this.#byKind, ([kind, { tally, firstMs, lastMs }]) => ({
       kind,
       count: tally.count,

@@ -4,10 +4,10 @@ import type { NodeId } from '../../host.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
-import { TransferRaceDetector } from '../moves/late-race.ts';
+import { PostTrafficRaceDetector } from '../moves/late-race.ts';
 import type { MoveTimeline, Transfer } from '../moves/timeline.ts';
 import { roundTime } from '../round.ts';
-import { DECIDED_BY_OPERATOR, type DecisionRecord, type RunRecord } from '../schema.ts';
+import { type DecisionRecord, OPERATOR_QUERY_MARKER, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
 import { findDomainCrowding } from './crowding.ts';
 import { RedundancyTracker } from './durability.ts';
@@ -28,7 +28,7 @@ export class ClusterHistory {
   readonly #table: NodeTable;
   readonly #ledger: TransferLedger;
   readonly truth = new ActualReplicaState();
-  readonly lateRace: TransferRaceDetector;
+  readonly lateRace: PostTrafficRaceDetector;
   readonly #durability: RedundancyTracker;
   readonly #decisions = new CappedList<DecisionRecord>(2_000);
   readonly #leaders = new CappedList<{ atMs: number; node: NodeId; untilMs?: number }>(2_000);
@@ -58,7 +58,7 @@ export class ClusterHistory {
     this.#ledger = ledger;
     this.#timeline = timeline;
     this.#run = run;
-    this.lateRace = new TransferRaceDetector(run.durationMs);
+    this.lateRace = new PostTrafficRaceDetector(run.durationMs);
     this.#durability = new RedundancyTracker(this.truth, buckets, run.durationMs);
     for (const node of table.all) this.truth.setRunning(node.info.id, node.process === 'up');
   }
@@ -253,7 +253,7 @@ export class ClusterHistory {
     const copies = rejected.map((each) => ({ ...each }));
     this.#decisions.add(
       { atMs: roundTime(nowMs), by, subject, chose, why, ...(move && { move }), rejected: copies },
-      by === DECIDED_BY_OPERATOR,
+      by === OPERATOR_QUERY_MARKER,
     );
   }
 

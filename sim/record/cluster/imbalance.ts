@@ -5,7 +5,7 @@ import { roundNullable } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
 import { evenness } from './evenness.ts';
 import type { GaugeSource } from './gauges.ts';
-import { NodeLoadCounter } from './node-load-counter.ts';
+import { NodeRequestCounter } from './node-load-counter.ts';
 import type { TrackedNode } from './node-table.ts';
 import { randomPeakToMean } from './random-peak.ts';
 
@@ -57,7 +57,7 @@ const MEASURES = ['peakToMean', 'cov', 'jain', 'gini'] as const;
 export class Imbalance {
   readonly #nodes: readonly TrackedNode[];
   readonly #gauges: GaugeSource;
-  readonly #span: NodeLoadCounter;
+  readonly #span: NodeRequestCounter;
   readonly #series: RunRecord['imbalance'];
   readonly #windowEnds: ReadonlySet<number>;
   #windowStart = 0;
@@ -73,7 +73,7 @@ export class Imbalance {
     this.#windowEnds = buckets.windowEnds((buckets.count * wanted) / expectedRequests, warmupMs);
     this.#nodes = nodes;
     this.#gauges = gauges;
-    this.#span = new NodeLoadCounter(nodes);
+    this.#span = new NodeRequestCounter(nodes);
     this.#series = recordOf([...MEASURES, 'random', 'storedPeakToMean'], () => buckets.gaps());
   }
 

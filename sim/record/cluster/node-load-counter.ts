@@ -2,7 +2,7 @@ import { itemAt } from '../../collections.ts';
 import type { TrackedNode } from './node-table.ts';
 
 /** Load of one node over a span of time. */
-export interface NodeLoad {
+export interface NodeRequestsAndWeight {
   readonly node: TrackedNode;
   readonly requests: number;
   /**
@@ -16,7 +16,7 @@ export interface NodeLoad {
  * Counts each data node's requests over a span of time, such as a bucket, window or phase. It subtracts running totals,
  * so additional spans cost nothing per request.
  */
-export class NodeLoadCounter {
+export class NodeRequestCounter {
   readonly #nodes: readonly TrackedNode[];
   #startMs = 0;
   readonly #requests: Float64Array;
@@ -38,9 +38,9 @@ export class NodeLoadCounter {
   }
 
   /** Returns the load of each node that was live for at least `minLiveShare` (0 to 1) of the span. */
-  loads(nowMs: number, minLiveShare = 0.5): NodeLoad[] {
+  loads(nowMs: number, minLiveShare = 0.5): NodeRequestsAndWeight[] {
     const lengthMs = nowMs - this.#startMs;
-    const loads: NodeLoad[] = [];
+    const loads: NodeRequestsAndWeight[] = [];
     if (lengthMs <= 0) return loads;
     for (const [i, node] of this.#nodes.entries()) {
       const liveShare = (node.liveMs(nowMs) - itemAt(this.#liveMs, i)) / lengthMs;

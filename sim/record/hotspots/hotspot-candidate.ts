@@ -24,7 +24,7 @@ export interface FinishedHotEpisode extends Omit<Hotspot, 'ended'> {
 }
 
 /** Tracks one node, partition or key that is a hotspot or a candidate for one. */
-export class HotspotCandidate {
+export class HotspotSubjectTracker {
   readonly subject: Hotspot['subject'];
   readonly id: string;
   /** The subject's requests by key since tracking began. Null if the subject is itself a key. */

@@ -16,7 +16,7 @@ import {
   type RunRecord,
 } from '../schema.ts';
 import { dominantTenant } from './cause.ts';
-import { Diagnosis } from './diagnosis.ts';
+import { HotspotEvidenceCollector } from './diagnosis.ts';
 import { HarmedRequests } from './harm.ts';
 import { type EpisodeEndContext, type FinishedHotEpisode, toHotspot } from './hotspot-candidate.ts';
 import { mergeOverlapping, type NodeEpisode, saturatedEpisode } from './node-episodes.ts';
@@ -80,7 +80,7 @@ export class Hotspots {
     const nodes = all.filter(({ role }) => role === 'data');
     const buckets = this.#buckets;
     const { durationMs } = this.#scenario;
-    const diagnosis = new Diagnosis({
+    const diagnosis = new HotspotEvidenceCollector({
       nodes,
       resources,
       buckets,
@@ -110,14 +110,19 @@ export class Hotspots {
     };
   }
 
-  #nodeHotspot(node: NodeRecord, episode: NodeEpisode, diagnosis: Diagnosis, context: EpisodeEndContext) {
+  #nodeHotspot(
+    node: NodeRecord,
+    episode: NodeEpisode,
+    diagnosis: HotspotEvidenceCollector,
+    context: EpisodeEndContext,
+  ) {
     const span = this.#spanOf(episode);
     const found = diagnosis.diagnoseNode(node, span, episode.isSaturated === true);
     return { ...toHotspot(episode, context), ...found, harm: this.harmed.at(node.id, span) };
   }
 
   /** Converts the episode of a key or partition to a hotspot. Returns undefined for a node's episode. */
-  #keyOrPartitionHotspot(episode: FinishedHotEpisode, diagnosis: Diagnosis, context: EpisodeEndContext) {
+  #keyOrPartitionHotspot(episode: FinishedHotEpisode, diagnosis: HotspotEvidenceCollector, context: EpisodeEndContext) {
     const { subject, id, partition } = episode;
     if (partition === undefined) return undefined;
     const span = this.#spanOf(episode);
@@ -125,7 +130,7 @@ export class Hotspots {
     return { ...toHotspot(episode, context), cause, harm: this.harmed.at(partition, span) };
   }
 
-  #overloadOf(span: BucketSpan, nodes: readonly NodeRecord[], diagnosis: Diagnosis): Overload {
+  #overloadOf(span: BucketSpan, nodes: readonly NodeRecord[], diagnosis: HotspotEvidenceCollector): Overload {
     const shares = nodes.flatMap((node) =>
       bucketsWhileNodeRuns(node, span).map((i) => itemAt(node.series.utilisation, i)),
     );

@@ -1,11 +1,11 @@
 import { itemAt } from '../../collections.ts';
 import { byName } from '../../names.ts';
 import { CappedList } from '../cluster/capped-list.ts';
-import { type NodeLoad, NodeLoadCounter } from '../cluster/node-load-counter.ts';
+import { NodeRequestCounter, type NodeRequestsAndWeight } from '../cluster/node-load-counter.ts';
 import type { TrackedNode } from '../cluster/node-table.ts';
 import { TopK } from '../cluster/top-k.ts';
 import type { HotspotRule } from './hot-episode-detector.ts';
-import { type FinishedHotEpisode, HotspotCandidate } from './hotspot-candidate.ts';
+import { type FinishedHotEpisode, HotspotSubjectTracker } from './hotspot-candidate.ts';
 
 /** The minimum duration of a hotspot is divided into this many windows. */
 const WINDOWS_PER_MIN_DURATION = 8;
@@ -28,10 +28,10 @@ const MAX_CANDIDATE_KEYS = 8;
  */
 export class OverShareDetector {
   readonly #rule: HotspotRule;
-  readonly #span: NodeLoadCounter;
-  readonly #nodes: (HotspotCandidate | undefined)[] = [];
-  readonly #partitions = new Map<number, { readonly subject: HotspotCandidate; readonly window: TopK }>();
-  readonly #keys = new Map<string, { readonly subject: HotspotCandidate; readonly partition: number }>();
+  readonly #span: NodeRequestCounter;
+  readonly #nodes: (HotspotSubjectTracker | undefined)[] = [];
+  readonly #partitions = new Map<number, { readonly subject: HotspotSubjectTracker; readonly window: TopK }>();
+  readonly #keys = new Map<string, { readonly subject: HotspotSubjectTracker; readonly partition: number }>();
   /** This window's requests for the top key of each open episode, counted over all nodes. */
   #topKeyRequests = new Map<string, number>();
   readonly #counts: Uint32Array;
@@ -59,7 +59,7 @@ export class OverShareDetector {
     );
     this.#rule = { factor: hotspot.factor, windowMs, windows: Math.max(1, Math.ceil(hotspot.forMs / windowMs)) };
     this.#counts = new Uint32Array(partitions);
-    this.#span = new NodeLoadCounter(dataNodes);
+    this.#span = new NodeRequestCounter(dataNodes);
   }
 
   /** End of the current window. */
@@ -116,12 +116,12 @@ export class OverShareDetector {
     return this.#episodes.entries.toSorted((a, b) => a.startMs - b.startMs || byName(a.id, b.id));
   }
 
-  #closeNodes(loads: readonly NodeLoad[], total: number, nowMs: number): void {
+  #closeNodes(loads: readonly NodeRequestsAndWeight[], total: number, nowMs: number): void {
     const weight = loads.reduce((sum, load) => sum + load.weight, 0);
     const live = new Map(loads.map((load) => [load.node.index, load]));
     for (const { node, requests, weight: own } of loads) {
       if (requests > (this.#rule.factor * total * own) / weight) {
-        this.#nodes[node.index] ??= new HotspotCandidate('node', node.info.id, this.#rule);
+        this.#nodes[node.index] ??= new HotspotSubjectTracker('node', node.info.id, this.#rule);
       }
     }
     for (const [index, subject] of this.#nodes.entries()) {
@@ -137,7 +137,7 @@ export class OverShareDetector {
     for (const partition of this.#touched) {
       const load = itemAt(this.#counts, partition);
       if (load > this.#rule.factor * fair && !this.#partitions.has(partition)) {
-        const subject = new HotspotCandidate('partition', String(partition), this.#rule, partition);
+        const subject = new HotspotSubjectTracker('partition', String(partition), this.#rule, partition);
         this.#partitions.set(partition, { subject, window: new TopK(MAX_TRACKED_KEYS) });
       }
     }
@@ -150,7 +150,7 @@ export class OverShareDetector {
     for (const [partition, { window }] of this.#partitions) {
       for (const { key, weight, error } of window.top(MAX_CANDIDATE_KEYS)) {
         if (weight - error <= this.#rule.factor * fair || this.#keys.has(key)) continue;
-        this.#keys.set(key, { subject: new HotspotCandidate('key', key, this.#rule, partition), partition });
+        this.#keys.set(key, { subject: new HotspotSubjectTracker('key', key, this.#rule, partition), partition });
       }
     }
     for (const [key, { subject, partition }] of this.#keys) {
@@ -159,7 +159,7 @@ export class OverShareDetector {
     }
   }
 
-  #pushWindow(subject: HotspotCandidate, load: number, fair: number, total: number, nowMs: number): void {
+  #pushWindow(subject: HotspotSubjectTracker, load: number, fair: number, total: number, nowMs: number): void {
     const topKey = subject.topKey;
     const topKeyLoad = topKey === null ? 0 : (this.#topKeyRequests.get(topKey) ?? 0);
     this.#addEpisode(subject.push(load, fair, total, topKeyLoad, nowMs));
@@ -187,7 +187,7 @@ export class OverShareDetector {
     while (this.nextEndMs <= nowMs) this.#window++;
   }
 
-  #subjects(): HotspotCandidate[] {
+  #subjects(): HotspotSubjectTracker[] {
     const others = [...this.#partitions.values(), ...this.#keys.values()].map(({ subject }) => subject);
     return [...this.#nodes.filter((subject) => subject !== undefined), ...others];
   }

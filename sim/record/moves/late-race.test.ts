@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { TransferRaceDetector } from './late-race.ts';
+import { PostTrafficRaceDetector } from './late-race.ts';
 
 const repair = { cause: 'repair', faultMs: 10 };
 const drain = { cause: 'drain', faultMs: undefined };
@@ -7,7 +7,7 @@ const fault = (kind: string, endMs: number | null) => ({ kind, line: kind, endMs
 
 /** The traffic ends at 100 ms. */
 function raceOf(transfers: object[], faults: object[], atMs = 110) {
-  const race = new TransferRaceDetector(100);
+  const race = new PostTrafficRaceDetector(100);
   for (const transfer of transfers) race.onTransfer(transfer as never, false, atMs);
   return race.finish(faults as never);
 }

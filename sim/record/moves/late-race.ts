@@ -8,15 +8,15 @@ import type { MoveTimeline, Transfer } from './timeline.ts';
 export const TRANSFER_RACE_REASON =
   'it counts only until the traffic ended, since clients would have changed the later repairs';
 
-export type MovedBytes = Pick<MoveTimeline, 'chargedBytes' | 'unchargedBytes' | 'relocatedBytes'>;
+export type ChargedAndUnchargedBytes = Pick<MoveTimeline, 'chargedBytes' | 'unchargedBytes' | 'relocatedBytes'>;
 
-export interface TransferRace {
+export interface PostTrafficTransferRace {
   readonly why: string;
   /**
    * The bytes that had moved when the traffic ended. A longer run would move these too, but perhaps none of the later
    * bytes.
    */
-  readonly bytesInTraffic: MovedBytes;
+  readonly bytesInTraffic: ChargedAndUnchargedBytes;
   /**
    * The steps of rebalancing up to the end of the traffic. Set only if a fault's end could have made the later
    * transfers needless.
@@ -29,7 +29,7 @@ export interface TransferRace {
  * rebalancing moves the same bytes with or without clients. In a race, client load decides which side comes first, and
  * so how many bytes move.
  */
-export class TransferRaceDetector {
+export class PostTrafficRaceDetector {
   readonly #untilMs: number;
   /**
    * The distinct causes of transfers after the traffic: the time of the fault for a repair, and undefined for any other
@@ -38,7 +38,7 @@ export class TransferRaceDetector {
   readonly #causes = new Set<Transfer['faultMs']>();
   #down: readonly NodeId[] = [];
   #stepsInTraffic: readonly Span[] = [];
-  #bytesInTraffic: MovedBytes = { chargedBytes: 0, unchargedBytes: 0, relocatedBytes: 0 };
+  #bytesInTraffic: ChargedAndUnchargedBytes = { chargedBytes: 0, unchargedBytes: 0, relocatedBytes: 0 };
   #hasNodeReturned = false;
   #hasCancelled = false;
   /** Whether an ordinary move restored a missing replica. Client load can pause such a move, but not a repair. */
@@ -71,7 +71,7 @@ export class TransferRaceDetector {
     this.#bytesInTraffic = { chargedBytes, unchargedBytes, relocatedBytes };
   }
 
-  finish(faults: readonly FaultRecord[]): TransferRace | undefined {
+  finish(faults: readonly FaultRecord[]): PostTrafficTransferRace | undefined {
     const rival = this.#causes.size === 0 ? undefined : this.#describeRival(faults);
     if (rival === undefined) return undefined;
     const mayUndo =

@@ -2,7 +2,7 @@ import { sum } from 'simple-statistics';
 import { roundTime } from '../round.ts';
 import type { RunRecord, TransferBottleneck } from '../schema.ts';
 import type { IntervalUnion, Span } from './spans.ts';
-import type { MoveTimeline, NodeLoss } from './timeline.ts';
+import type { MoveTimeline, NodeLossRepair } from './timeline.ts';
 
 /** Measurements of what limited the transfers' speed. */
 export interface TransferBottleneckTimes {
@@ -12,7 +12,7 @@ export interface TransferBottleneckTimes {
   /** The end of the traffic in an ordinary run. `limitedMs` and `boundMs` stop there, as the time to balance does. */
   readonly untilMs?: number;
   /** The transfer time by bottleneck for the repair of each node loss, including time after the traffic. */
-  readonly byLoss?: ReadonlyMap<NodeLoss, TransferBottleneckTimes['limitedMs']>;
+  readonly byLoss?: ReadonlyMap<NodeLossRepair, TransferBottleneckTimes['limitedMs']>;
 }
 
 /** Breaks the time of repair and rebalancing down into waiting and copying, each by its cause. */

@@ -71,6 +71,6 @@ export const fittedBackendModelSchema = stretch.extend({
   notices: notices.default([]),
 });
 export type FittedBackendModel = z.infer<typeof fittedBackendModelSchema>;
-export type FittedLogPeriod = z.infer<typeof stretch>;
+export type BackendModelOfPeriod = z.infer<typeof stretch>;
 export type PolicyForecast = z.infer<typeof forecast>;
 export type { Sign, SignOf, Suspect } from '../../notices/backends.ts';

@@ -33,7 +33,7 @@ export const harmedRequestsSchema = z.strictObject({
  * How often a policy of the store, such as ejection or a retry budget, redirected or stopped requests. Only running
  * nodes and the time after warm-up count.
  */
-export const interventionSchema = z.strictObject({
+export const safeguardTriggerStatsSchema = z.strictObject({
   kind: z.enum([
     'suspect',
     'gray',
@@ -64,7 +64,7 @@ export const domainForcedSkewSchema = z.strictObject({
 });
 
 export type HarmSpan = z.infer<typeof harmSpanSchema>;
-export type HarmCause = z.infer<typeof harmCauseSchema>;
+export type HarmSymptom = z.infer<typeof harmCauseSchema>;
 export type HarmedRequestsRecord = z.infer<typeof harmedRequestsSchema>;
-export type InterventionRecord = z.infer<typeof interventionSchema>;
+export type SafeguardTriggerStats = z.infer<typeof safeguardTriggerStatsSchema>;
 export type DomainForcedSkew = z.infer<typeof domainForcedSkewSchema>;

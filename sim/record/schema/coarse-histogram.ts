@@ -47,7 +47,7 @@ export function packBins(bins: readonly number[]): number[] {
 }
 
 /** Rounds a latency to the nearest bin boundary. */
-export function roundToBinEnd(latencyMs: number): number {
+export function roundToNearestBinEdge(latencyMs: number): number {
   const bin = binOf(latencyMs);
   const isNearerBelow = bin > 0 && latencyMs - binEndMs(bin - 1) < binEndMs(bin) - latencyMs;
   return binEndMs(isNearerBelow ? bin - 1 : bin);

@@ -5,7 +5,7 @@ import { remedySearchSchema } from './remedies.ts';
 import { replaysSchema } from './replays.ts';
 
 /** The first point at which a trial differs from the same trial run by another revision. */
-export const firstDivergenceSchema = z.strictObject({
+export const revisionDivergenceSchema = z.strictObject({
   seed: z.number().int(),
   event: z.string().describe('the first event that differs: when, where, what, and what it was'),
   decision: z.string().describe("the first decision that differs; '' if there is none"),
@@ -158,7 +158,7 @@ export const comparisonSchema = z.strictObject({
     .strictObject({
       variant: z.string().describe("the scenario's variant that both ran"),
       base: z.string().describe('commit whose code ran the baseline'),
-      parting: firstDivergenceSchema
+      parting: revisionDivergenceSchema
         .nullable()
         .describe('where the first seed that differs diverges from the baseline; null if no event differs'),
     })

@@ -52,7 +52,7 @@ export const GRAY_FAULTS: ReadonlySet<string> = new Set([
 /**
  * The value of a decision's `by` field when it answers an operator's query for the status, the plan or a key's trace.
  */
-export const DECIDED_BY_OPERATOR = 'operator';
+export const OPERATOR_QUERY_MARKER = 'operator';
 
 export const decisionSchema = z.strictObject({
   atMs: ms,

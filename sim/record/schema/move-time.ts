@@ -48,7 +48,7 @@ const timePartsSchema = z.strictObject({
  * A breakdown of the time of repair and rebalancing, from each fault to the last byte that it moved. Like the time to
  * balance, it stops when the traffic ends; in older records it continues.
  */
-export const moveTimeSchema = timePartsSchema.extend({
+export const runMoveTimeBreakdownSchema = timePartsSchema.extend({
   boundMs: z.number().describe('the time that the busiest disk or link needs for its part of the copies alone'),
   losses: z
     .array(timePartsSchema.extend({ nodes: z.array(z.string()), startMs: ms, endMs: ms, bytes: count }))
@@ -57,6 +57,6 @@ export const moveTimeSchema = timePartsSchema.extend({
 });
 
 export type MoveTimeBreakdown = z.infer<typeof timePartsSchema>;
-export type MoveTime = z.infer<typeof moveTimeSchema>;
+export type RunMoveTimeBreakdown = z.infer<typeof runMoveTimeBreakdownSchema>;
 export type WaitReason = (typeof WAIT_REASONS)[number];
-export type TransferBottleneck = MoveTime['copying'][number]['by'];
+export type TransferBottleneck = RunMoveTimeBreakdown['copying'][number]['by'];

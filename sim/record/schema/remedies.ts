@@ -39,7 +39,7 @@ const triedChangeSchema = changeSchema.extend({
  * Figures that count requests slower than 1, 4 and 16 s, used only for the cost of a remedy. Each limit is a bin
  * boundary of the coarse histogram.
  */
-export const STALL_FIGURES = [1, 4, 16].map((seconds) => ({
+export const SLOW_REQUEST_COUNT_FIGURES = [1, 4, 16].map((seconds) => ({
   figure: `requestsOver${seconds}s`,
   overMs: 1_000 * seconds,
 }));

@@ -1,6 +1,6 @@
 import { createRebalancer, rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { devicesToDataNodes } from '../../experiment/cluster/layout.ts';
-import type { FaultInput, ScenarioInput, TrialScenario } from '../../experiment/schema/scenario-schema.ts';
+import type { ParsedScenarioFault, ScenarioInput, TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { readTopology } from '../../topology/read.ts';
 import type { FuzzTrial } from '../fuzz-trial.ts';
 import { RandomChoices } from '../random-choices.ts';
@@ -111,7 +111,7 @@ interface FaultSetting {
   readonly isLong: boolean;
 }
 
-function drawFaults(random: RandomChoices, { count, racks, duration, isLong }: FaultSetting): FaultInput[] {
+function drawFaults(random: RandomChoices, { count, racks, duration, isLong }: FaultSetting): ParsedScenarioFault[] {
   const node = () => `data-${random.integer(1, count)}`;
   const drawDuration = () => ({
     duration: isLong ? random.pick([2_000, HOUR_MS, 3 * DAY_MS]) : random.integer(300, 8_000),

@@ -3,7 +3,7 @@ import { crc32c } from '../../algorithms/hashes/hash.ts';
 import type { Cluster } from '../../experiment/cluster/cluster.ts';
 import type { LongRun } from '../../experiment/long-run/long-run.ts';
 import type { LongRunWatcher } from '../../experiment/long-run/long-trial.ts';
-import type { TrialActivity } from '../../experiment/observation/activity.ts';
+import type { TrialProgressLabel } from '../../experiment/observation/activity.ts';
 import type { TrialStage, TrialState } from '../../experiment/observation/watcher.ts';
 import type { NodeId, TraceEvent } from '../../host.ts';
 import type { DiskEvent, WorldEvent } from '../../simulator/events.ts';
@@ -109,7 +109,7 @@ export class TruthWatcher implements LongRunWatcher {
     this.truth.updateDegraded((id, at) => this.#stopped.has(id) || this.#refilled.get(id)?.has(at) === false, atMs);
   }
 
-  onProgress(activity: TrialActivity): void {
+  onProgress(activity: TrialProgressLabel): void {
     const cluster = this.#cluster;
     if (activity !== 'playing the traffic' || cluster === undefined) return;
     const { world } = cluster;

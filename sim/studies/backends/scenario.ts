@@ -1,5 +1,5 @@
 import { groupBy } from '../../collections.ts';
-import type { FaultInput, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
+import type { ParsedScenarioFault, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import { MAX_KEY_BYTES } from '../../store/client/validate.ts';
 import type { BackendFit, Fit } from './fit/fit.ts';
 import type { Period } from './log/period.ts';
@@ -70,7 +70,11 @@ export function scenarioOf({ backends, rules, durationMs }: Fit): Omit<ScenarioI
   };
 }
 
-function faultsOf({ service, outages, errors, absences }: BackendFit, target: string, endMs: number): FaultInput[] {
+function faultsOf(
+  { service, outages, errors, absences }: BackendFit,
+  target: string,
+  endMs: number,
+): ParsedScenarioFault[] {
   const during = ({ fromMs, untilMs }: Period) => ({
     target,
     at: Math.floor(fromMs),

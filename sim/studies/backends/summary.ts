@@ -2,7 +2,7 @@ import { quantile } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import { noticeIf } from '../../input/notices.ts';
 import type { Notice } from '../../notices/notice.ts';
-import type { FittedBackendModel, FittedLogPeriod } from '../../record/schema.ts';
+import type { BackendModelOfPeriod, FittedBackendModel } from '../../record/schema.ts';
 import { defaultsNotice } from './defaults.ts';
 import type { Fit } from './fit/fit.ts';
 import { periodsWhenAllWereSlow } from './fit/service-time.ts';
@@ -41,7 +41,7 @@ export function summarizeStretch(
   { requests, clockMs }: ProxyLog,
   { backends, durationMs }: Fit,
   scenario: string,
-): FittedLogPeriod {
+): BackendModelOfPeriod {
   const answered = requests.filter(isServed);
   const times = answered.map(latencyOf);
   const served = groupBy(answered, ({ attempts }) => attempts.at(-1)?.backend);

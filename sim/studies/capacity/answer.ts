@@ -13,7 +13,7 @@ import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { type Line, line, markVariant, markVariantList } from '../../../reports/answer/lines.ts';
 import { formatResourcesAsSubject, nameResourcePool } from '../../../reports/answer/messages/resources.ts';
 import { setupLine } from '../../../reports/answer/setup.ts';
-import type { StudyRanking, StudyReport } from '../../../reports/answer/study.ts';
+import type { StudyRankingChart, StudyReport } from '../../../reports/answer/study.ts';
 import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { notice } from '../../notices/notice.ts';
 import { type Growth, isCloseToLeader, monthsUntilFull, type ObjectiveResult } from './estimate.ts';
@@ -80,7 +80,7 @@ export function capacityStudy(result: CapacityResult, command: string): StudyRep
 }
 
 /** Ranks the variants that the chart shows, in the chart's colours. */
-function rankingOf({ sought, capacities }: CapacityResult): StudyRanking {
+function rankingOf({ sought, capacities }: CapacityResult): StudyRankingChart {
   return {
     title: sought === 'rate' ? 'Requests/s carried' : 'Data nodes needed',
     note: 'by the worst seed',

@@ -5,7 +5,7 @@ import {
   countLatencies,
   type LateLoadEffect,
   requestScopeOf,
-  roundToBinEnd,
+  roundToNearestBinEdge,
   wholeRunQuantile,
 } from '../../record/schema.ts';
 import { judgeHarmReduction, MIN_CAUSE_SHARE } from './judge.ts';
@@ -86,7 +86,7 @@ function harmIn({ sent }: Run, { figure, limitMs }: Figure, isCounted: (load: st
     [before, after].map(({ lost, slow, latencies }) => {
       const requests = lost + countLatencies(latencies);
       if (limitMs === null) return { requests, harmed: lost };
-      const over = slowAboveMs === limitMs ? slow : countLatencies(latencies, roundToBinEnd(limitMs));
+      const over = slowAboveMs === limitMs ? slow : countLatencies(latencies, roundToNearestBinEdge(limitMs));
       return { requests, harmed: lost + over };
     }),
   );

@@ -11,7 +11,7 @@ export interface SuspectedCause {
 /** Replays the trial without the faults or phases at these scenario paths, and returns its harm or why it failed. */
 export type MeasureHarmWithout = (omitted: readonly string[]) => Promise<MeasuredHarm | { readonly failure: string }>;
 
-export type RankedEffect = OmissionEffect & HarmReduction;
+export type OmissionEffectWithShare = OmissionEffect & HarmReduction;
 
 /** The state that all rounds of one root-cause search share. */
 interface Search {
@@ -62,7 +62,9 @@ export class AblationRound {
    * Tests the suspects singly or in groups, and bisects the groups that may hold a cause, the most harmful first. The
    * bisection is breadth-first, so that the budget runs out at the same group on any number of threads.
    */
-  async narrow(test: (group: readonly SuspectedCause[]) => Promise<RankedEffect>): Promise<RankedEffect[]> {
+  async narrow(
+    test: (group: readonly SuspectedCause[]) => Promise<OmissionEffectWithShare>,
+  ): Promise<OmissionEffectWithShare[]> {
     let effects = await Promise.all(this.#firstGroups().map(test));
     for (;;) {
       const open = effects
@@ -82,7 +84,7 @@ export class AblationRound {
    * Measures how much harm goes away when a group of suspects and its dependents are omitted. Harm that goes away when
    * only the dependents are omitted is not attributed to the group.
    */
-  async omit(group: readonly SuspectedCause[]): Promise<RankedEffect> {
+  async omit(group: readonly SuspectedCause[]): Promise<OmissionEffectWithShare> {
     const dependents = this.#dependents(group);
     const [all, withGroup, without] = await Promise.all([
       this.harmWithout([]),
@@ -98,7 +100,7 @@ export class AblationRound {
   }
 
   /** Measures the harm that a group of suspects does alone, net of the harm of its prerequisites. */
-  async playAlone(group: readonly SuspectedCause[]): Promise<RankedEffect> {
+  async playAlone(group: readonly SuspectedCause[]): Promise<OmissionEffectWithShare> {
     const omitted = this.#others(group).filter(({ path }) => !group.some(({ needs }) => needs.includes(path)));
     const [alone, without] = await Promise.all([this.harmWithout(omitted), this.harmWithout([...group, ...omitted])]);
     const tested = { ...this.#tested(group, []), isAlone: true as const };
@@ -144,7 +146,7 @@ export class AblationRound {
 function unproven(
   tested: Pick<OmissionEffect, 'entries' | 'dependents'>,
   { failure }: { failure: string },
-): RankedEffect {
+): OmissionEffectWithShare {
   return { ...tested, role: 'unproven', with: null, without: null, failure, share: 0 };
 }
 

@@ -1,12 +1,12 @@
 import { sum } from 'simple-statistics';
 import { type CauseFinding, excessHarm, type MeasuredHarm } from '../../record/schema.ts';
 import { judgeHarmReduction, MAX_HARMLESS_SHARE, MIN_CAUSE_SHARE } from './judge.ts';
-import { AblationRound, type MeasureHarmWithout, type RankedEffect, type SuspectedCause } from './round.ts';
+import { AblationRound, type MeasureHarmWithout, type OmissionEffectWithShare, type SuspectedCause } from './round.ts';
 
 export type Attribution = Pick<CauseFinding, 'verdict' | 'effects'>;
 
 interface RankedAttribution extends Attribution {
-  readonly effects: RankedEffect[];
+  readonly effects: OmissionEffectWithShare[];
 }
 
 const NEARLY_ALL = 0.9;
@@ -58,12 +58,18 @@ async function findCauses(round: AblationRound, real: MeasuredHarm): Promise<Ran
   if ([...omitted, ...alone].some(({ share }) => share >= MIN_CAUSE_SHARE))
     return { verdict: 'too-few', effects: omitted };
   // The suspects cause the harm jointly, so none of them has been shown to be harmless.
-  const effects = omitted.map((each): RankedEffect => (each.role === 'harmless' ? { ...each, role: 'minor' } : each));
+  const effects = omitted.map(
+    (each): OmissionEffectWithShare => (each.role === 'harmless' ? { ...each, role: 'minor' } : each),
+  );
   return { verdict: 'spread', effects };
 }
 
 /** Whether the remaining suspects together cause more harm than the sum of their measured shares. */
-async function hidesHarm(round: AblationRound, effects: readonly RankedEffect[], real: MeasuredHarm): Promise<boolean> {
+async function hidesHarm(
+  round: AblationRound,
+  effects: readonly OmissionEffectWithShare[],
+  real: MeasuredHarm,
+): Promise<boolean> {
   if (round.suspects.length === 0) return false;
   const left = await round.harmWithout([]);
   if ('failure' in left || excessHarm(left) < MAX_HARMLESS_SHARE * excessHarm(real)) return false;
@@ -74,14 +80,17 @@ async function hidesHarm(round: AblationRound, effects: readonly RankedEffect[],
 }
 
 /** Merges a later round's results, which can show a suspect to be harmful but cannot clear one found harmful before. */
-function withLaterEffects(earlier: readonly RankedEffect[], later: readonly RankedEffect[]): RankedEffect[] {
+function withLaterEffects(
+  earlier: readonly OmissionEffectWithShare[],
+  later: readonly OmissionEffectWithShare[],
+): OmissionEffectWithShare[] {
   const harmful = later.flatMap(({ role, entries }) => (role === 'harmless' ? [] : entries));
   const kept = earlier.filter(({ entries }) => !entries.some((path) => harmful.includes(path)));
   const covered = kept.flatMap(({ entries }) => entries);
   return [...kept, ...later.filter(({ entries }) => entries.some((path) => !covered.includes(path)))];
 }
 
-function isCause({ role }: RankedEffect): boolean {
+function isCause({ role }: OmissionEffectWithShare): boolean {
   return role === 'cause';
 }
 

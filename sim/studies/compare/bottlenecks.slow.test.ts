@@ -6,7 +6,7 @@ import { selectReportContent } from '../../../reports/page/parts.ts';
 import {
   busiestResourcePool,
   estimateUtilisation,
-  estimateUtilisationWithPeaks,
+  refinedUtilisationEstimate,
 } from '../../experiment/demand/demand.ts';
 import { chooseReplayPace } from '../../experiment/demand/trace-pace.ts';
 import { lint } from '../../experiment/scenario/lint/lint.ts';
@@ -188,7 +188,7 @@ it('fits the pace of a log to the links', async () => {
 it('looks for no later peak while all but the disks are idle', async () => {
   const variant = resolveVariant(load({ duration: '300s' }), 'only');
   const plan = await trafficOf(ROOT, variant, 1);
-  expect(estimateUtilisationWithPeaks(variant.scenario, plan)).toEqual(estimateUtilisation(variant.scenario, plan));
+  expect(refinedUtilisationEstimate(variant.scenario, plan)).toEqual(estimateUtilisation(variant.scenario, plan));
 });
 
 it.each([

@@ -4,7 +4,7 @@ import { type Override, overrides } from '../../experiment/scenario/file/overrid
 import { parseQuantities } from '../../experiment/scenario/file/quantities.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { firstToken } from '../../names.ts';
-import { figureLabels } from '../../record/loads.ts';
+import { allFigureLabels } from '../../record/loads.ts';
 import { definitionOf } from '../../record/schema.ts';
 
 /** One limit of `--slo`. */
@@ -35,7 +35,7 @@ function parseObjective(prefix: string, text: string): Objective {
   const limit = Number(parseQuantities(written, `slo.${figure}.max`));
   // The figure's name determines the limit's unit, so an unreadable limit may really be a misspelt name.
   const isMisnamed = figure !== undefined && !figure.includes('.') && !Number.isFinite(limit);
-  const [issue] = isMisnamed ? unknownFigureErrors('--slo', [figure], figureLabels([])) : [];
+  const [issue] = isMisnamed ? unknownFigureErrors('--slo', [figure], allFigureLabels([])) : [];
   if (issue !== undefined) throw new UserError(issue);
   if (figure === undefined || !Number.isFinite(limit))
     throw new UserError(

@@ -5,7 +5,7 @@ import { scriptedPage } from '../../../reports/page/document/scripted-page.ts';
 import { topBar } from '../../../reports/page/document/top-bar.ts';
 import { html, rawHtml } from '../../../reports/page/html.ts';
 import { groupBy } from '../../collections.ts';
-import { speedUpNotices, withTimeScaledRepair } from '../../experiment/faults/scaled-repair.ts';
+import { failureLogSpeedUpNotices, withTimeScaledRepair } from '../../experiment/faults/scaled-repair.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Bundle, CustomCode } from './bundle.ts';
 import { renderForm } from './form.ts';
@@ -15,7 +15,7 @@ import { describeUnsupported } from './unsupported.ts';
 export async function playgroundPage(scenario: Scenario, plan: Plan, bundle: Bundle, custom: CustomCode) {
   const { config } = plan;
   // If a failure log is sped up, the repair of faults that the reader adds is sped up too, so the page warns of it.
-  const outages = speedUpNotices(withTimeScaledRepair(scenario, [])).map(formatNotice);
+  const outages = failureLogSpeedUpNotices(withTimeScaledRepair(scenario, [])).map(formatNotice);
   const links = html`<a href="report.html">Report</a><a href="#" aria-current="true">Playground</a>`;
   const body = html`${topBar(links)}<main><p class="eyebrow"><b>${config.name}</b> · the simulator runs in this page</p>
 <h1>${scenario.question}</h1>

@@ -4,7 +4,7 @@ import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { Remedy, RemedyRejection } from '../../record/schema.ts';
 import { setArguments, writtenName } from '../changed-variant.ts';
 import { formatSetOptions, type RemedyCandidate } from './candidates.ts';
-import { findRejection, headroomOf } from './judge.ts';
+import { findRejection, headroomInStdDevs } from './judge.ts';
 import { judgeOverload } from './losses.ts';
 import { costOfRemedy, meanChange, type RunPair } from './price.ts';
 import type { VariantMissingObjectives } from './problem.ts';
@@ -38,7 +38,7 @@ export async function confirmRemedy(
   const further = fresh.slice(FRESH_SEEDS, FRESH_SEEDS_IF_CLOSE);
   const pairs: RunPair[] = [];
   const headroom = () =>
-    headroomOf(
+    headroomInStdDevs(
       pairs.map(({ after }) => after),
       objectives,
     );

@@ -3,7 +3,7 @@ import { cutShort } from '../../../reports/testdata/comparing.ts';
 import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
 import { mapValues } from '../../collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import { findRejection, headroomOf } from './judge.ts';
+import { findRejection, headroomInStdDevs } from './judge.ts';
 
 const FAST = { figure: 'getP99Ms', max: 100 };
 
@@ -71,8 +71,8 @@ it('rejects a change that violates a check', () => {
 
 it('sees little headroom where a few more slow requests would lift a low percentile', () => {
   const withSlow = (requests: number) => ({ ...run({}), harmed: [{ figure: 'getP99Ms', requests, answered: 2_000 }] });
-  expect(headroomOf([12, 16, 20].map(withSlow), [FAST])).toBe(1);
-  expect(headroomOf([1, 2, 3].map(withSlow), [FAST])).toBe(18);
+  expect(headroomInStdDevs([12, 16, 20].map(withSlow), [FAST])).toBe(1);
+  expect(headroomInStdDevs([1, 2, 3].map(withSlow), [FAST])).toBe(18);
 });
 
 it('ignores an objective that never has a sample, but not one that loses its samples', () => {

@@ -141,7 +141,7 @@ export function distanceFromObjectives(
 }
 
 /** The margin between the runs' figures and the nearest objective's limit, in standard deviations across seeds. */
-export function headroomOf(runs: readonly RunOrProbeRecord[], objectives: readonly RecordedObjective[]): number {
+export function headroomInStdDevs(runs: readonly RunOrProbeRecord[], objectives: readonly RecordedObjective[]): number {
   const deviations = (rooms: number[]) => {
     const spread = rooms.length > 1 ? sampleStandardDeviation(rooms) : 0;
     return spread > 0 ? mean(rooms) / spread : Infinity;

@@ -11,7 +11,7 @@ import {
   type Remedy,
   type RunRecord,
   requestScopeOf,
-  STALL_FIGURES,
+  SLOW_REQUEST_COUNT_FIGURES,
   wholeRunQuantile,
 } from '../../record/schema.ts';
 import type { Settings } from '../changed-variant.ts';
@@ -92,7 +92,7 @@ function lossesOfLoads(pairs: readonly RunPair[]): FigureChange[] {
  * requests into slow ones.
  */
 function moreStalls(pairs: readonly RunPair[]): FigureChange[] {
-  const changes = STALL_FIGURES.map(({ figure, overMs }) => {
+  const changes = SLOW_REQUEST_COUNT_FIGURES.map(({ figure, overMs }) => {
     const stalled = (side: keyof RunPair) => Math.round(mean(pairs.map((pair) => countOver(pair[side], overMs))));
     return { figure, before: stalled('before'), after: stalled('after') };
   });

@@ -3,7 +3,7 @@ import {
   isAbout,
   type Remedy,
   type RemedyRejection,
-  STALL_FIGURES,
+  SLOW_REQUEST_COUNT_FIGURES,
   type TriedChange,
 } from '../../record/schema.ts';
 import { combineWithEach, formatSetOptions, type RemedyCandidate } from './candidates.ts';
@@ -75,6 +75,8 @@ export async function searchRemedies(singles: readonly RemedyCandidate[], tester
 /** Ranks a remedy's most serious drawback, where higher is worse; 0 if it has none. */
 function drawbackOf({ isNarrow, price, overload }: Remedy): number {
   const harmsOthers = price.figures.some(({ figure }) => isAbout(figure, 'losses'));
-  const stalls = price.figures.some(({ figure }) => STALL_FIGURES.some((stall) => stall.figure === figure));
+  const stalls = price.figures.some(({ figure }) =>
+    SLOW_REQUEST_COUNT_FIGURES.some((stall) => stall.figure === figure),
+  );
   return [stalls, harmsOthers, overload.isWorse, isNarrow].lastIndexOf(true) + 1;
 }

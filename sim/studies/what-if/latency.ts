@@ -1,6 +1,6 @@
 import { meanOf } from '../../collections.ts';
 import { maxObjectBytesForTimeout } from '../../experiment/demand/demand.ts';
-import { tracePacingStatsOf } from '../../experiment/demand/trace-pace.ts';
+import { replayLoadPredictorOf } from '../../experiment/demand/trace-pace.ts';
 import type { Moment } from '../../experiment/long-run/moment.ts';
 import { playWindow } from '../../experiment/long-run/window.ts';
 import { UNLIMITED } from '../../experiment/schema/backfill-rate.ts';
@@ -83,6 +83,6 @@ async function latencyTrialOf({ code, hosts, during }: LatencyScene, question: Q
   const { scenario } = trial.variant;
   if (!('trace' in scenario.traffic)) return trial;
   const { rate: _, ...recorded } = { ...scenario.traffic, largest: maxObjectBytesForTimeout(scenario.cluster) };
-  const pacing = await tracePacingStatsOf(root, scenario, recorded);
+  const pacing = await replayLoadPredictorOf(root, scenario, recorded);
   return playing({ ...recorded, ...pacing.at(rate === undefined ? 1 : pacing.timeScaleFor(rate)) });
 }

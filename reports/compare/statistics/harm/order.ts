@@ -1,13 +1,13 @@
-import type { HarmGap } from './gaps.ts';
+import type { LargeHarmGap } from './gaps.ts';
 import { HARM_CRITERIA } from './steps.ts';
 
 /**
  * Goes through the kinds of harm, the gravest first, and drops each variant that is far behind a remaining one. Returns
  * the remaining variants, and for each dropped variant the gap that ruled it out.
  */
-export function eliminateByHarm(variants: readonly string[], gaps: readonly HarmGap[]) {
+export function eliminateByHarm(variants: readonly string[], gaps: readonly LargeHarmGap[]) {
   let ahead = variants;
-  const behind: HarmGap[] = [];
+  const behind: LargeHarmGap[] = [];
   for (const step of HARM_CRITERIA) {
     const own = gaps.filter((gap) => gap.step === step && ahead.includes(gap.better));
     const left = ahead.filter((variant) => !own.some(({ worse }) => worse === variant));
@@ -23,20 +23,24 @@ export function eliminateByHarm(variants: readonly string[], gaps: readonly Harm
 }
 
 /** The gaps in harm by which one variant beats another, up to the first kind of harm in which it is behind. */
-export function harmGapsInFavourOf(one: string, other: string, gaps: readonly HarmGap[]): HarmGap[] {
+export function harmGapsInFavourOf(one: string, other: string, gaps: readonly LargeHarmGap[]): LargeHarmGap[] {
   const between = gaps.filter(({ better, worse }) => [better, worse].every((each) => each === one || each === other));
   const behind = between.findIndex(({ better }) => better === other);
   return behind < 0 ? between : between.slice(0, behind);
 }
 
 /** The first significant gap in harm by which one variant beats another, or else its first gap of any kind. */
-export function mainHarmGapInFavourOf(one: string, other: string, gaps: readonly HarmGap[]): HarmGap | undefined {
+export function mainHarmGapInFavourOf(
+  one: string,
+  other: string,
+  gaps: readonly LargeHarmGap[],
+): LargeHarmGap | undefined {
   const leads = harmGapsInFavourOf(one, other, gaps);
   return leads.find(({ isClear }) => isClear) ?? leads[0];
 }
 
 /** The strongest evidence for the leading variants: their first significant gap in harm, or else their first gap. */
-export function decidingGap(ahead: readonly string[], gaps: readonly HarmGap[]): HarmGap | undefined {
+export function decidingGap(ahead: readonly string[], gaps: readonly LargeHarmGap[]): LargeHarmGap | undefined {
   const leads = gaps.filter(
     (gap) => ahead.includes(gap.better) && gap === mainHarmGapInFavourOf(gap.better, gap.worse, gaps),
   );

@@ -2,8 +2,8 @@ import { mean, sum } from 'simple-statistics';
 import { groupBy } from '../../../../sim/collections.ts';
 import {
   type BucketSpan,
-  type HarmCause,
   type HarmSpan,
+  type HarmSymptom,
   HIGH_UTILISATION,
   isOperatorQuery,
   meanUtilisationOver,
@@ -112,7 +112,7 @@ export function isLasting({ busyShare, fullMs, isMostlySyncing }: Bottleneck, re
 }
 
 /** Whether the requests of a symptom had to pass a bottleneck while it was full. */
-export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmCause, record: PartialRecord): boolean {
+export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmSymptom, record: PartialRecord): boolean {
   // A concurrent fault is the likelier cause, unless the resource had no headroom at all.
   const hasRoom = bottleneck.isMostlySyncing || bottleneck.busyShare <= SATURATED_UTILISATION;
   if (hasRoom && faultsDuring(symptom, record).length > 0) return false;
@@ -120,7 +120,7 @@ export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmCause, reco
 }
 
 /** Whether these resources can have held up the requests of a symptom. */
-export function isOnRequestPath(busy: BusyResources, symptom: HarmCause, record: PartialRecord): boolean {
+export function isOnRequestPath(busy: BusyResources, symptom: HarmSymptom, record: PartialRecord): boolean {
   if (symptom.how === 'down' || symptom.how === 'no-space') return false;
   // Data nodes whose heartbeats metadata cannot answer go out of service.
   if (busy.role === 'metadata') return symptom.role === 'metadata' || symptom.how === 'no-replica';

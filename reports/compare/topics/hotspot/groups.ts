@@ -85,7 +85,7 @@ export function spanOfEpisodes(episodes: readonly HotNodePeriod[], durationMs: n
 }
 
 /** Whether a node was hot for at least half of a span of harm. Only then is the harm put down to the heat. */
-export function isHotDuring(
+export function isMostlyHotDuring(
   episodes: readonly HotNodePeriod[],
   node: string | null,
   { fromMs, toMs }: HarmSpan,

@@ -5,7 +5,7 @@ import type { HotSpan } from '../../../answer/messages/hotspot.ts';
 import { groupHotspots, keyRangesOverlap } from './groups.ts';
 
 /** The most harmful hot node of a run, and the others that are hot for the same cause. */
-export interface HotNodes {
+export interface WorstHotNodeGroup {
   readonly names: readonly string[];
   readonly cause: HotspotCause;
   /** The nodes' mean utilisation over their episodes, and whether the most harmful node was saturated. */
@@ -19,7 +19,7 @@ export interface HotNodes {
   readonly harmedRequests: number;
 }
 
-export function findHotNodes(record: RunRecord): HotNodes | null {
+export function findWorstHotNodeGroup(record: RunRecord): WorstHotNodeGroup | null {
   const [group] = groupHotspots(record);
   if (group === undefined || group.endsInWarmUp) return null;
   const { cause, episodes, names, span, busyShare, resource } = group;

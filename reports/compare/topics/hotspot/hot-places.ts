@@ -11,7 +11,7 @@ import {
 } from '../../../../sim/record/schema.ts';
 import type { RequestScope } from '../../statistics/harm/slow-limits.ts';
 import { type Bottleneck, explainsSymptom, findNotableBottlenecks } from './bottlenecks.ts';
-import { groupHotspots, type HotNodePeriod, type HotspotGroup, isHotDuring, spanOfEpisodes } from './groups.ts';
+import { groupHotspots, type HotNodePeriod, type HotspotGroup, isMostlyHotDuring, spanOfEpisodes } from './groups.ts';
 import { patternExplainsCause } from './hot-nodes.ts';
 
 /** One row of what was hot: the hotspots of one cause, an overload of all data nodes, or other saturated resources. */
@@ -54,7 +54,7 @@ export function hotspotTableRows(record: RunRecord): HotspotTableRow[] {
       (place) => symptom.role === 'data' && (!onTheWay || bottlenecks.some((each) => covers(place, each))),
     );
     const charge = (node: string | null, count: number, span: HarmSpan) => {
-      const place = rivals.find(({ episodes }) => isHotDuring(episodes, node, span)) ?? onTheWay;
+      const place = rivals.find(({ episodes }) => isMostlyHotDuring(episodes, node, span)) ?? onTheWay;
       if (place !== undefined) place.harmed += count;
     };
     for (const [i, { id, count }] of symptom.nodes.entries()) charge(id, count, symptom.nodeSpans?.[i] ?? symptom);

@@ -1,5 +1,5 @@
 import { isLatency, type Overload, type RunRecord } from '../../../../sim/record/schema.ts';
-import { MIN_OVERLOAD_UTILISATION } from '../../../answer/messages/hotspot.ts';
+import { CLUSTER_OVERLOAD_THRESHOLD } from '../../../answer/messages/hotspot.ts';
 import { differingSettings } from '../../statistics/reference-variants.ts';
 import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
 
@@ -22,7 +22,8 @@ export function findLongestOverload(
     (run.overloads ?? [])
       .filter(({ endMs, harm }) => endMs > run.scenario.warmupMs && harm.requests >= MIN_HARMED)
       .filter(
-        ({ busyShare }) => busyShare >= MIN_OVERLOAD_UTILISATION || !runs.some((other) => copes(other, run, scorecard)),
+        ({ busyShare }) =>
+          busyShare >= CLUSTER_OVERLOAD_THRESHOLD || !runs.some((other) => copes(other, run, scorecard)),
       );
   const overloaded = runs.filter((run) => overloadsOf(run).length > 0);
   const [longest] = overloaded

@@ -1,7 +1,7 @@
 import {
   hasExactFills,
   hasMeaningfulFills,
-  highestDiskFill,
+  highestFinalDiskFill,
   isOverfull,
   lacksRoom,
   type RecordWithLongRun,
@@ -14,7 +14,7 @@ export interface LongRunFailure {
 }
 
 /** The disk with the highest fill on any seed of a long run. */
-export interface FullestDisk {
+export interface PeakDiskFill {
   /** The disk's name; null if the user's store would fill another disk, or if the peak came during an outage. */
   readonly disk: string | null;
   readonly share: number;
@@ -46,10 +46,10 @@ export function findLongRunFailure(
 }
 
 /** Finds the fullest disk. Undefined if the run only assumed ample capacity, or if the moves got stuck. */
-export function findFullestDisk(
+export function findPeakDiskFill(
   { longRun }: RecordWithLongRun,
   seeds: readonly RecordWithLongRun[],
-): FullestDisk | undefined {
+): PeakDiskFill | undefined {
   const { endState, assumed, obstacle } = longRun;
   const runs = seeds.map((each) => each.longRun);
   const worstOf = fillsDiffer(seeds) ? seeds.length : null;
@@ -59,7 +59,7 @@ export function findFullestDisk(
   };
   if (endState?.fits === false) return { disk: endState.disk, share: endState.fill, isEstimate: false, worstOf, over };
   if (obstacle !== undefined || !hasMeaningfulFills(longRun)) return undefined;
-  const share = Math.max(...runs.map(highestDiskFill));
+  const share = Math.max(...runs.map(highestFinalDiskFill));
   const disk = runs.flatMap((run) => (hasExactFills(run) ? run.disks : [])).find(({ after }) => after === share);
   return {
     disk: disk?.name ?? null,

@@ -1,7 +1,7 @@
 import type { RunRecord, WaitReason } from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { shorten } from '../../../answer/format.ts';
-import { lastIdleDecision } from '../../statistics/rebalancing.ts';
+import { finalDecisionIfIdle } from '../../statistics/rebalancing.ts';
 import { type DecidedComparison, type TopicFindings, trialLabelOf } from '../topic.ts';
 import { MOVE_TIME_LABELS } from './time-labels.ts';
 
@@ -36,7 +36,7 @@ export function summariseIdleRebalancing({ records, scorecard, seed }: DecidedCo
     const isIdle = runs.every(hasDoneNothing);
     if (waitsFor !== undefined && (kind === 'due' || (kind === 'planned' && isIdle)))
       return finding('still-waiting', { waitsFor, trial });
-    const why = isIdle && isExpectedToMove(run, records) ? lastIdleDecision(run)?.why : undefined;
+    const why = isIdle && isExpectedToMove(run, records) ? finalDecisionIfIdle(run)?.why : undefined;
     return why === undefined ? [] : finding('nothing-moved', { why, trial });
   });
   return findings.length === 0 ? undefined : { kind: 'standstill', findings };

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { MoveTime, TransferRecord } from '../../../../sim/record/schema.ts';
+import type { RunMoveTimeBreakdown, TransferRecord } from '../../../../sim/record/schema.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { findRepair } from './repair.ts';
 
 const crash = { kind: 'crash', line: '', targets: ['data-3'], startMs: 1_000, endMs: null, effects: 1 };
 const wipe = { ...crash, kind: 'wipe-disk', targets: ['data-1'], startMs: 2_000, endMs: 2_500 };
-const whole: MoveTime = { waiting: [], copying: [{ by: 'disk', ms: 8_000 }], boundMs: 1 };
+const whole: RunMoveTimeBreakdown = { waiting: [], copying: [{ by: 'disk', ms: 8_000 }], boundMs: 1 };
 const copy = {
   cause: 'repair',
   partition: 0,
@@ -20,7 +20,7 @@ const entries: TransferRecord[] = [
   { ...copy, from: 'data-2', bytes: 20, startMs: 3_000, endMs: 9_000 },
 ];
 
-function repairWith(moveTime: MoveTime, { faults = [crash, wipe], omitted = 0 } = {}) {
+function repairWith(moveTime: RunMoveTimeBreakdown, { faults = [crash, wipe], omitted = 0 } = {}) {
   const { records } = comparing({ timeToFullRedundancyMs: { a: [8_000] }, bytesMoved: { a: [30] } });
   const spans = [{ level: 'under-replicated' as const, startMs: 1_000, endMs: 9_000, peakPartitions: 1 }];
   const runs = records.map((record) => ({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { MoveTime, RunRecord } from '../../../../sim/record/schema.ts';
+import type { RunMoveTimeBreakdown, RunRecord } from '../../../../sim/record/schema.ts';
 import { comparing, cutShort } from '../../../testdata/comparing.ts';
 import { answerComparison } from '../../answer.ts';
 
@@ -20,7 +20,7 @@ function answerWith(bytes: number, parts: (seed: number) => Partial<RunRecord>) 
   return { moves: lines.find(({ label }) => label === 'moves')?.text, all: JSON.stringify([lines, notices]) };
 }
 
-const timed = (by: MoveTime['copying'][number]['by']) => (seed: number) => ({
+const timed = (by: RunMoveTimeBreakdown['copying'][number]['by']) => (seed: number) => ({
   moveTime: {
     waiting: [{ by: 'holdMs' as const, ms: 2_000 + 2_000 * seed }],
     copying: [{ by, ms: 1_000 }],

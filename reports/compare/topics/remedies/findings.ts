@@ -3,7 +3,7 @@ import {
   type Remedy,
   type RemedyRejection,
   type RunRecord,
-  STALL_FIGURES,
+  SLOW_REQUEST_COUNT_FIGURES,
   type TriedChange,
 } from '../../../../sim/record/schema.ts';
 import { defineFindings, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
@@ -25,7 +25,10 @@ type Terms = RunRecord['figures'];
 const COUNTED: Terms = Object.fromEntries(
   [
     { figure: 'slowRequests', label: 'Slow requests' },
-    ...STALL_FIGURES.map(({ figure, overMs }) => ({ figure, label: `Requests over ${formatValue(overMs, 'ms')}` })),
+    ...SLOW_REQUEST_COUNT_FIGURES.map(({ figure, overMs }) => ({
+      figure,
+      label: `Requests over ${formatValue(overMs, 'ms')}`,
+    })),
   ].map(({ figure, label }) => [figure, { label, unit: 'count', better: 'lower', value: null }]),
 );
 /** The answer's line lists at most this many of a remedy's costs; the page lists all. */

@@ -39,7 +39,7 @@ export function definePauseMoves(cluster: ClusterGetter) {
   });
 }
 
-export function defineAcceptMetadataLoss(cluster: ClusterGetter) {
+export function defineAcceptMetadataRollback(cluster: ClusterGetter) {
   return defineFault({
     kind: 'accept-loss',
     summary: 'lets metadata go on although data nodes have served a newer state of it, as after `roll-back-disk`',

@@ -2,14 +2,14 @@ import type { NodeId } from '../../../host.ts';
 import type { MetadataReply, MetadataRequest } from '../../../store/messages/metadata.ts';
 import type { AdminClients } from './operator-orders.ts';
 
-export type StatusQuery = Extract<MetadataRequest, { kind: 'admin.status' | 'admin.plan' | 'admin.trace' }>;
+export type ReadOnlyAdminRequest = Extract<MetadataRequest, { kind: 'admin.status' | 'admin.plan' | 'admin.trace' }>;
 
 /**
  * The parts of a cluster that operations use. It is narrower than `Cluster`, because the types of scenarios depend on
  * it and must not pull in the whole store.
  */
 interface OperatedCluster extends AdminClients {
-  readonly leader: { readonly view: { answer(query: StatusQuery): MetadataReply | undefined } } | undefined;
+  readonly leader: { readonly view: { answer(query: ReadOnlyAdminRequest): MetadataReply | undefined } } | undefined;
   readonly dataNodes: ReadonlyMap<
     NodeId,
     { readonly stay: string; readonly whyKept: string | undefined; leave(): void }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type ActiveFault, defineFault } from '../../../simulator/faults/fault.ts';
 import type { Kernel } from '../../../simulator/kernel/kernel.ts';
-import type { ClusterGetter, StatusQuery } from './operated-cluster.ts';
+import type { ClusterGetter, ReadOnlyAdminRequest } from './operated-cluster.ts';
 import { formatAnswer } from './operator-answers.ts';
 
 /** Read-only operations, whose answers are recorded among the decisions. */
@@ -41,7 +41,7 @@ export function defineKeyLocationQuery(cluster: ClusterGetter) {
 }
 
 /** Asks the metadata leader directly, because a message would change the course of the run. */
-function askLeader(cluster: ClusterGetter, kernel: Kernel, query: StatusQuery): ActiveFault {
+function askLeader(cluster: ClusterGetter, kernel: Kernel, query: ReadOnlyAdminRequest): ActiveFault {
   let answers = 0;
   const onEvent = () => {
     const [console] = cluster()?.livingClients ?? [];

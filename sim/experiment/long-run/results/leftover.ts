@@ -4,7 +4,7 @@ import type { NodeId } from '../../../host.ts';
 import { roundValue } from '../../../record/round.ts';
 import type { LongRunRecord, MoveBlocker, UnfinishedMoves } from '../../../record/schema.ts';
 import { isMember } from '../../../store/metadata/state/node-table.ts';
-import { findRefusedDrain, TOO_FEW_REPLICAS } from '../../observation/work-left.ts';
+import { findRefusedDrain, REPAIR_IMPOSSIBLE } from '../../observation/work-left.ts';
 import type { LongRun } from '../long-run.ts';
 
 export type Leftover = Pick<LongRunRecord, 'leftBytes' | 'obstacle' | 'offTarget'>;
@@ -45,7 +45,7 @@ const WHY_STUCK = {
 export function workLeftOf({ redundancy }: LongRun, blocker: MoveBlocker | undefined): UnfinishedMoves | undefined {
   if (blocker !== undefined)
     return { kind: 'stuck', cause: blocker.kind, why: 'why' in blocker ? blocker.why : WHY_STUCK[blocker.kind] };
-  return redundancy.unavailable.partitions.size > 0 ? TOO_FEW_REPLICAS : undefined;
+  return redundancy.unavailable.partitions.size > 0 ? REPAIR_IMPOSSIBLE : undefined;
 }
 
 /**

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { figureLabels } from '../../../record/loads.ts';
+import { allFigureLabels } from '../../../record/loads.ts';
 import { checkFigureNamesInLimits, unknownFigureErrors } from './figure-names.ts';
 
 const suggested = (name: string) =>
-  /did you mean '([^']+)'/.exec(unknownFigureErrors('slo', [name], figureLabels(['batch'])).join())?.[1];
+  /did you mean '([^']+)'/.exec(unknownFigureErrors('slo', [name], allFigureLabels(['batch'])).join())?.[1];
 
 it.each([
   ['p99', 'getP99Ms'],

@@ -1,7 +1,7 @@
 import { UserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { closestName } from '../../../names.ts';
-import { figureLabels } from '../../../record/loads.ts';
+import { allFigureLabels } from '../../../record/loads.ts';
 import { isAbout } from '../../../record/schema.ts';
 import { valueAt } from './set-path.ts';
 
@@ -38,7 +38,7 @@ export function checkFigureNamesInLimits(place: string, raw: unknown): void {
     const value = valueAt(raw, path);
     return isObject(value) ? Object.keys(value) : [];
   };
-  const labels = figureLabels(keysAt('traffic.loads'));
+  const labels = allFigureLabels(keysAt('traffic.loads'));
   const paths = ['slo', 'gate', ...keysAt('variants').map((name) => `variants.${name}.expect.figures`)];
   const issues = paths.flatMap((path) => unknownFigureErrors(`${place}: ${path}`, keysAt(path), labels));
   if (issues.length > 0) throw new UserError(issues.join('\n'));

@@ -12,7 +12,7 @@ import type { TrialScenario } from '../../schema/scenario-schema.ts';
  * Finds the errors that show only once the nodes are laid out: in the store's settings, and in the targets of faults.
  * Each line begins with its path. No component starts, so no custom code runs.
  */
-export function setupIssues(scenario: TrialScenario): string[] {
+export function settingAndFaultTargetIssues(scenario: TrialScenario): string[] {
   return orRefusal(() => {
     const nodes = layOutClusterNodes(scenario.cluster);
     const oneOfEachRole = new Map(nodes.map((node) => [node.role, node])).values();

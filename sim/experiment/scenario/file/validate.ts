@@ -17,7 +17,7 @@ import { log2 } from '../../../math.ts';
 import { MUTANTS } from '../../../mutants/mutants.ts';
 import { didYouMean } from '../../../names.ts';
 import { hasSlowLimit } from '../../../record/harm/slow-limit.ts';
-import { figureLabels } from '../../../record/loads.ts';
+import { allFigureLabels } from '../../../record/loads.ts';
 import { RESERVED_FIGURES } from '../../../record/reserved-figures.ts';
 import { clientConfigSchema } from '../../../store/client/config.ts';
 import { MAX_PARTITIONS, metadataConfigSchema } from '../../../store/metadata/config.ts';
@@ -257,7 +257,7 @@ function unknownMeasures(scenario: Scenario): string[] {
   const { answeredBy = [], predictions = [], slo, gate, variants, traffic, figures, checks } = scenario;
   const known = new Map([
     ...namesOf(figures).map((name) => [name, name] as const),
-    ...figureLabels('loads' in traffic ? Object.keys(traffic.loads) : []),
+    ...allFigureLabels('loads' in traffic ? Object.keys(traffic.loads) : []),
   ]);
   return [
     ...unknownFigureErrors('answeredBy', answeredBy, known),

@@ -91,7 +91,7 @@ export class ScenarioWorkingCopy {
   /** Removes a group that corrections have emptied, unless the scenario requires it. */
   prune(path: Path): void {
     const value = this.at(path);
-    const isNeeded = path[0] === 'variants' ? isVariantPath(path) : standInFor(path, value) !== undefined;
+    const isNeeded = path[0] === 'variants' ? isVariantRootPath(path) : standInFor(path, value) !== undefined;
     if (path.length === 0 || isNeeded || !isObject(value) || Object.keys(value).length > 0) return;
     this.#put(path, undefined);
     this.prune(path.slice(0, -1));
@@ -124,12 +124,12 @@ export function pathAfterVariantApplied(path: Path): string {
   return toDottedPath(path[2] === 'set' ? path.slice(3) : ['cluster', ...path.slice(2)]);
 }
 
-export function isVariantPath(path: Path): boolean {
+export function isVariantRootPath(path: Path): boolean {
   return path[0] === 'variants' && path.length === 2;
 }
 
 function standInFor(path: Path, written: unknown): unknown {
-  if (isVariantPath(path)) return {};
+  if (isVariantRootPath(path)) return {};
   const setting = pathAfterVariantApplied(path);
   if (!/^faults\.\d+$/.test(setting))
     return STAND_INS.find(([pattern]) => new RegExp(`^${pattern}$`).test(setting))?.[1];

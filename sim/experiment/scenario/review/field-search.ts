@@ -14,7 +14,7 @@ import {
   rankedByWords,
   wordsOf,
 } from '../reference/words.ts';
-import { isVariantPath } from './draft.ts';
+import { isVariantRootPath } from './draft.ts';
 import { fitsSchema } from './forms.ts';
 import type { MatchKind } from './issue.ts';
 import {
@@ -123,7 +123,7 @@ export function matchKindOf({ relation }: SynonymMatch): MatchKind {
 
 /** Whether a group describes one component, such as the gateways or an algorithm. */
 function isPart(group: Path): boolean {
-  return group.length > 1 && !isVariantPath(group) && !['set', 'settings'].includes(group.at(-1) ?? '');
+  return group.length > 1 && !isVariantRootPath(group) && !['set', 'settings'].includes(group.at(-1) ?? '');
 }
 
 /**

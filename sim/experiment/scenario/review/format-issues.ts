@@ -5,8 +5,8 @@ import { commandLine } from '../../../installation.ts';
 import { isAtOrBelow, type Override } from '../file/override.ts';
 import type { RawScenarioFile } from '../file/read.ts';
 import { settingText } from '../file/set-path.ts';
-import { isVariantPath, pathAfterVariantApplied } from './draft.ts';
-import { type Correction, isUncertainCorrection, type NameIssue, type NameSuggestion } from './issue.ts';
+import { isVariantRootPath, pathAfterVariantApplied } from './draft.ts';
+import { type Correction, isUncertainCorrection, type NameOrShapeIssue, type NameSuggestion } from './issue.ts';
 import { mergeDuplicateIssues } from './repeats.ts';
 import type { LocatedIssue } from './review.ts';
 import { commonPrefixLength, type Path, toDottedPath } from './schema-nodes.ts';
@@ -56,7 +56,7 @@ export function formatLoaderError(error: Error, { file, raw }: RawScenarioFile):
  * The key by which repeated errors are merged. The same wrong name counts as two errors if it needs different
  * corrections, as in two kinds of fault.
  */
-function problemAndPlaces(nameIssue: NameIssue): string {
+function problemAndPlaces(nameIssue: NameOrShapeIssue): string {
   const owner = 'owner' in nameIssue && nameIssue.corrections.length === 0 ? nameIssue.owner?.name : '';
   const places = nameIssue.corrections.map(({ path, value, changes, isRevised }) => [
     toDottedPath(path),
@@ -65,7 +65,7 @@ function problemAndPlaces(nameIssue: NameIssue): string {
   return [formatProblem(nameIssue), ...places.flat(), owner].join(': ');
 }
 
-function formatNameIssue(nameIssue: NameIssue, override: Override | undefined): string {
+function formatNameIssue(nameIssue: NameOrShapeIssue, override: Override | undefined): string {
   const { corrections, remark } = nameIssue;
   const isSure = !isUncertainCorrection(nameIssue);
   const offers = corrections.map((each) =>
@@ -87,11 +87,11 @@ function meaningOfValue({ meaning = '', value }: Correction): string {
   return meaning.split('; ').find((clause) => typeof value === 'string' && clause.startsWith(`${value}: `)) ?? meaning;
 }
 
-function groupOf(nameIssue: NameIssue): Path {
+function groupOf(nameIssue: NameOrShapeIssue): Path {
   return ('group' in nameIssue && nameIssue.group) || nameIssue.path.slice(0, -1);
 }
 
-function formatProblem(nameIssue: NameIssue): string {
+function formatProblem(nameIssue: NameOrShapeIssue): string {
   const { path } = nameIssue;
   switch (nameIssue.kind) {
     case 'unknown-field':
@@ -109,7 +109,7 @@ function formatProblem(nameIssue: NameIssue): string {
 }
 
 /** Lists the accepted or nearest names, for an error without a known correction. */
-function formatAlternatives(nameIssue: NameIssue): (string | undefined)[] {
+function formatAlternatives(nameIssue: NameOrShapeIssue): (string | undefined)[] {
   if (!('accepted' in nameIssue)) return [];
   const { kind, nearest = [], accepted, remark } = nameIssue;
   const isListed = accepted.length > 0 && accepted.length <= MAX_LISTED;
@@ -119,11 +119,11 @@ function formatAlternatives(nameIssue: NameIssue): (string | undefined)[] {
   const verdict = remark ?? (nameIssue.isNamed ? undefined : 'evenkeel has no setting of that name');
   if (nameIssue.owner !== undefined) return [verdict, `accepted by ${withMeaning(nameIssue.owner)}: ${list}`];
   if (offers === '') return [verdict, `accepted: ${list}`];
-  if (isVariantPath(groupOf(nameIssue))) return [verdict, `nearest, as paths under set: ${offers}`];
+  if (isVariantRootPath(groupOf(nameIssue))) return [verdict, `nearest, as paths under set: ${offers}`];
   return [verdict, isListed && !nameIssue.isNamed ? `accepted: ${list}` : undefined, `nearest: ${offers}`];
 }
 
-function referenceFor({ kind, path }: NameIssue): string {
+function referenceFor({ kind, path }: NameOrShapeIssue): string {
   if (kind === 'unknown-field') return `those of \`${commandLine('list settings')}\``;
   if (subjectAt(path) === 'fault kind')
     return 'crash, slow-disk, isolate and the others in sim/docs/reference/faults.md';

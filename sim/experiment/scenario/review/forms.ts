@@ -2,7 +2,7 @@ import { isObject } from '../../../input/fields.ts';
 import { UNLIMITED } from '../../schema/backfill-rate.ts';
 import { numericUnitAt } from '../file/quantities.ts';
 import type { Schema } from '../reference/schema-parts.ts';
-import { isVariantPath } from './draft.ts';
+import { isVariantRootPath } from './draft.ts';
 import {
   acceptsType,
   expandAlternatives,
@@ -21,7 +21,7 @@ export function coerceToSchema(place: SchemaNode): unknown {
   const { schema, value } = place;
   if (Array.isArray(value)) return acceptsType(schema, 'array') ? value : (byName(place, value) ?? value);
   if (typeof value === 'string' && acceptsType(schema, 'number')) return numberIn(place, value) ?? value;
-  if (value === null && isVariantPath(place.path)) return {};
+  if (value === null && isVariantRootPath(place.path)) return {};
   if (toDottedPath(place.path) === 'traffic' && areLoads(value)) return { loads: value };
   if (value === null || value === undefined || acceptsType(schema, typeof value)) return value;
   const items = expandAlternatives(schema).find((form) => form.items)?.items;

@@ -38,7 +38,7 @@ export interface UnknownNameAdvice {
 }
 
 /** An unknown name or a wrongly shaped value in a scenario. `path` leads to what must be replaced. */
-export type NameIssue = UnknownNameAdvice & { readonly path: Path } & (
+export type NameOrShapeIssue = UnknownNameAdvice & { readonly path: Path } & (
     | {
         readonly kind: 'unknown-field';
         /** The nearest valid group that encloses the field, if that is not the field's parent. */
@@ -61,7 +61,7 @@ export interface ValueIssue {
   readonly message: string;
 }
 
-export type ValidationIssue = NameIssue | ValueIssue;
+export type ValidationIssue = NameOrShapeIssue | ValueIssue;
 
 /** Whether the corrections are only candidates, among which the user must choose. */
 export function isUncertainCorrection({ corrections }: UnknownNameAdvice): boolean {

@@ -1,13 +1,13 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { isObject } from '../../../input/fields.ts';
-import { figureLabels } from '../../../record/loads.ts';
+import { allFigureLabels } from '../../../record/loads.ts';
 import { isPath, isPlain } from '../../custom/load-plugins.ts';
 import { valueAt } from '../file/set-path.ts';
 import { hasSameWords } from '../reference/words.ts';
 import { ValidationStepBudget } from './budget.ts';
 import { withValue } from './draft.ts';
 import { coerceToSchema } from './forms.ts';
-import type { NameIssue } from './issue.ts';
+import type { NameOrShapeIssue } from './issue.ts';
 import {
   childOf,
   fieldsOf,
@@ -34,17 +34,21 @@ const TAGS = ['kind', 'name', 'type', 'action'];
  * Finds the first unknown name or wrongly shaped value in a scenario; an unknown group yields several issues. The
  * search stops there, because the correction may change what the rest means.
  */
-export function findNextNameIssues(
+export function findNextNameOrShapeIssues(
   scenario: unknown,
   budget = new ValidationStepBudget(),
   cleared = new Set<unknown>(),
-): readonly NameIssue[] {
+): readonly NameOrShapeIssue[] {
   const top = { ...rootNodeOf(scenario), budget, cleared };
   const [first = []] = isObject(scenario) ? nameIssuesAt(top, top) : [];
   return first;
 }
 
-function* nameIssuesAt(top: ValidationRootNode, place: SchemaNode, parent: SchemaNode = top): Generator<NameIssue[]> {
+function* nameIssuesAt(
+  top: ValidationRootNode,
+  place: SchemaNode,
+  parent: SchemaNode = top,
+): Generator<NameOrShapeIssue[]> {
   const { path, value } = place;
   if (value === undefined || isDefinition(value)) return;
   top.budget.spend('visit a value');
@@ -75,7 +79,7 @@ function* entryNameIssues(
   top: ValidationRootNode,
   list: SchemaNode,
   entries: readonly unknown[],
-): Generator<NameIssue[]> {
+): Generator<NameOrShapeIssue[]> {
   top.budget.spend('pass an entry', entries.length);
   for (const [position, entry] of entries.entries()) {
     const place = top.cleared.has(entry) ? undefined : childOf(list, String(position));
@@ -85,7 +89,11 @@ function* entryNameIssues(
   }
 }
 
-function* choiceNameIssues(top: ValidationRootNode, place: SchemaNode, parent: SchemaNode): Generator<NameIssue[]> {
+function* choiceNameIssues(
+  top: ValidationRootNode,
+  place: SchemaNode,
+  parent: SchemaNode,
+): Generator<NameOrShapeIssue[]> {
   const { path, value } = place;
   const choices = taggedUnionMembers(place.schema);
   const tag = choices[0]?.tag ?? '';
@@ -122,9 +130,9 @@ function* choiceNameIssues(top: ValidationRootNode, place: SchemaNode, parent: S
  * Finds figure names under `slo` that are merely spelt differently. Other unknown names are left to the loader, which
  * also knows the custom figures.
  */
-function* misspeltFigures({ value: scenario, budget }: ValidationRootNode, slo: object): Generator<NameIssue[]> {
+function* misspeltFigures({ value: scenario, budget }: ValidationRootNode, slo: object): Generator<NameOrShapeIssue[]> {
   if (valueAt(scenario, 'figures') !== undefined) return;
-  const figures = [...figureLabels(Object.keys(Object(valueAt(scenario, 'traffic.loads')))).keys()];
+  const figures = [...allFigureLabels(Object.keys(Object(valueAt(scenario, 'traffic.loads')))).keys()];
   for (const [name, limit] of Object.entries(slo).filter(([name]) => !figures.includes(name))) {
     // The figures of a load or an operation may be written as a group.
     const inner = isObject(limit) ? Object.entries(limit).map(([key, value]) => ({ steps: [name, key], value })) : [];
@@ -144,7 +152,7 @@ function* pathNameIssues(
   top: ValidationRootNode,
   group: SchemaNode,
   values: Readonly<Record<string, unknown>>,
-): Generator<NameIssue[]> {
+): Generator<NameOrShapeIssue[]> {
   const isSweep = nameOf(group) === 'sweep';
   // All values are applied first, because one of them may select the kind to which another belongs.
   const applied = Object.entries(isSweep ? {} : values).reduce(

@@ -9,7 +9,7 @@ import { scenarioFiles } from '../file/find.ts';
 import { checkSetup, loadScenario } from '../load.ts';
 import { allSettings, findSettings } from '../reference/settings.ts';
 import { ALGORITHM_AND_KIND_SYNONYMS, pathEndsWith, SETTING_SYNONYMS } from '../reference/synonyms.ts';
-import { findNextNameIssues } from './name-issues.ts';
+import { findNextNameOrShapeIssues } from './name-issues.ts';
 import { findAllIssues } from './review.ts';
 import { findAlgorithmsAndKinds } from './unknown-choices.ts';
 
@@ -19,7 +19,8 @@ const TRAFFIC = 'traffic: { rate: 100, keys: { count: 50 } }';
 const folder = await mkdtemp(join(tmpdir(), 'evenkeel-review-'));
 afterAll(() => rm(folder, { recursive: true }));
 
-const nameIssueIn = (line: string) => findNextNameIssues({ ...parse(`${CLUSTER}\n${TRAFFIC}`), ...parse(line) })[0];
+const nameIssueIn = (line: string) =>
+  findNextNameOrShapeIssues({ ...parse(`${CLUSTER}\n${TRAFFIC}`), ...parse(line) })[0];
 
 async function errorsOf(...lines: string[]): Promise<string[]> {
   await writeFile(join(folder, 'a.yaml'), lines.join('\n'));
@@ -89,7 +90,7 @@ describe('an unknown name', () => {
 
   it.each(['scenarios', 'scenarios/incidents', 'scenarios/gate'])('is found nowhere in %s', async (shipped) => {
     for (const file of await scenarioFiles(join(ROOT, shipped)))
-      expect.soft(findNextNameIssues((await import(join(ROOT, shipped, file))).default), file).toEqual([]);
+      expect.soft(findNextNameOrShapeIssues((await import(join(ROOT, shipped, file))).default), file).toEqual([]);
   });
 });
 

@@ -5,8 +5,8 @@ import { isObject } from '../../../input/fields.ts';
 import { isPlain } from '../../custom/load-plugins.ts';
 import { ValidationStepBudget } from './budget.ts';
 import { ScenarioWorkingCopy, withValue } from './draft.ts';
-import { isUncertainCorrection, type NameIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
-import { findNextNameIssues } from './name-issues.ts';
+import { isUncertainCorrection, type NameOrShapeIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
+import { findNextNameOrShapeIssues } from './name-issues.ts';
 import { isWithin, type Path, toDottedPath } from './schema-nodes.ts';
 import { isFollowOnError, splitLoaderError, valueIssueOf } from './value-issues.ts';
 
@@ -49,11 +49,11 @@ export async function findAllIssues(refused: RejectedScenario): Promise<LocatedI
   }
 }
 
-function correctNames(draft: ScenarioWorkingCopy, budget: ValidationStepBudget): (LocatedIssue & NameIssue)[] {
-  const findings: (LocatedIssue & NameIssue)[] = [];
+function correctNames(draft: ScenarioWorkingCopy, budget: ValidationStepBudget): (LocatedIssue & NameOrShapeIssue)[] {
+  const findings: (LocatedIssue & NameOrShapeIssue)[] = [];
   const cleared = new Set<unknown>();
   for (;;) {
-    const nameIssues = findNextNameIssues(draft.value, budget, cleared);
+    const nameIssues = findNextNameOrShapeIssues(draft.value, budget, cleared);
     if (nameIssues.length === 0) break;
     for (const nameIssue of nameIssues) {
       const {
@@ -77,8 +77,8 @@ function correctNames(draft: ScenarioWorkingCopy, budget: ValidationStepBudget):
 
 /** Whether later corrections have moved the whole corrected value elsewhere, which makes this correction wrong. */
 function isSuperseded(
-  { corrections: [first] }: NameIssue,
-  later: readonly NameIssue[],
+  { corrections: [first] }: NameOrShapeIssue,
+  later: readonly NameOrShapeIssue[],
   draft: ScenarioWorkingCopy,
 ): boolean {
   if (first === undefined) return false;
@@ -92,8 +92,8 @@ function isSuperseded(
  * Whether two findings correct the same value to the same paths. One line then suffices, since it shows the final
  * result.
  */
-function isSameAdvice(a: LocatedIssue & NameIssue, b: LocatedIssue & NameIssue): boolean {
-  const placesOf = ({ corrections }: NameIssue) => JSON.stringify(corrections.map(({ path }) => path));
+function isSameAdvice(a: LocatedIssue & NameOrShapeIssue, b: LocatedIssue & NameOrShapeIssue): boolean {
+  const placesOf = ({ corrections }: NameOrShapeIssue) => JSON.stringify(corrections.map(({ path }) => path));
   return isWithin(a.written, b.written) && isWithin(b.written, a.written) && placesOf(a) === placesOf(b);
 }
 
@@ -102,10 +102,10 @@ function isSameAdvice(a: LocatedIssue & NameIssue, b: LocatedIssue & NameIssue):
  * is a guess. In a list of variants, those with errors of their own are elided.
  */
 function withLaterCorrections(
-  finding: LocatedIssue & NameIssue,
-  later: readonly NameIssue[],
+  finding: LocatedIssue & NameOrShapeIssue,
+  later: readonly NameOrShapeIssue[],
   draft: ScenarioWorkingCopy,
-): LocatedIssue & NameIssue {
+): LocatedIssue & NameOrShapeIssue {
   const [first, ...others] = finding.corrections;
   if (first === undefined || draft.gaps.some((gap) => isWithin(first.path, gap))) return finding;
   const hasGuess = later.some(

@@ -5,7 +5,7 @@ import { containsAllWords, findNearSpellings, hasSameWords, rankedByWords, words
 import { pathAfterVariantApplied } from './draft.ts';
 import { matchKindOf, type SettingMatch, type UnknownFieldQuery } from './field-search.ts';
 import { fitsSchema } from './forms.ts';
-import type { Correction, MatchKind, NameIssue } from './issue.ts';
+import type { Correction, MatchKind, NameOrShapeIssue } from './issue.ts';
 import {
   childOf,
   descriptionOf,
@@ -37,7 +37,7 @@ type Meant = TaggedUnionMember & {
 };
 
 /** Explains the name of an algorithm or a kind that the setting does not accept. */
-export function explainUnknownChoice(top: ValidationRootNode, place: SchemaNode, found: string): NameIssue {
+export function explainUnknownChoice(top: ValidationRootNode, place: SchemaNode, found: string): NameOrShapeIssue {
   const { path, value } = place;
   const choices = taggedUnionMembers(place.schema);
   const settings = settingsBelow(top);

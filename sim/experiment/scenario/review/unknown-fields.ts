@@ -4,7 +4,7 @@ import { families } from '../../schema/scenario-schema.ts';
 import { valueAt } from '../file/set-path.ts';
 import { findRelatedSettings, type SettingMatch, suggestSettings, type UnknownFieldQuery } from './field-search.ts';
 import { coerceToSchema } from './forms.ts';
-import type { Correction, NameIssue } from './issue.ts';
+import type { Correction, NameOrShapeIssue } from './issue.ts';
 import {
   descriptionOf,
   fieldsOf,
@@ -29,7 +29,7 @@ export function explainUnknownField(
   group: SchemaNode,
   name: string,
   value: unknown,
-): NameIssue[] {
+): NameOrShapeIssue[] {
   const siblings = fieldsOf(group).filter((field) => nameOf(field) !== '$schema');
   const settings = searchedSettings(top, group);
   const choice = selectedUnionMember(group);
@@ -40,7 +40,7 @@ export function explainUnknownField(
     owner: choice?.summary ? { name: choice.name, meaning: choice.summary } : undefined,
   } as const;
 
-  const explain = (steps: Path, value: unknown): NameIssue[] => {
+  const explain = (steps: Path, value: unknown): NameOrShapeIssue[] => {
     const path = [...group.path, ...steps];
     const sample = group.path[0] === 'sweep' && Array.isArray(value) ? value[0] : value;
     const search: UnknownFieldQuery = {

@@ -1,4 +1,4 @@
-import { answerComparison, formatCell } from '../../../../reports/compare/answer.ts';
+import { answerComparison, formatMeanWithSeedCount } from '../../../../reports/compare/answer.ts';
 import { cellOf, type ScorecardRow } from '../../../../reports/compare/statistics/scorecard.ts';
 import { type Notice, noticeKey } from '../../../notices/notice.ts';
 import { type Comparison, RECORD_VERSION, type RunRecord } from '../../../record/schema.ts';
@@ -39,7 +39,7 @@ export function summarizeRuns(records: readonly RunRecord[], added: readonly Add
     ].flat(),
     rows: rows.map((row) => ({
       label: row.label,
-      cells: comparison.variants.map((variant) => formatCell(cellOf(row, variant), row)),
+      cells: comparison.variants.map((variant) => formatMeanWithSeedCount(cellOf(row, variant), row)),
     })),
   };
 }

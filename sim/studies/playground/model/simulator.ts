@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { messageOf } from '../../../errors.ts';
 import { guardedPlugin } from '../../../experiment/custom/plugins.ts';
-import type { TrialActivity } from '../../../experiment/observation/activity.ts';
+import type { TrialProgressLabel } from '../../../experiment/observation/activity.ts';
 import type { TrialWatcher } from '../../../experiment/observation/watcher.ts';
 import { runTrialWithRecordings } from '../../../experiment/play.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
@@ -21,7 +21,11 @@ export interface TrialRequest {
 }
 
 export type TrialState =
-  | { readonly kind: 'running'; readonly activity: TrialActivity | 'starting'; readonly share?: number | undefined }
+  | {
+      readonly kind: 'running';
+      readonly activity: TrialProgressLabel | 'starting';
+      readonly share?: number | undefined;
+    }
   | { readonly kind: 'done'; readonly record: RunRecord }
   | { readonly kind: 'failed'; readonly why: string }
   | { readonly kind: 'stopped' };

@@ -2,7 +2,7 @@ import { parse, stringify } from 'yaml';
 import { mapValues } from '../../../collections.ts';
 import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
 import type { ResolvedVariant } from '../../../experiment/scenario/loaded-scenario.ts';
-import { parseScenario, parseVariant, resolveVariantWithPilotRun } from '../../../experiment/scenario/variant.ts';
+import { parseScenario, parseVariant, resolveAndAttachPilotVariant } from '../../../experiment/scenario/variant.ts';
 import type { ScenarioInput } from '../../../experiment/schema/scenario-schema.ts';
 import { isObject } from '../../../input/fields.ts';
 
@@ -35,7 +35,7 @@ export function variantResolver(yaml: string, plugins: PluginsByPath): (name: st
     known.set(name, variant);
     return variant;
   };
-  return (name) => resolveVariantWithPilotRun(loaded, name, variantOf);
+  return (name) => resolveAndAttachPilotVariant(loaded, name, variantOf);
 }
 
 /** A cache key that is equal for two variants only if their trials would run identically. */
