@@ -49,7 +49,7 @@ const alwaysWins = changing(lead, 'answerComparison', (answer: lead.Answer) => (
   ...answer,
   decision: { ...answer.decision, kind: 'winner', best: [] },
 }));
-const inFirstRack = changing(components, 'layOut', (nodes: components.ClusterNode[]) =>
+const inFirstRack = changing(components, 'layOutClusterNodes', (nodes: components.ClusterNode[]) =>
   nodes.map((node) => (node.role === 'data' ? node : { ...node, rack: 'r1' })),
 );
 
