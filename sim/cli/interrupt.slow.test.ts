@@ -4,7 +4,8 @@ import { expect, it } from 'vitest';
 
 /** The output and exit code of a process that signals itself. */
 function signalled(signal: string, program: string): Promise<[code: unknown, stdout: string]> {
-  const text = `import(${JSON.stringify(join(import.meta.dirname, 'interrupt.ts'))}).then(async ({ exitOnSignals, interruptExitCode, interruptible }) => {
+  const file = JSON.stringify(join(import.meta.dirname, 'interrupt.ts'));
+  const text = `import(${file}).then(async ({ exitOnSignals, interruptExitCode, interruptible }) => {
     exitOnSignals();
     // Temporary folders are removed at this event, which a process that a signal kills never has.
     process.on('exit', () => console.log('tidied'));

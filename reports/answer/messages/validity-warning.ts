@@ -41,7 +41,9 @@ export function describeValidityWarning(warning: ComparisonFacts['proviso']): st
       return `${found}: up to ${most}, against ${before} at the start${harm}${example}`;
     }
     case 'steps': {
-      const [total, copying, longest] = [warning.totalMs, warning.copyingMs, warning.longestMs].map(formatMs);
+      const total = formatMs(warning.totalMs);
+      const copying = formatMs(warning.copyingMs);
+      const longest = formatMs(warning.longestMs);
       const span = `${total} from the first change to the end, ${copying} of it copying`;
       return `Data moves in several steps${example}: ${span}; the longest step takes ${longest}`;
     }

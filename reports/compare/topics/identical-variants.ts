@@ -58,7 +58,8 @@ function findIdenticalForClients(runs: readonly RunRecord[], scorecard: Scorecar
   const baseline = runs.find(({ variant }) => variant.name === scorecard.baseline);
   const exact = scorecard.alike.find((group) => group.includes(scorecard.baseline)) ?? [scorecard.baseline];
   const hasEqualMean = (row: ScorecardRow, variant: string) => {
-    const [ours = null, theirs = null] = [variant, scorecard.baseline].map((name) => cellOf(row, name)?.mean);
+    const ours = cellOf(row, variant)?.mean ?? null;
+    const theirs = cellOf(row, scorecard.baseline)?.mean ?? null;
     if (ours === null || theirs === null) return ours === theirs;
     return Math.abs(ours - theirs) <= Math.min(MAX_DIFFERENCE * Math.abs(theirs), tieMargin(row.unit, theirs));
   };

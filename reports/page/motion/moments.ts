@@ -105,7 +105,8 @@ function momentOfLargestDifference(animations: readonly RunAnimation[], measure:
     (atMs) => atMs >= animation.warmupMs && atMs < endMs,
   );
   const gaps = times.map((atMs) => {
-    const [ours, theirs] = [animation, other].map((each) => (each ? MEASURES[measure](each, frameAt(each, atMs)) : 0));
+    const ours = MEASURES[measure](animation, frameAt(animation, atMs));
+    const theirs = other ? MEASURES[measure](other, frameAt(other, atMs)) : 0;
     return ours == null || theirs == null ? 0 : ours - theirs;
   });
   if (gaps.every((gap) => gap === 0)) {

@@ -12,7 +12,7 @@ export interface KeyTrackingListener {
  * accepted: adaptive sampling (Wegman 1984; Flajolet, "On adaptive sampling", Computing 1990).
  */
 export class KeyHistories {
-  /** The listener is told when a key enters the sample or is dropped from it. */
+  /** The callbacks that run when a key enters the sample or is dropped from it. */
   listener: KeyTrackingListener | undefined;
   readonly #most: number;
   readonly #histories = new Map<string, KeyHistory>();
