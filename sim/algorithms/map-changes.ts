@@ -2,7 +2,10 @@ import type { PartitionEntry } from './cluster-map.ts';
 
 type Entries = readonly PartitionEntry[];
 
-/** By the later entries, then by the earlier ones. Both keys are weak, so no map keeps its predecessors alive. */
+/**
+ * Caches the partitions that differ between two maps, by the later entries, then by the earlier ones. Both keys are
+ * weak, so no map keeps its predecessors alive.
+ */
 const knownChanges = new WeakMap<Entries, WeakMap<Entries, readonly number[]>>();
 
 /** The entries of the next map, which shares all others with the last one. */

@@ -56,7 +56,7 @@ export function textNotices(texts: readonly string[] | undefined, severity: Seve
   return (texts ?? []).map((text) => notice('text', severity, { text }));
 }
 
-/** Equal for notices that say the same. */
+/** A key for deduplication: notices with the same content have the same key. */
 export function noticeKey({ kind, severity, facts }: Notice): string {
   return JSON.stringify([kind, severity, facts]);
 }

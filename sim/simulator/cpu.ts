@@ -10,7 +10,7 @@ import type { SharedHost } from './shared-host.ts';
 
 /** A fault's effect on CPU time. Of several the worst counts, as for disks: multiplied, they would stall the CPU. */
 export interface CpuOverlay {
-  /** Returns the time that work takes now which would take `serviceMs`. */
+  /** Returns how long work takes under the fault, if it takes `serviceMs` on a healthy CPU. */
   stretch(serviceMs: number): number;
 }
 
@@ -69,7 +69,7 @@ class PausableGauge extends LoadGauge {
     };
   }
 
-  /** Takes back the time since the last change in which the process was stopped. */
+  /** Subtracts from the busy time any pause of the process since the last update. */
   #settle(nowMs: number): void {
     const pausedMs = this.#gate.pausedMs(nowMs);
     const elapsedMs = pausedMs - this.#pausedMs;
@@ -87,7 +87,7 @@ class PausableGauge extends LoadGauge {
 export class Cpu {
   readonly gauge: PausableGauge;
   readonly overlays = new Overlays<CpuOverlay>();
-  /** A change applies to the work that begins after it. */
+  /** The CPU's speed factor. A change applies only to work that begins after it. */
   speed: number;
   readonly #kernel: Kernel;
   readonly #gate: PauseGate;
@@ -95,7 +95,7 @@ export class Cpu {
   readonly #host: SharedHost | undefined;
   readonly #queue = new Fifo<Work>();
   #running = 0;
-  /** Distinguishes the work of this process from that of the one before. */
+  /** Rises when the process ends, so that its leftover work can be told from its successor's. */
   #round = 0;
   #lastEndMs = Number.NEGATIVE_INFINITY;
   #sliceEndMs = Number.NEGATIVE_INFINITY;
@@ -180,7 +180,7 @@ export class Cpu {
     const waitMs = this.#host === undefined ? 0 : this.#waitForCore(this.#host, nowMs, work);
     durationMs += waitMs;
     work.stopwatch?.lap('cpu', nowMs + waitMs);
-    // Only a pause makes it last longer.
+    // Only a pause of the process makes the work last longer.
     work.stopwatch?.lap('paused', nowMs + durationMs);
     this.#running++;
     this.gauge.begin(nowMs);

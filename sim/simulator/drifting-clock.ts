@@ -1,7 +1,7 @@
-/** Larger than the rounding error of the longest run. */
+/** A time step that is larger than the rounding error of the longest run. */
 const STEP_MS = 1e-6;
 
-/** From one change of the rate to the next. */
+/** A period during which the clock's rate is constant. */
 interface Stretch {
   readonly rate: number;
   readonly sinceMs: number;
@@ -16,10 +16,10 @@ const START: Stretch = { rate: 1, sinceMs: 0, localSinceMs: 0 };
  */
 export class DriftingClock {
   #now = START;
-  /** Up to now, the latest first. */
+  /** All periods of constant rate so far, the latest first. */
   #stretches: readonly Stretch[] = [START];
 
-  /** Local ms that pass in a true one. */
+  /** The clock's speed, in local ms per true ms. */
   get rate(): number {
     return this.#now.rate;
   }
@@ -30,7 +30,7 @@ export class DriftingClock {
     return localSinceMs + (trueMs - sinceMs) * rate;
   }
 
-  /** True time at which it showed `localMs`, or will if its rate stays. */
+  /** The true time at which the clock showed `localMs`, or will show it at its current rate. */
   trueMs(localMs: number): number {
     const stretch = this.#stretches.find(({ localSinceMs }) => localSinceMs <= localMs) ?? START;
     return stretch.sinceMs + (localMs - stretch.localSinceMs) / stretch.rate;
@@ -45,9 +45,7 @@ export class DriftingClock {
     return this.localMs(nowMs + trueMs) < this.localMs(nowMs) + delayMs ? trueMs + STEP_MS : trueMs;
   }
 
-  /**
-   * From now on it runs at this rate, more than 0. Timers that are pending keep the time that was worked out for them.
-   */
+  /** Sets the clock's rate, which must be positive. Pending timers keep their due times. */
   setRate(rate: number, nowMs: number): void {
     this.#now = { rate, sinceMs: nowMs, localSinceMs: this.localMs(nowMs) };
     this.#stretches = [this.#now, ...this.#stretches];

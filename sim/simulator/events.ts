@@ -24,9 +24,9 @@ export type WorldEvent = TraceEvent &
 export type DiskEvent = TraceEvent &
   (
     | ({ readonly kind: 'disk-corrupted' } & DamagedPlace)
-    /** All that it held is gone. */
+    /** The disk lost all its files. */
     | { readonly kind: 'disk-wiped'; readonly files: number }
-    /** It was exchanged for an earlier copy of itself, or back. */
+    /** The disk was replaced by an earlier copy of itself, or the original was put back. */
     | { readonly kind: 'disk-swapped'; readonly to: 'older' | 'original' }
   );
 

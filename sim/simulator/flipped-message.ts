@@ -1,6 +1,6 @@
 import type { Message, RandomStream } from '../host.ts';
 
-/** Control data holds whole numbers up to here. */
+/** The number of bits that an integer in control data can have. */
 const WHOLE_BITS = 53;
 
 /** The path to a number or text in a message. */

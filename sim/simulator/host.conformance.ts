@@ -27,7 +27,7 @@ function timeCases(bench: HostBench): void {
       await bench.harness.until(() => host.clock.nowMs() >= monotonic + 20, 1000);
       expect(host.clock.nowMs()).toBeGreaterThanOrEqual(monotonic + 20);
       expect(host.clock.wallMs()).toBeGreaterThan(wall);
-      // The wall clock counts from 1970: this century.
+      // The wall clock counts from 1970, so it must show a date in this century.
       expect(wall).toBeGreaterThan(978_307_200_000);
       expect(wall).toBeLessThan(4_133_980_800_000);
     });
@@ -107,7 +107,7 @@ function randomCases(bench: HostBench): void {
       normal += z / draws;
       square += (z * z) / draws;
     }
-    // Six standard errors or more.
+    // Each tolerance is at least six standard errors.
     expect(Math.abs(uniform - 0.5)).toBeLessThan(0.03);
     expect(Math.abs(exponential - 5)).toBeLessThan(0.5);
     expect(Math.abs(normal)).toBeLessThan(0.1);
@@ -229,7 +229,7 @@ function networkCases(bench: HostBench): void {
     a.host.network.cancel(call);
     await bench.soon(() => b.aborts === 1);
     expect(b.requests[0]?.exchange.aborted).toBe(true);
-    // It may still answer; the answer is ignored.
+    // The server may still answer; the answer is ignored.
     b.requests[0]?.exchange.reply({ kind: 'in vain' });
     await bench.pass(a, 250);
     expect(a.replies).toEqual([]);
@@ -298,7 +298,7 @@ function diskCases(bench: HostBench): void {
     expect(disk.append('log', text('hello'), 5, a, 1)).toBe(0);
     expect(disk.append('log', text(' world'), 6, a, 2)).toBe(5);
     expect(a.disk.size, 'never within the call').toBe(0);
-    // Not waited for: operations on a file take effect in the order in which they were issued.
+    // The read need not wait: operations on a file take effect in the order in which they were issued.
     disk.read('log', 3, 5, 5, a, 3);
     await bench.soon(() => a.disk.size === 3);
     expect(a.disk.get(1)).toEqual({ ok: true });
@@ -514,7 +514,7 @@ function processCases(bench: HostBench): void {
     b.host.timers.after(5, b, 1);
     b.host.disk.append('log', text('x'), 1, b, 1);
     b.host.abort('enough');
-    // Whatever code of it is still on the stack finds its ports inert.
+    // Code of the ended process that is still on the stack finds its ports inert.
     expect(b.host.timers.after(0, b, 2)).toBe(0);
     expect(b.host.network.call('a', { kind: 'q' }, 100, b, 2)).toBe(0);
     b.host.network.send('a', { kind: 'beat' });

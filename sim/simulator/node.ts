@@ -24,7 +24,7 @@ export interface NodeGauges {
   readonly disk: LoadReading;
   /** Time in which the disk's channel transferred: divide by elapsed for its utilisation. */
   readonly diskChannelBusyMs: number;
-  /** On the wire, headers and control data included. */
+  /** The bytes received on the wire, including headers and control data. */
   readonly bytesIn: number;
   readonly bytesOut: number;
   readonly messagesIn: number;
@@ -59,7 +59,7 @@ export class SimulatedNode {
   readonly disk: SimulatedDisk;
   readonly gate = new PauseGate();
   readonly costs: CpuCosts;
-  /** Undefined where sending and timers are free and the process never stalls. */
+  /** The process's overhead; undefined where sending and timers are free and the process never stalls. */
   readonly runtime: Runtime | undefined;
   readonly cpuStream: RandomStream;
   readonly networkStream: RandomStream;
@@ -70,7 +70,7 @@ export class SimulatedNode {
   /** Changes whenever the process starts or ends. Work that began under another value has no receiver any more. */
   life = 0;
   running = false;
-  /** The gate is closed by a stall, during which the process counts as up. */
+  /** Whether a stall has closed the pause gate. The process still counts as up. */
   stalled = false;
   /** Whether the last process aborted. */
   aborted = false;
@@ -79,7 +79,7 @@ export class SimulatedNode {
   machine = 0;
   /** False from a machine's crash to its restart: nothing answers, not even a refusal. */
   machineUp = true;
-  /** Undefined unless the process is listening. */
+  /** The handler of incoming messages; undefined unless the process is listening. */
   service: Service | undefined = undefined;
   /** Added to the wall clock that the process sees. */
   wallSkewMs = 0;
@@ -129,13 +129,13 @@ export class SimulatedNode {
     };
   }
 
-  /** The busy time of its cores, its disk's slots and its disk's channel. */
+  /** The busy time of the node's cores, its disk's slots and its disk's channel. */
   busyMs(): readonly number[] {
     const { cpu, disk, diskChannelBusyMs } = this.gauges();
     return [cpu.busyMs / cpu.servers, disk.busyMs / disk.servers, diskChannelBusyMs];
   }
 
-  /** Starts a new interval for the highest queues. */
+  /** Resets the peak queue lengths, to start a new interval. */
   resetPeaks(): void {
     this.cpu.gauge.resetPeak();
     this.disk.gauge.resetPeak();

@@ -3,7 +3,7 @@
  * unchanged, so removing an overlay restores it exactly.
  */
 export class Overlays<T> {
-  /** Read it on the hot path; change it only through `add` and `remove`. */
+  /** The active overlays. Hot code reads the array directly; only `add` and `remove` may change it. */
   readonly active: T[] = [];
   /** Called when an overlay comes or goes, or changes its effect. */
   onChange = (): void => {};
@@ -13,7 +13,7 @@ export class Overlays<T> {
     this.onChange();
   }
 
-  /** Does nothing if it is not there. */
+  /** Removes an overlay, if it is active. */
   remove(overlay: T): void {
     const index = this.active.indexOf(overlay);
     if (index >= 0) this.active.splice(index, 1);

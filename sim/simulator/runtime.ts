@@ -27,7 +27,7 @@ export class Runtime implements EventHandler {
   readonly #send: ServiceSampler | undefined;
   readonly #timer: Sampler | undefined;
   readonly #stalls: { readonly everyMs: number; readonly length: Sampler } | undefined;
-  /** When the last handler sent, and how long all its messages take. */
+  /** The time at which a handler last sent messages, and the total time to send them. */
   #sendingSinceMs = 0;
   #sendingMs = 0;
 

@@ -19,7 +19,7 @@ export function discountOf(cpu: Cpu, warmth: Warmth): Discount | undefined {
   let sleptMs = Number.POSITIVE_INFINITY;
   return () => {
     if (cpu.isBusy) return factorAfter(0, warmth);
-    // What a handler sends first belongs to the same wake-up.
+    // A handler's first send belongs to the same wake-up as the message that it handles.
     sleptMs = cpu.idleMs || sleptMs;
     return factorAfter(sleptMs, warmth);
   };

@@ -177,7 +177,7 @@ export class World {
     return this.#byId.has(id);
   }
 
-  /** In the order in which they were added. */
+  /** All nodes, in the order in which they were added. */
   nodes(): readonly SimulatedNode[] {
     return this.#nodes;
   }
@@ -239,7 +239,7 @@ class Places {
   }
 }
 
-/** Stands for names that are not in the cluster: a machine without a process. */
+/** A placeholder for names that are not in the cluster: a machine without a process. */
 function nodeNowhere(kernel: Kernel): SimulatedNode {
   const spec: NodeSpec = {
     id: '?',

@@ -22,7 +22,7 @@ export type BlockAt = Pick<BlockRef, 'id' | 'partition'>;
 /** How a block was cut into shards. */
 export interface Stripe {
   readonly dataShards: number;
-  /** Of the block's real bytes, without padding. */
+  /** The length of the block's real bytes, without padding. */
   readonly lengthBytes: number;
   /** CRC32C of each shard, by position. */
   readonly checksums: readonly number[];

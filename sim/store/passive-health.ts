@@ -76,7 +76,7 @@ export class PassiveHealth<Peer extends PeerHealth> {
     return this.#maxFails > 0 && peer.fails >= this.#maxFails && nowMs - peer.checkedMs <= this.#failTimeoutMs;
   }
 
-  /** Those of `peers` that are not left out; all if that would leave none. Holds until the next call. */
+  /** Returns the peers that are not ejected, or all peers if all are. The result is valid until the next call. */
   sift(peers: readonly Peer[], nowMs: number): readonly Peer[] {
     for (const peer of peers) if (peer.fails > 0 && this.isOut(peer, nowMs)) return this.#sifted(peers, nowMs);
     return peers;

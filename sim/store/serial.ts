@@ -35,7 +35,7 @@ function parseCount(text: string, start: number, end: number): number | undefine
   return Number.isSafeInteger(value) ? value : undefined;
 }
 
-/** By writer the latest serial of those that were let go: one entry a writer, however many they were. */
+/** Keeps each writer's latest discarded serial, so that one entry stands for any number of them. */
 export class SerialFloors {
   readonly #latest = new Map<string, Serial>();
 
@@ -55,7 +55,7 @@ export class SerialFloors {
     return incarnation < latest.incarnation || (incarnation === latest.incarnation && counter <= latest.counter);
   }
 
-  /** In the order in which writers were first let go of. */
+  /** Each writer's floor, in the order in which the writers first got one. */
   all(): Iterable<Serial> {
     return this.#latest.values();
   }

@@ -34,7 +34,7 @@ interface StartChange {
   /** How far the mean has moved, as a part of the value that counts as bad. */
   readonly size: number;
   readonly raisesGrade: boolean;
-  /** It is still done well, or no worse than the earlier version did from another start. */
+  /** Whether the trait is still done well, or no worse than the earlier version did from another start. */
   readonly isTolerable: boolean;
 }
 

@@ -18,7 +18,7 @@ export interface BalancerPromises {
   readonly share?: { readonly of: 'weight' | 'equal'; readonly within: number };
   /** In every period (the sum of whole weights, or the number of backends for equal shares) shares are exact. */
   readonly exact?: boolean;
-  /** It may pick the same backend every time, by design. */
+  /** The balancer may pick the same backend every time, by design. */
   readonly starves?: boolean;
   /** A key goes to the same backend in whatever order a gateway lists them, so that all gateways agree. */
   readonly agrees?: boolean;

@@ -8,7 +8,7 @@ import type { AlgorithmDefinition, Custom } from '../algorithm.ts';
  */
 export interface Backend {
   readonly id: NodeId;
-  /** Its position in the current table, 0 to n − 1. Valid until the next `update`. */
+  /** The backend's position in the current table, 0 to n − 1. Valid until the next `update`. */
   readonly index: number;
   readonly zone: string;
   /**
@@ -98,7 +98,7 @@ export interface Balancer {
  */
 export interface GatewaySeat {
   readonly zone: string;
-  /** Its position among the gateways, 0 to n − 1, the same for all of them. */
+  /** This gateway's position among all gateways, 0 to n − 1. All gateways agree on the order. */
   readonly position: number;
   /** The zones of all gateways by position, including its own. */
   readonly zones: readonly string[];

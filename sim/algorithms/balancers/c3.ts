@@ -51,7 +51,7 @@ class C3 implements Balancer {
   readonly #options: C3Options;
   readonly #clients: number;
   #byId = new Map<NodeId, ReplicaRecord>();
-  /** By table index. */
+  /** Each backend's statistics, by table index. */
   #records: ReplicaRecord[] = [];
 
   constructor({ random, nowMs, seat }: BalancerContext, chosen: C3Options) {

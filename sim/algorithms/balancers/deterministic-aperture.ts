@@ -29,7 +29,7 @@ class DeterministicAperture implements Balancer {
   readonly #random: RandomStream;
   readonly #seat: Pick<GatewaySeat, 'position' | 'zones'>;
   readonly #minAperture: number;
-  /** By table index. */
+  /** Each backend's arc of the ring, by table index. */
   #arcs = new Float64Array(0);
   offBecause: string | undefined;
 

@@ -13,7 +13,7 @@ interface Schedule {
   weight: number;
   /** The window in which it is due. One more if it has used up that window; an old window if it has had no turn yet. */
   window: number;
-  /** Its next turn, and its last one. */
+  /** The backend's next turn, and its last one. */
   due: number;
   last: number;
   /** The remainder when turns were divided by its weight. */
@@ -32,7 +32,7 @@ interface Schedule {
  */
 class HaproxyRoundrobin implements Balancer {
   #byId = new Map<NodeId, Schedule>();
-  /** By table index. */
+  /** Each backend's schedule, by table index. */
   #schedules: readonly Schedule[] = [];
   /** An odd number. */
   #window = 1;

@@ -30,7 +30,7 @@ class NginxHash implements Balancer {
   readonly #maxTries: number;
   readonly #marks = new EligibleMarks();
   readonly #turns: SmoothWeights;
-  /** In the order of their places. */
+  /** The backends, in the order of their places. */
   #backends: readonly Backend[] = [];
   /** Sum of the weights of the table up to and including each place. */
   #ends = new Float64Array(0);

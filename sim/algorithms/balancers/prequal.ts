@@ -118,7 +118,9 @@ class Prequal implements Balancer {
     if (index !== undefined && (outcome === 'failed' || outcome === 'timeout')) this.#pool.drop(index);
   }
 
-  /** By the hot-cold lexicographic rule; undefined if too few of the eligible backends have answered. */
+  /**
+   * Picks a backend by the hot-cold lexicographic rule; undefined if too few of the eligible backends have answered.
+   */
   #best(eligible: readonly Backend[], threshold: number): Backend | undefined {
     let best: Backend | undefined;
     let answers = 0;

@@ -3,7 +3,7 @@
  * Replication is the code with one data shard, whose shards are all copies of the block.
  */
 export interface Code {
-  /** As scenarios write it: `3` or `8+3`. */
+  /** The code's name, as scenarios write it: `3` or `8+3`. */
   readonly name: string;
   /** k: the shards that a get or a repair reads. */
   readonly dataShards: number;

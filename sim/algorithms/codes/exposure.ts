@@ -32,7 +32,7 @@ export function crowdedPartitions(map: ClusterMap, level: DomainLevel): number[]
   });
 }
 
-/** As a notice has it. */
+/** Converts an exposure to the facts of its notice. */
 export function exposureFacts({ code: { name, width, parityShards }, level }: Exposure) {
   return { code: name, width, parityShards, level };
 }

@@ -66,7 +66,7 @@ export class Word64 {
     return this;
   }
 
-  /** By 1 to 63 bits. */
+  /** Rotates the word left by 1 to 63 bits. */
   rotateLeft(bits: number): this {
     const swapped = bits >= 32;
     const first = swapped ? this.low : this.high;

@@ -18,7 +18,10 @@ export interface RebalanceNode {
   readonly membership: Membership;
   /** Whether it may get replicas: it is up, not draining and not too full. */
   readonly accepts: boolean;
-  /** As of its last heartbeat. It lags behind the map: a replica that moved away counts until it is dropped. */
+  /**
+   * The node's used bytes at its last heartbeat. The value lags behind the map: a replica that moved away counts until
+   * it is dropped.
+   */
   readonly usedBytes: number;
   readonly capacityBytes: number;
   /**
@@ -39,7 +42,7 @@ export interface RebalanceNode {
  */
 export interface RebalancePartition {
   readonly number: number;
-  /** Its replicas. Some balancers prefer the first one for reads. */
+  /** The nodes that hold the partition. Some balancers prefer the first one for reads. */
   readonly replicas: readonly NodeId[];
   /** Nodes that are being filled. A partition with such nodes cannot be moved. */
   readonly joining: readonly NodeId[];
@@ -75,7 +78,7 @@ export interface RebalanceView {
   readonly replication: number;
   /** Under an erasure code: a move for balance is refused if it takes a failure domain beyond this many shards. */
   readonly domainLimit?: DomainLimit | undefined;
-  /** In the order of ids, without nodes that have left or were replaced. */
+  /** The data nodes, sorted by id. Nodes that have left or were replaced are not listed. */
   readonly nodes: readonly RebalanceNode[];
   readonly partitions: readonly RebalancePartition[];
 }

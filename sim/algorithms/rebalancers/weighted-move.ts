@@ -178,7 +178,7 @@ class Plan {
     return this.#options.by === 'requests' ? node.heat : node.bytes;
   }
 
-  /** In units of the node's fair share. */
+  /** A node's load plus `more`, as a multiple of its fair share. */
   #relative(node: LayoutNode, more = 0): number {
     return (this.#loadOn(node) + more) / (node.share * this.#total);
   }

@@ -18,7 +18,7 @@ export const throttlingSchema = z.strictObject({
  * Source: gRPC, retry throttling (gRFC A6), whose example the defaults are: there are none in gRPC.
  */
 export class RetryThrottling implements RetryBudget {
-  /** In thousandths, as in gRPC, so that half is met exactly. */
+  /** The maximum number of tokens. They are counted in thousandths, as in gRPC, so that half is met exactly. */
   readonly #most: number;
   readonly #gain: number;
   #tokens: number;

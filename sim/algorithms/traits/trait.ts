@@ -29,7 +29,7 @@ export interface TraitResult {
 
 /** A state in which runs begin. Every trait is measured from each start of its family, since one may hide a bug. */
 export interface Start {
-  /** It can follow the name of a trait: "a burst is spread on a new gateway". */
+  /** The state's name, worded to follow the name of a trait: "a burst is spread on a new gateway". */
   readonly name: string;
   /** What is added to a node's position for the number in its name. */
   readonly firstNumber: number;

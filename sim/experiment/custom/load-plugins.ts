@@ -20,7 +20,7 @@ const PLACES: readonly (readonly [PluginKind, RegExp])[] = [
 ];
 
 const MODULE = /\.[cm]?[jt]s$/;
-/** Names of shipped plugins have neither dots nor slashes. */
+/** Matches a plugin's path. Names of shipped plugins have neither dots nor slashes. */
 export const MODULE_PATH = /\/|\.\w+$/;
 
 export function isPath(choice: string): boolean {

@@ -1,6 +1,6 @@
 import type { PluginKind } from './plugin-error.ts';
 
-/** What `create` is in the smallest algorithm of each family. Unused parameters show what the methods are given. */
+/** The source of `create` in each family's minimal algorithm. Unused parameters show what the methods are given. */
 const CREATE: Readonly<Partial<Record<PluginKind, string>>> = {
   balancer:
     '({ random, seat }) => ({ update(backends) {}, pick: (eligible, request) => eligible[0], ' +

@@ -24,7 +24,7 @@ interface BlockAccess {
   readonly range?: ByteRange | undefined;
 }
 
-/** A paused process keeps its cache. */
+/** Whether a node's process is running or paused, and so still has its cache. */
 export function hasMemory({ state }: SimulatedNode): boolean {
   return state === 'up' || state === 'paused';
 }
@@ -32,7 +32,7 @@ export function hasMemory({ state }: SimulatedNode): boolean {
 /** Warms the real caches by playing requests against them on a separate clock, without the store's messages. */
 export class CacheWarmer {
   readonly kernel: Kernel;
-  /** They differ from the trial's streams, or the caches would know the trial's requests in advance. */
+  /** The warmer's random streams differ from the trial's, or the caches would know the trial's requests in advance. */
   readonly streams: Streams;
   readonly random: RandomStream;
   /** The data nodes that were running or paused when it was made. */

@@ -6,7 +6,7 @@ import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { CacheWarmer, hasMemory } from './cache-warmer.ts';
 import { earlierRequests, nextPassStartMs } from './earlier-requests.ts';
 
-/** Also the time that a resumed node gets to hand its waiting reads to the disk. */
+/** The interval at which a paused node is checked. A resumed node gets as long to hand its reads to the disk. */
 const RESUME_POLL_MS = 10;
 
 /**

@@ -5,9 +5,9 @@ import { type Batch, machineMs, processorMs } from './protocol.ts';
 /** Mean number of busy cores while a trial was measured. */
 export interface MachineUse {
   readonly cores: number;
-  /** By the store's processes and the command. */
+  /** The processor use of the store's processes and the command. */
   readonly own: number;
-  /** By other programs. */
+  /** The processor use of other programs. */
   readonly others: number;
   /**
    * Steal time: a virtual core was ready, and its host ran another guest. Linux may count it as time of the waiting

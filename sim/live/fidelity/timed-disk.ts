@@ -15,7 +15,7 @@ interface Changes {
 
 interface Held {
   readonly issuedMs: number;
-  /** Its time on the real disk, and on the simulated one. */
+  /** The operation's time on the real disk, and on the simulated one. */
   readonly tookMs: number;
   readonly healthyMs: number;
   release(): void;

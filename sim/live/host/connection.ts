@@ -112,7 +112,7 @@ export class Connection implements Link {
     try {
       frames = this.#reader.push(piece);
     } catch {
-      // It does not speak the protocol: whatever is open on it is reset.
+      // The peer does not speak the protocol, so the connection's open calls are reset.
       this.destroy();
       return;
     }

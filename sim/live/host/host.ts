@@ -35,7 +35,7 @@ export interface LiveHostOptions {
   readonly capacityBytes: number;
   /** Whether it keeps a {@link Reserve}. */
   readonly hasReserve?: boolean;
-  /** Of the random streams; drawn by the operating system if absent. */
+  /** The seed of the random streams; drawn by the operating system if absent. */
   readonly seed?: string;
   /** Puts a layer before the component's service, such as one that answers for the process. */
   readonly around?: (service: Service) => Service;

@@ -6,7 +6,10 @@ export interface Access {
   readonly id: string;
   readonly started: Date;
   readonly client: string | undefined;
-  /** As the API names it; `Unknown` if the request is not authenticated, or its operation is not supported. */
+  /**
+   * The operation's name in the S3 API; `Unknown` if the request is not authenticated, or its operation is not
+   * supported.
+   */
   operation: string;
   bucket?: string;
   /** The objects that it names: several in DeleteObjects. */
@@ -17,7 +20,7 @@ export interface Access {
   status: number;
   /** The code of the error, or `CutOff` if the answer is incomplete. */
   error?: string;
-  /** Of the whole object, also where a range was read. */
+  /** The size of the whole object, even if only a range was read. */
   objectBytes?: number | undefined;
   receivedBytes: number;
   sentBytes: number;

@@ -18,7 +18,7 @@ export interface ChecksumAlgorithm {
   readonly header: string;
   readonly element: string;
   readonly create: () => Digest;
-  /** Of a CRC, in reflected form. */
+  /** The polynomial in reflected form, if the algorithm is a CRC. */
   readonly polynomial: bigint | undefined;
 }
 

@@ -5,13 +5,13 @@ const SIGNATURE_PARAMETER = /^x-amz-(algorithm|credential|date|expires|signature
 /** The head of a request: `/bucket/key?query`, or `/key?query` on a virtual host. */
 export class S3Request {
   readonly method: string;
-  /** As it was sent. It is never normalized: `a//b` and `a/../b` are keys of their own. */
+  /** The path as it was sent. It is never normalized: `a//b` and `a/../b` are keys of their own. */
   readonly rawPath: string;
   /** '' if the request names none. */
   readonly bucket: string;
   readonly key: string;
   readonly query: URLSearchParams;
-  /** By name in lower case. The values of a repeated header are joined by commas. */
+  /** The request's headers, by name in lower case. The values of a repeated header are joined by commas. */
   readonly sentHeaders = new Map<string, string>();
   /** The same, and those that a presigner has moved into the query. */
   readonly headers: ReadonlyMap<string, string>;
@@ -58,7 +58,7 @@ export type Headers = Readonly<Record<string, string | number | undefined>>;
 export interface Reply {
   /** 200 by default. */
   readonly status?: number;
-  /** Those that are undefined are left out. */
+  /** Headers whose value is undefined are not sent. */
   readonly headers?: Headers;
   readonly body?: Uint8Array | AsyncGenerator<Uint8Array> | undefined;
   /** For the access log: the size of the whole object, and the keys if the body names them. */

@@ -27,7 +27,7 @@ import type { Reply, S3Request } from './request.ts';
 import { copyObject, deleteObject, deleteObjects, putObject } from './writes.ts';
 
 interface Operation {
-  /** As in the API's reference. */
+  /** The operation's name in the S3 API reference. */
   readonly name: string;
   readonly handle: (call: Call) => Reply | Promise<Reply>;
   readonly takesBody: boolean;
@@ -45,7 +45,7 @@ function withBody(name: string, handle: Operation['handle'], ...headers: RegExp[
 
 const { checksum, etagConditions, copySource } = HEADERS;
 
-/** By method, path, subresource, and the header that makes a PUT something else. */
+/** The supported operations, by method, path, subresource, and the header that makes a PUT something else. */
 const OPERATIONS: Readonly<Record<string, Operation>> = {
   'GET /': plain('ListBuckets', listBuckets),
   'PUT /bucket': withBody('CreateBucket', createBucket),

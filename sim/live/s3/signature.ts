@@ -14,7 +14,7 @@ interface Claim {
   readonly credential: string;
   readonly signedHeaders: readonly string[];
   readonly signature: string;
-  /** As in 20130524T000000Z. */
+  /** The time of signing, such as 20130524T000000Z. */
   readonly time: string;
   readonly payloadHash: string;
   /** Only of a presigned URL. */

@@ -2,20 +2,20 @@ import type { DiskHandler, DiskResult } from '../../host.ts';
 import type { DiskOperation } from './disk-operation.ts';
 import type { Extent, ReadCache } from './read-cache.ts';
 
-/** The ways on which a read can go on. */
+/** The ways to serve a read after its lookup in the cache. */
 interface ReadRoutes {
   fromMemory(operation: DiskOperation): void;
   fromDisk(operation: DiskOperation, chargedBytes: number): void;
-  /** It stays where it is, until another read has ended. */
+  /** Holds the read until another read of the same block has ended. */
   wait(operation: DiskOperation): void;
 }
 
 interface CachedRead {
   readonly extent: Extent;
   readonly operation: DiskOperation;
-  /** The cache's pass when it arrived. */
+  /** The value of the cache's `pass` when the read arrived. */
   readonly pass: number;
-  /** Set while it is at the disk: the cache keys that it will fill, and the reads that wait for them. */
+  /** Set while the read is at the disk: the cache keys that it will fill, and the reads that wait for them. */
   fetch?: { readonly keys: readonly string[]; readonly waiting: CachedRead[] };
 }
 
@@ -46,7 +46,7 @@ export class CachedReads {
     this.#lookUp(read);
   }
 
-  /** The reads under way have ended without a result. */
+  /** Forgets the reads in progress, which a crash ends without a result. */
   crash(): void {
     this.#underWay.clear();
   }

@@ -56,7 +56,7 @@ export class DiskContent {
     this.#revocable.push(operation);
   }
 
-  /** From now on a crash does not take it back. */
+  /** Makes a finished operation's effect durable, so that a crash no longer undoes it. */
   served(operation: DiskOperation): void {
     const { file, kind } = operation;
     if (file === undefined) return;
@@ -92,7 +92,7 @@ export class DiskContent {
     }
   }
 
-  /** Loses everything; returns how many files that were. */
+  /** Removes all files, and returns their number. */
   wipe(): number {
     const files = this.#files.size;
     this.#files.clear();
@@ -107,7 +107,7 @@ export class DiskContent {
     return files.sort((a, b) => byName(a.name, b.name));
   }
 
-  /** By name, ascending. */
+  /** All files with their names, sorted by name. */
   namedFiles(): NamedFile[] {
     return this.list().flatMap(({ name }) => {
       const file = this.#files.get(name);
@@ -126,7 +126,7 @@ export class DiskContent {
     }
   }
 
-  /** An unfinished truncation or removal never happened, unless the file has changed since. */
+  /** Undoes an unfinished truncation or removal, unless the file has changed since. */
   #revoke({ file, fileName, kind, cut }: DiskOperation): void {
     if (file === undefined) return;
     if (kind === 'remove') {

@@ -10,7 +10,7 @@ export type DiskOperationKind = 'append' | 'read' | 'sync' | 'truncate' | 'list'
 export interface DiskOverlay {
   /** Looks at an operation as it goes into service: may change its times, its result or, for a read, the bytes. */
   apply(operation: DiskOperation): void;
-  /** Set if it makes a share of the reads fail. */
+  /** Set if the fault makes a share of the reads fail. */
   readonly failedReads?: { readonly share: number; readonly isPermanent: boolean } | undefined;
 }
 
@@ -27,7 +27,7 @@ export const FAILED: { readonly [error in DiskError]: DiskResult } = {
 /** Events of an operation: its service is over; a read has finished seeking. */
 export const SERVED = 0;
 export const ACCESSED = 2;
-/** Its result is ready without the disk: it was cached, or has waited for a process that was stopped. */
+/** The event of a result that needs no disk time: it was cached, or has waited for a paused process. */
 export const HANDED_OVER = 1;
 
 /** The disk that serves an operation. */
@@ -43,11 +43,11 @@ export class DiskOperation implements EventHandler {
   readonly kind: DiskOperationKind;
   readonly fileName: string;
   readonly file: SimulatedFile | undefined;
-  /** Before the transfer; operations overlap in it. */
+  /** The access time before the transfer. Access times of different operations overlap. */
   accessMs: number;
-  /** On the disk's one channel; operations take turns. */
+  /** The transfer time on the disk's single channel, which serves one operation at a time. */
   transferMs: number;
-  /** How many times longer it takes than on a healthy disk. */
+  /** How many times longer the operation takes than on a healthy disk. */
   slowdown = 1;
   result: DiskResult;
   /** For a sync: the prefix that it makes durable. */

@@ -10,16 +10,16 @@ import { ACCESSED, type DiskOperation, type DiskOverlay, HANDED_OVER, SERVED } f
 import { SerialWrites } from './serial-writes.ts';
 
 /**
- * The timing model of a disk. Up to `queueDepth` are served at once, the rest wait first in first out. Each has an
- * access time, in which operations overlap, and a transfer, for which they share one channel. A sync waits for the
- * appends before it. Operations that change a file finish in the order in which they were issued; reads may overtake
- * them.
+ * The timing model of a disk. Up to `queueDepth` operations are served at once, the rest wait first in first out. Each
+ * has an access time, in which operations overlap, and a transfer, for which they share one channel. A sync waits for
+ * the appends before it. Operations that change a file finish in the order in which they were issued; reads may
+ * overtake them.
  */
 export class DiskService {
   readonly gauge: LoadGauge;
   readonly overlays = new Overlays<DiskOverlay>();
   readonly gate: PauseGate;
-  /** Distinguishes the operations of this process from those of the one before. */
+  /** Rises at a crash, so that leftover operations can be told from those of the next process. */
   round = 0;
   /** The service time of all syncs that have begun. */
   syncMs = 0;
@@ -69,7 +69,7 @@ export class DiskService {
     this.#kernel.scheduleAt(endMs, operation, SERVED, undefined);
   }
 
-  /** The operation's time is over. */
+  /** Completes an operation whose service time has passed. */
   served(operation: DiskOperation): void {
     this.#running--;
     if (this.gate.closed) operation.stopwatch?.lap('paused', this.#kernel.nowMs);
@@ -103,7 +103,7 @@ export class DiskService {
 
   #begin(operation: DiskOperation): void {
     const nowMs = this.#kernel.nowMs;
-    // Booked at its healthy time: a fault of one node does not slow its neighbours.
+    // The shared disk is booked for the healthy time, so one node's fault does not slow its neighbours.
     const waitMs = this.#host?.bookDisk(nowMs, operation);
     const healthyMs = operation.accessMs + operation.transferMs;
     for (const overlay of this.overlays.active) overlay.apply(operation);
@@ -158,7 +158,7 @@ class Channel {
     this.#freeMs = Math.min(this.#freeMs, nowMs);
   }
 
-  /** The time up to now in which it transferred, in ms: starts at 0 and only grows. */
+  /** The total time for which the channel has transferred so far. */
   busyMs(nowMs: number): number {
     return this.#earlierBusyMs + Math.min(nowMs, this.#freeMs) - this.#busySinceMs;
   }

@@ -25,7 +25,7 @@ export class SimulatedDisk {
   readonly capacityBytes: number;
   /** Space that something else on the machine takes: the process sees it as used. */
   foreignBytes: number;
-  /** What the device was asked to do, in declared bytes. A read from the cache does not reach it. */
+  /** Counts the device's syncs and declared bytes. Reads from the cache do not count. */
   readonly work = { syncs: 0, readBytes: 0, writtenBytes: 0 };
   readonly cache: ReadCache | undefined;
   readonly #cachedReads: CachedReads | undefined;
@@ -156,7 +156,7 @@ export class SimulatedDisk {
     return this.#content.list();
   }
 
-  /** The bytes at a place, at once and past all faults: for checks. Undefined if they are not all there. */
+  /** Reads bytes for the checks, instantly and bypassing faults. Returns undefined if any of them is missing. */
   peek({ file: name, offset, lengthBytes }: DiskPlace): Uint8Array | undefined {
     const file = this.#content.file(name);
     return file && offset + lengthBytes <= file.lengthBytes ? file.read(offset, lengthBytes) : undefined;
@@ -183,10 +183,7 @@ export class SimulatedDisk {
     this.#content.copyFrom(image);
   }
 
-  /**
-   * Loses all that it holds, as if replaced by a new one; returns how many files that were. Call it after {@link
-   * crash}.
-   */
+  /** Empties the disk, as if it were replaced, and returns the number of lost files. Call it after {@link crash}. */
   wipe(): number {
     this.cache?.lose();
     return this.#content.wipe();
@@ -200,7 +197,7 @@ export class SimulatedDisk {
     this.#content.crash(this.#stream);
   }
 
-  /** Time up to now in which its channel transferred, in ms: starts at 0 and only grows. */
+  /** The total time for which the disk's channel has transferred so far. */
   get channelBusyMs(): number {
     return this.#service.channelBusyMs;
   }

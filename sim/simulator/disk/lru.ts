@@ -4,7 +4,7 @@ import type { CachePolicy } from '../spec.ts';
 const PROTECTED_SHARE: Record<CachePolicy, number> = { lru: 0, 'segmented-lru': 0.8 };
 
 interface Entry {
-  /** Undefined if nothing can ask for it any more. It takes room until it is the oldest. */
+  /** The key is undefined if the entry can no longer be looked up. It still takes room until it is evicted. */
   key: string | undefined;
   readonly bytes: number;
   segment: Segment;
@@ -21,7 +21,7 @@ interface Entry {
  */
 export class Lru {
   readonly capacityBytes: number;
-  /** Starts at 0 and only grows. */
+  /** The total size of all entries evicted so far. */
   evictedBytes = 0;
   readonly #maxProtectedBytes: number;
   readonly #entries = new Map<string, Entry>();
@@ -37,12 +37,12 @@ export class Lru {
     return this.#probation.bytes + this.#protected.bytes;
   }
 
-  /** Whether it holds at least so many bytes under the key. */
+  /** Whether the cache holds at least `bytes` under the key. */
   has(key: string, bytes: number): boolean {
     return (this.#entries.get(key)?.bytes ?? -1) >= bytes;
   }
 
-  /** Whether it holds the key, which then counts as used again. */
+  /** Whether the cache holds the key, which then counts as used again. */
   use(key: string): boolean {
     const entry = this.#entries.get(key);
     if (entry === undefined) return false;
@@ -56,8 +56,8 @@ export class Lru {
   }
 
   /**
-   * A key that it already holds becomes the newest of its segment. What is larger than the whole cache passes it by.
-   * Without a key, the bytes only push others out.
+   * Adds an entry, or makes an existing one the newest of its segment. An entry larger than the cache is not added.
+   * Without a key, the bytes only evict other entries.
    */
   add(key: string | undefined, bytes: number): void {
     const held = key === undefined ? undefined : this.#entries.get(key);
@@ -89,7 +89,7 @@ export class Lru {
     this.#protected = new Segment();
   }
 
-  /** Protected keys leave only for an entry that is larger than the room which they leave free. */
+  /** Evicts entries until `bytes` fit. Protected entries go only when none is left on probation. */
   #makeRoom(bytes: number): void {
     while (this.usedBytes + bytes > this.capacityBytes) {
       const oldest = this.#probation.oldest ?? this.#protected.oldest;

@@ -13,7 +13,7 @@ export interface Extent {
   readonly lengthBytes: number;
   readonly chargedBytes: number;
   readonly chargedFromBytes?: number | undefined;
-  /** Set for a client's request: see `DiskHandler`. */
+  /** The size of the client's request, if the operation is part of one; see `DiskHandler`. */
   readonly requestBytes?: number | undefined;
 }
 
@@ -34,16 +34,16 @@ export class ReadCache {
    * is about to be read. A scrub then passes the cache by, and copies only push other records out.
    */
   isUnderLog = false;
-  /** Rises when a log starts over. A read of an earlier pass must not leave its block for its own repetition. */
+  /** Counts the restarts of a replayed log. A read from an earlier pass must not cache its block for the next pass. */
   pass = 0;
   /** The time of the first entry since the cache was last lost; undefined while it has had none. */
   fillingSinceMs: number | undefined;
-  /** Clients' reads, and those of their misses that a cache with a longer past might have served. */
+  /** Counts clients' reads, and the misses that a cache with a longer warm-up might have served. */
   readonly reads = { all: 0, missedUnfilled: 0 };
   readonly #maxRequestBytes: number;
   readonly #content: DiskContent;
   readonly #clock: { readonly nowMs: number };
-  /** A file that is removed and made again under its name is another one. */
+  /** Numbers the files, so that a file recreated under the same name gets new cache keys. */
   readonly #fileNumbers = new WeakMap<SimulatedFile, number>();
   #fileCount = 0;
   /** `lru.evictedBytes` at the last {@link startWarming}; undefined if the cache was lost since. */
@@ -62,7 +62,7 @@ export class ReadCache {
     return bytes <= this.#maxRequestBytes;
   }
 
-  /** Whether it holds all of the extent, which then counts as used. Only a client's read can protect a record. */
+  /** Whether the cache holds the whole extent, which then counts as used. Only a client's read protects a record. */
   serves(extent: Extent): boolean {
     if (!this.takes(extent.requestBytes ?? 0)) return false;
     if (extent.chargedFromBytes !== undefined && this.#useAll(this.#records(extent), extent)) return true;
@@ -76,7 +76,7 @@ export class ReadCache {
     return parts.filter(({ key, bytes }) => !this.lru.has(key, bytes)).map(({ key }) => key);
   }
 
-  /** The extent was read from the disk, or appended. */
+  /** Adds an extent that was read from the disk or appended. */
   admit(extent: Extent): void {
     this.fillingSinceMs ??= this.#clock.nowMs;
     for (const { key, bytes } of this.#admitted(extent))
@@ -102,7 +102,7 @@ export class ReadCache {
     this.#evictedBeforeWarming = this.lru.evictedBytes;
   }
 
-  /** The content is gone with the process, the machine or the disk. */
+  /** Empties the cache after the loss of its process, machine or disk. */
   lose(): void {
     this.lru.clear();
     this.fillingSinceMs = undefined;
@@ -132,7 +132,10 @@ export class ReadCache {
     return this.#parts(extent).filter(({ bytes }) => this.takes(extent.requestBytes ?? bytes));
   }
 
-  /** Empty for a read that is not charged for the records that it covers, such as a scan of their headers. */
+  /**
+   * Splits an extent into cache entries. There are none for a read that is not charged for the records that it covers,
+   * such as a scan of their headers.
+   */
   #parts(extent: Extent): readonly Part[] {
     const { chargedBytes, chargedFromBytes } = extent;
     const records = this.#records(extent);

@@ -5,7 +5,7 @@ const FIRST_CHUNK_BYTES = 1024;
 const MAX_CHUNK_BYTES = 256 * 1024;
 
 interface Chunk {
-  /** Offset in the file of its first byte. */
+  /** The file offset of the chunk's first byte. */
   readonly startBytes: number;
   readonly bytes: Uint8Array;
   usedBytes: number;
@@ -28,15 +28,13 @@ export interface Cut {
  */
 export class SimulatedFile {
   lengthBytes = 0;
-  /** This prefix survives a crash. */
+  /** The length of the prefix that survives a crash. */
   syncedBytes = 0;
-  /** True once its name is durable. */
+  /** Whether the file's directory entry is durable. */
   everSynced = false;
-  /**
-   * After a failed sync no later one makes more than this durable: the pages that it could not write count as clean.
-   */
+  /** The most bytes that a sync can make durable after a failed one, whose unwritten pages count as clean. */
   durableLimitBytes = Number.POSITIVE_INFINITY;
-  /** No change of this file that was issued so far takes effect later than this. */
+  /** The time by which all changes issued to this file so far take effect. */
   lastChangeMs = 0;
 
   #chunks: Chunk[] = [];
@@ -154,7 +152,7 @@ export class SimulatedFile {
     return cut;
   }
 
-  /** True if nothing was appended or cut since. */
+  /** Whether nothing was appended or truncated since the given truncation. */
   untouchedSince(cut: Cut): boolean {
     return this.lengthBytes === cut.toBytes;
   }

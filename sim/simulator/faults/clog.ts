@@ -2,7 +2,7 @@ import type { SimulatedNode } from '../node.ts';
 import { type ActiveFault, defineFault, type FaultContext } from './fault.ts';
 import { touchMessages } from './shared/touched-messages.ts';
 
-/** Nothing is lost, but nothing arrives before the end: then all at once (FoundationDB's clogged links). */
+/** Holds messages back until the fault ends, then delivers them all at once (FoundationDB's clogged links). */
 export const clog = defineFault({
   kind: 'clog',
   summary: 'holds all messages to and from the targets until it ends; then all of them arrive at once',

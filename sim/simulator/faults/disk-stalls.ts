@@ -36,7 +36,7 @@ class Stalls implements DiskOverlay {
   readonly #stallMs: number;
   /** No stall outlasts the fault: checks and reports take the disk for healthy from then on. */
   readonly #endMs: number;
-  /** The stall that is on, or comes next. */
+  /** The start of the current or next stall. */
   #fromMs: number;
   #toMs: number;
 

@@ -6,7 +6,7 @@ import type { World } from '../world.ts';
 import { defineFault } from './fault.ts';
 import { Supervisor } from './shared/supervisor.ts';
 
-/** How far beyond full and empty a draw goes: so the disk is really full, or free, about one time in seven. */
+/** Draws overshoot full and empty by this share, so the disk is completely full, or free, about one time in seven. */
 const BEYOND = 0.2;
 
 /**

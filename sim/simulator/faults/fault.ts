@@ -8,7 +8,7 @@ import { type TargetSelector, targetSchema } from './targets.ts';
 export interface ActiveFault {
   /** Ends the fault; its past effects remain. Called at most once. */
   stop(): void;
-  /** Proof that it fired: how many messages, operations or processes it has touched so far. Also asked after `stop`. */
+  /** Counts the messages, operations or processes that the fault has affected. It is also called after `stop`. */
   effects(): number;
   /** Why the cluster refused an operator's order, if it did. */
   refusal?(): string | undefined;
@@ -16,7 +16,7 @@ export interface ActiveFault {
 
 export interface FaultContext<Params> {
   readonly world: World;
-  /** Never empty, unless the kind takes no target. */
+  /** The nodes that the fault affects; empty only if its kind takes no target. */
   readonly targets: readonly SimulatedNode[];
   readonly params: Params;
   /**
@@ -24,7 +24,7 @@ export interface FaultContext<Params> {
    * FaultDefinition}.
    */
   group(field: string): readonly SimulatedNode[];
-  /** When it will end, on the kernel's clock; Infinity if it lasts. */
+  /** When the fault will end, on the kernel's clock; Infinity if it is permanent. */
   readonly endMs: number;
   /** The fault's private random stream. */
   readonly random: RandomStream;
@@ -47,13 +47,13 @@ export interface FaultDefinition<
   readonly counts: string;
   /** `none` for kinds without a target node, such as adding one. */
   readonly target: T;
-  /** What a message accepts in place of an unknown target, where a similar name would be the wrong advice. */
+  /** The accepted targets, for the error about an unknown one, where suggesting a similar name would mislead. */
   readonly acceptedTargets?: string;
-  /** Whether it may, must or cannot have a `durationMs`. Without one it lasts to the end of the run. */
+  /** Whether the fault may, must or cannot have a `durationMs`. Without one it lasts to the end of the run. */
   readonly duration: D;
-  /** It only looks at the cluster, and so must not change what other faults draw. */
+  /** Whether this kind only queries the cluster. It then must not change the random draws of other faults. */
   readonly isPassive?: boolean;
-  /** Its fields beyond kind, target, atMs and durationMs. */
+  /** The fault's fields beyond kind, target, atMs and durationMs. */
   readonly params: Shape;
   /** Names of optional fields that select further nodes, disjoint from the target. */
   readonly selectors?: readonly (keyof Shape & string)[];
@@ -98,9 +98,9 @@ export interface FaultKind<
   readonly counts: string;
   readonly target: T;
   readonly duration: D;
-  /** Its own fields, each with what it means: for the list in the documentation. */
+  /** The fields specific to this kind, with their descriptions for the documentation. */
   readonly params: z.ZodObject<Shape>;
-  /** All fields, strict. */
+  /** The schema of all the fault's fields, which rejects unknown ones. */
   readonly schema: z.ZodType<FaultSpec>;
   readonly fields: readonly string[];
   /**

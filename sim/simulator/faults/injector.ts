@@ -12,13 +12,13 @@ import { type DynamicTargets, type TargetSelector, Targets, targetText } from '.
 /** A fault's time and effect, for the record. */
 export interface FaultWindow {
   readonly kind: string;
-  /** "crash data-3 at 60 s for 20 s". */
+  /** The fault's description, such as "crash data-3 at 60 s for 20 s". */
   readonly line: string;
   readonly targets: readonly NodeId[];
   readonly startMs: number;
-  /** Null: it lasted to the end of the run. */
+  /** The fault's end; null if it lasted to the end of the run. */
   readonly endMs: number | null;
-  /** Number of things that it touched; 0 if it had no effect. */
+  /** The number of messages, operations or processes that the fault affected. */
   readonly effects: number;
   readonly refused?: string;
 }
@@ -97,7 +97,7 @@ export class FaultInjector {
     return this.#faults.map(({ groups }, position) => ({ position, groups }));
   }
 
-  /** Lines of the faults that were not injected: the run was too short for them. */
+  /** Describes the faults that were not injected because the run ended first. */
   notInjected(): string[] {
     return this.#faults.filter((fault) => fault.window() === undefined).map((fault) => fault.line());
   }

@@ -40,7 +40,7 @@ export const majorityRing = defineFault({
   start: ({ world, targets, random }) => {
     const size = targets.length;
     const placeOf = new Map(shuffled(targets, random).map((node, i) => [node, i]));
-    // On either side; with the node itself they are more than half.
+    // A node reaches this many neighbours on each side, which makes a majority with itself.
     const neighbours = Math.ceil((size >> 1) / 2);
     return startCut(world, (from, to) => {
       const here = placeOf.get(from);

@@ -41,7 +41,7 @@ class CrashLoop implements EventHandler {
   readonly #node: SimulatedNode;
   readonly #upMs: () => number;
   readonly #downMs: () => number;
-  /** The life in which this loop left the node down; −1 while it runs. */
+  /** The node's `life` after this loop crashed it; −1 while the node runs. */
   #ended = -1;
   #next: EventId;
 
@@ -68,7 +68,7 @@ class CrashLoop implements EventHandler {
     this.#restart();
   }
 
-  /** True if this loop had ended the process. If something else ended it, that must restart it. */
+  /** Restarts the process only if this loop crashed it, and returns whether it did. */
   #restart(): boolean {
     if (this.#ended < 0) return false;
     if (this.#node.life === this.#ended) this.#world.restart(this.#node.id);

@@ -1,6 +1,6 @@
 /** Something that flows share, such as a disk or one direction of a link. Resources are told apart by identity. */
 export interface Resource {
-  /** In units a second: bytes for a link, or seconds of work for a disk. May be 0 or `Infinity`. */
+  /** The capacity per second: bytes for a link, or seconds of work for a disk. May be 0 or `Infinity`. */
   readonly capacity: number;
 }
 

@@ -38,7 +38,7 @@ export class Digest {
     for (let i = 0; i < text.length; i++) this.word(text.charCodeAt(i));
   }
 
-  /** A digest that goes on from here and leaves this one as it is. */
+  /** Returns an independent copy of the digest's current state. */
   fork(): Digest {
     const copy = new Digest();
     copy.a = this.a;
@@ -46,7 +46,7 @@ export class Digest {
     return copy;
   }
 
-  /** 16 hexadecimal digits. */
+  /** The digest as 16 hexadecimal digits. */
   hex(): string {
     const a = avalanche(this.a ^ imul(this.b, 0x27d4eb2f));
     const b = avalanche(this.b ^ imul(a, 0x165667b1));

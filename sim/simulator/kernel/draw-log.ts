@@ -21,7 +21,7 @@ export class DrawLog {
   readonly #streams: string[] = [];
   readonly #methods: string[] = [];
   readonly #values: number[] = [];
-  /** Errors, because these take their stack at once and write it out only when asked. */
+  /** Stacks are kept as errors, which capture a stack at once but format it only on demand. */
   readonly #stacks: Error[] = [];
   readonly #window: StackWindow;
 
@@ -47,7 +47,7 @@ export class DrawLog {
     const value = this.#values[index];
     if (stream === undefined || method === undefined || value === undefined) return undefined;
     const error = index >= this.#window.first ? this.#stacks[index - this.#window.first] : undefined;
-    // Its first lines are the message, `record` and the stream's method.
+    // The stack's first lines are the message, `record` and the stream's method.
     return { stream, method, value, stack: error?.stack?.split('\n').slice(3).join('\n') };
   }
 
@@ -65,9 +65,9 @@ export class DrawLog {
   }
 }
 
-/** Two runs of the same thing drew differently. */
+/** Two runs that should be identical made different random draws. */
 export class DrawsDifferError extends Error {
-  /** Counted from 0. */
+  /** The index of the first draw that differs, from 0. */
   readonly index: number;
   readonly first: Draw | undefined;
   readonly second: Draw | undefined;
@@ -96,7 +96,7 @@ export function expectSameDraws(run: (log: DrawLog) => void): number {
   let [first, second] = runTwice(run, window);
   let index = first.firstDifference(second);
   if (index >= window.end) {
-    // Beyond the window: once more, with the stacks from around there.
+    // The difference lies beyond the kept stacks, so both runs are repeated with a window around it.
     window = { first: index - STACKS / 2, end: index + STACKS / 2 };
     const again = runTwice(run, window);
     const indexAgain = again[0].firstDifference(again[1]);

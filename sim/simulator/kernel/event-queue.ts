@@ -10,7 +10,7 @@ const FULL_BUCKET = 64;
 const CROWDED = 4;
 /** Laying out costs about this many steps for each event. */
 const LAYOUT_STEPS = 32;
-/** Measured: 1 to 2 of either are within a few per cent of each other from 100 to a million events. */
+/** The calendar's proportions. For either, 1 to 2 is about equally fast from 100 to a million events. */
 const GAPS_PER_BUCKET = 2;
 const BUCKETS_PER_EVENT = 2;
 /** In a small cluster most pending events are distant timers, and each turn of the calendar looks at all of them. */
@@ -37,7 +37,7 @@ type List = EventRecord | undefined;
 export class EventQueue {
   size = 0;
   private near: List = undefined;
-  /** Valid while `near` has any. */
+  /** The last record of `near`; valid only while that list is not empty. */
   private lastNear: List = undefined;
   private far: List = undefined;
 
@@ -47,7 +47,7 @@ export class EventQueue {
    */
   private originMs = 0;
   private bucketsPerMs = 0;
-  /** Buckets below it have been emptied into `near`. Without a calendar all time lies below it. */
+  /** The next bucket to empty into `near`. Without a calendar, all times fall before it. */
   private cursor = 1;
   private buckets: List[] = [];
   private inBuckets = 0;
@@ -93,7 +93,7 @@ export class EventQueue {
     else this.replaceNear(kept);
   }
 
-  /** Returns how many events it walked past. */
+  /** Inserts a record into the sorted list, and returns how many events it walked past. */
   private insertNear(record: EventRecord): number {
     const first = this.near;
     if (first === undefined) this.lastNear = record;
@@ -172,9 +172,7 @@ export class EventQueue {
     return this.size > CROWDED * this.buckets.length;
   }
 
-  /**
-   * Notes work that a better calendar would save. When it pays, lays one out for events as dense as those of `near`.
-   */
+  /** Counts wasted steps. When a rebuild pays off, builds a calendar for events as dense as those in `near`. */
   private strained(steps: number): void {
     this.strain += steps;
     if (this.strain <= LAYOUT_STEPS * this.size) return;

@@ -6,7 +6,7 @@ const LAST_GENERATION = 0x1fffffff;
 
 /** A scheduled event. It is in one linked list at a time: of the queue, of timeouts, or of free records. */
 export class EventRecord {
-  /** Not an integer at first, or V8 would convert every record and recompile the kernel at the first fraction. */
+  /** The initial value is no integer, or V8 would convert all records and recompile at the first fraction. */
   timeMs = Number.POSITIVE_INFINITY;
   /** The order of scheduling, which breaks ties. */
   sequence = 0;
@@ -15,10 +15,10 @@ export class EventRecord {
   op = 0;
   arg: unknown = undefined;
   next: EventRecord | undefined = undefined;
-  /** Set in lists of timeouts only. */
+  /** The previous record, set in lists of timeouts only. */
   previous: EventRecord | undefined = undefined;
   generation = 1;
-  /** The place in the pool; negative in a record that is no event of its own. */
+  /** The record's index in the pool; negative for a sentinel or a proxy. */
   readonly slot: number = 0;
 
   constructor(slot: number) {
@@ -51,7 +51,7 @@ export class EventRecords {
     this.free = record;
   }
 
-  /** Undefined if the event is no longer pending, or never was. */
+  /** Returns a pending event's record; undefined if the event is no longer pending, or never was. */
   find(id: EventId): EventRecord | undefined {
     const record = this.all[id & (SLOTS - 1)];
     return record?.handler !== undefined && record.id === id ? record : undefined;

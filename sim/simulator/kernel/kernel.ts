@@ -22,7 +22,7 @@ export interface EventCensus {
   readonly scheduled: number;
   readonly fired: number;
   readonly cancelled: number;
-  /** Found by walking the queues, not by counting. */
+  /** The number of pending events, found by walking the queues rather than from a counter. */
   readonly pending: number;
 }
 
@@ -41,7 +41,7 @@ const FEW_STALE = 64;
 export class Kernel {
   /** The time, in ms. Written by the kernel only. */
   nowMs = 0;
-  /** Time 0 of the scenario and its report. Whoever plays the scenario sets it on getting there. */
+  /** The kernel time at which the scenario's time is 0. The trial sets it when it gets there. */
   originMs: number | undefined;
   private fired = 0;
   private scheduled = 0;
@@ -118,7 +118,7 @@ export class Kernel {
    */
   scheduleAt(timeMs: number, handler: EventHandler, op: number, arg: unknown): EventId {
     if (!(timeMs >= this.nowMs && timeMs < NEVER)) refuseTime(timeMs, this.nowMs);
-    // A sum, because -0 is a time other than 0 to the fingerprint.
+    // Adding 0 turns -0 into 0, which the fingerprint would otherwise tell apart.
     const record = this.record(timeMs + 0, handler, op, arg);
     this.queue.push(record);
     return record.id;
@@ -278,7 +278,7 @@ export class Kernel {
     }
   }
 
-  /** Makes up for the ticks at or before `timeMs`. */
+  /** Delivers the observer's ticks that are due at or before `timeMs`. */
   private observeUntil(timeMs: number): void {
     const observer = this.observer;
     if (observer === undefined) return;

@@ -15,7 +15,7 @@ interface ModelKernel {
 
 export interface ModelResult {
   readonly customers: number;
-  /** Arrivals and departures. */
+  /** The number of arrivals and departures. */
   readonly events: number;
   /** Mean time from arrival to departure, in units of the mean service time. */
   readonly meanResponse: number;
@@ -137,7 +137,7 @@ export class TwoChoices implements EventHandler {
   }
 }
 
-/** First in, first out, of times: a ring that grows. */
+/** A first-in first-out queue of times, in a growing ring buffer. */
 class TimeFifo {
   #ring = new Float64Array(8);
   #head = 0;

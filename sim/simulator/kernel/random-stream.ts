@@ -42,7 +42,7 @@ const EXACT_PRODUCT = 0x200000;
 export class SeededStream implements RandomStream {
   readonly name: string;
   draws = 0;
-  /** Gets every value while draws are traced. */
+  /** The log that gets every value while draws are traced. */
   log: DrawLog | undefined;
   private readonly generator: seedrandom.StatefulPRNG<seedrandom.State.Tychei>;
   private readonly int32: () => number;
@@ -135,7 +135,7 @@ export class SeededStream implements RandomStream {
     }
   }
 
-  /** Not under the curve for certain: the tail, or the wedge between a layer and the one above. */
+  /** The ziggurat's slow path, for a point in the tail or in the wedge between two layers. */
   private exponentialEdge(firstLayer: number, firstPosition: number): number {
     const { tail, width, accept, density } = EXPONENTIAL_TABLES;
     let layer = firstLayer;
@@ -171,7 +171,7 @@ export class SeededStream implements RandomStream {
     }
   }
 
-  /** How far beyond `tail` (Marsaglia, 1964). */
+  /** Draws the distance beyond `tail` of a normal value in the tail (Marsaglia, 1964). */
   private normalTail(tail: number): number {
     for (;;) {
       const x = -ln(this.open()) / tail;

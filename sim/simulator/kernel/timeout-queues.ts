@@ -72,7 +72,7 @@ export class TimeoutQueues {
     this.queue.push(proxy);
   }
 
-  /** For a new delay it opens a list, or turns an idle one over to it. */
+  /** Returns the list for a delay. A new delay gets a new list, or reuses an idle one. */
   private listOf(delayMs: number): TimeoutList | undefined {
     for (const list of this.lists) if (list.delayMs === delayMs) return list;
     return this.open(delayMs);

@@ -13,7 +13,7 @@ interface ZigguratTables {
   readonly tail: number;
   /** `width[i]` × 2^bits is the right edge of layer i. */
   readonly width: Float64Array;
-  /** Below it an integer is certainly under the curve. */
+  /** An integer below `accept[i]` is certainly under the curve in layer i. */
   readonly accept: Float64Array;
   /** Density at the right edge of layer i. */
   readonly density: Float64Array;
@@ -54,7 +54,7 @@ const NORMAL_BITS = 23;
 
 const EXPONENTIAL_TAIL = 7.69711747013105;
 
-/** For the density e^-x. */
+/** The ziggurat for the density e^-x. */
 export const EXPONENTIAL_TABLES: ZigguratTables = tables(
   EXPONENTIAL_TAIL,
   (EXPONENTIAL_TAIL + 1) * exp(-EXPONENTIAL_TAIL),
@@ -63,7 +63,9 @@ export const EXPONENTIAL_TABLES: ZigguratTables = tables(
   (y) => -ln(y),
 );
 
-/** For the (unnormalised) density e^(-x²/2), right half. Tail and area as published by Marsaglia and Tsang. */
+/**
+ * The ziggurat for the (unnormalised) density e^(-x²/2), right half. Tail and area as published by Marsaglia and Tsang.
+ */
 export const NORMAL_TABLES: ZigguratTables = tables(
   3.654152885361009,
   0.00492867323399,

@@ -41,7 +41,7 @@ export class PauseGate {
     return this.closed ? this.#beforeMs + (nowMs - this.#closedAtMs) : this.#beforeMs;
   }
 
-  /** How much waits now. */
+  /** The number of deferred events. */
   get waiting(): number {
     return this.#deferred.length - this.#head;
   }

@@ -2,7 +2,7 @@ import type { RandomStream } from '../../host.ts';
 import { exp, ln } from '../../math.ts';
 import { type CpuSpec, type Distribution, quantilePoints, type ServiceTime } from '../spec.ts';
 
-/** Compared by number on the hot path. */
+/** The hot path compares kinds by their index in this list. */
 const KINDS: readonly Distribution['kind'][] = ['fixed', 'exponential', 'lognormal', 'quantiles'];
 
 type Points = ReturnType<typeof quantilePoints>;
@@ -19,7 +19,7 @@ export function meanOf(time: number | Distribution): number {
   }, 0);
 }
 
-/** The same shape with another mean. */
+/** Scales a distribution to a given mean, keeping its shape. */
 export function withMean(distribution: Distribution, meanMs: number): Distribution {
   if (distribution.kind !== 'quantiles') return { ...distribution, meanMs };
   const factor = meanMs / meanOf(distribution);
@@ -95,7 +95,7 @@ export class ServiceSampler {
     return this.#base.sample(stream) + this.bytesMs(sizeBytes);
   }
 
-  /** The part of that time which grows with the size. */
+  /** The part of the service time that is proportional to the size. */
   bytesMs(sizeBytes: number): number {
     return sizeBytes * this.#perByteMs;
   }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../host.ts';
 
-/** What a call or a disk operation is doing. In `handler` the server's code has it. */
+/** The stage of a call or a disk operation. During `handler`, the server's code is working on the call. */
 export type Phase =
   | 'link-queue'
   | 'network'
@@ -13,7 +13,7 @@ export type Phase =
   | 'disk'
   | 'faulty-disk';
 
-/** Shorter laps are errors of rounding. */
+/** Laps shorter than this are rounding errors. */
 export const ROUNDING_MS = 1e-7;
 
 export interface Lap {
@@ -25,7 +25,7 @@ export interface Lap {
 /** Splits the time of one call or disk operation into waits and services. Each lap lasts until the next begins. */
 export class Stopwatch {
   readonly laps: Lap[] = [];
-  /** Where the next laps are spent. */
+  /** The node on which the next laps are spent. */
   node: NodeId;
   /** When the caller of a call stopped waiting. */
   closedMs = Infinity;
@@ -41,7 +41,7 @@ export class Stopwatch {
     this.node = node;
   }
 
-  /** The present phase goes on after another. */
+  /** Inserts a lap of another phase, after which the current phase resumes. */
   interrupt(by: Phase, fromMs: number, untilMs: number): void {
     if (untilMs - fromMs < ROUNDING_MS) return;
     const phase = this.laps.at(-1)?.phase ?? by;
@@ -50,7 +50,7 @@ export class Stopwatch {
   }
 }
 
-/** The ports have no parameter for it, since the store must not know that it is timed. */
+/** The next operation's stopwatch. It bypasses the ports, since the store must not know that it is timed. */
 let next: Stopwatch | undefined;
 
 /** Times the call or disk operation that starts next. */

@@ -23,7 +23,7 @@ export class PeerHealth {
     this.#failedAtMs.delete(peer);
   }
 
-  /** In the order of their names. */
+  /** The unreachable peers, sorted by name. */
   get unreachable(): readonly NodeId[] {
     const sinceMs = this.#clock.nowMs() - this.#config.unreachableMs;
     for (const [peer, atMs] of this.#failedAtMs) if (atMs < sinceMs) this.#failedAtMs.delete(peer);

@@ -16,7 +16,7 @@ export interface AccessEntry {
   /** Declared size of the block. */
   readonly sizeBytes: number;
   readonly outcome: 'ok' | GatewayError;
-  /** Of a read that is ok. */
+  /** The data node that served a successful read. */
   readonly served: NodeId | undefined;
   readonly attempts: number;
   readonly latencyMs: number;

@@ -22,7 +22,7 @@ export class GatewayMetrics {
   sheds = 0;
   /** Requests sent to data nodes that have ended. */
   attempts = 0;
-  /** Those among them that repeat an earlier one of the same request. */
+  /** The attempts that repeat an earlier attempt of the same request. */
   retries = 0;
   timeouts = 0;
   ejections = 0;

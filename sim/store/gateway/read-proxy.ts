@@ -117,7 +117,7 @@ export class ReadProxy
     this.#gateway.noticeEpoch(response.epoch);
     this.#announcedEpoch = Math.max(this.#announcedEpoch, response.epoch);
     if (refusal === 'bad-request') {
-      // It would be malformed for the next one too.
+      // The next replica would reject a malformed request too.
       this.#settle('failed', 'success');
       this.#refuse('bad-request');
     } else this.#failed('failed', meaningOf(refusal).verdict, meaningOf(refusal).error);

@@ -11,7 +11,7 @@ export class TrafficWindow {
   failures = 0;
   timeouts = 0;
   #reads = 0;
-  /** Of the latest successful reads, in ms. */
+  /** The latencies of the latest successful reads, in ms. */
   readonly #latencies: number[] = new Array<number>(REMEMBERED).fill(0.5);
 
   /** A read succeeded. */

@@ -72,7 +72,7 @@ export type GatewayReply =
   | {
       readonly kind: 'gateway.stored';
       readonly acked: readonly NodeId[];
-      /** Of the new block, if the request had a `base`. */
+      /** The checksum of the new block, if the request had a `base`. */
       readonly checksum?: number | undefined;
       /** Under an erasure code. The commit must name it. */
       readonly stripe?: Stripe | undefined;

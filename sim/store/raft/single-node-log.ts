@@ -16,7 +16,7 @@ interface Entry<Command, Result> {
   readonly command: Command;
   readonly handler: ProposalHandler<Result>;
   readonly tag: number;
-  /** Of its frame, once it is being written. */
+  /** The checksum of the entry's frame, set when its write begins. */
   checksum: number;
   textLength: number;
 }

@@ -20,7 +20,7 @@ export class Survivor<Command> {
   readonly #machine: StateMachine<Command, unknown>;
   readonly #term: number;
   #members: Membership;
-  /** As of its commit index: those whom it would ask for votes. */
+  /** The voters at the survivor's commit index, which it would ask for votes. */
   #voters: readonly NodeId[];
 
   /** Applies every entry: those that this member does not know as committed may have been acknowledged too. */

@@ -20,7 +20,7 @@ export interface Encoded {
   readonly shards: readonly Body[];
 }
 
-/** Of each shard, in one step. */
+/** The number of bytes of each shard that are coded or checksummed before the computation yields. */
 const STEP_BYTES = 64 * 1024;
 const EMPTY = { start: 0, end: 0 };
 

@@ -42,7 +42,7 @@ class FrozenBackend implements Backend {
     this.weight = weight;
     this.zone = zone ?? `zone-${index % 3}`;
     this.#load = load;
-    // It is an own property, as in the gateway, so that a copy of the backend has it too.
+    // `inFlight` is an own property, as in the gateway, so that a copy of the backend has it too.
     Object.freeze(Object.defineProperty(this, 'inFlight', FrozenBackend.#IN_FLIGHT));
   }
 }

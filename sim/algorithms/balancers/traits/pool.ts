@@ -107,7 +107,7 @@ export class Pool {
     return itemAt(this.servers, position);
   }
 
-  /** It takes part once an {@link update} lists it. */
+  /** Creates a server, which gets requests once an {@link update} lists it. */
   newServer(weight = 1): Server {
     const position = this.#byId.size;
     const id = (this.#settings.naming ?? NAMINGS.numbered)(this.#subject.start.firstNumber + position, this.#seed);
@@ -149,7 +149,7 @@ export class Pool {
     this.#clock.nowMs = untilMs;
   }
 
-  /** By default it draws the key and the gateway. */
+  /** Sends a request. The key and the gateway are random by default. */
   send(key?: string, gateway = this.#anyGateway()): Sent {
     const request = key === undefined ? itemAt(REQUESTS, this.draws.below(REQUESTS.length)) : requestOf(key);
     gateway.refreshIfDue(this.#isUp);

@@ -15,7 +15,7 @@ import { type BalancerSubject, Pool, picksDiffer } from './pool.ts';
 import { MISPLACED, SHORTFALL } from './scales.ts';
 import { COLD } from './starts.ts';
 
-/** So light that hardly any request is open, and only the rule for ties decides. */
+/** A load so light that hardly any request is open, and only the rule for ties decides. */
 const IDLE = 0.03;
 
 export const EVEN_SHARES: TraitGroup<BalancerSubject> = {

@@ -19,13 +19,13 @@ import { MultiStepRetry } from './multi-step-retry.ts';
  */
 export class CrushMapper {
   readonly #tunables: CrushTunables;
-  /** By id, for rules that go on from the buckets of a step before. */
+  /** All buckets by id, for rule steps that start from the previous step's buckets. */
   readonly #buckets = new Map<number, CrushBucket>();
   readonly #search = new CrushSearch();
   readonly #firstn = new Firstn(this.#search);
   readonly #indep = new Indep(this.#search);
   readonly #retry = new MultiStepRetry(this.#search);
-  /** As a rule sets it; 0 if it doesn't. */
+  /** The number of tries to choose a leaf that the rule sets; 0 if it sets none. */
   #leafTries = 0;
   #taken: Int32Array;
   #chosen: Int32Array;

@@ -1,7 +1,7 @@
 import { type CrushBucket, type CrushType, noItem } from './crush-map.ts';
 import { type CrushSearch, Descent, isAmong, isOut } from './descent.ts';
 
-/** Not chosen yet. */
+/** Marks a position whose item is not chosen yet. */
 const undecided = 0x7ffffffe;
 
 /**

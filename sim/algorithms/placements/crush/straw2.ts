@@ -58,8 +58,8 @@ export function fixedLog(value: number): number {
 let table: Float64Array | undefined;
 
 /**
- * By the 16 low bits of a hash, read as a fraction of 1: 2^44 × log₂ of it, at most 0. Made once, at first need: 512
- * KiB.
+ * A table of 2^44 × log₂(x), where x is the 16 low bits of a hash, read as a fraction of 1. It takes 512 KiB, so it is
+ * built on first use.
  */
 function logsOfFractions(): Float64Array {
   table ??= Float64Array.from({ length: 0x10000 }, (_, value) => fixedLog(value) - two48);

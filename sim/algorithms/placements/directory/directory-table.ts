@@ -11,7 +11,7 @@ const unassigned = -1;
  * that its first replicas are about as even.
  */
 export class DirectoryTable {
-  /** In the order of ids. */
+  /** The nodes, sorted by id. */
   readonly nodes: readonly PlacementNode[];
   readonly rows: readonly Int32Array[];
   readonly #overlap: Overlap;

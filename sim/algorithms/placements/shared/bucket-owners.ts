@@ -5,7 +5,7 @@ import { inNaturalOrder } from './by-name.ts';
 
 /** The node of each bucket, for algorithms in which any bucket may be empty. */
 export interface BucketOwners {
-  /** In the order of their names. */
+  /** The nodes, sorted by name. */
   readonly nodes: readonly PlacementNode[];
   /** For each bucket that ever had a node, the place of its node among `nodes`; −1 where it has none. */
   readonly places: Int32Array;

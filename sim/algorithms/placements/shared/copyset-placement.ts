@@ -13,7 +13,7 @@ export interface Copyset {
 
 /** The groups of nodes that hold partitions together; only the loss of a whole one loses data. */
 export interface Copysets {
-  /** In the order of ids. */
+  /** The nodes, sorted by id. */
   readonly nodes: readonly PlacementNode[];
   /** No two of the same members. */
   readonly sets: readonly Copyset[];

@@ -61,7 +61,7 @@ export class WeightedDraws implements Candidates, NodeCosts {
     return nextHashOfAtLeast(this.#number, this.#seeds, from, least);
   }
 
-  /** In the middle of its interval: never 0 nor 1. */
+  /** A node's uniform draw. It lies in the middle of its interval, so it is never 0 or 1. */
   #drawOf(node: number): number {
     const high = murmur3Word(this.#number, this.#seeds[node] ?? 0);
     if (this.#lowSeeds === undefined) return (high + 0.5) / 0x100000000;

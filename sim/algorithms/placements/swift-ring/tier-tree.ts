@@ -10,7 +10,7 @@ export interface Tier {
   readonly index: number;
   /** 0 for the cluster, 4 for a device. */
   readonly depth: number;
-  /** In the order of names; without those whose devices all weigh nothing. */
+  /** The child tiers, sorted by name. Tiers whose devices all have weight 0 are left out. */
   readonly children: readonly Tier[];
   /** Indices of the nodes below it that weigh something. */
   readonly devices: readonly number[];

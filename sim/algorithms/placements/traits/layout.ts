@@ -9,7 +9,7 @@ export interface PlacementStart extends Start {
   readonly hasHistory: boolean;
 }
 
-/** It takes nodes in any order. */
+/** Builds a placement from nodes in any order. */
 type CreatePlacement = (nodes: readonly PlacementNode[], before?: PlacementTable) => Placement;
 
 export type PlacementSubject = Started<CreatePlacement, PlacementStart>;

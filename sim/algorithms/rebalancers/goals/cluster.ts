@@ -22,7 +22,7 @@ export class Member {
   /** Replicas and leaders by topic. Entries stay after a topic has left the node. */
   readonly topics = new Map<number, { replicas: number; leaders: number }>();
   leaders = 0;
-  /** Its outbound traffic if it led all its partitions. */
+  /** The node's outbound traffic if it led all its partitions. */
   potentialOut = 0;
   /** Inbound traffic of the partitions that it leads. */
   ledIn = 0;
@@ -78,7 +78,7 @@ export class Partition {
   readonly topic: number;
   /** Whether it moved for balance within the hysteresis. */
   readonly movedLately: boolean;
-  /** Its place within the topic. */
+  /** The partition's position within its topic. */
   readonly place: number;
   /** The leader first. */
   readonly replicas: Replica[] = [];

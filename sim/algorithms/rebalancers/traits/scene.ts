@@ -9,7 +9,7 @@ import { withUsage } from '../shared/test-cluster.ts';
 export interface SceneNode extends Partial<Pick<RebalanceNode, 'weight' | 'zone' | 'rack' | 'host' | 'membership'>> {
   /** The weight by which it got its data: by default its own, and 0 for a node that is joining. */
   readonly holds?: number;
-  /** Its disk, as a multiple of its share of the data; 2 by default. */
+  /** The node's disk size, as a multiple of its share of the data; 2 by default. */
   readonly room?: number;
   readonly isDown?: true;
 }

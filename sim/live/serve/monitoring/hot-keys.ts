@@ -4,7 +4,10 @@ import { TopK } from '../../../record/cluster/top-k.ts';
 export interface HotKey {
   /** `BUCKET/KEY` */
   readonly key: string;
-  /** In the last minute. Never too high; among many keys it may be too low by a 256th of all requests. */
+  /**
+   * The key's requests in the last minute. The count is never too high; among many keys it may be too low by a 256th of
+   * all requests.
+   */
   readonly requests: number;
 }
 

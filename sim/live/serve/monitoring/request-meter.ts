@@ -4,7 +4,7 @@ import { type HotKey, HotKeys } from './hot-keys.ts';
 
 export interface RequestCounts {
   readonly hotKeys: readonly HotKey[];
-  /** In the form that prom-client merges. */
+  /** The process's metrics, in the form that prom-client merges. */
   readonly metrics: readonly object[];
 }
 

@@ -4,7 +4,7 @@ import type { World } from '../../world.ts';
 import type { ActiveFault } from '../fault.ts';
 import { layOver } from './lay-over.ts';
 
-/** Lets nothing pass from one node to another where `separates` says so. */
+/** Starts dropping all messages between the pairs of nodes for which `separates` is true. */
 export function startCut(world: World, separates: (from: SimulatedNode, to: SimulatedNode) => boolean): ActiveFault {
   return layOver(
     [world.fabric],

@@ -6,7 +6,7 @@ export const OVERRUN_MS = 1_000;
 /** Gives the factor on work of `healthyMs` that begins now. */
 export type Slowdown = (healthyMs: number) => number;
 
-/** Lowers a factor that would let work outlast its fault by far. */
+/** Returns a slowdown whose factor is capped, so that slowed work ends soon after the fault does. */
 export function slowdownUntil(kernel: Kernel, factor: number, endMs: number): Slowdown {
   return (healthyMs) => Math.min(factor, 1 + (endMs + OVERRUN_MS - kernel.nowMs) / healthyMs);
 }

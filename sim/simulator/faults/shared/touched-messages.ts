@@ -9,14 +9,14 @@ export const peers = targetSchema
   .optional()
   .describe('only messages between the targets and these nodes; by default all');
 
-/** The targets as a reader sees them, with the peers if any are named. */
+/** Describes a network fault's targets, with their peers if any are named. */
 export function linksText(target: string, other: TargetSelector | undefined): string {
   return other === undefined ? target : `${target} with ${targetText(other)}`;
 }
 
 /**
- * Does something to the messages between machines that come from or go to the targets; with peers, only to those
- * exchanged with them. `touch` says whether it did, and `dropsAll` that it lets none pass.
+ * Applies `touch` to messages between machines that the targets send or receive, or only to those exchanged with the
+ * named peers. `touch` returns whether it affected a message. `dropsAll` says that no message passes.
  */
 export function touchMessages(
   { world, targets, group, params }: FaultContext<object>,
@@ -34,7 +34,7 @@ export function touchMessages(
 class Touch implements LinkOverlay {
   touched = 0;
   readonly #nodes: ReadonlySet<SimulatedNode>;
-  /** Undefined: all nodes. */
+  /** The peers whose messages are affected; undefined means all nodes. */
   readonly #peers: ReadonlySet<SimulatedNode> | undefined;
   readonly #touch: (delivery: Delivery) => boolean;
   readonly #dropsAll: boolean;

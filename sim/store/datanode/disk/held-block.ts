@@ -13,9 +13,9 @@ export interface HeldBlock {
   readonly checksum: number;
   /** Since it was stored, or found at the start of the process. */
   readonly ageMs: number;
-  /** It would survive a crash now. */
+  /** Whether the block would survive a crash now. */
   readonly durable: boolean;
-  /** It failed its checksum: kept, but never returned to a reader. */
+  /** Whether the block failed its checksum. It is then kept, but never returned to a reader. */
   readonly quarantined: boolean;
 }
 

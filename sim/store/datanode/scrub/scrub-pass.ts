@@ -21,7 +21,7 @@ export class ScrubPass {
   readonly beganMs: number;
   readonly from: LogPosition;
   readonly #log: BlockLog;
-  /** In scrub order. */
+  /** The blocks of this pass, in scrub order. */
   readonly #entries: readonly BlockEntry[];
   #next = 0;
   #upTo: LogPosition;

@@ -31,8 +31,8 @@ export class PooledBackend implements Backend, PeerHealth {
   /** Why it is left out, as bits; 0 if it is not. */
   exclusions = 0;
   /**
-   * Its circuit is half-open, so a read runs to its end even if the caller gives up. A client gives up as soon as
-   * another block of the object is refused; with cancelled probes the circuit would never close.
+   * Whether the backend's circuit is half-open. A read then runs to its end even if the caller gives up. A client gives
+   * up as soon as another block of the object is refused; with cancelled probes the circuit would never close.
    */
   awaitsProbes = false;
   /** Share of its weight that it may take by now: 1 unless it is starting slowly. */

@@ -75,7 +75,7 @@ class Circuit implements TimerHandler {
   sent(): void {
     if (this.#state !== 'half-open') return;
     this.#permits -= 1;
-    // Not reported: the probes are still running.
+    // This exclusion is not reported, since the probes are still running.
     if (this.#permits === 0) this.#backend.exclusions |= CIRCUIT_OPEN;
   }
 

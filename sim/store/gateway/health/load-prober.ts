@@ -19,7 +19,7 @@ export class LoadProber implements CallHandler, TimerHandler {
   readonly #host: Host;
   readonly #pool: BackendPool;
   readonly #balancer: Balancer;
-  /** By tag of the call. */
+  /** The node that each open probe went to, by the tag of its call. */
   readonly #asked: (NodeId | undefined)[] = [];
   readonly #freeTags: number[] = [];
   #isStopped = false;
@@ -39,7 +39,7 @@ export class LoadProber implements CallHandler, TimerHandler {
     this.#isStopped = true;
   }
 
-  /** Its answer, if one comes, goes to the balancer's `onFeedback`. */
+  /** Probes a node's load. The answer, if one comes, goes to the balancer's `onFeedback`. */
   ask(id: NodeId): void {
     const tag = this.#freeTags.pop() ?? this.#asked.length;
     this.#asked[tag] = id;

@@ -113,7 +113,7 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
     }
   }
 
-  /** In the order of the table. */
+  /** The histories of backends with at least `minimum` requests, in table order. */
   #withVolume(minimum: number): readonly History[] {
     return [...this.#records.values()].filter(({ successes, faults }) => successes + faults >= minimum);
   }

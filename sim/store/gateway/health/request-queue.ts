@@ -17,7 +17,7 @@ export interface QueuedRequest {
  * no server is bound to waits for any of them; here, for any of its replicas.
  */
 export class RequestQueue {
-  /** By data node, in the order in which they came. */
+  /** The requests that wait for each data node, in order of arrival. */
   readonly #waiting = new Map<PooledBackend, Set<QueuedRequest>>();
 
   join(request: QueuedRequest, replicas: readonly PooledBackend[]): void {

@@ -11,7 +11,7 @@ import type { Collector } from './collector.ts';
 export class DigestWatch {
   readonly #state: MetadataState;
   readonly #collector: Collector;
-  /** By node and partition, since when it differs. */
+  /** The time since which a reported digest has differed from the expected one, by node and partition. */
   readonly #differsSince = new Map<NodeId, Map<number, number>>();
   /** By node and partition: 1 if its last heartbeat listed the partition. */
   readonly #reported = new Map<NodeId, Uint8Array>();

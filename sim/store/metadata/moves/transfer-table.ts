@@ -47,7 +47,7 @@ export class TransferTable {
     return this.#open.get(transferId);
   }
 
-  /** In the order in which they were opened. */
+  /** All transfers, in the order in which they were opened. */
   all(): Transfer[] {
     return [...this.#open.values()];
   }

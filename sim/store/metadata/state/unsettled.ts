@@ -27,7 +27,7 @@ export class UnsettledPartitions {
     this.#touched.push(partition);
   }
 
-  /** In the order of their numbers. */
+  /** The partitions that are unsettled at a revision, sorted by number. */
   at(revision: number): readonly Partition[] {
     const records = this.#nodes.all();
     if (revision === this.#revision && records === this.#records) return this.#found;

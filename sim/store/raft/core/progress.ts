@@ -11,7 +11,7 @@ export class Progress {
   match = 0;
   /** Where the next append begins; always above `match`. */
   next: number;
-  /** It has sent a message since the quorum was last checked. */
+  /** Whether the follower has sent a message since the quorum was last checked. */
   recentlyActive: boolean;
   /** Ticks since its last message. */
   silentTicks = 0;

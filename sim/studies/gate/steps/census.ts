@@ -4,7 +4,7 @@ import type { Bundle } from './bundle.ts';
 import { scopesOf, variablesOf } from './closures.ts';
 import { type Field, privateFields } from './private-fields.ts';
 
-/** So many bytes or characters count as one entry. Names and ids are shorter, so their length does not matter. */
+/** This many bytes or characters count as one entry. Names and ids are shorter, so their length does not matter. */
 const ENTRY_BYTES = 64;
 
 const OUTER_SCOPES = ['Module', 'Script', 'Global'];

@@ -63,7 +63,7 @@ export interface Placement {
   readonly refusal?: PlacementFailure;
 }
 
-/** Not a whole number if Elasticsearch's indices differ in their copies. */
+/** The number of partitions, which is fractional if Elasticsearch's indices differ in their copies. */
 export function partitionsOf({ replicas, code }: Pick<Cluster, 'replicas' | 'code'>): number {
   return replicas / code.width;
 }

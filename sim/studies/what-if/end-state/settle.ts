@@ -90,6 +90,6 @@ function lossOf(host: string, cluster: Cluster): HostLoss {
   if (cluster.balancing.kind !== 'even-counts') return { host, factor: firstDiskToFill(fills).factor };
   // Such a store fills the nodes that can take the data until they all are at the limit.
   const heirs = fills.filter(({ isIn, percent, percentBefore }) => isIn && percent > percentBefore);
-  // They also take the growth of those that are full.
+  // The nodes with room also take the growth of the full ones.
   return { host, factor: Math.min(pooledGrowthFactor(heirs), pooledGrowthFactor(fills.filter(({ isIn }) => isIn))) };
 }

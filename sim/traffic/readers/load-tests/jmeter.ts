@@ -90,7 +90,7 @@ class JmeterReader implements LineReader {
   readonly quotedBetween: string | undefined;
   readonly #layout: ReturnType<typeof tableLayout<Column>>;
   readonly #results: Results<Column>;
-  /** In the order of their rows. */
+  /** The samples that are held back, in the order of their rows. */
   readonly #held: Sample[] = [];
   /** The same samples by thread and label. Threads of several machines have the same names. */
   readonly #namesakes = new Map<string, Sample[]>();
