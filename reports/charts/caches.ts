@@ -1,6 +1,6 @@
 import { median } from 'simple-statistics';
 import { formatPercent, shorten } from '../answer/format.ts';
-import type { Chart, Row } from './chart.ts';
+import type { Chart, ChartRow } from './chart.ts';
 import type { PageData, VariantData, ViewSelection } from './data/model.ts';
 import {
   binMidpoint,
@@ -87,13 +87,13 @@ function hitBinMidpoint({ time }: PageData, { width }: Hits, bin: number): numbe
   return Number(((bin * width + Math.min(time.end, (bin + 1) * width)) / 2).toPrecision(6));
 }
 
-function hitRatioRows(page: PageData, hits: Hits): Row[] {
+function hitRatioRows(page: PageData, hits: Hits): ChartRow[] {
   const line = (kind: string, node: string, ratios: Hits['all']) =>
     ratios.map((ratio, i) => ({ kind, node, t: hitBinMidpoint(page, hits, i), ratio }));
   return [...line('all', 'all', hits.all), ...hits.nodes.flatMap(({ name, ratios }) => line('node', name, ratios))];
 }
 
-function dipLabelRows(page: PageData, hits: Hits, { from, to, widthPx }: ViewSelection): Row[] {
+function dipLabelRows(page: PageData, hits: Hits, { from, to, widthPx }: ViewSelection): ChartRow[] {
   const known = hits.all.filter((ratio) => ratio !== null);
   const usual = known.length === 0 ? 0 : median(known);
   const named: { kind: string; node: string; t: number; ratio: number }[] = [];
@@ -106,7 +106,7 @@ function dipLabelRows(page: PageData, hits: Hits, { from, to, widthPx }: ViewSel
 }
 
 /** Rows for the hover text. They use the page's time bins, which are finer than the bins of the hit ratios. */
-function hoverReadoutRows({ time }: PageData, { width, all, nodes }: Hits): Row[] {
+function hoverReadoutRows({ time }: PageData, { width, all, nodes }: Hits): ChartRow[] {
   return time.starts.flatMap((_, i) => {
     const t = binMidpoint(time, i);
     const bin = Math.floor(t / width);

@@ -1,5 +1,5 @@
 import { shorten } from '../answer/format.ts';
-import { type Chart, operationToggle, type Row } from './chart.ts';
+import { type Chart, type ChartRow, operationToggle } from './chart.ts';
 import type { PageData, VariantData, ViewSelection } from './data/model.ts';
 import {
   CHART_CONFIG,
@@ -124,7 +124,7 @@ function timeoutsOfAllVariants(page: PageData, operation: string): VariantData['
   );
 }
 
-function quantileRows(page: PageData, choice: ViewSelection): Row[] {
+function quantileRows(page: PageData, choice: ViewSelection): ChartRow[] {
   return page.variants.flatMap((variant, order) =>
     (variant.quantiles[choice.operation] ?? []).map(([quantile, ms, least, most]) => ({
       variant: variant.name,
@@ -140,7 +140,7 @@ function quantileRows(page: PageData, choice: ViewSelection): Row[] {
 }
 
 /** The variants' names at the ends of their lines, pushed apart where they would overlap. */
-function endLabels(page: PageData, choice: ViewSelection): Row[] {
+function endLabels(page: PageData, choice: ViewSelection): ChartRow[] {
   const values = page.variants.flatMap((variant) =>
     (variant.quantiles[choice.operation] ?? []).map(([, ms]) => Math.max(ms, 0.01)),
   );

@@ -1,6 +1,6 @@
 import { figuresWhere } from '../../sim/record/schema.ts';
 import { formatMs } from '../answer/format.ts';
-import { type Chart, legendEntryIf, operationToggle, type Row } from './chart.ts';
+import { type Chart, type ChartRow, legendEntryIf, operationToggle } from './chart.ts';
 import type { VariantData, ViewSelection } from './data/model.ts';
 import { describeTimeBasis } from './data/names.ts';
 import {
@@ -70,7 +70,7 @@ export const latencyOverTime: Chart = {
     const points = page.variants.flatMap((variant, v) => {
       const series = variant.operations[choice.operation];
       return page.time.starts.map(
-        (_, i): Row => ({
+        (_, i): ChartRow => ({
           kind: 'point',
           variant: variant.name,
           own: variantColour(variant.colour),

@@ -1,8 +1,8 @@
 import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js';
 import { formatBytes, shorten } from '../answer/format.ts';
-import type { Chart, Row } from './chart.ts';
+import type { Chart, ChartRow } from './chart.ts';
 import { type PageData, sideBySideVariants, type ViewSelection } from './data/model.ts';
-import type { Transfer } from './data/transfers.ts';
+import type { TransferMatrixCell } from './data/transfers.ts';
 import { causeColour, causeLegend, moveCausesOf } from './parts/causes.ts';
 import { CHART_CONFIG, nominalField, Y_AXIS_WIDTH_PX } from './parts/layers.ts';
 
@@ -92,8 +92,8 @@ export function variantWithTransfers(page: PageData, { variant }: ViewSelection)
 }
 
 /** One bar for each pair of nodes, stacked by cause from the left. All variants share one scale. */
-function barRows(page: PageData, transfers: readonly Transfer[]): Row[] {
-  const cell = (one: Transfer): number => one.from * page.receivers.length + one.to;
+function barRows(page: PageData, transfers: readonly TransferMatrixCell[]): ChartRow[] {
+  const cell = (one: TransferMatrixCell): number => one.from * page.receivers.length + one.to;
   let most = 1;
   for (const variant of page.variants) {
     const sums = new Map<number, number>();
@@ -123,7 +123,7 @@ function barRows(page: PageData, transfers: readonly Transfer[]): Row[] {
 }
 
 /** The names and totals of senders and receivers. The receivers' labels are rotated if columns are narrow. */
-function labelRows(page: PageData, transfers: readonly Transfer[], choice: ViewSelection): Row[] {
+function labelRows(page: PageData, transfers: readonly TransferMatrixCell[], choice: ViewSelection): ChartRow[] {
   const rows = page.senders.length;
   const columns = page.receivers.length;
   const angle = choice.widthPx / columns < LABEL_PX ? -90 : 0;

@@ -1,5 +1,5 @@
 import { formatMs, formatValue, shorten } from '../answer/format.ts';
-import { type Chart, legendEntryIf, type Row } from './chart.ts';
+import { type Chart, type ChartRow, legendEntryIf } from './chart.ts';
 import type { PageData, SampledRequestTrace, ViewSelection } from './data/model.ts';
 import { CHART_CONFIG, type Layer, nominalField, pixelField, quantitativeField } from './parts/layers.ts';
 
@@ -74,7 +74,7 @@ export const waterfall: Chart = {
     let row = 0;
     const steps = chooseRequests(page, choice).flatMap((request, n) => {
       if (n > 0) row += 1;
-      return stepRows(request, page).map((step): Row => {
+      return stepRows(request, page).map((step): ChartRow => {
         const y = row++ * ROW_PX;
         return { ...step, y: y + 2, y2: y + ROW_PX - 2, middle: y + ROW_PX / 2 };
       });
@@ -128,10 +128,10 @@ function chooseRequests(page: PageData, choice: ViewSelection): SampledRequestTr
 }
 
 /** One row for the whole request, then a row for each step, placed below the step that called it. */
-function stepRows(request: SampledRequestTrace, { time }: PageData): Row[] {
+function stepRows(request: SampledRequestTrace, { time }: PageData): ChartRow[] {
   const { op, key, at, latencyMs, status, spans } = request;
   const name = `${op} ${key} at ${formatMs(at * time.msPerUnit)}`;
-  const below = (parent: number, depth: number): Row[] =>
+  const below = (parent: number, depth: number): ChartRow[] =>
     spans.flatMap((span, i) => {
       if (span.parent !== parent) return [];
       const { node, what, message = what, fromMs, toMs, outcome } = span;

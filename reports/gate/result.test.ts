@@ -7,12 +7,12 @@ import { formatForTerminal, githubAnnotations } from './output/terminal.ts';
 import { summariseTraits } from './output/trait-words.ts';
 import {
   type GateReport,
+  type GateViolation,
   type JudgedFigure,
   type JudgedTrait,
   type Judgement,
   resultOf,
   resultSchema,
-  type Violation,
 } from './result.ts';
 
 const figure = (judgement: Judgement, changes: Partial<JudgedFigure> = {}): JudgedFigure => ({
@@ -34,7 +34,7 @@ const figure = (judgement: Judgement, changes: Partial<JudgedFigure> = {}): Judg
   ...changes,
 });
 
-const violation = (kind: Violation['kind']): Violation => ({
+const violation = (kind: GateViolation['kind']): GateViolation => ({
   scenario: 'crash',
   variant: 'p2c',
   seed: 7,
@@ -47,7 +47,7 @@ const violation = (kind: Violation['kind']): Violation => ({
   command: 'npm run scenario -- crash',
 });
 
-const result = (figures: JudgedFigure[], violated: Violation[] = [], more: Partial<GateReport> = {}): GateReport =>
+const result = (figures: JudgedFigure[], violated: GateViolation[] = [], more: Partial<GateReport> = {}): GateReport =>
   resultOf({
     against: 'reports/baseline',
     figures,
@@ -69,7 +69,7 @@ describe('the result', () => {
     ['cannot-judge', [figure('regressed'), figure('cannot-judge')], []],
     ['liveness-violated', [figure('regressed')], [violation('liveness')]],
     ['correctness-violated', [], [violation('liveness'), violation('correctness')]],
-  ] satisfies [string, JudgedFigure[], Violation[]][])('is %s', (verdict, figures, violated) => {
+  ] satisfies [string, JudgedFigure[], GateViolation[]][])('is %s', (verdict, figures, violated) => {
     expect(result(figures, violated).verdict).toBe(verdict);
   });
 

@@ -132,7 +132,7 @@ export type JudgedTask = z.infer<typeof judgedTask>;
 export type JudgedTrait = z.infer<typeof judgedTrait>;
 export type Divergence = z.infer<typeof divergence>;
 export type Judgement = z.infer<typeof judgement>;
-export type Violation = z.infer<typeof violation>;
+export type GateViolation = z.infer<typeof violation>;
 
 /**
  * Builds the gate's result with its verdict. Violated checks outrank regressions, because an incorrect store makes

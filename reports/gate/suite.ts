@@ -1,7 +1,7 @@
 import { formatList } from '../answer/format.ts';
 import type { Baseline, Environment } from './baseline.ts';
 import { findGrownWork } from './judge/grown-work.ts';
-import { type Case, judge, orphanedBaselineRow, unjudgedRow } from './judge/judge.ts';
+import { type GateCase, judge, orphanedBaselineRow, unjudgedRow } from './judge/judge.ts';
 import type { Measurement } from './measurement.ts';
 import { modelVersionOf } from './model-version.ts';
 import type { Policies } from './policy.ts';
@@ -47,7 +47,7 @@ export function judgeSuite(
   };
 }
 
-export function caseOf({ measurement, policies, environment }: SuiteRun, base: Base | undefined): Case {
+export function caseOf({ measurement, policies, environment }: SuiteRun, base: Base | undefined): GateCase {
   const modelsAhead = modelVersionOf(environment) - modelVersionOf(base?.environment ?? environment);
   return { baseline: base?.measurement, head: measurement, policies, modelsAhead };
 }

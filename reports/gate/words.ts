@@ -7,11 +7,11 @@ import {
   type Divergence,
   failsGate,
   type GateReport,
+  type GateViolation,
   type GrownCount,
   isCount,
   type JudgedFigure,
   type JudgedTask,
-  type Violation,
 } from './result.ts';
 
 const MAX_NAMED_VARIANTS = 3;
@@ -95,7 +95,7 @@ export function describeFigure(row: JudgedFigure): string {
 }
 
 /** One sentence for a violated check, with its first occurrence and the replay command. */
-export function describeViolation(violation: Violation): string {
+export function describeViolation(violation: GateViolation): string {
   const { id, statement, detail, witness, command, seed } = violation;
   return (
     `${id} is violated in ${scenarioAndVariant(violation)}, ` +
@@ -162,7 +162,7 @@ export function acceptHint(flags: readonly string[] = []): string {
 }
 
 /** One judged figure as the cells of a table. */
-export type Row = ReturnType<typeof tableRowOf>;
+export type FigureTableRow = ReturnType<typeof tableRowOf>;
 
 /** Table rows for the figures that changed, regressions first, and a sentence for each that can't be judged. */
 export function tableRowsOf({ figures }: Pick<GateReport, 'figures'>) {
@@ -191,7 +191,7 @@ function withJudgement(figures: readonly JudgedFigure[], judgement: JudgedFigure
 }
 
 /** One change moves the same count or latency in many variants. The largest stands for all. */
-function withEachFigureOnce(rows: readonly JudgedFigure[]): Row[] {
+function withEachFigureOnce(rows: readonly JudgedFigure[]): FigureTableRow[] {
   const isGrouped = (row: JudgedFigure) => isCount(row) || likelySubject(row.figure) === 'latency';
   const groups = groupBy(rows, (row) => (isGrouped(row) && row.policy !== 'budget' ? row.figure : row));
   return Array.from(groups.values(), largestFirst).flatMap(([first, ...others]) => {

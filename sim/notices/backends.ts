@@ -58,7 +58,8 @@ export const suspectSchema = z.discriminatedUnion('kind', [
 export type Sign = z.infer<typeof signSchema>;
 export type SignOf<Kind extends Sign['kind']> = Extract<Sign, { kind: Kind }>;
 export type Suspect = z.infer<typeof suspectSchema>;
-export type Cause = Suspect | { readonly kind: 'ring' | 'weights' | 'all-slow' | 'whole-seconds' | 'few' | 'unknown' };
+export type MismatchCause =
+  Suspect | { readonly kind: 'ring' | 'weights' | 'all-slow' | 'whole-seconds' | 'few' | 'unknown' };
 
 /** A figure in which the replay of the current policy does not match the log. */
 export type Mismatch = {
@@ -82,7 +83,7 @@ type None = Record<never, never>;
 /** The facts of each kind of notice about `compare backends`: a proxy's log and its fit. */
 export type BackendsFacts = {
   'sign-voids': SignFacts;
-  'replay-mismatch': { policy: string; stretch: string; cause: Cause; mismatches: readonly Mismatch[] };
+  'replay-mismatch': { policy: string; stretch: string; cause: MismatchCause; mismatches: readonly Mismatch[] };
   'other-pools': { pool: string; others: readonly string[] };
   'policy-assumed': { proxy: string; policy: string; versions: string; source: string };
   'sign-beside': SignFacts & { isAdvised: boolean };

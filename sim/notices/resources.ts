@@ -9,7 +9,7 @@ export type Role = (typeof ROLES)[number];
 export const GROUPS = { client: 'clients', gateway: 'gateways', metadata: 'metadata', data: 'data' } as const;
 
 /** One resource of all nodes of a role, such as the gateways' links. The role is null if several roles share it. */
-export type Pool = { resource: Resource; role: Role | null };
+export type ResourcePool = { resource: Resource; role: Role | null };
 
 /** The hardware beside the disks that a scenario leaves to evenkeel. Each field is absent if the user gave it. */
 export type DefaultHardware = {
@@ -19,12 +19,12 @@ export type DefaultHardware = {
 };
 
 /** Whether a pool is the data nodes' own hardware, which most questions are about. */
-export function isDataHardware({ resource, role }: Pool): boolean {
+export function isDataHardware({ resource, role }: ResourcePool): boolean {
   return role === 'data' && resource !== 'link';
 }
 
 /** The setting that gives each owner more of a pool's resource. */
-export function settingOf({ resource, role }: Pool): string {
+export function settingOf({ resource, role }: ResourcePool): string {
   const group = `cluster.${GROUPS[role ?? 'data']}`;
   return {
     cpu: `${group}.cpu.cores`,

@@ -4,7 +4,7 @@ import type { RunRecord } from '../record/schema.ts';
 import { type FuzzTrial, resolveTrial } from './fuzz-trial.ts';
 
 /** One way in which a trial failed. Two trials fail the same way if check and kind agree. */
-export interface Failure {
+export interface TrialFailure {
   /**
    * Id of the check; `exception` if the store's code threw, `start` if the store never came up or could not be filled.
    */
@@ -15,8 +15,8 @@ export interface Failure {
   readonly input?: FuzzTrial['input'];
 }
 
-export interface Verdict {
-  readonly failures: readonly Failure[];
+export interface TrialVerdict {
+  readonly failures: readonly TrialFailure[];
   readonly requests: number;
   /** Faults that took effect, by kind. */
   readonly faults: Readonly<Record<string, number>>;
@@ -36,7 +36,7 @@ export const SCRIPT_CHECK = 'faults-fired';
  *
  * @throws UserError if the trial's scenario can't be run.
  */
-export async function judgeTrial(root: string, trial: FuzzTrial): Promise<Verdict> {
+export async function judgeTrial(root: string, trial: FuzzTrial): Promise<TrialVerdict> {
   const variant = resolveTrial(trial);
   // An invalid scenario throws here. Any later error is a failure of the store.
   await checkTrial(root, variant);
@@ -49,16 +49,16 @@ export async function judgeTrial(root: string, trial: FuzzTrial): Promise<Verdic
   }
 }
 
-function abortedVerdict({ mode }: FuzzTrial, failure: Failure): Verdict {
+function abortedVerdict({ mode }: FuzzTrial, failure: TrialFailure): TrialVerdict {
   return verdictWithoutRecord(mode === 'all' || failure.kind === 'correctness' ? [failure] : []);
 }
 
 /** The verdict on a trial that did not run to its end. */
-export function verdictWithoutRecord(failures: readonly Failure[]): Verdict {
+export function verdictWithoutRecord(failures: readonly TrialFailure[]): TrialVerdict {
   return { failures, requests: 0, faults: {}, checks: {}, fingerprint: '' };
 }
 
-function verdictOf({ checks, faults, operations, fingerprint }: RunRecord, { mode }: FuzzTrial): Verdict {
+function verdictOf({ checks, faults, operations, fingerprint }: RunRecord, { mode }: FuzzTrial): TrialVerdict {
   const counted = checks.filter(({ id, kind }) => id !== SCRIPT_CHECK && (mode === 'all' || kind === 'correctness'));
   const countsByKind: Record<string, number> = {};
   for (const { kind, effects } of faults) if (effects > 0) countsByKind[kind] = (countsByKind[kind] ?? 0) + 1;

@@ -1,6 +1,6 @@
 import type { ParsedScenarioFault, ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
-import type { Failure, Verdict } from './judge.ts';
+import type { TrialFailure, TrialVerdict } from './judge.ts';
 import { chunkRemovals, type Reducer, type ShrinkLimits, type Shrunk, shrink, smallerNumbers } from './shrink.ts';
 import { withinTolerance } from './tolerance.ts';
 
@@ -168,7 +168,7 @@ function isPlainObject(value: unknown): value is PlainObject {
 }
 
 /** Whether a trial has a failure of the same check and kind. */
-export function hasSameFailure(failures: readonly Failure[], { check, kind }: Failure): boolean {
+export function hasSameFailure(failures: readonly TrialFailure[], { check, kind }: TrialFailure): boolean {
   return failures.some((other) => other.check === check && other.kind === kind);
 }
 
@@ -179,8 +179,8 @@ export function hasSameFailure(failures: readonly Failure[], { check, kind }: Fa
  */
 export function shrinkTrial(
   trial: FuzzTrial,
-  failure: Failure,
-  judge: (trial: FuzzTrial) => Promise<Pick<Verdict, 'failures'> | undefined>,
+  failure: TrialFailure,
+  judge: (trial: FuzzTrial) => Promise<Pick<TrialVerdict, 'failures'> | undefined>,
   limits: ShrinkLimits,
 ): Promise<Shrunk<FuzzTrial>> {
   return shrink(

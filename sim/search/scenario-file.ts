@@ -4,7 +4,7 @@ import { displayPath, FUZZ_FINDINGS_DIR } from '../experiment/scenario/file/find
 import { writeGeneratedFile } from '../files.ts';
 import { commandLine } from '../installation.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
-import type { Failure } from './judge.ts';
+import type { TrialFailure } from './judge.ts';
 
 /** A trial as the text of a scenario file. */
 export function scenarioText({ input }: FuzzTrial, comment: readonly string[]): string {
@@ -26,7 +26,7 @@ export async function writeScenario(
   root: string,
   outDir: string,
   trial: FuzzTrial,
-  failures: readonly Failure[],
+  failures: readonly TrialFailure[],
 ): Promise<string> {
   const file = join(outDir, `${trial.input.name}.yaml`);
   const why = failures.map(({ check, detail }) => `${check}: ${detail.replaceAll('\n', ' ')}`);

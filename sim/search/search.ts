@@ -5,7 +5,7 @@ import { formatOverrun, timeLimit } from '../experiment/watchdog/time-budget.ts'
 import { watchThread } from '../experiment/watchdog/watchdog.ts';
 import { byName } from '../names.ts';
 import { drawTrial, type FuzzTrial, type TrialKey } from './fuzz-trial.ts';
-import { type Failure, type Verdict, verdictWithoutRecord } from './judge.ts';
+import { type TrialFailure, type TrialVerdict, verdictWithoutRecord } from './judge.ts';
 import { hasSameFailure, shrinkTrial } from './reductions.ts';
 import { writeScenario } from './scenario-file.ts';
 import type { FuzzTask, Unrunnable } from './worker.ts';
@@ -38,11 +38,11 @@ export interface SearchPlan {
 }
 
 /** A failing trial, as small as it could be made. */
-export interface Finding {
+export interface ShrunkFailure {
   readonly key: TrialKey;
   /** Other trials that failed by the same check. */
   readonly alike: readonly TrialKey[];
-  readonly failures: readonly Failure[];
+  readonly failures: readonly TrialFailure[];
   readonly trial: FuzzTrial;
   readonly runs: number;
   readonly minimal: boolean;
@@ -51,14 +51,14 @@ export interface Finding {
 
 export interface SearchProgress {
   onStart(trials: number): void;
-  onTrial(seed: number, verdict: Verdict, done: number): void;
-  onShrink(seed: number, failure: Failure): void;
+  onTrial(seed: number, verdict: TrialVerdict, done: number): void;
+  onShrink(seed: number, failure: TrialFailure): void;
   onEnd(): void;
 }
 
 export interface SearchResult {
   readonly tallies: Tallies;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ShrunkFailure[];
   /** Whether all trials ran. A time limit, an interrupt or a first failure may end the search early. */
   readonly complete: boolean;
 }
@@ -74,11 +74,11 @@ export async function search(
 ): Promise<SearchResult> {
   // Each open trial listens for the interrupt.
   setMaxListeners(plan.trials.length + plan.jobs + 1, interrupt);
-  const pool = await WorkerPool.of<FuzzTask, Verdict | Unrunnable>((plan.subject ?? STORE).worker, plan.jobs);
+  const pool = await WorkerPool.of<FuzzTask, TrialVerdict | Unrunnable>((plan.subject ?? STORE).worker, plan.jobs);
   const run: RunTrial = (trial) => runWithinLimit(pool, plan, trial, interrupt);
   try {
     const { tallies, failed, complete } = await runTrials(plan, run, progress, interrupt);
-    const findings: Finding[] = [];
+    const findings: ShrunkFailure[] = [];
     // Only the first failure of each kind is shrunk.
     for (const [first, ...others] of groupByFailure(failed)) {
       if (interrupt.aborted) break;
@@ -97,11 +97,11 @@ export async function search(
 
 /** Runs a trial on a worker thread. A trial that exceeds its time limit fails as `hang`. */
 async function runWithinLimit(
-  pool: WorkerPool<FuzzTask, Verdict | Unrunnable>,
+  pool: WorkerPool<FuzzTask, TrialVerdict | Unrunnable>,
   plan: SearchPlan,
   trial: FuzzTrial,
   interrupt: AbortSignal,
-): Promise<Verdict | Unrunnable> {
+): Promise<TrialVerdict | Unrunnable> {
   const hang = new AbortController();
   const unwatch = watchThread({ limit: timeLimit(plan.trialLimitMs), onHang: (overrun) => hang.abort(overrun) });
   try {
@@ -115,12 +115,12 @@ async function runWithinLimit(
   }
 }
 
-type RunTrial = (trial: FuzzTrial) => Promise<Verdict | Unrunnable>;
+type RunTrial = (trial: FuzzTrial) => Promise<TrialVerdict | Unrunnable>;
 
 interface FailedTrial {
   readonly key: TrialKey;
   readonly trial: FuzzTrial;
-  readonly failures: readonly Failure[];
+  readonly failures: readonly TrialFailure[];
 }
 
 async function runTrials(plan: SearchPlan, run: RunTrial, progress: SearchProgress, interrupt: AbortSignal) {
@@ -171,11 +171,11 @@ async function shrinkAndSave(
   plan: SearchPlan,
   run: RunTrial,
   { trial, failures }: FailedTrial,
-  failure: Failure,
-): Promise<Omit<Finding, 'key' | 'alike'>> {
+  failure: TrialFailure,
+): Promise<Omit<ShrunkFailure, 'key' | 'alike'>> {
   // Candidates run in parallel, so the last candidate to fail need not be the one that shrinking keeps.
-  const found = new Map<string, readonly Failure[]>();
-  const judge = async (candidate: FuzzTrial): Promise<Verdict | undefined> => {
+  const found = new Map<string, readonly TrialFailure[]>();
+  const judge = async (candidate: FuzzTrial): Promise<TrialVerdict | undefined> => {
     const verdict = await run(candidate);
     if ('userError' in verdict) return undefined;
     found.set(JSON.stringify(candidate.input), verdict.failures);
@@ -202,7 +202,7 @@ export class Tallies {
   readonly #judged = new Map<string, number>();
   readonly #violated = new Map<string, number>();
 
-  add({ requests, failures, faults, checks }: Verdict): void {
+  add({ requests, failures, faults, checks }: TrialVerdict): void {
     this.trials += 1;
     this.requests += requests;
     if (failures.length > 0) this.failed += 1;

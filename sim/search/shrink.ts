@@ -1,5 +1,5 @@
 /** One step of shrinking: a smaller value, and the change that produced it. */
-export interface Step<T> {
+export interface ShrinkStep<T> {
   /** Identifies the change. The same change has the same id, whichever value it is applied to. */
   readonly change: string;
   readonly value: T;
@@ -9,7 +9,7 @@ export interface Step<T> {
 export interface Reducer<T> {
   readonly name: string;
   /** Yields smaller values, the largest reduction first. It must be deterministic. */
-  steps(value: T): Iterable<Step<T>>;
+  steps(value: T): Iterable<ShrinkStep<T>>;
 }
 
 export interface Shrunk<T> {

@@ -6,11 +6,11 @@ import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment
  * disks may be wiped, and the checks know which. `nothing`: the trial has permanent faults instead; with both
  * unreachable and destroyed copies, the checks could not recognise a wrong answer.
  */
-export type Allowance = 'promise' | 'no limit' | 'nothing';
+export type DataLossAllowance = 'promise' | 'no limit' | 'nothing';
 
 /** Tracks how much of a cluster the remaining faults of a trial may destroy or remove permanently. */
 export class Tolerance {
-  readonly #allowance: Allowance;
+  readonly #allowance: DataLossAllowance;
   readonly #replication: number;
   readonly #zoneOf: ReadonlyMap<string, number>;
   readonly #gone = new Set<string>();
@@ -23,7 +23,7 @@ export class Tolerance {
   #leavesLeft: number;
   readonly #standby: string[];
 
-  constructor(cluster: Scenario['cluster'], allowance: Allowance) {
+  constructor(cluster: Scenario['cluster'], allowance: DataLossAllowance) {
     const { data, metadata, replication, writeQuorum, zones } = cluster;
     const ids = Array.from({ length: data.count + data.standby }, (_, i) => `data-${i + 1}`);
     this.#allowance = allowance;

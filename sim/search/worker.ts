@@ -1,6 +1,6 @@
 import { isUserError } from '../errors.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
-import { judgeTrial, type Verdict } from './judge.ts';
+import { judgeTrial, type TrialVerdict } from './judge.ts';
 
 /** One trial for a worker thread. */
 export interface FuzzTask {
@@ -14,7 +14,7 @@ export interface Unrunnable {
 }
 
 /** Entry point of a worker thread. */
-export default async function judgeTask({ root, trial }: FuzzTask): Promise<Verdict | Unrunnable> {
+export default async function judgeTask({ root, trial }: FuzzTask): Promise<TrialVerdict | Unrunnable> {
   try {
     return await judgeTrial(root, trial);
   } catch (error) {

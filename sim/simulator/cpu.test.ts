@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Cpu, Work } from './cpu.ts';
+import { Cpu, CpuJob } from './cpu.ts';
 import { Kernel } from './kernel/kernel.ts';
 import { PauseGate } from './queueing/pause-gate.ts';
 
-class Job extends Work {
+class Job extends CpuJob {
   onEvent(): void {
     cpuOf.get(this)?.finish(this);
   }

@@ -15,7 +15,7 @@ export interface CpuOverlay {
 }
 
 /** A piece of work for a CPU. When its time is over it gets the event given to {@link Cpu.submit}. */
-export abstract class Work implements EventHandler {
+export abstract class CpuJob implements EventHandler {
   /** Only the CPU writes the fields below. */
   serviceMs = 0;
   bytesMs = 0;
@@ -93,7 +93,7 @@ export class Cpu {
   readonly #gate: PauseGate;
   readonly #cores: number;
   readonly #host: SharedHost | undefined;
-  readonly #queue = new Fifo<Work>();
+  readonly #queue = new Fifo<CpuJob>();
   #running = 0;
   /** Rises when the process ends, so that its leftover work can be told from its successor's. */
   #round = 0;
@@ -123,7 +123,7 @@ export class Cpu {
    * Queues work of `serviceMs` (at speed 1, undisturbed). Afterwards `work` gets `op`, and must ask {@link finish}
    * before it goes on.
    */
-  submit(work: Work, serviceMs: number, op: number): void {
+  submit(work: CpuJob, serviceMs: number, op: number): void {
     work.serviceMs = serviceMs;
     work.op = op;
     work.round = this.#round;
@@ -133,13 +133,13 @@ export class Cpu {
   }
 
   /** Like {@link submit}, for a message whose time is drawn. */
-  submitMessage(work: Work, cost: ServiceSampler, stream: RandomStream, sizeBytes: number, op: number): void {
+  submitMessage(work: CpuJob, cost: ServiceSampler, stream: RandomStream, sizeBytes: number, op: number): void {
     if (this.#host !== undefined) work.bytesMs = cost.bytesMs(sizeBytes);
     this.submit(work, cost.sample(stream, sizeBytes), op);
   }
 
   /** True if the work is really over: the process that it belongs to lives, and was not stopped meanwhile. */
-  finish(work: Work): boolean {
+  finish(work: CpuJob): boolean {
     if (work.round !== this.#round) return false;
     if (this.#gate.closed) {
       this.#gate.defer(work, work.op);
@@ -172,7 +172,7 @@ export class Cpu {
     this.gauge.empty(this.#kernel.nowMs);
   }
 
-  #begin(work: Work): void {
+  #begin(work: CpuJob): void {
     const nowMs = this.#kernel.nowMs;
     const healthyMs = work.serviceMs / this.speed;
     let durationMs = healthyMs;
@@ -193,7 +193,7 @@ export class Cpu {
    * Work that follows other work at once does not wait, as long as the process's time slice lasts. Later arrivals wait
    * for it.
    */
-  #waitForCore(host: SharedHost, nowMs: number, { serviceMs, bytesMs }: Work): number {
+  #waitForCore(host: SharedHost, nowMs: number, { serviceMs, bytesMs }: CpuJob): number {
     const waitMs = host.bookCore(nowMs, serviceMs / this.speed, bytesMs / this.speed);
     if (nowMs === this.#lastEndMs && nowMs < this.#sliceEndMs) return 0;
     this.#sliceEndMs = nowMs + waitMs + host.sliceMs;

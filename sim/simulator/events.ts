@@ -1,5 +1,5 @@
 import type { Message, TraceEvent } from '../host.ts';
-import type { DamagedPlace } from './disk/disk-damage.ts';
+import type { DamagedRange } from './disk/disk-damage.ts';
 
 /** How a process ends: alone, or with its machine (power loss: peers get no notice). */
 export type CrashMode = 'process' | 'machine';
@@ -23,7 +23,7 @@ export type WorldEvent = TraceEvent &
 /** Silent changes to a disk by a fault. Only the checks get them, since no component can know. */
 export type DiskEvent = TraceEvent &
   (
-    | ({ readonly kind: 'disk-corrupted' } & DamagedPlace)
+    | ({ readonly kind: 'disk-corrupted' } & DamagedRange)
     /** The disk lost all its files. */
     | { readonly kind: 'disk-wiped'; readonly files: number }
     /** The disk was replaced by an earlier copy of itself, or the original was put back. */

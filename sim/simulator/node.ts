@@ -3,7 +3,7 @@ import { Cpu } from './cpu.ts';
 import { SimulatedDisk } from './disk/disk.ts';
 import type { DriftingClock } from './drifting-clock.ts';
 import type { Kernel } from './kernel/kernel.ts';
-import type { Place } from './links.ts';
+import type { NetworkLocation } from './links.ts';
 import { type Numbered, OpenCalls } from './open-calls.ts';
 import { Overlays } from './overlays.ts';
 import type { LoadReading } from './queueing/load-gauge.ts';
@@ -13,7 +13,7 @@ import type { ProcessState } from './runtime.ts';
 import { Runtime } from './runtime.ts';
 import type { SharedHost } from './shared-host.ts';
 import type { NodeSpec } from './spec.ts';
-import { discountOf } from './warm-caches.ts';
+import { warmCpuFactorOf } from './warm-caches.ts';
 
 /** A reading of a node's gauges. Counts and integrals start at 0 and only grow: take differences over a bucket. */
 export interface NodeGauges {
@@ -36,7 +36,7 @@ export interface NodeGauges {
 }
 
 /** A fault that refuses requests before the process sees them. */
-export interface Firewall {
+export interface RequestRejector {
   /** How long a refusal takes. */
   readonly afterMs?: number | undefined;
   refuses(request: Message): boolean;
@@ -54,7 +54,7 @@ export class SimulatedNode {
   readonly id: NodeId;
   readonly spec: NodeSpec;
   readonly boot: Boot;
-  readonly place: Place;
+  readonly place: NetworkLocation;
   readonly cpu: Cpu;
   readonly disk: SimulatedDisk;
   readonly gate = new PauseGate();
@@ -63,7 +63,7 @@ export class SimulatedNode {
   readonly runtime: Runtime | undefined;
   readonly cpuStream: RandomStream;
   readonly networkStream: RandomStream;
-  readonly firewalls = new Overlays<Firewall>();
+  readonly firewalls = new Overlays<RequestRejector>();
   readonly calls = new OpenCalls<OpenCall>();
   readonly #kernel: Kernel;
 
@@ -91,7 +91,7 @@ export class SimulatedNode {
   messagesIn = 0;
   messagesOut = 0;
 
-  constructor(kernel: Kernel, spec: NodeSpec, boot: Boot, place: Place, host?: SharedHost) {
+  constructor(kernel: Kernel, spec: NodeSpec, boot: Boot, place: NetworkLocation, host?: SharedHost) {
     this.#kernel = kernel;
     this.id = spec.id;
     this.spec = spec;
@@ -99,7 +99,7 @@ export class SimulatedNode {
     this.place = place;
     this.cpu = new Cpu(kernel, this.gate, spec.cpu.cores, spec.cpu.speed, host);
     const { costs, send, timer, stalls } = spec.cpu;
-    const discount = discountOf(this.cpu, spec.cpu);
+    const discount = warmCpuFactorOf(this.cpu, spec.cpu);
     this.costs = new CpuCosts(costs, discount);
     this.cpuStream = kernel.stream(`cpu:${spec.id}`);
     this.networkStream = kernel.stream(`network:${spec.id}`);

@@ -1,5 +1,5 @@
 import type { Message } from '../host.ts';
-import { Work } from './cpu.ts';
+import { CpuJob } from './cpu.ts';
 import { type Fabric, HEADER_BYTES, wireBytes } from './fabric.ts';
 import type { SimulatedNode } from './node.ts';
 
@@ -7,7 +7,7 @@ const ARRIVES = 0;
 const WORKED = 1;
 
 /** Sends a one-way message, and the copy that a fault makes of it. */
-export function post(fabric: Fabric, from: SimulatedNode, to: SimulatedNode, message: Message): void {
+export function sendOneWay(fabric: Fabric, from: SimulatedNode, to: SimulatedNode, message: Message): void {
   const sizeBytes = wireBytes(message);
   const delivery = fabric.transmit(from, to, message, sizeBytes, true);
   if (delivery === undefined) return;
@@ -33,7 +33,7 @@ export function post(fabric: Fabric, from: SimulatedNode, to: SimulatedNode, mes
 }
 
 /** A one-way message on its way and in the receiver's CPU queue. */
-class Packet extends Work {
+class Packet extends CpuJob {
   private readonly fabric: Fabric;
   private readonly from: SimulatedNode;
   private readonly to: SimulatedNode;

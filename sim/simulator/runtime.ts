@@ -1,8 +1,8 @@
 import type { RandomStream } from '../host.ts';
-import { type Cpu, Work } from './cpu.ts';
+import { type Cpu, CpuJob } from './cpu.ts';
 import type { EventHandler, Kernel } from './kernel/kernel.ts';
 import type { PauseGate } from './queueing/pause-gate.ts';
-import { type Discount, Sampler, ServiceSampler } from './queueing/sampler.ts';
+import { Sampler, ServiceSampler, type WarmCpuFactor } from './queueing/sampler.ts';
 import type { NodeSpec } from './spec.ts';
 
 export type ProcessState = 'up' | 'down' | 'paused';
@@ -31,7 +31,7 @@ export class Runtime implements EventHandler {
   #sendingSinceMs = 0;
   #sendingMs = 0;
 
-  constructor(kernel: Kernel, node: RuntimeNode, discount?: Discount) {
+  constructor(kernel: Kernel, node: RuntimeNode, discount?: WarmCpuFactor) {
     const { send, timer, stalls } = node.spec.cpu;
     this.#kernel = kernel;
     this.#node = node;
@@ -82,7 +82,7 @@ export class Runtime implements EventHandler {
 }
 
 /** Work that only keeps a core busy. */
-class Overhead extends Work {
+class Overhead extends CpuJob {
   readonly #cpu: Cpu;
 
   constructor(cpu: Cpu) {

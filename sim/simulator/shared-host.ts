@@ -6,7 +6,7 @@ import type { HostSpec } from './spec.ts';
  * Servers behind one queue, first come first served. A job books its time on arrival, so a process that dies holds
  * nothing.
  */
-export class Servers {
+export class MultiServerQueue {
   readonly #freeMs: number[];
 
   constructor(count: number) {
@@ -45,15 +45,15 @@ interface DiskWork {
 export class SharedHost {
   /** How long a process with more work may keep its core. */
   readonly sliceMs: number;
-  readonly #cores: Servers | undefined;
+  readonly #cores: MultiServerQueue | undefined;
   readonly #background: number;
   readonly #wakeUp: number;
   readonly #diskWorkMs: number;
   readonly #diskWriteWorkMs: number;
   readonly #jitter: Sampler | undefined;
   readonly #random: RandomStream;
-  readonly #diskSlots: Servers | undefined;
-  readonly #diskChannel = new Servers(1);
+  readonly #diskSlots: MultiServerQueue | undefined;
+  readonly #diskChannel = new MultiServerQueue(1);
   /** Overhead that may still accrue before the next burst. */
   #untilBurstMs = 0;
 
@@ -73,12 +73,12 @@ export class SharedHost {
     this.sliceMs = sliceMs;
     this.#random = random;
     this.#jitter = jitter ? new Sampler({ kind: 'lognormal', meanMs: 1, sigma: jitter }) : undefined;
-    this.#cores = cores === undefined ? undefined : new Servers(cores);
+    this.#cores = cores === undefined ? undefined : new MultiServerQueue(cores);
     this.#background = background;
     this.#wakeUp = wakeUp;
     this.#diskWorkMs = diskWorkMs;
     this.#diskWriteWorkMs = diskWriteWorkMs;
-    this.#diskSlots = diskQueueDepth === undefined ? undefined : new Servers(diskQueueDepth);
+    this.#diskSlots = diskQueueDepth === undefined ? undefined : new MultiServerQueue(diskQueueDepth);
   }
 
   /**

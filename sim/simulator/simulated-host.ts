@@ -23,7 +23,7 @@ import { SimulatedCall } from './call.ts';
 import type { Fabric } from './fabric.ts';
 import type { EventHandler, EventId, Kernel } from './kernel/kernel.ts';
 import type { SimulatedNode } from './node.ts';
-import { post } from './packet.ts';
+import { sendOneWay } from './packet.ts';
 
 /** Virtual time 0 on the wall clock: 2024-01-01T00:00:00Z. */
 export const WALL_EPOCH_MS = 1_704_067_200_000;
@@ -199,7 +199,7 @@ class SimulatedNetwork extends Port implements Network {
 
   send(to: NodeId, message: Message): void {
     if (!this.alive) return;
-    post(this.#world.fabric, this.node, this.#world.find(to), message);
+    sendOneWay(this.#world.fabric, this.node, this.#world.find(to), message);
   }
 
   call(to: NodeId, request: Message, timeoutMs: number, handler: CallHandler, tag: number): CallId {

@@ -2,9 +2,9 @@ import type { Boot, Message, NodeId, RandomStream, TraceEvent } from '../host.ts
 import type { DiskContent } from './disk/disk-content.ts';
 import type { DiskDamage } from './disk/disk-damage.ts';
 import type { CrashMode, DiskEvent, RefusalEvent, WorldEvent } from './events.ts';
-import { Fabric, type MessageCounts, SENDING } from './fabric.ts';
+import { Fabric, type MessageCounts, SEND_COST_OVERLAY } from './fabric.ts';
 import type { Kernel } from './kernel/kernel.ts';
-import type { Place } from './links.ts';
+import type { NetworkLocation } from './links.ts';
 import { SimulatedNode } from './node.ts';
 import { SharedHost } from './shared-host.ts';
 import { SimulatedHost, type WorldAccess } from './simulated-host.ts';
@@ -53,7 +53,7 @@ export class World {
       this.#hosts[place.machine] ??= new SharedHost(this.#hostSpec, this.kernel.stream(`host:${spec.id}`));
     const node = new SimulatedNode(this.kernel, parseNodeSpec(spec), boot, place, this.#hosts[place.machine]);
     const { overlays } = this.fabric;
-    if (spec.cpu.send !== undefined && !overlays.active.includes(SENDING)) overlays.add(SENDING);
+    if (spec.cpu.send !== undefined && !overlays.active.includes(SEND_COST_OVERLAY)) overlays.add(SEND_COST_OVERLAY);
     this.#nodes.push(node);
     this.#byId.set(node.id, node);
     return node;
@@ -220,7 +220,7 @@ export class World {
 class Places {
   readonly #numbers = new Map<string, number>();
 
-  of({ id, zone, rack, host }: NodeSpec): Place {
+  of({ id, zone, rack, host }: NodeSpec): NetworkLocation {
     const machine = host === undefined ? ['node', id] : ['host', host];
     return {
       zone: this.#number(['zone', zone]),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { PassiveHealth, type PeerHealth } from './passive-health.ts';
+import { PassiveHealth, type PeerFailureState } from './passive-health.ts';
 
-interface Peer extends PeerHealth {
+interface Peer extends PeerFailureState {
   readonly id: string;
 }
 

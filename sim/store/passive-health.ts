@@ -33,7 +33,7 @@ export type PassiveHealthConfig = z.infer<ReturnType<typeof passiveHealthSchema>
   Partial<z.infer<typeof backendHealthSchema>>;
 
 /** One process's record of a peer's failures. Written by {@link PassiveHealth} only. */
-export interface PeerHealth {
+export interface PeerFailureState {
   fails: number;
   /** When the last attempt failed, on the local monotonic clock. */
   failedMs: number;
@@ -50,7 +50,7 @@ export interface PeerHealth {
  * Source: nginx, `max_fails` and `fail_timeout` in `ngx_http_upstream_round_robin.c`. If all peers are left out, all
  * are tried by default, much as in nginx up to 1.11.4. Later versions answer 502 without trying: `whenAllOut: fail`.
  */
-export class PassiveHealth<Peer extends PeerHealth> {
+export class PassiveHealth<Peer extends PeerFailureState> {
   readonly countsErrors: boolean;
   readonly failsWhenAllOut: boolean;
   readonly #maxFails: number;

@@ -1,6 +1,6 @@
 import type { Backend, Balancer, PickRequest } from '../algorithms/balancers/balancer.ts';
 import { createBalancer } from '../algorithms/balancers/registry.ts';
-import { Cpu, Work } from '../simulator/cpu.ts';
+import { Cpu, CpuJob } from '../simulator/cpu.ts';
 import { type EventHandler, Kernel, type RandomStream } from '../simulator/kernel/kernel.ts';
 import { PauseGate } from '../simulator/queueing/pause-gate.ts';
 
@@ -57,7 +57,7 @@ class Server implements Backend {
   }
 }
 
-class Customer extends Work {
+class Customer extends CpuJob {
   arrivedMs = 0;
   server: Server | undefined;
   readonly #model: Supermarket;

@@ -17,7 +17,7 @@ export interface DeviceFilter {
 }
 
 /** The one class that was selected. */
-export interface Selection {
+export interface SelectedDeviceClass {
   readonly name: string;
   /** Other classes to which the data of the named disks may belong. */
   readonly rivalClasses: readonly string[];

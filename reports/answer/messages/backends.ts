@@ -1,5 +1,5 @@
 import { groupBy } from '../../../sim/collections.ts';
-import type { BackendsFacts, Cause, Mismatch, Sign, SignFacts, SignOf } from '../../../sim/notices/backends.ts';
+import type { BackendsFacts, Mismatch, MismatchCause, Sign, SignFacts, SignOf } from '../../../sim/notices/backends.ts';
 import {
   capitalised,
   countWithNoun,
@@ -268,7 +268,7 @@ export function formatPeriod({ fromMs, untilMs }: { fromMs: number; untilMs: num
   return `from ${clock(fromMs)} to ${clock(untilMs)}`;
 }
 
-function describeCause(cause: Cause): string {
+function describeCause(cause: MismatchCause): string {
   switch (cause.kind) {
     case 'other-policy':
       return `the proxy picks backends as ${cause.policy} does; say so with --current ${cause.policy}`;

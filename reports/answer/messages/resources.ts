@@ -1,4 +1,10 @@
-import { type DefaultHardware, type Pool, type Resource, ROLES, type Role } from '../../../sim/notices/resources.ts';
+import {
+  type DefaultHardware,
+  type Resource,
+  type ResourcePool,
+  ROLES,
+  type Role,
+} from '../../../sim/notices/resources.ts';
 import { formatBitRate } from '../../../sim/units.ts';
 import { countWithNoun, formatNames } from '../format.ts';
 
@@ -12,7 +18,7 @@ export const ROLE_NOUNS: Readonly<Record<Role, string>> = {
 export const MAX_LISTED_NODES = 6;
 
 /** Some or all resources of one kind and role, such as the gateways' links, with their owners. */
-export interface ResourcesWithOwners extends Pool {
+export interface ResourcesWithOwners extends ResourcePool {
   /** The names of the nodes, hosts or racks that own the resources. */
   readonly names: readonly string[];
   /** The number of owners in the whole pool, named here or not. */
@@ -27,7 +33,7 @@ export function nameResource(resource: Resource, count: number): string {
 }
 
 /** Names all resources of one kind and role: `the gateways’ links`. */
-export function nameResourcePool({ resource, role }: Pool): string {
+export function nameResourcePool({ resource, role }: ResourcePool): string {
   return `the ${ownerNoun({ resource, role })}s’ ${nameResource(resource, 2)}`;
 }
 
@@ -61,7 +67,7 @@ export function referToNodes(count: number, resource: Resource | undefined): str
 
 /** Describes the default settings that size these resources: `2 gateways`, `links of 10 Gbit/s`. */
 export function describeDefaultHardware(
-  pools: readonly Pool[],
+  pools: readonly ResourcePool[],
   { counts, cores, linkBytesPerS }: DefaultHardware,
 ): string[] {
   const ofRoles = ROLES.toReversed().flatMap((role) => {
@@ -79,7 +85,7 @@ export function describeDefaultHardware(
   );
 }
 
-function ownerNoun({ resource, role }: Pool): string {
+function ownerNoun({ resource, role }: ResourcePool): string {
   if (role !== null) return ROLE_NOUNS[role];
   return resource === 'uplink' ? 'rack' : 'host';
 }

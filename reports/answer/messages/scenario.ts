@@ -1,5 +1,5 @@
 import { settingOf } from '../../../sim/notices/resources.ts';
-import type { Exposure, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
+import type { ExposureFacts, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
 import { formatSettingValue, percent } from '../../../sim/units.ts';
 import { formatList, formatNumber } from '../format.ts';
 import type { Messages } from './messages.ts';
@@ -125,7 +125,7 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `--code leaves out ${variants.join(', ')}: no rebalancer can spread the reads of a shard`,
 };
 
-export function describeDomainShortage({ code, width, parityShards, level }: Exposure): string {
+export function describeDomainShortage({ code, width, parityShards, level }: ExposureFacts): string {
   const fewest = Math.ceil(width / parityShards);
   const needed = `${fewest} ${level}s with at most ${parityShards} of its ${width} shards each`;
   return `${code} does not survive the loss of a ${level}: a stripe would have to span ${needed}`;

@@ -3,7 +3,7 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { naturalOrder, zoneName } from './names.ts';
 
 /** The bytes moved for one cause in one cell of the transfer matrix. `from` is its row and `to` its column. */
-export interface Transfer {
+export interface TransferMatrixCell {
   readonly from: number;
   readonly to: number;
   readonly cause: string;
@@ -54,8 +54,8 @@ export function matrixAxis(records: readonly RunRecord[], side: 'from' | 'to') {
 }
 
 /** The bytes that one run moved, summed by cell of the transfer matrix and by cause. */
-export function transfersOf(record: RunRecord, senders: MatrixAxis, receivers: MatrixAxis): Transfer[] {
-  const sums = new Map<string, Transfer>();
+export function transfersOf(record: RunRecord, senders: MatrixAxis, receivers: MatrixAxis): TransferMatrixCell[] {
+  const sums = new Map<string, TransferMatrixCell>();
   for (const { cause, ...flow } of record.ledger.flows) {
     const from = senders.of.get(flow.from);
     const to = receivers.of.get(flow.to);

@@ -3,7 +3,7 @@ import type { Config } from 'vega-lite';
 import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js';
 import type { LayerSpec, UnitSpec } from 'vega-lite/types_unstable/spec/index.js';
 import type { TopLevelParameter } from 'vega-lite/types_unstable/spec/toplevel.js';
-import type { Row } from '../chart.ts';
+import type { ChartRow } from '../chart.ts';
 import { binStart } from '../data/bins.ts';
 import type { EventBand, PageData, ViewSelection } from '../data/model.ts';
 import type { TimeAxis } from '../data/time-axis.ts';
@@ -158,7 +158,7 @@ export function isHoveredExpression({ time }: PageData): string {
 }
 
 /** The data rows for {@link eventBandLayer}: the warm-up and each fault. */
-export function eventBandRows({ time }: PageData, bands: readonly EventBand[]): Row[] {
+export function eventBandRows({ time }: PageData, bands: readonly EventBand[]): ChartRow[] {
   return [
     ...(time.warmup > 0 ? [{ start: 0, end: time.warmup, fill: 'var(--warmup)' }] : []),
     ...bands.map(({ start, end }) => ({ start, end, fill: 'var(--band)' })),
@@ -173,11 +173,11 @@ const MAX_LANES = 4;
  * Places the label of each fault in the time window on the first text line where it fits, for {@link eventLabelLayer}.
  * Faults whose labels fit nowhere are only counted.
  */
-export function placeEventLabels(bands: readonly EventBand[], choice: ViewSelection): Row[] {
+export function placeEventLabels(bands: readonly EventBand[], choice: ViewSelection): ChartRow[] {
   const span = choice.to - choice.from;
   const perPx = span / Math.max(1, choice.widthPx);
   const ends: number[] = [];
-  const rows: Row[] = [];
+  const rows: ChartRow[] = [];
   let hidden = 0;
   for (const band of bands) {
     if (band.end <= choice.from || band.start >= choice.to) continue;

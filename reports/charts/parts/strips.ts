@@ -1,7 +1,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { groupBy } from '../../../sim/collections.ts';
 import { formatShortList, shorten } from '../../answer/format.ts';
-import type { Row } from '../chart.ts';
+import type { ChartRow } from '../chart.ts';
 import type { PageData, VariantData, ViewSelection } from '../data/model.ts';
 import {
   CAPTION_LAYER,
@@ -70,7 +70,7 @@ export function stripChartSpec(
 export function stripChartData(
   page: PageData,
   choice: ViewSelection,
-  rows: readonly Row[],
+  rows: readonly ChartRow[],
   caption: (variant: VariantData) => string,
 ) {
   const { name = '', bands = [] } = page.variants[0] ?? {};

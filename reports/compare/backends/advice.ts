@@ -1,4 +1,4 @@
-import type { Cause, Mismatch } from '../../../sim/notices/backends.ts';
+import type { Mismatch, MismatchCause } from '../../../sim/notices/backends.ts';
 import {
   type BackendModelOfPeriod,
   type FittedBackendModel,
@@ -33,7 +33,7 @@ export type Advice =
       readonly kind: 'mismatch';
       readonly stretch: ReplayedLogPeriod['name'];
       readonly mismatches: readonly Mismatch[];
-      readonly cause: Cause;
+      readonly cause: MismatchCause;
     }
   | { readonly kind: 'keep' }
   /** A policy that does not hash looks faster, but no log shows how the switch would affect the backends' caches. */
@@ -193,7 +193,7 @@ function guessMismatchCause(
   mismatches: readonly Mismatch[],
   { current, allSlow, requests }: ReplayedLogPeriod,
   log: FittedBackendModel,
-): Cause {
+): MismatchCause {
   const misses = (name: Mismatch['figure']) => mismatches.some(({ figure }) => figure === name);
   const ofErrors = log.suspects.find((suspect) => 'count' in suspect);
   if (misses('errors') && ofErrors !== undefined) return ofErrors;

@@ -14,7 +14,7 @@ import { isMetOnEverySeed, isSloInconclusive, type SloOutcome, sloKey } from '..
 import type { Scorecard } from '../statistics/scorecard.ts';
 
 /** Something that went wrong in a comparison. `broken`: a variant's custom code failed. */
-export interface Failure {
+export interface ComparisonFailure {
   readonly kind: 'broken' | 'unmet' | 'metastable' | 'violated' | 'missed';
   readonly sentence: string;
   /** A violated check's first occurrence, and the command that replays it. */
@@ -22,8 +22,8 @@ export interface Failure {
 }
 
 /** All failures of a comparison, with the missed objectives last. */
-export function listFailures(scorecard: Scorecard): Failure[] {
-  const ofKind = (kind: Failure['kind'], sentences: readonly string[]) =>
+export function listFailures(scorecard: Scorecard): ComparisonFailure[] {
+  const ofKind = (kind: ComparisonFailure['kind'], sentences: readonly string[]) =>
     sentences.map((sentence) => ({ kind, sentence }));
   const broken = scorecard.broken.map(
     ({ variant, seed, failure }) =>
@@ -54,7 +54,7 @@ export function describeMetastable({ states, rows }: Scorecard, asExpected: bool
   });
 }
 
-function listViolations(scorecard: Scorecard, kind: 'correctness' | 'liveness'): Failure[] {
+function listViolations(scorecard: Scorecard, kind: 'correctness' | 'liveness'): ComparisonFailure[] {
   const violated = scorecard.checks.filter((check) => check.kind === kind && check.violatedSeeds.length > 0);
   return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { mapValues } from '../../../sim/collections.ts';
-import { type CountedSteps, judgeStepCounts, judgeStoredSteps, type Steps, stepsToStore } from './steps.ts';
+import { type CountedSteps, judgeStepCounts, judgeStoredSteps, type StepCounts, stepsToStore } from './steps.ts';
 
-const counted = (few: Steps, many: Steps) => ({ scenario: 's', variant: 'v', few, many });
+const counted = (few: StepCounts, many: StepCounts) => ({ scenario: 's', variant: 'v', few, many });
 const today = counted({ put: 900, snapshot: 100 }, { put: 900, snapshot: 1_100 });
 const baseline = { steps: { v: stepsToStore(today) } };
 const doubled = counted({ put: 1_800, snapshot: 200 }, { put: 1_800, snapshot: 2_200 });

@@ -4,7 +4,7 @@ import { movedTooLittle } from '../../compare/statistics/rebalancing.ts';
 import { oneSidedSignedRankTest } from '../../statistics/rank-tests.ts';
 import type { MeasuredFigure, MeasuredVariant } from '../measurement.ts';
 import type { Policy } from '../policy.ts';
-import { type Comparison, cannotJudge, judgeFigure } from './figure.ts';
+import { cannotJudge, type FigureComparison, judgeFigure } from './figure.ts';
 
 /**
  * A rebalancer that stalls or gives up moves fewer bytes in less time. These rules keep that from passing as an
@@ -21,12 +21,12 @@ export function judgeWithBounds(
   policy: Policy,
   seeds: readonly number[],
   level: number,
-): Comparison {
+): FigureComparison {
   const plain = judgeFigure(base, head, policy, seeds, level);
   if (policy.better === 'higher' || plain.judgement === 'cannot-judge') return plain;
   const before = base.cutShort ?? [];
   const now = head.cutShort ?? [];
-  const compared: Comparison = {
+  const compared: FigureComparison = {
     ...plain,
     ...(before.length > 0 && { baseAtLeast: true }),
     ...(now.length > 0 && { headAtLeast: true }),
@@ -73,11 +73,11 @@ function isCostOfMoving(figure: string): boolean {
  * less than the baseline did.
  */
 export function failIfMovesAreMissing(
-  compared: Comparison,
+  compared: FigureComparison,
   figure: string,
   { movedShare: before = 0 }: MeasuredVariant,
   { movedShare: now }: MeasuredVariant,
-): Comparison {
+): FigureComparison {
   // A run without a share cannot show that it did the work, so it is judged as if it had moved nothing.
   if (!isCostOfMoving(figure) || !movedTooLittle(now ?? 0, before) || compared.judgement === 'regressed')
     return compared;

@@ -12,8 +12,8 @@ import {
   describeGrownCount,
   describeViolation,
   describeWallClock,
+  type FigureTableRow,
   gateHeadline,
-  type Row,
   summariseFigures,
 } from '../words.ts';
 import { describeTrait, summariseTraits } from './trait-words.ts';
@@ -42,7 +42,7 @@ export function gateMarkdown(result: GateReport): string {
   ]);
 }
 
-function markdownCells({ judgement, where, figure, before, now, change, sure, allowed, note }: Row) {
+function markdownCells({ judgement, where, figure, before, now, change, sure, allowed, note }: FigureTableRow) {
   return [
     judgement === 'regressed' ? bold(judgement) : judgement,
     where,

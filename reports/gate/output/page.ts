@@ -27,7 +27,7 @@ import {
   describeFigure,
   describeGrownCount,
   describeViolation,
-  type Row,
+  type FigureTableRow,
   tableRowsOf,
 } from '../words.ts';
 import { oldAndNewAnimations, type Runs } from './old-and-new.ts';
@@ -126,7 +126,7 @@ export function traitsPage(
   return traitsDocument(`Traits fail the gate against ${result.against}`, body);
 }
 
-function shorterHeadlines(violatedChecks: number, regressions: readonly Row[]): string[] {
+function shorterHeadlines(violatedChecks: number, regressions: readonly FigureTableRow[]): string[] {
   if (violatedChecks > 0) return [`The store violated ${countWithNoun(violatedChecks, 'check')}`];
   const [row] = regressions;
   if (row === undefined) return ['The gate cannot judge this scenario'];
@@ -155,13 +155,16 @@ function beforeAndNowDotPlot({ variant, figure, label, unit }: JudgedFigure, sid
 <tbody>${rows}</tbody><tfoot><tr><td></td><td>${axisEndLabels(axis, format)}</td></tr></tfoot></table>`;
 }
 
-function describeRegression({ variant, figure, before, now, change, allowed, note }: Row, others: number): string {
+function describeRegression(
+  { variant, figure, before, now, change, allowed, note }: FigureTableRow,
+  others: number,
+): string {
   const why = change === '' ? note : `${change}; allowed: ${allowed}`;
   const more = others === 0 ? '' : ` The table has ${countWithNoun(others, 'more regression')}.`;
   return `${variant} regressed in ${labelInSentence(figure)}: from ${before} to ${now}, ${why}.${more}`;
 }
 
-function changesTable(rows: readonly Row[]): StudyReport['table'] {
+function changesTable(rows: readonly FigureTableRow[]): StudyReport['table'] {
   return {
     head: ['variant and figure', 'result', 'before', 'after', 'change [95 %]', 'allowed'],
     rows: rows.map(({ variant, figure, judgement, before, now, change, allowed }) => [

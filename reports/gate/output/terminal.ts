@@ -8,9 +8,9 @@ import {
   describeTask,
   describeViolation,
   describeWallClock,
+  type FigureTableRow,
   failingFigures,
   gateHeadline,
-  type Row,
   summariseFigures,
 } from '../words.ts';
 import { describeTrait, describeTraitChange, summariseTraits, traitsWithJudgement } from './trait-words.ts';
@@ -39,7 +39,17 @@ export function formatForTerminal(result: GateReport): string {
   ].join('\n');
 }
 
-function figureLines({ judgement, where, figure, isCount, before, now, change, allowed, note }: Row): string[] {
+function figureLines({
+  judgement,
+  where,
+  figure,
+  isCount,
+  before,
+  now,
+  change,
+  allowed,
+  note,
+}: FigureTableRow): string[] {
   const limit = judgement === 'improved' || change === '' ? '' : `allowed: ${allowed}`;
   return [
     `${colourJudgement(judgement)} ${where}: ${isCount ? `${labelInSentence(figure)}:` : figure} ${before} → ${now}`,
@@ -54,7 +64,7 @@ function traitLines(row: JudgedTrait): string[] {
   return [`${label} ${describeTraitChange(row)}`, ...(isBad && example !== '' ? [`  ${example}`] : [])];
 }
 
-function colourJudgement(judgement: Row['judgement'] | JudgedTrait['judgement']): string {
+function colourJudgement(judgement: FigureTableRow['judgement'] | JudgedTrait['judgement']): string {
   if (judgement === 'regressed') return pc.red(judgement);
   return judgement === 'improved' ? pc.green(judgement) : judgement;
 }

@@ -1,5 +1,5 @@
 import { mapValues } from '../../../sim/collections.ts';
-import type { Case } from '../judge/judge.ts';
+import type { GateCase } from '../judge/judge.ts';
 import type { Measurement } from '../measurement.ts';
 import type { Policies } from '../policy.ts';
 
@@ -10,7 +10,7 @@ export interface Builds {
 }
 
 /** Returns a uniform random number in [0, 1). */
-export type Random = () => number;
+export type UniformSource = () => number;
 
 /**
  * Draws an A/A gate run: for each seed, two different builds are picked as baseline and head. Builds with equal
@@ -18,7 +18,7 @@ export type Random = () => number;
  *
  * @param share - The share of the scenario's seeds to use.
  */
-export function drawHarmlessCase({ builds, policies }: Builds, share: number, random: Random): Case {
+export function drawHarmlessCase({ builds, policies }: Builds, share: number, random: UniformSource): GateCase {
   const at = drawSeeds(builds, share, random);
   const sides = at.map((position) => {
     const different = distinctBuilds(builds, position);
@@ -37,21 +37,21 @@ export function drawRegressedCase(
   changed: Measurement,
   { builds, policies }: Builds,
   share: number,
-  random: Random,
-): Case {
+  random: UniformSource,
+): GateCase {
   const at = drawSeeds(builds, share, random);
   const bases = at.map(() => randomIndex(builds.length, random));
   return { baseline: assembleMeasurement(builds, at, bases), head: assembleMeasurement([changed], at), policies };
 }
 
 /** The case of a scenario that is unaffected by the change: its head equals its baseline. */
-export function unchangedCase({ builds: [first], policies }: Builds): Case {
+export function unchangedCase({ builds: [first], policies }: Builds): GateCase {
   if (first === undefined) throw new RangeError('builds: found none, must be one or more');
   return { baseline: first, head: first, policies };
 }
 
 /** Makes every figure with a `paired` policy worse by the same share on each seed. */
-export function worsenFigures({ baseline, head, policies }: Case, share: number): Case {
+export function worsenFigures({ baseline, head, policies }: GateCase, share: number): GateCase {
   const variants = mapValues(head.variants, (variant) => ({
     ...variant,
     figures: mapValues(variant.figures, (measured, figure) => {
@@ -65,7 +65,7 @@ export function worsenFigures({ baseline, head, policies }: Case, share: number)
 }
 
 /** Draws this share of the seeds (rounded up) without replacement, and returns their indexes in ascending order. */
-function drawSeeds([first]: readonly Measurement[], share: number, random: Random): readonly number[] {
+function drawSeeds([first]: readonly Measurement[], share: number, random: UniformSource): readonly number[] {
   const at = (first?.seeds ?? []).map((_, position) => position);
   const count = Math.ceil(at.length * share);
   while (at.length > count) at.splice(randomIndex(at.length, random), 1);
@@ -78,7 +78,7 @@ function distinctBuilds(builds: readonly Measurement[], position: number): reado
   return [...new Set(keys)].map((key) => keys.indexOf(key));
 }
 
-function randomIndex(limit: number, random: Random): number {
+function randomIndex(limit: number, random: UniformSource): number {
   return Math.floor(random() * limit);
 }
 

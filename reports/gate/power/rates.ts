@@ -6,7 +6,7 @@ import { failsGate, type JudgedFigure } from '../result.ts';
 import { type Builds, drawHarmlessCase, drawRegressedCase, unchangedCase, worsenFigures } from './draw.ts';
 
 /** A count of hits in a number of runs, with the 95 % confidence interval of the hit probability. */
-export type Rate = ReturnType<typeof rateOf>;
+export type HitRate = ReturnType<typeof rateOf>;
 
 /** Identifies a figure in the suite by scenario, variant and name. */
 export type FigurePlace = Pick<JudgedFigure, 'scenario' | 'variant' | 'figure' | 'label'>;
@@ -65,7 +65,7 @@ export function detectionRate(
   { variant, figure }: Pick<FigurePlace, 'variant' | 'figure'>,
   share: number,
   runs: number,
-): Rate {
+): HitRate {
   const random = seedrandom.alea(`regression:${share}`);
   const builds = suite.find(({ builds: [first] }) => first?.scenario === changed.scenario);
   const asked = builds?.policies[figure];

@@ -4,7 +4,7 @@ import { markdownTable } from '../../export/markdown.ts';
 import { ruledTable } from '../../export/terminal.ts';
 import { describeWorse, scenarioAndVariant } from '../words.ts';
 import type { GatePower } from './power.ts';
-import { type FigureRates, type Rate, REGRESSION_SIZE } from './rates.ts';
+import { type FigureRates, type HitRate, REGRESSION_SIZE } from './rates.ts';
 
 interface TitledTable {
   /** A sentence that says what the table's numbers are and how they were obtained. */
@@ -84,7 +84,7 @@ function lowestDetectionRates(rates: readonly FigureRates[]): readonly FigureRat
 }
 
 /** Formats a rate with its confidence interval, as in `99.8 % [98.6, 100]`. */
-function describeRate(rate: Rate | null): string {
+function describeRate(rate: HitRate | null): string {
   if (rate === null) return '';
   const { hits, runs, interval } = rate;
   const [low, high] = interval.map((end) => formatNumber(end * 100));

@@ -6,12 +6,12 @@ import type { PageData, ViewSelection } from '../../charts/data/model.ts';
 const MAX_ROWS = 1500;
 
 /** A chart's data as a table, limited to the zoomed time window. */
-export interface Table {
+export interface ChartTable {
   readonly columns: string[];
   readonly rows: Record<string, Cell>[];
 }
 
-export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): Table {
+export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): ChartTable {
   const rows = (chart.data(page, { ...choice, isTable: true })[chart.table.from] ?? []).filter((row) => {
     if ('kind' in row && row['kind'] !== 'point') return false;
     const time = row['t'] ?? row['from'];
@@ -24,7 +24,7 @@ export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): Ta
   };
 }
 
-export function fillTable(details: HTMLElement, { columns, rows }: Table): void {
+export function fillTable(details: HTMLElement, { columns, rows }: ChartTable): void {
   const target = details.querySelector('.scroll');
   if (!target) return;
   const table = document.createElement('table');

@@ -4,7 +4,7 @@ import { algorithmSuite, demand, holds } from '../algorithm.conformance.ts';
 import { completed, parseOptions } from '../algorithm.ts';
 import type { AttemptOutcome, BalancerContext, CustomBalancer } from './balancer.ts';
 import { seededStream } from './shared/seeded-stream.ts';
-import { type Member, SteppedGateway } from './shared/test-gateway.ts';
+import { SteppedGateway, type TestBackendSpec } from './shared/test-gateway.ts';
 
 /**
  * Optional properties for {@link balancerConformance} to test.
@@ -27,7 +27,7 @@ export interface BalancerPromises {
 type Step =
   | { readonly kind: 'send'; readonly mask: number; readonly key: string }
   | { readonly kind: 'finish'; readonly which: number; readonly outcome: AttemptOutcome }
-  | { readonly kind: 'update'; readonly members: readonly Member[] };
+  | { readonly kind: 'update'; readonly members: readonly TestBackendSpec[] };
 
 const weights = fc.oneof(fc.integer({ min: 1, max: 9 }), fc.double({ min: 0.01, max: 100, noNaN: true }));
 const member = fc.record({ id: fc.integer({ min: 0, max: 11 }).map((n) => `data-${n}`), weight: weights });
@@ -53,7 +53,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
     const options = parseOptions('balancer', definition, promises.options);
     return definition.create({ random: seededStream(seed), ...world }, options);
   };
-  const gatewayOf = (table: readonly Member[], seed?: number) =>
+  const gatewayOf = (table: readonly TestBackendSpec[], seed?: number) =>
     new SteppedGateway((world) => build(seed, world), table);
   const runs = 40;
 
@@ -129,7 +129,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
     it.runIf(promises.agrees === true)('sends a key to the same backend whatever the order of the table', () => {
       holds(
         fc.property(members, fc.array(fc.string({ minLength: 1 }), { minLength: 20, maxLength: 20 }), (first, keys) => {
-          const script = (table: readonly Member[]) => {
+          const script = (table: readonly TestBackendSpec[]) => {
             const gateway = gatewayOf(table);
             return keys.map((key) => gateway.pick([...table.keys()], key).id);
           };
@@ -233,7 +233,7 @@ function expectShares(counts: readonly number[], expected: readonly number[], to
   });
 }
 
-function describeMembers(table: readonly Member[]): string {
+function describeMembers(table: readonly TestBackendSpec[]): string {
   return `Backends: ${table.map(({ id, weight }) => `${id} of weight ${weight}`).join(', ')}`;
 }
 
@@ -241,6 +241,6 @@ function describeWeights(each: readonly number[]): string {
   return describeMembers(each.map((weight, i) => ({ id: `data-${i}`, weight })));
 }
 
-function describeScript(first: readonly Member[], steps: readonly Step[]): string {
+function describeScript(first: readonly TestBackendSpec[], steps: readonly Step[]): string {
   return [describeMembers(first), ...steps.map((step) => `  ${JSON.stringify(step)}`)].join('\n');
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { RebalancerDefinition } from './rebalancer.ts';
 import { holdMs, type Layout, type LayoutNode } from './shared/layout.ts';
-import { heatOf, type Run, runsOn } from './shared/runs.ts';
+import { heatOf, type PartitionRun, runsOn } from './shared/runs.ts';
 import { layoutRebalancer, requestsBesideShare } from './shared/standstill.ts';
 
 const options = z.strictObject({
@@ -57,7 +57,7 @@ function loadAmong(members: readonly LayoutNode[]): (node: LayoutNode, more?: nu
 function relieve(
   layout: Layout,
   from: LayoutNode,
-  run: Run,
+  run: PartitionRun,
   takers: readonly LayoutNode[],
   mayTake: (to: LayoutNode, heat: number) => boolean,
 ): boolean {
@@ -74,7 +74,7 @@ function relieve(
 }
 
 /** Halves the run by heat, cooler half first, until a part fits. Empty if no single partition does. */
-function partThat(fits: (heat: number) => boolean, run: Run, from: LayoutNode): Run {
+function partThat(fits: (heat: number) => boolean, run: PartitionRun, from: LayoutNode): PartitionRun {
   const heat = heatOf(run, from);
   if (fits(heat)) return run;
   if (run.length === 1) return [];

@@ -7,8 +7,8 @@ import type { CustomRebalancer, PlannedMove, RebalancePartition, RebalanceView }
 import { predictBalance, predictHeat } from './shared/balance.ts';
 import {
   type ClusterKind,
+  type ClusterShape,
   frozen,
-  type Shape,
   shapes,
   viewOf,
   withSpareCapacity,
@@ -41,11 +41,11 @@ export interface RebalancerPromises extends ClusterKind {
 
 const RUNS = 15;
 
-function check(clusters: fc.Arbitrary<Shape>, property: (shape: Shape) => void): void {
+function check(clusters: fc.Arbitrary<ClusterShape>, property: (shape: ClusterShape) => void): void {
   holds(fc.property(clusters, property), RUNS, describeCluster);
 }
 
-function describeCluster(shape: Shape): string {
+function describeCluster(shape: ClusterShape): string {
   const lines = viewOf(shape).nodes.map(
     ({ id, zone, weight, membership, accepts, usedBytes }) =>
       `  ${id}: ${zone}, weight ${weight}, ${usedBytes} bytes, ${membership}${accepts ? '' : ', accepts nothing'}`,
@@ -173,7 +173,7 @@ export function rebalancerConformance<Options>(
     );
 
     it(`comes to an end${promises.returns === 'guarded' ? '' : ', and takes no replica back to where it came from'}`, () => {
-      const settles = (shape: Shape, atOnce: number) => {
+      const settles = (shape: ClusterShape, atOnce: number) => {
         const view = viewOf(shape);
         const left = new Set<string>();
         demandOfMoves(

@@ -3,7 +3,7 @@ import { byName } from '../../names.ts';
 import type { RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
 import { evacuate, holdMs, Layout, type LayoutNode, type LayoutPartition } from './shared/layout.ts';
 import { Ranking } from './shared/ranking.ts';
-import { heatOf, type Run, runsOf } from './shared/runs.ts';
+import { heatOf, type PartitionRun, runsOf } from './shared/runs.ts';
 import { dataBesideShare, requestsBesideShare, standstill } from './shared/standstill.ts';
 
 const share = (fallback: number) => z.number().min(0).max(1).default(fallback);
@@ -42,7 +42,7 @@ type Options = z.output<typeof options>;
 
 /** A slice that might leave the most loaded node. */
 interface SliceMove {
-  readonly slice: Run;
+  readonly slice: PartitionRun;
   readonly from: LayoutNode;
   readonly to: LayoutNode;
 }
@@ -95,7 +95,7 @@ class Plan {
    * The move that gives two slices one owner more in common. It always goes to a node with a lower id, whichever of the
    * two is there: so no number of merges takes a replica back to where it was.
    */
-  #merging(one: Run, other: Run): SliceMove | undefined {
+  #merging(one: PartitionRun, other: PartitionRun): SliceMove | undefined {
     const ofOne = ownersBut(one, other);
     const ofOther = ownersBut(other, one);
     const first = ofOne[0];
@@ -107,7 +107,7 @@ class Plan {
   }
 
   /** Halves hot slices, the hottest first: that moves nothing, but parts can go where the whole would be too much. */
-  #split(slices: readonly Run[], nodes: number): Run[] {
+  #split(slices: readonly PartitionRun[], nodes: number): PartitionRun[] {
     const hot = (this.#options.splitFactor * this.#total) / slices.length;
     const result = [...slices];
     for (let left = this.#options.splitBelow * nodes - slices.length; left > 0; left--) {
@@ -121,9 +121,9 @@ class Plan {
     return result;
   }
 
-  #move(slices: readonly Run[], churn: number): void {
+  #move(slices: readonly PartitionRun[], churn: number): void {
     let budget = churn;
-    const slicesOn = new Map(this.layout.members().map((node): [LayoutNode, Run[]] => [node, []]));
+    const slicesOn = new Map(this.layout.members().map((node): [LayoutNode, PartitionRun[]] => [node, []]));
     for (const slice of slices) for (const owner of slice[0]?.owners ?? []) slicesOn.get(owner)?.push(slice);
     const byLoad = new Ranking(
       this.layout.members().filter(({ share }) => share > 0),
@@ -143,7 +143,7 @@ class Plan {
    * The weight of a move is its benefit, by how much it lowers the fuller of its two nodes, for each key that it
    * churns.
    */
-  #best(from: LayoutNode, slices: readonly Run[], budget: number): SliceMove | undefined {
+  #best(from: LayoutNode, slices: readonly PartitionRun[], budget: number): SliceMove | undefined {
     const before = this.#relative(from);
     let best: SliceMove | undefined;
     let most = this.#options.leastGain;
@@ -184,7 +184,7 @@ class Plan {
   }
 
   /** The load of a slice on one node, or on all its nodes. */
-  #loadOf(slice: Run, node?: LayoutNode): number {
+  #loadOf(slice: PartitionRun, node?: LayoutNode): number {
     if (this.#options.by === 'requests') return heatOf(slice, node);
     const size = ({ bytes, owners }: LayoutPartition) => bytes * (node === undefined ? owners.length : 1);
     return slice.reduce((sum, partition) => sum + size(partition), 0);
@@ -206,7 +206,7 @@ function whyNone(view: RebalanceView, { by, leastPerS, leastGain }: Options): St
 }
 
 /** The owners of the first run that do not own the second, in the order of ids. */
-function ownersBut([here]: Run, [there]: Run): LayoutNode[] {
+function ownersBut([here]: PartitionRun, [there]: PartitionRun): LayoutNode[] {
   const owners = here?.owners.filter((owner) => there?.owners.includes(owner) === false) ?? [];
   return owners.sort((a, b) => byName(a.id, b.id));
 }

@@ -1,6 +1,6 @@
 import type { OperationEvent } from '../../record/operations.ts';
 import { Check, type Violation } from '../check.ts';
-import { EMPTY_CHECKSUM, type KeyHistory } from './key-history.ts';
+import { EMPTY_CHECKSUM, type ObservedKeyHistory } from './key-history.ts';
 import { type ExplainingWrite, UnexplainedReads } from './pending-reads.ts';
 
 /** Checks invariant I11: no client ever gets bytes that no client wrote. */
@@ -25,7 +25,7 @@ export class IntegrityCheck extends Check {
   }
 
   /** Checks that a get returned content that was written. Call it before the key's history is updated. */
-  onGet(event: OperationEvent, history: KeyHistory, node: string, nowMs: number): void {
+  onGet(event: OperationEvent, history: ObservedKeyHistory, node: string, nowMs: number): void {
     const { key, status, generation, checksum } = event;
     if (status !== 'ok' || event.missing || checksum === 0) return;
     const known = history.version(generation);

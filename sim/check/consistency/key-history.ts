@@ -23,7 +23,7 @@ const VERSIONS = 24;
 const UNKNOWNS = 24;
 
 /** The possible and certain versions of one key, derived from the answers to clients. */
-export class KeyHistory {
+export class ObservedKeyHistory {
   /** The key's linearizability monitor, if it has one. `MonitoredKeys` caches it here. */
   monitor: LinearizabilityMonitor | undefined = undefined;
   /** True once the key is known to be outside the sample that is checked for linearizability. */

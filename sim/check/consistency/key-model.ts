@@ -1,5 +1,5 @@
 import type { OperationEvent } from '../../record/operations.ts';
-import { EMPTY_CHECKSUM, KeyHistory } from './key-history.ts';
+import { EMPTY_CHECKSUM, ObservedKeyHistory } from './key-history.ts';
 
 export interface KeyTrackingListener {
   onKey(key: string): void;
@@ -15,7 +15,7 @@ export class KeyHistories {
   /** The callbacks that run when a key enters the sample or is dropped from it. */
   listener: KeyTrackingListener | undefined;
   readonly #most: number;
-  readonly #histories = new Map<string, KeyHistory>();
+  readonly #histories = new Map<string, ObservedKeyHistory>();
   /** A key is in the sample if its hash is below this threshold. */
   #below = 4294967296;
 
@@ -36,11 +36,11 @@ export class KeyHistories {
   }
 
   /** The history of a key, created if necessary; undefined if the key is not in the sample. */
-  of(key: string): KeyHistory | undefined {
+  of(key: string): ObservedKeyHistory | undefined {
     const known = this.#histories.get(key);
     if (known !== undefined) return known;
     if (this.#below < 4294967296 && hashOf(key) >= this.#below) return undefined;
-    const history = new KeyHistory();
+    const history = new ObservedKeyHistory();
     this.#histories.set(key, history);
     this.listener?.onKey(key);
     while (this.#histories.size > this.#most) this.#halve();
@@ -62,7 +62,7 @@ export class KeyHistories {
   }
 
   /** Updates the history of a key after a write. */
-  recordWrite(event: OperationEvent, history: KeyHistory, nowMs: number): void {
+  recordWrite(event: OperationEvent, history: ObservedKeyHistory, nowMs: number): void {
     const { op, status, generation, checksum, sizeBytes } = event;
     const deleted = op === 'delete';
     if (!deleted && status === 'unknown') history.scattered = true;
@@ -76,14 +76,18 @@ export class KeyHistories {
   }
 
   /** Updates the history of a key after a get. */
-  recordGet({ status, missing, generation, checksum }: OperationEvent, history: KeyHistory, nowMs: number): void {
+  recordGet(
+    { status, missing, generation, checksum }: OperationEvent,
+    history: ObservedKeyHistory,
+    nowMs: number,
+  ): void {
     if (status !== 'ok' || missing || generation === 0 || checksum === 0) return;
     const newest = history.newest;
     if (newest?.generation === generation && newest.checksum !== 0) return;
     history.learn({ generation, checksum, deleted: false, sinceMs: nowMs, acknowledged: false });
   }
 
-  known(key: string): KeyHistory | undefined {
+  known(key: string): ObservedKeyHistory | undefined {
     return this.#histories.get(key);
   }
 

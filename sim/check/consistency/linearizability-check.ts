@@ -1,6 +1,6 @@
 import type { OperationEvent } from '../../record/operations.ts';
 import { Check } from '../check.ts';
-import type { KeyHistory } from './key-history.ts';
+import type { ObservedKeyHistory } from './key-history.ts';
 import { type KeySampleSizes, MonitoredKeys } from './monitored-keys.ts';
 import { storeOpOf } from './store-model.ts';
 
@@ -40,7 +40,7 @@ export class LinearizabilityCheck extends Check {
   }
 
   /** Checks a finished operation. Passing the key's `history` saves a lookup. */
-  onOperation(event: OperationEvent, calledMs: number, nowMs: number, history?: KeyHistory): void {
+  onOperation(event: OperationEvent, calledMs: number, nowMs: number, history?: ObservedKeyHistory): void {
     const { op } = event;
     const monitor = op === 'list' ? undefined : this.#keys.of(event.key, nowMs, history);
     if (monitor === undefined) return;

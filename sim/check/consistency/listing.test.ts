@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { OperationEvent } from '../../record/operations.ts';
-import type { Listing } from '../../store/events.ts';
+import type { ListedPage } from '../../store/events.ts';
 import { operation, verdictLine } from '../testdata/check-events.ts';
 import { KeyHistories } from './key-model.ts';
 import { ListingCheck } from './listing.ts';
@@ -19,8 +19,8 @@ function stage() {
   };
   for (const [i, key] of ['a', 'b', 'd/1', 'd/2'].entries()) write(100 * (i + 1), { key, generation: i + 1 });
   write(500, { op: 'delete', key: 'b', generation: 5, checksum: 0 });
-  const list = (nowMs: number, entries: readonly (readonly [string, number])[], change: Partial<Listing> = {}) => {
-    const listing: Listing = {
+  const list = (nowMs: number, entries: readonly (readonly [string, number])[], change: Partial<ListedPage> = {}) => {
+    const listing: ListedPage = {
       prefix: '',
       delimiter: '',
       after: '',

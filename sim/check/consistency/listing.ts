@@ -1,9 +1,9 @@
 import type { NodeId } from '../../host.ts';
 import type { OperationEvent } from '../../record/operations.ts';
-import type { Listing } from '../../store/events.ts';
+import type { ListedPage } from '../../store/events.ts';
 import { SortedKeys } from '../../store/metadata/state/sorted-keys.ts';
 import { Check, TIME_TOLERANCE_MS, type ViolationText } from '../check.ts';
-import type { KeyHistory } from './key-history.ts';
+import type { ObservedKeyHistory } from './key-history.ts';
 import type { KeyHistories } from './key-model.ts';
 import type { ResurrectionCheck } from './resurrection.ts';
 
@@ -20,7 +20,7 @@ const MAX_PAGES = 1_024;
 const MAX_KEYS = 20_000;
 
 interface Page {
-  readonly listing: Listing;
+  readonly listing: ListedPage;
   readonly node: NodeId;
   readonly endMs: number;
 }
@@ -63,7 +63,7 @@ export class ListingCheck extends Check {
     );
   }
 
-  onListing(listing: Listing, calledMs: number, node: NodeId, nowMs: number): void {
+  onListing(listing: ListedPage, calledMs: number, node: NodeId, nowMs: number): void {
     const { revision } = listing;
     const page = { listing, node, endMs: nowMs };
     this.#judgeOrder(page);
@@ -206,7 +206,7 @@ export class ListingCheck extends Check {
     return keys;
   }
 
-  #rememberEnd(listing: Listing): void {
+  #rememberEnd(listing: ListedPage): void {
     const place = placeOf(listing, lastOf(listing));
     const revisions = this.#ends.get(place) ?? [];
     if (!revisions.includes(listing.revision)) revisions.push(listing.revision);
@@ -232,7 +232,7 @@ export class ListingCheck extends Check {
   }
 }
 
-function isThere(history: KeyHistory, revision: number): boolean {
+function isThere(history: ObservedKeyHistory, revision: number): boolean {
   const version = history.atRevision(revision);
   return typeof version === 'object' && !version.deleted;
 }
@@ -245,13 +245,13 @@ function groupOf(key: string, prefix: string, delimiter: string): string | undef
 }
 
 /** Returns the last key or common prefix on a page of a listing. */
-function lastOf({ entries, prefixes }: Listing): string {
+function lastOf({ entries, prefixes }: ListedPage): string {
   const key = entries.at(-1)?.key ?? '';
   const group = prefixes.at(-1) ?? '';
   return laterKey(key, group);
 }
 
-function placeOf({ prefix, delimiter }: Listing, last: string): string {
+function placeOf({ prefix, delimiter }: ListedPage, last: string): string {
   return JSON.stringify([prefix, delimiter, last]);
 }
 

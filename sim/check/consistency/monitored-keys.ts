@@ -1,6 +1,6 @@
 import { murmur3 } from '../../algorithms/hashes/hash.ts';
 import { TopK } from '../../record/cluster/top-k.ts';
-import type { KeyHistory } from './key-history.ts';
+import type { ObservedKeyHistory } from './key-history.ts';
 import { LinearizabilityMonitor, type MonitorListener } from './linearizability-monitor.ts';
 import type { KeyState } from './store-model.ts';
 
@@ -32,7 +32,7 @@ export class MonitoredKeys {
   readonly #listener: MonitorListener;
   readonly #sample = new Map<string, LinearizabilityMonitor>();
   readonly #hot = new Map<string, LinearizabilityMonitor>();
-  /** Counts operations on the keys that have no `KeyHistory` to hold a counter, to detect hot keys among them. */
+  /** Counts operations on keys without an `ObservedKeyHistory` to hold a counter, to detect hot keys among them. */
   readonly #counts = new TopK(COUNTERS);
   /** The number of operations on keys that are not monitored. */
   #unmonitored = 0;
@@ -57,7 +57,7 @@ export class MonitoredKeys {
    * Counts an operation on a key, and returns the key's monitor if it has one. The monitor is cached in `history`,
    * which saves a lookup per operation.
    */
-  of(key: string, nowMs: number, history?: KeyHistory): LinearizabilityMonitor | undefined {
+  of(key: string, nowMs: number, history?: ObservedKeyHistory): LinearizabilityMonitor | undefined {
     if (history === undefined) {
       return this.#sample.get(key) ?? this.#hot.get(key) ?? this.#sampled(key) ?? this.#heated(key, nowMs);
     }
@@ -90,7 +90,7 @@ export class MonitoredKeys {
     return this.#sample.get(key);
   }
 
-  #heated(key: string, nowMs: number, history?: KeyHistory): LinearizabilityMonitor | undefined {
+  #heated(key: string, nowMs: number, history?: ObservedKeyHistory): LinearizabilityMonitor | undefined {
     if (this.#hot.size >= this.#choice.hottest) return undefined;
     this.#unmonitored += 1;
     if (history === undefined) this.#counts.add(key);

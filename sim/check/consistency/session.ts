@@ -1,6 +1,6 @@
 import type { OperationEvent } from '../../record/operations.ts';
 import { Check, type Violation } from '../check.ts';
-import type { KeyHistory, KnownVersion } from './key-history.ts';
+import type { KnownVersion, ObservedKeyHistory } from './key-history.ts';
 import { type ExplainingWrite, UnexplainedReads } from './pending-reads.ts';
 
 /**
@@ -28,7 +28,7 @@ export class StaleReadCheck extends Check {
   /** Checks a successful read against `floor`, the newest version that was certain when the read was called. */
   onRead(
     event: OperationEvent,
-    history: KeyHistory,
+    history: ObservedKeyHistory,
     floor: KnownVersion | 'none' | 'forgotten',
     node: string,
     nowMs: number,

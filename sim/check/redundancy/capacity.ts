@@ -2,7 +2,7 @@ import type { NodeId } from '../../host.ts';
 import type { OperationEvent } from '../../record/operations.ts';
 import { Check } from '../check.ts';
 
-export interface DiskFill {
+export interface DiskSpaceUsage {
   readonly usedBytes: number;
   /** Bytes that are reserved, but not yet written, for incoming copies and for segments that are being rewritten. */
   readonly reservedBytes: number;
@@ -20,7 +20,12 @@ export class CapacityCheck extends Check {
   #fullest = 0;
 
   /** Checks a disk's usage against its capacity. `event` names the event that prompted the check. */
-  onDisk(node: NodeId, { usedBytes, reservedBytes, capacityBytes }: DiskFill, nowMs: number, event = 'look'): void {
+  onDisk(
+    node: NodeId,
+    { usedBytes, reservedBytes, capacityBytes }: DiskSpaceUsage,
+    nowMs: number,
+    event = 'look',
+  ): void {
     const fullness = usedBytes / capacityBytes;
     if (fullness > this.#fullest) this.#fullest = fullness;
     if (usedBytes + reservedBytes <= capacityBytes) return this.tally.pass();

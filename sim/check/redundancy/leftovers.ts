@@ -19,7 +19,7 @@ export interface OrphanedBlock {
 }
 
 /** The blocks that one running data node holds at the end of a run. */
-export interface NodeInventory {
+export interface FinalNodeBlocks {
   readonly node: NodeId;
   readonly blocks: number;
   readonly unknown: readonly OrphanedBlock[];
@@ -32,7 +32,7 @@ export interface LeftoverWorkAndBlocks {
   /** The metadata leader's unfinished work; undefined if no leader could be inspected. */
   readonly work: UnfinishedWorkCounts | undefined;
   /** The block inventories of the data nodes that could be compared with the leader's state. */
-  readonly inventories: readonly NodeInventory[];
+  readonly inventories: readonly FinalNodeBlocks[];
 }
 
 /** The deadlines for finishing repairs and moves and for deleting orphaned blocks, and what may excuse missing them. */
@@ -115,7 +115,7 @@ export class LeftoversCheck extends Check {
 
   /** Returns the number of unknown blocks that are not yet due for deletion. */
   #closeInventory(
-    { node, blocks, unknown, hasOrders }: NodeInventory,
+    { node, blocks, unknown, hasOrders }: FinalNodeBlocks,
     { nowMs, disturbedMs, blocker }: LeftoverDeadlines,
   ): number {
     const calmSinceMs = Math.max(disturbedMs, this.#suspectUntilMs.get(node) ?? disturbedMs);

@@ -13,7 +13,7 @@ import { FOCI, isFocus } from '../../search/focus.ts';
 import type { TrialKey } from '../../search/fuzz-trial.ts';
 import { drawAudit } from '../../search/properties/draw.ts';
 import { replayCommand } from '../../search/scenario-file.ts';
-import { type Counts, type Finding, type SearchResult, search } from '../../search/search.ts';
+import { type Counts, type SearchResult, type ShrunkFailure, search } from '../../search/search.ts';
 import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
 import { jobsOption, parseDurationArgument, parseTrialCount, parseWholeNumber } from '../options.ts';
@@ -45,7 +45,7 @@ export function fuzzCommand(): Command {
     .option(
       '--focus <names>',
       `as many trials of each of these kinds, or of all: ${Object.keys(FOCI).join(', ')}; ` +
-        `${FIGURES}, alone, holds figures and answers to their laws`,
+        `${FIGURES}, alone, checks the properties of figures and answers`,
       parseFoci,
     )
     .option('--failed-before', 'also run the trials that failed in the past')
@@ -105,10 +105,10 @@ function printTallies({ tallies, complete }: SearchResult, seconds: number, isAu
   const rows = [
     ['trials', `${tallies.trials}${complete ? '' : ' (ended early)'}, ${tallies.failed} failed`],
     ['requests', String(tallies.requests)],
-    [isAudit ? 'faults' : 'faults that struck', formatCounts(tallies.faults)],
-    [isAudit ? 'laws applied' : 'checks judged', formatCounts(tallies.judged)],
+    [isAudit ? 'faults' : 'faults with effect', formatCounts(tallies.faults)],
+    [isAudit ? 'properties checked' : 'checks judged', formatCounts(tallies.judged)],
     [
-      isAudit ? 'laws violated' : 'checks violated',
+      isAudit ? 'properties violated' : 'checks violated',
       tallies.violated.size === 0 ? 'none' : formatCounts(tallies.violated),
     ],
     ['seconds', seconds.toFixed(1)],
@@ -123,7 +123,7 @@ function formatCounts(counts: Counts): string {
 
 function printFinding(
   root: string,
-  { key, alike, failures, trial, runs, minimal, file }: Finding,
+  { key, alike, failures, trial, runs, minimal, file }: ShrunkFailure,
   isAudit: boolean,
 ): void {
   const again = ({ seed, focus, stored }: TrialKey) =>

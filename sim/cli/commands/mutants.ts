@@ -8,7 +8,7 @@ import { mutantProgram } from '../../mutants/mutate.ts';
 import { type HuntLimits, hunt, TRIAL_LIMIT_MS } from '../../search/mutation/hunt.ts';
 import { HuntCache } from '../../search/mutation/hunt-cache.ts';
 import { MutantProcess } from '../../search/mutation/mutant-process.ts';
-import { formatResultTable, type Row, writeTable } from '../../search/mutation/report.ts';
+import { formatResultTable, type MutantResult, writeTable } from '../../search/mutation/report.ts';
 import { requireKnown } from '../../studies/known-names.ts';
 import { setExitCode } from '../failure.ts';
 import { parseDurationArgument, parseNames, parseTrialCount, parseWholeNumber } from '../options.ts';
@@ -55,11 +55,11 @@ async function huntAll(
   mutants: readonly Mutant[],
   limits: HuntLimits,
   options: { readonly fresh: true | undefined; readonly quiet: true | undefined },
-): Promise<Row[]> {
+): Promise<MutantResult[]> {
   const ledger = await HuntCache.open(root, join(root, LEDGER), options.fresh === true);
   const program = await mutantProgram(root);
   const healthy = new MutantProcess(root, program.script, TRIAL_LIMIT_MS);
-  const rows: Row[] = [];
+  const rows: MutantResult[] = [];
   try {
     for (const mutant of mutants) {
       const known = await ledger.find(mutant, limits);
@@ -76,13 +76,13 @@ async function huntAll(
   return rows;
 }
 
-function describeHunt({ trials, seconds, violated, unsound }: Row['hunt']): string {
+function describeHunt({ trials, seconds, violated, unsound }: MutantResult['hunt']): string {
   const by = violated.map(({ check }) => check).join(' ') || 'NOT FOUND';
   const unsoundly = unsound.length === 0 ? '' : `; violated without it too: seeds ${unsound.join(' ')}`;
   return `${by} at trial ${trials}, ${seconds} s${unsoundly}`;
 }
 
-function printTable(rows: readonly Row[], trials: number): void {
+function printTable(rows: readonly MutantResult[], trials: number): void {
   const lines = rows.map(({ mutant, hunt: result }) => {
     const by = result.violated.map(({ check }) => check).join(' ');
     const foundBy = by === '' ? pc.red(`nothing (${mutant.expects.join(' ')})`) : by;

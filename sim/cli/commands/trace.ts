@@ -2,7 +2,7 @@ import { relative, resolve } from 'node:path';
 import { Command } from 'commander';
 import { rankNotices } from '../../../reports/answer/notices.ts';
 import { bullet } from '../../../reports/export/terminal.ts';
-import { logFormatOf } from '../../experiment/custom/load-plugins.ts';
+import { resolveLogFormat } from '../../experiment/custom/load-plugins.ts';
 import { quoteForShell } from '../../experiment/runner/command.ts';
 import { checkOutputFolder, STUDY_FILES, writeAtomically } from '../../files.ts';
 import { keySpaceStudy, mitigationCommands } from '../../studies/key-space/answer.ts';
@@ -11,7 +11,7 @@ import { mapTrace } from '../../traffic/key-space/map-trace.ts';
 import { profileFile, serializeProfile } from '../../traffic/profile/profile-file.ts';
 import { describeTrace } from '../../traffic/trace/describe-trace.ts';
 import { msFromStart } from '../../traffic/trace/log-clock.ts';
-import { type ReadOptions, readTrace } from '../../traffic/trace/read-trace.ts';
+import { readTrace, type TraceReadOptions } from '../../traffic/trace/read-trace.ts';
 import { summariseTrace } from '../../traffic/trace/summarise-trace.ts';
 import { withTraceOptions } from '../options.ts';
 import { presentStudy, reproducibleCommandLine, type StudyOptions } from '../output/study.ts';
@@ -105,8 +105,8 @@ function traceFileCommand(name: string): Command {
 async function resolveReadOptions(
   file: string,
   { unknownSize, from, until, ...options }: TraceOptions,
-): Promise<ReadOptions> {
-  const format = options.format && (await logFormatOf(options.format, process.cwd(), '--format'));
+): Promise<TraceReadOptions> {
+  const format = options.format && (await resolveLogFormat(options.format, process.cwd(), '--format'));
   const how = { ...options, format, unknownSizeBytes: unknownSize };
   if (typeof from !== 'string' && typeof until !== 'string') return { ...how, fromMs: from, untilMs: until };
   const recording = { path: file, ...(await summariseTrace(file, how)) };

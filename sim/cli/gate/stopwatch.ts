@@ -1,6 +1,6 @@
 import { Bench } from 'tinybench';
-import type { Ask, Ready, Sample } from '../../studies/gate/wall-clock/messages.ts';
-import { GROUPS, type Task } from './tasks.ts';
+import type { Ask, ReadyMessage, Sample } from '../../studies/gate/wall-clock/messages.ts';
+import { type BenchmarkTask, GROUPS } from './tasks.ts';
 
 /**
  * One side of a wall-clock comparison: a process that reports its tasks and times them on request. This file and the
@@ -18,9 +18,9 @@ const WARM_UP_MS = 50;
  * @param rival - The other side's tasks. Only these run here: extra tasks change how the JIT compiles shared code,
  * which can make it a third slower and look like a regression.
  */
-async function start(rival?: Ready): Promise<void> {
-  const tasks = new Map<string, Task>();
-  const failures: Ready['failures'][number][] = [];
+async function start(rival?: ReadyMessage): Promise<void> {
+  const tasks = new Map<string, BenchmarkTask>();
+  const failures: ReadyMessage['failures'][number][] = [];
   for (const { name, load } of GROUPS) {
     if (rival?.failures.some(({ group }) => group === name)) continue;
     try {
@@ -37,10 +37,10 @@ async function start(rival?: Ready): Promise<void> {
     if (known === undefined) throw new Error(`stopwatch: no task '${task}'`);
     send({ ms: time(known, SAMPLE_MS) } satisfies Sample);
   });
-  send({ tasks: [...tasks.values()].map(({ name, unit }) => ({ name, unit })), failures } satisfies Ready);
+  send({ tasks: [...tasks.values()].map(({ name, unit }) => ({ name, unit })), failures } satisfies ReadyMessage);
 }
 
-function time({ name, run }: Task, timeMs: number): number {
+function time({ name, run }: BenchmarkTask, timeMs: number): number {
   const bench = new Bench({ time: timeMs, iterations: 1, warmup: false, throws: true });
   bench.add(name, () => {
     run();
@@ -51,10 +51,10 @@ function time({ name, run }: Task, timeMs: number): number {
   return result.latency.p50;
 }
 
-function send(message: Ready | Sample): void {
+function send(message: ReadyMessage | Sample): void {
   if (process.send === undefined) throw new Error('stopwatch: needs a parent process that listens');
   process.send(message);
 }
 
 const [, , rival] = process.argv;
-await start(rival === undefined ? undefined : (JSON.parse(rival) as Ready));
+await start(rival === undefined ? undefined : (JSON.parse(rival) as ReadyMessage));

@@ -4,7 +4,7 @@
  */
 
 /** A piece of work that takes from some microseconds to a quarter of a second. */
-export interface Task {
+export interface BenchmarkTask {
   readonly name: string;
   /** The work that one run of the task does, such as "10,000 events". */
   readonly unit: string;
@@ -13,7 +13,7 @@ export interface Task {
 
 export interface TaskGroup {
   readonly name: string;
-  readonly load: () => Promise<readonly Task[]>;
+  readonly load: () => Promise<readonly BenchmarkTask[]>;
 }
 
 /** A large cluster: 100 data nodes, of which 3 hold the requested block. */

@@ -4,7 +4,7 @@ import { compactTable } from '../../../reports/export/terminal.ts';
 import { hostAndPort } from '../../live/host/connection.ts';
 import { printable } from '../../live/serve/monitoring/access-log.ts';
 import { describeFatalLoss } from '../../live/serve/monitoring/fatal-loss.ts';
-import type { ClusterStatus, NodeState, Problem } from '../../live/serve/monitoring/status.ts';
+import type { ClusterStatus, Problem, ServedNodeStatus } from '../../live/serve/monitoring/status.ts';
 import { describeHalt } from '../../live/serve/warnings.ts';
 import { formatBytes } from '../../units.ts';
 
@@ -72,7 +72,7 @@ function describeProblem(problem: Problem, { replication, code }: ClusterStatus)
   }
 }
 
-function nodeRow(node: NodeState): readonly (string | number)[] {
+function nodeRow(node: ServedNodeStatus): readonly (string | number)[] {
   const { name, zone, state, membership, fullness, usedBytes, capacityBytes, fileSystem, partitions } = node;
   const states = [state, membership, fullness].filter((each) => each !== null && each !== 'active' && each !== 'ok');
   const disk =
@@ -91,7 +91,7 @@ function fillOf(usedBytes: number, capacityBytes: number, freeBytes = Infinity):
   return freeBytes === 0 ? 1 : usedBytes / Math.min(capacityBytes, usedBytes + freeBytes);
 }
 
-function addressOf({ address, port }: NodeState): string {
+function addressOf({ address, port }: ServedNodeStatus): string {
   return hostAndPort({ host: address, port });
 }
 

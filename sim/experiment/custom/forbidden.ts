@@ -1,4 +1,4 @@
-import { refuseInCall } from './call-watch.ts';
+import { failIfInPluginCall } from './call-guard.ts';
 import { installDeterministicGlobals, replaceProperty } from './deterministic-globals.ts';
 
 /** Functions that restore the replaced globals, to be called in reverse order. */
@@ -10,7 +10,7 @@ function forbidInCustomCode(holder: object, name: string, what: string): void {
   if (typeof original !== 'function') throw new Error(`there is no ${what}`);
   const refusing = new Proxy(original, {
     apply: (target, self, args) => {
-      refuseInCall(what);
+      failIfInPluginCall(what);
       return Reflect.apply(target, self, args);
     },
   });

@@ -18,14 +18,14 @@ interface Choice {
   readonly name: string | { readonly name: string; readonly origin?: { readonly program?: ProgramHandle | undefined } };
 }
 
-export function programIn({ name }: Choice): ProgramHandle | undefined {
+export function externalProgramOf({ name }: Choice): ProgramHandle | undefined {
   return typeof name === 'string' ? undefined : name.origin?.program;
 }
 
 /** Stops the external programs before and after `work`, so that no state passes from one trial to the next. */
 export function withFreshPrograms<Result>(cluster: Partial<Record<Family, Choice>>, work: () => Result): Result {
   const stop = () => {
-    for (const choice of families.flatMap((family) => cluster[family] ?? [])) programIn(choice)?.stop();
+    for (const choice of families.flatMap((family) => cluster[family] ?? [])) externalProgramOf(choice)?.stop();
   };
   stop();
   try {

@@ -8,7 +8,7 @@ import type {
   LoadFeedback,
   PickRequest,
 } from '../../algorithms/balancers/balancer.ts';
-import { CallWatch, formatValue } from './call-watch.ts';
+import { formatReturnedValue, PluginCallGuard } from './call-guard.ts';
 
 /** Wraps a balancer so that every call is checked against its contract. A violation throws a PluginError. */
 export function guardedBalancer(
@@ -17,7 +17,7 @@ export function guardedBalancer(
   return {
     ...definition,
     create: (context, options) => {
-      const watch = new CallWatch('balancer', definition.name, context);
+      const watch = new PluginCallGuard('balancer', definition.name, context);
       const inner = watch.create(() => definition.create(context, options), ['update', 'pick', 'onDone']);
       return new GuardedBalancer(inner, watch);
     },
@@ -26,13 +26,13 @@ export function guardedBalancer(
 
 class GuardedBalancer implements Balancer {
   readonly #inner: Balancer;
-  readonly #watch: CallWatch;
+  readonly #watch: PluginCallGuard;
   readonly #offered: Backend[] = [];
   readonly #loads: number[] = [];
   /** Defined only if the wrapped balancer has it, because data nodes report their load only if this method exists. */
   readonly onFeedback?: (backend: Backend, feedback: LoadFeedback) => void;
 
-  constructor(inner: Balancer, watch: CallWatch) {
+  constructor(inner: Balancer, watch: PluginCallGuard) {
     this.#inner = inner;
     this.#watch = watch;
     if (inner.onFeedback !== undefined)
@@ -64,7 +64,10 @@ class GuardedBalancer implements Balancer {
     if (!this.#offered.includes(picked)) {
       const names = this.#offered.map(({ id }) => id).join(', ');
       if (picked !== undefined && picked?.id === undefined)
-        throw this.#watch.wrongForm('pick', `returned ${formatValue(picked)}; accepted: an item of its first argument`);
+        throw this.#watch.wrongForm(
+          'pick',
+          `returned ${formatReturnedValue(picked)}; accepted: an item of its first argument`,
+        );
       const what = `chose ${picked?.id}, which is not eligible; accepted: one of ${names}`;
       throw picked === undefined ? this.#watch.wrongForm('pick', what) : this.#watch.failure('pick', what);
     }

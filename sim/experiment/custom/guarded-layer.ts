@@ -6,7 +6,7 @@ import type { LayerDefinition, Middleware, Next } from '../../store/gateway/midd
 import type { RequestContext } from '../../store/gateway/request-context.ts';
 import { GATEWAY_ERRORS, type GatewayReply } from '../../store/messages/gateway.ts';
 import type { CustomLayer } from '../schema/custom-parts.ts';
-import { type Call, CallWatch, formatValue } from './call-watch.ts';
+import { formatReturnedValue, PluginCallGuard, type PluginMethod } from './call-guard.ts';
 
 /** Wraps a gateway layer so that every call is checked against its contract. A violation throws a PluginError. */
 export function guardedLayer(definition: CustomLayer): LayerDefinition {
@@ -14,7 +14,7 @@ export function guardedLayer(definition: CustomLayer): LayerDefinition {
     ...completed(definition),
     create(context, options) {
       const globals = { random: context.random, nowMs: () => context.clock.nowMs() };
-      const watch = new CallWatch('layer', definition.name, globals);
+      const watch = new PluginCallGuard('layer', definition.name, globals);
       const timers: Timers = {
         after: (delayMs, handler, tag) =>
           context.timers.after(delayMs, { onTimer: () => watch.run('onTimer', () => handler.onTimer(tag)) }, 0),
@@ -47,9 +47,9 @@ const SUCCESS = {
 class GuardedLayer implements Middleware {
   readonly name: string;
   readonly #inner: Partial<Middleware>;
-  readonly #watch: CallWatch;
+  readonly #watch: PluginCallGuard;
 
-  constructor(name: string, inner: Partial<Middleware>, watch: CallWatch) {
+  constructor(name: string, inner: Partial<Middleware>, watch: PluginCallGuard) {
     this.name = name;
     this.#inner = inner;
     this.#watch = watch;
@@ -59,7 +59,7 @@ class GuardedLayer implements Middleware {
     if (this.#inner.handle === undefined) return next(context);
     const checkedNext: Next = (passed) => {
       if (passed?.constructor !== context.constructor)
-        throw this.#watch.failure('handle', `passed ${formatValue(passed)} to next; accepted: next(context)`);
+        throw this.#watch.failure('handle', `passed ${formatReturnedValue(passed)} to next; accepted: next(context)`);
       next(passed);
     };
     this.#run('handle', context, () => this.#inner.handle?.(context, checkedNext));
@@ -74,7 +74,7 @@ class GuardedLayer implements Middleware {
     if (!Array.isArray(kept) || !kept.every((replica) => copies.includes(replica)))
       throw this.#watch.failure(
         'director',
-        `returned ${formatValue(kept)}; accepted: a list of replicas that it was given`,
+        `returned ${formatReturnedValue(kept)}; accepted: a list of replicas that it was given`,
       );
     return replicas.filter((_, i) => kept.includes(copies[i]));
   }
@@ -93,7 +93,7 @@ class GuardedLayer implements Middleware {
    * Runs a method of the layer, and fails it if it changes the request. The simulator shares a request's objects with
    * client and metadata, so a change would reach them without a message.
    */
-  #run<Result>(call: Call, context: RequestContext, work: () => Result): Result {
+  #run<Result>(call: PluginMethod, context: RequestContext, work: () => Result): Result {
     const request = () => JSON.stringify({ ...context.request, body: undefined });
     const before = request();
     const result = this.#watch.run(call, work);
@@ -101,7 +101,7 @@ class GuardedLayer implements Middleware {
     return result;
   }
 
-  #check(call: Call, { request }: RequestContext, answer: GatewayReply | undefined): void {
+  #check(call: PluginMethod, { request }: RequestContext, answer: GatewayReply | undefined): void {
     const schema = answer?.kind === 'gateway.error' ? refusal : SUCCESS[request.kind];
     const [issue] = schema.safeParse(answer).error?.issues ?? [];
     if (issue === undefined) return;

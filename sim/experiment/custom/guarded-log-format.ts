@@ -8,10 +8,10 @@ import { operations } from '../../traffic/request.ts';
 import { TrafficError } from '../../traffic/traffic-error.ts';
 import type { CustomLogFormat } from '../schema/custom-parts.ts';
 import { formatOverrun } from '../watchdog/time-budget.ts';
-import { CallWatch, formatValue } from './call-watch.ts';
+import { formatReturnedValue, PluginCallGuard } from './call-guard.ts';
 import { withoutNondeterminism } from './forbidden.ts';
 import { CALL_LIMIT_MS } from './hang-watch.ts';
-import { runWatched } from './main-thread-watch.ts';
+import { runWithHangWatchdog } from './main-thread-watch.ts';
 import { PluginError } from './plugin-error.ts';
 
 const bytes = z.int().min(0).optional();
@@ -35,14 +35,14 @@ const recordSchema = strict({
  */
 export function guardedLogFormat(definition: CustomLogFormat, title: string, limitMs = CALL_LIMIT_MS): TraceFormat {
   const { name, gridMs = 0, hasEpoch = false, unknownSizeBytes = 64 * 1024 } = definition;
-  const watch = new CallWatch('log format', name);
+  const watch = new PluginCallGuard('log format', name);
   const malformed = (what: string) => new InputError(`log format "${name}": ${what}`);
   const checkRecords = (records: readonly TraceRecord[] | InputError) => {
     if (records instanceof InputError) throw records;
     if (!Array.isArray(records))
       throw watch.failure(
         'parse',
-        `returned ${formatValue(records)}; accepted: a list of requests, which may be empty`,
+        `returned ${formatReturnedValue(records)}; accepted: a list of requests, which may be empty`,
       );
     for (const record of records) {
       const [issue] = recordSchema.safeParse(record).error?.issues ?? [];
@@ -71,7 +71,7 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
     // Logs are also read on the main thread, which lacks the guards of a worker.
     guard(work) {
       try {
-        const outcome = withoutNondeterminism(() => runWatched(work, limitMs));
+        const outcome = withoutNondeterminism(() => runWithHangWatchdog(work, limitMs));
         if ('overrun' in outcome)
           throw watch.failure('parse', `did not return within ${formatOverrun(outcome.overrun)}`);
       } catch (error) {

@@ -5,7 +5,7 @@ import type {
   PlacementTable,
   ReplicaSet,
 } from '../../algorithms/placements/placement.ts';
-import { CallWatch, formatValue } from './call-watch.ts';
+import { formatReturnedValue, PluginCallGuard } from './call-guard.ts';
 import { placementGlobals } from './deterministic-globals.ts';
 
 /** Wraps a placement so that every call is checked against its contract. A violation throws a PluginError. */
@@ -17,7 +17,7 @@ export function guardedPlacement(
     // The placement without this wrapper, so that a debugger can stop in the author's code.
     unguarded: definition,
     create: (nodes, options, before) => {
-      const watch = new CallWatch('placement', definition.name, placementGlobals(nodes));
+      const watch = new PluginCallGuard('placement', definition.name, placementGlobals(nodes));
       const readOnlyNodes = readOnly(nodes.map((node) => readOnly({ ...node })));
       return new GuardedPlacement(
         watch.create(() => definition.create(readOnlyNodes, options, before), ['replicas']),
@@ -32,10 +32,10 @@ class GuardedPlacement implements Placement {
   readonly #inner: Placement;
   readonly #nodes: readonly PlacementNode[];
   readonly #ids: ReadonlySet<string>;
-  readonly #watch: CallWatch;
+  readonly #watch: PluginCallGuard;
   readonly table?: () => PlacementTable;
 
-  constructor(inner: Placement, nodes: readonly PlacementNode[], watch: CallWatch) {
+  constructor(inner: Placement, nodes: readonly PlacementNode[], watch: PluginCallGuard) {
     this.#inner = inner;
     this.#nodes = nodes;
     this.#ids = new Set(nodes.map(({ id }) => id));
@@ -52,7 +52,7 @@ class GuardedPlacement implements Placement {
       throw this.#watch.wrongForm('replicas', 'returned no list of nodes; accepted: { nodes: [id, …] }');
     const unknown = nodes.filter((id) => !this.#ids.has(id));
     if (unknown.some((id) => typeof id !== 'string'))
-      throw this.#watch.wrongForm('replicas', `named ${formatValue(nodes)}; accepted: the ids of nodes`);
+      throw this.#watch.wrongForm('replicas', `named ${formatReturnedValue(nodes)}; accepted: the ids of nodes`);
     if (unknown.length > 0)
       throw this.#watch.failure('replicas', `named ${unknown.join(', ')}, which it was not given`);
     if (nodes.length !== count || new Set(nodes).size !== count) {

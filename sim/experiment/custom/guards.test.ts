@@ -10,7 +10,7 @@ import type {
   Rebalancer,
   RebalanceView,
 } from '../../algorithms/rebalancers/rebalancer.ts';
-import { createWatchdogState, publishWatchdogStateTo, readWatchdogState } from './call-watch.ts';
+import { createWatchdogState, publishWatchdogStateTo, readWatchdogState } from './call-guard.ts';
 import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
 import { guardedBalancer } from './guarded-balancer.ts';
 import { guardedPlacement } from './guarded-placement.ts';

@@ -1,6 +1,6 @@
-import { type Overrun, timeLimit } from '../watchdog/time-budget.ts';
+import { type ExceededTimeLimit, timeLimit } from '../watchdog/time-budget.ts';
 import { watchThread } from '../watchdog/watchdog.ts';
-import { type Call, readWatchdogState } from './call-watch.ts';
+import { type PluginMethod, readWatchdogState } from './call-guard.ts';
 import { isDebugged } from './inspector.ts';
 
 /** The processor time that one call of a plugin may take. */
@@ -15,7 +15,7 @@ export const CALL_LIMIT_MS = 10_000;
 export function watchForHang(
   watchdogState: Int32Array,
   limitMs: number,
-  onHang: (call: Call, overrun: Overrun) => void,
+  onHang: (call: PluginMethod, overrun: ExceededTimeLimit) => void,
 ): () => void {
   let seen = readWatchdogState(watchdogState);
   return watchThread({

@@ -1,6 +1,6 @@
 import inspector from 'node:inspector';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { CallWatch, createWatchdogState, publishWatchdogStateTo } from './call-watch.ts';
+import { createWatchdogState, PluginCallGuard, publishWatchdogStateTo } from './call-guard.ts';
 import { watchForHang } from './hang-watch.ts';
 
 afterEach(() => {
@@ -15,7 +15,7 @@ it('lets a call rest at a breakpoint for as long as an inspector is open', () =>
   const onHang = vi.fn();
   publishWatchdogStateTo(watchdogState);
   onTestFinished(watchForHang(watchdogState, 10_000, onHang));
-  new CallWatch('rebalancer', 'mine').run('plan', () => {
+  new PluginCallGuard('rebalancer', 'mine').run('plan', () => {
     vi.advanceTimersByTime(600_000);
     expect(onHang).not.toHaveBeenCalled();
     url.mockReturnValue(undefined);

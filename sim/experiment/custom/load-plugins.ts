@@ -23,12 +23,12 @@ const MODULE = /\.[cm]?[jt]s$/;
 /** Matches a plugin's path. Names of shipped plugins have neither dots nor slashes. */
 export const MODULE_PATH = /\/|\.\w+$/;
 
-export function isPath(choice: string): boolean {
+export function isPluginPath(choice: string): boolean {
   return MODULE_PATH.test(choice);
 }
 
 /** A slash does not imply a path here: a server's `log_format` may contain slashes. */
-export function isFormatFile(format: string): boolean {
+export function isLogFormatFile(format: string): boolean {
   return MODULE.test(format);
 }
 
@@ -50,13 +50,13 @@ export function withClusterPluginsLoaded(cluster: unknown, file: string, root: s
 
 function partLoader(file: string, root: string, placeOf: (path: readonly string[]) => string) {
   const pluginAt = async (kind: PluginKind, value: unknown, where: string): Promise<unknown> => {
-    if (kind === 'log format') return typeof value === 'string' ? logFormatOf(value, root, where) : value;
+    if (kind === 'log format') return typeof value === 'string' ? resolveLogFormat(value, root, where) : value;
     if (isDefinition(value)) {
       if ('toJSON' in value) return value;
       checkDefinition(kind, value, where);
       return asLoadedPlugin(value, { kind, name: value.name, file, label: value.name }, String(value.create));
     }
-    if (typeof value !== 'string' || !isPath(value)) return undefined;
+    if (typeof value !== 'string' || !isPluginPath(value)) return undefined;
     const beside = resolve(dirname(file), value);
     const found = [beside, resolve(root, value)].find(existsSync) ?? beside;
     const { definition, source, label, program } = await importPlugin(kind, found, value, where);
@@ -68,7 +68,7 @@ function partLoader(file: string, root: string, placeOf: (path: readonly string[
     const plugin = kind && (await pluginAt(kind, value, placeOf(path).replace(/\.name$/, '')));
     // The gateway accepts a layer only in the form `{ name }`.
     if (plugin !== undefined) return kind === 'layer' && !field.endsWith('.name') ? { name: plugin } : plugin;
-    if (!isPlain(value) || path.at(-1) === 'options') return value;
+    if (!isArrayOrPlainObject(value) || path.at(-1) === 'options') return value;
     const entries: [string, unknown][] = [];
     for (const [key, inner] of Object.entries(value)) entries.push([key, await withPartsLoaded(inner, [...path, key])]);
     return Array.isArray(value) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
@@ -84,7 +84,7 @@ function fieldAt(path: readonly string[]): string {
   return (path[2] === 'set' ? path.slice(3) : ['variant', ...path.slice(2)]).join('.');
 }
 
-export function isPlain(value: unknown): value is object {
+export function isArrayOrPlainObject(value: unknown): value is object {
   return Array.isArray(value) || (isObject(value) && [Object.prototype, null].includes(Object.getPrototypeOf(value)));
 }
 
@@ -93,8 +93,8 @@ export function isPlain(value: unknown): value is object {
  *
  * @throws UserError if the file can't be loaded
  */
-export async function logFormatOf(format: string, root: string, place: string): Promise<string | TraceFormat> {
-  if (!isFormatFile(format)) return format;
+export async function resolveLogFormat(format: string, root: string, place: string): Promise<string | TraceFormat> {
+  if (!isLogFormatFile(format)) return format;
   const file = resolve(root, format);
   const { definition, label } = await importPlugin('log format', file, format, place);
   const origin: PluginOrigin = { kind: 'log format', name: definition.name, file, label };

@@ -1,6 +1,6 @@
 import { isMainThread, Worker } from 'node:worker_threads';
-import { type Overrun, tickMsOf, timeLimit } from '../watchdog/time-budget.ts';
-import { COUNT_SLOT, createWatchdogState, leaveAllCalls, publishWatchdogStateTo } from './call-watch.ts';
+import { type ExceededTimeLimit, tickMsOf, timeLimit } from '../watchdog/time-budget.ts';
+import { CALL_COUNT_SLOT, createWatchdogState, leaveAllPluginCalls, publishWatchdogStateTo } from './call-guard.ts';
 import { isDebugged, runTerminable } from './inspector.ts';
 
 /** The states of the watched work. Only the watcher sets the last two, and then it terminates the work. */
@@ -18,7 +18,7 @@ const WATCHER = `
   setInterval(() => {
     const { user, system } = process.cpuUsage(usage);
     usage = process.cpuUsage();
-    const count = Atomics.load(watchdogState, ${COUNT_SLOT});
+    const count = Atomics.load(watchdogState, ${CALL_COUNT_SLOT});
     if (count !== seen || count % 2 === 0) {
       seen = count;
       spent = { processorMs: 0, wallMs: 0 };
@@ -49,7 +49,10 @@ const watchersByLimit = new Map<number, Watcher>();
  * Runs work that calls custom code, and terminates it if one call hangs. The timeout of `node:vm` would do, but it
  * counts wall time. A worker thread just runs the work, since the main thread watches it.
  */
-export function runWatched<Result>(work: () => Result, limitMs: number): { result: Result } | { overrun: Overrun } {
+export function runWithHangWatchdog<Result>(
+  work: () => Result,
+  limitMs: number,
+): { result: Result } | { overrun: ExceededTimeLimit } {
   if (!isMainThread || isDebugged()) return { result: work() };
   const { watchdogState, state } = watchersByLimit.get(limitMs) ?? startWatcher(limitMs);
   publishWatchdogStateTo(watchdogState);
@@ -63,7 +66,7 @@ export function runWatched<Result>(work: () => Result, limitMs: number): { resul
     }
   });
   if (finished !== undefined) return finished;
-  leaveAllCalls();
+  leaveAllPluginCalls();
   return Atomics.load(state, 0) === OUT_OF_WALL_TIME
     ? { overrun: { clock: 'wall', limitMs: timeLimit(limitMs).wallMs } }
     : { overrun: { clock: 'processor', limitMs } };

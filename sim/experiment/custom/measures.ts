@@ -7,7 +7,7 @@ import type { CheckResult, Figure, RunRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { CustomCheck, CustomFigure, TrialContext } from '../schema/custom-parts.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
-import { CallWatch, formatValue } from './call-watch.ts';
+import { formatReturnedValue, PluginCallGuard } from './call-guard.ts';
 import { type DeterministicGlobals, globalsSeededBy } from './deterministic-globals.ts';
 
 interface Measure<Result> {
@@ -20,7 +20,7 @@ interface Measure<Result> {
  * Runs the custom figures and checks of one trial. They get frozen copies, so they can't change the trial or its
  * record.
  */
-export class CustomMeasures {
+export class CustomFiguresAndChecks {
   readonly #context: TrialContext;
   readonly #figures: readonly Measure<Figure>[];
   readonly #checks: readonly Measure<CheckResult>[];
@@ -76,7 +76,7 @@ function startFigure(
   globals: DeterministicGlobals,
 ): Measure<Figure> {
   const { name, label, unit, better } = definition;
-  const watch = new CallWatch('figure', name, globals);
+  const watch = new PluginCallGuard('figure', name, globals);
   const options = parseOptions('figure', completed(definition), written);
   const inner = watch.create(() => definition.create(context, options), ['value']);
   return {
@@ -88,7 +88,7 @@ function startFigure(
         return { label, unit, better, value: roundNullable(value), isCustom: true };
       throw watch.failure(
         'value',
-        `returned ${formatValue(value)}; accepted: a finite number, or null without a sample`,
+        `returned ${formatReturnedValue(value)}; accepted: a finite number, or null without a sample`,
       );
     },
   };
@@ -103,7 +103,7 @@ function startCheck(
   globals: DeterministicGlobals,
 ): Measure<CheckResult> {
   const { name, statement, kind = 'correctness' } = definition;
-  const watch = new CallWatch('check', name, globals);
+  const watch = new PluginCallGuard('check', name, globals);
   const tally = new ViolationTally({ id: name, statement, kind });
   let witness = AT_THE_END;
   const pass = () => tally.pass();

@@ -8,12 +8,12 @@ import { messageOf, UserError } from '../../errors.ts';
 import { accepted, isObject, notNegative, strict, text, wholeFromOne } from '../../input/fields.ts';
 import { checkSchema, figureSchema } from '../../record/schema/verdicts.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
-import { importSimulated } from './modules/import-module.ts';
+import { appendMinimalExample } from './minimal-example.ts';
+import { importDeterministicModule } from './modules/import-module.ts';
 import type { PluginKind } from './plugin-error.ts';
-import { definitionOf } from './program/definitions.ts';
+import { programAsDefinition } from './program/definitions.ts';
 import { Program } from './program/program.ts';
 import { isProgram, readProgram } from './program/program-file.ts';
-import { withSmallestFile } from './smallest-file.ts';
 
 /** Imports the file of a plugin, and checks the fields of the definition that it exports. */
 
@@ -61,7 +61,7 @@ const FIELDS: Readonly<Record<PluginKind, z.ZodObject>> = {
 export function checkDefinition(kind: PluginKind, definition: object, where: string): void {
   const issues = FIELDS[kind].safeParse(definition).error?.issues;
   const lines = issues?.map(({ path, message }) => [where, ...path, message].join(': '));
-  if (lines) throw new UserError(withSmallestFile(kind, lines.join('\n')));
+  if (lines) throw new UserError(appendMinimalExample(kind, lines.join('\n')));
 }
 
 /**
@@ -83,13 +83,13 @@ export async function importPlugin(kind: PluginKind, file: string, written: stri
 
 function programPlugin(family: Family, file: string, where: string) {
   const program = new Program(family, file);
-  const definition: { name: string } = definitionOf(family, program);
+  const definition: { name: string } = programAsDefinition(family, program);
   return { definition, source: readProgram(file, where), program };
 }
 
 async function modulePlugin(kind: PluginKind, file: string, where: string) {
   const { source, module } = await importWithSource(kind, file, where);
-  const definition = definitionIn(module, kind, where);
+  const definition = findExportedDefinition(module, kind, where);
   checkDefinition(kind, definition, where);
   return { definition, source, program: undefined };
 }
@@ -97,19 +97,19 @@ async function modulePlugin(kind: PluginKind, file: string, where: string) {
 async function importWithSource(kind: PluginKind, file: string, where: string) {
   try {
     const source = await readFile(file, 'utf8');
-    return { source, module: await importSimulated(file) };
+    return { source, module: await importDeterministicModule(file) };
   } catch (error) {
     const [first = '', ...more] = messageOf(error).split('\n');
     // The compiler's message has a separate line with the error and its place.
     const message = [first, ...more.filter((line) => line.includes('ERROR'))].join(' ');
     const hint = /module 'zod'|package 'zod'/.test(message) ? '; import { z } from evenkeel' : '';
     const problem = `${where}: can't be loaded: ${message}${hint}`;
-    throw new UserError(existsSync(file) ? withSmallestFile(kind, problem) : problem);
+    throw new UserError(existsSync(file) ? appendMinimalExample(kind, problem) : problem);
   }
 }
 
 /** The default export, or the only export that is a definition. */
-export function definitionIn(
+export function findExportedDefinition(
   module: Readonly<Record<string, unknown>>,
   kind: PluginKind,
   where: string,
@@ -127,7 +127,7 @@ export function definitionIn(
   const problem = found
     ? `${found}; accepted: ${object}`
     : `${definitions.length} definitions; accepted: one, ${object}`;
-  throw new UserError(withSmallestFile(kind, `${where}: exports ${problem}`));
+  throw new UserError(appendMinimalExample(kind, `${where}: exports ${problem}`));
 }
 
 /** Describes an export that was probably meant as a definition. */

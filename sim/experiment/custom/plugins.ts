@@ -46,7 +46,7 @@ function guardedDefinition(kind: PluginKind, definition: object): object {
     case 'layer':
       return guardedLayer(definition as CustomLayer);
     default:
-      // CustomMeasures guards figures and checks.
+      // `CustomFiguresAndChecks` guards figures and checks.
       return definition;
   }
 }
@@ -64,10 +64,10 @@ export function pluginsOf({ cluster, figures = [], checks, traffic }: TrialScena
   return [
     ...choices.map((choice) => isObject(choice) && 'name' in choice && choice['name']),
     ...loads.map((load) => 'format' in load && load.format),
-  ].flatMap((plugin) => (isLoaded(plugin) ? [plugin.origin] : []));
+  ].flatMap((plugin) => (isLoadedPlugin(plugin) ? [plugin.origin] : []));
 }
 
-export function isLoaded(plugin: unknown): plugin is { readonly origin: PluginOrigin } {
+export function isLoadedPlugin(plugin: unknown): plugin is { readonly origin: PluginOrigin } {
   return isObject(plugin) && 'origin' in plugin;
 }
 

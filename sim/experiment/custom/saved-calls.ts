@@ -6,7 +6,7 @@ import { createRebalancer } from '../../algorithms/rebalancers/registry.ts';
 import { installDeterministicGlobals } from './deterministic-globals.ts';
 import { guardedPlacement } from './guarded-placement.ts';
 import { guardedRebalancer } from './guarded-rebalancer.ts';
-import { definitionIn } from './plugin-file.ts';
+import { findExportedDefinition } from './plugin-file.ts';
 
 /**
  * Helpers for the tests that `run --save-test` writes. They take an algorithm as a shipped name, a definition, or a
@@ -46,6 +46,8 @@ export function placementOf(
 
 function definitionOf<Context, Instance>(algorithm: object, family: 'placement' | 'rebalancer') {
   installDeterministicGlobals();
-  const found = isDefinition(algorithm) ? algorithm : definitionIn({ ...algorithm }, family, `the ${family}'s module`);
+  const found = isDefinition(algorithm)
+    ? algorithm
+    : findExportedDefinition({ ...algorithm }, family, `the ${family}'s module`);
   return completed(found as Custom<AlgorithmDefinition<unknown, Context, Instance>>);
 }

@@ -20,7 +20,7 @@ export interface LoggedFailure {
 }
 
 /** Downtime of a machine in the simulated cluster. */
-export interface Outage {
+export interface MachineOutage {
   /** A node's id, or a whole host such as `host:ceph-07`. */
   readonly target: string;
   readonly startMs: number;

@@ -3,9 +3,9 @@ import { roundValue } from '../../record/round.ts';
 import { DEFAULT_CLIENT_P99_LIMIT_MS } from '../../store/metadata/config.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Trial } from '../trial-input.ts';
-import type { Moment } from './moment.ts';
+import type { LongRunSnapshot } from './moment.ts';
 import { metadataSettingsOf } from './start/settings.ts';
-import { settledBytesPerS, type Window } from './window.ts';
+import { settledBytesPerS, type TrafficWindowResult } from './window.ts';
 
 /** Transfers that reach this share of the flow model's rate count as not throttled. */
 const MIN_UNTHROTTLED_SHARE = 0.9;
@@ -13,7 +13,12 @@ const MIN_UNTHROTTLED_SHARE = 0.9;
 const NEAR_LIMIT_SHARE = 0.5;
 
 /** The rate at which the latency limit settles for each transfer of a moment; undefined if it does not slow them. */
-export function throttledRate(trial: Trial, plan: TrafficPlan, moment: Moment, window: Window): number | undefined {
+export function throttledRate(
+  trial: Trial,
+  plan: TrafficPlan,
+  moment: LongRunSnapshot,
+  window: TrafficWindowResult,
+): number | undefined {
   const { transfers } = metadataSettingsOf(trial.variant.scenario.cluster);
   const { leastBytesPerSecond, clientP99LimitMs = DEFAULT_CLIENT_P99_LIMIT_MS } = transfers;
   const isNear = (window.record.figures['getP99Ms']?.value ?? 0) > NEAR_LIMIT_SHARE * clientP99LimitMs;

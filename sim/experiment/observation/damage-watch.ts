@@ -1,6 +1,6 @@
 import type { NodeId } from '../../host.ts';
 import type { DamagedBlock, InjectedDamage, ReadFailure } from '../../record/cluster/injected-damage.ts';
-import type { DiskPlace } from '../../simulator/disk/disk-damage.ts';
+import type { FileRange } from '../../simulator/disk/disk-damage.ts';
 import type { DataNode } from '../../store/datanode/data-node.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { BlockAt } from '../../store/model.ts';
@@ -28,7 +28,7 @@ export class DiskDamageTracker implements InjectedDamage {
   /**
    * Caches the locations of one node's blocks for one kernel event, since a fault may flip thousands of bits at once.
    */
-  #cachedPlaces: { node: NodeId; event: number; places: readonly (DiskPlace & BlockAt)[] } | undefined;
+  #cachedPlaces: { node: NodeId; event: number; places: readonly (FileRange & BlockAt)[] } | undefined;
 
   /** @param onChange - Called with the partition whose damage has changed, or with none if a whole disk is affected. */
   constructor(cluster: Cluster, onChange: (partition?: number) => void) {
@@ -42,7 +42,7 @@ export class DiskDamageTracker implements InjectedDamage {
     return [...(this.#blocks.get(partition)?.values() ?? [])].filter(({ isLive }) => isLive);
   }
 
-  onCorrupted(node: NodeId, { file, offset, lengthBytes }: DiskPlace): void {
+  onCorrupted(node: NodeId, { file, offset, lengthBytes }: FileRange): void {
     for (const place of this.#placesOn(node)) {
       const overlaps = place.offset < offset + lengthBytes && offset < place.offset + place.lengthBytes;
       if (overlaps && place.file === file) this.#inspect(node, place);
@@ -137,7 +137,7 @@ export class DiskDamageTracker implements InjectedDamage {
     return bytes !== undefined && process?.isRecordOf(block, bytes) === true;
   }
 
-  #placesOn(node: NodeId): readonly (DiskPlace & BlockAt)[] {
+  #placesOn(node: NodeId): readonly (FileRange & BlockAt)[] {
     const event = this.#cluster.world.kernel.eventCount;
     if (this.#cachedPlaces?.node === node && this.#cachedPlaces.event === event) return this.#cachedPlaces.places;
     const process = this.#processOf(node);

@@ -1,7 +1,7 @@
 import type { FinishedRunFacts } from '../../check/checker-input.ts';
 import type { ConservationEquation } from '../../check/conservation.ts';
 import type { GatewayCounts } from '../../check/gateway.ts';
-import type { NodeInventory, OrphanedBlock, UnfinishedWorkCounts } from '../../check/redundancy/leftovers.ts';
+import type { FinalNodeBlocks, OrphanedBlock, UnfinishedWorkCounts } from '../../check/redundancy/leftovers.ts';
 import type { NodeId } from '../../host.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
@@ -64,7 +64,7 @@ function eventBalance(kernel: Kernel): ConservationEquation {
   };
 }
 
-interface Inventory extends Omit<NodeInventory, 'hasOrders'> {
+interface Inventory extends Omit<FinalNodeBlocks, 'hasOrders'> {
   readonly diskBytes: number;
 }
 
@@ -127,7 +127,7 @@ function openWorkOf(leader: NodeId, { repairs, moves, transfers }: Backlog): Unf
   return { leader, repairs, moves, transfers: transfers.length };
 }
 
-function nodeInventoriesOf({ world }: Cluster, inventories: readonly Inventory[], backlog: Backlog): NodeInventory[] {
+function nodeInventoriesOf({ world }: Cluster, inventories: readonly Inventory[], backlog: Backlog): FinalNodeBlocks[] {
   const waiting = new Set(backlog.orders.filter((order) => order.waiting > 0).map(({ node }) => node));
   return inventories
     .filter(({ node }) => world.node(node).state === 'up')

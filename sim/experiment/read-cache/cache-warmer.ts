@@ -13,8 +13,8 @@ import type { Streams, TrafficRequest } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
-import { DryGateway } from './dry-gateway.ts';
-import { DryNode } from './dry-node.ts';
+import { WarmUpGateway } from './warm-up-gateway.ts';
+import { WarmUpNode } from './warm-up-node.ts';
 
 /** The part of a request that falls on one block; `block` is absent if the store lacks the object. */
 interface BlockAccess {
@@ -25,7 +25,7 @@ interface BlockAccess {
 }
 
 /** Whether a node's process is running or paused, and so still has its cache. */
-export function hasMemory({ state }: SimulatedNode): boolean {
+export function isProcessAlive({ state }: SimulatedNode): boolean {
   return state === 'up' || state === 'paused';
 }
 
@@ -36,7 +36,7 @@ export class CacheWarmer {
   readonly streams: Streams;
   readonly random: RandomStream;
   /** The data nodes that were running or paused when it was made. */
-  readonly nodes: ReadonlyMap<NodeId, DryNode>;
+  readonly nodes: ReadonlyMap<NodeId, WarmUpNode>;
   readonly map: ClusterMap;
   hasQueues = true;
   openReads = 0;
@@ -44,7 +44,7 @@ export class CacheWarmer {
   readonly #metadata: MetadataView;
   readonly #spec: ClusterSpec;
   readonly #isStriped: boolean;
-  readonly #gateways: readonly DryGateway[];
+  readonly #gateways: readonly WarmUpGateway[];
 
   constructor(cluster: Cluster, metadata: MetadataView, spec: ClusterSpec, seed: number) {
     const { world, dataNodes, gatewayIds } = cluster;
@@ -57,13 +57,13 @@ export class CacheWarmer {
     this.#metadata = metadata;
     this.#spec = spec;
     this.#isStriped = redundancySchemeOf(spec).striped;
-    const running = [...dataNodes].filter(([id]) => hasMemory(world.node(id)));
-    this.nodes = new Map(running.map(([id, process]) => [id, new DryNode(world.node(id), process)]));
+    const running = [...dataNodes].filter(([id]) => isProcessAlive(world.node(id)));
+    this.nodes = new Map(running.map(([id, process]) => [id, new WarmUpNode(world.node(id), process)]));
     const zones = gatewayIds.map((id) => world.node(id).spec.zone);
     this.#gateways = gatewayIds.map((id, position) => {
       const seat = { zone: world.node(id).spec.zone, position, zones };
       const loadOf = (node: NodeId) => this.nodes.get(node);
-      return new DryGateway(kernel, { id, seat, balancer: spec.balancer, map: this.map, loadOf });
+      return new WarmUpGateway(kernel, { id, seat, balancer: spec.balancer, map: this.map, loadOf });
     });
   }
 
@@ -108,7 +108,7 @@ export class CacheWarmer {
   }
 
   /** Reads a block on a node and returns that node; undefined if the node is down or lacks the block. */
-  #read(id: NodeId, access: BlockAccess): DryNode | undefined {
+  #read(id: NodeId, access: BlockAccess): WarmUpNode | undefined {
     const node = this.nodes.get(id);
     const place = this.#placeOn(id, access);
     if (place === undefined) return undefined;

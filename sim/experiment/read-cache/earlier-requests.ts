@@ -3,7 +3,7 @@ import type { LoadPlan, SplitLog } from '../../traffic/load-plan.ts';
 import { mergeByTime } from '../../traffic/merge.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Streams, TrafficRequest, TrafficSource } from '../../traffic/request.ts';
-import { OpeningTraffic } from './opening-traffic.ts';
+import { CacheWarmUpTraffic } from './warm-up-traffic.ts';
 
 /** Generated loads beside a log send at most this many requests before it. */
 const MAX_GENERATED_REQUESTS = 300_000;
@@ -23,7 +23,7 @@ export function earlierRequests(plan: TrafficPlan, streams: Streams, nowMs: numb
   const sources = logs.map(({ source, seenMs }) => shifted(source, -seenMs));
   const others = plan.withoutSplitLogs();
   const spanMs = Math.max(...logs.map(({ seenMs }) => seenMs));
-  if (others !== undefined) sources.push(evenlySpaced(new OpeningTraffic(others, streams), spanMs));
+  if (others !== undefined) sources.push(evenlySpaced(new CacheWarmUpTraffic(others, streams), spanMs));
   return mergeByTime(sources, 0);
 }
 
@@ -56,7 +56,7 @@ function withoutMissingObjects(log: LoadPlan, streams: Streams): TrafficSource {
   };
 }
 
-function evenlySpaced(traffic: OpeningTraffic, spanMs: number): TrafficSource {
+function evenlySpaced(traffic: CacheWarmUpTraffic, spanMs: number): TrafficSource {
   const { requestsPerMs } = traffic;
   let left = Math.min(MAX_GENERATED_REQUESTS, Math.floor(spanMs * requestsPerMs));
   return {

@@ -10,7 +10,7 @@ import { dataMachines } from '../cluster/machines.ts';
 import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { earlierRequests, lastPassStartMs, nextPassStartMs } from './earlier-requests.ts';
-import { OpeningTraffic } from './opening-traffic.ts';
+import { CacheWarmUpTraffic } from './warm-up-traffic.ts';
 
 const WARMING_REQUESTS = { perKey: 10, most: 300_000 };
 const TRIED_KEYS = 20;
@@ -20,7 +20,7 @@ const PICKS_PER_KEY = 8;
  * Estimates which gets the data nodes' caches serve, without running a cluster. It models all caches as one warm,
  * evenly used cache. Real caches do somewhat worse, since nodes get unequal shares and scrubbing evicts blocks.
  */
-export class ExpectedHits {
+export class CacheHitEstimator {
   readonly #lru: Lru;
   /** How many copies of an object's bytes are cached after a read; `#writtenCopies` is the same after a write. */
   readonly #readCopies: number;
@@ -52,7 +52,7 @@ export class ExpectedHits {
   }
 
   #warmFromOpeningTraffic(): void {
-    const traffic = new OpeningTraffic(this.#plan, (purpose) => this.#kernel.stream(purpose));
+    const traffic = new CacheWarmUpTraffic(this.#plan, (purpose) => this.#kernel.stream(purpose));
     const most = Math.min(WARMING_REQUESTS.most, WARMING_REQUESTS.perKey * this.#plan.keyCount);
     for (let i = 0; i < most && this.#lru.evictedBytes === 0; i++) {
       const request = traffic.next();

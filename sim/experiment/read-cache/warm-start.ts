@@ -4,8 +4,8 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { anyVariantHasReadCache, hasReadCache } from '../cluster/machines.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { CacheWarmer } from './cache-warmer.ts';
-import { LogWarming } from './log-warming.ts';
-import { OpeningTraffic } from './opening-traffic.ts';
+import { LogCacheWarmer } from './log-warming.ts';
+import { CacheWarmUpTraffic } from './warm-up-traffic.ts';
 
 /**
  * Warming stops after this many requests per replica of a key; replicas that are still unread then cause few misses.
@@ -38,9 +38,9 @@ export function scrubLeadMs(cluster: ClusterSpec): number {
 export function warmCaches(cluster: Cluster, spec: ClusterSpec, plan: TrafficPlan, seed: number): void {
   const metadata = hasReadCache(spec) ? cluster.leader?.view : undefined;
   if (metadata === undefined) return;
-  if (plan.splitLogs.length > 0) return new LogWarming(cluster, metadata, spec, plan, seed).start();
+  if (plan.splitLogs.length > 0) return new LogCacheWarmer(cluster, metadata, spec, plan, seed).start();
   const warmer = new CacheWarmer(cluster, metadata, spec, seed);
-  const traffic = new OpeningTraffic(plan, warmer.streams);
+  const traffic = new CacheWarmUpTraffic(plan, warmer.streams);
   // Closed-loop traffic has at most one read in flight per user.
   const maxOpen = plan.loads(warmer.streams).reduce((sum, { closedLoop }) => sum + (closedLoop?.users ?? Infinity), 0);
   // The first pass has no disk queues: a balancer that avoids slow, cold nodes might never let them get warm.
@@ -63,7 +63,7 @@ function turnCachesOver({ nodes }: CacheWarmer, maxRequests: number, playOne: ()
   } while (waiting.length > 0 && played < maxRequests);
 }
 
-function playNext(warmer: CacheWarmer, traffic: OpeningTraffic, maxOpen: number): void {
+function playNext(warmer: CacheWarmer, traffic: CacheWarmUpTraffic, maxOpen: number): void {
   const request = traffic.next();
   if (request === undefined) return;
   const { kernel, random } = warmer;

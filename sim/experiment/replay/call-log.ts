@@ -1,14 +1,14 @@
 import { messageOf } from '../../errors.ts';
-import type { Call } from './findings.ts';
-import type { Pass, ReplayHooks } from './pass.ts';
+import type { ReplayHooks, ReplayPass } from './pass.ts';
+import type { AlgorithmCall } from './result.ts';
 
-type Clock = Pick<Pass, 'subrun' | 'nowMs'> & { isPast(): boolean };
+type Clock = Pick<ReplayPass, 'subrun' | 'nowMs'> & { isPast(): boolean };
 
 /**
  * Numbers the calls of one algorithm during a replay. The first pass finds the last call before the requested time, and
  * the second pass copies that call's input and result.
  */
-export class CallLog<Copy extends Call> {
+export class CallLog<Copy extends AlgorithmCall> {
   /** The number of the last call that took effect or failed. */
   last: number | undefined;
   copy: Copy | null = null;

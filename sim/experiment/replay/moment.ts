@@ -6,13 +6,21 @@ import { isLongRun } from '../real-size.ts';
 import type { Family } from '../schema/scenario-schema.ts';
 import type { Trial } from '../trial-input.ts';
 import { CallLog } from './call-log.ts';
-import type { Call, Findings, Moment, PickCall, PlacementCall, PlanCall, Question } from './findings.ts';
-import { notRepeatable, Pass, type ReplayHooks } from './pass.ts';
+import { notRepeatableError, type ReplayHooks, ReplayPass } from './pass.ts';
+import type {
+  AlgorithmCall,
+  LastAlgorithmCalls,
+  PickCall,
+  PlacementCall,
+  PlanCall,
+  ReplayQuery,
+  ReplayResult,
+} from './result.ts';
 import { tappedBalancer } from './tapped-balancer.ts';
 import { tappedPlacement } from './tapped-placement.ts';
 import { tappedRebalancer } from './tapped-rebalancer.ts';
 
-type Asked = Extract<Question, { atMs: number }>;
+type Asked = Extract<ReplayQuery, { atMs: number }>;
 
 /** The tolerance for comparing `--at` with a call's time, since both carry floating-point rounding errors. */
 const ROUNDING_MS = 1e-6;
@@ -26,7 +34,7 @@ export async function replayMoment(
   trial: Trial,
   asked: Asked,
   hooks: ReplayHooks = {},
-): Promise<Findings & { moment: Moment }> {
+): Promise<ReplayResult & { moment: LastAlgorithmCalls }> {
   const { atMs } = asked;
   const first = await new MomentPass(asked).play(trial, hooks);
   const end = first.end();
@@ -38,13 +46,13 @@ export async function replayMoment(
   hooks.onFound?.();
   const second = await new MomentPass(asked, first, hooks).play(trial, hooks);
   const isSame = first.marks.every((mark, i) => mark === second.marks[i]);
-  if (!isSame || (end?.failure && end.failure !== second.failure?.message)) throw notRepeatable(trial);
+  if (!isSame || (end?.failure && end.failure !== second.failure?.message)) throw notRepeatableError(trial);
   const { balancer, placement, rebalancer } = second.logs;
   const calls = { balancer: balancer.copy, placement: placement.copy, rebalancer: rebalancer.copy };
   return { fingerprint: second.fingerprint, moment: { atMs, family: asked.family, end, ...calls } };
 }
 
-class MomentPass extends Pass {
+class MomentPass extends ReplayPass {
   readonly logs: {
     readonly balancer: CallLog<PickCall>;
     readonly placement: CallLog<PlacementCall>;
@@ -71,7 +79,7 @@ class MomentPass extends Pass {
     super();
     this.#asked = asked;
     this.#first = first;
-    const logOf = <Copy extends Call>(family: Family) =>
+    const logOf = <Copy extends AlgorithmCall>(family: Family) =>
       new CallLog<Copy>(this, first?.logs[family].last, family === asked.family ? hooks : {});
     this.logs = { balancer: logOf('balancer'), placement: logOf('placement'), rebalancer: logOf('rebalancer') };
   }
@@ -93,7 +101,7 @@ class MomentPass extends Pass {
     return isDone ? this.stop() : true;
   }
 
-  end(): Moment['end'] {
+  end(): LastAlgorithmCalls['end'] {
     const atMs = (this.subrun === this.#watched?.subrun ? this.nowMs : this.#watched?.reachedMs) ?? null;
     const failure = this.failure?.message ?? null;
     // A failure at exactly the requested time counts as having happened by then.

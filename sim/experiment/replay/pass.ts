@@ -22,7 +22,7 @@ export function unguardedMethod<Part extends object>(part: Part, method: keyof P
  * One pass of a replay over a trial. A replay takes two, because the last call before a given time, or the slowest
  * request, is known only after the first pass.
  */
-export abstract class Pass {
+export abstract class ReplayPass {
   subrun: Subrun | undefined;
   /** The fingerprint of the whole trial; null unless the pass reached the trial's end. */
   fingerprint: string | null = null;
@@ -71,7 +71,7 @@ export abstract class Pass {
   }
 }
 
-export function notRepeatable({ variant, seed }: Trial): UserError {
+export function notRepeatableError({ variant, seed }: Trial): UserError {
   return new UserError(
     `variant ${variant.name}, seed ${seed}: the trial took another course when it was played again, so it cannot ` +
       'be replayed; accepted: custom code that keeps all its state inside create',

@@ -1,24 +1,24 @@
 import type { Exchange, Message, NodeId } from '../../host.ts';
 import { SimulatedCall } from '../../simulator/call.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
-import { ROUNDING_MS, Stopwatch, timeNext } from '../../simulator/queueing/stopwatch.ts';
-import { type Span, type SpanAttributes, SpanTracker } from '../workload/span-tracker.ts';
-import type { Step } from './findings.ts';
+import { ROUNDING_MS, Stopwatch, timeNextOperation } from '../../simulator/queueing/stopwatch.ts';
+import { type SpanAttributes, SpanTracker, type TraceSpan } from '../workload/span-tracker.ts';
+import type { RequestStep } from './result.ts';
 
-const SERVICES: readonly Step['phase'][] = ['network', 'cpu', 'disk', 'faulty-disk'];
+const SERVICES: readonly RequestStep['phase'][] = ['network', 'cpu', 'disk', 'faulty-disk'];
 
 /** Times each call and disk operation of one request, and finds its critical path. */
 export class RequestTrace extends SpanTracker {
-  readonly #stopwatches = new Map<Span, Stopwatch>();
-  readonly #timed = new Map<Stopwatch | undefined, Span>();
-  readonly #children = new Map<Span, Span[]>();
-  readonly #timers: { readonly span: Span; readonly setMs: number; readonly firedMs: number }[] = [];
+  readonly #stopwatches = new Map<TraceSpan, Stopwatch>();
+  readonly #timed = new Map<Stopwatch | undefined, TraceSpan>();
+  readonly #children = new Map<TraceSpan, TraceSpan[]>();
+  readonly #timers: { readonly span: TraceSpan; readonly setMs: number; readonly firedMs: number }[] = [];
 
   constructor(kernel: Kernel) {
     super(kernel, Infinity);
   }
 
-  override begin(parent: Span, node: NodeId, activity: SpanAttributes): Span | undefined {
+  override begin(parent: TraceSpan, node: NodeId, activity: SpanAttributes): TraceSpan | undefined {
     const span = super.begin(parent, node, activity);
     if (span === undefined) return undefined;
     this.#children.set(parent, [...(this.#children.get(parent) ?? []), span]);
@@ -27,29 +27,29 @@ export class RequestTrace extends SpanTracker {
     const stopwatch = new Stopwatch(node);
     this.#stopwatches.set(span, stopwatch);
     this.#timed.set(stopwatch, span);
-    timeNext(stopwatch);
+    timeNextOperation(stopwatch);
     return span;
   }
 
-  override workFor(span: Span, work: () => void): void {
+  override workFor(span: TraceSpan, work: () => void): void {
     super.workFor(span, work);
     // Clears the pending stopwatch, which stays unused if the process has ended and started no call.
-    timeNext(undefined);
+    timeNextOperation(undefined);
   }
 
   /**
    * Identifies an arriving call by its stopwatch, which tells a retry from an earlier attempt with the same message.
    */
-  override arrived(_request: Message, _at: NodeId, exchange: Exchange): Span | undefined {
+  override arrived(_request: Message, _at: NodeId, exchange: Exchange): TraceSpan | undefined {
     return exchange instanceof SimulatedCall ? this.#timed.get(exchange.stopwatch) : undefined;
   }
 
-  override onTimer(span: Span, setMs: number): void {
+  override onTimer(span: TraceSpan, setMs: number): void {
     this.#timers.push({ span, setMs, firedMs: this.nowMs });
   }
 
   /** The critical path of a request that ends now. */
-  stepsOf(root: Span, client: NodeId): Step[] {
+  stepsOf(root: TraceSpan, client: NodeId): RequestStep[] {
     return this.#inNode(root, client, this.nowMs);
   }
 
@@ -57,9 +57,9 @@ export class RequestTrace extends SpanTracker {
    * The critical path within one node, found by walking backwards. Handlers take no time, so each step began when its
    * cause ended.
    */
-  #inNode(span: Span, node: NodeId, untilMs: number): Step[] {
+  #inNode(span: TraceSpan, node: NodeId, untilMs: number): RequestStep[] {
     const isCutOff = span.parent !== null && span.endMs !== untilMs;
-    const parts: Step[][] = [];
+    const parts: RequestStep[][] = [];
     for (let atMs = untilMs; atMs > span.startMs; ) {
       const begun = (this.#children.get(span) ?? []).filter(({ startMs }) => startMs < atMs);
       const open = begun.filter((child) => this.#endMs(child) >= atMs);
@@ -86,7 +86,7 @@ export class RequestTrace extends SpanTracker {
     return parts.reverse().flat();
   }
 
-  #inCall(span: Span, untilMs: number): Step[] {
+  #inCall(span: TraceSpan, untilMs: number): RequestStep[] {
     const laps = (this.#stopwatches.get(span)?.laps ?? []).filter(({ fromMs }) => fromMs < untilMs);
     const [served] = this.#children.get(span) ?? [];
     const steps = laps.flatMap(({ phase, node, fromMs }, i) => {
@@ -100,18 +100,18 @@ export class RequestTrace extends SpanTracker {
   }
 
   /** When a span ended. A cancelled call has no end, so the time at which its stopwatch was closed counts. */
-  #endMs(span: Span): number {
+  #endMs(span: TraceSpan): number {
     return span.endMs ?? this.#stopwatches.get(span)?.closedMs ?? Infinity;
   }
 }
 
 function stepsBetween(
-  { request, what, message, diskOperation }: Span,
-  phase: Step['phase'],
+  { request, what, message, diskOperation }: TraceSpan,
+  phase: RequestStep['phase'],
   node: NodeId,
   fromMs: number,
   toMs: number,
-): Step[] {
+): RequestStep[] {
   if (toMs - fromMs < ROUNDING_MS) return [];
   const kind = SERVICES.includes(phase) ? 'service' : 'wait';
   return [

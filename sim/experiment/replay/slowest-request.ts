@@ -8,9 +8,9 @@ import { simulatedTrafficSpan } from '../real-size.ts';
 import { trafficOf } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
 import { tracedHost } from '../workload/traced-host.ts';
-import type { Findings, PickCall, SlowestRequest, Step, TimedRequest } from './findings.ts';
-import { notRepeatable, Pass, type ReplayHooks } from './pass.ts';
+import { notRepeatableError, type ReplayHooks, ReplayPass } from './pass.ts';
 import { RequestTrace } from './request-trace.ts';
+import type { PickCall, ReplayResult, RequestStep, SlowestRequest, TimedRequest } from './result.ts';
 import { tappedBalancer } from './tapped-balancer.ts';
 
 /** Times every request of a trial, then plays it again and follows the slowest. @throws UserError, PluginError */
@@ -18,7 +18,7 @@ export async function replaySlowest(
   trial: Trial,
   toEnd: boolean,
   hooks: ReplayHooks = {},
-): Promise<Findings & { request: SlowestRequest }> {
+): Promise<ReplayResult & { request: SlowestRequest }> {
   const { limitMs } = await trafficOf(trial.root, trial.variant, trial.seed);
   const timing = await new TimingPass(simulatedTrafficSpan(trial.variant.scenario, limitMs)).play(trial, hooks);
   if (timing.failure !== undefined) throw timing.failure;
@@ -28,7 +28,8 @@ export async function replaySlowest(
   hooks.onFound?.();
   const { number, ...timed } = slowest;
   const { found, picks, fingerprint } = await new TracingPass(number, toEnd, hooks).play(trial, hooks);
-  if (found?.latencyMs !== timed.latencyMs || (toEnd && fingerprint !== timing.fingerprint)) throw notRepeatable(trial);
+  if (found?.latencyMs !== timed.latencyMs || (toEnd && fingerprint !== timing.fingerprint))
+    throw notRepeatableError(trial);
   return {
     fingerprint,
     request: { ...timed, among, unanswered: sent - among, slowestOkMs, picks, steps: found.steps },
@@ -67,7 +68,7 @@ interface Tally {
   slowest?: TimedRequest & { readonly number: number };
 }
 
-class TimingPass extends Pass {
+class TimingPass extends ReplayPass {
   readonly tally: Tally = { sent: 0, among: 0, slowestOkMs: null };
   protected readonly tap: ClusterInterceptors = {
     client: (client) => tappedClient(client, (send) => this.#time(client, send)),
@@ -107,8 +108,8 @@ class TimingPass extends Pass {
   }
 }
 
-class TracingPass extends Pass {
-  found: { readonly latencyMs: number; readonly steps: readonly Step[] } | undefined;
+class TracingPass extends ReplayPass {
+  found: { readonly latencyMs: number; readonly steps: readonly RequestStep[] } | undefined;
   readonly picks: PickCall[] = [];
   protected readonly tap: ClusterInterceptors;
   readonly #toEnd: boolean;

@@ -1,7 +1,7 @@
 import type { Backend, BalancerDefinition, LoadFeedback, PickRequest } from '../../algorithms/balancers/balancer.ts';
 import type { NodeId } from '../../host.ts';
-import type { KnownBackend, PickCall } from './findings.ts';
-import { type Pass, unguardedMethod } from './pass.ts';
+import { type ReplayPass, unguardedMethod } from './pass.ts';
+import type { BackendWithFeedback, PickCall } from './result.ts';
 
 /** A balancer's pick that is about to be made. */
 export interface PendingPick {
@@ -15,14 +15,14 @@ export interface PendingPick {
 /** Builds balancers whose picks go through `onPick`. */
 export function tappedBalancer(
   definition: BalancerDefinition<unknown>,
-  pass: Pass,
+  pass: ReplayPass,
   onPick: (pick: PendingPick) => Backend,
 ): BalancerDefinition<unknown>['create'] {
   return (context, options) => {
     const inner = definition.create(context, options);
     const about = { algorithm: definition.name, options, gateway: `gateway-${(context.seat?.position ?? 0) + 1}` };
     const code = unguardedMethod(inner, 'pick');
-    const done = new Map<NodeId, KnownBackend['done']>();
+    const done = new Map<NodeId, BackendWithFeedback['done']>();
     const feedback = new Map<NodeId, LoadFeedback>();
     let table: readonly Backend[] = [];
     return {

@@ -2,8 +2,8 @@ import type { PlacementDefinition } from '../../algorithms/placements/placement.
 import type { NodeId } from '../../host.ts';
 import type { PlacementSalt } from '../cluster/seeded-layout.ts';
 import type { CallLog } from './call-log.ts';
-import type { PlacementCall } from './findings.ts';
 import { unguardedMethod } from './pass.ts';
+import type { PlacementCall } from './result.ts';
 
 /**
  * Builds placements whose calls are recorded in the log. A `create` and all its `replicas` calls count as one entry.

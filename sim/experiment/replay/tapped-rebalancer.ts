@@ -1,11 +1,11 @@
 import type { PlannedMove, RebalancerDefinition } from '../../algorithms/rebalancers/rebalancer.ts';
-import type { Verdict, WatchedRebalancer } from '../../store/metadata/moves/verdict.ts';
+import type { MoveVerdict, WatchedRebalancer } from '../../store/metadata/moves/verdict.ts';
 import type { CallLog } from './call-log.ts';
-import type { PlanCall } from './findings.ts';
 import { unguardedMethod } from './pass.ts';
+import type { PlanCall } from './result.ts';
 
 /** The default verdict on a move. Metadata gives an explicit verdict on all moves except those left to repair. */
-const LEFT_TO_REPAIR: Verdict = { kind: 'waits', why: 'its node was replaced, so repair moves this replica' };
+const LEFT_TO_REPAIR: MoveVerdict = { kind: 'waits', why: 'its node was replaced, so repair moves this replica' };
 
 /** Builds rebalancers whose plans are recorded in the log, with metadata's verdict on each move. */
 export function tappedRebalancer(definition: RebalancerDefinition<unknown>, log: CallLog<PlanCall>) {

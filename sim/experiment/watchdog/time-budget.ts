@@ -6,7 +6,7 @@ export interface TimeLimit {
 }
 
 /** The time limit that was exceeded, and the clock that it applies to. */
-export interface Overrun {
+export interface ExceededTimeLimit {
   readonly clock: 'processor' | 'wall';
   readonly limitMs: number;
 }
@@ -22,7 +22,7 @@ export function tickMsOf({ processorMs }: TimeLimit): number {
   return Math.min(1_000, processorMs / 4);
 }
 
-export function formatOverrun({ clock, limitMs }: Overrun): string {
+export function formatOverrun({ clock, limitMs }: ExceededTimeLimit): string {
   return `${limitMs / 1_000} s${clock === 'processor' ? ' of processor time' : ''}`;
 }
 
@@ -37,7 +37,7 @@ export class TimeBudget {
   }
 
   /** Charges one tick, and returns the limit that is now used up, if any. */
-  charge(tickMs: number, processorMs: number): Overrun | undefined {
+  charge(tickMs: number, processorMs: number): ExceededTimeLimit | undefined {
     // Processor time beyond one core's worth is the work of other threads, such as the compiler's, and is not charged.
     this.#processorMs += Math.min(processorMs, tickMs);
     this.#wallMs += tickMs;

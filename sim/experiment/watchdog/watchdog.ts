@@ -1,5 +1,5 @@
 import { ownProcessCpuMeter, type ProcessorMeter, processTreeMeter } from './processor-time.ts';
-import { type Overrun, TimeBudget, type TimeLimit, tickMsOf } from './time-budget.ts';
+import { type ExceededTimeLimit, TimeBudget, type TimeLimit, tickMsOf } from './time-budget.ts';
 
 /**
  * A watchdog's limit and callbacks. Hangs are judged by processor time, so that neither a busy machine nor Ctrl-Z
@@ -11,7 +11,7 @@ export interface WatchdogOptions {
   /** Called at each tick. If the watched code has made progress, its time budget is reset. */
   hasProgressed?(): boolean;
   /** Called at most once, when the watched code exceeds its time limit. */
-  onHang(overrun: Overrun): void;
+  onHang(overrun: ExceededTimeLimit): void;
 }
 
 const busyThreads = new Set<WatchdogOptions>();

@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../record/schema.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
-import type { Span, SpanTracker, TracedRequest } from './span-tracker.ts';
+import type { SpanTracker, TracedRequest, TraceSpan } from './span-tracker.ts';
 
 type Requests = NonNullable<RunRecord['requests']>;
 
@@ -73,7 +73,7 @@ function entryOf(
     atMs: Math.round((startMs - originMs) * 1000) / 1000,
     latencyMs: after(request.endMs ?? startMs),
     // The first span is left out: it is the operation itself, which the entry's own fields describe.
-    spans: spans.slice(1).map((span: Span) => ({
+    spans: spans.slice(1).map((span: TraceSpan) => ({
       parent: spans.indexOf(span.parent ?? span) - 1,
       node: span.node,
       what: span.what,

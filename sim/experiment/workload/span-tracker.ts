@@ -9,7 +9,7 @@ export interface TracedRequest {
   endMs: number | null;
   status: string;
   /** The request's spans in the order in which they began. The first is the whole operation at the client. */
-  readonly spans: Span[];
+  readonly spans: TraceSpan[];
 }
 
 /** The work that a span stands for, as text and as fields. */
@@ -23,10 +23,10 @@ export interface SpanAttributes {
 }
 
 /** A unit of work for a request: a call, its handling, or a disk operation. */
-export interface Span extends SpanAttributes {
+export interface TraceSpan extends SpanAttributes {
   readonly request: TracedRequest;
   /** The span that caused this span; null for the root span. */
-  readonly parent: Span | null;
+  readonly parent: TraceSpan | null;
   /** The node that does the work; '' for the root span. */
   readonly node: NodeId;
   readonly startMs: number;
@@ -48,11 +48,11 @@ const MAX_SPANS = 60;
  */
 export class SpanTracker {
   /** The span under which the current handler runs; undefined outside traced requests. */
-  current: Span | undefined;
+  current: TraceSpan | undefined;
   /** Calls in flight, by request and receiver; null if ambiguous. */
-  readonly #underWay = new WeakMap<Message, Map<NodeId, Span | null>>();
+  readonly #underWay = new WeakMap<Message, Map<NodeId, TraceSpan | null>>();
   /** The spans that have an owning state machine and may not have ended yet. */
-  #owned: Span[] = [];
+  #owned: TraceSpan[] = [];
   readonly #kernel: Kernel;
   readonly #maxSpans: number;
 
@@ -62,12 +62,12 @@ export class SpanTracker {
   }
 
   /** The current span, unless it has ended. */
-  get unfinished(): Span | undefined {
+  get unfinished(): TraceSpan | undefined {
     const span = this.current;
     return span === undefined || span.endMs !== null || span.request.endMs !== null ? undefined : span;
   }
 
-  own(span: Span, owner: object): void {
+  own(span: TraceSpan, owner: object): void {
     span.owner = owner;
     this.#owned = [...this.#owned.filter(({ request, endMs }) => endMs === null && request.endMs === null), span];
   }
@@ -76,17 +76,17 @@ export class SpanTracker {
    * The span that `actor` works for. The current span does not count if it belongs to another request's state machine,
    * because a queued request is dispatched by the request that freed its slot.
    */
-  causeOf(actor: object): Span | undefined {
+  causeOf(actor: object): TraceSpan | undefined {
     for (const span of this.#owned) if (span.owner === actor) return span;
     const owner = this.current?.owner;
     return owner !== undefined && owner.constructor === actor.constructor ? undefined : this.current;
   }
 
   /** Called when a timer fires that was set for `span` at `setMs`. */
-  onTimer?(span: Span, setMs: number): void;
+  onTimer?(span: TraceSpan, setMs: number): void;
 
   /** Runs `work` with `span` as the current span. */
-  workFor(span: Span, work: () => void): void {
+  workFor(span: TraceSpan, work: () => void): void {
     this.current = span;
     work();
     this.current = undefined;
@@ -96,14 +96,14 @@ export class SpanTracker {
     return this.#kernel.nowMs;
   }
 
-  root(op: string, key: string): Span {
+  root(op: string, key: string): TraceSpan {
     const startMs = this.nowMs;
     const request: TracedRequest = { op, key, startMs, endMs: null, status: '', spans: [] };
     return this.#add({ request, parent: null, node: '', what: op, startMs, endMs: null, outcome: '' });
   }
 
   /** Starts a child span. Undefined if `parent` has ended: later work is background work. */
-  begin(parent: Span, node: NodeId, activity: SpanAttributes): Span | undefined {
+  begin(parent: TraceSpan, node: NodeId, activity: SpanAttributes): TraceSpan | undefined {
     const { request } = parent;
     if (parent.endMs !== null || request.endMs !== null || request.spans.length >= this.#maxSpans) return undefined;
     return this.#add({ request, parent, node, ...activity, startMs: this.nowMs, endMs: null, outcome: '' });
@@ -112,26 +112,26 @@ export class SpanTracker {
   /**
    * Notes that a request was sent to `to`. If it is sent again before it arrives, the two calls cannot be told apart.
    */
-  sent(request: Message, to: NodeId, call: Span): void {
-    const receivers = this.#underWay.get(request) ?? new Map<NodeId, Span | null>();
+  sent(request: Message, to: NodeId, call: TraceSpan): void {
+    const receivers = this.#underWay.get(request) ?? new Map<NodeId, TraceSpan | null>();
     receivers.set(to, receivers.has(to) ? null : call);
     this.#underWay.set(request, receivers);
   }
 
   /** The span of the call that sent the request, if it is traced. */
-  arrived(request: Message, at: NodeId, _exchange: Exchange): Span | undefined {
+  arrived(request: Message, at: NodeId, _exchange: Exchange): TraceSpan | undefined {
     const receivers = this.#underWay.get(request);
     const call = receivers?.get(at);
     if (call) receivers?.delete(at);
     return call ?? undefined;
   }
 
-  end(span: Span, outcome: string): void {
+  end(span: TraceSpan, outcome: string): void {
     span.endMs = this.nowMs;
     span.outcome = outcome;
   }
 
-  #add(span: Span): Span {
+  #add(span: TraceSpan): TraceSpan {
     span.request.spans.push(span);
     return span;
   }

@@ -18,7 +18,7 @@ import type {
   Trace,
   TraceEvent,
 } from '../../host.ts';
-import type { Span, SpanTracker } from './span-tracker.ts';
+import type { SpanTracker, TraceSpan } from './span-tracker.ts';
 
 /** Wraps a host to record spans. It changes neither the order nor the content of events. */
 export function tracedHost(host: Host, causality: SpanTracker): Host {
@@ -55,7 +55,7 @@ class TracedTimers implements Timers {
     this.#timers.cancel(timer);
   }
 
-  #handlerUnder(cause: Span, handler: TimerHandler): TimerHandler {
+  #handlerUnder(cause: TraceSpan, handler: TimerHandler): TimerHandler {
     const setMs = this.#causality.nowMs;
     return {
       onTimer: (tag) => {
@@ -95,7 +95,7 @@ class TracedNetwork implements Network {
     this.#network.serve(new TracedService(this.#id, service, this.#causality));
   }
 
-  #follow(cause: Span, to: NodeId, request: Message, handler: CallHandler): CallHandler {
+  #follow(cause: TraceSpan, to: NodeId, request: Message, handler: CallHandler): CallHandler {
     const span = this.#causality.begin(cause, this.#id, {
       what: `${request.kind} to ${to}`,
       message: request.kind,
@@ -108,7 +108,7 @@ class TracedNetwork implements Network {
 }
 
 /** Ends the call's span when the answer arrives, and runs the handler under `cause`. */
-function tracedHandler(cause: Span, span: Span, handler: CallHandler, causality: SpanTracker): CallHandler {
+function tracedHandler(cause: TraceSpan, span: TraceSpan, handler: CallHandler, causality: SpanTracker): CallHandler {
   return {
     onReply(tag: number, response: Message): void {
       causality.end(span, errorIn(response));
@@ -144,7 +144,7 @@ class TracedService implements Service {
     this.#service.onMessage(message, from);
   }
 
-  #serveUnder(span: Span, request: Message, exchange: Exchange): void {
+  #serveUnder(span: TraceSpan, request: Message, exchange: Exchange): void {
     this.#causality.workFor(span, () => this.#service.onRequest(request, exchange));
   }
 }
@@ -152,10 +152,10 @@ class TracedService implements Service {
 class TracedExchange implements Exchange {
   readonly from: NodeId;
   readonly #exchange: Exchange;
-  readonly #span: Span;
+  readonly #span: TraceSpan;
   readonly #causality: SpanTracker;
 
-  constructor(exchange: Exchange, span: Span, causality: SpanTracker) {
+  constructor(exchange: Exchange, span: TraceSpan, causality: SpanTracker) {
     this.from = exchange.from;
     this.#exchange = exchange;
     this.#span = span;
@@ -248,7 +248,12 @@ class TracedDisk implements Disk {
   }
 }
 
-function tracedDiskHandler(cause: Span, span: Span, handler: DiskHandler, causality: SpanTracker): DiskHandler {
+function tracedDiskHandler(
+  cause: TraceSpan,
+  span: TraceSpan,
+  handler: DiskHandler,
+  causality: SpanTracker,
+): DiskHandler {
   return {
     requestBytes: handler.requestBytes,
     onDisk(tag, result) {

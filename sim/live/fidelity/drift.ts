@@ -19,7 +19,7 @@ export type Reference = Pick<NonNullable<MachineFile['measured']>, 'referenceByL
 type Timed = { readonly referenceMs: number; readonly use: Pick<MachineUse, 'own' | 'stolen'> };
 
 /** The time of the reference task and the load during a live run, as a whole and in stretches. */
-export interface Pace extends Timed {
+export interface MachineSpeed extends Timed {
   /** `fromMs` counts from time 0 of the trial. */
   readonly stretches: readonly (Timed & { readonly fromMs: number })[];
 }
@@ -33,7 +33,10 @@ interface Measured {
   readonly batches: readonly Pick<Batch, 'atMs' | 'processorMs'>[];
 }
 
-export function paceOf(runs: readonly ReferenceRun[], { originMs, fromMs, toMs, use, batches }: Measured): Pace {
+export function paceOf(
+  runs: readonly ReferenceRun[],
+  { originMs, fromMs, toMs, use, batches }: Measured,
+): MachineSpeed {
   const count = Math.max(1, Math.round((toMs - fromMs) / STRETCH_MS));
   const lengthMs = (toMs - fromMs) / count;
   const stretches = Array.from({ length: count }, (_, i) => {

@@ -5,16 +5,16 @@ import { runTrial } from '../../experiment/trial.ts';
 import type { Trial } from '../../experiment/trial-input.ts';
 import type { Role } from '../../notices/resources.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import { meanOf, scaled } from '../../simulator/queueing/sampler.ts';
+import { meanOf, scaleDistribution } from '../../simulator/queueing/sampler.ts';
 import type { Distribution, HostSpec } from '../../simulator/spec.ts';
-import { driftOf, type Pace, type Reference } from './drift.ts';
+import { driftOf, type MachineSpeed, type Reference } from './drift.ts';
 
 /**
  * Simulates a trial at the speed that the machine had in its live run. All hardware takes the drift of the whole run,
  * and the processors also follow that of each stretch: queues grow faster in a slow period than they shrink in a fast
  * one.
  */
-export function runDriftedTrial(trial: Trial, pace: Pace, usual: Reference): Promise<RunRecord> {
+export function runDriftedTrial(trial: Trial, pace: MachineSpeed, usual: Reference): Promise<RunRecord> {
   const { variant } = trial;
   const drift = driftOf(pace, usual);
   const onStage: TrialWatcher['onStage'] = (stage, { kernel, cluster }) => {
@@ -40,7 +40,9 @@ export function withDrift(scenario: TrialScenario, drift: number): TrialScenario
     faults: faults.map((fault) => withSameDelay(fault, drift)),
     cluster: {
       ...cluster,
-      network: local ? { ...network, latency: { ...network.latency, local: scaled(local, drift) } } : network,
+      network: local
+        ? { ...network, latency: { ...network.latency, local: scaleDistribution(local, drift) } }
+        : network,
       ...(hosts ? { hosts: withSlowerDiskWork(hosts, drift) } : {}),
       data: slowed('data', cluster.data, drift),
       gateways: slowed('gateway', cluster.gateways, drift),
@@ -70,11 +72,15 @@ function slowed<Nodes extends Pick<ClusterSpec['data'], 'cpu' | 'disk'>>(
   const { speed, stalls } = cpu;
   const access = (time: number | Distribution = 0) => {
     const factor = 1 + (drift - 1) * Math.min(1, SOFTWARE_MS / meanOf(time));
-    return typeof time === 'number' ? time * factor : scaled(time, factor);
+    return typeof time === 'number' ? time * factor : scaleDistribution(time, factor);
   };
   return {
     ...nodes,
-    cpu: { ...cpu, speed: speed / drift, stalls: stalls && { ...stalls, length: scaled(stalls.length, drift) } },
+    cpu: {
+      ...cpu,
+      speed: speed / drift,
+      stalls: stalls && { ...stalls, length: scaleDistribution(stalls.length, drift) },
+    },
     disk: {
       ...nodes.disk,
       seek: access(disk.seekMs),

@@ -1,7 +1,7 @@
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { runChild } from '../serve/node-process.ts';
 import { LiveNode } from './live-node.ts';
-import type { ClusterPlan, Command, Report, Start } from './protocol.ts';
+import type { ClusterPlan, ProcessCommand, ProcessStart, Report } from './protocol.ts';
 import { rehearsalCluster } from './rehearsal.ts';
 
 async function scenarioOf(root: string, { scenario }: ClusterPlan): Promise<TrialScenario> {
@@ -10,7 +10,7 @@ async function scenarioOf(root: string, { scenario }: ClusterPlan): Promise<Tria
   return resolveVariant(await loadScenario(root, scenario.reference, scenario.overrides), scenario.variant).scenario;
 }
 
-runChild<Start, Report, Command>(({ root }, parent) => {
+runChild<ProcessStart, Report, ProcessCommand>(({ root }, parent) => {
   process.on('uncaughtException', ({ message }) => {
     parent.report({ kind: 'failed', reason: message });
     parent.exit(1);

@@ -3,8 +3,8 @@ import type { ClusterNode } from '../../experiment/cluster/components.ts';
 import { DynamicTargetResolver } from '../../experiment/cluster/live-roles.ts';
 import type { NodeId } from '../../host.ts';
 import type { ProcessState } from '../../simulator/runtime.ts';
-import type { Member, ProcessPool } from './process-pool.ts';
-import { type Batch, type ClusterPlan, type Command, machineMs } from './protocol.ts';
+import type { PooledProcess, ProcessPool } from './process-pool.ts';
+import { type Batch, type ClusterPlan, machineMs, type ProcessCommand } from './protocol.ts';
 
 /** All that the processes reported, and what was done to them. */
 export interface ClusterLog {
@@ -22,7 +22,7 @@ export class LiveCluster {
   readonly roles = new DynamicTargetResolver();
   readonly #plan: ClusterPlan;
   readonly #pool: ProcessPool;
-  readonly #current = new Map<NodeId, Member>();
+  readonly #current = new Map<NodeId, PooledProcess>();
   readonly #slowdowns = new Map<NodeId, readonly number[]>();
 
   constructor(nodes: readonly ClusterNode[], plan: ClusterPlan, pool: ProcessPool) {
@@ -58,11 +58,11 @@ export class LiveCluster {
   }
 
   /** Resolves when all clients have carried it out. */
-  askClients(command: Command): Promise<void> {
+  askClients(command: ProcessCommand): Promise<void> {
     return this.#pool.ask(this.#clients(), command);
   }
 
-  sendToClient(command: Command): void {
+  sendToClient(command: ProcessCommand): void {
     this.#clients()[0]?.process.send(command);
   }
 
@@ -115,7 +115,7 @@ export class LiveCluster {
   }
 
   /** Resolves when all running processes have carried it out. */
-  askAll(command: Command): Promise<void> {
+  askAll(command: ProcessCommand): Promise<void> {
     const running = [...this.#current].flatMap(([id, member]) => (this.stateOf(id) === 'up' ? [member] : []));
     return this.#pool.ask(running, command);
   }
@@ -128,11 +128,11 @@ export class LiveCluster {
     for (const member of members) member.onBatch = undefined;
   }
 
-  #clients(): Member[] {
+  #clients(): PooledProcess[] {
     return this.nodes.flatMap(({ id, role }) => (role === 'client' ? (this.#current.get(id) ?? []) : []));
   }
 
-  #spawn(): Member {
+  #spawn(): PooledProcess {
     const member = this.#pool.spawn();
     member.process.send({ kind: 'load', plan: this.#plan });
     return member;

@@ -14,7 +14,7 @@ import { LiveHost } from '../host/host.ts';
 import type { Parent } from '../serve/node-process.ts';
 import { LoadGenerator } from './load-generator.ts';
 import { Probe } from './probe.ts';
-import { type ClusterPlan, machineMs, type NodeCommand, processorMs, type Report } from './protocol.ts';
+import { type ClusterPlan, type LiveNodeCommand, machineMs, processorMs, type Report } from './protocol.ts';
 import { SimulatedDraws } from './simulated-draws.ts';
 import { TimedDisk } from './timed-disk.ts';
 
@@ -54,7 +54,7 @@ export class LiveNode {
     await this.#host?.close();
   }
 
-  async carryOut(command: NodeCommand): Promise<void> {
+  async carryOut(command: LiveNodeCommand): Promise<void> {
     switch (command.kind) {
       case 'close':
         return this.close();

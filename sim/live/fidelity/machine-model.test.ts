@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { machineModel } from './machine-model.ts';
-import type { Sample } from './protocol.ts';
+import type { DurationSample } from './protocol.ts';
 
-const many = (of: Sample['of'], ms: number, more: Partial<Sample> = {}): Sample[] =>
+const many = (of: DurationSample['of'], ms: number, more: Partial<DurationSample> = {}): DurationSample[] =>
   Array.from({ length: 20 }, () => ({ of, ms, sizeBytes: 0, endMs: 100, sleptMs: 1e6, kind: 'ask', ...more }));
 
 const LARGE = { sizeBytes: 100 * 1_024 };
-const samples: Sample[] = [
+const samples: DurationSample[] = [
   many('request', 1),
   many('request', 3, LARGE),
   many('request', 0.25, { sleptMs: 0 }),

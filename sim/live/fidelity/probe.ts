@@ -1,7 +1,7 @@
 import { PerformanceObserver, performance } from 'node:perf_hooks';
 import type { CallHandler, Exchange, Host, Message } from '../../host.ts';
 import { HEADER_BYTES, wireBytes } from '../../simulator/fabric.ts';
-import { machineMs, type ProbeScope, processorMs, type Sample } from './protocol.ts';
+import { type DurationSample, machineMs, type ProbeScope, processorMs } from './protocol.ts';
 
 /** A shorter wait for events is only the system call. */
 const MIN_SLEEP_MS = 0.02;
@@ -15,7 +15,7 @@ type Stamped = Message & { readonly probeSentMs?: number };
 export class Probe {
   readonly #scope: ProbeScope;
   readonly #collections: PerformanceObserver;
-  readonly #samples: Sample[] = [];
+  readonly #samples: DurationSample[] = [];
   #processorMs = 0;
   #awakeMs = 0;
   #idleMs = 0;
@@ -38,7 +38,7 @@ export class Probe {
     this.#collections.disconnect();
   }
 
-  takeSamples(): Sample[] {
+  takeSamples(): DurationSample[] {
     return this.#samples.splice(0);
   }
 
@@ -48,7 +48,7 @@ export class Probe {
   }
 
   /** What the process does next with the result, such as verifying it, counts for the message that it sends. */
-  onDisk(of: Sample['of'], ms: number, sizeBytes: number): void {
+  onDisk(of: DurationSample['of'], ms: number, sizeBytes: number): void {
     this.#add(of, ms, sizeBytes);
     if (this.#scope === 'waits') return;
     // The helper thread's work, and waking up for its result.
@@ -152,7 +152,7 @@ export class Probe {
     return Math.max(0, ms);
   }
 
-  #add(of: Sample['of'], ms: number, sizeBytes: number, kind = '', sleptMs = this.#sleptMs): void {
+  #add(of: DurationSample['of'], ms: number, sizeBytes: number, kind = '', sleptMs = this.#sleptMs): void {
     this.#samples.push({ of, kind, ms, sizeBytes, sleptMs, endMs: machineMs() });
   }
 }

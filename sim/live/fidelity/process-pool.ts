@@ -2,7 +2,7 @@ import { EventEmitter, once, setMaxListeners } from 'node:events';
 import { UserError } from '../../errors.ts';
 import type { NodeId } from '../../host.ts';
 import { NodeProcess } from '../serve/node-process.ts';
-import type { Batch, Command, Report, Start } from './protocol.ts';
+import type { Batch, ProcessCommand, ProcessStart, Report } from './protocol.ts';
 
 /**
  * V8 learns nothing from code that has run only a few times, such as the constructors of a node. So the empty arrays of
@@ -10,8 +10,8 @@ import type { Batch, Command, Report, Start } from './protocol.ts';
  */
 const FLAGS = ['--no-lazy-feedback-allocation'];
 
-export interface Member {
-  readonly process: NodeProcess<Start, Report, Command>;
+export interface PooledProcess {
+  readonly process: NodeProcess<ProcessStart, Report, ProcessCommand>;
   /** Emits the kind of each command that was carried out. */
   readonly done: EventEmitter;
   /** The node that it ran last, whose code it has compiled. */
@@ -26,7 +26,7 @@ export class ProcessPool {
   readonly signal: AbortSignal;
   readonly #failure = new AbortController();
   readonly #root: string;
-  readonly #members: Member[] = [];
+  readonly #members: PooledProcess[] = [];
 
   constructor(root: string, interrupt: AbortSignal) {
     this.#root = root;
@@ -34,25 +34,25 @@ export class ProcessPool {
     setMaxListeners(0, this.signal);
   }
 
-  get living(): Member[] {
+  get living(): PooledProcess[] {
     return this.#members.filter(({ process }) => process.pid !== undefined);
   }
 
   /** The spare that ran this node before, or else any. */
-  spareFor(id: NodeId): Member | undefined {
+  spareFor(id: NodeId): PooledProcess | undefined {
     const spares = this.living.filter(({ onBatch }) => onBatch === undefined);
     return spares.find(({ node }) => node === id) ?? spares[0];
   }
 
   /** Resolves when all of them have carried it out. */
-  async ask(members: readonly Member[], command: Command): Promise<void> {
+  async ask(members: readonly PooledProcess[], command: ProcessCommand): Promise<void> {
     for (const { process } of members) process.send(command);
     await Promise.all(members.map(({ done }) => once(done, command.kind, { signal: this.signal })));
   }
 
-  spawn(): Member {
+  spawn(): PooledProcess {
     const fail = (reason: string) => this.#failure.abort(new UserError(`live ${member.node ?? 'process'}: ${reason}`));
-    const member: Member = {
+    const member: PooledProcess = {
       done: new EventEmitter(),
       process: new NodeProcess({
         entry: 'sim/live/fidelity/entry.ts',

@@ -31,7 +31,7 @@ export interface ScenarioSource {
  */
 export type ProbeScope = 'all' | 'waits';
 
-export interface Start {
+export interface ProcessStart {
   readonly root: string;
 }
 
@@ -49,9 +49,9 @@ export interface ClusterPlan {
 /**
  * Each is answered by `done`. After `load` a process is a spare of that cluster, and becomes a node only with `boot`.
  */
-export type Command = { readonly kind: 'load'; readonly plan: ClusterPlan } | NodeCommand;
+export type ProcessCommand = { readonly kind: 'load'; readonly plan: ClusterPlan } | LiveNodeCommand;
 
-export type NodeCommand =
+export type LiveNodeCommand =
   | { readonly kind: 'close' }
   | { readonly kind: 'rehearse'; readonly durationMs: number }
   | { readonly kind: 'boot'; readonly node: ClusterNode; readonly slowdown: number }
@@ -64,7 +64,7 @@ export type NodeCommand =
   | { readonly kind: 'order'; readonly request: MetadataRequest };
 
 /** One measured duration. */
-export interface Sample {
+export interface DurationSample {
   readonly of: 'request' | 'reply' | 'send' | 'timer' | 'hop' | 'stall' | 'read' | 'append' | 'sync' | 'disk-work';
   /** Kind of the request, reply or disk operation. */
   readonly kind?: string;
@@ -81,12 +81,12 @@ export interface Sample {
 export interface Batch {
   readonly atMs: number;
   readonly events: readonly (readonly [atMs: number, event: StoreEvent])[];
-  readonly samples: readonly Sample[];
+  readonly samples: readonly DurationSample[];
   readonly processorMs: number;
   readonly storedBytes: number;
 }
 
 export type Report =
   | { readonly kind: 'batch'; readonly batch: Batch }
-  | { readonly kind: 'done'; readonly command: Command['kind'] }
+  | { readonly kind: 'done'; readonly command: ProcessCommand['kind'] }
   | { readonly kind: 'failed'; readonly reason: string };

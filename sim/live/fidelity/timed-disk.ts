@@ -1,6 +1,6 @@
 import type { Disk, DiskHandler, DiskRecord, RandomStream } from '../../host.ts';
 import { Sampler } from '../../simulator/queueing/sampler.ts';
-import { Servers } from '../../simulator/shared-host.ts';
+import { MultiServerQueue } from '../../simulator/shared-host.ts';
 import type { DiskSpec } from '../../simulator/spec.ts';
 import type { Probe } from './probe.ts';
 
@@ -29,7 +29,7 @@ interface Held {
 export class TimedDisk implements Disk {
   readonly #disk: Disk;
   readonly #healthyMs: ReturnType<typeof modelTimes>;
-  readonly #slots: Servers;
+  readonly #slots: MultiServerQueue;
   readonly #probe: Probe | undefined;
   readonly #changes = new Map<string, Changes>();
   #slowdown = 1;
@@ -37,7 +37,7 @@ export class TimedDisk implements Disk {
   constructor(disk: Disk, spec: DiskSpec, random: RandomStream, probe?: Probe) {
     this.#disk = disk;
     this.#healthyMs = modelTimes(spec, random);
-    this.#slots = new Servers(spec.queueDepth);
+    this.#slots = new MultiServerQueue(spec.queueDepth);
     this.#probe = probe;
   }
 

@@ -48,7 +48,7 @@ export class Content implements AsyncIterable<Uint8Array> {
  * The body of a request. Reading it ends with an error unless it has the length, signatures and checksums that were
  * declared.
  */
-export class Payload {
+export class RequestBody {
   /** Read so far, without the framing of chunks. */
   sizeBytes = 0;
   readonly #request: S3Request;

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
-import { Payload } from './payload.ts';
+import { RequestBody } from './payload.ts';
 import { S3Request } from './request.ts';
 import { authenticate } from './signature.ts';
 
@@ -105,7 +105,9 @@ describe('Signature Version 4', () => {
     const read = async (text: string) => {
       // The first piece ends between CR and LF.
       const pieces = Readable.from(text.match(/.{1,87}/gs)?.map((piece) => Buffer.from(piece)) ?? []);
-      return String(await new Payload(request, pieces, authenticate(request, SECRETS, NOW_MS)).content(1e6).whole());
+      return String(
+        await new RequestBody(request, pieces, authenticate(request, SECRETS, NOW_MS)).content(1e6).whole(),
+      );
     };
     expect(await read(wire)).toBe('a'.repeat(66_560));
     await expect(read(wire.replace('aaaa', 'aaab'))).rejects.toThrow('signature of the chunk');

@@ -54,7 +54,7 @@ export class SignatureChain {
   }
 }
 
-/** Verifies the head of a request; `Payload` verifies its body. Any region is accepted. @throws S3Error */
+/** Verifies the head of a request; `RequestBody` verifies its body. Any region is accepted. @throws S3Error */
 export function authenticate(request: S3Request, secrets: ReadonlyMap<string, string>, nowMs: number): SignatureChain {
   const claim = request.parameter('X-Amz-Algorithm') === ALGORITHM ? claimInQuery(request) : claimInHeader(request);
   checkTime(claim, nowMs);

@@ -1,7 +1,7 @@
 import { XMLBuilder, XMLParser } from 'fast-xml-parser';
 import { z } from 'zod';
 import { S3Error } from './errors.ts';
-import type { Payload } from './payload.ts';
+import type { RequestBody } from './payload.ts';
 import type { Reply } from './request.ts';
 
 /** Enough for 10,000 parts, or for 1,000 keys in which every character is escaped. */
@@ -48,7 +48,7 @@ export function element<Shape extends z.ZodRawShape>(shape: Shape) {
 }
 
 /** The schema gets undefined for an empty body. */
-export async function readXml<Document>(payload: Payload, schema: z.ZodType<Document>): Promise<Document> {
+export async function readXml<Document>(payload: RequestBody, schema: z.ZodType<Document>): Promise<Document> {
   const text = payload.isAnnounced ? (await payload.content(MAX_DOCUMENT_BYTES).whole()).toString() : '';
   const { data, error } = schema.safeParse(text === '' ? undefined : parse(text));
   if (error === undefined) return data;

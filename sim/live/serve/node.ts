@@ -10,8 +10,8 @@ import type { S3Options } from '../s3/endpoint.ts';
 import { addressIn, type ClusterConfig, type NodeConfig } from './config.ts';
 import { claimFolder, lockFolder } from './folders.ts';
 import { MetadataLink, POLL_MS } from './metadata-link.ts';
-import { AccessLog } from './monitoring/access-log.ts';
-import { answeringProbes, type ProcessState } from './monitoring/query-cluster.ts';
+import { AccessLogWriter } from './monitoring/access-log.ts';
+import { answeringProbes, type ProcessStatusReply } from './monitoring/query-cluster.ts';
 import { loadNativeChecksum } from './native-checksum.ts';
 import { type Child, type Parent, runChild } from './node-process.ts';
 import { Notices } from './notices.ts';
@@ -64,7 +64,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
 
   if (!(await loadNativeChecksum())) log('has no native CRC-32C for this machine, so large objects are slower');
   const { meter, accessLog, onAccess } = await startMonitoring(start, log);
-  const stateNow = async (): Promise<ProcessState> => {
+  const stateNow = async (): Promise<ProcessStatusReply> => {
     const { usedBytes, capacityBytes, fileSystem } = host.disk;
     return { kind: 'process.state', name, usedBytes, capacityBytes, fileSystem, requests: await meter?.counts() };
   };
@@ -122,7 +122,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
 /** Starts the request meter of an S3 endpoint and the access log, if the node has them. */
 async function startMonitoring({ name, s3, accessLog: file }: NodeStart, log: (line: string) => void) {
   const meter = s3 && new (await import('./monitoring/request-meter.ts')).RequestMeter(name);
-  const accessLog = file === undefined ? undefined : new AccessLog(file, log);
+  const accessLog = file === undefined ? undefined : new AccessLogWriter(file, log);
   const onAccess = (access: Access) => {
     meter?.add(access);
     accessLog?.add(access);

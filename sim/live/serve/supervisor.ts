@@ -9,7 +9,7 @@ import { bindingOf, localNodes, type Machine } from './machine.ts';
 import type { Follow, NodeReport, NodeStart } from './node.ts';
 import { type Exit, NodeProcess } from './node-process.ts';
 
-export type Log = (source: string, line: string) => void;
+export type NodeLogger = (source: string, line: string) => void;
 
 /**
  * The pause before a restart doubles between these. A process that ran for longer than the longest begins with the
@@ -25,10 +25,10 @@ interface Planned {
 
 /** Keeps a process running for each of this machine's nodes. */
 export class Supervisor {
-  readonly #log: Log;
+  readonly #log: NodeLogger;
   readonly #nodes = new Map<string, SupervisedNode>();
 
-  constructor(log: Log) {
+  constructor(log: NodeLogger) {
     this.#log = log;
   }
 

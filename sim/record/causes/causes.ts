@@ -2,7 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { ExplainingEvent } from '../../store/interventions.ts';
 import type { Buckets } from '../buckets.ts';
-import type { NodeTable } from '../cluster/node-table.ts';
+import type { TrackedNodes } from '../cluster/node-table.ts';
 import type { RunRecord } from '../schema.ts';
 import { findDomainForcedSkew } from './forced-spread.ts';
 import { HarmedOperations } from './harmed-operations.ts';
@@ -15,9 +15,9 @@ export class CauseRecorder {
   cutOff: ReadonlySet<NodeId> = new Set();
   readonly #interventions = new InterventionCounter();
   readonly #scenario: RunRecord['scenario'];
-  readonly #table: NodeTable;
+  readonly #table: TrackedNodes;
 
-  constructor(scenario: RunRecord['scenario'], table: NodeTable, buckets: Buckets, timeoutsMs: readonly number[]) {
+  constructor(scenario: RunRecord['scenario'], table: TrackedNodes, buckets: Buckets, timeoutsMs: readonly number[]) {
     this.#scenario = scenario;
     this.#table = table;
     this.harmed = new HarmedOperations(scenario, buckets, timeoutsMs);

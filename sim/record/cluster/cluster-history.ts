@@ -5,7 +5,7 @@ import { type Notice, notice } from '../../notices/notice.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import { PostTrafficRaceDetector } from '../moves/late-race.ts';
-import type { MoveTimeline, Transfer } from '../moves/timeline.ts';
+import type { MoveTimeline, TimelineTransfer } from '../moves/timeline.ts';
 import { roundTime } from '../round.ts';
 import { type DecisionRecord, OPERATOR_QUERY_MARKER, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
@@ -13,7 +13,7 @@ import { findDomainCrowding } from './crowding.ts';
 import { RedundancyTracker } from './durability.ts';
 import type { InjectedDamage } from './injected-damage.ts';
 import type { TransferLedger } from './ledger.ts';
-import type { NodeChange, NodeTable, ProcessState } from './node-table.ts';
+import type { NodeChange, ProcessState, TrackedNodes } from './node-table.ts';
 import { ActualReplicaState } from './replica-truth.ts';
 import { ReportedLostBlocks } from './reported-losses.ts';
 
@@ -25,7 +25,7 @@ type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
  * Records the rare events that concern the cluster and not single requests: nodes, maps, replicas, moves and decisions.
  */
 export class ClusterHistory {
-  readonly #table: NodeTable;
+  readonly #table: TrackedNodes;
   readonly #ledger: TransferLedger;
   readonly truth = new ActualReplicaState();
   readonly lateRace: PostTrafficRaceDetector;
@@ -43,12 +43,12 @@ export class ClusterHistory {
   #map: ClusterMap | undefined;
   #firstMap: ClusterMap | undefined;
   readonly #timeline: MoveTimeline;
-  readonly #transfers = new Map<number, Transfer>();
+  readonly #transfers = new Map<number, TimelineTransfer>();
   /** Whether the limit on clients' p99 latency has slowed transfers. */
   wasThrottled = false;
 
   constructor(
-    table: NodeTable,
+    table: TrackedNodes,
     ledger: TransferLedger,
     timeline: MoveTimeline,
     buckets: Buckets,
@@ -211,7 +211,7 @@ export class ClusterHistory {
     this.#ledger.setMap(event.map, nowMs);
   }
 
-  openTransfer(transferId: number): Transfer | undefined {
+  openTransfer(transferId: number): TimelineTransfer | undefined {
     return this.#transfers.get(transferId);
   }
 

@@ -1,6 +1,6 @@
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
-import { NodeTable } from '../cluster/node-table.ts';
+import { TrackedNodes } from '../cluster/node-table.ts';
 import { endReason, type FinishedHotEpisode } from './hotspot-candidate.ts';
 import { OverShareDetector } from './over-share.ts';
 
@@ -14,7 +14,7 @@ interface Play {
   /** Node index for a request at a time, or undefined for a random one. */
   readonly node?: (atMs: number, random: () => number) => number | undefined;
   readonly key?: (atMs: number, random: () => number) => string | undefined;
-  readonly at?: (atMs: number, table: NodeTable) => void;
+  readonly at?: (atMs: number, table: TrackedNodes) => void;
 }
 
 /** Poisson traffic on a bare cluster; partitions are drawn from the key. */
@@ -27,7 +27,7 @@ function play({
   forMs = 2_000,
   ...script
 }: Play): FinishedHotEpisode[] {
-  const table = new NodeTable(
+  const table = new TrackedNodes(
     Array.from({ length: nodes }, (_, i) => ({
       id: `data-${i}`,
       role: 'data',
@@ -62,7 +62,7 @@ describe('Hotspots', () => {
   it('adds up the time of hot nodes, whether it keeps the episodes or not', () => {
     const cycles = 1_010;
     const ids = ['data-0', 'data-1', 'data-2', 'data-3'];
-    const table = new NodeTable(ids.map((id) => ({ id, role: 'data', zone: 'a', rack: 'r', weight: 1 })));
+    const table = new TrackedNodes(ids.map((id) => ({ id, role: 'data', zone: 'a', rack: 'r', weight: 1 })));
     const hotspots = new OverShareDetector({ factor: 2, forMs: 80 }, cycles * 300, 64, table.data, 3_000);
     let request = 0;
     for (let window = 0; window < cycles * 30; window++) {

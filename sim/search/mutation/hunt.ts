@@ -3,7 +3,7 @@ import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { mutantProgram } from '../../mutants/mutate.ts';
 import { drawTrial, type FuzzTrial } from '../fuzz-trial.ts';
-import type { Failure } from '../judge.ts';
+import type { TrialFailure } from '../judge.ts';
 import { shrinkTrial } from '../reductions.ts';
 import { failuresSchema, MutantProcess } from './mutant-process.ts';
 
@@ -82,7 +82,7 @@ export async function hunt(root: string, healthy: MutantProcess, mutant: Mutant,
 async function shrinkFinding(
   mutated: MutantProcess,
   trial: FuzzTrial,
-  failure: Failure,
+  failure: TrialFailure,
   { shrinkRuns }: HuntLimits,
 ): Promise<Hunt['shrunk']> {
   const judge = async (candidate: FuzzTrial) => {
@@ -93,7 +93,7 @@ async function shrinkFinding(
   return { before: sizeOf(trial), after: sizeOf(value), runs };
 }
 
-function withoutChecksOf(found: readonly Failure[], own: readonly Failure[]): Failure[] {
+function withoutChecksOf(found: readonly TrialFailure[], own: readonly TrialFailure[]): TrialFailure[] {
   return found.filter(({ check }) => !own.some((other) => other.check === check));
 }
 

@@ -2,10 +2,10 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { z } from 'zod';
-import { formatOverrun, type Overrun, timeLimit } from '../../experiment/watchdog/time-budget.ts';
+import { type ExceededTimeLimit, formatOverrun, timeLimit } from '../../experiment/watchdog/time-budget.ts';
 import { watchProcess } from '../../experiment/watchdog/watchdog.ts';
 import type { FuzzTrial } from '../fuzz-trial.ts';
-import type { Failure } from '../judge.ts';
+import type { TrialFailure } from '../judge.ts';
 
 const failureSchema = z.object({ check: z.string(), kind: z.enum(['correctness', 'liveness']), detail: z.string() });
 export const failuresSchema = z.array(failureSchema);
@@ -40,10 +40,10 @@ export class MutantProcess {
    *
    * @throws Error if the process fails.
    */
-  async judge(trial: FuzzTrial): Promise<readonly Failure[] | undefined> {
+  async judge(trial: FuzzTrial): Promise<readonly TrialFailure[] | undefined> {
     this.#running ??= this.#start();
     const { child, lines } = this.#running;
-    let hang: Overrun | undefined;
+    let hang: ExceededTimeLimit | undefined;
     const unwatch = watchProcess(child.pid, {
       limit: timeLimit(this.#trialLimitMs),
       onHang(overrun) {

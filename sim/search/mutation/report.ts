@@ -7,13 +7,13 @@ import { formatTrialSize } from './hunt.ts';
 const BEGIN = '<!-- written by npm run generate -- mutants -->';
 const END = '<!-- end -->';
 
-export interface Row {
+export interface MutantResult {
   readonly mutant: Mutant;
   readonly hunt: Hunt;
 }
 
 /** The results as a table of Markdown. */
-export function formatResultTable(rows: readonly Row[], { firstSeed, trials }: HuntLimits): string {
+export function formatResultTable(rows: readonly MutantResult[], { firstSeed, trials }: HuntLimits): string {
   const found = rows.filter(({ hunt }) => hunt.violated.length > 0).length;
   const lines = rows.map(({ mutant, hunt }) => {
     const by = hunt.violated.map(({ check }) => check).join(', ');

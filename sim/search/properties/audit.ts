@@ -1,20 +1,24 @@
 import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import type { FuzzTrial } from '../fuzz-trial.ts';
-import type { Failure, Verdict } from '../judge.ts';
+import type { TrialFailure, TrialVerdict } from '../judge.ts';
 import { RandomChoices } from '../random-choices.ts';
-import type { Property, Run } from './property.ts';
+import type { AuditedRun, Property } from './property.ts';
 
 /** Plays one variant of a scenario with the trial's seed. */
-export type Play = (input: ScenarioInput, variant: string) => Promise<Run>;
+export type PlayVariant = (input: ScenarioInput, variant: string) => Promise<AuditedRun>;
 
 /**
  * Checks a drawn scenario against the properties. Each violation comes with the scenario that reproduces it, including
  * its follow-up run.
  */
-export async function audit({ seed, input }: FuzzTrial, properties: readonly Property[], play: Play): Promise<Verdict> {
+export async function audit(
+  { seed, input }: FuzzTrial,
+  properties: readonly Property[],
+  play: PlayVariant,
+): Promise<TrialVerdict> {
   const run = await play(input, 'drawn');
-  const failures: Failure[] = [];
-  const checks: Record<string, Verdict['checks'][string]> = {};
+  const failures: TrialFailure[] = [];
+  const checks: Record<string, TrialVerdict['checks'][string]> = {};
   for (const { name, share = 1, judge } of properties) {
     const random = new RandomChoices(seed, name);
     let shown = input;

@@ -2,6 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { figuresWhere, isAbout } from '../../record/schema.ts';
 import { DAY_MS, drawRebalancer } from './draw.ts';
 import {
+  type AuditedRun,
   checkAtLeast,
   checkEqual,
   checkSame,
@@ -11,7 +12,6 @@ import {
   hasWrites,
   isExact,
   type Property,
-  type Run,
 } from './property.ts';
 
 /** Messages and metadata's log hold the names of racks, so longer names take more bytes. */
@@ -46,7 +46,7 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
         'cluster.balancer': 'primary-first',
       });
       const owners = ({ partitions }: ClusterMap) => partitions.map(({ replicas }) => replicas);
-      const arrivals = ({ truth }: Run) =>
+      const arrivals = ({ truth }: AuditedRun) =>
         truth.requests.map(({ key, calledMs }) => `${calledMs.toFixed(1)} ${key}`).sort();
       return [
         ...[run, followUp].map(({ truth }) =>
@@ -197,8 +197,8 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
 ];
 
 export function checkSameFigures(
-  one: Pick<Run, 'record'>,
-  other: Pick<Run, 'record'>,
+  one: Pick<AuditedRun, 'record'>,
+  other: Pick<AuditedRun, 'record'>,
   names = Object.keys(one.record.figures),
 ) {
   const read = (run: typeof one, name: string) => [figureValueOf(run, name).value, figureValueOf(run, name).atLeast];
@@ -209,13 +209,13 @@ export function checkSameFigures(
  * Whether a long run has exactly one permanent change. A second fault, a node's return or a load-driven move would hit
  * a scaled follow-up run at another stage of its moves.
  */
-function isOneChange(run: Run): boolean {
+function isOneChange(run: AuditedRun): boolean {
   const [fault, ...others] = run.scenario.faults;
   const isLasting = fault !== undefined && fault['duration'] === undefined && others.length === 0;
   return run.record.longRun !== undefined && isLasting && followsPlacement(run) && isExact(run, 'timeToBalanceMs');
 }
 
-function checkScaled(run: Run, followUp: Run, factor: number) {
+function checkScaled(run: AuditedRun, followUp: AuditedRun, factor: number) {
   const copyingMs = factor * figureValue(run, 'balanceCopyingMs');
   return [
     checkEqual('bytesMoved', figureValue(followUp, 'bytesMoved'), factor * figureValue(run, 'bytesMoved')),
@@ -227,7 +227,7 @@ function checkScaled(run: Run, followUp: Run, factor: number) {
 /**
  * Whether the cluster has truly come to rest: all data is on running owners, and the last 12 s had no faults or copies.
  */
-function hasSettled(run: Run): boolean {
+function hasSettled(run: AuditedRun): boolean {
   const { scenario, truth } = run;
   const sinceMs = scenario.duration - 12_000;
   const isOver = ({ at, duration }: Readonly<Record<string, unknown>>) => Number(at) + Number(duration) < sinceMs;

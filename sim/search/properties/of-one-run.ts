@@ -5,6 +5,7 @@ import { machineOf } from '../../experiment/cluster/machines.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { drawSilentDamage } from './draw.ts';
 import {
+  type AuditedRun,
   checkAtLeast,
   checkEqual,
   checkSame,
@@ -14,7 +15,6 @@ import {
   hasWrites,
   isExact,
   type Property,
-  type Run,
 } from './property.ts';
 
 const DISK = machineOf('data').disk;
@@ -313,7 +313,7 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
   },
 ];
 
-function measuredRequests({ truth, scenario: { warmup, duration } }: Run) {
+function measuredRequests({ truth, scenario: { warmup, duration } }: AuditedRun) {
   return truth.requests.filter(({ calledMs }) => calledMs >= warmup && calledMs < duration);
 }
 

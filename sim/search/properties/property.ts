@@ -7,25 +7,25 @@ import type { RandomChoices } from '../random-choices.ts';
 import { type Truth, TruthWatcher } from './truth.ts';
 
 /** A finished trial, with its record and the independently observed truth. */
-export interface Run {
+export interface AuditedRun {
   readonly scenario: TrialScenario;
   readonly record: RunRecord;
   readonly truth: Truth;
 }
 
 /** A drawn scenario under audit. */
-export interface Subject extends Run {
+export interface Subject extends AuditedRun {
   readonly input: ScenarioInput;
   readonly random: RandomChoices;
   /** Plays the scenario again as a follow-up run: a second variant with these settings changed. */
-  followUp(set: Readonly<Record<string, unknown>>): Promise<Run>;
+  followUp(set: Readonly<Record<string, unknown>>): Promise<AuditedRun>;
 }
 
 /**
  * A property's result. Each string describes a violation, and `false` is a check that passed. Undefined means that the
  * property does not apply.
  */
-export type Findings = readonly (string | false)[] | undefined;
+export type PropertyResult = readonly (string | false)[] | undefined;
 
 export interface Property {
   readonly name: string;
@@ -33,10 +33,15 @@ export interface Property {
    * The share of drawn scenarios to which the property is applied. Properties that need extra runs set it to save time.
    */
   readonly share?: number;
-  judge(subject: Subject): Findings | Promise<Findings>;
+  judge(subject: Subject): PropertyResult | Promise<PropertyResult>;
 }
 
-export async function playWithTruth(root: string, input: ScenarioInput, name: string, seed: number): Promise<Run> {
+export async function playWithTruth(
+  root: string,
+  input: ScenarioInput,
+  name: string,
+  seed: number,
+): Promise<AuditedRun> {
   const scenario = scenarioSchema.parse(input);
   const variant = resolveVariant({ file: scenario.name, scenario, raw: input, overrides: [] }, name);
   const watcher = new TruthWatcher();
@@ -48,16 +53,16 @@ export async function playWithTruth(root: string, input: ScenarioInput, name: st
  * Returns a figure's value and whether it is a bound. Its reason is hidden, so that no explanation can excuse it from a
  * property.
  */
-export function figureValueOf({ record }: Pick<Run, 'record'>, name: string): Omit<FigureValue, 'why'> {
+export function figureValueOf({ record }: Pick<AuditedRun, 'record'>, name: string): Omit<FigureValue, 'why'> {
   return record.figures[name] ?? { value: null };
 }
 
 /** Returns a figure's value, or NaN if it is absent, so that every comparison with it fails. */
-export function figureValue(run: Pick<Run, 'record'>, name: string): number {
+export function figureValue(run: Pick<AuditedRun, 'record'>, name: string): number {
   return figureValueOf(run, name).value ?? Number.NaN;
 }
 
-export function isExact(run: Run, name: string): boolean {
+export function isExact(run: AuditedRun, name: string): boolean {
   return figureValueOf(run, name).value !== null && !figureValueOf(run, name).atLeast;
 }
 
@@ -83,11 +88,11 @@ export function checkSame(what: string, one: unknown, other: unknown): string | 
  * Whether the run had writes, which reach new owners without a move and change the amount to move. A long run's data is
  * constant.
  */
-export function hasWrites({ record }: Run): boolean {
+export function hasWrites({ record }: AuditedRun): boolean {
   return record.longRun === undefined && record.operations.some(({ op }) => op === 'put');
 }
 
 /** Whether the rebalancer moves data only when the placement's choice changes. */
-export function followsPlacement({ scenario }: Run): boolean {
+export function followsPlacement({ scenario }: AuditedRun): boolean {
   return scenario.cluster.rebalancer.name === 'placement-target';
 }

@@ -1,14 +1,14 @@
 import type { RandomStream } from '../../host.ts';
 import type { SimulatedFile } from './simulated-file.ts';
 
-export interface DiskPlace {
+export interface FileRange {
   readonly file: string;
   readonly offset: number;
   readonly lengthBytes: number;
 }
 
 /** A durable part of a file that no longer holds what was written there. */
-export interface DamagedPlace extends DiskPlace {
+export interface DamagedRange extends FileRange {
   /** Set if bits of a byte were flipped. */
   readonly mask?: number;
 }
@@ -22,7 +22,7 @@ export interface NamedFile {
  * Damages durable bytes of one of the files and returns the places. The store does not learn of it. Empty if there was
  * nothing to damage.
  */
-export type DiskDamage = (files: readonly NamedFile[], random: RandomStream) => readonly DamagedPlace[];
+export type DiskDamage = (files: readonly NamedFile[], random: RandomStream) => readonly DamagedRange[];
 
 /** Flips one bit of a byte, which is drawn evenly over all files. */
 export const flippedBit: DiskDamage = (files, random) => {

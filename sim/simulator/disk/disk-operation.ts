@@ -2,7 +2,7 @@ import type { DiskError, DiskHandler, DiskResult } from '../../host.ts';
 import type { EventHandler } from '../kernel/kernel.ts';
 import type { PauseGate } from '../queueing/pause-gate.ts';
 import { takeStopwatch } from '../queueing/stopwatch.ts';
-import type { Cut, SimulatedFile } from './simulated-file.ts';
+import type { SimulatedFile, TruncatedTail } from './simulated-file.ts';
 
 export type DiskOperationKind = 'append' | 'read' | 'sync' | 'truncate' | 'list' | 'remove';
 
@@ -26,9 +26,9 @@ export const FAILED: { readonly [error in DiskError]: DiskResult } = {
 
 /** Events of an operation: its service is over; a read has finished seeking. */
 export const SERVED = 0;
-export const ACCESSED = 2;
+export const SEEK_DONE = 2;
 /** The event of a result that needs no disk time: it was cached, or has waited for a paused process. */
-export const HANDED_OVER = 1;
+export const RESULT_READY = 1;
 
 /** The disk that serves an operation. */
 interface OperationServer {
@@ -53,7 +53,7 @@ export class DiskOperation implements EventHandler {
   /** For a sync: the prefix that it makes durable. */
   syncedBytes = 0;
   /** For a truncation: what it cut off. */
-  cut: Cut | undefined;
+  cut: TruncatedTail | undefined;
   readonly stopwatch = takeStopwatch();
   readonly #server: OperationServer;
   readonly #round: number;
@@ -85,13 +85,13 @@ export class DiskOperation implements EventHandler {
 
   onEvent(op: number): void {
     if (this.#round !== this.#server.round) return;
-    if (op === ACCESSED) {
+    if (op === SEEK_DONE) {
       this.#server.accessed(this);
       return;
     }
     if (op === SERVED) this.#server.served(this);
     // The disk continues while the process is stopped; the process gets the result later.
-    if (this.#server.gate.closed) this.#server.gate.defer(this, HANDED_OVER);
+    if (this.#server.gate.closed) this.#server.gate.defer(this, RESULT_READY);
     else this.#handler.onDisk(this.#tag, this.result);
   }
 }

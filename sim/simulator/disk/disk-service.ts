@@ -6,7 +6,7 @@ import type { PauseGate } from '../queueing/pause-gate.ts';
 import type { SharedHost } from '../shared-host.ts';
 import type { DiskSpec } from '../spec.ts';
 import type { DiskContent } from './disk-content.ts';
-import { ACCESSED, type DiskOperation, type DiskOverlay, HANDED_OVER, SERVED } from './disk-operation.ts';
+import { type DiskOperation, type DiskOverlay, RESULT_READY, SEEK_DONE, SERVED } from './disk-operation.ts';
 import { SerialWrites } from './serial-writes.ts';
 
 /**
@@ -54,7 +54,7 @@ export class DiskService {
   /** A read from memory ends at once: it takes no place in the queue, and no fault of the disk sees it. */
   bypass(operation: DiskOperation): void {
     operation.stopwatch?.lap(this.gate.closed ? 'paused' : 'disk', this.#kernel.nowMs);
-    this.#kernel.schedule(0, operation, HANDED_OVER, undefined);
+    this.#kernel.schedule(0, operation, RESULT_READY, undefined);
   }
 
   /** A read waits for another read of its block, outside the queue. */
@@ -116,7 +116,7 @@ export class DiskService {
     this.gauge.begin(nowMs);
     if (kind === 'read' && accessMs > 0 && transferMs > 0) {
       operation.stopwatch?.lap(phase, nowMs + (waitMs ?? 0));
-      this.#kernel.scheduleAt(nowMs + accessMs, operation, ACCESSED, undefined);
+      this.#kernel.scheduleAt(nowMs + accessMs, operation, SEEK_DONE, undefined);
       return;
     }
     let startMs = nowMs;

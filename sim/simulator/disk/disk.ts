@@ -8,7 +8,7 @@ import type { SharedHost } from '../shared-host.ts';
 import type { DiskSpec, Distribution } from '../spec.ts';
 import { CachedReads } from './cached-reads.ts';
 import { DiskContent } from './disk-content.ts';
-import type { DamagedPlace, DiskDamage, DiskPlace } from './disk-damage.ts';
+import type { DamagedRange, DiskDamage, FileRange } from './disk-damage.ts';
 import { DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED, OK } from './disk-operation.ts';
 import { DiskService } from './disk-service.ts';
 import { ReadCache } from './read-cache.ts';
@@ -157,13 +157,13 @@ export class SimulatedDisk {
   }
 
   /** Reads bytes for the checks, instantly and bypassing faults. Returns undefined if any of them is missing. */
-  peek({ file: name, offset, lengthBytes }: DiskPlace): Uint8Array | undefined {
+  peek({ file: name, offset, lengthBytes }: FileRange): Uint8Array | undefined {
     const file = this.#content.file(name);
     return file && offset + lengthBytes <= file.lengthBytes ? file.read(offset, lengthBytes) : undefined;
   }
 
   /** Damages durable data in the files that `wanted` accepts. The store is not notified; a checksum may show it. */
-  damage(damage: DiskDamage, random: RandomStream, wanted: (file: string) => boolean): readonly DamagedPlace[] {
+  damage(damage: DiskDamage, random: RandomStream, wanted: (file: string) => boolean): readonly DamagedRange[] {
     return damage(
       this.#content.namedFiles().filter(({ name }) => wanted(name)),
       random,

@@ -12,7 +12,7 @@ interface Chunk {
 }
 
 /** The part that {@link SimulatedFile.truncate} removed, so that it can be restored. */
-export interface Cut {
+export interface TruncatedTail {
   /** Length that the file was cut to. */
   readonly toBytes: number;
   readonly chunks: readonly Chunk[];
@@ -129,8 +129,8 @@ export class SimulatedFile {
   }
 
   /** Cuts the file at `lengthBytes`, which is at most its length. */
-  truncate(lengthBytes: number): Cut {
-    const cut: Cut = { ...this.#state(), toBytes: lengthBytes };
+  truncate(lengthBytes: number): TruncatedTail {
+    const cut: TruncatedTail = { ...this.#state(), toBytes: lengthBytes };
     const chargedBytes = this.#chargedUpTo(lengthBytes);
     this.#chunks = this.#chunks.filter((chunk) => chunk.startBytes < lengthBytes);
     const last = this.#chunks.pop();
@@ -153,12 +153,12 @@ export class SimulatedFile {
   }
 
   /** Whether nothing was appended or truncated since the given truncation. */
-  untouchedSince(cut: Cut): boolean {
+  untouchedSince(cut: TruncatedTail): boolean {
     return this.lengthBytes === cut.toBytes;
   }
 
   /** Puts back what a truncation cut off, if nothing was appended since. */
-  restore(cut: Cut): void {
+  restore(cut: TruncatedTail): void {
     this.#chunks = [...cut.chunks];
     this.#ends = [...cut.ends];
     this.#charges = [...cut.charges];
@@ -166,7 +166,7 @@ export class SimulatedFile {
     this.syncedBytes = cut.syncedBytes;
   }
 
-  #state(): Omit<Cut, 'toBytes'> {
+  #state(): Omit<TruncatedTail, 'toBytes'> {
     return {
       chunks: this.#chunks,
       ends: this.#ends,

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { groupBy } from '../../collections.ts';
 import type { SimulatedNode } from '../node.ts';
 import { defineFault } from './fault.ts';
+import { interceptMessages } from './shared/intercept-messages.ts';
 import { OVERRUN_MS } from './shared/slowdown.ts';
-import { touchMessages } from './shared/touched-messages.ts';
 
 /**
  * A line that carries less than it should (a port that fell back to 1 Gbit/s, a throttled virtual machine): messages
@@ -33,7 +33,7 @@ export const bandwidthLimit = defineFault({
       gauge.add(Math.max(0, (doneMs - startMs) / lines - sizeBytes * msPerByte));
       return doneMs;
     };
-    return touchMessages(context, (delivery) => {
+    return interceptMessages(context, (delivery) => {
       const { nowMs } = world.kernel;
       const leftMs = pass('out', delivery.from, nowMs, delivery.sizeBytes);
       delivery.delayMs += pass('in', delivery.to, leftMs, delivery.sizeBytes) - nowMs;

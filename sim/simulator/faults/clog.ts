@@ -1,6 +1,6 @@
 import type { SimulatedNode } from '../node.ts';
 import { type ActiveFault, defineFault, type FaultContext } from './fault.ts';
-import { touchMessages } from './shared/touched-messages.ts';
+import { interceptMessages } from './shared/intercept-messages.ts';
 
 /** Holds messages back until the fault ends, then delivers them all at once (FoundationDB's clogged links). */
 export const clog = defineFault({
@@ -49,7 +49,7 @@ function hold(context: FaultContext<Record<string, never>>, clogs: ReadonlyMap<S
     const clogged = clogs.get(node);
     return clogged === undefined || kernel.nowMs < clogged.fromMs ? 0 : clogged.toMs - kernel.nowMs;
   };
-  return touchMessages(context, (delivery) => {
+  return interceptMessages(context, (delivery) => {
     const heldMs = Math.max(leftMs(delivery.from), leftMs(delivery.to));
     if (heldMs <= 0) return false;
     delivery.delayMs += heldMs;

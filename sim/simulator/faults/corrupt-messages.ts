@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { percent } from '../../units.ts';
 import { withFlippedBit } from '../flipped-message.ts';
 import { defineFault } from './fault.ts';
-import { linksText, peers, touchMessages } from './shared/touched-messages.ts';
+import { describeAffectedLinks, interceptMessages, peersSchema } from './shared/intercept-messages.ts';
 
 /**
  * A bit of a message's control data is flipped on the way: by a network card, a switch or bad memory, behind the
@@ -21,14 +21,15 @@ export const corruptMessages = defineFault({
     checksum: z.boolean().default(true).describe('whether messages have one'),
     messages: z.string().default('').describe('only kinds with this prefix, such as `node.heartbeat`; all by default'),
     field: z.string().default('').describe('only in this field, such as `epoch`; in any by default'),
-    other: peers,
+    other: peersSchema,
   },
   selectors: ['other'],
   describe: ({ target, params }) =>
-    `${percent(params.rate)} of the messages of ${linksText(target, params.other)} corrupted${params.checksum ? '' : ', with no checksum'}`,
+    `${percent(params.rate)} of the messages of ${describeAffectedLinks(target, params.other)} corrupted` +
+    (params.checksum ? '' : ', with no checksum'),
   start: (context) => {
     const { params, random } = context;
-    return touchMessages(context, (delivery) => {
+    return interceptMessages(context, (delivery) => {
       const { message } = delivery;
       if (message === undefined || !message.kind.startsWith(params.messages)) return false;
       if (params.field !== '' && !(params.field in message)) return false;

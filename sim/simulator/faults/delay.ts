@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { Sampler } from '../queueing/sampler.ts';
 import { defineFault } from './fault.ts';
-import { linksText, peers, touchMessages } from './shared/touched-messages.ts';
+import { describeAffectedLinks, interceptMessages, peersSchema } from './shared/intercept-messages.ts';
 
 /** A slow or congested link. Without an end, and between two nodes only, it is a pair of nodes that is always slow. */
 export const delay = defineFault({
@@ -19,17 +19,18 @@ export const delay = defineFault({
       .max(4)
       .optional()
       .describe('log-normal jitter of this σ: at 1 the p99 is 6 × the mean, at 2 it is 14 ×; exponential by default'),
-    other: peers,
+    other: peersSchema,
   },
   selectors: ['other'],
   describe: ({ target, params }) =>
-    `messages of ${linksText(target, params.other)} + ${params.byMs} ms, jitter ${params.jitterMs} ms${params.tail === undefined ? '' : ` with a long tail (σ ${params.tail})`}`,
+    `messages of ${describeAffectedLinks(target, params.other)} + ${params.byMs} ms, jitter ${params.jitterMs} ms` +
+    (params.tail === undefined ? '' : ` with a long tail (σ ${params.tail})`),
   start: (context) => {
     const { byMs, jitterMs: meanMs, tail: sigma } = context.params;
     const jitter = new Sampler(
       sigma === undefined ? { kind: 'exponential', meanMs } : { kind: 'lognormal', meanMs, sigma },
     );
-    return touchMessages(context, (delivery) => {
+    return interceptMessages(context, (delivery) => {
       delivery.delayMs += byMs + (meanMs > 0 ? jitter.sample(context.random) : 0);
       return true;
     });

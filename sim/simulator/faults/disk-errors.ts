@@ -3,8 +3,8 @@ import type { RandomStream } from '../../host.ts';
 import { percent } from '../../units.ts';
 import { type DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED } from '../disk/disk-operation.ts';
 import { defineFault, type FaultContext } from './fault.ts';
-import { layOver } from './shared/lay-over.ts';
-import { Supervisor } from './shared/supervisor.ts';
+import { applyOverlays } from './shared/apply-overlays.ts';
+import { AbortedProcessRestarter } from './shared/restarter.ts';
 
 /**
  * Some reads fail (a weak sector, a bad cable), and a second try may succeed. A process that aborts is restarted when
@@ -41,7 +41,7 @@ function failSome(
   kind: DiskOperationKind,
   { world, targets, params, random, endMs }: FaultContext<{ readonly rate: number }>,
 ) {
-  const { stop, effects } = layOver(
+  const { stop, effects } = applyOverlays(
     targets,
     ({ disk }) => disk.overlays,
     () => new FailingOperations(kind, params.rate, random, endMs === Number.POSITIVE_INFINITY),
@@ -49,7 +49,7 @@ function failSome(
   return {
     stop: () => {
       stop();
-      if (effects() > 0) new Supervisor(world, targets).onEvent();
+      if (effects() > 0) new AbortedProcessRestarter(world, targets).onEvent();
     },
     effects,
   };

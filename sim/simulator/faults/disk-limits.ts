@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './shared/lay-over.ts';
+import { applyOverlays } from './shared/apply-overlays.ts';
 import { OVERRUN_MS } from './shared/slowdown.ts';
 
 /**
@@ -19,7 +19,7 @@ export const iopsLimit = defineFault({
   params: { iops: z.number().positive().describe('operations a second') },
   describe: ({ target, params }) => `disk of ${target} at ${params.iops} operations/s`,
   start: ({ world, targets, params, endMs }) =>
-    layOver(
+    applyOverlays(
       targets,
       ({ disk }) => disk.overlays,
       () => new SpacedOperations(world.kernel, 1_000 / params.iops, endMs + OVERRUN_MS),
@@ -36,7 +36,7 @@ export const diskBandwidthLimit = defineFault({
   params: { bytesPerS: z.number().positive().describe('of reads and appends together') },
   describe: ({ target, params }) => `disk of ${target} at ${Number((params.bytesPerS / 1e6).toPrecision(4))} MB/s`,
   start: ({ world, targets, params, endMs }) =>
-    layOver(
+    applyOverlays(
       targets,
       ({ disk }) => disk.overlays,
       ({ spec }) =>

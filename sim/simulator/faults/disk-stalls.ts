@@ -3,7 +3,7 @@ import type { RandomStream } from '../../host.ts';
 import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './shared/lay-over.ts';
+import { applyOverlays } from './shared/apply-overlays.ts';
 
 /**
  * A disk that is fast on average and stalls now and then: garbage collection of flash, a drive that retries a weak
@@ -21,7 +21,7 @@ export const diskStalls = defineFault({
   },
   describe: ({ target, params }) => `disk of ${target} stalls ${params.stallMs} ms, every ${params.everyMs} ms or so`,
   start: ({ world, targets, params, random, endMs }) =>
-    layOver(
+    applyOverlays(
       targets,
       ({ disk }) => disk.overlays,
       () => new Stalls(world.kernel, random, params.everyMs, params.stallMs, endMs),

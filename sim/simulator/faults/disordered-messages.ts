@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { percent } from '../../units.ts';
 import { defineFault } from './fault.ts';
-import { touchMessages } from './shared/touched-messages.ts';
+import { interceptMessages } from './shared/intercept-messages.ts';
 
 const rate = z.number().gt(0).max(1).describe('share of the messages, 0 to 1');
 
@@ -16,7 +16,7 @@ export const reorder = defineFault({
   describe: ({ target, params }) =>
     `${percent(params.rate)} of the messages of ${target} up to ${params.withinMs} ms late`,
   start: (context) =>
-    touchMessages(context, (delivery) => {
+    interceptMessages(context, (delivery) => {
       const { params, random } = context;
       if (random.next() >= params.rate) return false;
       delivery.delayMs += random.next() * params.withinMs;
@@ -37,7 +37,7 @@ export const duplicate = defineFault({
   },
   describe: ({ target, params }) => `${percent(params.rate)} of the one-way messages of ${target} twice`,
   start: (context) =>
-    touchMessages(context, (delivery) => {
+    interceptMessages(context, (delivery) => {
       const { params, random } = context;
       if (!delivery.oneWay || random.next() >= params.rate) return false;
       delivery.copyDelayMs = delivery.delayMs + random.next() * params.withinMs;

@@ -4,7 +4,7 @@ import type { EventHandler } from '../kernel/kernel.ts';
 import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';
 import { defineFault } from './fault.ts';
-import { Supervisor } from './shared/supervisor.ts';
+import { AbortedProcessRestarter } from './shared/restarter.ts';
 
 /** Draws overshoot full and empty by this share, so the disk is completely full, or free, about one time in seven. */
 const BEYOND = 0.2;
@@ -28,7 +28,7 @@ export const driftingSpace = defineFault({
     return {
       stop: () => {
         drift.stop();
-        new Supervisor(world, targets).onEvent();
+        new AbortedProcessRestarter(world, targets).onEvent();
       },
       effects: () => drift.changes,
     };

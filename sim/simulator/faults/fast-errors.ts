@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { Message, RandomStream } from '../../host.ts';
 import { percent } from '../../units.ts';
-import type { Firewall } from '../node.ts';
+import type { RequestRejector } from '../node.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './shared/lay-over.ts';
+import { applyOverlays } from './shared/apply-overlays.ts';
 
 /**
  * A node that refuses requests at once while its heartbeats look well. It seems idle, so balancers that choose the
@@ -24,7 +24,7 @@ export const fastErrors = defineFault({
   describe: ({ target, params: { rate, afterMs } }) =>
     `${target} refuses ${percent(rate)} of requests ${afterMs === undefined ? 'at once' : `after ${afterMs} ms`}`,
   start: ({ world, targets, params, random }) =>
-    layOver(
+    applyOverlays(
       targets,
       ({ firewalls }) => firewalls,
       (node) =>
@@ -34,7 +34,7 @@ export const fastErrors = defineFault({
     ),
 });
 
-class Refusals implements Firewall {
+class Refusals implements RequestRejector {
   touched = 0;
   readonly afterMs: number | undefined;
   readonly #rate: number;

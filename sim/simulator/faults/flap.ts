@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { EventHandler } from '../kernel/kernel.ts';
 import { defineFault } from './fault.ts';
-import { startCut } from './shared/cut.ts';
+import { startNetworkPartition } from './shared/network-partition.ts';
 
 /** Observers learn of each change of the link, but no more often than this. */
 const MIN_STEP_MS = 1;
@@ -28,7 +28,7 @@ export const flap = defineFault({
     const periodMs = params.downMs + params.upMs;
     const phaseMs = () => (kernel.nowMs - startMs) % periodMs;
     const isDown = () => phaseMs() < params.downMs;
-    const cut = startCut(world, (from, to) => group.has(from) !== group.has(to) && isDown());
+    const cut = startNetworkPartition(world, (from, to) => group.has(from) !== group.has(to) && isDown());
     const awaitEdge = () =>
       kernel.schedule(Math.max(MIN_STEP_MS, (isDown() ? params.downMs : periodMs) - phaseMs()), edge, 0, undefined);
     const edge: EventHandler = {

@@ -1,5 +1,5 @@
 import { defineFault } from './fault.ts';
-import { changeStopped } from './shared/change-stopped.ts';
+import { changeWhileStopped } from './shared/change-while-stopped.ts';
 import { targetSchema, targetText } from './targets.ts';
 
 /**
@@ -19,6 +19,6 @@ export const foreignDisk = defineFault({
   start: ({ world, targets, group }) => {
     const donor = group('other').find((node) => !targets.includes(node));
     if (donor === undefined) return { stop: () => {}, effects: () => 0 };
-    return changeStopped(world, targets, (id) => world.replaceDisk(id, donor.id));
+    return changeWhileStopped(world, targets, (id) => world.replaceDisk(id, donor.id));
   },
 });

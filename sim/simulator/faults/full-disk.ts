@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { defineFault } from './fault.ts';
-import { Supervisor } from './shared/supervisor.ts';
+import { AbortedProcessRestarter } from './shared/restarter.ts';
 
 /**
  * Another program on the machine fills the disk (logs, a neighbour). A process that aborts is restarted when the fault
@@ -25,7 +25,7 @@ export const fullDisk = defineFault({
     return {
       stop: () => {
         for (const { disk, bytes } of taken) disk.foreignBytes -= bytes;
-        new Supervisor(world, targets).onEvent();
+        new AbortedProcessRestarter(world, targets).onEvent();
       },
       effects: () => taken.reduce((sum, { bytes }) => sum + bytes, 0),
     };

@@ -7,7 +7,7 @@ import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';
 import type { ActiveFault, BoundFault, FaultSpec } from './fault.ts';
 import type { FaultRegistry } from './registry.ts';
-import { type DynamicTargets, type TargetSelector, Targets, targetText } from './targets.ts';
+import { type DynamicTargets, TargetResolver, type TargetSelector, targetText } from './targets.ts';
 
 /** A fault's time and effect, for the record. */
 export interface FaultWindow {
@@ -58,7 +58,7 @@ export class FaultInjector {
 
   /** @throws Error if a fault has an unknown kind, wrong fields, or a target that can match nothing. */
   constructor(world: World, registry: FaultRegistry, faults: readonly FaultSpec[], options: FaultInjectorOptions = {}) {
-    const targets = new Targets(world, options.dynamic);
+    const targets = new TargetResolver(world, options.dynamic);
     const pinned = new Map(options.pinned?.map(({ position, groups }) => [position, groups]));
     let active = 0;
     this.#omitted = new Set(options.omitted);
@@ -110,7 +110,7 @@ class ScheduledFault implements EventHandler {
   readonly groups: Record<string, readonly NodeId[]> = {};
   readonly #pinned: ResolvedTargets['groups'];
   readonly #world: World;
-  readonly #targets: Targets;
+  readonly #targets: TargetResolver;
   readonly #bound: BoundFault;
   readonly #random: RandomStream;
   #affected: readonly SimulatedNode[] | undefined;
@@ -118,7 +118,7 @@ class ScheduledFault implements EventHandler {
   #endMs: number | null = null;
   #originMs = 0;
 
-  constructor(world: World, targets: Targets, bound: BoundFault, random: RandomStream, pinned = {}) {
+  constructor(world: World, targets: TargetResolver, bound: BoundFault, random: RandomStream, pinned = {}) {
     this.#pinned = pinned;
     this.#world = world;
     this.#targets = targets;

@@ -1,6 +1,6 @@
 import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './shared/lay-over.ts';
+import { applyOverlays } from './shared/apply-overlays.ts';
 
 /**
  * A disk that reports a sync as done while the bytes are still in a volatile cache (a drive that ignores flushes, a
@@ -16,7 +16,7 @@ export const lyingSync = defineFault({
   params: {},
   describe: ({ target }) => `lying syncs on ${target}`,
   start: ({ targets }) =>
-    layOver(
+    applyOverlays(
       targets,
       ({ disk }) => disk.overlays,
       () => new LyingSyncs(),

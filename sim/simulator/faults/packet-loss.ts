@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { percent } from '../../units.ts';
 import { defineFault } from './fault.ts';
-import { linksText, peers, touchMessages } from './shared/touched-messages.ts';
+import { describeAffectedLinks, interceptMessages, peersSchema } from './shared/intercept-messages.ts';
 
 /**
  * Messages vanish at random (a bad cable, a congested switch); between some nodes only, a gray failure that probes
@@ -13,11 +13,12 @@ export const packetLoss = defineFault({
   counts: 'messages lost',
   target: 'nodes',
   duration: 'optional',
-  params: { rate: z.number().gt(0).max(1).describe('share of the messages, 0 to 1'), other: peers },
+  params: { rate: z.number().gt(0).max(1).describe('share of the messages, 0 to 1'), other: peersSchema },
   selectors: ['other'],
-  describe: ({ target, params }) => `loss of ${percent(params.rate)} of messages on ${linksText(target, params.other)}`,
+  describe: ({ target, params }) =>
+    `loss of ${percent(params.rate)} of messages on ${describeAffectedLinks(target, params.other)}`,
   start: (context) =>
-    touchMessages(
+    interceptMessages(
       context,
       (delivery) => {
         if (context.random.next() >= context.params.rate) return false;

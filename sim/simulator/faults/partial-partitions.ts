@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../host.ts';
 import type { SimulatedNode } from '../node.ts';
 import { defineFault } from './fault.ts';
-import { startCut } from './shared/cut.ts';
+import { startNetworkPartition } from './shared/network-partition.ts';
 
 /** Two halves that only one node in the middle still connects (Jepsen's bridge). Other nodes are not affected. */
 export const bridge = defineFault({
@@ -16,7 +16,7 @@ export const bridge = defineFault({
     const [, ...others] = shuffled(targets, random);
     const half = others.length >> 1;
     const sideOf = new Map(others.map((node, i) => [node, i < half]));
-    return startCut(world, (from, to) => {
+    return startNetworkPartition(world, (from, to) => {
       const here = sideOf.get(from);
       const there = sideOf.get(to);
       return here !== undefined && there !== undefined && here !== there;
@@ -42,7 +42,7 @@ export const majorityRing = defineFault({
     const placeOf = new Map(shuffled(targets, random).map((node, i) => [node, i]));
     // A node reaches this many neighbours on each side, which makes a majority with itself.
     const neighbours = Math.ceil((size >> 1) / 2);
-    return startCut(world, (from, to) => {
+    return startNetworkPartition(world, (from, to) => {
       const here = placeOf.get(from);
       const there = placeOf.get(to);
       if (here === undefined || there === undefined) return false;

@@ -1,6 +1,6 @@
 import type { SimulatedNode } from '../node.ts';
 import { defineFault } from './fault.ts';
-import { startCut } from './shared/cut.ts';
+import { startNetworkPartition } from './shared/network-partition.ts';
 import { targetSchema, targetText } from './targets.ts';
 
 /**
@@ -18,7 +18,10 @@ export const partition = defineFault({
   describe: ({ target, params }) => `partition between ${target} and ${targetText(params.other)}`,
   start: ({ world, targets, group }) => {
     const { here, there } = sides(targets, group('other'));
-    return startCut(world, (from, to) => (here.has(from) && there.has(to)) || (here.has(to) && there.has(from)));
+    return startNetworkPartition(
+      world,
+      (from, to) => (here.has(from) && there.has(to)) || (here.has(to) && there.has(from)),
+    );
   },
 });
 
@@ -34,7 +37,7 @@ export const oneWayPartition = defineFault({
   describe: ({ target, params }) => `nothing from ${target} reaches ${targetText(params.other)}`,
   start: ({ world, targets, group }) => {
     const { here, there } = sides(targets, group('other'));
-    return startCut(world, (from, to) => here.has(from) && there.has(to));
+    return startNetworkPartition(world, (from, to) => here.has(from) && there.has(to));
   },
 });
 
@@ -49,7 +52,7 @@ export const isolate = defineFault({
   describe: ({ target }) => `isolate ${target}`,
   start: ({ world, targets }) => {
     const group = new Set(targets);
-    return startCut(world, (from, to) => group.has(from) !== group.has(to));
+    return startNetworkPartition(world, (from, to) => group.has(from) !== group.has(to));
   },
 });
 

@@ -3,7 +3,7 @@ import type { RandomStream } from '../../host.ts';
 import { percent } from '../../units.ts';
 import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './shared/lay-over.ts';
+import { applyOverlays } from './shared/apply-overlays.ts';
 
 /** Maximum number of pieces of a read. */
 const MAX_PIECES = 4;
@@ -22,7 +22,7 @@ export const shortReads = defineFault({
   params: { rate: z.number().gt(0).max(1).describe('share of the reads, 0 to 1') },
   describe: ({ target, params }) => `${percent(params.rate)} short reads on ${target}`,
   start: ({ targets, params, random }) =>
-    layOver(
+    applyOverlays(
       targets,
       ({ disk }) => disk.overlays,
       () => new ShortReads(params.rate, random),

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { CpuOverlay } from '../cpu.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './shared/lay-over.ts';
+import { applyOverlays } from './shared/apply-overlays.ts';
 import { type Slowdown, slowdownUntil } from './shared/slowdown.ts';
 
 /**
@@ -17,7 +17,7 @@ export const slowCpu = defineFault({
   params: { factor: z.number().gt(1).describe('times slower') },
   describe: ({ target, params }) => `slow CPU × ${params.factor} on ${target}`,
   start: ({ world, targets, params, endMs }) =>
-    layOver(
+    applyOverlays(
       targets,
       ({ cpu }) => cpu.overlays,
       () => new SlowCpu(slowdownUntil(world.kernel, params.factor, endMs)),

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './shared/lay-over.ts';
+import { applyOverlays } from './shared/apply-overlays.ts';
 import { type Slowdown, slowdownUntil } from './shared/slowdown.ts';
 
 /**
@@ -20,7 +20,7 @@ export const slowDisk = defineFault({
   },
   describe: ({ target, params }) => `${params.called ?? 'slow disk'} × ${params.factor} on ${target}`,
   start: ({ world, targets, params, endMs }) =>
-    layOver(
+    applyOverlays(
       targets,
       ({ disk }) => disk.overlays,
       () => new SlowDisk(slowdownUntil(world.kernel, params.factor, endMs)),

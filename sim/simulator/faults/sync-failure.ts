@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type DiskOperation, type DiskOverlay, FAILED } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
-import { Supervisor } from './shared/supervisor.ts';
+import { AbortedProcessRestarter } from './shared/restarter.ts';
 
 /**
  * The next syncs fail, and what they should have made durable is lost at the next crash even if later ones succeed
@@ -26,7 +26,7 @@ export const syncFailure = defineFault({
       stop: () => {
         for (const { node, overlay } of affected) node.disk.overlays.remove(overlay);
         const failed = affected.filter(({ overlay }) => overlay.failed > 0);
-        new Supervisor(
+        new AbortedProcessRestarter(
           world,
           failed.map(({ node }) => node),
         ).onEvent();

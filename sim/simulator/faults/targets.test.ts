@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { cluster } from '../testdata/small-cluster.ts';
 import type { FaultSpec } from './fault.ts';
 import type { FaultInjectorOptions } from './injector.ts';
-import { Targets } from './targets.ts';
+import { TargetResolver } from './targets.ts';
 
 describe('targets', () => {
   const inject = (target: FaultSpec['target'], seed = 'targets', options: FaultInjectorOptions = {}) => {
@@ -25,7 +25,7 @@ describe('targets', () => {
     const resolved = (target: string) => {
       const { world, kernel } = cluster([]);
       world.addNode({ ...world.node('idle-1').spec, id: 'client-1', role: 'client' }, () => {});
-      return new Targets(world).resolve(target, kernel.stream('t')).map(({ id }) => id);
+      return new TargetResolver(world).resolve(target, kernel.stream('t')).map(({ id }) => id);
     };
     expect(resolved('all')).toEqual([...resolved('servers'), 'client-1']);
   });

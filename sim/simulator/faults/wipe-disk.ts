@@ -1,5 +1,5 @@
 import { defineFault } from './fault.ts';
-import { changeStopped } from './shared/change-stopped.ts';
+import { changeWhileStopped } from './shared/change-while-stopped.ts';
 
 /** The machine comes back with a new, empty disk. */
 export const wipeDisk = defineFault({
@@ -10,7 +10,7 @@ export const wipeDisk = defineFault({
   duration: 'optional',
   params: {},
   describe: ({ target }) => `wipe the disk of ${target}`,
-  start: ({ world, targets }) => changeStopped(world, targets, (id) => world.wipeDisk(id)),
+  start: ({ world, targets }) => changeWhileStopped(world, targets, (id) => world.wipeDisk(id)),
 });
 
 /**
@@ -27,5 +27,5 @@ export const replaceMachine = defineFault({
   duration: 'optional',
   params: {},
   describe: ({ target }) => `replace ${target}`,
-  start: ({ world, targets }) => changeStopped(world, targets, (id) => world.replaceMachine(id)),
+  start: ({ world, targets }) => changeWhileStopped(world, targets, (id) => world.replaceMachine(id)),
 });

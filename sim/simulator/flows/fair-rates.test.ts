@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../kernel/kernel.ts';
-import { fairRates, type Resource } from './fair-rates.ts';
+import { type FlowResource, fairRates } from './fair-rates.ts';
 
-const over = (...resources: Resource[]) => ({
+const over = (...resources: FlowResource[]) => ({
   loads: resources.map((resource) => ({ resource, factor: 1 })),
   maxBytesPerS: Infinity,
 });
@@ -38,9 +38,9 @@ describe('max-min fair rates', () => {
       over(...resources.filter((_, r) => r === i % 40 || random.below(20) === 0)),
     );
     const rates = fairRates(flows);
-    const ratesOn = (resource: Resource | undefined) =>
+    const ratesOn = (resource: FlowResource | undefined) =>
       rates.filter((_, i) => flows[i]?.loads.some((load) => load.resource === resource)).map((rate) => rate.bytesPerS);
-    const useOf = (resource: Resource | undefined) =>
+    const useOf = (resource: FlowResource | undefined) =>
       ratesOn(resource).reduce((a, b) => a + b, 0) / (resource?.capacity ?? NaN);
     for (const resource of resources) expect(useOf(resource)).toBeLessThan(1 + 1e-9);
     for (const { bytesPerS, bottleneck } of rates) {

@@ -1,22 +1,22 @@
 /** Something that flows share, such as a disk or one direction of a link. Resources are told apart by identity. */
-export interface Resource {
+export interface FlowResource {
   /** The capacity per second: bytes for a link, or seconds of work for a disk. May be 0 or `Infinity`. */
   readonly capacity: number;
 }
 
-export interface Load<R extends Resource> {
+export interface ResourceDemand<R extends FlowResource> {
   readonly resource: R;
   /** Units of the resource for each byte of the flow: 8 on a link that takes in 8 shards to rebuild one. */
   readonly factor: number;
 }
 
-export interface Flow<R extends Resource> {
-  readonly loads: readonly Load<R>[];
+export interface Flow<R extends FlowResource> {
+  readonly loads: readonly ResourceDemand<R>[];
   /** The flow's own limit, such as a throttle. May be `Infinity` if a resource is finite. */
   readonly maxBytesPerS: number;
 }
 
-export interface Rate<R extends Resource> {
+export interface FlowRate<R extends FlowResource> {
   readonly bytesPerS: number;
   /** The saturated resource that holds the flow back; undefined if it runs at its own limit. */
   readonly bottleneck: R | undefined;
@@ -36,9 +36,9 @@ interface Account<R> {
  * Max-min fair rates, in the order of `flows`, by progressive filling (Bertsekas and Gallager, Data Networks, 6.5.2).
  * No resource is ever overdrawn.
  */
-export function fairRates<R extends Resource>(flows: readonly Flow<R>[]): Rate<R>[] {
+export function fairRates<R extends FlowResource>(flows: readonly Flow<R>[]): FlowRate<R>[] {
   const accounts = new Map<R, Account<R>>();
-  const charge = ({ resource, factor }: Load<R>) => {
+  const charge = ({ resource, factor }: ResourceDemand<R>) => {
     const account = accounts.get(resource) ?? { resource, left: resource.capacity, demand: 0 };
     accounts.set(resource, account);
     account.demand += factor;

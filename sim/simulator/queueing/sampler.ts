@@ -28,7 +28,7 @@ export function withMean(distribution: Distribution, meanMs: number): Distributi
   return { kind: 'quantiles', ms: Object.fromEntries(points) };
 }
 
-export function scaled(distribution: Distribution, factor: number): Distribution {
+export function scaleDistribution(distribution: Distribution, factor: number): Distribution {
   return withMean(distribution, meanOf(distribution) * factor);
 }
 
@@ -77,14 +77,14 @@ export class Sampler {
 }
 
 /** Gives the factor on the time per message at this moment. */
-export type Discount = () => number;
+export type WarmCpuFactor = () => number;
 
 /** A {@link ServiceTime} made ready to be drawn from. */
 export class ServiceSampler {
   readonly #base: Pick<Sampler, 'sample'>;
   readonly #perByteMs: number;
 
-  constructor(time: ServiceTime, discount?: Discount) {
+  constructor(time: ServiceTime, discount?: WarmCpuFactor) {
     const base = new Sampler(time);
     this.#base = discount === undefined ? base : { sample: (stream) => base.sample(stream) * discount() };
     this.#perByteMs = (time.perKiBMs ?? 0) / 1024;
@@ -108,7 +108,7 @@ export class CpuCosts {
   readonly #samplers: readonly (ServiceSampler | undefined)[];
   readonly #default: ServiceSampler | undefined;
 
-  constructor({ default: usual, ...named }: CpuSpec['costs'], discount?: Discount) {
+  constructor({ default: usual, ...named }: CpuSpec['costs'], discount?: WarmCpuFactor) {
     this.#kinds = Object.keys(named);
     this.#samplers = Object.values(named).map((time) => compile(time, discount));
     this.#default = compile(usual, discount);
@@ -130,6 +130,6 @@ export class CpuCosts {
   }
 }
 
-function compile(time: ServiceTime, discount?: Discount): ServiceSampler | undefined {
+function compile(time: ServiceTime, discount?: WarmCpuFactor): ServiceSampler | undefined {
   return meanOf(time) === 0 && (time.perKiBMs ?? 0) === 0 ? undefined : new ServiceSampler(time, discount);
 }

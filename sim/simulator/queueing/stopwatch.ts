@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
 
 /** The stage of a call or a disk operation. During `handler`, the server's code is working on the call. */
-export type Phase =
+export type LapPhase =
   | 'link-queue'
   | 'network'
   | 'lost'
@@ -17,7 +17,7 @@ export type Phase =
 export const ROUNDING_MS = 1e-7;
 
 export interface Lap {
-  readonly phase: Phase;
+  readonly phase: LapPhase;
   readonly fromMs: number;
   readonly node: NodeId;
 }
@@ -35,14 +35,14 @@ export class Stopwatch {
   }
 
   /** A lap may be entered ahead of its time. One that begins earlier, such as by a crash, then replaces it. */
-  lap(phase: Phase, fromMs: number, node = this.node): void {
+  lap(phase: LapPhase, fromMs: number, node = this.node): void {
     while ((this.laps.at(-1)?.fromMs ?? -Infinity) >= fromMs) this.laps.pop();
     this.laps.push({ phase, fromMs, node });
     this.node = node;
   }
 
   /** Inserts a lap of another phase, after which the current phase resumes. */
-  interrupt(by: Phase, fromMs: number, untilMs: number): void {
+  interrupt(by: LapPhase, fromMs: number, untilMs: number): void {
     if (untilMs - fromMs < ROUNDING_MS) return;
     const phase = this.laps.at(-1)?.phase ?? by;
     this.lap(by, fromMs);
@@ -54,7 +54,7 @@ export class Stopwatch {
 let next: Stopwatch | undefined;
 
 /** Times the call or disk operation that starts next. */
-export function timeNext(stopwatch: Stopwatch | undefined): void {
+export function timeNextOperation(stopwatch: Stopwatch | undefined): void {
   next = stopwatch;
 }
 

@@ -5,7 +5,7 @@ import { joined, part } from '../messages/byte-range.ts';
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { MetadataCall, MetadataHandler } from '../metadata/channel.ts';
 import type { BlockRef, ObjectVersion } from '../model.ts';
-import { BlockCall, type BlockFetch, type BlockReply } from './block-call.ts';
+import { BlockCall, type BlockReply, type PendingBlock } from './block-call.ts';
 import { BlockwiseOperation, NONE } from './blockwise-operation.ts';
 import type { ClientContext } from './context.ts';
 import { HedgedCall } from './hedged-call.ts';
@@ -93,7 +93,7 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
     return found === checksum && (range !== undefined || found === block.checksum) ? undefined : 'corrupt';
   }
 
-  protected callFor(block: BlockRef, position: number): BlockFetch {
+  protected callFor(block: BlockRef, position: number): PendingBlock {
     const { client, key, deadlineMs } = this;
     const range = this.#ranges[position];
     const lackedBy = this.#version?.lackedBy?.[block.id];

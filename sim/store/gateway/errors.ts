@@ -1,12 +1,12 @@
 import type { DataRefusal, DataReply } from '../messages/block.ts';
 import type { GatewayError } from '../messages/gateway.ts';
-import type { Verdict } from './traffic-window.ts';
+import type { AttemptVerdict } from './traffic-window.ts';
 
 /**
  * For each refusal of a data node: the client's error, and the verdict on the node. It is a fault if another replica
  * might have served the request, and no fault if the node was right to refuse.
  */
-const REFUSALS: Readonly<Record<DataRefusal, { readonly error: GatewayError; readonly verdict: Verdict }>> = {
+const REFUSALS: Readonly<Record<DataRefusal, { readonly error: GatewayError; readonly verdict: AttemptVerdict }>> = {
   absent: { error: 'absent', verdict: 'success' },
   'no-space': { error: 'no-space', verdict: 'success' },
   'bad-request': { error: 'bad-request', verdict: 'success' },

@@ -14,7 +14,7 @@ import type { QueuedRequest } from './health/request-queue.ts';
 import { type MapAwaiter, MapRefresh } from './map-refresh.ts';
 import type { RequestContext } from './request-context.ts';
 import { backoffMs } from './retry-backoff.ts';
-import type { Verdict } from './traffic-window.ts';
+import type { AttemptVerdict } from './traffic-window.ts';
 
 type GetRequest = Extract<GatewayRequest, { kind: 'gateway.get' }>;
 
@@ -290,7 +290,7 @@ export class ReadProxy
   }
 
   /** The open attempt failed: on to the next replica, if one may be tried. */
-  #failed(outcome: AttemptOutcome, verdict: Verdict, error: GatewayError): void {
+  #failed(outcome: AttemptOutcome, verdict: AttemptVerdict, error: GatewayError): void {
     this.#tried ??= [];
     this.#tried.push(this.#settle(outcome, verdict));
     this.afterMiss = error === 'absent';
@@ -349,7 +349,7 @@ export class ReadProxy
   }
 
   /** Ends the open attempt, and returns its backend. */
-  #settle(outcome: AttemptOutcome, verdict: Verdict): PooledBackend {
+  #settle(outcome: AttemptOutcome, verdict: AttemptVerdict): PooledBackend {
     const backend = this.#backend;
     if (backend === undefined) throw new Error('a read got an answer before it was sent');
     this.#state = 'picking';

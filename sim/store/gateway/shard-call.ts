@@ -8,7 +8,7 @@ import type { AttemptPurpose } from './attempts.ts';
 import type { GatewayContext } from './context.ts';
 import { isFault, meaningOf } from './errors.ts';
 import type { PooledBackend } from './health/backend-pool.ts';
-import type { Verdict } from './traffic-window.ts';
+import type { AttemptVerdict } from './traffic-window.ts';
 
 /** Exactly one of the two is called, once, unless the call is cancelled. */
 export interface ShardHandler {
@@ -103,12 +103,12 @@ export class ShardCall implements CallHandler, AttemptPurpose {
     else this.#end('cancelled', 'nothing');
   }
 
-  #fail(verdict: Verdict, error: GatewayError, epoch = 0): void {
+  #fail(verdict: AttemptVerdict, error: GatewayError, epoch = 0): void {
     this.#end(error === 'timeout' ? 'timeout' : 'failed', verdict);
     this.#handler?.onShardFailed(this.#target.position, error, epoch);
   }
 
-  #end(outcome: AttemptOutcome, verdict: Verdict): void {
+  #end(outcome: AttemptOutcome, verdict: AttemptVerdict): void {
     const { backend, pickId } = this.#target;
     const latencyMs = this.#gateway.attempts.ended(backend, this, outcome, verdict);
     if (pickId !== undefined) this.#gateway.balancer.onDone(backend, outcome, latencyMs, pickId);

@@ -1,6 +1,6 @@
 import { lowerMedian } from '../../collections.ts';
 /** What an attempt says about its data node: `fault`, `success` (the node answered as it should), or `nothing`. */
-export type Verdict = 'success' | 'fault' | 'nothing';
+export type AttemptVerdict = 'success' | 'fault' | 'nothing';
 
 /** Reads whose latency is remembered: enough for a median, few enough that a backend's fit in a few cache lines. */
 const REMEMBERED = 32;

@@ -2,18 +2,18 @@
  * Says what is wrong with a value: its place within the value, what was found and what is accepted, as in
  * `.blocks[2].id: found 3, accepted: text`. Undefined if it is valid.
  */
-export type Check = (value: unknown) => string | undefined;
+export type FieldCheck = (value: unknown) => string | undefined;
 
 /** A check for every field of a message: the compiler asks for one where a field is added. */
-export type Shape<Message> = { readonly [Field in keyof Message]-?: Check };
+export type Shape<Message> = { readonly [Field in keyof Message]-?: FieldCheck };
 
 /**
  * Checks what came over the network, however wrong it is. Settings are checked by zod, which takes five to thirty times
  * as long: too slow for every request.
  */
-export function record<Message extends object>(shape: Shape<Message>): Check {
+export function record<Message extends object>(shape: Shape<Message>): FieldCheck {
   const names = Object.keys(shape);
-  const checks = Object.values<Check>(shape);
+  const checks = Object.values<FieldCheck>(shape);
   return (value) => {
     if (!isRecord(value)) return mismatch(value, 'a record');
     for (let i = 0; i < names.length; i++) {
@@ -27,9 +27,9 @@ export function record<Message extends object>(shape: Shape<Message>): Check {
 
 /** A record whose `kind` says which other fields it has. */
 export function variants<Message extends { readonly kind: string }>(
-  checks: Readonly<Record<Message['kind'], Check>>,
-): Check {
-  const byKind = new Map<unknown, Check>(Object.entries<Check>(checks));
+  checks: Readonly<Record<Message['kind'], FieldCheck>>,
+): FieldCheck {
+  const byKind = new Map<unknown, FieldCheck>(Object.entries<FieldCheck>(checks));
   return (value) => {
     if (!isRecord(value)) return mismatch(value, 'a record');
     const { kind } = value;
@@ -38,7 +38,7 @@ export function variants<Message extends { readonly kind: string }>(
   };
 }
 
-export function list(check: Check): Check {
+export function list(check: FieldCheck): FieldCheck {
   return (value) => {
     if (!Array.isArray(value)) return mismatch(value, 'a list');
     for (let i = 0; i < value.length; i++) {
@@ -50,7 +50,7 @@ export function list(check: Check): Check {
 }
 
 /** Texts by name, of at most `maxLength` characters together with their names. */
-export function texts(maxLength: number): Check {
+export function texts(maxLength: number): FieldCheck {
   return (value) => {
     if (!isRecord(value)) return mismatch(value, 'a record');
     let length = 0;
@@ -62,15 +62,15 @@ export function texts(maxLength: number): Check {
   };
 }
 
-export function optional(check: Check): Check {
+export function optional(check: FieldCheck): FieldCheck {
   return (value) => (value === undefined ? undefined : check(value));
 }
 
-export function oneOf(...accepted: readonly unknown[]): Check {
+export function oneOf(...accepted: readonly unknown[]): FieldCheck {
   return is(accepted.join(', '), (value) => accepted.includes(value));
 }
 
-export function is(accepted: string, holds: (value: unknown) => boolean): Check {
+export function is(accepted: string, holds: (value: unknown) => boolean): FieldCheck {
   return (value) => (holds(value) ? undefined : mismatch(value, accepted));
 }
 

@@ -21,7 +21,7 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 const arena = new ByteArena();
 
-export interface Frame {
+export interface LogFrame {
   readonly revision: number;
   readonly text: string;
   /** CRC-32C of the text. */
@@ -30,7 +30,7 @@ export interface Frame {
 
 /** `torn`: the file ends inside the frame, as after a crash. */
 export type FrameRead =
-  | { readonly kind: 'frame'; readonly frame: Frame; readonly endBytes: number }
+  | { readonly kind: 'frame'; readonly frame: LogFrame; readonly endBytes: number }
   | { readonly kind: 'end' }
   | { readonly kind: 'torn' }
   | { readonly kind: 'corrupt'; readonly why: string };

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../host.ts';
 import type { RaftCore } from './core/core.ts';
-import type { MembershipChange } from './core/entry.ts';
+import type { RaftMembershipChange } from './core/entry.ts';
 import { majority } from './core/quorum.ts';
 import { addressOf, supersedes } from './identity.ts';
 
@@ -42,7 +42,7 @@ export class MembershipManager {
   }
 
   /** The change that a leader should propose now, undefined if none is due. */
-  due(tick: number): MembershipChange | undefined {
+  due(tick: number): RaftMembershipChange | undefined {
     const { learners, voters } = this.#core.membership;
     for (const learner of learners) {
       if (this.#caughtUp(learner) && this.#keepsMajority(voters.length + 1, this.#reachable() + 1))
@@ -57,7 +57,7 @@ export class MembershipManager {
   }
 
   /** The change that an operator wants, or why it is refused. `address`: the node's name. */
-  plan(change: 'add' | 'remove', address: NodeId, tick: number): MembershipChange | string {
+  plan(change: 'add' | 'remove', address: NodeId, tick: number): RaftMembershipChange | string {
     const { voters, learners } = this.#core.membership;
     const member = this.memberAt(address);
     if (change === 'add') {

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { needsShared } from '../../testdata/shared-data.ts';
-import { changedMembership, type Membership } from './core/entry.ts';
+import { changedMembership, type RaftMembership } from './core/entry.ts';
 import { type Block, parseTranscript } from './testdata/transcript.ts';
 
 const folder = needsShared('external/etcd-raft/confchange/testdata');
 
 /** `v`: add a voter, `l`: add a learner, `r`: remove. Demotion is not supported, so such a voter is removed first. */
-function changed(before: Membership, change: string): Membership {
+function changed(before: RaftMembership, change: string): RaftMembership {
   const node = change.slice(1);
   if (change.startsWith('v')) return changedMembership(before, { op: 'add', node });
   const without = before.learners.includes(node) ? before : changedMembership(before, { op: 'remove', node });
@@ -15,7 +15,7 @@ function changed(before: Membership, change: string): Membership {
   return changedMembership(before, { op: 'remove', node });
 }
 
-function described({ voters, learners }: Membership): string {
+function described({ voters, learners }: RaftMembership): string {
   return `voters=(${voters.join(' ')})${learners.length === 0 ? '' : ` learners=(${learners.join(' ')})`}`;
 }
 
@@ -32,7 +32,7 @@ describe("members change one at a time as in etcd's raft", () => {
   ])('%s', (name, sayable) => {
     const blocks = parseTranscript(readFileSync(`${folder}/${name}.txt`, 'utf8')).filter(isExpressible);
     expect(blocks).toHaveLength(sayable);
-    let membership: Membership = { voters: [], learners: [] };
+    let membership: RaftMembership = { voters: [], learners: [] };
     for (const [position, { input, expected }] of blocks.entries()) {
       const before = membership;
       for (const change of input.join(' ').split(' ')) membership = changed(membership, change);

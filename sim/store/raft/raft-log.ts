@@ -1,6 +1,6 @@
 import type { Exchange, Host, Message, NodeId, TimerHandler } from '../../host.ts';
 import { Applier } from './applier.ts';
-import type { Membership } from './core/entry.ts';
+import type { RaftMembership } from './core/entry.ts';
 import type { SnapshotSource } from './core/member.ts';
 import { isJoinRequest, isRaftMessage, isSnapshotPart, type JoinReply, type JoinRequest } from './core/messages.ts';
 import { checkRaftSettings } from './core/settings.ts';
@@ -83,7 +83,7 @@ export class RaftLog<Command, Result>
   }
 
   /** The members of the group, as of the last entry applied here. */
-  get membership(): Membership {
+  get membership(): RaftMembership {
     return this.#running?.core.membership ?? { voters: this.#config.initialMembers, learners: [] };
   }
 

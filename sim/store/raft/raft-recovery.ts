@@ -1,7 +1,7 @@
 import type { DiskHandler, DiskResult, FileInfo, Host } from '../../host.ts';
 import type { Entry, HardState, Snapshot } from './core/entry.ts';
 import { raftFiles, singleFiles } from './log-files.ts';
-import { decodeFrame, type Frame } from './log-frame.ts';
+import { decodeFrame, type LogFrame } from './log-frame.ts';
 import { type Bootstrap, decodeRecord, decodeSnapshot } from './raft-files.ts';
 
 /** A member's durable state. */
@@ -163,7 +163,7 @@ export class RaftRecovery implements DiskHandler {
   }
 
   /** Returns the error in a record, if any. */
-  #takeRecord({ revision: index, text, checksum }: Frame): string | undefined {
+  #takeRecord({ revision: index, text, checksum }: LogFrame): string | undefined {
     const record = decodeRecord(index, text);
     if (record === undefined) return 'a record of an unknown kind or format';
     if (record.kind === 'bootstrap') this.#bootstrap = record.bootstrap;

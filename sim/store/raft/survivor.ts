@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import { changedMembership, type Membership } from './core/entry.ts';
+import { changedMembership, type RaftMembership } from './core/entry.ts';
 import { majority } from './core/quorum.ts';
 import { addressOf } from './identity.ts';
 import { raftFiles } from './log-files.ts';
@@ -19,7 +19,7 @@ export class Survivor<Command> {
   readonly #bootstrap: Bootstrap;
   readonly #machine: StateMachine<Command, unknown>;
   readonly #term: number;
-  #members: Membership;
+  #members: RaftMembership;
   /** The voters at the survivor's commit index, which it would ask for votes. */
   #voters: readonly NodeId[];
 

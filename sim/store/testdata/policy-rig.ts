@@ -3,7 +3,7 @@ import type { TimerHandler, TimerId } from '../../host.ts';
 import { PooledBackend } from '../gateway/health/backend-pool.ts';
 import type { BackendPolicy, PolicyContext } from '../gateway/health/policy.ts';
 import { GatewayMetrics } from '../gateway/metrics.ts';
-import type { Verdict } from '../gateway/traffic-window.ts';
+import type { AttemptVerdict } from '../gateway/traffic-window.ts';
 
 interface PendingTimer {
   readonly id: TimerId;
@@ -59,7 +59,7 @@ export class PolicyRig implements PolicyContext {
   }
 
   /** Sends a request to a backend and ends it at once. */
-  play(number: number, ...verdicts: readonly Verdict[]): void {
+  play(number: number, ...verdicts: readonly AttemptVerdict[]): void {
     const backend = this.backend(number);
     for (const verdict of verdicts) {
       for (const policy of this.#policies) policy.sent?.(backend);

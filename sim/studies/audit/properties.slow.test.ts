@@ -4,14 +4,14 @@ import * as lead from '../../../reports/compare/answer.ts';
 import { Cluster } from '../../experiment/cluster/cluster.ts';
 import * as components from '../../experiment/cluster/components.ts';
 import { HottestNodeChooser } from '../../experiment/cluster/hottest.ts';
-import { Outages } from '../../experiment/long-run/observers/outages.ts';
+import { UnavailabilityTracker } from '../../experiment/long-run/observers/outages.ts';
 import { UndetectedDiskWipes } from '../../experiment/observation/wiped-disks.ts';
 import * as workLeft from '../../experiment/observation/work-left.ts';
 import { ActualReplicaState } from '../../record/cluster/replica-truth.ts';
 import { MoveTimeline } from '../../record/moves/timeline.ts';
 import { readTrial } from '../../search/failed-trials.ts';
 import { audit } from '../../search/properties/audit.ts';
-import { playWithTruth, type Run } from '../../search/properties/property.ts';
+import { type AuditedRun, playWithTruth } from '../../search/properties/property.ts';
 import { Repairs } from '../../store/metadata/moves/repairs.ts';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import * as designs from '../durability/designs.ts';
@@ -27,7 +27,7 @@ const crash = (target: unknown, at = 500) => ({ kind: 'crash', target, at });
 type Methods = Record<string, (...all: unknown[]) => unknown>;
 
 /** A defect in the code, or in what a run has recorded. */
-type Defect = { readonly code: () => unknown } | { readonly record: (run: Run) => unknown };
+type Defect = { readonly code: () => unknown } | { readonly record: (run: AuditedRun) => unknown };
 
 const scaled = (name: string, factor: number, variant = 'drawn'): Defect => ({
   record: ({ record }) => {
@@ -63,7 +63,7 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
   'disk-speed': [long, scaled('balanceCopyingMs', 0.1)],
   'last-byte': [long, scaled('timeToBalanceMs', 0.99)],
   reasons: [{}, { record: ({ record }) => Object.assign(record.figures['timeToBalanceMs'] ?? {}, { value: null }) }],
-  unavailable: [{ ...long, faults: [crash('role:data')] }, returning(Outages.prototype, 'meanShare', 0)],
+  unavailable: [{ ...long, faults: [crash('role:data')] }, returning(UnavailabilityTracker.prototype, 'meanShare', 0)],
   'missing-replicas': [
     {
       cluster: { ...cluster, metadata: { count: 3 } },
@@ -121,7 +121,7 @@ it.each(PROPERTIES)('$name holds, and finds its planted defect', { tags: 'full' 
     traffic: { rate: 30, keys: { count: 80 }, mix: { get: 1 } },
     ...changes,
   });
-  const verdict = (distort?: (run: Run) => unknown) =>
+  const verdict = (distort?: (run: AuditedRun) => unknown) =>
     audit({ seed: 1, mode: 'safety', input }, [{ ...property, share: 1 }], async (scenario, variant) => {
       const run = await playWithTruth(ROOT, scenario, variant, 1);
       distort?.(run);

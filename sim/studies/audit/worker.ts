@@ -1,6 +1,6 @@
 import { ZodError } from 'zod';
 import { isUserError } from '../../errors.ts';
-import type { Verdict } from '../../search/judge.ts';
+import type { TrialVerdict } from '../../search/judge.ts';
 import { audit } from '../../search/properties/audit.ts';
 import { METAMORPHIC_PROPERTIES } from '../../search/properties/metamorphic.ts';
 import { PROPERTIES_OF_ONE_RUN } from '../../search/properties/of-one-run.ts';
@@ -11,7 +11,7 @@ import { PROPERTIES_OF_ANSWERS } from './of-answers.ts';
 export const PROPERTIES = [...PROPERTIES_OF_ONE_RUN, ...METAMORPHIC_PROPERTIES, ...PROPERTIES_OF_ANSWERS];
 
 /** Entry point of a thread that audits figures. It is in sim/studies because some properties check studies' answers. */
-export default async function auditTask({ root, trial }: FuzzTask): Promise<Verdict | Unrunnable> {
+export default async function auditTask({ root, trial }: FuzzTask): Promise<TrialVerdict | Unrunnable> {
   try {
     return await audit(trial, PROPERTIES, (input, variant) => playWithTruth(root, input, variant, trial.seed));
   } catch (error) {

@@ -16,8 +16,8 @@ import { setupLine } from '../../../reports/answer/setup.ts';
 import type { StudyRankingChart, StudyReport } from '../../../reports/answer/study.ts';
 import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { notice } from '../../notices/notice.ts';
-import { type Growth, isCloseToLeader, monthsUntilFull, type ObjectiveResult } from './estimate.ts';
-import type { CapacityResult, Row } from './result.ts';
+import { isCloseToLeader, monthsUntilFull, type ObjectiveResult, type TrafficGrowth } from './estimate.ts';
+import type { CapacityResult, CapacityRow } from './result.ts';
 
 export const UNITS = { rate: 'requests/s', nodes: 'data nodes' };
 const BOUND_SIGNS = { rate: '≥ ', nodes: '≤ ' };
@@ -95,7 +95,10 @@ function rankingOf({ sought, capacities }: CapacityResult): StudyRankingChart {
   };
 }
 
-function hasPronouncedPeak({ variant, held, peakRate }: Row, { sought, fixedQuantity }: CapacityResult): boolean {
+function hasPronouncedPeak(
+  { variant, held, peakRate }: CapacityRow,
+  { sought, fixedQuantity }: CapacityResult,
+): boolean {
   return (peakRate ?? 0) > MAX_STEADY_PEAK_TO_MEAN * (sought === 'rate' ? (held ?? 0) : fixedQuantity(variant));
 }
 
@@ -199,7 +202,7 @@ function describeObjective({ label, bound, limit, unit }: ObjectiveResult): stri
   return `${labelInSentence(label)} ${limits}`;
 }
 
-function describeGrowth(capacity: number, growth: Growth): string {
+function describeGrowth(capacity: number, growth: TrafficGrowth): string {
   const months = monthsUntilFull(capacity, growth);
   const today = `today's mean of ${formatNumber(growth.fromRate)} requests/s`;
   return months === 0
@@ -209,7 +212,7 @@ function describeGrowth(capacity: number, growth: Growth): string {
 }
 
 function tableRowOf(
-  { variant, held, estimate, bySeed, isOpen, limitedBy, peakRate }: Row,
+  { variant, held, estimate, bySeed, isOpen, limitedBy, peakRate }: CapacityRow,
   { sought, growth, capacities }: CapacityResult,
 ): string[] {
   const bound = isOpen ? BOUND_SIGNS[sought] : '';

@@ -16,7 +16,7 @@ export interface ObjectiveResult extends Pick<Figure, 'label' | 'unit' | 'value'
 }
 
 /** The result of one run at one level. A level is a request rate or a number of data nodes. */
-export interface Probe {
+export interface LevelResult {
   readonly level: number;
   readonly results: readonly ObjectiveResult[];
   readonly isMet: boolean;
@@ -25,7 +25,7 @@ export interface Probe {
 /** A variant's search result: for each seed, the last probe that met the objectives and the first that missed them. */
 export interface VariantLimits {
   readonly variant: string;
-  readonly limits: readonly { readonly met: Probe | undefined; readonly missed: Probe | undefined }[];
+  readonly limits: readonly { readonly met: LevelResult | undefined; readonly missed: LevelResult | undefined }[];
   /** The level at which full trials met the objectives; null if they missed them at every level. */
   readonly confirmed?: number | null;
 }
@@ -102,7 +102,7 @@ export function capacityOf(
  * linearly with load, to 0 at saturation. So this fits a line through the last two probes, or through the only probe
  * and the saturation point.
  */
-export function predictLimit(probes: readonly Probe[], saturatedAt: number): number | undefined {
+export function predictLimit(probes: readonly LevelResult[], saturatedAt: number): number | undefined {
   const points = probes.slice(-2).flatMap(({ level, results: [first], isMet }) => {
     const isLatency = first?.unit === 'ms' && first.bound === 'max' && first.isMet === isMet;
     return isLatency && first.value ? { level, speed: first.limit / first.value } : [];
@@ -117,7 +117,7 @@ export function predictLimit(probes: readonly Probe[], saturatedAt: number): num
  * Interpolates the rate at which an objective is first missed, between a passing and a failing probe. Latency is convex
  * in load, so linear interpolation errs on the safe side.
  */
-function interpolateLimit(met: Probe, missed: Probe): number {
+function interpolateLimit(met: LevelResult, missed: LevelResult): number {
   const shares = missed.results.map(({ isMet, value, limit }, i) => {
     const before = met.results[i]?.value ?? null;
     if (isMet) return 1;
@@ -156,11 +156,11 @@ export function isPrecise([leader]: readonly Capacity[], sought: Sought): boolea
 }
 
 /** Months until a load with compound monthly growth reaches the capacity; 0 if the cluster is already full. */
-export function monthsUntilFull(capacity: number, { fromRate, perMonth }: Growth): number {
+export function monthsUntilFull(capacity: number, { fromRate, perMonth }: TrafficGrowth): number {
   return Math.max(0, ln(capacity / fromRate) / log1p(perMonth));
 }
 
-export interface Growth {
+export interface TrafficGrowth {
   readonly fromRate: number;
   readonly perMonth: number;
 }

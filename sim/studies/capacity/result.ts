@@ -1,10 +1,10 @@
 import type { BusyResources } from '../../../reports/compare/answer.ts';
 import type { Notice } from '../../notices/notice.ts';
-import type { Pool } from '../../notices/resources.ts';
+import type { ResourcePool } from '../../notices/resources.ts';
 import type { TrialSetup } from '../../record/schema.ts';
-import { type Capacity, type Growth, monthsUntilFull, type Probe, type Sought } from './estimate.ts';
+import { type Capacity, type LevelResult, monthsUntilFull, type Sought, type TrafficGrowth } from './estimate.ts';
 
-export interface Row extends Capacity {
+export interface CapacityRow extends Capacity {
   /** The request rate in the busiest second of the carried load. All other rates are means over the run. */
   readonly peakRate: number | null;
 }
@@ -18,19 +18,19 @@ export interface CapacityResult {
   /** The fault condition of the runs, in words, such as `without faults`. */
   readonly condition: string;
   /** Each variant's capacity, best variant first. */
-  readonly capacities: readonly Row[];
+  readonly capacities: readonly CapacityRow[];
   /** The lowest rate, or the largest node count, in the search range. */
   readonly easiest: number;
   /** The rate or node count at which `saturated` is 100 % busy if evenly loaded, at the mean and at the peak load. */
   readonly saturation: { readonly mean: number; readonly peak: number };
-  readonly saturated: Pool;
+  readonly saturated: ResourcePool;
   /** The busiest resources under the best variant, measured at its capacity or else at the easiest level. */
   readonly busiest?: BusyResources | undefined;
   /** The most by which read caches multiply the best variant's capacity. Absent if that variant has no read cache. */
   readonly cacheGain?: number;
   /** All probe runs on the first seed, for the chart. */
-  readonly curves: readonly (Probe & { readonly variant: string })[];
-  readonly growth: Growth | undefined;
+  readonly curves: readonly (LevelResult & { readonly variant: string })[];
+  readonly growth: TrafficGrowth | undefined;
   /** The variant in use today. */
   readonly current: string;
   /** Each variant's setup, before the search changes its rate or its size. */

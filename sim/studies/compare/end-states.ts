@@ -15,7 +15,7 @@ import { type LongRunRecord, NEARLY_FULL, type RunRecord } from '../../record/sc
 import { writeCheckedRecord } from '../../record/write.ts';
 import { type Device, deviceOn } from '../../topology/device.ts';
 import type { EndFills } from '../what-if/end-fills.ts';
-import type { Question } from '../what-if/question.ts';
+import type { WhatIfQuestion } from '../what-if/question.ts';
 
 /**
  * A long run simulates an imported cluster with evenkeel's own placement, which fills the disks differently from the
@@ -39,7 +39,7 @@ export async function correctFinalDiskFills(
   if (!source || !records.some(({ longRun }) => longRun)) return records;
   const { endFillsOf } = await import('../what-if/end-fills.ts');
   const known = new Map<string, EndFills | undefined>();
-  const ask = async (question: Question, joining: readonly Device[]) => {
+  const ask = async (question: WhatIfQuestion, joining: readonly Device[]) => {
     const key = JSON.stringify([question, joining]);
     // `what-if` may refuse what a run can play, such as a CRUSH rule that it does not support.
     if (!known.has(key)) known.set(key, await endFillsOf(question, root, joining).catch(ignoreUserError));
@@ -76,7 +76,7 @@ function studiesPlacement(loaded: LoadedScenario, variant: string): boolean {
 }
 
 /** Turns a run's faults into a `what-if` query; undefined unless all are permanent losses, drains or added nodes. */
-function questionOf(run: LongRunRecord, { cluster }: TrialScenario, source: ClusterSource): Question | undefined {
+function questionOf(run: LongRunRecord, { cluster }: TrialScenario, source: ClusterSource): WhatIfQuestion | undefined {
   const { events, outages, assumed } = run;
   const isPlain = events.every(({ fault }) => LASTING_FAULTS.includes(fault?.kind ?? ''));
   if (outages || events.length === 0 || !isPlain || run.obstacle?.kind === 'refused') return undefined;

@@ -2,7 +2,7 @@ import { isAbsolute, relative, resolve } from 'node:path';
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
-import { isPath } from '../../experiment/custom/load-plugins.ts';
+import { isPluginPath } from '../../experiment/custom/load-plugins.ts';
 import { importPlugin } from '../../experiment/custom/plugin-file.ts';
 import { parseOneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Family, families, type ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
@@ -20,7 +20,7 @@ const SHIPPED = { balancer: balancers, placement: placements, rebalancer: rebala
  */
 export async function familyOf(root: string, words: readonly string[]): Promise<Family> {
   const names = words.map((word) => /"name"\s*:\s*"([^"]*)"/.exec(word)?.[1] ?? word);
-  for (const name of names.filter(isPath)) {
+  for (const name of names.filter(isPluginPath)) {
     const family = await familyOfFile(resolve(root, name));
     if (family !== undefined) return family;
   }
@@ -41,7 +41,7 @@ export async function contestantsOf(root: string, family: Family, words: Pair<st
 
 async function contestantOf(root: string, family: Family, word: string): Promise<Contestant> {
   const choice = parseOneAlgorithm(family, word, root);
-  if (isPath(choice.name)) await importPlugin(family, choice.name, word, family);
+  if (isPluginPath(choice.name)) await importPlugin(family, choice.name, word, family);
   // The search draws unequal weights, so placements that would refuse them are set to ignore them.
   const options = { unequalWeights: 'ignore', ...choice.options };
   const isWeightless = family === 'placement' && placements.get(choice.name)?.options.safeParse(options).success;

@@ -4,16 +4,16 @@ import { resolveTrial } from '../../search/fuzz-trial.ts';
 import { RandomChoices } from '../../search/random-choices.ts';
 import { drawCase, scenarioOf } from './cases.ts';
 import { contestantsOf, familyOf } from './contestants.ts';
-import { duel, type Outcome, type Pair } from './duel.ts';
+import { type DuelTrialOutcome, duel, type Pair } from './duel.ts';
 
-const p99 = (value: number, availability = 1): Outcome => ({
+const p99 = (value: number, availability = 1): DuelTrialOutcome => ({
   figure: { label: 'p99', unit: 'ms', better: 'lower', value },
   availability,
   violated: [],
 });
 
 /** The kinds of ingredients that a duel finds when a simple model replaces the simulator. */
-async function found(model: (has: (kind: string) => boolean, seed: number) => Pair<Outcome>) {
+async function found(model: (has: (kind: string) => boolean, seed: number) => Pair<DuelTrialOutcome>) {
   const { worst } = await duel(
     { family: 'balancer', seed: 1, cases: 80, seeds: 3 },
     async (ingredients, seed) => model((wanted) => ingredients.some(({ kind }) => kind === wanted), seed),

@@ -8,7 +8,7 @@ import { chunkRemovals, type Reducer, shrink } from '../../search/shrink.ts';
 import { type Case, caseKey, drawCase, mutateCase, singleIngredientCases } from './cases.ts';
 
 /** The part of a trial's result that a duel needs. */
-export interface Outcome {
+export interface DuelTrialOutcome {
   readonly figure: Figure;
   readonly availability: number;
   /** The ids of the violated checks. */
@@ -18,7 +18,7 @@ export interface Outcome {
 export type Pair<T> = readonly [T, T];
 
 /** Plays both contestants on a case and a seed. */
-export type Play = (ingredients: Case, seed: number) => Promise<Pair<Outcome>>;
+export type Play = (ingredients: Case, seed: number) => Promise<Pair<DuelTrialOutcome>>;
 
 export interface DuelPlan {
   readonly family: Family;
@@ -31,19 +31,19 @@ export interface DuelPlan {
 }
 
 /** The case in which one contestant did worst against the other. */
-export interface Finding {
+export interface DuelFinding {
   readonly ingredients: Case;
   /** The number of ingredients that the case had before shrinking. */
   readonly drawn: number;
   /** The outcomes on each confirmation seed, as pairs in the order of the contestants. */
-  readonly outcomes: readonly Pair<Outcome>[];
+  readonly outcomes: readonly Pair<DuelTrialOutcome>[];
 }
 
 export interface DuelResult {
   /** Each contestant's worst case, in the order of the contestants. */
-  readonly worst: Pair<Finding>;
+  readonly worst: Pair<DuelFinding>;
   /** The outcomes of the base case, which has no ingredients, on the confirmation seeds. */
-  readonly plain: readonly Pair<Outcome>[];
+  readonly plain: readonly Pair<DuelTrialOutcome>[];
   /** The number of distinct cases that were tried before shrinking. */
   readonly tried: number;
 }
@@ -132,7 +132,7 @@ function gapMeasurer(play: Play, side: 0 | 1): Gap {
   return async (ingredients, seed) => logRatioGap(await play(ingredients, seed), side);
 }
 
-export function logRatioGap([one, other]: Pair<Outcome>, side: 0 | 1): number {
+export function logRatioGap([one, other]: Pair<DuelTrialOutcome>, side: 0 | 1): number {
   const [loser, winner] = side === 0 ? [one, other] : [other, one];
   const { value, atLeast, unit, better } = winner.figure;
   const isFit = winner.violated.length === 0 && !failsMoreRequests(winner.availability, loser.availability);
@@ -172,7 +172,7 @@ async function highestScoringCases(
   return all.slice(0, count);
 }
 
-async function shrinkCase(found: ScoredCase | undefined, gap: Gap): Promise<Omit<Finding, 'outcomes'>> {
+async function shrinkCase(found: ScoredCase | undefined, gap: Gap): Promise<Omit<DuelFinding, 'outcomes'>> {
   const { ingredients = [], score = 0 } = found ?? {};
   const least = score - MAX_SHRINK_LOSS * Math.abs(score);
   const keepsGap = async (fewer: Case) => {

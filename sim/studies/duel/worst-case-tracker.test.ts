@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Outcome } from './duel.ts';
+import type { DuelTrialOutcome } from './duel.ts';
 import { WorstCaseTracker } from './worst-case-tracker.ts';
 
-const p99 = (value: number): Outcome => ({
+const p99 = (value: number): DuelTrialOutcome => ({
   figure: { label: 'p99', unit: 'ms', better: 'lower', value },
   availability: 1,
   violated: [],

@@ -1,6 +1,6 @@
 import { meanOf } from '../../collections.ts';
 import { type Case, caseKey } from './cases.ts';
-import { logRatioGap, MIN_GAP, type Outcome, type Pair } from './duel.ts';
+import { type DuelTrialOutcome, logRatioGap, MIN_GAP, type Pair } from './duel.ts';
 
 /** The case in which a contestant has done worst so far. Further seeds may still refute it. */
 export interface WorstSoFar {
@@ -15,13 +15,13 @@ export interface WorstSoFar {
 /** Tracks each contestant's worst case for the progress display. It has no influence on the search. */
 export class WorstCaseTracker {
   readonly #names: Pair<string>;
-  readonly #cases = new Map<string, { readonly ingredients: Case; readonly runs: Pair<Outcome>[] }>();
+  readonly #cases = new Map<string, { readonly ingredients: Case; readonly runs: Pair<DuelTrialOutcome>[] }>();
 
   constructor(names: Pair<string>) {
     this.#names = names;
   }
 
-  add(ingredients: Case, outcomes: Pair<Outcome>): void {
+  add(ingredients: Case, outcomes: Pair<DuelTrialOutcome>): void {
     const known = this.#cases.get(caseKey(ingredients)) ?? { ingredients, runs: [] };
     known.runs.push(outcomes);
     this.#cases.set(caseKey(ingredients), known);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { answerOfStudy } from '../../../reports/answer/study.ts';
 import { durabilityStudy } from './answer.ts';
-import { assessDurability, type Row } from './durability.ts';
+import { assessDurability, type DesignRisk } from './durability.ts';
 import { questionOf } from './question.ts';
 
 const root = process.cwd();
@@ -14,13 +14,13 @@ const { result } = await assessDurability(
 );
 const [base] = result.durability;
 
-function answerWith(change: Partial<Row>, ...others: readonly Row[]) {
+function answerWith(change: Partial<DesignRisk>, ...others: readonly DesignRisk[]) {
   return answerOfStudy(
     durabilityStudy({ ...result, durability: [{ ...base, ...change }, ...others] }, undefined, '', ''),
   );
 }
 
-it.each<[Partial<Row>, RegExp]>([
+it.each<[Partial<DesignRisk>, RegExp]>([
   [{ probability: 3.03e-5 }, /is about 1 in 33\s000$/],
   [{ probability: 2.4e-7 }, /is about 1 in 4.2 million$/],
   [{ probability: 2e-19 }, /is about 1 in 5.0e18$/],

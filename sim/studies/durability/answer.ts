@@ -11,7 +11,7 @@ import {
 } from '../../../reports/answer/format.ts';
 import { type Line, line } from '../../../reports/answer/lines.ts';
 import type { StudyReport } from '../../../reports/answer/study.ts';
-import type { DurabilityAssessment, Row } from './durability.ts';
+import type { DesignRisk, DurabilityAssessment } from './durability.ts';
 import { assumptionNotes, formatDriveAge, methodNotes, noticesOf } from './notes.ts';
 import { riskChart } from './picture.ts';
 
@@ -23,7 +23,7 @@ const MIN_SIGNIFICANT_FACTOR = 2;
 /** From this factor between the risks at the log's rate and at the assumed rate, the first two lines give both. */
 const MIN_OPPOSING_FACTOR = 10;
 
-type Risk = Pick<Row, 'probability' | 'low' | 'high'>;
+type Risk = Pick<DesignRisk, 'probability' | 'low' | 'high'>;
 type Pool = DurabilityAssessment['pools'][number];
 type NamedRisk = Omit<Pool, 'dataShare'>;
 
@@ -160,12 +160,12 @@ function describeMainCause({ durability: [base], pools: [worst, second], assumpt
 }
 
 /** Names the safest alternative design, and what it costs. */
-function describeSafestDesign([base, ...others]: readonly (Row & NamedRisk)[]): readonly Line[] {
+function describeSafestDesign([base, ...others]: readonly (DesignRisk & NamedRisk)[]): readonly Line[] {
   const [best] = others.toSorted((a, b) => a.ratioToBase - b.ratioToBase);
   if (base === undefined || best === undefined) return [];
   if (best.ratioToBase > 1 / MIN_SIGNIFICANT_FACTOR)
     return [line('remedy', 'none of the other designs halves the risk')];
-  const storage = (row: Row) => formatNumber(row.storageOverhead);
+  const storage = (row: DesignRisk) => formatNumber(row.storageOverhead);
   const prices = [
     best.storageOverhead > base.storageOverhead &&
       `storage grows from ${storage(base)} to ${storage(best)} times the data`,
@@ -178,12 +178,12 @@ function describeSafestDesign([base, ...others]: readonly (Row & NamedRisk)[]): 
 }
 
 /** Labels a design by how it differs from the base design. */
-function designLabel(row: Row, base: Row, pools: readonly Pool[]): string {
+function designLabel(row: DesignRisk, base: DesignRisk, pools: readonly Pool[]): string {
   const hasPools = pools.length > 1;
   if (row === base) return `base: ${hasPools ? `your ${pools.length} pools` : formatRedundancy(base)}`;
   if (base.placement === 'ceph' && row.placement !== 'ceph')
     return `${formatRedundancy(row)} for all data${row.code === base.code ? ` on ${row.placement}` : ''}`;
-  const traits = (design: Row) => [
+  const traits = (design: DesignRisk) => [
     formatDriveAge(design.ageYears ?? 0),
     formatRedundancy(design),
     design.placement,
@@ -198,7 +198,7 @@ function designLabel(row: Row, base: Row, pools: readonly Pool[]): string {
   );
 }
 
-function formatRedundancy({ code, replicas }: Pick<Row, 'code' | 'replicas'>): string {
+function formatRedundancy({ code, replicas }: Pick<DesignRisk, 'code' | 'replicas'>): string {
   return code === String(replicas) ? countWithNoun(replicas, 'replica') : `code ${code}`;
 }
 

@@ -19,7 +19,7 @@ import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { InputError } from '../../input/input-error.ts';
 import { readCluster, type Topology } from '../../topology/read.ts';
 import type { ListedStore } from '../what-if/listed-store.ts';
-import { distinctAmong, type Layout, type Model } from './model.ts';
+import { distinctAmong, type Model, type RedundancyLayout } from './model.ts';
 import { type PlacedPool, placedPools } from './pools.ts';
 
 /** The data nodes of a design, and the fields of a scenario's `cluster` that produce them. */
@@ -147,12 +147,12 @@ export async function replicaSets(design: Design, root: string): Promise<Model['
  * The repair time of a design. A node's peers copy in parallel, so a placement with few replica sets repairs slowly. An
  * erasure code reads k shards for each shard that it rebuilds.
  */
-export function repairMsOf({ repair, code }: Design, layout: Layout): number {
+export function repairMsOf({ repair, code }: Design, layout: RedundancyLayout): number {
   if ('ms' in repair) return repair.ms;
   return repair.waitMs + (1_000 * code.dataShards * repair.bytes) / (Math.max(1, meanPeers(layout)) * repair.bytesPerS);
 }
 
-function meanPeers({ sets, scatter }: Layout): number {
+function meanPeers({ sets, scatter }: RedundancyLayout): number {
   if (scatter) {
     const { partitions, width, root } = scatter;
     return (2 * distinctAmong(scatter, 2, (partitions * width * (width - 1)) / 2)) / root.holders.length;

@@ -17,15 +17,15 @@ import {
 } from './hazards.ts';
 import { BURST_MS, countClosePairs, logHazards, upperBoundFit } from './log-fit.ts';
 import { lossScenario } from './loss-scenario.ts';
-import { countDomains, countSets, type Layout, type Model, survivedLevel } from './model.ts';
+import { countDomains, countSets, type Model, type RedundancyLayout, survivedLevel } from './model.ts';
 import { layoutsOfPools } from './pools.ts';
-import type { Question } from './question.ts';
+import type { DurabilityQuestion } from './question.ts';
 import { storeLayout } from './store-layout.ts';
 import { afrAtAge } from './survival.ts';
 
 export type DurabilityAssessment = Awaited<ReturnType<typeof assessDurability>>['result'];
 /** A design and its risk. `probability` and `low` are null where only an upper bound is known. */
-export type Row = DurabilityAssessment['durability'][0];
+export type DesignRisk = DurabilityAssessment['durability'][0];
 
 /** Up to this many pools each get the full number of simulated years. More pools divide that budget among them. */
 const MAX_FULLY_SAMPLED_POOLS = 4;
@@ -37,7 +37,7 @@ export interface Sampling {
 
 /** Estimates the risk of each design, and builds a scenario in which the base design loses data. */
 export async function assessDurability(
-  question: Question,
+  question: DurabilityQuestion,
   effort: Sampling,
   root: string,
   onStage: (stage: string) => Promise<void>,
@@ -80,14 +80,18 @@ export async function assessDurability(
   };
 }
 
-async function layoutsFor(design: Design, root: string, { seed }: Sampling): Promise<readonly Layout[]> {
+async function layoutsFor(design: Design, root: string, { seed }: Sampling): Promise<readonly RedundancyLayout[]> {
   if (design.store) return [storeLayout(design.store, design.code, seed)];
   if (design.pools) return layoutsOfPools(design.pools);
   return [{ sets: await replicaSets(design, root), dataShards: design.code.dataShards }];
 }
 
 /** The risk of each pool by itself, the highest first. */
-function poolRisks(question: Question, whole: ReturnType<typeof assessDesign>['row'], { years, seed }: Sampling) {
+function poolRisks(
+  question: DurabilityQuestion,
+  whole: ReturnType<typeof assessDesign>['row'],
+  { years, seed }: Sampling,
+) {
   const { base } = question;
   const { pools = [] } = base;
   const total = sumSimple(pools.map(({ data }) => data));
@@ -118,7 +122,7 @@ function poolRisks(question: Question, whole: ReturnType<typeof assessDesign>['r
 }
 
 /** Notices on how long the store waits before it repairs. Waiting a day for an operator may change the decision. */
-function waitNotices({ system }: Question, { hazards }: Model): readonly Notice[] {
+function waitNotices({ system }: DurabilityQuestion, { hazards }: Model): readonly Notice[] {
   if (system === undefined) return [];
   const isDelayed = hazards.some(({ delayMs }) => delayMs);
   return [
@@ -128,7 +132,7 @@ function waitNotices({ system }: Question, { hazards }: Model): readonly Notice[
 }
 
 /** The base design's risk at the failure rate of a log that was too short to trust; null if no log was too short. */
-function riskAtLogRate(question: Question, layouts: readonly Layout[], effort: Sampling) {
+function riskAtLogRate(question: DurabilityQuestion, layouts: readonly RedundancyLayout[], effort: Sampling) {
   // A host log without any destroyed host agrees with the default assumptions, so it needs no second estimate.
   const short = question.logs.filter((log) => log.isTooShort && (log.hasDrives || log.destructive.length > 0));
   if (short.length === 0) return null;
@@ -138,11 +142,16 @@ function riskAtLogRate(question: Question, layouts: readonly Layout[], effort: S
   return { probability, low, high };
 }
 
-function afrOf({ afr, survival }: Question, { ageYears }: Design, bound?: 'low' | 'high'): number {
+function afrOf({ afr, survival }: DurabilityQuestion, { ageYears }: Design, bound?: 'low' | 'high'): number {
   return ageYears === null ? afr : afrAtAge(survival, ageYears, bound);
 }
 
-function assessDesign(question: Question, design: Design, layouts: readonly Layout[], sampling: Sampling) {
+function assessDesign(
+  question: DurabilityQuestion,
+  design: Design,
+  layouts: readonly RedundancyLayout[],
+  sampling: Sampling,
+) {
   const { code, hardware, pools } = design;
   const [first = { sets: [] }, ...others] = layouts;
   const { nodes } = hardware;
@@ -178,7 +187,12 @@ function assessDesign(question: Question, design: Design, layouts: readonly Layo
 }
 
 /** The hazards of a design. With `bound`, all failure rates are taken at that end of their 95 % intervals. */
-function hazardsOf(question: Question, design: Design, repairMs: number, bound?: 'low' | 'high'): Model['hazards'] {
+function hazardsOf(
+  question: DurabilityQuestion,
+  design: Design,
+  repairMs: number,
+  bound?: 'low' | 'high',
+): Model['hazards'] {
   const { outages, logs, system } = question;
   const { nodes } = design.hardware;
   const logged = logs.flatMap((log, i) => {
@@ -198,7 +212,7 @@ function hazardsOf(question: Question, design: Design, repairMs: number, bound?:
  * Estimates a design's risk, with an interval that also covers the uncertainty of rates from logs and survival curves.
  */
 function estimateWithUncertainRates(
-  { logs }: Question,
+  { logs }: DurabilityQuestion,
   design: Design,
   modelAt: (bound?: 'low' | 'high') => Model,
   { years, seed }: Sampling,
@@ -226,7 +240,14 @@ function estimateWithUncertainRates(
 }
 
 function assumptionsOf(
-  { base: { hardware, partitions, pools, store, repair, ageYears }, afr, survival, outages, logs, timed }: Question,
+  {
+    base: { hardware, partitions, pools, store, repair, ageYears },
+    afr,
+    survival,
+    outages,
+    logs,
+    timed,
+  }: DurabilityQuestion,
   repairMs: number,
 ) {
   const { nodes, topology } = hardware;

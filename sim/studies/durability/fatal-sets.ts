@@ -4,7 +4,7 @@ import type { RandomStream } from '../../host.ts';
 import { byName } from '../../names.ts';
 import type { Scatter } from '../../topology/replica-sets/scatter.ts';
 import type { Branch } from '../../topology/replica-sets/set-tree.ts';
-import { domainsOf, fatalFailures, type Layout, type Model } from './model.ts';
+import { domainsOf, fatalFailures, type Model, type RedundancyLayout } from './model.ts';
 import { weightedDraw } from './statistics.ts';
 
 type Nodes = readonly number[];
@@ -39,7 +39,7 @@ const EMPTY: Subsets = { size: 0, parts: [], count: 1, pick: () => [] };
  * The smallest sets of nodes whose destruction loses data: all replicas of a partition, or m + 1 of its shards. Within
  * a family the same positions share a host, a rack or a zone, so all its sets are equally likely to be destroyed.
  */
-export function fatalSets(layout: Layout, nodes: Model['nodes']): readonly SetFamily[] {
+export function fatalSets(layout: RedundancyLayout, nodes: Model['nodes']): readonly SetFamily[] {
   const size = fatalFailures(layout);
   const levels = (['zone', 'rack', 'host', 'node'] as const).map((level) => domainsOf(nodes, level));
   if (layout.scatter)

@@ -1,4 +1,4 @@
-import type { Hazard, Level } from './model.ts';
+import type { FailureLevel, Hazard } from './model.ts';
 
 /** Backblaze's drive statistics up to 2024, summed over the 81 models in github.com/zachmayer/backblaze_analysis. */
 const BACKBLAZE = { failures: 21_512, driveDays: 464_594_613 };
@@ -8,7 +8,7 @@ export const DRIVE_SOURCE = 'Backblaze’s drive statistics to 2024: 21,512 fail
 
 /** An outage of a whole domain, which destroys a share of its hosts. */
 export interface DomainOutage {
-  readonly scope: Level;
+  readonly scope: FailureLevel;
   readonly perYear: number;
   readonly share: number;
 }

@@ -30,7 +30,7 @@ const SMALL_SHARE = 0.1;
 export const BURST_MS = 600_000;
 
 /** The facts about a failure log that the user supplies, because the log does not state them. */
-export interface LogOptions {
+export interface FailureLogOptions {
   /** The rules for which outages destroy data: `all`, `no-end`, a minimum duration, or words in the cause. */
   readonly destroys?: readonly string[];
   /** The chance that an outage that matches a rule destroys data. */
@@ -67,7 +67,7 @@ export interface LogFit {
  * @param whole - The complete log, of which `logged` is a part. It determines the period covered.
  * @throws UserError if the options contradict the log, or the log is too short to give a rate.
  */
-export function fitLog(logged: readonly LoggedFailure[], options: LogOptions, whole = logged): LogFit {
+export function fitLog(logged: readonly LoggedFailure[], options: FailureLogOptions, whole = logged): LogFit {
   const hasEnds = whole.some(({ endMs }) => endMs !== null);
   const earlier = hasEnds
     ? []

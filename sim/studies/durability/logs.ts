@@ -4,7 +4,7 @@ import type { LoggedFailure } from '../../experiment/faults/failure.ts';
 import { isDiskName, NodeNames } from '../../topology/node-names.ts';
 import type { Hardware } from './designs.ts';
 import { DEFAULT_AFR } from './hazards.ts';
-import { fitLog, type LogFit, type LogOptions } from './log-fit.ts';
+import { type FailureLogOptions, fitLog, type LogFit } from './log-fit.ts';
 import { countDomains, type Hazard, YEAR_MS } from './model.ts';
 import { poissonInterval } from './statistics.ts';
 
@@ -15,7 +15,7 @@ const MIN_FAILURES = 3;
 /** With this many failures, the log's own rate is used even if it is consistent with the published rate. */
 const ENOUGH_FAILURES = 10;
 
-export interface LogChoice extends LogOptions {
+export interface LogChoice extends FailureLogOptions {
   readonly failures?: string;
   /** The annual failure rate of a drive. 0 means that the log's rate is used, however short the log is. */
   readonly afr?: number;

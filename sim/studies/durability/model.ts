@@ -8,7 +8,7 @@ export const YEAR_MS = 365.25 * DAY_MS;
 
 /** The levels of failure domains, from smallest to largest. */
 export const LEVELS = ['node', 'host', 'rack', 'zone', 'cluster'] as const;
-export type Level = (typeof LEVELS)[number];
+export type FailureLevel = (typeof LEVELS)[number];
 
 /** How often an event hits a domain, and what it destroys there. */
 export type HazardEffect = { readonly perYear: number } & (
@@ -22,7 +22,7 @@ export type HazardEffect = { readonly perYear: number } & (
 /** A kind of event that destroys data. It hits each domain of its scope as an independent Poisson process. */
 export interface Hazard {
   readonly name: string;
-  readonly scope: Level;
+  readonly scope: FailureLevel;
   /** The unit that an event destroys as a whole. */
   readonly unit: 'node' | 'host';
   readonly severities: readonly HazardEffect[];
@@ -35,7 +35,7 @@ export interface Hazard {
 }
 
 /** The replica sets of all data that has the same redundancy. */
-export interface Layout {
+export interface RedundancyLayout {
   /** The distinct replica sets, all of one size, as positions in the model's nodes. */
   readonly sets: readonly (readonly number[])[];
   /** Each set's part of the layout's data; equal by default. */
@@ -52,15 +52,15 @@ export interface Layout {
  * A cluster with its hazards. Data is lost when the nodes destroyed within one repair time leave a replica set with
  * fewer than `dataShards` nodes.
  */
-export interface Model extends Layout {
+export interface Model extends RedundancyLayout {
   readonly nodes: readonly PlacementNode[];
   /** The layouts of further pools on the same nodes. */
-  readonly others?: readonly Layout[];
+  readonly others?: readonly RedundancyLayout[];
   readonly repairMs: number;
   readonly hazards: readonly Hazard[];
 }
 
-export function layoutsOf(model: Model): readonly Layout[] {
+export function layoutsOf(model: Model): readonly RedundancyLayout[] {
   return [model, ...(model.others ?? [])];
 }
 
@@ -69,11 +69,11 @@ export function longestRepairMs({ repairMs, hazards }: Model): number {
 }
 
 /** How many nodes of a set must be destroyed to lose its data: m + 1. */
-export function fatalFailures({ sets: [set = []], scatter, dataShards = 1 }: Layout): number {
+export function fatalFailures({ sets: [set = []], scatter, dataShards = 1 }: RedundancyLayout): number {
   return (scatter?.width ?? set.length) - dataShards + 1;
 }
 
-export function countSets({ sets, scatter }: Layout): number {
+export function countSets({ sets, scatter }: RedundancyLayout): number {
   return scatter ? Math.round(distinctAmong(scatter, scatter.width, scatter.partitions)) : sets.length;
 }
 
@@ -94,7 +94,7 @@ export interface FailureEvent {
 }
 
 /** For each node, the number of its domain at this level, from 0. */
-export function domainsOf(nodes: readonly PlacementNode[], level: Level): readonly number[] {
+export function domainsOf(nodes: readonly PlacementNode[], level: FailureLevel): readonly number[] {
   const numbers = new Map<string, number>();
   return nodes.map(({ id, host, rack, zone }) => {
     const path = JSON.stringify([id, host, rack, zone].slice(LEVELS.indexOf(level)));
@@ -104,15 +104,15 @@ export function domainsOf(nodes: readonly PlacementNode[], level: Level): readon
   });
 }
 
-export function countDomains(nodes: readonly PlacementNode[], level: Level): number {
+export function countDomains(nodes: readonly PlacementNode[], level: FailureLevel): number {
   return new Set(domainsOf(nodes, level)).size;
 }
 
 /**
  * The highest level of failure domain at which losing any single domain loses no data; null if even one node is fatal.
  */
-export function survivedLevel(model: Model): Level | null {
-  const isSurvived = (level: Level) => {
+export function survivedLevel(model: Model): FailureLevel | null {
+  const isSurvived = (level: FailureLevel) => {
     const domainOf = domainsOf(model.nodes, level);
     return layoutsOf(model).every((layout) => {
       const fatal = fatalFailures(layout);

@@ -9,7 +9,7 @@ import {
 } from '../../../reports/answer/format.ts';
 import { exp } from '../../math.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
-import type { DurabilityAssessment, Row } from './durability.ts';
+import type { DesignRisk, DurabilityAssessment } from './durability.ts';
 import { DAY_MS } from './model.ts';
 
 type Assumptions = DurabilityAssessment['assumptions'];
@@ -84,7 +84,7 @@ export function formatDriveAge(years: number): string {
   return years === 0 ? 'new drives' : `drives ${countWithNoun(years, 'year')} old`;
 }
 
-function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>, rows: readonly Row[]): string {
+function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>, rows: readonly DesignRisk[]): string {
   const rates = new Set(
     rows.map(({ afr, ageYears }) => `${formatPercent(afr, 3)} for ${formatDriveAge(ageYears ?? 0)}`),
   );
@@ -138,7 +138,10 @@ function logNotes(log: Log, isPart: boolean): readonly string[] {
   ];
 }
 
-function modelNotes(base: Row, { cluster, copying, drives, outages, log, timed }: Assumptions): readonly string[] {
+function modelNotes(
+  base: DesignRisk,
+  { cluster, copying, drives, outages, log, timed }: Assumptions,
+): readonly string[] {
   const kinds = outages.kinds.map(
     ({ scope, perYear, share }) =>
       `each ${scope} has ${formatNumber(perYear)} a year, destroying a host’s data with ` +

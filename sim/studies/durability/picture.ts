@@ -1,8 +1,8 @@
 import type { TopLevelSpec } from 'vega-lite';
-import type { Row } from './durability.ts';
+import type { DesignRisk } from './durability.ts';
 
 export function riskChart(
-  rows: readonly (Pick<Row, 'probability' | 'low' | 'high'> & { readonly name: string })[],
+  rows: readonly (Pick<DesignRisk, 'probability' | 'low' | 'high'> & { readonly name: string })[],
   widthPx: number,
 ): TopLevelSpec {
   const values = rows.map(({ name, probability, low, high }) => ({

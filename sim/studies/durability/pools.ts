@@ -4,7 +4,7 @@ import { groupBy } from '../../collections.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { ListedPool } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';
-import type { Layout } from './model.ts';
+import type { RedundancyLayout } from './model.ts';
 
 /** Wider codes are refused, because the number of loss causes grows exponentially with the number of parity shards. */
 export const MAX_PARITY_SHARDS = 4;
@@ -21,7 +21,7 @@ export interface PlacedPool {
   /** The amount of data in the pool, relative to the other pools. */
   readonly data: number;
   /** The disks of each PG, as positions in the topology's device list. */
-  readonly sets: Layout['sets'];
+  readonly sets: RedundancyLayout['sets'];
 }
 
 /** The pools that hold data, the largest first. None if the file does not say how they are placed. */
@@ -53,7 +53,7 @@ function placedPool(pool: ListedPool, positions: ReadonlyMap<string, number>): P
 }
 
 /** Merges pools with the same redundancy into one layout, in which equal replica sets count once. */
-export function layoutsOfPools(pools: readonly PlacedPool[]): readonly Layout[] {
+export function layoutsOfPools(pools: readonly PlacedPool[]): readonly RedundancyLayout[] {
   const total = sumSimple(pools.map(({ data }) => data));
   const pgs = pools.flatMap(({ code: { dataShards }, data, sets }) =>
     sets.map((set) => ({ set, dataShards, share: data / total / sets.length })),

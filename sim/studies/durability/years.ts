@@ -4,10 +4,10 @@ import { FailureSource } from './failure-source.ts';
 import {
   type FailureEvent,
   fatalFailures,
-  type Layout,
   layoutsOf,
   longestRepairMs,
   type Model,
+  type RedundancyLayout,
   YEAR_MS,
 } from './model.ts';
 import { ScatteredLosses } from './scattered-losses.ts';
@@ -105,7 +105,7 @@ class LossCounter {
   readonly fatal: number;
   /** The indices of the replica sets that have lost data. */
   readonly lost = new Set<number>();
-  readonly #layout: Layout;
+  readonly #layout: RedundancyLayout;
   readonly #open: Int32Array;
   /**
    * For each node, its replica sets as one flat array: each set's index, then its other nodes. Flat for the inner
@@ -115,7 +115,7 @@ class LossCounter {
   /** Scratch space: the number of ways to choose 0, 1, … nodes of a set, with one unrepaired failure for each. */
   readonly #ways: Float64Array;
 
-  constructor(layout: Layout, open: Int32Array) {
+  constructor(layout: RedundancyLayout, open: Int32Array) {
     this.#layout = layout;
     this.#open = open;
     this.fatal = fatalFailures(layout);

@@ -6,7 +6,7 @@ import { risingMoves } from '../../algorithms/rebalancers/shared/rising-moves.ts
 import { UserError } from '../../errors.ts';
 import { withSeededLayout } from '../../experiment/cluster/seeded-layout.ts';
 import { pluginsOf } from '../../experiment/custom/plugins.ts';
-import type { Moment, PlacementCall, PlanCall } from '../../experiment/replay/findings.ts';
+import type { LastAlgorithmCalls, PlacementCall, PlanCall } from '../../experiment/replay/result.ts';
 import type { ClusterSpec, Family } from '../../experiment/schema/scenario-schema.ts';
 import { writeAtomically } from '../../files.ts';
 import type { ReplayedTrial } from './explain.ts';
@@ -47,7 +47,7 @@ export function prepareTestSaver(root: string, written: string, { variant, seed 
     path && program === undefined
       ? `import * as algorithm from ${toLiteral(isTyped ? path.replace(/ts$/, 'js') : path)};\n`
       : `\nconst algorithm = ${program ?? toLiteral(name)};`;
-  return async (moment: Moment): Promise<void> => {
+  return async (moment: LastAlgorithmCalls): Promise<void> => {
     const call =
       moment[family] ??
       refuseToSave(`the ${family} had not been asked ${formatMoment(moment.atMs)}; accepted: a later --at`);

@@ -13,7 +13,7 @@ import { ALL_COSTS, isCost, type JudgedTrait } from '../../../reports/gate/resul
 import type { MeasuredStart, MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { groupBy } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
-import { isLoaded } from '../../experiment/custom/plugins.ts';
+import { isLoadedPlugin } from '../../experiment/custom/plugins.ts';
 import { type Config, readConfig } from '../../experiment/scenario/file/config.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
@@ -70,7 +70,7 @@ export async function planTraits(root: string, { plans }: Suite, { note, interru
     variants.flatMap((variant) =>
       families.flatMap((family) => {
         const { name: part, options } = resolveVariant(loaded, variant).scenario.cluster[family];
-        if (traits === false || !isLoaded(part)) return [];
+        if (traits === false || !isLoadedPlugin(part)) return [];
         const { name: algorithm, file } = part.origin;
         const source = { root, family, scenario: loaded.file, variant };
         const key = JSON.stringify([family, file, algorithm, options]);

@@ -3,7 +3,7 @@ import { colourClass, SIDE_BY_SIDE_COLOURS } from '../../../reports/page/colours
 import { type Html, html } from '../../../reports/page/html.ts';
 import { groupBy } from '../../collections.ts';
 import { SECOND_MS } from '../../units.ts';
-import type { Choice, PlaygroundConfig } from './model/config.ts';
+import type { MenuChoice, PlaygroundConfig } from './model/config.ts';
 import { minReplaceAfterMs } from './model/repair.ts';
 
 /** A browser simulates about as fast as Node, so a longer run would take minutes. */
@@ -31,10 +31,10 @@ ${seconds('replace', replaceAfterMs, minReplaceAfterMs(timing), MAX_DURATION_MS)
 /**
  * The menus of one compared side. The first chooses variants or an algorithm family; the second chooses within that.
  */
-function renderSideMenus(choices: readonly Choice[], chosen: string | undefined, index: number): Html {
+function renderSideMenus(choices: readonly MenuChoice[], chosen: string | undefined, index: number): Html {
   const place = index === 0 ? 'First side' : 'Second side';
   const kinds = groupBy(choices, ({ algorithm }) => algorithm?.family ?? VARIANT);
-  const option = ({ name, algorithm }: Choice) =>
+  const option = ({ name, algorithm }: MenuChoice) =>
     html`<option value="${name}"${name === chosen && ' selected'}>${algorithm?.name ?? name}</option>`;
   const menus = Array.from(kinds, ([kind, members]) => {
     const groups = Array.from(

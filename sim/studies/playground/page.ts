@@ -9,10 +9,10 @@ import { failureLogSpeedUpNotices, withTimeScaledRepair } from '../../experiment
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Bundle, CustomCode } from './bundle.ts';
 import { renderForm } from './form.ts';
-import type { Plan } from './plan.ts';
+import type { PlaygroundPlan } from './plan.ts';
 import { describeUnsupported } from './unsupported.ts';
 
-export async function playgroundPage(scenario: Scenario, plan: Plan, bundle: Bundle, custom: CustomCode) {
+export async function playgroundPage(scenario: Scenario, plan: PlaygroundPlan, bundle: Bundle, custom: CustomCode) {
   const { config } = plan;
   // If a failure log is sped up, the repair of faults that the reader adds is sped up too, so the page warns of it.
   const outages = failureLogSpeedUpNotices(withTimeScaledRepair(scenario, [])).map(formatNotice);
@@ -40,7 +40,7 @@ fingerprints. For a verdict, run <code>compare</code> on it, without <code>--see
   return scriptedPage(`${config.name} · playground`, body, config, bundle.application);
 }
 
-function* pageWarnings({ leftOut }: Plan, { unportable }: CustomCode): Generator<string> {
+function* pageWarnings({ leftOut }: PlaygroundPlan, { unportable }: CustomCode): Generator<string> {
   if (unportable.length > 0)
     yield `Custom code uses ${formatList(unportable)}, so its runs here may differ from those in Node. ` +
       'The functions that evenkeel exports, such as ln, exp and pow, give the same results everywhere';

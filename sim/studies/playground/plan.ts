@@ -3,7 +3,7 @@ import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { isUserError } from '../../errors.ts';
 import { metadataSettings } from '../../experiment/cluster/settings.ts';
-import { holdsCode } from '../../experiment/custom/modules/import-module.ts';
+import { containsFunction } from '../../experiment/custom/modules/import-module.ts';
 import { importedUsedBytes } from '../../experiment/real-size.ts';
 import { quoteForShell } from '../../experiment/runner/command.ts';
 import { isAtOrBelow } from '../../experiment/scenario/file/override.ts';
@@ -14,7 +14,7 @@ import { families } from '../../experiment/schema/scenario-schema.ts';
 import { commandLine } from '../../installation.ts';
 import { loadProfile } from '../../traffic/profile/profile-file.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
-import type { Choice, PlaygroundConfig, Timing } from './model/config.ts';
+import type { MenuChoice, PlaygroundConfig, TimingSettings } from './model/config.ts';
 import { toYaml, trialInputKey, variantResolver, type WrittenScenario, withValue } from './model/written.ts';
 import { PluginFiles } from './plugin-files.ts';
 import { sortByPurpose } from './purposes.ts';
@@ -22,7 +22,7 @@ import { findUnsupportedReason, type UnsupportedReason } from './unsupported.ts'
 
 const SHIPPED = { balancer: balancers, placement: placements, rebalancer: rebalancers };
 
-export interface Question {
+export interface PlaygroundRequest {
   readonly root: string;
   /** The report's folder. */
   readonly folder: string;
@@ -33,14 +33,14 @@ export interface Question {
   readonly figure?: string | null;
 }
 
-export interface Plan {
+export interface PlaygroundPlan {
   readonly config: PlaygroundConfig;
   readonly files: PluginFiles;
   readonly leftOut: readonly { readonly variant: string; readonly unsupported: UnsupportedReason }[];
 }
 
 /** Gathers the data that a playground page needs to run these variants. */
-export async function planPlayground(question: Question): Promise<Plan | UnsupportedReason> {
+export async function planPlayground(question: PlaygroundRequest): Promise<PlaygroundPlan | UnsupportedReason> {
   const { root, folder, loaded, variants, seed, figure } = question;
   const compared = variants.map((name) => resolveVariant(loaded, name));
   const [pilot] = compared.flatMap((variant) => variant.pilot ?? []);
@@ -52,10 +52,10 @@ export async function planPlayground(question: Question): Promise<Plan | Unsuppo
   const written = toWrittenScenario(loaded, needed, files);
   const external = [...files.plugins.values()].find(({ origin }) => origin.program !== undefined);
   if (external !== undefined) return { kind: 'program', name: external.origin.name };
-  if (holdsCode(written)) return { kind: 'not-yaml' };
+  if (containsFunction(written)) return { kind: 'not-yaml' };
   const yaml = toYaml(written);
   const readBack = variantResolver(yaml, files.plugins);
-  const leftOut = compared.flatMap((variant): Plan['leftOut'] => {
+  const leftOut = compared.flatMap((variant): PlaygroundPlan['leftOut'] => {
     if (variant.defect ?? variant.pilot?.defect) return [{ variant: variant.name, unsupported: { kind: 'defect' } }];
     return survivesYamlRoundTrip(variant, readBack)
       ? []
@@ -115,7 +115,7 @@ function survivesYamlRoundTrip(variant: ResolvedVariant, readBack: (name: string
   }
 }
 
-function timingOf(variants: readonly ResolvedVariant[]): Timing {
+function timingOf(variants: readonly ResolvedVariant[]): TimingSettings {
   const settings = variants.map(({ scenario }) => metadataSettings(scenario.cluster));
   return {
     durationMs: variants[0]?.scenario.duration ?? 0,
@@ -125,7 +125,7 @@ function timingOf(variants: readonly ResolvedVariant[]): Timing {
   };
 }
 
-function shippedAlgorithmChoices(variant: string): Choice[] {
+function shippedAlgorithmChoices(variant: string): MenuChoice[] {
   return families.flatMap((family) =>
     sortByPurpose(family, [...SHIPPED[family].keys()]).map(({ name, purpose }) => {
       const shellWord = `${family}=${name}`;

@@ -1,7 +1,7 @@
 import { dirname, join, relative, sep } from 'node:path';
 import { mapValues } from '../../collections.ts';
-import { isPlain } from '../../experiment/custom/load-plugins.ts';
-import { isLoaded, type PluginOrigin } from '../../experiment/custom/plugins.ts';
+import { isArrayOrPlainObject } from '../../experiment/custom/load-plugins.ts';
+import { isLoadedPlugin, type PluginOrigin } from '../../experiment/custom/plugins.ts';
 import type { PluginInfo } from './model/config.ts';
 
 /** Gives each plugin of a scenario a path, by which YAML can name it. */
@@ -31,9 +31,9 @@ export class PluginFiles {
 
   /** Replaces each plugin within a scenario value by its file path. `steps` locates the value in the scenario. */
   replacePluginsWithPaths(value: unknown, steps: readonly string[] = []): unknown {
-    if (isLoaded(value)) return this.#pathOf(value, steps);
+    if (isLoadedPlugin(value)) return this.#pathOf(value, steps);
     if (Array.isArray(value)) return value.map((item, i) => this.replacePluginsWithPaths(item, [...steps, String(i)]));
-    return isPlain(value)
+    return isArrayOrPlainObject(value)
       ? mapValues({ ...value }, (inner, key) => this.replacePluginsWithPaths(inner, [...steps, key]))
       : value;
   }

@@ -2,7 +2,7 @@ import { ROLE_NOUNS } from '../../../reports/answer/messages/resources.ts';
 import { machineOf } from '../../experiment/cluster/machines.ts';
 import { roundUpToEthernetGbps } from '../../experiment/demand/limiting-defaults.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
-import { GROUPS, type Pool, RESOURCES, ROLES, settingOf } from '../../notices/resources.ts';
+import { GROUPS, RESOURCES, type ResourcePool, ROLES, settingOf } from '../../notices/resources.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { parseBitRate } from '../../units.ts';
 import type { Settings } from '../changed-variant.ts';
@@ -16,7 +16,7 @@ interface Upgrade {
 }
 
 /** Lists the hardware upgrades for these saturated resources, the smallest factor first. */
-export function upgradesOf(pools: readonly Pool[], cluster: ClusterSpec): Upgrade[] {
+export function upgradesOf(pools: readonly ResourcePool[], cluster: ClusterSpec): Upgrade[] {
   return FACTORS.flatMap((factor) => pools.flatMap((pool) => upgradeOf(pool, cluster, factor) ?? []));
 }
 
@@ -30,7 +30,7 @@ export function upgradeFactorsOf(settings: Settings, cluster: ClusterSpec) {
   });
 }
 
-function upgradeOf(pool: Pool, cluster: ClusterSpec, factor: number): Upgrade | undefined {
+function upgradeOf(pool: ResourcePool, cluster: ClusterSpec, factor: number): Upgrade | undefined {
   const { resource, role } = pool;
   const size = factor * sizeOf(pool, cluster);
   const path = settingOf(pool);
@@ -49,7 +49,7 @@ function upgradeOf(pool: Pool, cluster: ClusterSpec, factor: number): Upgrade | 
 }
 
 /** The configured capacity of a resource: cores, or bandwidth in bytes a second. */
-function sizeOf({ resource, role }: Pool, cluster: ClusterSpec): number {
+function sizeOf({ resource, role }: ResourcePool, cluster: ClusterSpec): number {
   const { bandwidthPerS, rackUplinkPerS = Infinity } = cluster.network;
   const { cpu, disk } = machineOf(role ?? 'data', cluster[GROUPS[role ?? 'data']]);
   return { cpu: cpu.cores, disk: disk.bandwidthBytesPerS, link: bandwidthPerS, uplink: rackUplinkPerS }[resource];

@@ -1,5 +1,5 @@
 import { UserError } from '../../errors.ts';
-import { isPath } from '../../experiment/custom/load-plugins.ts';
+import { isPluginPath } from '../../experiment/custom/load-plugins.ts';
 import { importPlugin } from '../../experiment/custom/plugin-file.ts';
 import { parseAlgorithmList, parseOneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
@@ -9,7 +9,7 @@ import type { Source } from './worker.ts';
 /** The options `--balancers`, `--placements` and `--rebalancers`. */
 export type AlgorithmLists = Readonly<Partial<Record<`${Family}s`, string>>>;
 
-export interface Candidate {
+export interface TraitCandidate {
   readonly name: string;
   readonly isOwn: boolean;
   readonly source: Source;
@@ -34,14 +34,14 @@ export async function candidatesOf(root: string, words: readonly string[], lists
   const family = listed ?? (await familyOf(root, words));
   const own = words.map((word) => parseOneAlgorithm(family, word, root));
   const all = [...own, ...parseAlgorithmList(family, lists[`${family}s`] ?? DEFAULT_RIVALS[family], root)];
-  const candidates = new Map<string, Candidate>();
+  const candidates = new Map<string, TraitCandidate>();
   for (const choice of all) {
     const { variant, name, options } = choice;
     const source = { root, family, name, options };
     if ([...candidates.values()].some((other) => JSON.stringify(other.source) === JSON.stringify(source))) continue;
-    if (isPath(name)) await importPlugin(family, name, name, family);
+    if (isPluginPath(name)) await importPlugin(family, name, name, family);
     const label = candidates.has(variant) ? `${variant} (${candidates.size + 1})` : variant;
-    candidates.set(label, { name: label, isOwn: own.includes(choice) || isPath(name), source });
+    candidates.set(label, { name: label, isOwn: own.includes(choice) || isPluginPath(name), source });
   }
   return { family, candidates: [...candidates.values()] };
 }

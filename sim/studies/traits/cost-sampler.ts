@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { median } from 'simple-statistics';
 import { Bench } from 'tinybench';
 import { seededStream } from '../../algorithms/balancers/shared/seeded-stream.ts';
-import { CallWatch } from '../../experiment/custom/call-watch.ts';
+import { PluginCallGuard } from '../../experiment/custom/call-guard.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import type { Cost, Work } from './costs.ts';
 import type { Choice } from './measure.ts';
@@ -39,7 +39,7 @@ const CALLS = { balancer: 'pick', placement: 'replicas', rebalancer: 'plan' } as
 /** Returns a function that takes one sample of a cost: the time of a call in ms, or the algorithm's memory in bytes. */
 export function costSampler(family: Family, name: string, choice: Choice, cost: Cost): () => number {
   const clock = { nowMs: 0 };
-  const watch = new CallWatch(family, name, { random: seededStream(1), nowMs: () => clock.nowMs });
+  const watch = new PluginCallGuard(family, name, { random: seededStream(1), nowMs: () => clock.nowMs });
   const watched = <Result>(work: () => Result) => watch.run(CALLS[family], work);
   const prepare = () => watched(() => cost.prepare(choice, clock));
   const { steps } = cost;

@@ -2,13 +2,13 @@ import { setFlagsFromString } from 'node:v8';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { itemAt } from '../../collections.ts';
 import { messageOf } from '../../errors.ts';
-import { createWatchdogState } from '../../experiment/custom/call-watch.ts';
+import { createWatchdogState } from '../../experiment/custom/call-guard.ts';
 import { CALL_LIMIT_MS, watchForHang } from '../../experiment/custom/hang-watch.ts';
 import { v8FlagsIfSupported } from '../../experiment/platform.ts';
 import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
 import { formatOverrun } from '../../experiment/watchdog/time-budget.ts';
 import { failedTraits } from './measure.ts';
-import type { Kind, Question, Reply, Source, Task } from './worker.ts';
+import type { Kind, Source, Task, TraitReply, TraitRequest } from './worker.ts';
 
 const WORKER = 'sim/studies/traits/worker.ts';
 /**
@@ -21,7 +21,7 @@ const MAX_HANGS = 2;
 /** Measures algorithms on a worker thread, and replaces the thread if an algorithm hangs or runs out of memory. */
 export class Examiner {
   readonly #interrupt: AbortSignal;
-  #thread: Promise<WorkerPool<Task, Reply<unknown>>> | undefined;
+  #thread: Promise<WorkerPool<Task, TraitReply<unknown>>> | undefined;
   #watchdogState = createWatchdogState();
   #lostThreads = 0;
 
@@ -31,7 +31,7 @@ export class Examiner {
   }
 
   /** Loads the algorithm, and says whether it is shipped, a module or an external program. */
-  kindOf(source: Source): Promise<Reply<Kind>> {
+  kindOf(source: Source): Promise<TraitReply<Kind>> {
     return this.#ask(source, 'kind');
   }
 
@@ -49,7 +49,7 @@ export class Examiner {
   }
 
   /** One sample of a cost, in ms or bytes. */
-  sample(source: Source, cost: string): Promise<Reply<number>> {
+  sample(source: Source, cost: string): Promise<TraitReply<number>> {
     return this.#ask(source, { cost });
   }
 
@@ -61,7 +61,7 @@ export class Examiner {
     await (await thread)?.destroy();
   }
 
-  async #ask<Answer>(source: Source, question: Question): Promise<Reply<Answer>> {
+  async #ask<Answer>(source: Source, question: TraitRequest): Promise<TraitReply<Answer>> {
     this.#interrupt.throwIfAborted();
     this.#thread ??= WorkerPool.of(WORKER, 1);
     const thread = await this.#thread;
@@ -73,7 +73,7 @@ export class Examiner {
     });
     this.#interrupt.addEventListener('abort', stop);
     try {
-      return (await thread.run({ source, question, watchdogState: this.#watchdogState })) as Reply<Answer>;
+      return (await thread.run({ source, question, watchdogState: this.#watchdogState })) as TraitReply<Answer>;
     } catch (error) {
       this.#interrupt.throwIfAborted();
       this.#lostThreads++;

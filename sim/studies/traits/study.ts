@@ -2,7 +2,7 @@ import { medianWithInterval } from '../../../reports/statistics/median.ts';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { UserError } from '../../errors.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
-import type { Candidate } from './candidates.ts';
+import type { TraitCandidate } from './candidates.ts';
 import { COSTS, type Cost, MAX_CALL_MS, unitOf } from './costs.ts';
 import { Examiner } from './examiner.ts';
 import type { MeasuredCost } from './result.ts';
@@ -32,7 +32,7 @@ const TIMING_ROUNDS = 3;
  */
 export async function examineAlgorithms(
   family: Family,
-  candidates: readonly Candidate[],
+  candidates: readonly TraitCandidate[],
   { interrupt, onProgress }: { interrupt: AbortSignal; onProgress: (text: string) => void },
 ): Promise<Examination> {
   const examiner = new Examiner(interrupt);
@@ -56,7 +56,7 @@ export async function examineAlgorithms(
 async function measureCost(
   examiner: Examiner,
   cost: Cost,
-  algorithms: readonly (Candidate & { readonly kind: Kind; readonly costs: MeasuredCost[] })[],
+  algorithms: readonly (TraitCandidate & { readonly kind: Kind; readonly costs: MeasuredCost[] })[],
 ): Promise<void> {
   const unit = unitOf(cost);
   const entries = algorithms.map((algorithm) => ({ algorithm, samples: [] as number[] }));
@@ -75,7 +75,7 @@ async function measureCost(
   }
 }
 
-async function measureTraits(examiner: Examiner, { name, source }: Candidate) {
+async function measureTraits(examiner: Examiner, { name, source }: TraitCandidate) {
   const reply = await examiner.kindOf(source);
   if ('failure' in reply) throw new UserError(`${name}: ${reply.failure}`);
   const traits = await examiner.traitsOf(source);

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { messageOf } from '../../errors.ts';
-import { publishWatchdogStateTo } from '../../experiment/custom/call-watch.ts';
+import { publishWatchdogStateTo } from '../../experiment/custom/call-guard.ts';
 import { forbidNondeterminism } from '../../experiment/custom/forbidden.ts';
 import { withClusterPluginsLoaded } from '../../experiment/custom/load-plugins.ts';
-import { isLoaded } from '../../experiment/custom/plugins.ts';
+import { isLoadedPlugin } from '../../experiment/custom/plugins.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { costSampler } from './cost-sampler.ts';
@@ -17,18 +17,18 @@ export type Source = { readonly root: string; readonly family: Family } & (
   | { readonly name: string; readonly options?: object | undefined }
 );
 
-export type Question = { readonly trait: number } | { readonly cost: string } | 'kind' | 'stop';
+export type TraitRequest = { readonly trait: number } | { readonly cost: string } | 'kind' | 'stop';
 
 export interface Task {
   readonly source: Source;
-  readonly question: Question;
+  readonly question: TraitRequest;
   readonly watchdogState: Int32Array<SharedArrayBuffer>;
 }
 
 export type Kind = 'shipped' | 'module' | 'program';
 
 /** A failure is sent as text, because errors lose their class between threads. */
-export type Reply<Answer> = { readonly answer: Answer } | { readonly failure: string };
+export type TraitReply<Answer> = { readonly answer: Answer } | { readonly failure: string };
 
 interface Loaded {
   readonly choice: Choice;
@@ -39,7 +39,7 @@ interface Loaded {
 const loaded = new Map<string, Loaded>();
 
 /** Entry point of the threads that measure traits and costs. */
-export default async function answerTask({ source, question, watchdogState }: Task): Promise<Reply<unknown>> {
+export default async function answerTask({ source, question, watchdogState }: Task): Promise<TraitReply<unknown>> {
   forbidNondeterminism();
   silenceConsole();
   publishWatchdogStateTo(watchdogState);
@@ -53,8 +53,8 @@ export default async function answerTask({ source, question, watchdogState }: Ta
   }
 }
 
-function answerQuestion(family: Family, { choice, measurements, samplers }: Loaded, question: Question): unknown {
-  const origin = isLoaded(choice.name) ? choice.name.origin : undefined;
+function answerQuestion(family: Family, { choice, measurements, samplers }: Loaded, question: TraitRequest): unknown {
+  const origin = isLoadedPlugin(choice.name) ? choice.name.origin : undefined;
   if (question === 'stop') return origin?.program?.stop();
   if (question === 'kind') return (origin ? (origin.program ? 'program' : 'module') : 'shipped') satisfies Kind;
   if ('trait' in question) return measurements[question.trait]?.();

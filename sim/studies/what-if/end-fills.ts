@@ -5,14 +5,14 @@ import { assessByRule } from './end-state/assess.ts';
 import { readListing } from './listing/assess.ts';
 import { loadCluster } from './pgs/load.ts';
 import { outcomeOf } from './pgs/outcome.ts';
-import type { Question } from './question.ts';
+import type { WhatIfQuestion } from './question.ts';
 import type { WhatIf } from './result.ts';
 
 export type EndFills = Pick<WhatIf, 'fits' | 'disks' | 'health'>;
 
 /** The fills at the end of a change, if the store's own mapping or rule gives them. @throws UserError */
 export async function endFillsOf(
-  question: Question,
+  question: WhatIfQuestion,
   root: string,
   joining: readonly Device[],
 ): Promise<EndFills | undefined> {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Question } from './question.ts';
+import type { WhatIfQuestion } from './question.ts';
 import { ask, dumpsOf, folderWith, SMALL } from './testdata/clusters.ts';
 import { whatIfStudy } from './words/answer.ts';
 
 const DAILY = { share: 0.01, days: 1 };
 
-async function growthOf(question: Partial<Question>) {
+async function growthOf(question: Partial<WhatIfQuestion>) {
   const { result } = await ask({ cluster: SMALL, growth: DAILY, ...question });
   if (result.growth === undefined) throw new Error('no growth');
   return { ...result.growth, result };

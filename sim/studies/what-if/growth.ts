@@ -3,7 +3,7 @@ import { UserError } from '../../errors.ts';
 import { ln, log1p } from '../../math.ts';
 import { notice } from '../../notices/notice.ts';
 import { DAY_MS } from '../../units.ts';
-import type { GrowthRate, Question } from './question.ts';
+import type { GrowthRate, WhatIfQuestion } from './question.ts';
 import type { DiskFill, Growth, HostShare, Stage, WhatIf } from './result.ts';
 
 /** Forecasts when disks are full. A factor here is how many times the data may grow. */
@@ -73,9 +73,9 @@ export function daysToGrowBy(factor: number, rate: GrowthRate, storedBytes: numb
  */
 export async function withGrowth(
   result: WhatIf,
-  question: Question,
+  question: WhatIfQuestion,
   rate: GrowthRate,
-  settle: (part: Question) => Promise<SettledCluster>,
+  settle: (part: WhatIfQuestion) => Promise<SettledCluster>,
 ): Promise<WhatIf> {
   const stages: Stage[] = [];
   for (const [name, part] of questionPerStage(question)) stages.push(stageOf(name, await settle(part), rate));
@@ -99,7 +99,7 @@ export async function withGrowth(
   };
 }
 
-function questionPerStage(question: Question): readonly (readonly [Stage['name'], Question])[] {
+function questionPerStage(question: WhatIfQuestion): readonly (readonly [Stage['name'], WhatIfQuestion])[] {
   const { balance, ...unplanned } = question;
   const { drain, remove, lose, reweight, add, pgNum, after, ...unchanged } = unplanned;
   const isChanged = [drain, remove, lose, reweight, add, pgNum, after].some(Boolean);

@@ -1,12 +1,12 @@
 import { meanOf } from '../../collections.ts';
 import { maxObjectBytesForTimeout } from '../../experiment/demand/demand.ts';
 import { replayLoadPredictorOf } from '../../experiment/demand/trace-pace.ts';
-import type { Moment } from '../../experiment/long-run/moment.ts';
+import type { LongRunSnapshot } from '../../experiment/long-run/moment.ts';
 import { playWindow } from '../../experiment/long-run/window.ts';
 import { UNLIMITED } from '../../experiment/schema/backfill-rate.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { traceFields } from '../../traffic/schema.ts';
-import { type OnStage, type Question, ratesOf, throttledProgress } from './question.ts';
+import { type OnStage, ratesOf, throttledProgress, type WhatIfQuestion } from './question.ts';
 import type { Latency } from './result.ts';
 import { nodeId, storeTrial } from './store-trial.ts';
 
@@ -25,14 +25,14 @@ export interface LatencyScene {
   readonly code: string;
   /** The host of each data node, in order. */
   readonly hosts: readonly string[];
-  readonly before: Moment;
-  readonly during: Moment;
+  readonly before: LongRunSnapshot;
+  readonly during: LongRunSnapshot;
 }
 
 /** Measures client latency by playing the traffic against evenkeel's full store, before and during the change. */
 export async function measureLatency(
   scene: LatencyScene,
-  question: Question,
+  question: WhatIfQuestion,
   root: string,
   onStage: OnStage,
 ): Promise<Latency> {
@@ -57,7 +57,7 @@ export async function measureLatency(
   };
 }
 
-async function latencyTrialOf({ code, hosts, during }: LatencyScene, question: Question, root: string) {
+async function latencyTrialOf({ code, hosts, during }: LatencyScene, question: WhatIfQuestion, root: string) {
   const { diskBytesPerS, hostBytesPerS } = ratesOf(question).fast;
   const duration = Math.round(Math.min(MAX_WINDOW_MS, Math.max(MIN_WINDOW_MS, MAX_WINDOW_DISK_MS / hosts.length)));
   const bytesPerSecond = meanOf(during.transfers.map(({ bytesPerS }) => bytesPerS)) ?? diskBytesPerS;

@@ -2,7 +2,7 @@ import { groupBy } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
 import type { Device } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';
-import { findTarget, type Question } from './question.ts';
+import { findTarget, type WhatIfQuestion } from './question.ts';
 import { nodeId } from './store-trial.ts';
 
 const NEW_PLACE = 'a new zone:NAME or rack:NAME, or ';
@@ -13,7 +13,7 @@ type Scope = Pick<Topology, 'selection' | 'datacenter' | 'state'>;
  * Finds the disks that the listed state and the requested changes affect, and turns both into the faults of a scenario.
  * Its data nodes are the listed disks, followed by the new ones.
  */
-export function resolveChanges(listed: readonly Device[], question: Question, scope: Scope = {}) {
+export function resolveChanges(listed: readonly Device[], question: WhatIfQuestion, scope: Scope = {}) {
   refuseOtherClasses(listed, question, scope);
   const { drain = [], lose = [], reweight = [] } = question;
   const domains = domainsOf(listed);
@@ -57,12 +57,12 @@ export function resolveChanges(listed: readonly Device[], question: Question, sc
   };
 }
 
-export function isDraining({ devices }: Topology, { drain }: Question): boolean {
+export function isDraining({ devices }: Topology, { drain }: WhatIfQuestion): boolean {
   return drain !== undefined || devices.some(({ targetState }) => targetState === 'drained');
 }
 
 /** @throws UserError for a change that names disks outside the one class that is computed */
-function refuseOtherClasses(listed: readonly Device[], { drain = [], lose = [] }: Question, scope: Scope): void {
+function refuseOtherClasses(listed: readonly Device[], { drain = [], lose = [] }: WhatIfQuestion, scope: Scope): void {
   const { selection, datacenter } = scope;
   if (selection === undefined) return;
   const namesIn = (some: readonly Device[]) =>
@@ -105,7 +105,7 @@ function domainsOf(devices: readonly Device[]) {
   ];
 }
 
-function newDevices(domains: ReturnType<typeof domainsOf>, { add = [] }: Question): readonly Device[] {
+function newDevices(domains: ReturnType<typeof domainsOf>, { add = [] }: WhatIfQuestion): readonly Device[] {
   const ofType = (...types: string[]) => domains.filter(({ type }) => types.includes(type));
   // A node that has its host to itself is known by either name.
   const alone = new Set(ofType('host').flatMap(({ devices }) => (devices.length === 1 ? devices : [])));

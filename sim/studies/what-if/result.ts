@@ -32,7 +32,7 @@ export interface ShardMove {
   readonly bytes: number;
 }
 
-export interface Bottleneck {
+export interface MoveBottleneck {
   readonly name: string;
   readonly kind: 'disk' | 'link';
   /** The bytes that the bottleneck carries, and the time that carrying them takes. */
@@ -41,7 +41,7 @@ export interface Bottleneck {
 
 export interface Duration extends Rates {
   readonly ms: number;
-  readonly bottleneck: Bottleneck | null;
+  readonly bottleneck: MoveBottleneck | null;
 }
 
 /** The request figures of a latency window. A figure is null if the window has too few requests. */

@@ -10,7 +10,7 @@ import { jsonOf } from './json.ts';
 import { measureLatency } from './latency.ts';
 import { assessListing } from './listing/assess.ts';
 import { replaceScripts } from './plan/script-files.ts';
-import { blameErrorsOn, type OnStage, type Question } from './question.ts';
+import { blameErrorsOn, type OnStage, type WhatIfQuestion } from './question.ts';
 import { whatIfStudy } from './words/answer.ts';
 import { eachLossStudy } from './words/each-loss.ts';
 import { describeParsedListing } from './words/parsed-listing.ts';
@@ -23,7 +23,7 @@ const EACH = 'each:';
  * @param command - The command line that repeats the study.
  */
 export async function studyWhatIf(
-  question: Question & { readonly out: string },
+  question: WhatIfQuestion & { readonly out: string },
   root: string,
   command: string,
   onStage: OnStage,
@@ -39,7 +39,7 @@ export async function studyWhatIf(
   };
 }
 
-async function answerQuestion(question: Question, root: string, command: string, onStage: OnStage) {
+async function answerQuestion(question: WhatIfQuestion, root: string, command: string, onStage: OnStage) {
   const isCeph = await checkOptionsForClusterKind(question, root);
   const { lose = [], ...others } = question;
   const each = lose.find((target) => target.startsWith(EACH));
@@ -72,7 +72,7 @@ async function answerQuestion(question: Question, root: string, command: string,
  *
  * @throws UserError for options that do not suit this kind of cluster
  */
-async function checkOptionsForClusterKind(question: Question, root: string): Promise<boolean> {
+async function checkOptionsForClusterKind(question: WhatIfQuestion, root: string): Promise<boolean> {
   const found = await stat(resolve(root, question.cluster)).catch(() => undefined);
   if (found === undefined) return false;
   if (await blameErrorsOn('--cluster', question.cluster)(() => hasCephDumps(resolve(root, question.cluster)))) {
@@ -93,7 +93,7 @@ async function checkOptionsForClusterKind(question: Question, root: string): Pro
   return false;
 }
 
-function refuseOptions(question: Question, options: readonly (keyof Question)[], why: string): void {
+function refuseOptions(question: WhatIfQuestion, options: readonly (keyof WhatIfQuestion)[], why: string): void {
   const stray = options.find((option) => question[option] !== undefined);
   if (stray) throw new UserError(`--${stray.replace(/[A-Z]/, '-$&').toLowerCase()}: ${why}`);
 }

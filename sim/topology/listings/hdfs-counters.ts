@@ -1,5 +1,5 @@
 import { sumOf } from '../../collections.ts';
-import { type Device, type Listing, type MissingCopies, type ReadOptions, storedOn } from '../device.ts';
+import { type Device, type Listing, type ListingReadOptions, type MissingCopies, storedOn } from '../device.ts';
 import { racksOf } from '../replica-sets/holders.ts';
 
 /**
@@ -25,7 +25,7 @@ interface Nodes {
 export function applyCounters(
   text: string,
   { live, gone }: Nodes,
-  options: ReadOptions,
+  options: ListingReadOptions,
 ): Pick<Listing, 'devices' | 'missing' | 'sentShare'> {
   const dead = gone.filter(({ state }) => state !== 'decommissioned');
   // HDFS expects a node in maintenance back, and neither rebuilds its blocks nor counts them.
@@ -44,7 +44,7 @@ export function applyCounters(
 }
 
 /** The copies that repairs and drains have yet to make: the most that the counters allow, or else the fewest. */
-function copiesToMake(text: string, { live, gone: dead }: Nodes, options: ReadOptions): number | undefined {
+function copiesToMake(text: string, { live, gone: dead }: Nodes, options: ListingReadOptions): number | undefined {
   const short = countIn(text, SHORT);
   const leaving = live.filter(isLeaving);
   const away = dead.length + leaving.length;

@@ -18,7 +18,7 @@ export interface ListedOwnership {
   readonly partitions: number;
 }
 
-export interface ReplicaSet {
+export interface WeightedReplicaSet {
   readonly nodes: readonly number[];
   /** The share of all data that lies on it. */
   readonly share: number;

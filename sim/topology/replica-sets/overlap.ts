@@ -11,7 +11,7 @@ import type { Scatter } from './scatter.ts';
 const MIN_COUNTED_LAYOUTS = 100;
 
 /** The data that has at least some number of its copies on certain nodes, on average over the possible layouts. */
-export interface Overlap {
+export interface ReplicaOverlap {
   readonly partitions: number;
   readonly share: number;
   /** The chance that there is any. It may be 0 where such a layout is possible, but too rare to be drawn. */
@@ -19,13 +19,13 @@ export interface Overlap {
   readonly isPossible: boolean;
 }
 
-export function overlapWith(sets: ReplicaSets, nodes: ReadonlySet<number>): (copies: number) => Overlap {
+export function overlapWith(sets: ReplicaSets, nodes: ReadonlySet<number>): (copies: number) => ReplicaOverlap {
   return sets.kind === 'scatter' ? ofScatter(sets, nodes) : ofLayouts(sets, nodes);
 }
 
 function ofScatter(scatter: Scatter, nodes: ReadonlySet<number>) {
   const shares = scatter.sharesOn(nodes);
-  return (copies: number): Overlap => {
+  return (copies: number): ReplicaOverlap => {
     const share = Math.min(1, sumSimple(shares.slice(copies)));
     return { partitions: share * scatter.partitions, share, chance: scatter.chanceOfAny(share), isPossible: share > 0 };
   };
@@ -33,7 +33,7 @@ function ofScatter(scatter: Scatter, nodes: ReadonlySet<number>) {
 
 function ofLayouts(layouts: Layouts, nodes: ReadonlySet<number>) {
   const targeted = layouts.sample().map((sets) => sets.filter((set) => set.nodes.some((node) => nodes.has(node))));
-  return (copies: number): Overlap => {
+  return (copies: number): ReplicaOverlap => {
     const found = targeted.map((sets) =>
       sets.filter((set) => set.nodes.filter((node) => nodes.has(node)).length >= copies),
     );

@@ -2,7 +2,7 @@ import seedrandom from 'seedrandom';
 import { sumOf } from '../../collections.ts';
 import type { Balancing, Level } from '../systems.ts';
 import { awareness, PLANNED_COPIES, rackAwareness } from './bounds.ts';
-import { type Holder, type ListedOwnership, type ReplicaSet, withData } from './holders.ts';
+import { type Holder, type ListedOwnership, type WeightedReplicaSet, withData } from './holders.ts';
 import { Scatter } from './scatter.ts';
 import { hasListedTokens, tokenRing } from './token-ring.ts';
 import { zoneFlow } from './zone-flow.ts';
@@ -16,9 +16,9 @@ export interface Layouts {
   readonly width: number;
   /** Whether the listing shows the layout. */
   readonly isListed: boolean;
-  draw(seed: number): readonly ReplicaSet[];
+  draw(seed: number): readonly WeightedReplicaSet[];
   /** The listed layout, or a sample of those that fit the listing. */
-  sample(): readonly (readonly ReplicaSet[])[];
+  sample(): readonly (readonly WeightedReplicaSet[])[];
   /** The most copies of a partition that any layout has on these nodes. */
   mostOn(nodes: ReadonlySet<number>): number;
 }
@@ -62,7 +62,7 @@ interface LayoutRule {
 function layoutsOf(
   { holders, width, partitions }: ListedOwnership,
   { level, spread, size, isListed = false }: LayoutRule,
-  layOut: (random: () => number) => readonly ReplicaSet[],
+  layOut: (random: () => number) => readonly WeightedReplicaSet[],
 ): Layouts {
   const length = isListed ? 1 : Math.max(SAMPLE.least, Math.min(SAMPLE.most, Math.ceil(SAMPLE.size / size)));
   const draw = (seed: number) => layOut(seedrandom(`layout/${seed}`));

@@ -1,5 +1,5 @@
 import { sumOf } from '../../collections.ts';
-import { type Holder, type ListedOwnership, type ReplicaSet, withData } from './holders.ts';
+import { type Holder, type ListedOwnership, type WeightedReplicaSet, withData } from './holders.ts';
 
 /** Cassandra's ring: a replica set for each token range, in the order of the tokens, with the token's node first. */
 
@@ -25,7 +25,7 @@ export function drawTokens({ tokens = 1 }: Holder, node: number, random: () => n
 }
 
 /** The listed ring, or else a random one whose ranges are stretched until the nodes own what the listing says. */
-export function tokenRing({ holders, width }: ListedOwnership, random: () => number): readonly ReplicaSet[] {
+export function tokenRing({ holders, width }: ListedOwnership, random: () => number): readonly WeightedReplicaSet[] {
   if (hasListedTokens(holders)) {
     const tokens = withData(holders).map(({ node, token = 0 }) => ({ node, at: token }));
     return rangesOf(tokens, holders, width);
@@ -71,7 +71,7 @@ export function replicasOn(tokens: readonly Token[], holders: readonly Holder[],
 }
 
 /** The share of all data of which each node has a copy. */
-export function ownership(ranges: readonly ReplicaSet[], count: number): Float64Array {
+export function ownership(ranges: readonly WeightedReplicaSet[], count: number): Float64Array {
   const owned = new Float64Array(count);
   for (const { nodes, share } of ranges) for (const node of nodes) owned[node] = (owned[node] ?? 0) + share;
   return owned;

@@ -1,7 +1,7 @@
 import { shuffleInPlace } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import { FlowNode, maxFlowShortfall } from '../max-flow.ts';
-import { type ListedOwnership, type ReplicaSet, withData } from './holders.ts';
+import { type ListedOwnership, type WeightedReplicaSet, withData } from './holders.ts';
 
 /**
  * A layout as Garage computes its first: a maximum flow along shuffled arcs, in which `spread` copies of a partition go
@@ -32,7 +32,7 @@ export function zoneFlow({ holders, width, partitions }: ListedOwnership, spread
     for (const store of stores.keys()) store.addArc(partitions, sink);
     maxFlowShortfall(source, sink);
   }
-  return entrances.map((inZones): ReplicaSet => {
+  return entrances.map((inZones): WeightedReplicaSet => {
     const taken = inZones.flatMap(({ arcs }) => arcs.filter(({ left }) => left === 0));
     return { nodes: taken.flatMap(({ to }) => stores.get(to)?.node ?? []), share: 1 / partitions };
   });

@@ -12,7 +12,7 @@ const MAX_CACHED_RANKS = 1 << 20;
  * How keys are named. `sequential` names are `<prefix><ten digits>`, numbered by rank. `shuffled` uses the same names
  * in an order that the seed picks.
  */
-export type Naming = 'scattered' | 'sequential' | 'shuffled';
+export type KeyNaming = 'scattered' | 'sequential' | 'shuffled';
 
 /**
  * The objects of generated traffic, by rank of popularity (0 is the hottest).
@@ -24,14 +24,14 @@ export type Naming = 'scattered' | 'sequential' | 'shuffled';
 export class KeySpace {
   readonly count: number;
   readonly #prefix: string;
-  readonly #naming: Naming;
+  readonly #naming: KeyNaming;
   readonly #sizes: SizeModel;
   readonly #sizeSeed: number;
   readonly #order: Permutation;
   readonly #names: string[] = [];
   readonly #cachedSizes: Float64Array;
 
-  constructor(count: number, prefix: string, sizes: SizeModel, seed: number, naming: Naming = 'scattered') {
+  constructor(count: number, prefix: string, sizes: SizeModel, seed: number, naming: KeyNaming = 'scattered') {
     this.count = count;
     this.#prefix = prefix;
     this.#naming = naming;

@@ -4,7 +4,7 @@ import { basename, resolve } from 'node:path';
 import { readText } from '../../input/text.ts';
 import { HOME } from '../../installation.ts';
 import { didYouMean } from '../../names.ts';
-import { type ReadOptions, readTrace } from '../trace/read-trace.ts';
+import { readTrace, type TraceReadOptions } from '../trace/read-trace.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { fitProfile, type ProfileLabel } from './fit.ts';
 import { type Profile, profileSchema } from './schema.ts';
@@ -13,7 +13,7 @@ import { type Profile, profileSchema } from './schema.ts';
 const PROFILE_FOLDER = 'scenarios/profiles';
 
 /** How a profile is made. A missing source or licence is recorded as 'not stated'. */
-export interface ProfileOptions extends ReadOptions, Partial<ProfileLabel> {}
+export interface ProfileOptions extends TraceReadOptions, Partial<ProfileLabel> {}
 
 /**
  * Reads a trace and fits a profile to it.

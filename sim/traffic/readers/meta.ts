@@ -1,5 +1,5 @@
 import type { TraceRecord } from './format.ts';
-import { headedTable, operationWords, type Row } from './shared/table.ts';
+import { headedTable, type LogRow, operationWords } from './shared/table.ts';
 
 const cacheOperations = operationWords({ get: ['GET', 'GET_LEASE'], put: ['SET', 'SET_LEASE'], delete: ['DELETE'] });
 
@@ -56,6 +56,6 @@ export const tectonic = headedTable({
     }),
 });
 
-function repeatByOpCount(row: Row, record: TraceRecord): readonly TraceRecord[] {
+function repeatByOpCount(row: LogRow, record: TraceRecord): readonly TraceRecord[] {
   return Array.from({ length: row.whole('op_count') }, () => record);
 }

@@ -19,7 +19,7 @@ import {
   tableRows,
 } from './shared/named-rows.ts';
 import { isObjectCall } from './shared/request-translator.ts';
-import { type Column, meaningOf, REPEATED } from './shared/vocabulary.ts';
+import { type ColumnName, meaningOf, REPEATED } from './shared/vocabulary.ts';
 
 /** Columns that are parsed like the fields of logs. Later columns are more reliable, and override earlier columns. */
 const FIELDS = (
@@ -180,7 +180,7 @@ class NamedReader implements LineReader {
       header,
       samples: [first = []],
     } = this.#rows;
-    const unused: Column[] = (['key', 'name'] as const).filter((column) => column !== this.#key);
+    const unused: ColumnName[] = (['key', 'name'] as const).filter((column) => column !== this.#key);
     if (this.#key !== undefined && this.#columns.bucket === undefined) unused.push('host');
     // Next to a date column, a `time` column with a small value such as 12 is no time stamp, so it is reported as
     // unread.
@@ -193,7 +193,7 @@ class NamedReader implements LineReader {
   }
 
   /** Returns a column's cell, or the cell of an equivalent column if that cell is empty. */
-  #firstFilledCell(cells: Cells, column: Column): string {
+  #firstFilledCell(cells: Cells, column: ColumnName): string {
     const usual = cellOf(cells, this.#columns[column]);
     if (usual !== '' && usual !== '-') return usual;
     const other = this.#rows.header.candidates[column]?.find((each) => !NULL_MARKER.test(cellOf(cells, each)));
@@ -345,7 +345,7 @@ class NamedReader implements LineReader {
     return withColumnInErrors(column, () => read(text));
   }
 
-  #title(column: Column): string {
+  #title(column: ColumnName): string {
     return this.#columns[column]?.title ?? column;
   }
 }

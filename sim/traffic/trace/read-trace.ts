@@ -6,7 +6,7 @@ import { type ScannedTrace, type ScanOptions, scanTrace } from './scan-trace.ts'
 import type { Trace } from './trace.ts';
 
 /** How a trace file is read, and which part of it is kept, in ms from its first request. */
-export interface ReadOptions extends ScanOptions {
+export interface TraceReadOptions extends ScanOptions {
   /** Time 0 of the trace; earlier requests are dropped. Default 0. */
   readonly fromMs?: number | undefined;
   /** Requests from this time on are dropped; none by default. */
@@ -22,7 +22,7 @@ export interface ReadOptions extends ScanOptions {
  * @throws TrafficError naming the file, and of a malformed line its number, the field, what was found and what is
  * accepted; or if there is no memory for all of it
  */
-export async function readTrace(path: string, options: ReadOptions = {}): Promise<Trace> {
+export async function readTrace(path: string, options: TraceReadOptions = {}): Promise<Trace> {
   const { fromMs = 0, untilMs = Number.POSITIVE_INFINITY } = options;
   let builder = new TraceBuilder(fromMs, untilMs);
   let scanned = await scanInto(builder, path, options);
@@ -40,7 +40,7 @@ export async function readTrace(path: string, options: ReadOptions = {}): Promis
   );
 }
 
-function scanInto(builder: TraceBuilder, path: string, options: ReadOptions): Promise<ScannedTrace> {
+function scanInto(builder: TraceBuilder, path: string, options: TraceReadOptions): Promise<ScannedTrace> {
   const { fromMs = 0, untilMs, freeBytes = freeMemory, onProgress } = options;
   const checkMemory = memoryLimit(path, freeBytes);
   const isWhole = fromMs === 0 && untilMs === undefined;

@@ -5,7 +5,7 @@ import type { DecidedComparison } from '../topic.ts';
 import { type HotspotFinding, isFeltByClients } from './hotspot.ts';
 
 /** A hotspot's effect on clients under the variant without a remedy, and the variants that avoid that effect. */
-export type ClientHarm = {
+export type HotspotClientImpact = {
   readonly variant: string;
   /** The variants that meet all objectives on every seed, where this one misses one on every seed. */
   readonly met: readonly string[];
@@ -18,7 +18,7 @@ export type ClientHarm = {
 export function findClientHarm(
   { variant, untreated, remedies }: HotspotFinding,
   { scorecard, decision }: DecidedComparison,
-): ClientHarm | undefined {
+): HotspotClientImpact | undefined {
   const { split } = decision;
   const met = split?.missed.includes(variant) ? split.met : [];
   if (failsMoreRequests(1 - untreated.failedShare, 1)) {

@@ -11,7 +11,7 @@ import { type MoveTimePart, meanMoveTimeParts } from '../../statistics/move-time
 const MAX_LAG_MS = 1_000;
 
 /** The repair after a loss of data nodes, under one variant. Time and bytes are means over the seeds. */
-export interface Repair {
+export interface RepairSummary {
   readonly variant: string;
   /** The lost nodes; empty if they differ by seed. */
   readonly nodes: readonly string[];
@@ -19,7 +19,7 @@ export interface Repair {
   readonly bytes: number;
 }
 
-interface RepairOfRun extends Omit<Repair, 'variant'> {
+interface RepairOfRun extends Omit<RepairSummary, 'variant'> {
   readonly time: MoveTimeBreakdown | undefined;
 }
 
@@ -31,7 +31,7 @@ export function hasOnlyRepairs({ ledger }: RunRecord): boolean {
 export function findRepair(
   variant: string,
   runs: readonly RunRecord[],
-): { facts: Repair; parts: MoveTimePart[] } | undefined {
+): { facts: RepairSummary; parts: MoveTimePart[] } | undefined {
   const repairs = runs.flatMap((run) => repairOf(run) ?? []);
   const [first] = repairs;
   if (first === undefined || repairs.length < runs.length) return undefined;

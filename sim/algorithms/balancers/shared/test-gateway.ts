@@ -3,7 +3,7 @@ import type { NodeId } from '../../../host.ts';
 import { hashKey } from '../../hashes/hash.ts';
 import type { AttemptOutcome, Backend, Balancer, BalancerContext, LoadFeedback } from '../balancer.ts';
 
-export interface Member {
+export interface TestBackendSpec {
   readonly id: NodeId;
   readonly weight: number;
   /** By default the members are spread over three zones in turn. */
@@ -14,7 +14,7 @@ interface Load {
   inFlight: number;
 }
 
-export interface Attempt {
+export interface TestAttempt {
   readonly backend: Backend;
   readonly load: Load;
   readonly pickId: number;
@@ -36,7 +36,7 @@ class FrozenBackend implements Backend {
   declare readonly inFlight: number;
   readonly #load: Load;
 
-  constructor({ id, weight, zone }: Member, index: number, load: Load) {
+  constructor({ id, weight, zone }: TestBackendSpec, index: number, load: Load) {
     this.id = id;
     this.index = index;
     this.weight = weight;
@@ -69,7 +69,7 @@ export class TestGateway {
   #refreshMs = 0;
   #picks = 0;
 
-  constructor(build: BuildBalancer, members: readonly Member[], clock: { readonly nowMs: number }) {
+  constructor(build: BuildBalancer, members: readonly TestBackendSpec[], clock: { readonly nowMs: number }) {
     this.#clock = clock;
     this.#balancer = build({
       nowMs: () => clock.nowMs,
@@ -81,7 +81,7 @@ export class TestGateway {
     this.update(members);
   }
 
-  update(members: readonly Member[]): void {
+  update(members: readonly TestBackendSpec[]): void {
     this.table = Object.freeze(
       members.map((member, index) => new FrozenBackend(member, index, this.#loadOf(member.id))),
     );
@@ -103,7 +103,7 @@ export class TestGateway {
   }
 
   /** Picks, and counts the request as open. */
-  open(places: readonly number[], key: string, keyHash?: number): Attempt {
+  open(places: readonly number[], key: string, keyHash?: number): TestAttempt {
     const backend = this.pick(places, key, keyHash);
     const load = this.#loadOf(backend.id);
     load.inFlight++;
@@ -115,7 +115,7 @@ export class TestGateway {
    *
    * @param report - Gives the feedback that arrives just before, once the attempt no longer counts as open.
    */
-  close({ backend, load, pickId }: Attempt, outcome: AttemptOutcome, latencyMs: number, report: () => void): void {
+  close({ backend, load, pickId }: TestAttempt, outcome: AttemptOutcome, latencyMs: number, report: () => void): void {
     load.inFlight--;
     report();
     this.#balancer.onDone(backend, outcome, latencyMs, pickId);
@@ -156,9 +156,9 @@ export class TestGateway {
 /** A gateway that a script steps through: a millisecond passes with each request, and attempts end when it says so. */
 export class SteppedGateway extends TestGateway {
   readonly #clock: { nowMs: number };
-  readonly #attempts: Attempt[] = [];
+  readonly #attempts: TestAttempt[] = [];
 
-  constructor(build: BuildBalancer, members: readonly Member[]) {
+  constructor(build: BuildBalancer, members: readonly TestBackendSpec[]) {
     const clock = { nowMs: 0 };
     super(build, members, clock);
     this.#clock = clock;

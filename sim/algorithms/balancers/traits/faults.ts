@@ -9,7 +9,7 @@ import {
   type TraitResult,
   trait,
 } from '../../traits/trait.ts';
-import { type BalancerSubject, Pool, type PoolSettings, picksDiffer, type Server } from './pool.ts';
+import { BackendTestBed, type BalancerSubject, type PoolSettings, picksDiffer, type Server } from './pool.ts';
 import { AVOIDED, MISPLACED, SHORTFALL } from './scales.ts';
 import { COLD } from './starts.ts';
 
@@ -21,14 +21,15 @@ const FAILING: Fault = { outcome: 'failed' };
 const SILENT: Fault = { outcome: 'timeout' };
 
 /** Plays requests, turns the fault of one backend on and off, and returns the shares of some periods. */
-type Script<Period extends string> = (pool: Pool, setIll: (isIll: boolean) => void) => Record<Period, Shares>;
+type Script<Period extends string> = (pool: BackendTestBed, setIll: (isIll: boolean) => void) => Record<Period, Shares>;
 
 /**
  * Compares a run in which one of five backends has a fault with the same run without it. A fair share alone would not
  * do as the measure: a balancer that never picks the backend would seem to avoid it.
  */
 function againstHealthyRun<Period extends string>(script: Script<Period>, settings?: PoolSettings) {
-  const poolOf = (subject: BalancerSubject, seed: number) => new Pool(subject, seed, equalWeights(5), settings);
+  const poolOf = (subject: BalancerSubject, seed: number) =>
+    new BackendTestBed(subject, seed, equalWeights(5), settings);
   const healthyRun = sharedRun((subject: BalancerSubject, seed) => script(poolOf(subject, seed), () => {}));
   return (fault: Fault) =>
     sharedRun((subject: BalancerSubject, seed) => {
@@ -86,7 +87,7 @@ function comparePeriod(
 }
 
 /** The backend falls ill, and the balancer has some time to notice. */
-function fallIll(pool: Pool, setIll: (isIll: boolean) => void, load: number): void {
+function fallIll(pool: BackendTestBed, setIll: (isIll: boolean) => void, load: number): void {
   setIll(true);
   pool.play(80, load);
 }
@@ -171,7 +172,7 @@ export const FAULTS: TraitGroup<BalancerSubject> = {
   title: 'Faults',
   isAttempted(create) {
     const play = (...faults: Fault[]) => {
-      const pool = new Pool({ create, start: COLD }, 1, equalWeights(5));
+      const pool = new BackendTestBed({ create, start: COLD }, 1, equalWeights(5));
       for (const [position, fault] of faults.entries()) Object.assign(pool.at(position), fault);
       return pool.play(600, 0.3);
     };
@@ -204,12 +205,12 @@ export const FAULTS: TraitGroup<BalancerSubject> = {
       flaky(...run).shortfall('ill', 'while one in 12 of its requests failed'),
     ),
     trait('requests are spread while all backends fail', { ...MISPLACED, allowance: 0.04 }, (subject, seed) => {
-      const pool = new Pool(subject, seed, equalWeights(5));
+      const pool = new BackendTestBed(subject, seed, equalWeights(5));
       for (const server of pool.servers) server.outcome = 'failed';
       return pool.shares(300, 0.3).misplaced('while all failed');
     }),
     trait('shares return after all backends failed', { ...MISPLACED, allowance: 0.04 }, (subject, seed) => {
-      const pool = new Pool(subject, seed, equalWeights(5));
+      const pool = new BackendTestBed(subject, seed, equalWeights(5));
       for (const server of pool.servers) server.outcome = 'failed';
       pool.play(100, 0.3);
       for (const server of pool.servers) server.outcome = 'ok';

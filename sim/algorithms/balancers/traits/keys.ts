@@ -9,7 +9,7 @@ import {
   trait,
 } from '../../traits/trait.ts';
 import type { TestGateway } from '../shared/test-gateway.ts';
-import { type BalancerSubject, Pool, picksDiffer, type Server } from './pool.ts';
+import { BackendTestBed, type BalancerSubject, picksDiffer, type Server } from './pool.ts';
 import { COLD } from './starts.ts';
 
 const KEYS = 160;
@@ -25,7 +25,7 @@ const MOVED: Scale = {
 };
 
 /** Asks for each key once, in random order so that turns cannot pass for affinity, and with no request open. */
-function ownersOf(pool: Pool, seed: number, gateway?: TestGateway): ReadonlyMap<string, Server> {
+function ownersOf(pool: BackendTestBed, seed: number, gateway?: TestGateway): ReadonlyMap<string, Server> {
   const left = times(KEYS, (i) => `/user/${seed}/${i}`);
   const keys = times(KEYS, () => left.splice(pool.draws.below(left.length), 1)).flat();
   return new Map(
@@ -43,9 +43,9 @@ interface Change {
   readonly gateway?: TestGateway;
 }
 
-function keeps(name: string, weights: readonly number[], change: (pool: Pool) => Change) {
+function keeps(name: string, weights: readonly number[], change: (pool: BackendTestBed) => Change) {
   return trait<BalancerSubject>(name, MOVED, (subject, seed): TraitResult => {
-    const pool = new Pool(subject, seed, weights);
+    const pool = new BackendTestBed(subject, seed, weights);
     const before = ownersOf(pool, seed);
     const held = pool.servers.map(
       (each): Bar => [each.id, [...before.values()].filter((owner) => owner === each).length],
@@ -69,7 +69,7 @@ function keeps(name: string, weights: readonly number[], change: (pool: Pool) =>
   });
 }
 
-function without(pool: Pool, changed: Server): Change {
+function without(pool: BackendTestBed, changed: Server): Change {
   pool.update(pool.servers.filter((server) => server !== changed));
   return { situation: `when ${changed.id} left`, changed };
 }
@@ -81,7 +81,7 @@ export const AFFINITY: TraitGroup<BalancerSubject> = {
   title: 'Keys',
   isAttempted(create) {
     const play = (keyAt: (position: number) => string) => {
-      const pool = new Pool({ create, start: COLD }, 1, EIGHT);
+      const pool = new BackendTestBed({ create, start: COLD }, 1, EIGHT);
       return pool.play(KEYS, 0.1, (i) => pool.send(keyAt(i)));
     };
     return picksDiffer(

@@ -1,5 +1,5 @@
 import { equalWeights, optional, rotated, sharedRun, type TraitGroup, trait } from '../../traits/trait.ts';
-import { type BalancerSubject, Pool } from './pool.ts';
+import { BackendTestBed, type BalancerSubject } from './pool.ts';
 import { AVOIDED, EXCESS, MISPLACED, SHORTFALL } from './scales.ts';
 
 const UNEVEN = { ...MISPLACED, allowance: 0.03 };
@@ -8,7 +8,7 @@ const WARMED_UP = { ...AVOIDED, meaning: 'of its share comes at once, or never',
 /** The second backend is down for a while, and returns. */
 function outage(weights: readonly number[]) {
   return sharedRun((subject: BalancerSubject, seed) => {
-    const pool = new Pool(subject, seed, weights);
+    const pool = new BackendTestBed(subject, seed, weights);
     const away = pool.at(1);
     away.isDown = true;
     const meanwhile = pool.shares(400, 0.03).misplaced(`while ${away.id} was down`);
@@ -22,7 +22,7 @@ const plainOutage = outage(equalWeights(6));
 const heavyOutage = outage([1, 20, 1, 1]);
 
 const join = sharedRun((subject: BalancerSubject, seed) => {
-  const pool = new Pool(subject, seed, equalWeights(5));
+  const pool = new BackendTestBed(subject, seed, equalWeights(5));
   pool.play(300, 0.03);
   pool.play(200, 0.4);
   const added = pool.newServer();
@@ -42,7 +42,7 @@ export const MEMBERS: TraitGroup<BalancerSubject> = {
     trait('others take over evenly from a down backend', UNEVEN, (...run) => plainOutage(...run).meanwhile),
     trait('others take over evenly from a heavy backend', UNEVEN, (...run) => heavyOutage(...run).meanwhile),
     trait('the last two backends share the load', UNEVEN, (subject, seed) => {
-      const pool = new Pool(subject, seed, equalWeights(10));
+      const pool = new BackendTestBed(subject, seed, equalWeights(10));
       for (const server of pool.servers) server.isDown = server !== pool.at(6) && server !== pool.at(7);
       return pool.shares(200, 0.01).misplaced('while 8 of 10 were down');
     }),
@@ -52,14 +52,14 @@ export const MEMBERS: TraitGroup<BalancerSubject> = {
     trait('a new backend is warmed up', WARMED_UP, (...run) => join(...run).start),
     trait('a new backend gets its share', SHORTFALL, (...run) => join(...run).later),
     trait('a new backend among heavy ones is not flooded', EXCESS, (subject, seed) => {
-      const pool = new Pool(subject, seed, [10, 10, 10]);
+      const pool = new BackendTestBed(subject, seed, [10, 10, 10]);
       pool.play(400, 0.3);
       const added = pool.newServer(10);
       pool.update([added, ...pool.servers]);
       return pool.shares(40, 0.3).excess(added.id, 'right after it joined');
     }),
     trait('a replacement gets its share', SHORTFALL, (subject, seed) => {
-      const pool = new Pool(subject, seed, equalWeights(4));
+      const pool = new BackendTestBed(subject, seed, equalWeights(4));
       pool.at(1).outcome = 'timeout';
       pool.play(60, 0.3);
       const added = pool.newServer();
@@ -67,13 +67,13 @@ export const MEMBERS: TraitGroup<BalancerSubject> = {
       return pool.shares(250, 0.04).shortfall(added.id, 'after it replaced a silent backend');
     }),
     trait('shares hold after backends leave', UNEVEN, (subject, seed) => {
-      const pool = new Pool(subject, seed, equalWeights(8));
+      const pool = new BackendTestBed(subject, seed, equalWeights(8));
       pool.play(101, 0.9);
       pool.update(pool.servers.filter((_, position) => position % 3 !== 0));
       return pool.shares(400, 0.05).misplaced('after 3 of 8 left with open requests');
     }),
     trait('a backend that rejoins gets its share', UNEVEN, (subject, seed) => {
-      const pool = new Pool(subject, seed, equalWeights(4));
+      const pool = new BackendTestBed(subject, seed, equalWeights(4));
       const all = pool.servers;
       for (const awayMs of [2_000, 100, 0]) {
         pool.play(24, Number.POSITIVE_INFINITY);
@@ -89,7 +89,7 @@ export const MEMBERS: TraitGroup<BalancerSubject> = {
       'frequent updates favour no backend',
       { ...UNEVEN, allowance: 0.05, good: 0.2, poor: 0.35 },
       (subject, seed) => {
-        const pool = new Pool(subject, seed, equalWeights(6));
+        const pool = new BackendTestBed(subject, seed, equalWeights(6));
         const six = pool.servers;
         const seven = [...six, pool.newServer()];
         const sent = pool.play(96, 0.05, (i) => {
@@ -103,7 +103,7 @@ export const MEMBERS: TraitGroup<BalancerSubject> = {
       'frequent updates keep the weights',
       optional({ ...UNEVEN, allowance: 0.05, good: 0.15 }, 0.3),
       (subject, seed) => {
-        const pool = new Pool(subject, seed, rotated([1, 2, 1, 8], seed));
+        const pool = new BackendTestBed(subject, seed, rotated([1, 2, 1, 8], seed));
         const sent = pool.play(120, 0.03, (i) => {
           if (i % 4 === 0) pool.update();
           return pool.send();

@@ -5,13 +5,13 @@ import { Shares } from '../../traits/shares.ts';
 import { NAMINGS, type Naming, type Start, type Started, times } from '../../traits/trait.ts';
 import type { AttemptOutcome, Backend, Balancer, BalancerContext, PickRequest } from '../balancer.ts';
 import { seededStream } from '../shared/seeded-stream.ts';
-import { type Attempt, TestGateway } from '../shared/test-gateway.ts';
+import { type TestAttempt, TestGateway } from '../shared/test-gateway.ts';
 
 export interface BalancerStart extends Start {
   /** The time at which the gateways are built. */
   readonly clockMs: number;
   /** Plays what happened before the run, and leaves the table as it was. */
-  playHistory(pool: Pool): void;
+  playHistory(pool: BackendTestBed): void;
 }
 
 export type BalancerSubject = Started<(context: BalancerContext) => Balancer, BalancerStart>;
@@ -57,7 +57,7 @@ interface Eligible {
 
 interface Open {
   readonly gateway: TestGateway;
-  readonly attempt: Attempt;
+  readonly attempt: TestAttempt;
   readonly server: Server;
   readonly outcome: AttemptOutcome;
   readonly serviceMs: number;
@@ -73,7 +73,7 @@ const TIMEOUT_IN_SERVICE_TIMES = 60;
 export const REQUESTS = times(8_192, (i) => requestOf(`/item/${i}`));
 
 /** Gateways in front of backends, in virtual time. */
-export class Pool {
+export class BackendTestBed {
   servers: readonly Server[];
   readonly gateways: TestGateway[];
   readonly serviceMs: number;
@@ -196,7 +196,7 @@ export class Pool {
     return new Shares('requests', [...shares.values()]);
   }
 
-  shares(...traffic: Parameters<Pool['play']>): Shares {
+  shares(...traffic: Parameters<BackendTestBed['play']>): Shares {
     return this.sharesOf(this.play(...traffic));
   }
 
@@ -251,7 +251,7 @@ export class Pool {
   }
 
   /** Returns the latency. */
-  #serve(gateway: TestGateway, attempt: Attempt, server: Server): number {
+  #serve(gateway: TestGateway, attempt: TestAttempt, server: Server): number {
     const { nowMs } = this.#clock;
     const serviceMs = this.draws.exponential(this.#meanServiceMs(server));
     const answerMs = Math.max(0, server.freeMs - nowMs) + serviceMs;

@@ -12,7 +12,7 @@ import {
 } from '../../traits/trait.ts';
 import type { PlacementNode } from '../placement.ts';
 import { arrivals, heldBy, newcomers, strayMove } from '../shared/replica-sets.ts';
-import { Layout, MISPLACED, nodesOf, type PlacementSubject, SHORTFALL } from './layout.ts';
+import { MISPLACED, nodesOf, PlacementSample, type PlacementSubject, SHORTFALL } from './layout.ts';
 
 /** Taking the partition modulo the number of nodes moves 70 % of the replicas or more. */
 const STRAY: Scale = {
@@ -25,7 +25,7 @@ const STRAY: Scale = {
 };
 
 /** The replicas that moved beyond those that the changed node gained or lost. */
-function stray(before: Layout, after: Layout, situation: string, changed = ''): TraitResult {
+function stray(before: PlacementSample, after: PlacementSample, situation: string, changed = ''): TraitResult {
   const needed = Math.abs(heldBy(after.sets, changed) - heldBy(before.sets, changed));
   const needless = arrivals(before.sets, after.sets) - needed;
   const { count } = after.shares();
@@ -50,8 +50,8 @@ function oneNode(weights: readonly number[], position: number, replicas: number,
     }));
     const { id } = itemAt(all, position);
     const rest = all.toSpliced(position, 1);
-    const without = new Layout(subject, seed, rest, replicas);
-    const full = new Layout(subject, seed, all, replicas);
+    const without = new PlacementSample(subject, seed, rest, replicas);
+    const full = new PlacementSample(subject, seed, all, replicas);
     const joined = without.changedTo(all);
     const left = full.changedTo(rest);
     return {
@@ -75,7 +75,7 @@ const zoned = oneNode(equalWeights(12), 4, 3, 3);
 const plain = oneNode(equalWeights(10), 4, 3);
 
 const reweighted = sharedRun((subject: PlacementSubject, seed) => {
-  const before = new Layout(subject, seed, nodesOf(subject.start, seed, [2, 1, 2, 3, 2, 1]));
+  const before = new PlacementSample(subject, seed, nodesOf(subject.start, seed, [2, 1, 2, 3, 2, 1]));
   const changed = { ...itemAt(before.nodes, 1), weight: 9 };
   return { before, changed, after: before.changedTo(before.nodes.with(1, changed)) };
 });
@@ -109,13 +109,13 @@ export const CHANGES: TraitGroup<PlacementSubject> = {
         .misplaced('after one weight rose from 1 to 9'),
     ),
     trait('the same nodes give the same owners', STRAY, (subject, seed) => {
-      const before = new Layout(subject, seed, nodesOf(subject.start, seed, equalWeights(9)), 3);
+      const before = new PlacementSample(subject, seed, nodesOf(subject.start, seed, equalWeights(9)), 3);
       return stray(before, before.changedTo(before.nodes), 'when it was built again');
     }),
     trait('a further replica moves no other', STRAY, (subject, seed) => {
       const nodes = nodesOf(subject.start, seed, equalWeights(9));
-      const two = new Layout(subject, seed, nodes, 2);
-      const three = new Layout(subject, seed, nodes, 3);
+      const two = new PlacementSample(subject, seed, nodes, 2);
+      const three = new PlacementSample(subject, seed, nodes, 3);
       const dropped = newcomers(three.sets, two.sets).flat();
       const { count } = two.shares();
       return {
@@ -129,7 +129,7 @@ export const CHANGES: TraitGroup<PlacementSubject> = {
     }),
     trait('shares stay even through many changes', MISPLACED, (subject, seed) => {
       const all = nodesOf(subject.start, seed, equalWeights(14));
-      let layout = new Layout(subject, seed, all.slice(0, 4));
+      let layout = new PlacementSample(subject, seed, all.slice(0, 4));
       for (const [step, node] of all.slice(4).entries()) {
         const grown: readonly PlacementNode[] = [...layout.nodes, node];
         layout = layout.changedTo(grown);

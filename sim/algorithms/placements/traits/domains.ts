@@ -2,7 +2,7 @@ import { itemAt, sumOf } from '../../../collections.ts';
 import { type Bar, equalWeights, type Scale, type Start, type TraitGroup, times, trait } from '../../traits/trait.ts';
 import type { PlacementNode } from '../placement.ts';
 import { distinctDomains } from '../shared/replica-sets.ts';
-import { Layout, MISPLACED, nodesOf, type PlacementSubject } from './layout.ts';
+import { MISPLACED, nodesOf, PlacementSample, type PlacementSubject } from './layout.ts';
 import { NEW_CLUSTER } from './starts.ts';
 
 /** A placement that ignores domains crowds a third of the partitions or more. */
@@ -17,7 +17,7 @@ const CROWDED: Scale = {
 
 function apart(name: string, replicas: number, cluster: (start: Start, seed: number) => readonly PlacementNode[]) {
   return trait<PlacementSubject>(name, CROWDED, (subject, seed) => {
-    const layout = new Layout(subject, seed, cluster(subject.start, seed), replicas);
+    const layout = new PlacementSample(subject, seed, cluster(subject.start, seed), replicas);
     const possible = distinctDomains(layout.nodes).map((domains) => Math.min(replicas, domains));
     const crowded = layout.sets
       .map((set) => layout.nodes.filter(({ id }) => set.nodes.includes(id)))
@@ -42,7 +42,8 @@ function placed(domain: 'zone' | 'rack' | 'host', places: string, weights = equa
 export const DOMAINS: TraitGroup<PlacementSubject> = {
   title: 'Domains',
   isAttempted(create) {
-    const layoutOf = (nodes: readonly PlacementNode[]) => new Layout({ create, start: NEW_CLUSTER }, 1, nodes, 3);
+    const layoutOf = (nodes: readonly PlacementNode[]) =>
+      new PlacementSample({ create, start: NEW_CLUSTER }, 1, nodes, 3);
     const plain = layoutOf(nodesOf(NEW_CLUSTER, 1, equalWeights(9)));
     return (['zone', 'rack', 'host'] as const).some(
       (domain) => !plain.hasSameOwnersAs(layoutOf(placed(domain, '000111222')(NEW_CLUSTER, 1))),
@@ -59,14 +60,14 @@ export const DOMAINS: TraitGroup<PlacementSubject> = {
       placed('zone', '000011112222')(start, seed).map((node, i) => ({ ...node, rack: `rack-${i % 2}` })),
     ),
     trait('nodes of a zone get equal shares', MISPLACED, (subject, seed) =>
-      new Layout(subject, seed, placed('zone', '000011112222')(subject.start, seed), 3)
+      new PlacementSample(subject, seed, placed('zone', '000011112222')(subject.start, seed), 3)
         .shares()
         .misplaced('in three zones'),
     ),
     trait('small clusters get all their replicas', { ...MISPLACED, allowance: 0 }, (subject, seed) => {
       const layouts = times(
         3,
-        (i) => new Layout(subject, seed, nodesOf(subject.start, seed, equalWeights(i + 1)), i + 1),
+        (i) => new PlacementSample(subject, seed, nodesOf(subject.start, seed, equalWeights(i + 1)), i + 1),
       );
       const results = layouts.map((layout) => layout.shares().misplaced('with as many replicas as nodes'));
       return { ...itemAt(results, 2), value: sumOf(results, ({ value }) => value) };

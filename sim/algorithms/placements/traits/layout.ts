@@ -58,7 +58,7 @@ function tableAtStart({ create, start }: PlacementSubject, seed: number, nodes: 
 }
 
 /** Where a placement puts some partitions. Their numbers vary with the seed, since some placements ignore names. */
-export class Layout {
+export class PlacementSample {
   readonly nodes: readonly PlacementNode[];
   readonly first: number;
   readonly #subject: PlacementSubject;
@@ -67,7 +67,13 @@ export class Layout {
   readonly #placement: Placement;
   #sets: readonly ReplicaSet[] | undefined;
 
-  constructor(subject: PlacementSubject, seed: number, nodes: readonly PlacementNode[], replicas = 1, before?: Layout) {
+  constructor(
+    subject: PlacementSubject,
+    seed: number,
+    nodes: readonly PlacementNode[],
+    replicas = 1,
+    before?: PlacementSample,
+  ) {
     this.nodes = nodes;
     this.first = (seed - 1) * PARTITIONS;
     this.#subject = subject;
@@ -88,11 +94,11 @@ export class Layout {
   }
 
   /** The layout after a change of members. A stateful placement gets its table. */
-  changedTo(nodes: readonly PlacementNode[]): Layout {
-    return new Layout(this.#subject, this.#seed, nodes, this.#replicas, this);
+  changedTo(nodes: readonly PlacementNode[]): PlacementSample {
+    return new PlacementSample(this.#subject, this.#seed, nodes, this.#replicas, this);
   }
 
-  hasSameOwnersAs(other: Layout): boolean {
+  hasSameOwnersAs(other: PlacementSample): boolean {
     return this.sets.every(({ nodes }, at) => nodes.every((id, rank) => other.sets[at]?.nodes[rank] === id));
   }
 

@@ -11,12 +11,14 @@ import {
   times,
   trait,
 } from '../../traits/trait.ts';
-import { Layout, MISPLACED, nodesOf, type PlacementSubject, SHORTFALL } from './layout.ts';
+import { MISPLACED, nodesOf, PlacementSample, type PlacementSubject, SHORTFALL } from './layout.ts';
 import { NEW_CLUSTER } from './starts.ts';
 
 function even(name: string, count: number, naming: Naming, replicas = 1) {
   return trait<PlacementSubject>(name, MISPLACED, (subject, seed) =>
-    new Layout(subject, seed, nodesOf(subject.start, seed, equalWeights(count), naming), replicas).shares().misplaced(),
+    new PlacementSample(subject, seed, nodesOf(subject.start, seed, equalWeights(count), naming), replicas)
+      .shares()
+      .misplaced(),
   );
 }
 
@@ -30,17 +32,17 @@ export const EVEN_SHARES: TraitGroup<PlacementSubject> = {
     even('three replicas are spread evenly', 10, NAMINGS.numbered, 3),
     trait('similar names get equal shares', { ...MISPLACED, good: 0.05, poor: 0.09 }, (subject, seed) => {
       const layouts = SIMILAR_NAMINGS.map(
-        (naming) => new Layout(subject, seed, nodesOf(subject.start, seed, equalWeights(48), naming)),
+        (naming) => new PlacementSample(subject, seed, nodesOf(subject.start, seed, equalWeights(48), naming)),
       );
       const results = layouts.map((layout) => layout.shares(layout.moreSets(2)).byLengthOfName());
       return highest(results, ({ value }) => value);
     }),
     trait('a large cluster is used whole', { ...MISPLACED, allowance: 0.025 }, (subject, seed) => {
       const nodes = nodesOf(subject.start, seed, equalWeights(300), NAMINGS.ports);
-      return new Layout(subject, seed, nodes).shares().inSixths().misplaced('of 300 nodes');
+      return new PlacementSample(subject, seed, nodes).shares().inSixths().misplaced('of 300 nodes');
     }),
     trait('first replicas are spread evenly', MISPLACED, (subject, seed) => {
-      const layout = new Layout(subject, seed, nodesOf(subject.start, seed, equalWeights(9)), 3);
+      const layout = new PlacementSample(subject, seed, nodesOf(subject.start, seed, equalWeights(9)), 3);
       const firsts = layout.sets.map(({ nodes }) => ({ nodes: nodes.slice(0, 1) }));
       return layout.shares(firsts).misplaced('as the first of three');
     }),
@@ -48,7 +50,7 @@ export const EVEN_SHARES: TraitGroup<PlacementSubject> = {
       'neighbouring partitions are spread',
       { ...MISPLACED, allowance: 0.03, good: 0.25, poor: 0.45 },
       (subject, seed) => {
-        const layout = new Layout(subject, seed, nodesOf(subject.start, seed, equalWeights(6)));
+        const layout = new PlacementSample(subject, seed, nodesOf(subject.start, seed, equalWeights(6)));
         const runs = times(24, (i) => layout.shares(layout.sets.slice(32 * i, 32 * i + 32)));
         return averaged(runs.map((shares) => shares.misplaced('of partitions in a row')));
       },
@@ -61,7 +63,7 @@ const WEIGHTED = optional(MISPLACED, 0.22);
 
 function weighted(name: string, weights: readonly number[], replicas = 1, scale = WEIGHTED) {
   return trait<PlacementSubject>(name, scale, (subject, seed) =>
-    new Layout(subject, seed, nodesOf(subject.start, seed, weights), replicas)
+    new PlacementSample(subject, seed, nodesOf(subject.start, seed, weights), replicas)
       .shares()
       .misplaced(`with the weights ${[...new Set(weights)].join(', ')}`),
   );
@@ -71,7 +73,7 @@ export const WEIGHTS: TraitGroup<PlacementSubject> = {
   title: 'Weights',
   isAttempted(create) {
     const layoutOf = (weights: readonly number[]) =>
-      new Layout({ create, start: NEW_CLUSTER }, 1, nodesOf(NEW_CLUSTER, 1, weights), 2);
+      new PlacementSample({ create, start: NEW_CLUSTER }, 1, nodesOf(NEW_CLUSTER, 1, weights), 2);
     return !layoutOf(equalWeights(5)).hasSameOwnersAs(layoutOf([1, 12, 0.5, 2, 1]));
   },
   traits: [
@@ -85,7 +87,7 @@ export const WEIGHTS: TraitGroup<PlacementSubject> = {
       3,
     ),
     trait('a light node is not left empty', { ...SHORTFALL, allowance: 0.25, good: 0.35 }, (subject, seed) => {
-      const layout = new Layout(subject, seed, nodesOf(subject.start, seed, [10, 0.5, 9]));
+      const layout = new PlacementSample(subject, seed, nodesOf(subject.start, seed, [10, 0.5, 9]));
       return layout.shares().shortfall(itemAt(layout.nodes, 1).id, 'with the weights 10, 0.5, 9');
     }),
     trait('weights are honoured across zones', WEIGHTED, (subject, seed) => {
@@ -94,7 +96,7 @@ export const WEIGHTS: TraitGroup<PlacementSubject> = {
         ...node,
         zone: `zone-${zones[i]}`,
       }));
-      return new Layout(subject, seed, nodes).shares().misplaced('in zones of unequal size');
+      return new PlacementSample(subject, seed, nodes).shares().misplaced('in zones of unequal size');
     }),
   ],
 };

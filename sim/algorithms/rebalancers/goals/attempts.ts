@@ -1,17 +1,24 @@
-import { type Cluster, type Member, ofLeaders, type Partition, type Replica, type Resource } from './cluster.ts';
+import {
+  type GoalCluster,
+  type GoalNode,
+  type GoalPartition,
+  type GoalResource,
+  ofLeaders,
+  type Replica,
+} from './cluster.ts';
 
 /** An action of a goal: move a replica, transfer leadership, or swap two replicas. */
 export type Action =
-  | { readonly kind: 'move'; readonly replica: Replica; readonly from: Member; readonly to: Member }
+  | { readonly kind: 'move'; readonly replica: Replica; readonly from: GoalNode; readonly to: GoalNode }
   /** `replica` leads until now, the one on `to` from now on. */
-  | { readonly kind: 'lead'; readonly replica: Replica; readonly from: Member; readonly to: Member }
+  | { readonly kind: 'lead'; readonly replica: Replica; readonly from: GoalNode; readonly to: GoalNode }
   /** `other` comes back from `to`. */
   | {
       readonly kind: 'swap';
       readonly replica: Replica;
       readonly other: Replica;
-      readonly from: Member;
-      readonly to: Member;
+      readonly from: GoalNode;
+      readonly to: GoalNode;
     };
 
 /** A goal or a rule that may refuse the actions of later goals. */
@@ -23,7 +30,7 @@ interface Constraint {
 /**
  * The net amount of a resource that an action moves from `from` to `to`. For a leader, all transferable load counts.
  */
-export function flowOf(action: Action, resource: Resource): number {
+export function flowOf(action: Action, resource: GoalResource): number {
   const load = action.replica.load[resource];
   if (action.kind === 'swap') return load - action.other.load[resource];
   return action.kind === 'move' || ofLeaders.has(resource) ? load : 0;
@@ -40,7 +47,7 @@ export function firstOf({ replica, other, from, to }: Extract<Action, { kind: 's
 /** One of several prioritized goals. It can veto the actions of later ones. */
 export interface Goal extends Constraint {
   /** Brings the cluster closer to the goal, by actions that `attempts` lets through. */
-  optimise(attempts: Attempts): void;
+  optimise(attempts: GoalActions): void;
   /** Whether the action serves the goal while it is optimised; the same as `accepts` if absent. */
   wants?(action: Action): boolean;
 }
@@ -50,12 +57,12 @@ export interface Rules extends Constraint {
   /** Whether the replica may be moved at all. */
   mayMove(replica: Replica): boolean;
   /** Whether leadership of the partition may be handed over. */
-  mayHandOver(partition: Partition): boolean;
+  mayHandOver(partition: GoalPartition): boolean;
 }
 
 /** Carries out actions that are possible, that the goal wants, and that all goals before it accept. */
-export class Attempts {
-  readonly #cluster: Cluster;
+export class GoalActions {
+  readonly #cluster: GoalCluster;
   readonly #rules: Rules;
   readonly #goal: Goal;
   readonly #constraints: readonly Constraint[];
@@ -65,7 +72,7 @@ export class Attempts {
    * @param onChanged - Called with each replica that was moved or has become leader.
    */
   constructor(
-    cluster: Cluster,
+    cluster: GoalCluster,
     rules: Rules,
     goal: Goal,
     earlier: readonly Goal[],
@@ -79,7 +86,7 @@ export class Attempts {
   }
 
   /** @returns where the replica is now; undefined if it stays. */
-  move(replica: Replica, candidates: readonly Member[]): Member | undefined {
+  move(replica: Replica, candidates: readonly GoalNode[]): GoalNode | undefined {
     if (!this.#rules.mayMove(replica)) return undefined;
     const from = replica.member;
     const to = candidates.find((candidate) => {
@@ -94,7 +101,7 @@ export class Attempts {
   /**
    * @returns the node that leads the partition now in place of `leader`; undefined if nothing changed.
    */
-  handOver(leader: Replica, candidates: readonly Member[]): Member | undefined {
+  handOver(leader: Replica, candidates: readonly GoalNode[]): GoalNode | undefined {
     const { partition, member: from } = leader;
     if (!leader.leads || !this.#cluster.mayHandOver(partition) || !this.#rules.mayHandOver(partition)) return undefined;
     for (const to of candidates) {
@@ -130,7 +137,7 @@ export class Attempts {
   }
 
   /** While there are new nodes, only they may receive replicas, and nodes that get back their own. */
-  #mayReceive({ origin }: Replica, to: Member): boolean {
+  #mayReceive({ origin }: Replica, to: GoalNode): boolean {
     return !this.#cluster.isFilling || to.node.joining || to === origin;
   }
 
@@ -151,13 +158,13 @@ export class Attempts {
     return this.#constraints.every((constraint) => constraint.accepts(action));
   }
 
-  #carryOut(replica: Replica, to: Member): void {
+  #carryOut(replica: Replica, to: GoalNode): void {
     this.#cluster.move(replica, to);
     this.#onChanged(replica);
   }
 }
 
-function isPossible(replica: Replica, to: Member): boolean {
+function isPossible(replica: Replica, to: GoalNode): boolean {
   return to.node.accepts && replica.partition.on(to) === undefined && replica.keepsZones(to);
 }
 
@@ -167,12 +174,12 @@ function isPossible(replica: Replica, to: Member): boolean {
  * before.
  */
 export class StoreRules implements Rules {
-  readonly #cluster: Cluster;
-  readonly #resource: Resource;
+  readonly #cluster: GoalCluster;
+  readonly #resource: GoalResource;
   readonly #highest: number;
 
   /** @param resource - The resource whose current maximum, relative to share, no node may exceed. */
-  constructor(cluster: Cluster, resource: Resource) {
+  constructor(cluster: GoalCluster, resource: GoalResource) {
     this.#cluster = cluster;
     this.#resource = resource;
     this.#highest = Math.max(...cluster.members.map((member) => this.#relative(member, 0)));
@@ -185,7 +192,7 @@ export class StoreRules implements Rules {
     return replicas[0] === firstLeader && replicas.every((each) => each === replica || each.member === each.origin);
   }
 
-  mayHandOver({ replicas }: Partition): boolean {
+  mayHandOver({ replicas }: GoalPartition): boolean {
     return replicas.every(({ member, origin }) => member === origin);
   }
 
@@ -198,15 +205,15 @@ export class StoreRules implements Rules {
     return to.load.disk + load.disk <= to.capacity.disk && this.#raisesNone(to, load[this.#resource]);
   }
 
-  #mayGo(replica: Replica, to: Member): boolean {
+  #mayGo(replica: Replica, to: GoalNode): boolean {
     return replica.partition.layout.barredFrom !== to.node.id && !this.#cluster.crowds(replica, to);
   }
 
-  #raisesNone(member: Member, more: number): boolean {
+  #raisesNone(member: GoalNode, more: number): boolean {
     return more === 0 || this.#relative(member, more) <= this.#highest;
   }
 
-  #relative({ load, node }: Member, more: number): number {
+  #relative({ load, node }: GoalNode, more: number): number {
     return (load[this.#resource] + more) / node.share;
   }
 }

@@ -3,18 +3,18 @@ import type { RebalanceView } from '../rebalancer.ts';
 import type { Layout, LayoutNode, LayoutPartition } from '../shared/layout.ts';
 
 /** `disk` is in bytes, the others are rates per second. `cpu` is counted in requests. */
-export type Resource = 'disk' | 'cpu' | 'networkIn' | 'networkOut';
-export type Load = Readonly<Record<Resource, number>>;
+export type GoalResource = 'disk' | 'cpu' | 'networkIn' | 'networkOut';
+export type ResourceLoad = Readonly<Record<GoalResource, number>>;
 
 /** Resources whose load moves with leadership. */
-export const ofLeaders: ReadonlySet<Resource> = new Set(['cpu', 'networkOut']);
+export const ofLeaders: ReadonlySet<GoalResource> = new Set(['cpu', 'networkOut']);
 
-export class Member {
+export class GoalNode {
   readonly node: LayoutNode;
   /** Index in the order of ids. */
   readonly order: number;
   /** Disk capacity is in bytes; the others are only known to be proportional to weight. */
-  readonly capacity: Load;
+  readonly capacity: ResourceLoad;
   readonly load = { disk: 0, cpu: 0, networkIn: 0, networkOut: 0 };
   readonly replicas = new Set<Replica>();
   /** Cache of its movable replicas, in order; undefined if stale. */
@@ -35,7 +35,7 @@ export class Member {
   }
 
   /** Load by capacity. */
-  usage(resource: Resource): number {
+  usage(resource: GoalResource): number {
     return this.load[resource] / this.capacity[resource];
   }
 
@@ -45,13 +45,13 @@ export class Member {
 }
 
 export class Replica {
-  readonly partition: Partition;
+  readonly partition: GoalPartition;
   /** Where it is before anything is moved. */
-  readonly origin: Member;
-  member: Member;
-  load: Load;
+  readonly origin: GoalNode;
+  member: GoalNode;
+  load: ResourceLoad;
 
-  constructor(partition: Partition, origin: Member, load: Load) {
+  constructor(partition: GoalPartition, origin: GoalNode, load: ResourceLoad) {
     this.partition = partition;
     this.origin = origin;
     this.member = origin;
@@ -63,17 +63,17 @@ export class Replica {
   }
 
   /** Whether another replica of the partition is in the member's zone. */
-  sharesZone({ node }: Member): boolean {
+  sharesZone({ node }: GoalNode): boolean {
     return this.partition.replicas.some((each) => each !== this && each.member.node.zone === node.zone);
   }
 
   /** Whether the partition would span no fewer zones if this replica moved there. */
-  keepsZones(to: Member): boolean {
+  keepsZones(to: GoalNode): boolean {
     return !this.sharesZone(to) || this.sharesZone(this.member);
   }
 }
 
-export class Partition {
+export class GoalPartition {
   readonly layout: LayoutPartition;
   readonly topic: number;
   /** Whether it moved for balance within the hysteresis. */
@@ -94,11 +94,11 @@ export class Partition {
     this.place = topicSize === 0 ? layout.number : layout.number % topicSize;
   }
 
-  followers(): Member[] {
+  followers(): GoalNode[] {
     return this.replicas.slice(1).map(({ member }) => member);
   }
 
-  on(member: Member): Replica | undefined {
+  on(member: GoalNode): Replica | undefined {
     return this.replicas.find((replica) => replica.member === member);
   }
 }
@@ -107,10 +107,10 @@ export class Partition {
  * The cluster as Cruise Control models it: replicas can be moved at will, and any number of times, before a plan is
  * made of the outcome.
  */
-export class Cluster {
+export class GoalCluster {
   /** Joining and active nodes, sorted by id. */
-  readonly members: readonly Member[];
-  readonly partitions: readonly Partition[];
+  readonly members: readonly GoalNode[];
+  readonly partitions: readonly GoalPartition[];
   /** While there are new nodes, only they receive replicas. */
   readonly isFilling: boolean;
   /** Whether clients read from leaders: the first replicas serve more than twice as much as others do. */
@@ -120,13 +120,13 @@ export class Cluster {
   /** @param topicSize - This many neighbouring partitions are a topic; 0: all of them. */
   constructor(view: RebalanceView, layout: Layout, topicSize: number) {
     this.#layout = layout;
-    const all = new Map(layout.nodes.map((node, order) => [node, new Member(node, order)]));
+    const all = new Map(layout.nodes.map((node, order) => [node, new GoalNode(node, order)]));
     this.members = [...all.values()].filter(({ node }) => node.belongs);
     this.isFilling = this.members.some(({ node }) => node.joining);
     const served = { first: 0, others: 0, followers: 0 };
     this.partitions = layout.partitions.map((each, at) => {
       const { traffic = [], readers = [] } = view.partitions[at] ?? {};
-      const partition = new Partition(each, topicSize);
+      const partition = new GoalPartition(each, topicSize);
       for (const [place, owner] of each.owners.entries()) {
         const load = loadOf(each.bytes, traffic[place]);
         const origin = all.get(owner);
@@ -149,36 +149,36 @@ export class Cluster {
     this.hasLeaders = first * followers > 2 * others * this.partitions.length;
   }
 
-  total(of: (member: Member) => number): number {
+  total(of: (member: GoalNode) => number): number {
     return this.members.reduce((sum, member) => sum + of(member), 0);
   }
 
-  mean(of: (member: Member) => number): number {
+  mean(of: (member: GoalNode) => number): number {
     return this.total(of) / this.members.length;
   }
 
   /** Whether it may receive replicas for being underfull. */
-  mayFill({ node }: Member): boolean {
+  mayFill({ node }: GoalNode): boolean {
     return node.joining || !this.isFilling;
   }
 
   /** The member's movable replicas, in the default order. */
-  movable(member: Member): readonly Replica[] {
+  movable(member: GoalNode): readonly Replica[] {
     const mayLeave = ({ partition: { layout, movedLately } }: Replica) =>
       layout.open && !(movedLately && member.node.joining);
     member.movable ??= [...member.replicas].filter(mayLeave).sort(byPlace);
     return member.movable;
   }
 
-  crowds({ partition, origin }: Replica, to: Member): boolean {
+  crowds({ partition, origin }: Replica, to: GoalNode): boolean {
     return this.#layout.crowds({ partition: partition.layout, from: origin.node, to: to.node });
   }
 
-  mayHandOver({ layout, movedLately }: Partition): boolean {
+  mayHandOver({ layout, movedLately }: GoalPartition): boolean {
     return this.hasLeaders && !movedLately && this.#layout.mayPrefer(layout);
   }
 
-  move(replica: Replica, to: Member): void {
+  move(replica: Replica, to: GoalNode): void {
     this.#put(replica, -1);
     replica.member = to;
     this.#put(replica, 1);
@@ -219,12 +219,12 @@ function byPlace(a: Replica, b: Replica): number {
   return one.place - other.place || a.origin.order - b.origin.order || one.topic - other.topic;
 }
 
-function loadOf(disk: number, traffic?: Traffic): Load {
+function loadOf(disk: number, traffic?: Traffic): ResourceLoad {
   const { requestsPerS = 0, bytesPerS = 0, writtenBytesPerS = 0 } = traffic ?? {};
   return { disk, cpu: requestsPerS, networkIn: writtenBytesPerS, networkOut: bytesPerS - writtenBytesPerS };
 }
 
-function add({ load }: Member, { disk, cpu, networkIn, networkOut }: Load, times: 1 | -1): void {
+function add({ load }: GoalNode, { disk, cpu, networkIn, networkOut }: ResourceLoad, times: 1 | -1): void {
   load.disk += times * disk;
   load.cpu += times * cpu;
   load.networkIn += times * networkIn;

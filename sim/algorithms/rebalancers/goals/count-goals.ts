@@ -1,5 +1,5 @@
-import type { Attempts, Goal } from './attempts.ts';
-import type { Cluster, Member, Replica } from './cluster.ts';
+import type { Goal, GoalActions } from './attempts.ts';
+import type { GoalCluster, GoalNode, Replica } from './cluster.ts';
 import { countsAround, type GoalLimits } from './limits.ts';
 import { type BalanceMetric, give, ranked, take } from './transfers.ts';
 
@@ -8,10 +8,10 @@ import { type BalanceMetric, give, ranked, take } from './transfers.ts';
  *
  * Source: `ReplicaDistributionGoal`.
  */
-export function replicaDistribution(cluster: Cluster, { replicaBalance }: GoalLimits): Goal {
-  const count = ({ replicas }: Member) => replicas.size;
+export function replicaDistribution(cluster: GoalCluster, { replicaBalance }: GoalLimits): Goal {
+  const count = ({ replicas }: GoalNode) => replicas.size;
   const counts = new Counts(cluster, count, countsAround(cluster.mean(count), replicaBalance));
-  const smallest = (member: Member) => ranked(cluster.movable(member), ({ load }) => load.disk);
+  const smallest = (member: GoalNode) => ranked(cluster.movable(member), ({ load }) => load.disk);
   return {
     optimise(attempts) {
       for (const member of cluster.members) {
@@ -29,10 +29,10 @@ export function replicaDistribution(cluster: Cluster, { replicaBalance }: GoalLi
  *
  * Source: `LeaderReplicaDistributionGoal`.
  */
-export function leaderDistribution(cluster: Cluster, { leaderBalance }: GoalLimits): Goal {
-  const count = ({ leaders }: Member) => leaders;
+export function leaderDistribution(cluster: GoalCluster, { leaderBalance }: GoalLimits): Goal {
+  const count = ({ leaders }: GoalNode) => leaders;
   const counts = new Counts(cluster, count, countsAround(cluster.mean(count), leaderBalance));
-  const ledBy = (member: Member) => cluster.movable(member).filter(({ leads }) => leads);
+  const ledBy = (member: GoalNode) => cluster.movable(member).filter(({ leads }) => leads);
   return {
     optimise(attempts) {
       for (const member of cluster.members) {
@@ -69,20 +69,20 @@ const mostGap = 40;
  * Source: `TopicReplicaDistributionGoal`. As there, a node that has never had any of a topic is not given any for being
  * under the limit.
  */
-export function topicDistribution(cluster: Cluster, { topicBalance: factor }: GoalLimits): Goal {
+export function topicDistribution(cluster: GoalCluster, { topicBalance: factor }: GoalLimits): Goal {
   const topics = new Map<number, Counts>();
   for (const { topic } of cluster.partitions) {
     if (topics.has(topic)) continue;
-    const count = (member: Member) => member.ofTopic(topic).replicas;
+    const count = (member: GoalNode) => member.ofTopic(topic).replicas;
     topics.set(topic, new Counts(cluster, count, topicBounds(cluster.mean(count), factor)));
   }
-  const mayGo = (topic: number, from: Member, to: Member) => topics.get(topic)?.allows(from, to) ?? true;
+  const mayGo = (topic: number, from: GoalNode, to: GoalNode) => topics.get(topic)?.allows(from, to) ?? true;
   return {
     optimise(attempts) {
       for (const member of cluster.members) {
         for (const topic of [...member.topics.keys()].sort((a, b) => a - b)) {
           const counts = topics.get(topic);
-          const replicasOf = (each: Member) =>
+          const replicasOf = (each: GoalNode) =>
             cluster.movable(each).filter(({ partition }) => partition.topic === topic);
           if (counts?.isOver(member)) counts.relieve(member, replicasOf(member), attempts);
           else if (counts?.isUnder(member) && cluster.mayFill(member)) counts.fill(member, replicasOf, attempts);
@@ -112,46 +112,46 @@ function topicBounds(mean: number, factor: number): readonly [number, number] {
 
 /** How many of something each node should have, and how to get there by moving replicas. */
 class Counts implements BalanceMetric {
-  readonly of: (member: Member) => number;
-  readonly #cluster: Cluster;
+  readonly of: (member: GoalNode) => number;
+  readonly #cluster: GoalCluster;
   readonly #least: number;
   readonly #most: number;
 
-  constructor(cluster: Cluster, of: (member: Member) => number, [least, most]: readonly [number, number]) {
+  constructor(cluster: GoalCluster, of: (member: GoalNode) => number, [least, most]: readonly [number, number]) {
     this.#cluster = cluster;
     this.of = of;
     this.#least = least;
     this.#most = most;
   }
 
-  hasRoom(member: Member): boolean {
+  hasRoom(member: GoalNode): boolean {
     return this.of(member) < this.#most;
   }
 
-  hasSpare(member: Member): boolean {
+  hasSpare(member: GoalNode): boolean {
     return this.of(member) > this.#least;
   }
 
-  allows(from: Member, to: Member): boolean {
+  allows(from: GoalNode, to: GoalNode): boolean {
     return this.hasRoom(to) && this.hasSpare(from);
   }
 
-  isOver(member: Member): boolean {
+  isOver(member: GoalNode): boolean {
     return this.of(member) > this.#most;
   }
 
-  isUnder(member: Member): boolean {
+  isUnder(member: GoalNode): boolean {
     return this.of(member) < this.#least;
   }
 
   /** Moves replicas off a node that has too many, as far as others have room. */
-  relieve(member: Member, replicas: readonly Replica[], attempts: Attempts): void {
-    const attempt = (replica: Replica, to: readonly Member[]) => attempts.move(replica, to);
+  relieve(member: GoalNode, replicas: readonly Replica[], attempts: GoalActions): void {
+    const attempt = (replica: Replica, to: readonly GoalNode[]) => attempts.move(replica, to);
     give(this.#cluster, this, replicas, attempt, () => !this.isOver(member));
   }
 
   /** Moves replicas of others to a node that has too few, as far as they can spare them. */
-  fill(member: Member, replicasOf: (giver: Member) => readonly Replica[], attempts: Attempts): void {
+  fill(member: GoalNode, replicasOf: (giver: GoalNode) => readonly Replica[], attempts: GoalActions): void {
     take(
       this.#cluster,
       this,

@@ -3,7 +3,7 @@ import recorded from '../../testdata/cruise-control.json' with { type: 'json' };
 import type { RebalanceNode, RebalanceView } from '../rebalancer.ts';
 import { Layout } from '../shared/layout.ts';
 import type { Rules } from './attempts.ts';
-import { Cluster } from './cluster.ts';
+import { GoalCluster } from './cluster.ts';
 import { goals } from './goals.ts';
 import { goalsInOrder, optimise } from './optimise.ts';
 
@@ -38,7 +38,7 @@ function viewOf({ zones, weights, joining = 0, diskBytes, partitions }: Recorded
 it.each(recorded.cases)('goals leave the cluster as Cruise Control does: $name', (each) => {
   const view = viewOf(each);
   const options = goals.options.parse({ goals: Object.keys(goalsInOrder), ...each.options });
-  const cluster = new Cluster(view, new Layout(view, options.holdMs), options.topicPartitions);
+  const cluster = new GoalCluster(view, new Layout(view, options.holdMs), options.topicPartitions);
   optimise(cluster, options, { load: freeHand, heat: freeHand });
   const end = cluster.partitions.map(({ replicas }) => {
     const [leader, ...followers] = replicas.map(({ member }) => member.order);

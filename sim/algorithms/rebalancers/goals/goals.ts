@@ -3,7 +3,7 @@ import type { Rebalancer, RebalancerDefinition, RebalanceView } from '../rebalan
 import { evacuate, holdMs, Layout, type LayoutNode, type Step } from '../shared/layout.ts';
 import { dataBesideShare, requestsBesideShare, standstill } from '../shared/standstill.ts';
 import { StoreRules } from './attempts.ts';
-import { Cluster } from './cluster.ts';
+import { GoalCluster } from './cluster.ts';
 import { limits } from './limits.ts';
 import { type GoalName, goalsInOrder, optimise } from './optimise.ts';
 
@@ -39,7 +39,7 @@ type Options = z.output<typeof options>;
 function planned(view: RebalanceView, chosen: Options): Layout {
   const layout = new Layout(view, chosen.holdMs);
   evacuate(layout);
-  const cluster = new Cluster(view, layout, chosen.topicPartitions);
+  const cluster = new GoalCluster(view, layout, chosen.topicPartitions);
   const rules = { load: new StoreRules(cluster, 'disk'), heat: new StoreRules(cluster, 'cpu') };
   const changed = [...optimise(cluster, chosen, rules)];
   const moves = changed.flatMap(([{ partition, origin, member }, name]) => {

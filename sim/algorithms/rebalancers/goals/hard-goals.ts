@@ -1,5 +1,5 @@
-import { type Attempts, flowOf, type Goal } from './attempts.ts';
-import { type Cluster, type Member, ofLeaders, type Replica, type Resource } from './cluster.ts';
+import { flowOf, type Goal, type GoalActions } from './attempts.ts';
+import { type GoalCluster, type GoalNode, type GoalResource, ofLeaders, type Replica } from './cluster.ts';
 import type { GoalLimits } from './limits.ts';
 import { ranked } from './transfers.ts';
 
@@ -8,7 +8,7 @@ import { ranked } from './transfers.ts';
  *
  * Source: `RackAwareGoal`.
  */
-export function zonesApart(cluster: Cluster): Goal {
+export function zonesApart(cluster: GoalCluster): Goal {
   const oneOfEachZone = [...new Map(cluster.members.map((member) => [member.node.zone, member])).values()];
   return {
     optimise(attempts) {
@@ -20,7 +20,7 @@ export function zonesApart(cluster: Cluster): Goal {
         }
       }
     },
-    // `Attempts` already refuses moves into a zone that has the partition.
+    // `GoalActions` already refuses moves into a zone that has the partition.
     accepts: () => true,
   };
 }
@@ -30,13 +30,13 @@ export function zonesApart(cluster: Cluster): Goal {
  *
  * Source: `MinTopicLeadersPerBrokerGoal`, with all topics.
  */
-export function topicLeaders(cluster: Cluster, { minTopicLeaders: least }: GoalLimits): Goal {
+export function topicLeaders(cluster: GoalCluster, { minTopicLeaders: least }: GoalLimits): Goal {
   const maySpare = ({ leads, member, partition }: Replica) => !leads || member.ofTopic(partition.topic).leaders > least;
 
   /** Promotes the node's own replicas first, then moves leaders from the nodes with the most. */
-  function fill(member: Member, topic: number, attempts: Attempts): void {
-    const leaders = (of: Member) => of.ofTopic(topic).leaders;
-    const replicasOf = (of: Member) => cluster.movable(of).filter(({ partition }) => partition.topic === topic);
+  function fill(member: GoalNode, topic: number, attempts: GoalActions): void {
+    const leaders = (of: GoalNode) => of.ofTopic(topic).leaders;
+    const replicasOf = (of: GoalNode) => cluster.movable(of).filter(({ partition }) => partition.topic === topic);
     for (const { partition, leads } of replicasOf(member)) {
       const [leader] = partition.replicas;
       if (!leads && leader !== undefined) attempts.handOver(leader, [member]);
@@ -74,9 +74,9 @@ export function topicLeaders(cluster: Cluster, { minTopicLeaders: least }: GoalL
  *
  * Source: `ReplicaCapacityGoal`.
  */
-export function replicaCapacity(cluster: Cluster, { maxReplicasPerNode }: GoalLimits): Goal {
-  const emptiestFirst = (a: Member, b: Member) => a.replicas.size - b.replicas.size || a.order - b.order;
-  const isOver = ({ replicas }: Member) => replicas.size > maxReplicasPerNode;
+export function replicaCapacity(cluster: GoalCluster, { maxReplicasPerNode }: GoalLimits): Goal {
+  const emptiestFirst = (a: GoalNode, b: GoalNode) => a.replicas.size - b.replicas.size || a.order - b.order;
+  const isOver = ({ replicas }: GoalNode) => replicas.size > maxReplicasPerNode;
   return {
     optimise(attempts) {
       for (const member of cluster.members.filter(isOver))
@@ -95,11 +95,11 @@ export function replicaCapacity(cluster: Cluster, { maxReplicasPerNode }: GoalLi
  *
  * @param limit - Share of the disk, or the load of a node of weight 1.
  */
-export function capacity(cluster: Cluster, resource: Resource, limit: number): Goal {
-  const limitOf = (member: Member) => limit * member.capacity[resource];
-  const isOver = (member: Member) => member.load[resource] > limitOf(member);
-  const largestOf = (member: Member) => ranked(cluster.movable(member), ({ load }) => -load[resource]);
-  const emptiestFirst = (a: Member, b: Member) => a.load[resource] - b.load[resource] || a.order - b.order;
+export function capacity(cluster: GoalCluster, resource: GoalResource, limit: number): Goal {
+  const limitOf = (member: GoalNode) => limit * member.capacity[resource];
+  const isOver = (member: GoalNode) => member.load[resource] > limitOf(member);
+  const largestOf = (member: GoalNode) => ranked(cluster.movable(member), ({ load }) => -load[resource]);
+  const emptiestFirst = (a: GoalNode, b: GoalNode) => a.load[resource] - b.load[resource] || a.order - b.order;
   return {
     optimise(attempts) {
       for (const member of cluster.members) {

@@ -1,5 +1,5 @@
 import type { Action, Goal } from './attempts.ts';
-import type { Cluster, Member } from './cluster.ts';
+import type { GoalCluster, GoalNode } from './cluster.ts';
 import type { GoalLimits } from './limits.ts';
 
 /**
@@ -7,17 +7,17 @@ import type { GoalLimits } from './limits.ts';
  *
  * Source: `PotentialNwOutGoal`.
  */
-export function potentialOut(cluster: Cluster, { maxReadBytesPerS }: GoalLimits): Goal {
-  const limitOf = ({ capacity }: Member) => (maxReadBytesPerS || Number.POSITIVE_INFINITY) * capacity.networkOut;
-  const fits = (action: Action, limit: (member: Member) => number) => {
+export function potentialOut(cluster: GoalCluster, { maxReadBytesPerS }: GoalLimits): Goal {
+  const limitOf = ({ capacity }: GoalNode) => (maxReadBytesPerS || Number.POSITIVE_INFINITY) * capacity.networkOut;
+  const fits = (action: Action, limit: (member: GoalNode) => number) => {
     const { kind, replica, from, to } = action;
     const flow = replica.partition.out - (kind === 'swap' ? action.other.partition.out : 0);
     return to.potentialOut + flow <= limit(to) && (kind !== 'swap' || from.potentialOut - flow <= limit(from));
   };
   return {
     optimise(attempts) {
-      const isOver = (member: Member) => member.potentialOut > limitOf(member);
-      const out = ({ load }: Member) => load.networkOut;
+      const isOver = (member: GoalNode) => member.potentialOut > limitOf(member);
+      const out = ({ load }: GoalNode) => load.networkOut;
       for (const member of cluster.members) {
         if (!isOver(member)) continue;
         const takers = cluster.members.filter((other) => other.potentialOut < limitOf(other));
@@ -42,9 +42,9 @@ export function potentialOut(cluster: Cluster, { maxReadBytesPerS }: GoalLimits)
  * Source: `LeaderBytesInDistributionGoal`. As there, the mean knows no capacities, the margin is not applied, and
  * leaders are tried in the order of partitions, because the original looks up its sort key under a wrong name.
  */
-export function leaderInflow(cluster: Cluster, { servedBalance }: GoalLimits): Goal {
+export function leaderInflow(cluster: GoalCluster, { servedBalance }: GoalLimits): Goal {
   const most = cluster.mean(({ ledIn }) => ledIn) * servedBalance;
-  const isOver = (member: Member) => member.ledIn > most;
+  const isOver = (member: GoalNode) => member.ledIn > most;
   return {
     optimise(attempts) {
       for (const member of cluster.members.filter(isOver)) {

@@ -1,5 +1,5 @@
-import { Attempts, type Goal, type Rules } from './attempts.ts';
-import type { Cluster, Replica, Resource } from './cluster.ts';
+import { type Goal, GoalActions, type Rules } from './attempts.ts';
+import type { GoalCluster, GoalResource, Replica } from './cluster.ts';
 import { leaderDistribution, replicaDistribution, topicDistribution } from './count-goals.ts';
 import { capacity, replicaCapacity, topicLeaders, zonesApart } from './hard-goals.ts';
 import type { GoalLimits } from './limits.ts';
@@ -10,15 +10,15 @@ interface Entry {
   readonly purpose: 'load' | 'heat';
   /** The goal applies only if clients read from leaders. */
   readonly ofLeaders?: true;
-  create(cluster: Cluster, limits: GoalLimits): Goal;
+  create(cluster: GoalCluster, limits: GoalLimits): Goal;
 }
 
 /** A limit of 0 means no limit. */
-function capacityOf(resource: Resource, limit: keyof GoalLimits): Entry['create'] {
+function capacityOf(resource: GoalResource, limit: keyof GoalLimits): Entry['create'] {
   return (cluster, limits) => capacity(cluster, resource, limits[limit] || Number.POSITIVE_INFINITY);
 }
 
-function distributionOf(resource: Resource, factor: keyof GoalLimits): Entry['create'] {
+function distributionOf(resource: GoalResource, factor: keyof GoalLimits): Entry['create'] {
   return (cluster, limits) => new UsageDistribution(cluster, resource, limits[factor]);
 }
 
@@ -57,7 +57,7 @@ export interface GoalSettings extends GoalLimits {
  * @returns the replicas that were moved or made leaders, in order, each with the last goal that did so.
  */
 export function optimise(
-  cluster: Cluster,
+  cluster: GoalCluster,
   settings: GoalSettings,
   rules: Readonly<Record<'load' | 'heat', Rules>>,
 ): ReadonlyMap<Replica, GoalName> {
@@ -68,7 +68,7 @@ export function optimise(
     const { purpose, create, ...entry } = goalsInOrder[name];
     if ((purpose === 'heat' && !isBusy) || ('ofLeaders' in entry && !cluster.hasLeaders)) continue;
     const goal = create(cluster, settings);
-    goal.optimise(new Attempts(cluster, rules[purpose], goal, [...kept], (replica) => changed.set(replica, name)));
+    goal.optimise(new GoalActions(cluster, rules[purpose], goal, [...kept], (replica) => changed.set(replica, name)));
     kept.push(goal);
   }
   return changed;

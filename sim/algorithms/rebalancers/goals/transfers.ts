@@ -1,11 +1,11 @@
-import type { Attempts } from './attempts.ts';
-import type { Cluster, Member, Replica } from './cluster.ts';
+import type { GoalActions } from './attempts.ts';
+import type { GoalCluster, GoalNode, Replica } from './cluster.ts';
 
 /** Compares nodes by the quantity that a goal balances. */
 export interface BalanceMetric {
-  of(member: Member): number;
-  hasRoom(member: Member): boolean;
-  hasSpare(member: Member): boolean;
+  of(member: GoalNode): number;
+  hasRoom(member: GoalNode): boolean;
+  hasSpare(member: GoalNode): boolean;
   /** On a tie, the node with the higher id gives first; by default the lower. */
   readonly lastGivesFirst?: true;
 }
@@ -17,10 +17,10 @@ export interface BalanceMetric {
  * @returns whether that was enough.
  */
 export function give(
-  cluster: Cluster,
+  cluster: GoalCluster,
   scale: BalanceMetric,
   replicas: readonly Replica[],
-  attempt: (replica: Replica, takers: readonly Member[]) => Member | undefined,
+  attempt: (replica: Replica, takers: readonly GoalNode[]) => GoalNode | undefined,
   isEnough: () => boolean,
 ): boolean {
   const takers = () =>
@@ -42,14 +42,14 @@ export function give(
  * @returns whether that was enough.
  */
 export function take(
-  cluster: Cluster,
+  cluster: GoalCluster,
   scale: BalanceMetric,
-  replicasOf: (giver: Member) => readonly Replica[],
-  attempt: (replica: Replica) => Member | undefined,
+  replicasOf: (giver: GoalNode) => readonly Replica[],
+  attempt: (replica: Replica) => GoalNode | undefined,
   isEnough: () => boolean,
 ): boolean {
   const sign = scale.lastGivesFirst ? -1 : 1;
-  const fullestFirst = (a: Member, b: Member) => scale.of(b) - scale.of(a) || sign * (a.order - b.order);
+  const fullestFirst = (a: GoalNode, b: GoalNode) => scale.of(b) - scale.of(a) || sign * (a.order - b.order);
   const givers = cluster.members.filter((each) => scale.hasSpare(each)).sort(fullestFirst);
   for (let giver = givers.shift(); giver !== undefined; giver = givers.shift()) {
     for (const replica of replicasOf(giver)) {
@@ -73,11 +73,11 @@ export function take(
  * @param theirs - What a partner might give for it.
  */
 export function exchange(
-  partners: readonly Member[],
-  compare: (a: Member, b: Member) => number,
+  partners: readonly GoalNode[],
+  compare: (a: GoalNode, b: GoalNode) => number,
   own: () => readonly Replica[],
-  theirs: (partner: Member) => readonly Replica[],
-  attempts: Attempts,
+  theirs: (partner: GoalNode) => readonly Replica[],
+  attempts: GoalActions,
   isEnough: () => boolean,
 ): void {
   const queue = [...partners].sort(compare);

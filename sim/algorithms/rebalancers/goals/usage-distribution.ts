@@ -1,5 +1,5 @@
-import { type Action, type Attempts, flowOf, type Goal } from './attempts.ts';
-import { type Cluster, type Member, ofLeaders, type Replica, type Resource } from './cluster.ts';
+import { type Action, flowOf, type Goal, type GoalActions } from './attempts.ts';
+import { type GoalCluster, type GoalNode, type GoalResource, ofLeaders, type Replica } from './cluster.ts';
 import { around } from './limits.ts';
 import { type BalanceMetric, exchange, give, ranked, take } from './transfers.ts';
 
@@ -10,14 +10,14 @@ import { type BalanceMetric, exchange, give, ranked, take } from './transfers.ts
  * Source: `ResourceDistributionGoal`, for each of its four resources.
  */
 export class UsageDistribution implements Goal {
-  readonly #cluster: Cluster;
-  readonly #resource: Resource;
+  readonly #cluster: GoalCluster;
+  readonly #resource: GoalResource;
   /** Load by capacity. */
   readonly #lower: number;
   readonly #upper: number;
   readonly #scale: BalanceMetric;
 
-  constructor(cluster: Cluster, resource: Resource, factor: number) {
+  constructor(cluster: GoalCluster, resource: GoalResource, factor: number) {
     this.#cluster = cluster;
     this.#resource = resource;
     const mean = cluster.total(({ load }) => load[resource]) / cluster.total(({ capacity }) => capacity[resource]);
@@ -32,7 +32,7 @@ export class UsageDistribution implements Goal {
     };
   }
 
-  optimise(attempts: Attempts): void {
+  optimise(attempts: GoalActions): void {
     const { members, isFilling } = this.#cluster;
     for (const member of isFilling ? members.filter(({ node }) => node.joining) : members) {
       if (this.#isOver(member)) this.#relieve(member, attempts);
@@ -53,7 +53,7 @@ export class UsageDistribution implements Goal {
     return areWithin ? this.#keepsWithin(action) : this.#bringsCloser(action);
   }
 
-  #relieve(member: Member, attempts: Attempts): void {
+  #relieve(member: GoalNode, attempts: GoalActions): void {
     const cluster = this.#cluster;
     const isEnough = () => !this.#isOver(member);
     const largest = (replicas: readonly Replica[]) => {
@@ -70,14 +70,14 @@ export class UsageDistribution implements Goal {
     const own = () => this.#largestOf(member, 0);
     const most = this.#loadOf(own()[0]);
     const partners = cluster.members.filter((other) => this.#scale.hasRoom(other) && other.replicas.size > 0);
-    const smaller = (other: Member) => this.#smallestOf(other).filter((replica) => this.#loadOf(replica) < most);
+    const smaller = (other: GoalNode) => this.#smallestOf(other).filter((replica) => this.#loadOf(replica) < most);
     exchange(partners, (a, b) => this.#compare(a, b), own, smaller, attempts, isEnough);
   }
 
-  #fill(member: Member, attempts: Attempts): void {
+  #fill(member: GoalNode, attempts: GoalActions): void {
     const cluster = this.#cluster;
     const isEnough = () => !this.#isUnder(member);
-    const largest = (giver: Member) => this.#largestOf(giver, 0);
+    const largest = (giver: GoalNode) => this.#largestOf(giver, 0);
     const isFilled =
       (ofLeaders.has(this.#resource) &&
         take(cluster, this.#scale, largest, (leader) => attempts.handOver(leader, [member]), isEnough)) ||
@@ -86,20 +86,20 @@ export class UsageDistribution implements Goal {
     const own = () => this.#smallestOf(member);
     const least = this.#loadOf(own()[0]);
     const partners = cluster.members.filter((other) => this.#scale.hasSpare(other));
-    const larger = (other: Member) => this.#largestOf(other, least);
+    const larger = (other: GoalNode) => this.#largestOf(other, least);
     exchange(partners, (a, b) => this.#compare(b, a), own, larger, attempts, isEnough);
   }
 
-  #compare(a: Member, b: Member): number {
+  #compare(a: GoalNode, b: GoalNode): number {
     return a.usage(this.#resource) - b.usage(this.#resource) || a.order - b.order;
   }
 
-  #largestOf(member: Member, least: number): Replica[] {
+  #largestOf(member: GoalNode, least: number): Replica[] {
     const replicas = this.#cluster.movable(member).filter((replica) => this.#loadOf(replica) > least);
     return replicas.sort((a, b) => this.#loadOf(b) - this.#loadOf(a));
   }
 
-  #smallestOf(member: Member): Replica[] {
+  #smallestOf(member: GoalNode): Replica[] {
     return [...this.#cluster.movable(member)].sort((a, b) => this.#loadOf(a) - this.#loadOf(b));
   }
 
@@ -107,19 +107,19 @@ export class UsageDistribution implements Goal {
     return replica?.load[this.#resource] ?? 0;
   }
 
-  #most({ capacity }: Member): number {
+  #most({ capacity }: GoalNode): number {
     return capacity[this.#resource] * this.#upper;
   }
 
-  #least({ capacity }: Member): number {
+  #least({ capacity }: GoalNode): number {
     return capacity[this.#resource] * this.#lower;
   }
 
-  #isOver(member: Member): boolean {
+  #isOver(member: GoalNode): boolean {
     return member.load[this.#resource] > this.#most(member);
   }
 
-  #isUnder(member: Member): boolean {
+  #isUnder(member: GoalNode): boolean {
     return member.load[this.#resource] < this.#least(member);
   }
 

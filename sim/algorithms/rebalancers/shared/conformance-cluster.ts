@@ -15,7 +15,7 @@ export interface ClusterKind {
 }
 
 /** A cluster in few numbers, for fast-check to draw and to shrink. */
-export interface Shape {
+export interface ClusterShape {
   readonly weights: readonly number[];
   readonly memberships: readonly Membership[];
   readonly down: readonly boolean[];
@@ -27,7 +27,7 @@ export interface Shape {
 }
 
 /** Nodes in rows of three zones: those of a row are alike, so that nothing hinders a spread by weight. */
-export function shapes(kind: ClusterKind, memberships: readonly Membership[]): fc.Arbitrary<Shape> {
+export function shapes(kind: ClusterKind, memberships: readonly Membership[]): fc.Arbitrary<ClusterShape> {
   const weight = kind.weights === 'equal' ? fc.constant(1) : fc.integer({ min: 1, max: 3 });
   const size = kind.evens === 'replicas' ? fc.constant(600) : fc.integer({ min: 0, max: 1_000 });
   const heat = fc.oneof({ arbitrary: fc.nat(20), weight: 5 }, { arbitrary: fc.nat(500), weight: 1 });
@@ -44,7 +44,7 @@ export function shapes(kind: ClusterKind, memberships: readonly Membership[]): f
   });
 }
 
-function nodesOf({ weights, memberships, down }: Shape): RebalanceNode[] {
+function nodesOf({ weights, memberships, down }: ClusterShape): RebalanceNode[] {
   const capacity = 60_000 / weights.reduce((sum, weight) => sum + weight, 0);
   return rowNames.flatMap((row, at) =>
     [0, 1, 2].map((zone): RebalanceNode => {
@@ -57,7 +57,7 @@ function nodesOf({ weights, memberships, down }: Shape): RebalanceNode[] {
   );
 }
 
-export function viewOf(shape: Shape): RebalanceView {
+export function viewOf(shape: ClusterShape): RebalanceView {
   const nodes = nodesOf(shape);
   const placement = createPlacement(
     'weighted-rendezvous',

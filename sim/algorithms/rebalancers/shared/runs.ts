@@ -5,10 +5,10 @@ import type { Layout, LayoutNode, LayoutPartition } from './layout.ts';
  * partitions is fixed, so a range is split by moving a part of a run away, and merged by bringing neighbours together
  * again.
  */
-export type Run = readonly LayoutPartition[];
+export type PartitionRun = readonly LayoutPartition[];
 
 /** Cuts all partitions into runs as long as can be, in the order of numbers. */
-export function runsOf({ partitions }: Layout): Run[] {
+export function runsOf({ partitions }: Layout): PartitionRun[] {
   const runs: LayoutPartition[][] = [];
   let last: LayoutPartition | undefined;
   for (const partition of partitions) {
@@ -20,7 +20,7 @@ export function runsOf({ partitions }: Layout): Run[] {
 }
 
 /** The movable parts of the runs of one node. */
-export function runsOn(layout: Layout, node: LayoutNode): Run[] {
+export function runsOn(layout: Layout, node: LayoutNode): PartitionRun[] {
   const runs: LayoutPartition[][] = [];
   let end = 0;
   for (const partition of layout.openOn(node)) {
@@ -35,7 +35,7 @@ export function runsOn(layout: Layout, node: LayoutNode): Run[] {
 }
 
 /** Requests per second that `node` serves of the run; all of its owners together if none is named. */
-export function heatOf(run: Run, node?: LayoutNode): number {
+export function heatOf(run: PartitionRun, node?: LayoutNode): number {
   let sum = 0;
   for (const { owners, heat } of run) {
     if (node !== undefined) sum += heat[owners.indexOf(node)] ?? 0;

@@ -18,24 +18,24 @@ const LOADERS = /[\\/]node_modules[\\/](tsx|esbuild|get-tsconfig|piscina)[\\/]|\
  */
 const NODE_LOADER = /^node:internal\/((modules|bootstrap)\/(?!helpers)|source_map\/source_map_cache)/;
 
-export function isLoader(file: string): boolean {
+export function isModuleLoaderFile(file: string): boolean {
   return NODE_LOADER.test(file) || LOADERS.test(file);
 }
 
-export function isOwn(file: string): boolean {
+export function isEvenkeelFile(file: string): boolean {
   return OWN_FOLDERS.some((folder) => file.startsWith(folder));
 }
 
-export function isCustom(file: string): boolean {
-  return !isLoader(file) && !isOwn(file);
+export function isUserCodeFile(file: string): boolean {
+  return !isModuleLoaderFile(file) && !isEvenkeelFile(file);
 }
 
-export function isInstalled(file: string): boolean {
+export function isInNodeModules(file: string): boolean {
   return file.split(sep).includes('node_modules');
 }
 
 /** The files of the frames that led to `callee`, nearest first. Of Node's own frames, only the loader's are listed. */
-export function callersOf(callee: (...args: never) => unknown, maxFrames = 30): readonly string[] {
+export function callerFilesOf(callee: (...args: never) => unknown, maxFrames = 30): readonly string[] {
   const { prepareStackTrace, stackTraceLimit } = Error;
   const trace: { stack?: readonly NodeJS.CallSite[] } = {};
   Error.prepareStackTrace = (_error, sites) => sites;
@@ -46,18 +46,18 @@ export function callersOf(callee: (...args: never) => unknown, maxFrames = 30): 
   return sites
     .flatMap((site) => site.getFileName() || [])
     .filter((file) => !file.startsWith('node:') || NODE_LOADER.test(file))
-    .map(pathOf);
+    .map(modulePathOf);
 }
 
 /** A module's file, from its URL or its name in CommonJS. tsx appends queries to both, which are no part of a path. */
-export function pathOf(module: string): string {
+export function modulePathOf(module: string): string {
   return (module.startsWith('file:') ? fileURLToPath(module) : module).replace(/\?[\w-]+=[^\\/]*$/, '');
 }
 
 /** The custom module whose top level has called evenkeel, directly or through other modules; undefined if none has. */
-export function loadingModule(): string | undefined {
-  const stack = callersOf(loadingModule, Number.POSITIVE_INFINITY);
-  const outside = stack.slice(stack.findIndex((file) => !isOwn(file)));
-  const end = outside.findIndex((file) => !isCustom(file));
+export function userModuleBeingLoaded(): string | undefined {
+  const stack = callerFilesOf(userModuleBeingLoaded, Number.POSITIVE_INFINITY);
+  const outside = stack.slice(stack.findIndex((file) => !isEvenkeelFile(file)));
+  const end = outside.findIndex((file) => !isUserCodeFile(file));
   return (end === -1 ? outside : outside.slice(0, end)).at(-1);
 }

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { build } from '../../../bundler.ts';
 import { groupBy } from '../../../collections.ts';
 import { HOME } from '../../../installation.ts';
-import { isInstalled } from './call-stack.ts';
+import { isInNodeModules } from './call-stack.ts';
 import { importsOf } from './import-module.ts';
 
 /** Custom code as Node really loads it, with its packages but without evenkeel. */
@@ -89,7 +89,7 @@ async function importGraph(files: readonly string[]): Promise<ReadonlyMap<string
 
 /** The project's own modules are compiled, under its tsconfig.json. All other files count byte for byte. */
 async function codeOf(modules: readonly string[]): Promise<ReadonlyMap<string, string>> {
-  const own = modules.filter((file) => !isInstalled(file) && /\.[cm]?[jt]sx?$/.test(file));
+  const own = modules.filter((file) => !isInNodeModules(file) && /\.[cm]?[jt]sx?$/.test(file));
   const { outputFiles } = await build({
     entryPoints: own.map((file, i) => ({ in: file, out: String(i) })),
     absWorkingDir: HOME,

@@ -1,6 +1,6 @@
 import { createRequire, isBuiltin, Module, register } from 'node:module';
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
-import { callersOf, isLoader, pathOf } from './call-stack.ts';
+import { callerFilesOf, isModuleLoaderFile, modulePathOf } from './call-stack.ts';
 
 /** Records which module a thread really gets for each `import` and `require`. */
 
@@ -75,7 +75,7 @@ function observeRequire(): void {
     if (!seen.has(key)) {
       seen.add(key);
       // `createRequire` takes any path, so only the stack says which module requires.
-      const parent = callersOf(observed, 5).find((file) => !isLoader(file));
+      const parent = callerFilesOf(observed, 5).find((file) => !isModuleLoaderFile(file));
       noteImport(parent ?? this.filename, id, resolveModule(id, this));
     }
     return original.call(this, id);
@@ -94,7 +94,7 @@ function resolveModule(id: string, { filename }: Module): string {
 function noteImport(from: string | undefined, specifier: string, to: string): void {
   if (from === undefined || /^evenkeel(\/|$)/.test(specifier)) return;
   if (isBuiltin(to) && SAFE_BUILTINS.includes(to.replace(/^node:|\/.*/g, ''))) return;
-  const parent = pathOf(from);
-  const module = pathOf(to);
+  const parent = modulePathOf(from);
+  const module = modulePathOf(to);
   imports.set(`${parent}\0${specifier}\0${module}`, { parent, specifier, module });
 }

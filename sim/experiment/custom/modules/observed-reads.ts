@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
-import { isInCall } from '../call-watch.ts';
-import { callersOf, isCustom, isInstalled, isOwn } from './call-stack.ts';
+import { isInPluginCall } from '../call-guard.ts';
+import { callerFilesOf, isEvenkeelFile, isInNodeModules, isUserCodeFile } from './call-stack.ts';
 
 /**
  * Records which files and environment variables custom code and its packages read, since the trial cache must notice
@@ -83,13 +83,13 @@ function observeEnvironment(): void {
  */
 function noteRead(what: string): void {
   if (customReads > MAX_READS) return;
-  const [_observer, ...stack] = callersOf(noteRead);
-  if (stack[0] === undefined || !isCustom(stack[0])) return;
+  const [_observer, ...stack] = callerFilesOf(noteRead);
+  if (stack[0] === undefined || !isUserCodeFile(stack[0])) return;
   // Frames beyond the first of evenkeel's are ignored: importing evenkeel does not make its packages' reads custom.
-  const end = stack.findIndex(isOwn);
-  const callers = [...new Set((end === -1 ? stack : stack.slice(0, end)).filter(isCustom))];
+  const end = stack.findIndex(isEvenkeelFile);
+  const callers = [...new Set((end === -1 ? stack : stack.slice(0, end)).filter(isUserCodeFile))];
   // Once evenkeel is installed, its own packages look like custom code, and `yaml` reads a variable for each token.
-  if (isInCall() || !callers.every(isInstalled)) customReads++;
+  if (isInPluginCall() || !callers.every(isInNodeModules)) customReads++;
   // Reads beyond the limit are not recorded, so the last entry names no caller and thus counts against every file.
   const read = { what, callers: customReads > MAX_READS ? [] : callers };
   const key = read.callers.join('\0');

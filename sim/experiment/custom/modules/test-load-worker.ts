@@ -2,13 +2,13 @@ import nodeCrypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import { replaceProperty } from '../deterministic-globals.ts';
-import { isInstalled, loadingModule } from './call-stack.ts';
+import { isInNodeModules, userModuleBeingLoaded } from './call-stack.ts';
 import { importDirectly } from './import-directly.ts';
 import { type ObservedImport, observedImports } from './observed-imports.ts';
 
 /** Entry point of the thread that loads one module, and reports what that took. */
 
-export interface LoadReport {
+export interface ModuleLoadReport {
   /** Whether the module loaded without an error. */
   readonly hasLoaded: boolean;
   readonly imports: readonly ObservedImport[];
@@ -16,14 +16,14 @@ export interface LoadReport {
   readonly unseeded?: { readonly what: string; readonly file: string } | undefined;
 }
 
-let unseeded: LoadReport['unseeded'];
+let unseeded: ModuleLoadReport['unseeded'];
 
 function noteDraws(holder: object, names: readonly string[]): void {
   for (const name of names) {
     const noting = new Proxy(Reflect.get(holder, name), {
       apply(target, self, args) {
-        const file = loadingModule();
-        if (file !== undefined && !isInstalled(file)) unseeded ??= { what: `crypto.${name}`, file };
+        const file = userModuleBeingLoaded();
+        if (file !== undefined && !isInNodeModules(file)) unseeded ??= { what: `crypto.${name}`, file };
         return Reflect.apply(target, self, args);
       },
     });
@@ -40,4 +40,4 @@ const hasLoaded = await importDirectly(workerData.file).then(
   () => true,
   () => false,
 );
-parentPort?.postMessage({ hasLoaded, imports: observedImports(), unseeded } satisfies LoadReport);
+parentPort?.postMessage({ hasLoaded, imports: observedImports(), unseeded } satisfies ModuleLoadReport);

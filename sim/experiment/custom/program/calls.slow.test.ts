@@ -5,7 +5,7 @@ import { needsPosix } from '../../../testdata/posix.ts';
 import { balancerProgram, programFolder, survivorsOf } from '../../../testdata/programs.ts';
 import { timeLimit } from '../../watchdog/time-budget.ts';
 import { withPluginsLoaded } from '../load-plugins.ts';
-import { definitionOf } from './definitions.ts';
+import { programAsDefinition } from './definitions.ts';
 import { Program } from './program.ts';
 import { isProgram, readProgram } from './program-file.ts';
 
@@ -18,7 +18,7 @@ function started(source: string, call = timeLimit(30_000)) {
   const program = new Program('balancer', file, { start: timeLimit(30_000), call });
   onTestFinished(() => program.stop());
   const pick = (key = 'key', options = {}) =>
-    definitionOf('balancer', program)
+    programAsDefinition('balancer', program)
       .create({ random: seededStream(1), nowMs: () => 12.5, reportMs: () => 2 }, options)
       .pick(BACKENDS, { key, keyHash: 1 }).id;
   return { file, program, pick };

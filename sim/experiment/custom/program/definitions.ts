@@ -13,9 +13,9 @@ import type { Rebalancer, RebalancerDefinition } from '../../../algorithms/rebal
 import type { Family } from '../../schema/scenario-schema.ts';
 import { PluginError } from '../plugin-error.ts';
 import type { Program } from './program.ts';
-import type { Description } from './protocol.ts';
+import type { ProgramDescription } from './protocol.ts';
 
-export interface Definitions {
+export interface DefinitionByFamily {
   readonly balancer: BalancerDefinition<unknown>;
   readonly placement: PlacementDefinition<unknown>;
   readonly rebalancer: RebalancerDefinition<unknown>;
@@ -25,11 +25,11 @@ export interface Definitions {
  * Presents an external program as the definition that a module would export. The program starts only when it is first
  * used, so a program that cannot start fails only its own variant. Its options are therefore checked in `create`.
  */
-export function definitionOf<Kind extends Family>(
+export function programAsDefinition<Kind extends Family>(
   family: Kind,
   program: Program,
   name = program.name,
-): Definitions[Kind] {
+): DefinitionByFamily[Kind] {
   const about = {
     name,
     summary: 'An external program.',
@@ -38,7 +38,7 @@ export function definitionOf<Kind extends Family>(
     weakness: 'unknown',
     options: z.record(z.string(), z.json()),
   };
-  const definitions: Definitions = {
+  const definitions: DefinitionByFamily = {
     balancer: {
       ...about,
       create: (context, options) => balancerOf(program, context, parseProgramOptions(program, options)),
@@ -67,7 +67,7 @@ type Options = Record<string, unknown>;
  * The schema of a program's options: each option has the JSON type of its default. The names are sorted, because the
  * order of a program's map may vary.
  */
-export function optionSchema({ options = {}, equalWeights }: Description): z.ZodType<Options> {
+export function optionSchema({ options = {}, equalWeights }: ProgramDescription): z.ZodType<Options> {
   const types: z.ZodType[] = [z.number(), z.string(), z.boolean(), z.array(z.json()), z.record(z.string(), z.json())];
   const inferSchemaFromDefault = (value: unknown) =>
     (types.find((type) => type.safeParse(value).success) ?? z.json()).default(value);

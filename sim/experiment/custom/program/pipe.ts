@@ -3,15 +3,15 @@ import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ScratchFolder } from '../../../files.ts';
 import { processTreeMeter } from '../../watchdog/processor-time.ts';
-import { type Overrun, TimeBudget, type TimeLimit, tickMsOf } from '../../watchdog/time-budget.ts';
-import { kickWatchdog } from '../call-watch.ts';
-import { ENDED, KEEPER, TICK, TICK_MS } from './keeper.ts';
+import { type ExceededTimeLimit, TimeBudget, type TimeLimit, tickMsOf } from '../../watchdog/time-budget.ts';
+import { kickWatchdog } from '../call-guard.ts';
+import { EXIT_MARKER, SUPERVISOR_SOURCE, TICK_MARKER, TICK_MS } from './supervisor.ts';
 
 /** A line of the program's output, or the reason why no line arrived. */
-export type Reply =
+export type PipeReadResult =
   | { readonly kind: 'line'; readonly text: string }
   | { readonly kind: 'ended' | 'too-long'; readonly unfinished: string }
-  | { readonly kind: 'late'; readonly unfinished: string; readonly overrun: Overrun };
+  | { readonly kind: 'late'; readonly unfinished: string; readonly overrun: ExceededTimeLimit };
 
 export const MAX_LINE_BYTES = 64e6;
 /** Only this many bytes are kept from the end of one call's error output. */
@@ -24,7 +24,7 @@ const SLEEPER = new Int32Array(new SharedArrayBuffer(4));
  * synchronously.
  */
 export class Pipe {
-  readonly #keeper: ChildProcess;
+  readonly #supervisor: ChildProcess;
   readonly #ends: ReturnType<typeof openPipes>['ours'];
   readonly #buffer = Buffer.allocUnsafe(65_536);
   /** Unconsumed output, as one character per byte, since a read may end within a UTF-8 character. */
@@ -39,22 +39,22 @@ export class Pipe {
     const { ours, theirs } = openPipes();
     const { NODE_OPTIONS = '', ...env } = process.env;
     this.#ends = ours;
-    this.#keeper = spawn(process.execPath, ['-e', KEEPER, file, NODE_OPTIONS], {
+    this.#supervisor = spawn(process.execPath, ['-e', SUPERVISOR_SOURCE, file, NODE_OPTIONS], {
       cwd: dirname(file),
       env,
       stdio: ['pipe', theirs.ending, ours.errors, theirs.input, theirs.output, ours.errors, theirs.marks],
       // Ctrl-C must not reach the program first, or an interrupt would read as its failure.
       detached: true,
     });
-    // If the keeper process fails to start, the reader sees the end of the output, so the error needs no handling here.
-    this.#keeper.on('error', () => {}).unref();
+    // If the supervisor fails to start, the reader sees the end of the output, so the error needs no handling here.
+    this.#supervisor.on('error', () => {}).unref();
     for (const end of Object.values(theirs)) fs.closeSync(end);
   }
 
   /** Sends lines to the program, and blocks until it answers with one line. */
-  exchange(lines: string, limit: TimeLimit): Reply {
+  exchange(lines: string, limit: TimeLimit): PipeReadResult {
     const budget = new TimeBudget(limit);
-    const meter = processTreeMeter(this.#keeper.pid);
+    const meter = processTreeMeter(this.#supervisor.pid);
     this.#waitedMs = 0;
     let unsent: Buffer = Buffer.from(lines);
     while (!this.#hasLine) {
@@ -95,7 +95,7 @@ export class Pipe {
     fs.closeSync(input);
     this.#waitedMs = 0;
     while (!this.#hasEnded && this.#waitedMs < graceMs && this.#output.length < MAX_LINE_BYTES) this.#read();
-    this.#keeper.stdin?.destroy();
+    this.#supervisor.stdin?.destroy();
     const how = fs.readFileSync(ending, 'utf8');
     for (const end of [output, ending, errors]) fs.closeSync(end);
     return how;
@@ -119,12 +119,12 @@ export class Pipe {
     return bytes.subarray(sent);
   }
 
-  /** Reads the program's output. Blocks for at most one tick, since the keeper writes a marker at every tick. */
+  /** Reads the program's output. Blocks for at most one tick, since the supervisor writes a marker at every tick. */
   #read(): void {
     let text = this.#buffer.toString('latin1', 0, fs.readSync(this.#ends.output, this.#buffer));
-    if (text === '' || text.includes(ENDED)) this.#hasEnded = true;
-    if (this.#hasEnded || text.includes(TICK)) {
-      text = text.replaceAll(TICK, '').replaceAll(ENDED, '');
+    if (text === '' || text.includes(EXIT_MARKER)) this.#hasEnded = true;
+    if (this.#hasEnded || text.includes(TICK_MARKER)) {
+      text = text.replaceAll(TICK_MARKER, '').replaceAll(EXIT_MARKER, '');
       // Ticks that have piled up count as one: they passed before this call, or while evenkeel was suspended.
       this.#waitedMs += TICK_MS;
       kickWatchdog();

@@ -2,7 +2,7 @@ import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:
 import { extname } from 'node:path';
 import { UserError } from '../../../errors.ts';
 import { refuseWindows } from '../../platform.ts';
-import { inputFiles } from '../modules/import-module.ts';
+import { inputFileChannel } from '../modules/import-module.ts';
 
 const SOURCE_ENDINGS = ['.py', '.go', '.rs', '.java', '.c', '.cc', '.cpp'];
 /**
@@ -29,7 +29,7 @@ export function isProgramCode(file: string): boolean {
 export function readProgram(file: string, where: string): string {
   refuseWindows(`${where}: a program`, 'it needs named pipes');
   const sources = SOURCE_ENDINGS.map((ending) => file + ending).filter(existsSync);
-  for (const each of [file, ...sources]) inputFiles.publish(each);
+  for (const each of [file, ...sources]) inputFileChannel.publish(each);
   const refusal = (problem: string) => new UserError(`${where}: can't be loaded: ${problem}`);
   if (!existsSync(file) || !statSync(file).isFile())
     throw refusal(`there is no file ${file}; accepted: a module, or a program that has been built`);

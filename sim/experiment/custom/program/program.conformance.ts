@@ -5,7 +5,7 @@ import type { CustomBalancer } from '../../../algorithms/balancers/balancer.ts';
 import type { CustomPlacement } from '../../../algorithms/placements/placement.ts';
 import type { CustomRebalancer } from '../../../algorithms/rebalancers/rebalancer.ts';
 import { UserError } from '../../../errors.ts';
-import { definitionOf, optionSchema } from './definitions.ts';
+import { optionSchema, programAsDefinition } from './definitions.ts';
 import { Program } from './program.ts';
 import { isProgram, readProgram } from './program-file.ts';
 
@@ -31,5 +31,9 @@ export function programAlgorithm<Family extends keyof Algorithms>(family: Family
   const program = new Program(family, file);
   afterAll(() => program.stop());
   const name = [...(program.name.toLowerCase().match(/[a-z0-9]+/g) ?? []), 'program'].join('-');
-  return { ...definitionOf(family, program, name), ...program.disruption(), options: optionSchema(program.describe()) };
+  return {
+    ...programAsDefinition(family, program, name),
+    ...program.disruption(),
+    options: optionSchema(program.describe()),
+  };
 }

@@ -8,18 +8,18 @@ import type { ProgramHandle } from '../fresh-programs.ts';
 import { CALL_LIMIT_MS } from '../hang-watch.ts';
 import { isDebugged } from '../inspector.ts';
 import { PluginError } from '../plugin-error.ts';
-import { AnswerLog } from './answer-log.ts';
-import { describeFault, type Fault } from './fault.ts';
+import { ProgramDeterminismCheck } from './determinism-check.ts';
 import { Pipe } from './pipe.ts';
 import {
-  ANSWERS,
-  type Answer,
+  ANSWER_SCHEMAS,
   type CallFields,
-  type Description,
-  type Notice,
-  PROTOCOL,
-  type Question,
+  type NotificationName,
+  PROTOCOL_VERSION,
+  type ProgramAnswer,
+  type ProgramDescription,
+  type RequestName,
 } from './protocol.ts';
+import { describeProtocolViolation, type ProtocolViolation } from './protocol-violation.ts';
 
 /** Time limits for a program's answers. The first may compute for longer, since the program may have to be compiled. */
 const LIMITS = { start: { ...timeLimit(CALL_LIMIT_MS), processorMs: 30_000 }, call: timeLimit(CALL_LIMIT_MS) };
@@ -30,7 +30,7 @@ const KEPT_ERROR_CHARS = 4_000;
 /** The state of the conversation with one process of a program. */
 interface Connection {
   readonly pipe: Pipe;
-  description?: Description;
+  description?: ProgramDescription;
   /** Buffered calls that need no answer. They are sent with the next call that needs an answer. */
   notices: string;
   questions: number;
@@ -48,9 +48,9 @@ export class Program implements ProgramHandle {
   readonly family: Family;
   readonly #file: string;
   readonly #limits: typeof LIMITS;
-  readonly #log = new AnswerLog();
+  readonly #log = new ProgramDeterminismCheck();
   #connection: Connection | undefined;
-  #peeked: { description?: Description } | undefined;
+  #peeked: { description?: ProgramDescription } | undefined;
   /**
    * A timeout or nondeterministic answer, which is thrown again on every later call. Some callers catch failures and
    * try other input; they must neither wait again nor hide the nondeterminism.
@@ -65,13 +65,13 @@ export class Program implements ProgramHandle {
     this.#limits = limits;
   }
 
-  describe(): Description {
+  describe(): ProgramDescription {
     const connection = this.#open();
-    connection.description ??= this.ask('describe', { protocol: PROTOCOL });
+    connection.description ??= this.ask('describe', { protocol: PROTOCOL_VERSION });
     return connection.description;
   }
 
-  peek(): Description | undefined {
+  peek(): ProgramDescription | undefined {
     if (this.#peeked !== undefined) return this.#peeked.description;
     this.#peeked = {};
     try {
@@ -105,12 +105,12 @@ export class Program implements ProgramHandle {
     return this;
   }
 
-  tell<Name extends Notice>(call: Name, fields: CallFields<Name>): void {
+  tell<Name extends NotificationName>(call: Name, fields: CallFields<Name>): void {
     this.#open().notices += formatCall(`"call":"${call}"`, fields);
   }
 
   /** Sends a call and waits for the answer. @throws PluginError, after ending the process */
-  ask<Name extends Question>(call: Name, fields: CallFields<Name>): Answer<Name> {
+  ask<Name extends RequestName>(call: Name, fields: CallFields<Name>): ProgramAnswer<Name> {
     const connection = this.#open();
     const id = connection.questions++;
     connection.sent = connection.notices + formatCall(`"call":"${call}","id":${id}`, fields);
@@ -133,14 +133,14 @@ export class Program implements ProgramHandle {
   }
 
   /** Ends the process after a protocol violation in its last call, and returns the error to throw. */
-  failure(fault: Fault): PluginError {
+  failure(fault: ProtocolViolation): PluginError {
     const { pipe, sent, errors: earlier } = this.#open();
     this.#connection = undefined;
     const errors = pipe.takeErrors() || earlier;
     const failure = new PluginError(
       this.family,
       this.name,
-      describeFault(fault, { sent, errors, ending: pipe.close(0) }),
+      describeProtocolViolation(fault, { sent, errors, ending: pipe.close(0) }),
     );
     if (fault.kind === 'late' || fault.kind === 'unsteady') this.#permanentFailure = failure;
     return failure;
@@ -158,14 +158,17 @@ export class Program implements ProgramHandle {
     return this.#connection;
   }
 
-  #parse<Name extends Question>(call: Name, id: number, line: string): Answer<Name> {
+  #parse<Name extends RequestName>(call: Name, id: number, line: string): ProgramAnswer<Name> {
     const json = tryParseJson(line);
     if (!isObject(json)) throw this.failure({ kind: 'rubbish', line });
     if (json['id'] !== id) throw this.failure({ kind: 'stray', line, id });
-    const { data, error } = ANSWERS[call].safeParse(json);
-    if (error === undefined) return data as Answer<Name>;
+    const { data, error } = ANSWER_SCHEMAS[call].safeParse(json);
+    if (error === undefined) return data as ProgramAnswer<Name>;
     // The answer is parsed again with `reportInput` only after a failure, since that option slows parsing down.
-    const problems = readableIssues(ANSWERS[call].safeParse(json, { reportInput: true }).error ?? error).slice(0, 2);
+    const problems = readableIssues(ANSWER_SCHEMAS[call].safeParse(json, { reportInput: true }).error ?? error).slice(
+      0,
+      2,
+    );
     throw this.failure({ kind: 'invalid', problem: problems.map(({ line }) => line).join('; ') });
   }
 }

@@ -16,7 +16,7 @@ import { families } from '../../schema/scenario-schema.ts';
  * The messages between evenkeel and a program. Adding fields to calls, or optional methods, does not change the
  * protocol's version.
  */
-export const PROTOCOL = 1;
+export const PROTOCOL_VERSION = 1;
 
 /** Requires a schema for each field of an algorithm's TypeScript type, so that type and protocol cannot drift apart. */
 type Fields<Type> = { readonly [Key in keyof Type]-?: z.ZodType<AsJson<Type[Key]>> };
@@ -111,8 +111,8 @@ const change = z.strictObject({
 } satisfies Fields<ServingChange>);
 
 /** The fields of each call, beside `call` and `id`. */
-export const CALLS = {
-  describe: z.object({ protocol: z.literal(PROTOCOL) }),
+export const CALL_SCHEMAS = {
+  describe: z.object({ protocol: z.literal(PROTOCOL_VERSION) }),
   create: z.union([
     z.object({ ...gateway, options, seed: z.uint32().optional(), seat: seat.optional() }).describe('a balancer'),
     z.object({ options, nodes: list(z.object(place)), before: table.optional() }).describe('a placement'),
@@ -141,9 +141,9 @@ const answer = <Shape extends z.ZodRawShape>(shape: Shape) => z.strictObject({ i
 const disruption = optional(z.union([number.min(1), z.literal('any').transform(() => Infinity)]));
 
 /** The schema of the answer, for each call that needs an answer. */
-export const ANSWERS = {
+export const ANSWER_SCHEMAS = {
   describe: answer({
-    protocol: z.literal(PROTOCOL),
+    protocol: z.literal(PROTOCOL_VERSION),
     family: z.enum(families),
     options: optional(options),
     methods: optional(z.array(z.enum(['onFeedback', 'refresh', 'table', 'serve', 'whyNone']))),
@@ -164,8 +164,8 @@ export const ANSWERS = {
 };
 
 /** The names of the calls that need an answer. All other calls are notifications. */
-export type Question = keyof typeof ANSWERS;
-export type Notice = Exclude<keyof typeof CALLS, Question>;
-export type CallFields<Name extends keyof typeof CALLS> = z.output<(typeof CALLS)[Name]>;
-export type Answer<Name extends Question> = z.output<(typeof ANSWERS)[Name]>;
-export type Description = Answer<'describe'>;
+export type RequestName = keyof typeof ANSWER_SCHEMAS;
+export type NotificationName = Exclude<keyof typeof CALL_SCHEMAS, RequestName>;
+export type CallFields<Name extends keyof typeof CALL_SCHEMAS> = z.output<(typeof CALL_SCHEMAS)[Name]>;
+export type ProgramAnswer<Name extends RequestName> = z.output<(typeof ANSWER_SCHEMAS)[Name]>;
+export type ProgramDescription = ProgramAnswer<'describe'>;

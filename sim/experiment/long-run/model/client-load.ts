@@ -18,23 +18,23 @@ export function noLoad(): ClientLoad {
 }
 
 /** A request, and the blocks that it reads or writes. */
-export interface SampledRequest {
+export interface RequestWithBlocks {
   readonly load: string | undefined;
   readonly atMs: number;
   readonly op: string;
   readonly blocks: readonly { readonly name: string; readonly partition: number; readonly bytes: number }[];
 }
 
-export interface Sample {
-  readonly requests: readonly SampledRequest[];
+export interface TrafficSample {
+  readonly requests: readonly RequestWithBlocks[];
   readonly sampledMs: number;
 }
 
 /** Samples the first requests of the traffic. A long run assumes that their mix stays constant. */
-export function sampleRequests(plan: TrafficPlan, seed: number, partitions: number, blockBytes: number): Sample {
+export function sampleRequests(plan: TrafficPlan, seed: number, partitions: number, blockBytes: number): TrafficSample {
   const kernel = new Kernel(String(seed));
   const sampledMs = plan.durationMs * Math.min(1, MAX_SAMPLED_REQUESTS / plan.expectedRequests);
-  const requests: SampledRequest[] = [];
+  const requests: RequestWithBlocks[] = [];
   for (const { name: load, source } of plan.loads((purpose) => kernel.stream(purpose))) {
     for (let next = source.next(); next !== undefined && next.atMs < sampledMs; next = source.next()) {
       const { atMs, op, key, sizeBytes, detail } = next;
@@ -52,7 +52,7 @@ export function sampleRequests(plan: TrafficPlan, seed: number, partitions: numb
 }
 
 /** The mean client load of each partition that gets requests. */
-export function loadByPartition({ requests, sampledMs }: Sample): ReadonlyMap<number, ClientLoad> {
+export function loadByPartition({ requests, sampledMs }: TrafficSample): ReadonlyMap<number, ClientLoad> {
   const perS = 1_000 / sampledMs;
   const loads = new Map<number, ClientLoad>();
   const readsByBlock = new Map<string, number>();

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
-import type { Copy } from '../model/copies.ts';
-import { Device } from '../model/hardware.ts';
-import { BusiestMoment } from './busiest-moment.ts';
+import { SharedResource } from '../model/hardware.ts';
+import type { ModelTransfer } from '../model/model-transfers.ts';
+import { BusiestMomentTracker } from './busiest-moment.ts';
 
 /** The position of the busiest of these moments. Each has one transfer, from a disk of 100 bytes a second. */
 function busiestOf(...moments: { bytesPerS: number; clientShare: number }[]): number {
   const state = { map: { partitions: [] }, moves: new Map([[1, { from: 'data-1' }]]) } as unknown as MetadataState;
-  const busiest = new BusiestMoment(state, new Map(), undefined);
+  const busiest = new BusiestMomentTracker(state, new Map(), undefined);
   for (const [atMs, { bytesPerS, clientShare }] of moments.entries()) {
-    const loads = [{ resource: Object.assign(new Device('disk', 'data-1'), { clientShare }), factor: 1 / 100 }];
+    const loads = [{ resource: Object.assign(new SharedResource('disk', 'data-1'), { clientShare }), factor: 1 / 100 }];
     const copy = { order: { partition: 0, transferId: 1 }, to: { disk: { id: 'data-2' } }, bytesPerS, loads };
-    busiest.consider(atMs, [copy as unknown as Copy], 0);
+    busiest.consider(atMs, [copy as unknown as ModelTransfer], 0);
   }
   return busiest.atMs;
 }

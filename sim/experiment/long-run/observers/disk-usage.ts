@@ -12,7 +12,7 @@ import type { MetadataState } from '../../../store/metadata/state/state.ts';
 import type { ModelNode } from '../model/model-node.ts';
 
 /** Samples what each disk holds at even intervals. The run's length is not known beforehand, so the interval grows. */
-export class DiskUsage {
+export class DiskUsageSampler {
   readonly #nodes: readonly ModelNode[];
   readonly #state: MetadataState;
   readonly #firstBytes: readonly number[];

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { History } from './history.ts';
+import { RepairProgressHistory } from './history.ts';
 
 it('draws new work and lost data as jumps, and copying as a slope', () => {
-  const history = new History();
+  const history = new RepairProgressHistory();
   const counting = (size: number) => ({ partitions: new Set(Array.from({ length: size }, (_, i) => i)) });
   const note = (atMs: number, bytes: number, lost: number) =>
     history.note(atMs, bytes, { underReplicated: counting(3), unavailable: counting(2), lost: counting(lost) });

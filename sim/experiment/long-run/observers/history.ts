@@ -14,7 +14,7 @@ interface Point {
 }
 
 /** Records bytes copied and damaged partitions over the time of a long run. */
-export class History {
+export class RepairProgressHistory {
   readonly #points: Point[] = [];
   lastFaultMs = 0;
   lastChangeMs = 0;

@@ -1,26 +1,29 @@
 import type { NodeId } from '../../../host.ts';
 import { CappedList } from '../../../record/cluster/capped-list.ts';
-import { type FaultScript, MoveTimeline, type Transfer } from '../../../record/moves/timeline.ts';
+import { type FaultScript, MoveTimeline, type TimelineTransfer } from '../../../record/moves/timeline.ts';
 import { roundTime } from '../../../record/round.ts';
 import type { LongRunMove } from '../../../record/schema.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
-import type { Copy } from '../model/copies.ts';
+import type { ModelTransfer } from '../model/model-transfers.ts';
 
 const MAX_MOVES = 20_000;
 
 /** Lists the transfers of a long run, and feeds its timeline. */
-export class Moves {
+export class MoveRecorder {
   readonly timeline: MoveTimeline;
   readonly list = new CappedList<LongRunMove>(MAX_MOVES);
   readonly #state: MetadataState;
-  readonly #open = new WeakMap<Copy['order'], { readonly transfer: Transfer; readonly move: LongRunMove }>();
+  readonly #open = new WeakMap<
+    ModelTransfer['order'],
+    { readonly transfer: TimelineTransfer; readonly move: LongRunMove }
+  >();
 
   constructor(script: FaultScript, state: MetadataState) {
     this.timeline = new MoveTimeline(script);
     this.#state = state;
   }
 
-  begin(order: Copy['order'], to: NodeId, isInPlace: boolean, nowMs: number): void {
+  begin(order: ModelTransfer['order'], to: NodeId, isInPlace: boolean, nowMs: number): void {
     const { transferId, cause, partition, sources } = order;
     const from = this.#state.moves.get(transferId)?.from ?? sources[0] ?? '';
     const atMs = roundTime(nowMs);
@@ -29,7 +32,7 @@ export class Moves {
     this.list.add(move);
   }
 
-  carry({ order, leftBytes }: Copy, bytes: number, nowMs: number): void {
+  carry({ order, leftBytes }: ModelTransfer, bytes: number, nowMs: number): void {
     const open = this.#open.get(order);
     if (open === undefined) return;
     const { move, transfer } = open;

@@ -1,4 +1,4 @@
-import type { Sample, SampledRequest } from '../model/client-load.ts';
+import type { RequestWithBlocks, TrafficSample } from '../model/client-load.ts';
 
 /** The requests that a partition's running replicas can serve: all, only reads, or none. */
 type Service = 'all' | 'reads' | 'none';
@@ -10,7 +10,7 @@ type Service = 'all' | 'reads' | 'none';
  * they get the share of the requests that were the only ones for their partition (the Good-Turing estimate), and at
  * least the share of one request.
  */
-export class Outages {
+export class UnavailabilityTracker {
   readonly #requests: number;
   /** The sampled requests that need each partition. A request for several blocks is in several lists. */
   readonly #needs = new Map<number, { readonly isWrite: boolean; lacking: number }[]>();
@@ -22,7 +22,7 @@ export class Outages {
   /** How many partitions without sampled requests cannot serve reads, and how many cannot serve writes. */
   readonly #unaskedDown = { reads: 0, writes: 0 };
 
-  constructor(requests: readonly SampledRequest[], partitions: number) {
+  constructor(requests: readonly RequestWithBlocks[], partitions: number) {
     this.#requests = Math.max(1, requests.length);
     for (const { op, blocks } of requests) {
       const need = { isWrite: op === 'put', lacking: 0 };
@@ -85,7 +85,7 @@ export class Outages {
 
 /** An outage tracker for all requests, under the key `undefined`, and one for each named load. */
 export function outageTrackers(
-  { requests, sampledMs }: Sample,
+  { requests, sampledMs }: TrafficSample,
   loads: readonly string[],
   warmupMs: number,
   partitions: number,
@@ -93,5 +93,5 @@ export function outageTrackers(
   // Uses exactly the requests that a window measures, so that the window's other failures can be separated out.
   const measured = sampledMs > warmupMs ? requests.filter(({ atMs }) => atMs >= warmupMs) : requests;
   const of = (name: string | undefined) => measured.filter(({ load }) => name === undefined || load === name);
-  return new Map([undefined, ...loads].map((name) => [name, new Outages(of(name), partitions)]));
+  return new Map([undefined, ...loads].map((name) => [name, new UnavailabilityTracker(of(name), partitions)]));
 }

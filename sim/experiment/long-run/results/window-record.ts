@@ -1,9 +1,13 @@
 import type { NodeId } from '../../../host.ts';
 import type { RunRecord } from '../../../record/schema.ts';
-import type { Moment } from '../moment.ts';
+import type { LongRunSnapshot } from '../moment.ts';
 
 /** Removes a window's artefacts from its record: its artificial moves and epochs, and the few bytes that it stored. */
-export function withoutStaging(record: RunRecord, { owners }: Moment, replicaBytes: number): RunRecord {
+export function withoutWindowArtefacts(
+  record: RunRecord,
+  { owners }: LongRunSnapshot,
+  replicaBytes: number,
+): RunRecord {
   const { workLeft, crowding, forcedSpread, refusals, holdings, moveTime, ...rest } = record;
   const { nodes, buckets, imbalance, ledger } = record;
   const constant = <T>(value: T) => new Array<T>(buckets.count).fill(value);

@@ -1,24 +1,28 @@
 import type { RandomStream } from '../../../host.ts';
-import { type Disk, keepsDomains } from './disks.ts';
+import { keepsFailureDomainSpread, type LongRunDisk } from './disks.ts';
 
 /** The number of replicas that a disk should start with. */
-export interface Quota {
-  readonly disk: Disk;
+export interface ReplicaQuota {
+  readonly disk: LongRunDisk;
   readonly min: number;
   readonly max: number;
 }
 
-interface Holder extends Quota {
+interface Holder extends ReplicaQuota {
   /** The owner lists of the partitions that this disk holds. */
-  readonly held: Disk[][];
+  readonly held: LongRunDisk[][];
 }
 
 /**
  * Moves replicas in `owners` until each disk is within its quota, as far as failure domains allow. Moves that help both
  * disks come first, so that few are needed.
  */
-export function reassign(owners: readonly Disk[][], quotas: readonly Quota[], random: RandomStream): void {
-  const byDisk = new Map(quotas.map((quota): [Disk, Holder] => [quota.disk, { ...quota, held: [] }]));
+export function reassignReplicasToQuotas(
+  owners: readonly LongRunDisk[][],
+  quotas: readonly ReplicaQuota[],
+  random: RandomStream,
+): void {
+  const byDisk = new Map(quotas.map((quota): [LongRunDisk, Holder] => [quota.disk, { ...quota, held: [] }]));
   for (const disks of owners) for (const disk of disks) byDisk.get(disk)?.held.push(disks);
   const holders = [...byDisk.values()];
   const exchange = (giveDownTo: 'min' | 'max', takeUpTo: 'min' | 'max') => {
@@ -52,7 +56,7 @@ function handOver({ held, disk: from }: Holder, taker: Holder, random: RandomStr
   for (let step = 0; step < held.length; step++) {
     const at = (first + step) % held.length;
     const owners = held[at];
-    if (owners === undefined || !keepsDomains(owners, from, taker.disk)) continue;
+    if (owners === undefined || !keepsFailureDomainSpread(owners, from, taker.disk)) continue;
     owners[owners.indexOf(from)] = taker.disk;
     taker.held.push(...held.splice(at, 1));
     return true;

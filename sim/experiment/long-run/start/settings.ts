@@ -21,7 +21,7 @@ export function blockBytesOf({ settings }: ClusterSpec): number {
  * A disk's backfill rate after a variant's transfer settings are applied; undefined if the cluster has no backfill
  * rate.
  */
-export function diskRateOf(cluster: ClusterSpec): number | undefined {
+export function diskBackfillRateOf(cluster: ClusterSpec): number | undefined {
   if (cluster.backfillRate === undefined) return undefined;
   const { perNode, bytesPerSecond } = metadataSettingsOf(cluster).transfers;
   return perNode * bytesPerSecond;

@@ -7,7 +7,7 @@ import type { Trial } from '../../trial-input.ts';
 import { LongRun } from '../long-run.ts';
 import { longRunInput } from '../long-trial.ts';
 import { longRunValues } from '../results/figures.ts';
-import { summaryOf } from '../results/summary.ts';
+import { buildLongRunRecord } from '../results/summary.ts';
 
 export const TB = 1e12;
 export const HOUR_MS = 3_600_000;
@@ -29,7 +29,7 @@ export async function longRun(...choice: Parameters<typeof trialOf>) {
   const trial = await trialOf(...choice);
   const input = longRunInput(trial, await trafficOf(trial.root, trial.variant, trial.seed));
   const run = new LongRun(input).play();
-  const summary = longRunSchema.parse(summaryOf(run, input));
+  const summary = longRunSchema.parse(buildLongRunRecord(run, input));
   const held = (id: string) => input.start.owners.filter((ids) => ids.includes(id)).length * input.start.replicaBytes;
   return { run, held, ...summary, ...longRunValues(run, summary) };
 }

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { messageOf, UserError } from '../../../errors.ts';
 import { accepted, strict, text, wholeFromOne } from '../../../input/fields.ts';
 import { issueText } from '../../../input/readable-issues.ts';
-import { importData, inputFiles } from '../../custom/modules/import-module.ts';
+import { importDataModule, inputFileChannel } from '../../custom/modules/import-module.ts';
 import { ScenarioText } from './scenario-text.ts';
 
 export const CONFIG_FILES = ['evenkeel.config.ts', 'evenkeel.config.json'];
@@ -59,9 +59,9 @@ export async function readConfig(root: string): Promise<Config> {
 }
 
 async function contentOf(path: string, file: string): Promise<unknown> {
-  inputFiles.publish(path);
+  inputFileChannel.publish(path);
   if (file.endsWith('.json')) return (await ScenarioText.read(path, file)).raw;
-  const module = await importData(path).catch((error: unknown) => {
+  const module = await importDataModule(path).catch((error: unknown) => {
     throw new UserError(`${file}: can't be loaded: ${messageOf(error)}`);
   });
   if ('default' in module) return module['default'];

@@ -1,6 +1,6 @@
 import { AlgorithmError } from '../../../algorithms/algorithm.ts';
 import { createRebalancer, rebalancers } from '../../../algorithms/rebalancers/registry.ts';
-import { programIn } from '../../custom/fresh-programs.ts';
+import { externalProgramOf } from '../../custom/fresh-programs.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 
@@ -30,7 +30,7 @@ export function erasureCodeRebalancers(): string[] {
 }
 
 export function needsFullReplicas({ name, options }: Coded['rebalancer']): boolean {
-  const program = programIn({ name });
+  const program = externalProgramOf({ name });
   if (program !== undefined) return program.peek()?.methods?.includes('serve') === true;
   try {
     return createRebalancer(name, options).serve !== undefined;

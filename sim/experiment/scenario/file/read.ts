@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { messageOf, UserError } from '../../../errors.ts';
-import { isFormatFile } from '../../custom/load-plugins.ts';
-import { importData, inputFiles, mayExportDefault } from '../../custom/modules/import-module.ts';
+import { isLogFormatFile } from '../../custom/load-plugins.ts';
+import { importDataModule, inputFileChannel, mayExportDefault } from '../../custom/modules/import-module.ts';
 import { displayPath, isYamlOrJson } from './find.ts';
 import { ScenarioText } from './scenario-text.ts';
 import type { SettingAssignment } from './set-path.ts';
@@ -32,8 +32,8 @@ export function ignoreNoScenarioError(error: unknown): undefined {
  *
  * @throws UserError if it can't be loaded, or holds no scenario at all.
  */
-export async function readScenario(path: string, file: string, load = importData): Promise<RawScenarioFile> {
-  inputFiles.publish(path);
+export async function readScenario(path: string, file: string, load = importDataModule): Promise<RawScenarioFile> {
+  inputFileChannel.publish(path);
   if (isYamlOrJson(path)) {
     const text = await ScenarioText.read(path, file);
     return { file, text, raw: text.raw };
@@ -83,13 +83,13 @@ export function resolveRelativeFiles(raw: unknown, file: string, workingDir: str
   const locate = (name: string) => {
     const path = resolve(dirname(file), name);
     const place = existsSync(path) ? displayPath(workingDir, path) : name;
-    inputFiles.publish(place);
+    inputFileChannel.publish(place);
     return place;
   };
   const withPathsRewritten = (value: unknown, path: string): unknown => {
     const field = path.split('.').at(-1);
     if (typeof value === 'string')
-      return FILES.includes(field) || (field === 'format' && isFormatFile(value)) ? locate(value) : value;
+      return FILES.includes(field) || (field === 'format' && isLogFormatFile(value)) ? locate(value) : value;
     if (ALGORITHM_FIELDS.includes(field)) return value;
     if (Array.isArray(value)) return value.map((item) => withPathsRewritten(item, ''));
     if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value;

@@ -1,5 +1,5 @@
 import { messageOf, UserError } from '../../../errors.ts';
-import { Targets } from '../../../simulator/faults/targets.ts';
+import { TargetResolver } from '../../../simulator/faults/targets.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { World } from '../../../simulator/world.ts';
 import { type ClusterNode, componentConfigOf, layOutClusterNodes } from '../../cluster/components.ts';
@@ -41,7 +41,7 @@ function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly Clust
   const world = new World(new Kernel('targets'), { latency, bandwidthBytesPerS: bandwidthPerS, lossRate: 0 }, () => {});
   for (const { id, role, zone, rack } of nodes)
     world.addNode({ id, role, zone, rack, host: cluster.data.overrides[id]?.host ?? id, ...machineOf(role) }, () => {});
-  const targets = new Targets(world, new DynamicTargetResolver());
+  const targets = new TargetResolver(world, new DynamicTargetResolver());
   for (const [position, spec] of faultSpecs(faults).entries()) {
     const { selectors, acceptedTargets } = validationOnlyFaultRegistry().get(spec.kind).bind(spec);
     const groups = [['target', spec.target ?? []] as const, ...selectors];

@@ -1,6 +1,6 @@
 import { meanOf } from '../../../simulator/queueing/sampler.ts';
 import { formatSettingValue } from '../../../units.ts';
-import { type Machine, machineOf } from '../../cluster/machines.ts';
+import { type MachineSpec, machineOf } from '../../cluster/machines.ts';
 import { fractionUnitAt, numericUnitAt } from '../file/quantities.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
 import { alternativesOf, definitionsOf, discriminatorOf, isSchema, refNameOf, type Schema } from './schema-parts.ts';
@@ -144,7 +144,7 @@ function hardwareDefaults(): Readonly<Record<string, unknown>> {
 }
 
 /** The mean processor time of each kind of message, with the fallback last. */
-function formatCosts(costs: Machine['cpu']['costs']): string {
+function formatCosts(costs: MachineSpec['cpu']['costs']): string {
   return Object.entries(costs)
     .sort(([a], [b]) => Number(a === 'default') - Number(b === 'default'))
     .map(([kind, cost]) => `${kind} ${meanOf(cost)}ms${cost.perKiBMs ? ` + ${cost.perKiBMs}ms/KiB` : ''}`)

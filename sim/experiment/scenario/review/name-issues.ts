@@ -1,7 +1,7 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { isObject } from '../../../input/fields.ts';
 import { allFigureLabels } from '../../../record/loads.ts';
-import { isPath, isPlain } from '../../custom/load-plugins.ts';
+import { isArrayOrPlainObject, isPluginPath } from '../../custom/load-plugins.ts';
 import { valueAt } from '../file/set-path.ts';
 import { hasSameWords } from '../reference/words.ts';
 import { ValidationStepBudget } from './budget.ts';
@@ -57,7 +57,7 @@ function* nameIssuesAt(
     yield [{ kind: 'wrong-form', path, found: value, corrections: [{ path, value: reformed }] }];
   if (taggedUnionMembers(place.schema).length > 0 && selectedUnionMember(place) === undefined)
     yield* choiceNameIssues(top, place, parent);
-  if (!isPlain(value)) return;
+  if (!isArrayOrPlainObject(value)) return;
   if (Array.isArray(value)) return yield* entryNameIssues(top, place, value);
   const isByPath = toDottedPath(path) === 'sweep' || (path[0] === 'variants' && path[2] === 'set' && path.length === 3);
   if (isByPath && isObject(value)) return yield* pathNameIssues(top, place, value);
@@ -99,7 +99,7 @@ function* choiceNameIssues(
   const tag = choices[0]?.tag ?? '';
   const found = isObject(value) ? value[tag] : value;
   // Where a kind is expected, a bare string is a time or a size. Where an algorithm is expected, it may be a file.
-  if (typeof found === 'string' && (tag === 'name' ? !isPath(found) : isObject(value)))
+  if (typeof found === 'string' && (tag === 'name' ? !isPluginPath(found) : isObject(value)))
     yield [explainUnknownChoice(top, place, found)];
   if (found !== undefined || !isObject(value)) return;
   const [field, name] =

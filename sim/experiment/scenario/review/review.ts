@@ -2,7 +2,7 @@ import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { mapValues } from '../../../collections.ts';
 import { isUserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
-import { isPlain } from '../../custom/load-plugins.ts';
+import { isArrayOrPlainObject } from '../../custom/load-plugins.ts';
 import { ValidationStepBudget } from './budget.ts';
 import { ScenarioWorkingCopy, withValue } from './draft.ts';
 import { isUncertainCorrection, type NameOrShapeIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
@@ -159,6 +159,6 @@ async function errorsOf(
 }
 
 function countValues(value: unknown): number {
-  if (!isPlain(value) || isDefinition(value)) return 1;
+  if (!isArrayOrPlainObject(value) || isDefinition(value)) return 1;
   return Object.values(value).reduce<number>((sum, inner) => sum + countValues(inner), 0);
 }

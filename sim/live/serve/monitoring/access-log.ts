@@ -9,7 +9,7 @@ const BATCH_MS = 100;
 const MAX_WAITING_CHARACTERS = 16_000_000;
 
 /** A line of JSON for each object of a request: the format `evenkeel` of `--trace`. */
-export class AccessLog {
+export class AccessLogWriter {
   readonly #path: string;
   readonly #warn: (line: string) => void;
   #waiting = '';

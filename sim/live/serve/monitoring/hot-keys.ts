@@ -1,7 +1,7 @@
 import { byName } from '../../../names.ts';
 import { TopK } from '../../../record/cluster/top-k.ts';
 
-export interface HotKey {
+export interface KeyRequestCount {
   /** `BUCKET/KEY` */
   readonly key: string;
   /**
@@ -28,7 +28,7 @@ export class HotKeys {
     this.#slices.get(number)?.add(key);
   }
 
-  top(nowMs: number): HotKey[] {
+  top(nowMs: number): KeyRequestCount[] {
     this.#expire(nowMs);
     const counters = [...this.#slices.values()].flatMap((slice) => slice.top(COUNTERS));
     return hottest(
@@ -43,7 +43,7 @@ export class HotKeys {
 }
 
 /** Adds up the counts of each key. */
-export function hottest(counts: readonly HotKey[], limit: number): HotKey[] {
+export function hottest(counts: readonly KeyRequestCount[], limit: number): KeyRequestCount[] {
   const sums = new Map<string, number>();
   for (const { key, requests } of counts) sums.set(key, (sums.get(key) ?? 0) + requests);
   return Array.from(sums, ([key, requests]) => ({ key, requests }))

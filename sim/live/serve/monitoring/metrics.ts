@@ -1,6 +1,6 @@
 import { AggregatorRegistry, Gauge } from 'prom-client';
 import type { ClusterSnapshot } from './query-cluster.ts';
-import { type NodeState, statusOf } from './status.ts';
+import { type ServedNodeStatus, statusOf } from './status.ts';
 
 /**
  * Converts a cluster snapshot to Prometheus metrics. An unknown value gets no sample.
@@ -20,7 +20,7 @@ export function metricsOf(snapshot: ClusterSnapshot, local: readonly string[]) {
   const ofCluster = (name: string, help: string, value: number | null) => {
     if (value !== null) gauge(name, help).set(value);
   };
-  const ofNodes = (name: string, help: string, read: (node: NodeState) => number | null) => {
+  const ofNodes = (name: string, help: string, read: (node: ServedNodeStatus) => number | null) => {
     const metric = gauge(`node_${name}`, help, ['node', 'role']);
     for (const node of status.nodes) {
       const value = node.membership === 'left' ? null : read(node);

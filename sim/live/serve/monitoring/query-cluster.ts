@@ -11,7 +11,7 @@ import type { RequestCounts } from './request-meter.ts';
 const PROBE = 'process.probe';
 const PROBE_LIMIT_MS = 2_000;
 
-export interface ProcessState {
+export interface ProcessStatusReply {
   readonly kind: 'process.state';
   readonly name: string;
   readonly usedBytes: number;
@@ -21,7 +21,7 @@ export interface ProcessState {
 }
 
 /** `rejected`: its port is open, but the call was cut off, as happens with another secret. */
-export type Probed = ProcessState | { readonly kind: 'silent' | 'rejected' };
+export type Probed = ProcessStatusReply | { readonly kind: 'silent' | 'rejected' };
 
 export interface ClusterSnapshot {
   /** What metadata stores; without a leader, what the caller knew. */
@@ -32,7 +32,7 @@ export interface ClusterSnapshot {
 }
 
 /** The node's side: answers probes, and passes all else on. */
-export function answeringProbes(service: Service, stateNow: () => Promise<ProcessState>): Service {
+export function answeringProbes(service: Service, stateNow: () => Promise<ProcessStatusReply>): Service {
   return {
     onMessage: (message, from) => service.onMessage(message, from),
     onRequest(request, exchange) {
@@ -74,7 +74,7 @@ async function probe(node: NodeConfig, secret: string | undefined): Promise<Prob
   return { kind: answer !== 'timeout' && (await isOpen(node)) ? 'rejected' : 'silent' };
 }
 
-function isStateOf({ name }: NodeConfig, answer: Message): answer is ProcessState {
+function isStateOf({ name }: NodeConfig, answer: Message): answer is ProcessStatusReply {
   return answer.kind === 'process.state' && 'name' in answer && answer.name === name;
 }
 

@@ -1,9 +1,9 @@
 import { Counter, Histogram, Registry } from 'prom-client';
 import type { Access } from '../../s3/access.ts';
-import { type HotKey, HotKeys } from './hot-keys.ts';
+import { HotKeys, type KeyRequestCount } from './hot-keys.ts';
 
 export interface RequestCounts {
-  readonly hotKeys: readonly HotKey[];
+  readonly hotKeys: readonly KeyRequestCount[];
   /** The process's metrics, in the form that prom-client merges. */
   readonly metrics: readonly object[];
 }

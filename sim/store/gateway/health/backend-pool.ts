@@ -1,7 +1,7 @@
 import type { Backend, Balancer } from '../../../algorithms/balancers/balancer.ts';
 import type { ClusterMap, MapNode } from '../../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../../host.ts';
-import type { PeerHealth } from '../../passive-health.ts';
+import type { PeerFailureState } from '../../passive-health.ts';
 import { TrafficWindow } from '../traffic-window.ts';
 
 /**
@@ -16,7 +16,7 @@ export const CIRCUIT_OPEN = 2;
 const DISABLED = 4;
 
 /** A data node, and what this gateway knows of it. */
-export class PooledBackend implements Backend, PeerHealth {
+export class PooledBackend implements Backend, PeerFailureState {
   readonly id: NodeId;
   index = 0;
   zone: string;

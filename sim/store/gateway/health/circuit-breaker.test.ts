@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PolicyRig } from '../../testdata/policy-rig.ts';
-import type { Verdict } from '../traffic-window.ts';
+import type { AttemptVerdict } from '../traffic-window.ts';
 import { CIRCUIT_OPEN } from './backend-pool.ts';
 import { CallWindow, CircuitBreaker } from './circuit-breaker.ts';
 import { policySettings } from './config.ts';
@@ -15,7 +15,7 @@ function rigWith(settings: Readonly<Record<string, unknown>> = {}): PolicyRig {
 }
 
 const isOpen = (rig: PolicyRig, number = 1) => (rig.backend(number).exclusions & CIRCUIT_OPEN) !== 0;
-const times = (count: number, verdict: Verdict): Verdict[] => Array<Verdict>(count).fill(verdict);
+const times = (count: number, verdict: AttemptVerdict): AttemptVerdict[] => Array<AttemptVerdict>(count).fill(verdict);
 
 describe('a circuit', () => {
   it('opens after faults in a row, that of its own backend only', () => {

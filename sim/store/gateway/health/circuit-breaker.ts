@@ -1,5 +1,5 @@
 import type { TimerHandler, TimerId } from '../../../host.ts';
-import type { Verdict } from '../traffic-window.ts';
+import type { AttemptVerdict } from '../traffic-window.ts';
 import { CIRCUIT_OPEN, type PooledBackend } from './backend-pool.ts';
 import type { CircuitBreakerConfig } from './config.ts';
 import type { BackendPolicy, PolicyContext } from './policy.ts';
@@ -37,7 +37,7 @@ export class CircuitBreaker implements BackendPolicy {
     if ((backend.exclusions & CIRCUIT_OPEN) === 0) this.#circuits.get(backend)?.sent();
   }
 
-  ended(backend: PooledBackend, verdict: Verdict, sentMs: number): void {
+  ended(backend: PooledBackend, verdict: AttemptVerdict, sentMs: number): void {
     this.#circuits.get(backend)?.ended(verdict, sentMs);
   }
 }
@@ -79,7 +79,7 @@ class Circuit implements TimerHandler {
     if (this.#permits === 0) this.#backend.exclusions |= CIRCUIT_OPEN;
   }
 
-  ended(verdict: Verdict, sentMs: number): void {
+  ended(verdict: AttemptVerdict, sentMs: number): void {
     if (this.#state === 'open' || sentMs < this.#sinceMs) return;
     const isSlow = this.#context.clock.nowMs() - sentMs > this.#config.slowMs;
     if (this.#state === 'half-open') this.#judgeProbe(verdict, isSlow);
@@ -108,7 +108,7 @@ class Circuit implements TimerHandler {
     if (why !== undefined) this.#open(why);
   }
 
-  #judgeProbe(verdict: Verdict, isSlow: boolean): void {
+  #judgeProbe(verdict: AttemptVerdict, isSlow: boolean): void {
     const { minimumCalls, probes } = this.#config;
     if (verdict === 'nothing') {
       this.#permits = Math.min(probes, this.#permits + 1);

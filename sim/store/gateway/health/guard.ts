@@ -3,7 +3,7 @@ import type { StoreEvent } from '../../events.ts';
 import { type Intervention, reportIntervention } from '../../interventions.ts';
 import type { PassiveHealth } from '../../passive-health.ts';
 import type { GatewayMetrics } from '../metrics.ts';
-import type { Verdict } from '../traffic-window.ts';
+import type { AttemptVerdict } from '../traffic-window.ts';
 import { type BackendPool, CIRCUIT_OPEN, EJECTED, type PooledBackend } from './backend-pool.ts';
 import { CircuitBreaker } from './circuit-breaker.ts';
 import type { PolicySettings } from './config.ts';
@@ -111,7 +111,7 @@ export class BackendGuard implements PolicyContext {
     for (const policy of this.#policies) policy.sent?.(backend);
   }
 
-  ended(backend: PooledBackend, verdict: Verdict, sentMs: number): void {
+  ended(backend: PooledBackend, verdict: AttemptVerdict, sentMs: number): void {
     if (this.#policies.length === 0) return;
     for (const policy of this.#policies) policy.ended?.(backend, verdict, sentMs);
   }

@@ -2,7 +2,7 @@ import type { AttemptOutcome } from '../../../algorithms/balancers/balancer.ts';
 import type { Host, TimerHandler } from '../../../host.ts';
 import type { HealthReport, NodeHealth } from '../../messages/metadata.ts';
 import type { MetadataChannel, MetadataHandler } from '../../metadata/channel.ts';
-import type { Verdict } from '../traffic-window.ts';
+import type { AttemptVerdict } from '../traffic-window.ts';
 import type { BackendPool, PooledBackend } from './backend-pool.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 
@@ -48,7 +48,7 @@ export class HealthReporter implements TimerHandler, MetadataHandler {
     { traffic }: PooledBackend,
     op: 'read' | 'write',
     outcome: AttemptOutcome,
-    verdict: Verdict,
+    verdict: AttemptVerdict,
     latencyMs: number,
   ): void {
     if (verdict === 'nothing') return;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { PolicyRig } from '../../testdata/policy-rig.ts';
-import type { Verdict } from '../traffic-window.ts';
+import type { AttemptVerdict } from '../traffic-window.ts';
 import { EJECTED } from './backend-pool.ts';
 import { policySettings } from './config.ts';
 import { OutlierEjection, successRateThreshold } from './outlier-ejection.ts';
@@ -16,7 +16,7 @@ function rigWith(count: number, settings: Readonly<Record<string, unknown>> = {}
 
 const out = (rig: PolicyRig) =>
   rig.backends.filter(({ exclusions }) => (exclusions & EJECTED) !== 0).map(({ id }) => id);
-const times = (count: number, verdict: Verdict): Verdict[] => Array<Verdict>(count).fill(verdict);
+const times = (count: number, verdict: AttemptVerdict): AttemptVerdict[] => Array<AttemptVerdict>(count).fill(verdict);
 
 describe('outlier ejection', () => {
   it('ejects after five faults in a row, not after five with a success between them', () => {

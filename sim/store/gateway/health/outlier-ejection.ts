@@ -1,6 +1,6 @@
 import type { TimerHandler } from '../../../host.ts';
 import { percent } from '../../../units.ts';
-import type { Verdict } from '../traffic-window.ts';
+import type { AttemptVerdict } from '../traffic-window.ts';
 import { EJECTED, type PooledBackend } from './backend-pool.ts';
 import type { OutlierEjectionConfig } from './config.ts';
 import type { BackendPolicy, PolicyContext } from './policy.ts';
@@ -54,7 +54,7 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
     this.#ejected = table.filter(({ exclusions }) => (exclusions & EJECTED) !== 0).length;
   }
 
-  ended(backend: PooledBackend, verdict: Verdict): void {
+  ended(backend: PooledBackend, verdict: AttemptVerdict): void {
     const record = this.#records.get(backend);
     if (record === undefined || verdict === 'nothing') return;
     if (verdict === 'success') {

@@ -1,6 +1,6 @@
 import type { Clock, Timers } from '../../../host.ts';
 import type { GatewayMetrics } from '../metrics.ts';
-import type { Verdict } from '../traffic-window.ts';
+import type { AttemptVerdict } from '../traffic-window.ts';
 import type { PooledBackend } from './backend-pool.ts';
 
 /** A policy that does nothing, and why. */
@@ -22,7 +22,7 @@ export interface BackendPolicy {
   /** A request is about to be sent. */
   sent?(backend: PooledBackend): void;
   /** A request that was sent at `sentMs` ended. */
-  ended?(backend: PooledBackend, verdict: Verdict, sentMs: number): void;
+  ended?(backend: PooledBackend, verdict: AttemptVerdict, sentMs: number): void;
   /** A policy or passive health has readmitted the backend. */
   returned?(backend: PooledBackend): void;
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Liveness } from '../../../algorithms/cluster-map.ts';
 import { parseMetadataConfig } from '../config.ts';
-import { type NodeRecord, newNodeRecord } from '../state/node-table.ts';
+import { newNodeRecord, type RegisteredNode } from '../state/node-table.ts';
 import { FailureDetector } from './failure-detector.ts';
 import { PeerReports } from './peer-reports.ts';
 
 const settings = parseMetadataConfig({ members: ['m'] });
 
-function node(liveness: Liveness, change: Partial<NodeRecord> = {}): NodeRecord {
+function node(liveness: Liveness, change: Partial<RegisteredNode> = {}): RegisteredNode {
   const description = {
     id: 'n',
     diskId: 'd',
@@ -25,7 +25,7 @@ function node(liveness: Liveness, change: Partial<NodeRecord> = {}): NodeRecord 
 function stage() {
   const peers = new PeerReports(settings);
   const detector = new FailureDetector(settings, peers, [node('up')], 0);
-  const judge = (record: NodeRecord, nowMs: number, mayMarkDown = true) =>
+  const judge = (record: RegisteredNode, nowMs: number, mayMarkDown = true) =>
     detector.judge([record], { nowMs, clusterMs: nowMs, mayMarkDown });
   return { detector, peers, judge };
 }

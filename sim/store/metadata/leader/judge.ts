@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../host.ts';
 import type { ProposalHandler } from '../../raft/replicated-log.ts';
 import type { CommandResult, ConditionChange, LivenessChange } from '../state/commands.ts';
-import type { NodeRecord } from '../state/node-table.ts';
+import type { RegisteredNode } from '../state/node-table.ts';
 import type { Leader } from './leader.ts';
 import { whyGuarded } from './zone-guard.ts';
 
@@ -82,7 +82,7 @@ export class Judge implements ProposalHandler<CommandResult> {
     }
   }
 
-  #conditionChanges(nodes: readonly NodeRecord[], nowMs: number): readonly ConditionChange[] {
+  #conditionChanges(nodes: readonly RegisteredNode[], nowMs: number): readonly ConditionChange[] {
     const { usage } = this.#leader;
     const changes: ConditionChange[] = [];
     for (const record of nodes) {
@@ -101,8 +101,8 @@ export class Judge implements ProposalHandler<CommandResult> {
   }
 
   #grayChange(
-    record: NodeRecord,
-    nodes: readonly NodeRecord[],
+    record: RegisteredNode,
+    nodes: readonly RegisteredNode[],
     others: readonly ConditionChange[],
     nowMs: number,
   ): ConditionChange | undefined {
@@ -114,7 +114,7 @@ export class Judge implements ProposalHandler<CommandResult> {
       return { node, incarnation, about: 'gray', gray: false, why: 'nothing was found against it for a while' };
     }
     if (found === undefined) return undefined;
-    const isOut = ({ description, liveness, gray }: NodeRecord) =>
+    const isOut = ({ description, liveness, gray }: RegisteredNode) =>
       liveness === 'down' ||
       gray ||
       description.id === node ||

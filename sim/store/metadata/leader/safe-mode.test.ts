@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { parseMetadataConfig } from '../config.ts';
-import { type NodeRecord, newNodeRecord } from '../state/node-table.ts';
+import { newNodeRecord, type RegisteredNode } from '../state/node-table.ts';
 import { SafeMode } from './safe-mode.ts';
 
 const settings = parseMetadataConfig({ members: ['m'] });
 
-function nodes(count: number, change: Partial<NodeRecord> = {}): NodeRecord[] {
+function nodes(count: number, change: Partial<RegisteredNode> = {}): RegisteredNode[] {
   return Array.from({ length: count }, (_, i) => {
     const description = { id: `n${i}`, diskId: 'd', incarnation: 1, zone: 'a', rack: 'r', host: 'h' };
     return { ...newNodeRecord({ ...description, weight: 1, capacityBytes: 1 }, 'up', 0), ...change };

@@ -1,5 +1,5 @@
 import type { MetadataSettings } from '../config.ts';
-import type { NodeRecord } from '../state/node-table.ts';
+import type { RegisteredNode } from '../state/node-table.ts';
 
 /**
  * Why metadata must not take a node out of use by itself; undefined if it may. When a whole zone or a large share of
@@ -11,9 +11,9 @@ import type { NodeRecord } from '../state/node-table.ts';
  * @param words - The state that `isOut` tests and the action that the guard forbids: `down`, `replaced`.
  */
 export function whyGuarded(
-  record: NodeRecord,
-  nodes: readonly NodeRecord[],
-  isOut: (record: NodeRecord) => boolean,
+  record: RegisteredNode,
+  nodes: readonly RegisteredNode[],
+  isOut: (record: RegisteredNode) => boolean,
   words: { readonly state: string; readonly forbidden: string },
   limits: MetadataSettings['zoneGuard'],
 ): string | undefined {
@@ -32,8 +32,8 @@ export function whyGuarded(
 
 /** The limits that Ceph's monitors set on marking disks out. @param replaced - Of `nodes`, those that are out. */
 export function whyLeftIn(
-  { description: { zone, rack } }: NodeRecord,
-  nodes: readonly NodeRecord[],
+  { description: { zone, rack } }: RegisteredNode,
+  nodes: readonly RegisteredNode[],
   replaced: number,
   { wholeRack, minInShare }: MetadataSettings['zoneGuard'],
 ): string | undefined {
@@ -45,7 +45,7 @@ export function whyLeftIn(
 }
 
 /** For how long a node must be down before it is replaced. */
-export function waitFor(record: NodeRecord, nodes: readonly NodeRecord[], settings: MetadataSettings): number {
+export function waitFor(record: RegisteredNode, nodes: readonly RegisteredNode[], settings: MetadataSettings): number {
   const { replaceAfterMs } = settings;
   const { wholeHostAfterMs = 0 } = settings.zoneGuard;
   if (wholeHostAfterMs <= replaceAfterMs) return replaceAfterMs;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../host.ts';
 import type { BlockRef } from '../../model.ts';
 
 /** A copy that a data node was ordered to make: for a move, or to complete an owner that lacks blocks. */
-export interface Transfer {
+export interface OrderedTransfer {
   readonly transferId: number;
   readonly kind: 'move' | 'refill';
   readonly partition: number;
@@ -31,7 +31,7 @@ export interface Transfer {
 
 /** The open transfers of this leader and the tokens that they hold: one in total, one at either end. */
 export class TransferTable {
-  readonly #open = new Map<number, Transfer>();
+  readonly #open = new Map<number, OrderedTransfer>();
   readonly #load = new Map<NodeId, number>();
   readonly #counts = { repairs: 0, moves: 0 };
 
@@ -43,12 +43,12 @@ export class TransferTable {
     return this.#counts.moves;
   }
 
-  get(transferId: number): Transfer | undefined {
+  get(transferId: number): OrderedTransfer | undefined {
     return this.#open.get(transferId);
   }
 
   /** All transfers, in the order in which they were opened. */
-  all(): Transfer[] {
+  all(): OrderedTransfer[] {
     return [...this.#open.values()];
   }
 
@@ -64,23 +64,23 @@ export class TransferTable {
     return false;
   }
 
-  open(transfer: Transfer): void {
+  open(transfer: OrderedTransfer): void {
     this.#open.set(transfer.transferId, transfer);
     this.#count(transfer, 1);
   }
 
   /** The transfer reads other nodes now. */
-  setReads(transfer: Transfer, reads: readonly NodeId[]): void {
+  setReads(transfer: OrderedTransfer, reads: readonly NodeId[]): void {
     this.#count(transfer, -1);
     transfer.reads = reads;
     this.#count(transfer, 1);
   }
 
-  close(transfer: Transfer): void {
+  close(transfer: OrderedTransfer): void {
     if (this.#open.delete(transfer.transferId)) this.#count(transfer, -1);
   }
 
-  #count(transfer: Transfer, by: 1 | -1): void {
+  #count(transfer: OrderedTransfer, by: 1 | -1): void {
     this.#counts[transfer.cause === 'repair' ? 'repairs' : 'moves'] += by;
     this.#load.set(transfer.to, this.load(transfer.to) + by);
     for (const source of transfer.reads) this.#load.set(source, this.load(source) + by);

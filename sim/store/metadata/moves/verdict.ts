@@ -30,7 +30,8 @@ export interface MoveRejection {
 }
 
 /** What metadata does with a planned move. */
-export type Verdict = MoveRejection | { readonly kind: 'waits'; readonly why: string } | { readonly kind: 'started' };
+export type MoveVerdict =
+  MoveRejection | { readonly kind: 'waits'; readonly why: string } | { readonly kind: 'started' };
 
 export function refused(rule: keyof typeof MOVE_RULES, why: string): MoveRejection {
   return { kind: 'refused', rule: MOVE_RULES[rule], why };
@@ -41,5 +42,5 @@ export interface WatchedRebalancer extends Rebalancer {
   /** The next plan gets verdicts. A dry run answers an operator, and starts nothing. */
   onRound?(kind: 'real' | 'dry-run'): void;
   /** A plan that is kept for several rounds may get a later verdict on the same move. */
-  onVerdict?(move: PlannedMove, verdict: Verdict): void;
+  onVerdict?(move: PlannedMove, verdict: MoveVerdict): void;
 }

@@ -12,7 +12,7 @@ export interface Reason {
 export type NodeAspect = 'liveness' | 'membership' | 'gray' | 'fullness';
 
 /** The replicated state of a data node. */
-export interface NodeRecord {
+export interface RegisteredNode {
   readonly description: NodeDescription;
   readonly weight: number;
   readonly liveness: Liveness;
@@ -32,7 +32,7 @@ export interface NodeRecord {
 }
 
 /** A node that has just registered for the first time. */
-export function newNodeRecord(description: NodeDescription, liveness: Liveness, nowMs: number): NodeRecord {
+export function newNodeRecord(description: NodeDescription, liveness: Liveness, nowMs: number): RegisteredNode {
   const registered: Reason = { why: 'registered', sinceMs: nowMs };
   const inspected: Reason = { why: '', sinceMs: nowMs };
   return {
@@ -52,30 +52,35 @@ export function newNodeRecord(description: NodeDescription, liveness: Liveness, 
 }
 
 /** The record with another reason for one aspect. */
-export function because(record: NodeRecord, aspect: NodeAspect, why: string, sinceMs: number): NodeRecord['because'] {
+export function because(
+  record: RegisteredNode,
+  aspect: NodeAspect,
+  why: string,
+  sinceMs: number,
+): RegisteredNode['because'] {
   return { ...record.because, [aspect]: { why, sinceMs } };
 }
 
 /** The data nodes by id, always visited in the order of ids. */
 export class NodeTable {
-  readonly #byId = new Map<NodeId, NodeRecord>();
+  readonly #byId = new Map<NodeId, RegisteredNode>();
   /** Undefined after a change. Each round of planning reads it several times. */
-  #sorted: readonly NodeRecord[] | undefined;
+  #sorted: readonly RegisteredNode[] | undefined;
 
   get size(): number {
     return this.#byId.size;
   }
 
-  get(id: NodeId): NodeRecord | undefined {
+  get(id: NodeId): RegisteredNode | undefined {
     return this.#byId.get(id);
   }
 
-  put(record: NodeRecord): void {
+  put(record: RegisteredNode): void {
     this.#byId.set(record.description.id, record);
     this.#sorted = undefined;
   }
 
-  all(): readonly NodeRecord[] {
+  all(): readonly RegisteredNode[] {
     this.#sorted ??= [...this.#byId.values()].sort((a, b) => byName(a.description.id, b.description.id));
     return this.#sorted;
   }
@@ -94,6 +99,6 @@ export class NodeTable {
 }
 
 /** Whether placement may count on the node: it belongs, is not on its way out, and was not given up. */
-export function isMember(record: NodeRecord): boolean {
+export function isMember(record: RegisteredNode): boolean {
   return (record.membership === 'joining' || record.membership === 'active') && !record.replaced;
 }

@@ -1,4 +1,4 @@
-import type { NodeRecord, NodeTable } from './node-table.ts';
+import type { NodeTable, RegisteredNode } from './node-table.ts';
 import type { Partition } from './partition.ts';
 
 /**
@@ -12,7 +12,7 @@ export class UnsettledPartitions {
   readonly #isListed: Uint8Array;
   #touched: Partition[] = [];
   #found: readonly Partition[] = [];
-  #records: readonly NodeRecord[] | undefined;
+  #records: readonly RegisteredNode[] | undefined;
   #revision = -1;
 
   constructor(all: readonly Partition[], nodes: NodeTable) {

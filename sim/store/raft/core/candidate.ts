@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../host.ts';
-import type { Election, Member, Role, RoleName } from './member.ts';
+import type { Election, Member, RaftRole, RoleName } from './member.ts';
 import type { RaftMessage } from './messages.ts';
 import { voteResult } from './quorum.ts';
 
 /** Collects votes: first pre-votes, which do not raise the term, then real ones. */
-export class Candidate implements Role {
+export class Candidate implements RaftRole {
   readonly name: RoleName;
   readonly #member: Member;
   readonly #pre: boolean;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../host.ts';
  * The members of the group. Learners receive the log, but neither vote nor count for a commit (Ongaro's thesis, 2014,
  * §4.2.1).
  */
-export interface Membership {
+export interface RaftMembership {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
 }
@@ -13,7 +13,7 @@ export interface Membership {
  * Adds or removes at most one voter, so any majority before overlaps any majority after (Ongaro's thesis, §4.1).
  * `admit`: a learner joins, in the place of another member if `replaces` names one. `add`: it becomes a voter.
  */
-export type MembershipChange =
+export type RaftMembershipChange =
   | { readonly op: 'admit'; readonly node: NodeId; readonly replaces?: NodeId | undefined }
   | { readonly op: 'add' | 'remove'; readonly node: NodeId };
 
@@ -23,7 +23,7 @@ export type MembershipChange =
 export type Payload =
   | { readonly kind: 'empty' }
   | { readonly kind: 'command'; readonly text: string }
-  | { readonly kind: 'membership'; readonly change: MembershipChange };
+  | { readonly kind: 'membership'; readonly change: RaftMembershipChange };
 
 /** Index and term together name an entry: two logs that share one are equal up to there. */
 export interface Entry {
@@ -43,7 +43,7 @@ export interface HardState {
 }
 
 /** The position of a snapshot in the log, and the members at that point. */
-export interface SnapshotPoint extends Membership {
+export interface SnapshotPoint extends RaftMembership {
   readonly index: number;
   readonly term: number;
 }
@@ -60,7 +60,7 @@ export function entryBytes(entry: Entry): number {
 }
 
 /** Members after a change, ascending. A change that leaves no voter has no effect. */
-export function changedMembership(before: Membership, change: MembershipChange): Membership {
+export function changedMembership(before: RaftMembership, change: RaftMembershipChange): RaftMembership {
   const { op, node } = change;
   const gone = op === 'admit' ? change.replaces : node;
   const voters = before.voters.filter((voter) => voter !== gone);

@@ -1,8 +1,8 @@
-import type { Member, Role } from './member.ts';
+import type { Member, RaftRole } from './member.ts';
 import type { RaftMessage, RaftMessageOf } from './messages.ts';
 
 /** Accepts the leader's entries, and starts an election when the election timeout passes. */
-export class Follower implements Role {
+export class Follower implements RaftRole {
   readonly name = 'follower';
   readonly #member: Member;
 

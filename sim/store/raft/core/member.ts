@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../host.ts';
-import { type Membership, sortedNodes } from './entry.ts';
+import { type RaftMembership, sortedNodes } from './entry.ts';
 import { EntryLog, type LogStart } from './entry-log.ts';
 import { needsSync, type RaftBody, type RaftMessage, type RaftMessageOf } from './messages.ts';
 import type { Draw, RaftSettings } from './settings.ts';
@@ -7,7 +7,7 @@ import type { Draw, RaftSettings } from './settings.ts';
 export type RoleName = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /** The behaviour of a role, with the state that only this role needs. Each change of role makes a new one. */
-export interface Role {
+export interface RaftRole {
   readonly name: RoleName;
   /** Called once, when the member has taken the role. */
   start(): void;
@@ -31,15 +31,15 @@ export interface ReadableAt {
  * A member's initial state, recovered or bootstrapped. The members are those as of the snapshot; the entries after it
  * change them again when they are applied.
  */
-export interface MemberStart extends LogStart, Membership {
+export interface MemberStart extends LogStart, RaftMembership {
   readonly currentTerm: number;
   readonly vote: NodeId | undefined;
 }
 
 export interface Roles {
-  follower(member: Member): Role;
-  candidate(member: Member, election: Election): Role;
-  leader(member: Member): Role;
+  follower(member: Member): RaftRole;
+  candidate(member: Member, election: Election): RaftRole;
+  leader(member: Member): RaftRole;
 }
 
 /** `pre-vote` does not raise the term; `transfer` was requested by the leader. */
@@ -61,7 +61,7 @@ export class Member {
   leader: NodeId | undefined;
   voters: readonly NodeId[];
   learners: readonly NodeId[];
-  role: Role;
+  role: RaftRole;
   /** Ticks since the last message of the leader; on a leader, since it last checked for its quorum. */
   elapsedTicks = 0;
   /** Randomized between `electionTicks` and twice that. */
@@ -104,7 +104,7 @@ export class Member {
     return this.isVoter || this.learners.includes(this.id);
   }
 
-  takeMembership({ voters, learners }: Membership): void {
+  takeMembership({ voters, learners }: RaftMembership): void {
     this.voters = voters;
     this.learners = learners;
   }
@@ -158,7 +158,7 @@ export class Member {
     this.#take(this.#roles.candidate(this, election));
   }
 
-  #take(role: Role): void {
+  #take(role: RaftRole): void {
     this.role = role;
     role.start();
   }

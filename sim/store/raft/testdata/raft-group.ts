@@ -4,8 +4,8 @@ import {
   changedMembership,
   type Entry,
   type HardState,
-  type Membership,
   type Payload,
+  type RaftMembership,
   type SnapshotPoint,
 } from '../core/entry.ts';
 import { mayPrecedeSync, type RaftMessage } from '../core/messages.ts';
@@ -24,7 +24,7 @@ interface Member {
   readonly durable: Durable;
   core: RaftCore;
   /** As of the last applied entry. */
-  membership: Membership;
+  membership: RaftMembership;
   pending: Ready | undefined;
 }
 

@@ -1,5 +1,5 @@
 import { RaftCore, type Ready } from '../core/core.ts';
-import type { Entry, MembershipChange } from '../core/entry.ts';
+import type { Entry, RaftMembershipChange } from '../core/entry.ts';
 import type { RaftMessage } from '../core/messages.ts';
 import { defaultRaftSettings } from '../core/settings.ts';
 import { type Block, option } from './transcript.ts';
@@ -168,7 +168,7 @@ function written(disk: readonly Entry[], { entries, snapshot }: Ready): readonly
   return first === undefined ? kept : [...kept.filter((entry) => entry.index < first.index), ...entries];
 }
 
-function parseChange(input: readonly string[]): MembershipChange {
+function parseChange(input: readonly string[]): RaftMembershipChange {
   const match = /^([vr])(\d+)$/.exec(input.join(' '));
   if (match === null) throw new Error(`transcript: found change ${input.join(' ')}, accepted: one of v1, r1`);
   return { op: match[1] === 'v' ? 'add' : 'remove', node: match[2] ?? '' };

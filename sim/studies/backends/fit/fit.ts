@@ -2,7 +2,7 @@ import { isWithin, type Period } from '../log/period.ts';
 import { clockErrorMs, durationOf, type ProxyLog } from '../log/read-log.ts';
 import { type FailurePeriod, findIdlePeriods, findOutagesAndErrors } from './failures.ts';
 import { inferProxyRules, type ProxyRules } from './rules.ts';
-import { findSlowPeriods, fitServiceTime, type ServiceTime, type SlowPeriod } from './service-time.ts';
+import { type FittedServiceTime, findSlowPeriods, fitServiceTime, type SlowPeriod } from './service-time.ts';
 import { inferSlots, splitWaitAndService } from './slots.ts';
 import { isAnswered, type Visit, visitsByBackend } from './visits.ts';
 import { inferWeights } from './weights.ts';
@@ -14,7 +14,7 @@ export interface BackendFit {
   readonly slots: number;
   /** False if the log never shows a queue on this backend, so that `slots` is a guess. */
   readonly hasQueued: boolean;
-  readonly service: ServiceTime;
+  readonly service: FittedServiceTime;
   /** The periods in which the backend was slower than its peers, and by how much. */
   readonly slow: readonly SlowPeriod[];
   readonly outages: readonly FailurePeriod[];

@@ -3,14 +3,14 @@ import { ln } from '../../../math.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Period } from '../log/period.ts';
 import { changePoints } from './change-points.ts';
-import type { Service } from './slots.ts';
+import type { SlotTimes } from './slots.ts';
 
 /** A period in which service takes `factor` times as long. */
 export interface SlowPeriod extends Period {
   readonly factor: number;
 }
 
-export interface ServiceTime {
+export interface FittedServiceTime {
   /** The mean service time outside slow periods. `percentiles` describes the same times. */
   readonly meanMs: number;
   readonly percentiles: Readonly<Record<string, number>>;
@@ -35,7 +35,7 @@ const MIN_LOST_MS = 1_500;
 /**
  * Fits a backend's service time distribution and its slow periods. `services` must be non-empty and in order of time.
  */
-export function fitServiceTime(services: readonly Service[], endMs: number): ServiceTime {
+export function fitServiceTime(services: readonly SlotTimes[], endMs: number): FittedServiceTime {
   const floorMs = Math.max(MIN_SERVICE_MS, min(services.map(({ waitMs, serviceMs }) => waitMs + serviceMs)));
   const times = services.map(({ serviceMs }) => Math.max(floorMs, serviceMs));
   // A slow period at the end of the log lasts until the backend's queue has drained.
@@ -78,9 +78,9 @@ function percentilesOf(times: number[]): Readonly<Record<string, number>> {
  * Finds the periods in which a backend was slower than its peers. A slowdown of all backends at once does not count.
  */
 export function findSlowPeriods(
-  own: ServiceTime,
-  services: readonly Service[],
-  peers: readonly (readonly Service[])[],
+  own: FittedServiceTime,
+  services: readonly SlotTimes[],
+  peers: readonly (readonly SlotTimes[])[],
   endMs: number,
 ): readonly SlowPeriod[] {
   const edges = [...new Set([0, ...own.slowPeriods.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs])])];
@@ -107,7 +107,7 @@ export function findSlowPeriods(
 }
 
 /** The periods in which all backends were slow at once. */
-export function periodsWhenAllWereSlow(all: readonly ServiceTime[]): readonly Period[] {
+export function periodsWhenAllWereSlow(all: readonly FittedServiceTime[]): readonly Period[] {
   const overlap = (a: Period, b: Period) => ({
     fromMs: Math.max(a.fromMs, b.fromMs),
     untilMs: Math.min(a.untilMs, b.untilMs),
@@ -131,7 +131,7 @@ function significantPeriods(slowPeriods: readonly SlowPeriod[]): readonly SlowPe
   return slow.filter(({ fromMs, untilMs, factor }) => (factor - 1) * (untilMs - fromMs) >= MIN_LOST_MS);
 }
 
-function meanTimesWithin(services: readonly Service[], { fromMs, untilMs }: Period) {
+function meanTimesWithin(services: readonly SlotTimes[], { fromMs, untilMs }: Period) {
   const at = (ms: number) => firstWhere(0, services.length, (i) => (services[i]?.startMs ?? 0) >= ms);
   const within = services.slice(at(fromMs), at(untilMs));
   if (within.length === 0) return undefined;

@@ -4,7 +4,7 @@ import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Visit } from './visits.ts';
 
 /** A request's time on a backend, split into its wait for a slot and its service time. */
-export interface Service {
+export interface SlotTimes {
   readonly startMs: number;
   readonly waitMs: number;
   readonly serviceMs: number;
@@ -25,7 +25,7 @@ const GROUP_SIZE = 10;
  * Splits latencies into wait and service, first in, first out: a request starts once it has arrived and at most `slots`
  * − 1 earlier requests are still open.
  */
-export function splitWaitAndService(visits: readonly Visit[], slots: number): readonly Service[] {
+export function splitWaitAndService(visits: readonly Visit[], slots: number): readonly SlotTimes[] {
   const ends: number[] = [];
   const after = (ms: number) => firstWhere(0, ends.length, (i) => (ends[i] ?? 0) > ms);
   return visits.map(({ atMs, tookMs }) => {
@@ -85,7 +85,7 @@ function fitQueue(visits: readonly Visit[], shortest: number, errorMs: number) {
  * Adds each request's typical service time: the lowest median among nearby groups, since a slow period may begin or end
  * there.
  */
-function withTypicalServiceMs(services: readonly Service[]) {
+function withTypicalServiceMs(services: readonly SlotTimes[]) {
   const medians = chunk(
     services.map(({ serviceMs }) => serviceMs),
     GROUP_SIZE,

@@ -1,7 +1,7 @@
 import pc from 'picocolors';
 import { wrapText } from '../../../../reports/export/terminal.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
-import type { Moment } from '../../../experiment/replay/findings.ts';
+import type { LastAlgorithmCalls } from '../../../experiment/replay/result.ts';
 import { type Family, families } from '../../../experiment/schema/scenario-schema.ts';
 import type { ReplayedTrial } from '../explain.ts';
 import { describePickInFull, summarizePick } from './pick.ts';
@@ -10,7 +10,7 @@ import { describePlanInFull, summarizePlan } from './plan.ts';
 import { fitToLine, formatMoment, trialHeading } from './screen.ts';
 
 /** Describes the chosen algorithm's last call in full, and the last call of each other algorithm in one line. */
-export function describeMoment(subject: ReplayedTrial, moment: Moment): string {
+export function describeMoment(subject: ReplayedTrial, moment: LastAlgorithmCalls): string {
   const { scenario } = subject.variant;
   const { family, balancer, placement, rebalancer } = moment;
   const brief = {
@@ -46,7 +46,7 @@ const LONG_RUN_CAVEATS: Readonly<Record<Family, string>> = {
   rebalancer: 'A long run keeps a plan for many rounds. Each move has its latest verdict up to --at.',
 };
 
-function caveatLines({ end, family }: Moment, isLong: boolean): string[] {
+function caveatLines({ end, family }: LastAlgorithmCalls, isLong: boolean): string[] {
   const ended = `The ${isLong && family === 'balancer' ? 'window' : 'trial'} ended`;
   return [
     ...(end ? [`${ended} ${formatMoment(end.atMs)}${end.failure === null ? '.' : `: ${end.failure}`}`] : []),

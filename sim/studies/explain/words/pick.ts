@@ -1,5 +1,5 @@
 import { formatMs, formatNumber } from '../../../../reports/answer/format.ts';
-import type { KnownBackend, PickCall } from '../../../experiment/replay/findings.ts';
+import type { BackendWithFeedback, PickCall } from '../../../experiment/replay/result.ts';
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import { fitToLine, nodeName, nodeTable } from './screen.ts';
 
@@ -12,7 +12,7 @@ export function describePickInFull(
   cluster: ClusterSpec,
 ): string[] {
   const { key, keyHash } = request;
-  const lastAnswer = ({ done }: KnownBackend) => {
+  const lastAnswer = ({ done }: BackendWithFeedback) => {
     if (done === undefined) return 'none yet';
     const age = done.atMs === null || atMs === null ? 'before 0 s' : `${formatMs(atMs - done.atMs)} ago`;
     return `${done.outcome} in ${formatMs(done.latencyMs)}, ${age}`;
@@ -30,7 +30,7 @@ export function describePickInFull(
   ];
 }
 
-function formatLastFeedback({ feedback }: KnownBackend): string {
+function formatLastFeedback({ feedback }: BackendWithFeedback): string {
   if (feedback === undefined) return 'none yet';
   return `${feedback.inFlight} open, ${formatMs(feedback.kind === 'probe' ? feedback.latencyMs : feedback.serviceMs)}`;
 }

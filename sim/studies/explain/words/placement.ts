@@ -1,7 +1,7 @@
 import { countWithNoun, formatNumber } from '../../../../reports/answer/format.ts';
 import { wrapText } from '../../../../reports/export/terminal.ts';
 import { unsaltedId } from '../../../experiment/cluster/seeded-layout.ts';
-import type { PlacedPartition, PlacementCall } from '../../../experiment/replay/findings.ts';
+import type { PlacedPartition, PlacementCall } from '../../../experiment/replay/result.ts';
 import { redundancySchemeOf } from '../../../experiment/schema/cluster-code.ts';
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import { effectOfPlacement } from '../effects.ts';

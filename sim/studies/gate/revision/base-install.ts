@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { formatList } from '../../../../reports/answer/format.ts';
 import { messageOf, UserError } from '../../../errors.ts';
 import { loadedFiles } from '../../../experiment/custom/modules/loaded-code.ts';
-import { testLoad } from '../../../experiment/custom/modules/test-load.ts';
+import { tryImportInWorker } from '../../../experiment/custom/modules/test-load.ts';
 import { pluginsOf } from '../../../experiment/custom/plugins.ts';
 import { resolveVariant } from '../../../experiment/scenario/load.ts';
 import { makeFolder, ScratchFolder, writeAtomically } from '../../../files.ts';
@@ -99,7 +99,7 @@ function topOf(folder: string): Promise<string> {
 /** What the other revision's code loads with today's packages. Its run reports a module that never finishes loading. */
 async function loadBaseCode(entries: readonly string[]) {
   const reports = [];
-  for (const file of entries.filter(existsSync)) reports.push(await testLoad(file).catch(() => undefined));
+  for (const file of entries.filter(existsSync)) reports.push(await tryImportInWorker(file).catch(() => undefined));
   return {
     hasLoaded: reports.every((report) => report?.hasLoaded !== false),
     modules: reports.flatMap((report) => report?.imports.map(({ module }) => module) ?? []),

@@ -5,7 +5,7 @@ const VARIABLE = /^var ([\w$]+)/gm;
 const LET = /\blet ([\w$]+)/g;
 
 /** Tells from which source file a part of a bundle comes. */
-export class Bundle {
+export class BundleSourceMap {
   readonly url: string;
   /** The file of each variable at the top level. */
   readonly variables: ReadonlyMap<string, string>;

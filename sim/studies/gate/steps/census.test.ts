@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Bundle } from './bundle.ts';
+import { BundleSourceMap } from './bundle.ts';
 import { CensusTaker } from './census.ts';
 import { revealPrivateFields } from './private-fields.ts';
 
@@ -54,7 +54,7 @@ export function create() { return new World(); }
 it("counts what the store's files hold, wherever they hide it, and nothing else", async () => {
   const url = `data:text/javascript,${encodeURIComponent(TEXT)}`;
   const { create }: { create(): { step(): void } } = await import(url);
-  const taker = new CensusTaker(new Bundle(url, TEXT), create, /^store/);
+  const taker = new CensusTaker(new BundleSourceMap(url, TEXT), create, /^store/);
   const world = create();
   world.step();
   const before = taker.take(world);

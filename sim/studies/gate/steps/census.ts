@@ -1,8 +1,8 @@
 import { Session } from 'node:inspector';
 import type { Census } from '../../../../reports/gate/judge/retained.ts';
-import type { Bundle } from './bundle.ts';
+import type { BundleSourceMap } from './bundle.ts';
 import { scopesOf, variablesOf } from './closures.ts';
-import { type Field, privateFields } from './private-fields.ts';
+import { type FieldEntry, privateFields } from './private-fields.ts';
 
 /** This many bytes or characters count as one entry. Names and ids are shorter, so their length does not matter. */
 const ENTRY_BYTES = 64;
@@ -19,14 +19,14 @@ type Tally = Census[string];
  */
 export class CensusTaker {
   readonly #session = new Session();
-  readonly #bundle: Bundle;
+  readonly #bundle: BundleSourceMap;
   readonly #exported: object;
   readonly #paths: RegExp;
-  readonly #constants = new WeakMap<object, Field[]>();
+  readonly #constants = new WeakMap<object, FieldEntry[]>();
   readonly #classFiles = new Map<unknown, string>();
 
   /** @param exported - Any function of the bundle: it leads to the variables at the top level. */
-  constructor(bundle: Bundle, exported: object, paths: RegExp) {
+  constructor(bundle: BundleSourceMap, exported: object, paths: RegExp) {
     this.#bundle = bundle;
     this.#exported = exported;
     this.#session.connect();
@@ -48,7 +48,7 @@ export class CensusTaker {
       }
       queue.push([value, tally]);
     };
-    const hold = ([name, value]: Field, file: string) => {
+    const hold = ([name, value]: FieldEntry, file: string) => {
       if (!isObject(value) && typeof value !== 'string') return;
       if (!this.#paths.test(file)) return reach(value, undefined);
       const place = `${name} in ${file}`;
@@ -74,7 +74,7 @@ export class CensusTaker {
     return census;
   }
 
-  *#topVariables(): Generator<[Field, string]> {
+  *#topVariables(): Generator<[FieldEntry, string]> {
     const top = scopesOf(this.#session, this.#exported).find(({ description }) => description === 'Module');
     if (top === undefined) throw new Error(`V8 gave no variables of ${this.#bundle.url}`);
     for (const field of variablesOf(top)) {
@@ -84,7 +84,7 @@ export class CensusTaker {
   }
 
   /** The fields of an instance, the static fields of a class, or the variables of a closure. */
-  #fieldsOf(object: object): { file: string; fields: Field[] } {
+  #fieldsOf(object: object): { file: string; fields: FieldEntry[] } {
     if (typeof object !== 'function') {
       const maker = Object.getPrototypeOf(object)?.constructor;
       if (typeof maker !== 'function') return NO_FIELDS;
@@ -101,7 +101,7 @@ export class CensusTaker {
   }
 
   /** V8 takes milliseconds for each closure, so constants are read once. */
-  #captured(closure: object, file: string): Field[] {
+  #captured(closure: object, file: string): FieldEntry[] {
     const variables =
       this.#constants.get(closure) ??
       scopesOf(this.#session, closure)
@@ -112,7 +112,7 @@ export class CensusTaker {
   }
 }
 
-function membersOf(object: object, className: string): Field[] {
+function membersOf(object: object, className: string): FieldEntry[] {
   // esbuild adds to the name of a class that refers to itself, or that has a namesake.
   const written = className.replace(/^_|\d$/g, '');
   return [...plainFields(object), ...privateFields(object)].map(([name, value]) => [`${written}.${name}`, value]);
@@ -130,7 +130,7 @@ function contentOf(object: object): { entries: number; values: readonly unknown[
 }
 
 /** Calls no getter. */
-function plainFields(object: object): Field[] {
+function plainFields(object: object): FieldEntry[] {
   return Object.keys(object).map((name) => [name, Object.getOwnPropertyDescriptor(object, name)?.value]);
 }
 

@@ -1,5 +1,5 @@
 import type { Runtime, Session } from 'node:inspector';
-import type { Field } from './private-fields.ts';
+import type { FieldEntry } from './private-fields.ts';
 
 /** A copy of the variables around a function, as V8 hands it out. */
 interface Scope {
@@ -30,7 +30,7 @@ export function scopesOf(session: Session, code: object): Scope[] {
   }
 }
 
-export function variablesOf({ object }: Scope): Field[] {
+export function variablesOf({ object }: Scope): FieldEntry[] {
   return Object.keys(object).map((name) => {
     try {
       return [name, Reflect.get(object, name)];

@@ -1,5 +1,5 @@
 import { type Profiler, Session } from 'node:inspector';
-import type { Bundle } from './bundle.ts';
+import type { BundleSourceMap } from './bundle.ts';
 
 /**
  * Counts executed steps with V8's block coverage. A function's steps are the runs of its most frequent block, so a loop
@@ -7,9 +7,9 @@ import type { Bundle } from './bundle.ts';
  */
 export class StepCounter {
   readonly #session = new Session();
-  readonly #bundle: Bundle;
+  readonly #bundle: BundleSourceMap;
 
-  constructor(bundle: Bundle) {
+  constructor(bundle: BundleSourceMap) {
     this.#bundle = bundle;
     this.#session.connect();
     this.#session.post('Profiler.enable');

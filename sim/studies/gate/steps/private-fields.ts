@@ -1,4 +1,4 @@
-export type Field = readonly [name: string, value: unknown];
+export type FieldEntry = readonly [name: string, value: unknown];
 
 /** The declaration of a private field, which esbuild puts on a line of its own. */
 const DECLARATION = /^ +(static )?(#[\w$]+)(?= =|;)/gm;
@@ -12,11 +12,13 @@ export function revealPrivateFields(bundle: string): string {
 }
 
 /** The revealed fields of an instance, inherited ones included, or the static ones of a class. */
-export function privateFields(object: object): Field[] {
+export function privateFields(object: object): FieldEntry[] {
   const owners = typeof object === 'function' ? [object] : prototypesOf(object);
   return owners
     .flatMap(Object.getOwnPropertySymbols)
-    .flatMap((key): Field[] => (key.description?.startsWith('#') ? [[key.description, Reflect.get(object, key)]] : []));
+    .flatMap((key): FieldEntry[] =>
+      key.description?.startsWith('#') ? [[key.description, Reflect.get(object, key)]] : [],
+    );
 }
 
 function prototypesOf(object: object): object[] {

@@ -1,7 +1,7 @@
 /** The messages between a race and its two stopwatches. */
 
 /** The first message to the parent process. */
-export interface Ready {
+export interface ReadyMessage {
   readonly tasks: readonly { readonly name: string; readonly unit: string }[];
   /** The groups of benchmarks that this revision cannot run, and why. */
   readonly failures: readonly { readonly group: string; readonly why: string }[];

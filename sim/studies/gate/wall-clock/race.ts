@@ -4,7 +4,7 @@ import { copyFile, mkdir, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { confirmRegressions, judgeWallClock, type Timing } from '../../../../reports/gate/judge/wall-clock.ts';
 import type { Worktree } from '../revision/worktree.ts';
-import type { Ask, Ready, Sample } from './messages.ts';
+import type { Ask, ReadyMessage, Sample } from './messages.ts';
 
 const HARNESS = 'sim/cli/gate';
 /** The number of timing rounds. Each round takes four samples of every task: base, head, head, base. */
@@ -57,12 +57,12 @@ type Side = Awaited<ReturnType<typeof startSide>>;
  *
  * @param rival - The tasks that the other revision can run, if its process has started.
  */
-async function startSide(root: string, signal: AbortSignal, rival?: Ready) {
+async function startSide(root: string, signal: AbortSignal, rival?: ReadyMessage) {
   const args = rival === undefined ? [] : [JSON.stringify(rival)];
   const child = fork(join(root, HARNESS, 'stopwatch.ts'), args, { cwd: root, signal, execArgv: ['--import', 'tsx'] });
   // Ignore the abort error: an interrupt is noticed when the process ends.
   child.on('error', () => {});
-  return { child, ready: await nextMessage<Ready>(child) };
+  return { child, ready: await nextMessage<ReadyMessage>(child) };
 }
 
 async function timeTask({ child }: Side, task: string): Promise<number> {

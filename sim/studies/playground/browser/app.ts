@@ -11,7 +11,7 @@ import { animationOf, type RunAnimation } from '../../../../reports/page/motion/
 import type { AnimationPanel } from '../../../../reports/page/motion/scene.ts';
 import type { Edits, PlaygroundConfig } from '../model/config.ts';
 import { durationForMoves, isMachineLoss } from '../model/repair.ts';
-import type { TrialState, WorkerMessage } from '../model/simulator.ts';
+import type { PlaygroundTrialState, WorkerMessage } from '../model/simulator.ts';
 import { CopyBox } from './copy-box.ts';
 import { DATA_NODE_ACTIONS, EditForm, OTHER_NODE_ACTIONS } from './edit-form.ts';
 import { findElement, onClick } from './elements.ts';
@@ -36,7 +36,7 @@ class Playground {
       this.#keepsPlayerTime = true;
     },
   });
-  #trials = new Map<string, TrialState>();
+  #trials = new Map<string, PlaygroundTrialState>();
   /** The runs that the player shows. `#animations` holds their animations. */
   #records: readonly PartialRecord[] = [];
   #animations: readonly RunAnimation[] = [];

@@ -1,5 +1,5 @@
 import { html } from '../../../../reports/page/html.ts';
-import type { AddedFault, Edits, Timing } from '../model/config.ts';
+import type { AddedFault, Edits, TimingSettings } from '../model/config.ts';
 import { durationForLoss, isMachineLoss, minReplaceAfterMs } from '../model/repair.ts';
 import { findElement } from './elements.ts';
 
@@ -30,10 +30,10 @@ export class EditForm {
   readonly #duration = findElement('[name="duration"]', HTMLInputElement);
   readonly #replaceAfter = findElement('[name="replace"]', HTMLInputElement);
   readonly #faults = new Map<Element, Pick<AddedFault, 'kind' | 'mode' | 'target'>>();
-  readonly #timing: Timing;
+  readonly #timing: TimingSettings;
   readonly #onChange: () => void;
 
-  constructor(timing: Timing, onChange: () => void) {
+  constructor(timing: TimingSettings, onChange: () => void) {
     this.#timing = timing;
     this.#onChange = onChange;
     this.#form.addEventListener('change', () => {

@@ -4,13 +4,13 @@ import { type Html, html } from '../../../../reports/page/html.ts';
 import type { RunRecord } from '../../../record/schema.ts';
 import type { AddedFault } from '../model/config.ts';
 import { summarizeRuns } from '../model/outcome.ts';
-import type { TrialState } from '../model/simulator.ts';
+import type { PlaygroundTrialState } from '../model/simulator.ts';
 
-export function trialStatusLine(side: string, state: TrialState, colour: number): Html {
+export function trialStatusLine(side: string, state: PlaygroundTrialState, colour: number): Html {
   return html`<li class="${state.kind} ${colourClass(colour)}"><b>${side}</b> ${describeState(state)}</li>`;
 }
 
-function describeState(state: TrialState): Html | string {
+function describeState(state: PlaygroundTrialState): Html | string {
   switch (state.kind) {
     case 'running': {
       const value = state.share !== undefined && html`value="${state.share}"`;

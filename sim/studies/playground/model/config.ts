@@ -9,13 +9,13 @@ export interface PlaygroundConfig {
   readonly yaml: string;
   readonly profiles: Readonly<Record<string, Profile>>;
   readonly parts: readonly PluginInfo[];
-  readonly choices: readonly Choice[];
+  readonly choices: readonly MenuChoice[];
   /** The variant whose run decided, in the comparison, which nodes the fault target `hottest` stands for. */
   readonly pilot: string | undefined;
   /** True if the cluster has imported data, so that a drain would start a long run, which the page cannot play. */
   readonly hasImportedBytes: boolean;
   readonly initialEdits: Edits;
-  readonly timing: Timing;
+  readonly timing: TimingSettings;
   /** The figure that decided the comparison. The picture plots this figure. */
   readonly figure: string;
   /** The command line that starts `evenkeel run` in the user's project. */
@@ -23,7 +23,7 @@ export interface PlaygroundConfig {
 }
 
 /** The timing settings of the first variant, except `downAfterMs`, which is the longest of all variants. */
-export interface Timing {
+export interface TimingSettings {
   readonly durationMs: number;
   readonly warmupMs: number;
   readonly downAfterMs: number;
@@ -36,7 +36,7 @@ export interface PluginInfo extends Pick<PluginOrigin, 'kind' | 'name' | 'file' 
 }
 
 /** An entry in a side's menu: a variant, either unchanged or with one algorithm replaced by a shipped one. */
-export interface Choice {
+export interface MenuChoice {
   readonly name: string;
   /** The choice's name, quoted for the shell. */
   readonly shellWord: string;

@@ -5,7 +5,7 @@ import { parseScenarioQuantities } from '../../../experiment/scenario/file/quant
 import { valueAt } from '../../../experiment/scenario/file/set-path.ts';
 import { applySettings } from '../../../experiment/scenario/variant.ts';
 import { parseDuration } from '../../../units.ts';
-import type { Choice, Edits, PlaygroundConfig } from './config.ts';
+import type { Edits, MenuChoice, PlaygroundConfig } from './config.ts';
 import { isMachineLoss } from './repair.ts';
 import { scaledTraffic } from './scaled-traffic.ts';
 import { toYaml, type WrittenScenario, type WrittenVariant, withValue } from './written.ts';
@@ -28,11 +28,11 @@ export function editedScenarioOf(config: PlaygroundConfig, edits: Edits): Edited
   return { file, command, yaml: `${head}\n${toYaml(scenario)}` };
 }
 
-function applyEdits(config: PlaygroundConfig, choices: readonly Choice[], edits: Edits): WrittenScenario {
+function applyEdits(config: PlaygroundConfig, choices: readonly MenuChoice[], edits: Edits): WrittenScenario {
   const { loadFactor, durationMs, replaceAfterMs, faults } = edits;
   const isAsWritten = loadFactor === 1 && faults.length === 0 && (durationMs ?? replaceAfterMs) === undefined;
   const original: WrittenScenario = parse(config.yaml);
-  const variantOf = ({ variant, algorithm }: Pick<Choice, 'variant' | 'algorithm'>): WrittenVariant => {
+  const variantOf = ({ variant, algorithm }: Pick<MenuChoice, 'variant' | 'algorithm'>): WrittenVariant => {
     // A variant's expectations hold only for the unedited scenario, so any edit drops them.
     const { expect, ...own } = original.variants[variant] ?? {};
     if (algorithm === undefined) return isAsWritten ? { ...own, expect } : own;

@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../../record/schema.ts';
 import { SECOND_MS } from '../../../units.ts';
-import type { AddedFault, Timing } from './config.ts';
+import type { AddedFault, TimingSettings } from './config.ts';
 
 /** Works out how long a playground run must be for a repair to be visible. */
 
@@ -16,12 +16,12 @@ export function isMachineLoss({ mode }: Pick<AddedFault, 'mode'>): boolean {
 }
 
 /** The shortest wait before repair that the metadata service accepts. */
-export function minReplaceAfterMs({ downAfterMs }: Timing): number {
+export function minReplaceAfterMs({ downAfterMs }: TimingSettings): number {
   return 2 * downAfterMs;
 }
 
 /** A run duration long enough to show the start of the repair after a node is lost at `atMs`. */
-export function durationForLoss(atMs: number, { downAfterMs, replaceAfterMs }: Timing): number {
+export function durationForLoss(atMs: number, { downAfterMs, replaceAfterMs }: TimingSettings): number {
   return roundUpToSeconds(atMs + downAfterMs + replaceAfterMs + ASSUMED_REPAIR_MS);
 }
 

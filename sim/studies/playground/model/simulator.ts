@@ -20,7 +20,7 @@ export interface TrialRequest {
   readonly wantsPartialRecords: boolean;
 }
 
-export type TrialState =
+export type PlaygroundTrialState =
   | {
       readonly kind: 'running';
       readonly activity: TrialProgressLabel | 'starting';
@@ -31,7 +31,7 @@ export type TrialState =
   | { readonly kind: 'stopped' };
 
 export type WorkerMessage =
-  | TrialState
+  | PlaygroundTrialState
   | { readonly kind: 'copy'; readonly copy: EditedScenario }
   | { readonly kind: 'partial-record'; readonly partialRecord: PartialRecord; readonly untilMs: number };
 

@@ -12,7 +12,7 @@ import { osdsOf } from '../pgs/targets.ts';
 import { balanceCluster } from '../plan/balance.ts';
 import { planBalance } from '../plan/plan.ts';
 import { scopeOf } from '../plan/scope.ts';
-import { type OnStage, type Question, ratesOf, throttledProgress } from '../question.ts';
+import { type OnStage, ratesOf, throttledProgress, type WhatIfQuestion } from '../question.ts';
 import { countNotices, type Duration, totalsOf, type WhatIf } from '../result.ts';
 import { playBackfill } from './backfill.ts';
 import { guardNoticesFor } from './guard.ts';
@@ -22,7 +22,7 @@ import { settleCeph } from './settle.ts';
 const PAUSING_FLAGS = ['nobackfill', 'norebalance', 'norecover'];
 
 /** Answers a what-if question for a folder of Ceph dumps. @throws UserError */
-export async function assessCeph(question: Question, root: string, onStage: OnStage) {
+export async function assessCeph(question: WhatIfQuestion, root: string, onStage: OnStage) {
   await onStage('mapping the PGs');
   const loaded = await loadCluster(question, root);
   if (question.balance) await onStage('planning');
@@ -57,7 +57,7 @@ export async function assessCeph(question: Question, root: string, onStage: OnSt
     disks,
     moves: moves.map(({ pg, from, to, bytes }) => ({ partition: pg.id, from: from?.name ?? null, to: to.name, bytes })),
   };
-  const settle = async (part: Question) => {
+  const settle = async (part: WhatIfQuestion) => {
     const stage = 'losing each host';
     await onStage(stage);
     const moving = part === question ? cluster : (await loadCluster(part, root)).cluster;
@@ -92,7 +92,7 @@ function movesAfterLaterRemoval(cluster: CephCluster, drain: readonly string[]) 
   return totalsOf(allMoves({ ...cluster, map, pgs: remappedPgs(settled, drained, map) }));
 }
 
-function durationNotices({ cluster, osdDump }: LoadedCluster, question: Question, { bottleneck }: Duration) {
+function durationNotices({ cluster, osdDump }: LoadedCluster, question: WhatIfQuestion, { bottleneck }: Duration) {
   const notices: Notice[] = [];
   const flags = PAUSING_FLAGS.filter((flag) => osdDump.flags.includes(flag));
   if (flags.length > 0) notices.push(notice('paused', 'decisive', { flags }));

@@ -1,10 +1,10 @@
 import { rjenkins3 } from '../../../algorithms/placements/crush/rjenkins.ts';
 import { groupBy } from '../../../collections.ts';
-import { type Flow, fairRates, type Load, type Resource } from '../../../simulator/flows/fair-rates.ts';
-import type { CephCluster, Disk, Pg } from '../pgs/cluster.ts';
-import { type Move, upDisks } from '../pgs/moves.ts';
+import { type Flow, type FlowResource, fairRates, type ResourceDemand } from '../../../simulator/flows/fair-rates.ts';
+import type { CephCluster, OsdDisk, Pg } from '../pgs/cluster.ts';
+import { type PgMove, upDisks } from '../pgs/moves.ts';
 import type { Rates } from '../question.ts';
-import type { Bottleneck } from '../result.ts';
+import type { MoveBottleneck } from '../result.ts';
 
 /** Bandwidth is divided anew each time this share of the running backfills has ended. */
 const STEP_SHARE = 0.04;
@@ -16,7 +16,7 @@ const MAX_ORDERS = 21;
 const MAX_BACKFILLS_PLAYED = 4000;
 
 /** One direction of a disk, or of a host's network link. */
-interface Channel extends Resource, Omit<Bottleneck, 'work'> {
+interface Channel extends FlowResource, Omit<MoveBottleneck, 'work'> {
   readonly direction: 'in' | 'out';
   /** The total bytes that this disk or link has to carry. */
   bytes: number;
@@ -28,7 +28,7 @@ interface Channel extends Resource, Omit<Bottleneck, 'work'> {
 
 /** The backfill of one PG, with all its moves. Its byte counts are those of a single shard. */
 interface Backfill extends Flow<Channel> {
-  readonly moves: readonly Move[];
+  readonly moves: readonly PgMove[];
   /** The disks on which the backfill needs a reservation, in the order in which it takes them. */
   readonly reservations: readonly Channel[];
   readonly isDegraded: boolean;
@@ -42,7 +42,7 @@ interface Backfill extends Flow<Channel> {
  *
  * @returns the duration of the median run, and the backfills that start at once; undefined if no data moves
  */
-export function playBackfill(moves: readonly Move[], disks: CephCluster['disks'], rates: Rates) {
+export function playBackfill(moves: readonly PgMove[], disks: CephCluster['disks'], rates: Rates) {
   const channels = new Channels(rates);
   const byPg = groupBy(
     moves.filter(({ bytes }) => bytes > 0),
@@ -98,7 +98,7 @@ function enqueue({ queue }: Channel, backfill: Backfill): void {
 }
 
 /** The OSD that sends a PG's backfill: the acting primary, as Ceph 16 was observed to choose it. */
-function actingPrimaryOf({ pool, osds }: Pg, holders: readonly Disk[]): Disk | undefined {
+function actingPrimaryOf({ pool, osds }: Pg, holders: readonly OsdDisk[]): OsdDisk | undefined {
   const [old] = holders;
   if (pool.isErasureCoded) return old;
   const staying = holders.filter(({ id }) => osds.includes(id)).sort((a, b) => a.id - b.id);
@@ -119,7 +119,7 @@ function advanceBackfills(running: readonly Backfill[]): number {
  * Works out which disks and links a PG's backfill uses. The primary sends every shard: its own copy, or an
  * erasure-coded shard that it fetches or rebuilds from k others.
  */
-function backfillOf(pg: Pg, moves: readonly Move[], disks: CephCluster['disks'], channels: Channels): Backfill {
+function backfillOf(pg: Pg, moves: readonly PgMove[], disks: CephCluster['disks'], channels: Channels): Backfill {
   const holders = upDisks(pg.before, disks);
   const primary = actingPrimaryOf(pg, holders);
   if (primary === undefined) throw new RangeError(`PG ${pg.id} is lost and cannot move`);
@@ -131,7 +131,7 @@ function backfillOf(pg: Pg, moves: readonly Move[], disks: CephCluster['disks'],
   const loads = [
     ...sources.flatMap((source) => [channels.disk(source, 'out'), ...channels.between(source, primary)]),
     ...targets.flatMap((target) => [...channels.between(primary, target), channels.disk(target, 'in')]),
-  ].map((resource): Load<Channel> => ({ resource, factor: 1 }));
+  ].map((resource): ResourceDemand<Channel> => ({ resource, factor: 1 }));
   for (const { resource } of loads) resource.bytes += pg.shardBytes;
   const reservations = [
     channels.disk(primary, 'out'),
@@ -157,15 +157,15 @@ class Channels {
     this.#rates = rates;
   }
 
-  disk({ name }: Disk, direction: Channel['direction']): Channel {
+  disk({ name }: OsdDisk, direction: Channel['direction']): Channel {
     return this.#get('disk', name, direction);
   }
 
-  between(from: Disk, to: Disk): readonly Channel[] {
+  between(from: OsdDisk, to: OsdDisk): readonly Channel[] {
     return from.host === to.host ? [] : [this.#get('link', from.host, 'out'), this.#get('link', to.host, 'in')];
   }
 
-  busiest(): Bottleneck | undefined {
+  busiest(): MoveBottleneck | undefined {
     return Array.from(this.#all.values(), ({ name, kind, direction, bytes, capacity }) => ({
       name,
       kind,

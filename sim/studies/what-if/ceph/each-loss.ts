@@ -5,7 +5,7 @@ import type { CephCluster } from '../pgs/cluster.ts';
 import { loadCluster } from '../pgs/load.ts';
 import { outcomeOf } from '../pgs/outcome.ts';
 import { osdsOf, targetsIn } from '../pgs/targets.ts';
-import { blameErrorsOn, findNamed, type OnStage, type Question, throttledProgress } from '../question.ts';
+import { blameErrorsOn, findNamed, type OnStage, throttledProgress, type WhatIfQuestion } from '../question.ts';
 import type { EachLoss, Loss } from '../result.ts';
 import { guardNoticesFor } from './guard.ts';
 
@@ -16,7 +16,7 @@ import { guardNoticesFor } from './guard.ts';
  */
 export async function assessEachLoss(
   type: string,
-  question: Question,
+  question: WhatIfQuestion,
   root: string,
   onStage: OnStage,
 ): Promise<EachLoss> {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import { ask, folderWith, RULES, recorded } from '../testdata/clusters.ts';
 import { eachLossStudy } from '../words/each-loss.ts';
 import { headlineAndReason } from '../words/headline.ts';
 import { assessEachLoss } from './each-loss.ts';
 
 /** The expected values are what Ceph or `crushtool` did next, or arithmetic. */
-async function answer(dumps: string | Record<string, unknown>, change: Partial<Question> = {}) {
+async function answer(dumps: string | Record<string, unknown>, change: Partial<WhatIfQuestion> = {}) {
   const question = { cluster: folderWith(typeof dumps === 'string' ? recorded(dumps) : dumps), ...change };
   const { result } = await ask(question);
   const { headline, lines } = headlineAndReason(result, question);

@@ -1,7 +1,7 @@
 import seedrandom from 'seedrandom';
 import { median, shuffle } from 'simple-statistics';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 import { ask, folderWith, mappingOf, withScripts } from '../testdata/clusters.ts';
 import { eventually, LoopbackCeph, OSDS } from '../testdata/loopback-ceph.ts';
@@ -48,7 +48,7 @@ async function halfDrained(osd: number): Promise<string> {
   return ceph.dump();
 }
 
-async function planned(question: Question) {
+async function planned(question: WhatIfQuestion) {
   const { result, scripts } = await ask({ balance: true, ...question });
   if (!result.plan?.upmapEntries) throw new Error('the plan is empty');
   const folder = folderWith(scripts);

@@ -5,7 +5,7 @@ import { MAX_PARTITIONS } from '../../../store/metadata/config.ts';
 import { nextPowerOfTwo, stableMod } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { LatencyScene } from '../latency.ts';
 import type { CephCluster, Pg } from '../pgs/cluster.ts';
-import type { Move } from '../pgs/moves.ts';
+import type { PgMove } from '../pgs/moves.ts';
 import type { Rates } from '../question.ts';
 import { totalsOf } from '../result.ts';
 import { nodeId } from '../store-trial.ts';
@@ -17,7 +17,7 @@ import { playBackfill } from './backfill.ts';
  */
 export function latencySceneOf(
   { disks, pgs }: CephCluster,
-  moves: readonly Move[],
+  moves: readonly PgMove[],
   rates: Rates,
 ): LatencyScene | undefined {
   const byPool = [...groupBy(moves, ({ pg }) => pg.pool)];

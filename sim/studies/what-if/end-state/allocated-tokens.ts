@@ -2,8 +2,8 @@ import seedrandom from 'seedrandom';
 import { sumOf } from '../../../collections.ts';
 import { racksOf, withData } from '../../../topology/replica-sets/holders.ts';
 import { ownership, randomRing } from '../../../topology/replica-sets/token-ring.ts';
-import { type Cluster, type Member, partitionsOf, remainingTree } from './cluster.ts';
-import { type Bounds, EPSILON, type Shares, waterFill } from './water-fill.ts';
+import { type ListedCluster, type ListedMember, partitionsOf, remainingTree } from './cluster.ts';
+import { type Bounds, type DiskShares, EPSILON, waterFill } from './water-fill.ts';
 
 /** Cassandra can choose a new node's tokens for even load: `allocate_tokens_for_local_replication_factor`. */
 
@@ -11,7 +11,7 @@ import { type Bounds, EPSILON, type Shares, waterFill } from './water-fill.ts';
 const RANDOM_RINGS = 19;
 
 /** Whether nodes have several tokens, and own more evenly than random tokens would let them. */
-export function hasAllocatedTokens(cluster: Cluster): boolean {
+export function hasAllocatedTokens(cluster: ListedCluster): boolean {
   const { members, code } = cluster;
   const owners = withData(members);
   if (owners.some(({ tokens = 1 }) => tokens < 2)) return false;
@@ -31,12 +31,12 @@ export function hasAllocatedTokens(cluster: Cluster): boolean {
 }
 
 /** Gives new nodes their even share. The others divide the rest in proportion to what they would hold without them. */
-export function withEvenJoiners(cluster: Cluster, without: Shares<Member>): Shares<Member> {
+export function withEvenJoiners(cluster: ListedCluster, without: DiskShares<ListedMember>): DiskShares<ListedMember> {
   const { replicas, code } = cluster;
   const tree = remainingTree(cluster);
   const room = partitionsOf(cluster);
   const perRack = Math.max(1, code.width - tree.children.length + 1) * room;
-  const sharesBy = (claimOf: Bounds<Member>['claimOf']) =>
+  const sharesBy = (claimOf: Bounds<ListedMember>['claimOf']) =>
     waterFill(tree, replicas, { claimOf, ceilingOf: () => perRack });
   const even = sharesBy(({ weight }) => ({ weight, keeps: 0, room }));
   return sharesBy((member) => {

@@ -2,7 +2,7 @@ import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { HOUR_MS } from '../../../units.ts';
 import { assessListing } from '../listing/assess.ts';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 import { folderWith, unzipped } from '../testdata/clusters.ts';
 import { cassandraRing, garageLayout, hdfsReport, UNEQUAL_RING } from '../testdata/listings.ts';
@@ -10,7 +10,7 @@ import { headlineAndReason } from '../words/headline.ts';
 
 interface Recorded {
   readonly files: Record<string, string>;
-  readonly question: Partial<Question>;
+  readonly question: Partial<WhatIfQuestion>;
   readonly real: { fits: boolean; bytesMoved?: number; fullestPercent?: number; usableBytes?: number };
 }
 
@@ -31,7 +31,7 @@ const times = <T>(length: number, make: (n: number) => T) => Array.from({ length
 const kindsOf = ({ notices }: WhatIf) => notices.map(({ kind }) => kind);
 const fillsOf = ({ disks }: WhatIf) => disks.map(({ percent }) => Math.round(percent));
 
-async function ask(files: Record<string, string>, change: Partial<Question>) {
+async function ask(files: Record<string, string>, change: Partial<WhatIfQuestion>) {
   const cluster = `${folderWith(files)}/listing.txt`;
   return (await assessListing({ cluster, ...change }, '.', async () => {})).result;
 }
@@ -76,7 +76,7 @@ describe.each(Object.entries(TOLERANCES))('%s', (store, { points, moved: [least,
 });
 
 describe('Swift', () => {
-  const swift = (change: Partial<Question>) =>
+  const swift = (change: Partial<WhatIfQuestion>) =>
     ask({ 'listing.txt': UNEQUAL_RING }, { stored: '60%', capacity: 4e12, ...change });
   const target = '192.0.2.6/d0';
 
@@ -236,7 +236,7 @@ describe('Elasticsearch', () => {
 });
 
 describe('HDFS', () => {
-  const hdfs = (racks: readonly number[], change: Partial<Question>) =>
+  const hdfs = (racks: readonly number[], change: Partial<WhatIfQuestion>) =>
     ask({ 'listing.txt': hdfsReport(racks, 45) }, change);
   const adding = (under?: string) => ({ add: [{ like: 'r1n1', count: 1, under }] });
 
@@ -272,7 +272,7 @@ describe('HDFS', () => {
 });
 
 describe('Cassandra', () => {
-  const cassandra = (listing: string, change: Partial<Question>) =>
+  const cassandra = (listing: string, change: Partial<WhatIfQuestion>) =>
     ask({ 'listing.txt': listing }, { capacity: 1000 * GIB, ...change });
   const two = cassandraRing('aaaa', { tokens: 8 }) + cassandraRing('aaa', { name: 'w', tokens: 8, copies: 2 });
 

@@ -4,9 +4,9 @@ import type { Notice } from '../../../notices/notice.ts';
 import { type Device, TIB } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
 import type { Balancing } from '../../../topology/systems.ts';
-import { assumedCapacityBytes, type Question, type Rates } from '../question.ts';
+import { assumedCapacityBytes, type Rates, type WhatIfQuestion } from '../question.ts';
 import { fitOf, type WhatIf } from '../result.ts';
-import { type Cluster, treeByRule } from './cluster.ts';
+import { type ListedCluster, treeByRule } from './cluster.ts';
 import { durationOf } from './duration.ts';
 import { type EndState, endStateOf, possibleEnds, typicalEnd } from './end-state.ts';
 import { missingRoom } from './missing-room.ts';
@@ -22,7 +22,7 @@ const MAX_UNSETTLED_SHARE = 0.02;
 export function assessByRule(
   topology: Topology,
   balancing: Balancing,
-  question: Question,
+  question: WhatIfQuestion,
   joining: readonly Device[] = [],
 ) {
   const { listed, changed } = startOf(topology, balancing, question, joining);
@@ -79,7 +79,7 @@ function usableCapacity({ usableWeight: before }: EndState, { usableWeight: afte
 }
 
 /** Notices on whether the listing agrees with the rule that is applied to it. */
-function startNotices(system: string, listed: Cluster, { shardsToMove, shardBytes }: EndState): Notice[] {
+function startNotices(system: string, listed: ListedCluster, { shardsToMove, shardBytes }: EndState): Notice[] {
   const { balancing, members, levels, code, replicas } = listed;
   const hasZones = balancing.kind === 'even-counts' && members.some(({ zone }) => zone !== members[0]?.zone);
   const facts = { system, code: code.name, bytes: shardsToMove * shardBytes };

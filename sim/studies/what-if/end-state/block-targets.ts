@@ -2,12 +2,12 @@ import { sumOf } from '../../../collections.ts';
 import { mostInRack } from '../../../topology/replica-sets/bounds.ts';
 import { racksOf } from '../../../topology/replica-sets/holders.ts';
 import { branchesOf, type Polynomial } from '../../../topology/replica-sets/set-tree.ts';
-import { type Cluster, type Member, partitionsOf } from './cluster.ts';
-import type { Shares } from './water-fill.ts';
+import { type ListedCluster, type ListedMember, partitionsOf } from './cluster.ts';
+import type { DiskShares } from './water-fill.ts';
 
 interface Rack {
-  readonly staying: readonly Member[];
-  readonly leaving: readonly Member[];
+  readonly staying: readonly ListedMember[];
+  readonly leaving: readonly ListedMember[];
   readonly held: number;
   /** How likely a block is to have one or two copies here, relative to the other racks. */
   readonly weights: Polynomial;
@@ -17,14 +17,14 @@ interface Rack {
 interface Flow {
   readonly replicas: number;
   readonly racks: readonly Rack[];
-  readonly chanceOf?: (member: Member, rack: Rack) => number;
+  readonly chanceOf?: (member: ListedMember, rack: Rack) => number;
 }
 
 /**
  * How many replicas of the leaving nodes HDFS offers each other node, on average. Source: `chooseTargetInOrder` of
  * `BlockPlacementPolicyDefault`.
  */
-export function blockTargets(cluster: Cluster): Shares<Member> {
+export function blockTargets(cluster: ListedCluster): DiskShares<ListedMember> {
   const { members, code } = cluster;
   const sets = cluster.sets();
   const branches = sets.kind === 'scatter' ? branchesOf(sets.root).filter(({ level }) => level === 'rack') : [];
@@ -37,7 +37,7 @@ export function blockTargets(cluster: Cluster): Shares<Member> {
   }));
   const hasPairs = code.width === 3 && sets.kind === 'scatter' && sets.hasPair;
   const isOnTwoRacks = branches.length > 1 && (code.width === 2 || hasPairs);
-  const targets = new Map<Member, number>();
+  const targets = new Map<ListedMember, number>();
   const offer = ({ replicas, racks, chanceOf = () => 1 }: Flow) => {
     const chances = racks.flatMap((rack) => rack.staying.map((member) => [member, chanceOf(member, rack)] as const));
     const each = replicas / (sumOf(chances, ([, chance]) => chance) || 1);
@@ -61,7 +61,7 @@ function betweenTwoRacks(home: Rack, racks: readonly Rack[], width: number): rea
   const sentFromHome =
     sumOf(leaving, ({ held, targetState }) => held * (targetState === 'lost' ? 1 / 2 : 2 / 3)) / heldBy(leaving);
   const heldByNeighbours = Math.max(1, home.held - heldBy(leaving) / leaving.length);
-  const lacksBlock = ({ held }: Member) => 1 - held / heldByNeighbours;
+  const lacksBlock = ({ held }: ListedMember) => 1 - held / heldByNeighbours;
   const atHome = sentFromHome * Math.min(1, sumOf(staying, lacksBlock));
   // Of two copies in a rack that leaves as a whole, one joins the third copy, and the other must not.
   const away = staying.length === 0 ? 1 / 2 : 0;
@@ -77,15 +77,15 @@ function betweenTwoRacks(home: Rack, racks: readonly Rack[], width: number): rea
 }
 
 /** Any other copy or shard goes to a node that lacks the block, in a rack that may take one more. */
-function toAnyRack(home: Rack, racks: readonly Rack[], cluster: Cluster): Flow {
+function toAnyRack(home: Rack, racks: readonly Rack[], cluster: ListedCluster): Flow {
   const { members, code, replicas } = cluster;
   const most = mostInRack(members, code.width, code.striped);
   const copiesIn = ({ held }: Rack) => ((code.width - most) * held) / Math.max(1, replicas - home.held);
   const hasRoom = (rack: Rack) => (rack === home ? 1 : Math.min(1, Math.max(0, most - copiesIn(rack))));
-  const lacksBlock = ({ held }: Member) => (most === 1 ? 1 : Math.max(0, 1 - held / partitionsOf(cluster)));
+  const lacksBlock = ({ held }: ListedMember) => (most === 1 ? 1 : Math.max(0, 1 - held / partitionsOf(cluster)));
   return { replicas: heldBy(home.leaving), racks, chanceOf: (member, rack) => hasRoom(rack) * lacksBlock(member) };
 }
 
-function heldBy(members: readonly Member[]): number {
+function heldBy(members: readonly ListedMember[]): number {
   return sumOf(members, ({ held }) => held);
 }

@@ -7,10 +7,10 @@ import { type ReplicaSets, replicaSetsOf } from '../../../topology/replica-sets/
 import type { CopyElsewhere } from '../../../topology/state.ts';
 import type { Balancing, System } from '../../../topology/systems.ts';
 import type { PlacementFailure } from '../result.ts';
-import type { Shares } from './water-fill.ts';
+import type { DiskShares } from './water-fill.ts';
 
 /** A listed disk or node before the change, and what the change does to it. */
-export interface Member extends Holder {
+export interface ListedMember extends Holder {
   /** The weight that the store's rule goes by, after the change. */
   readonly weight: number;
   readonly capacityBytes: number;
@@ -24,9 +24,9 @@ export interface Member extends Holder {
 }
 
 /** A cluster of a store whose rule is known. */
-export interface Cluster extends Pick<System, 'sender' | 'levels'> {
+export interface ListedCluster extends Pick<System, 'sender' | 'levels'> {
   readonly balancing: Balancing;
-  readonly members: readonly Member[];
+  readonly members: readonly ListedMember[];
   readonly code: Code;
   /** The number of shards that a write needs. */
   readonly writeQuorum: number;
@@ -42,7 +42,7 @@ export interface Cluster extends Pick<System, 'sender' | 'levels'> {
 }
 
 /** Gives a cluster the replica sets of what its members hold now. They are worked out when first asked for. */
-export function withSets(cluster: Omit<Cluster, 'sets'>): Cluster {
+export function withSets(cluster: Omit<ListedCluster, 'sets'>): ListedCluster {
   const { balancing, levels, members, code } = cluster;
   const ownership = { holders: members, width: code.width, isStriped: code.striped, partitions: partitionsOf(cluster) };
   let sets: ReplicaSets | undefined;
@@ -55,28 +55,28 @@ export function withSets(cluster: Omit<Cluster, 'sets'>): Cluster {
   };
 }
 
-export interface Placement {
+export interface PlacementRuleModel {
   /** The replicas that a rule gives each member, which need not be whole. Absent if the store moves nothing. */
-  readonly shares?: Shares<Member>;
+  readonly shares?: DiskShares<ListedMember>;
   readonly usableWeight?: number;
   /** Why the rule has no place for all copies. Those without one stay on the leaving members. */
   readonly refusal?: PlacementFailure;
 }
 
 /** The number of partitions, which is fractional if Elasticsearch's indices differ in their copies. */
-export function partitionsOf({ replicas, code }: Pick<Cluster, 'replicas' | 'code'>): number {
+export function partitionsOf({ replicas, code }: Pick<ListedCluster, 'replicas' | 'code'>): number {
   return replicas / code.width;
 }
 
 /** The tree of the members that stay. */
-export function remainingTree(cluster: Cluster): Domain<Member> {
+export function remainingTree(cluster: ListedCluster): Domain<ListedMember> {
   const staying = cluster.members.filter(({ targetState }) => targetState === 'stays');
   return treeByRule(cluster, staying);
 }
 
 /** Arranges disks by the store's failure domains. HDFS lets a rack have more copies than its even part. */
 export function treeByRule<Disk extends Placed>(
-  { balancing, levels, code }: Cluster,
+  { balancing, levels, code }: ListedCluster,
   disks: readonly Disk[],
 ): Domain<Disk> {
   if (balancing.kind !== 'random-blocks') return domainTree(disks, levels, code.width);
@@ -85,7 +85,7 @@ export function treeByRule<Disk extends Placed>(
 }
 
 /** The mean size of these members' replicas; 0 if they hold none. */
-export function replicaBytesOn(members: readonly Member[]): number {
+export function replicaBytesOn(members: readonly ListedMember[]): number {
   return (
     sumOf(members, ({ storedBytes }) => storedBytes) /
     Math.max(
@@ -96,15 +96,15 @@ export function replicaBytesOn(members: readonly Member[]): number {
 }
 
 /** How many replicas a member can hold at this fill, if it keeps its own first. */
-export function replicasAt(member: Member, fill: number, arrivingBytes: number): number {
+export function replicasAt(member: ListedMember, fill: number, arrivingBytes: number): number {
   const freeBytes = fill * member.capacityBytes - member.storedBytes - member.otherBytes;
   const eachBytes = freeBytes < 0 ? replicaBytesOn([member]) : arrivingBytes;
   return Math.max(0, member.held + Math.floor(freeBytes / Math.max(1, eachBytes)));
 }
 
 /** A fill at which any member could hold all data. */
-export function boundlessFill({ members, replicas }: Cluster, arrivingBytes: number): number {
-  const fillOf = ({ storedBytes, otherBytes, capacityBytes }: Member) =>
+export function boundlessFill({ members, replicas }: ListedCluster, arrivingBytes: number): number {
+  const fillOf = ({ storedBytes, otherBytes, capacityBytes }: ListedMember) =>
     (storedBytes + otherBytes + (replicas + 1) * Math.max(1, arrivingBytes)) / capacityBytes;
   return members.reduce((most, member) => Math.max(most, fillOf(member)), 1);
 }

@@ -2,20 +2,26 @@ import { median } from 'simple-statistics';
 import { sumOf } from '../../../collections.ts';
 import { domainTree } from '../../../topology/domains.ts';
 import type { PlacementFailure } from '../result.ts';
-import { type Cluster, type Member, type Placement, partitionsOf, replicaBytesOn } from './cluster.ts';
+import {
+  type ListedCluster,
+  type ListedMember,
+  type PlacementRuleModel,
+  partitionsOf,
+  replicaBytesOn,
+} from './cluster.ts';
 import { placeEvenCounts } from './even-counts.ts';
 import { type Losses, lossesOf } from './health.ts';
 import { placeLargestPartitions } from './largest-partitions.ts';
 import { levelFills } from './level-fills.ts';
 import { placeRandomBlocks } from './random-blocks.ts';
 import { placeOnRings } from './token-ring.ts';
-import { type Shares, wholeShares } from './water-fill.ts';
+import { type DiskShares, wholeShares } from './water-fill.ts';
 import { placeByWeightThenSpread } from './weight-then-spread.ts';
 
 /** Where a change ends. What moves is the sum of the members' gains, which is the least that any store can move. */
 export interface EndState extends Losses {
   /** Each member with the replicas and the store's bytes that it ends with. */
-  readonly ends: ReadonlyMap<Member, Pick<Member, 'held' | 'storedBytes'>>;
+  readonly ends: ReadonlyMap<ListedMember, Pick<ListedMember, 'held' | 'storedBytes'>>;
   readonly shardsToMove: number;
   /** The mean size of the replicas that move. */
   readonly shardBytes: number;
@@ -27,14 +33,14 @@ export interface EndState extends Losses {
 
 const MAX_ROUNDS = 5;
 
-type Rule = (arrivingBytes: number) => Placement;
+type Rule = (arrivingBytes: number) => PlacementRuleModel;
 
 /**
  * Where a change may end: in one state, unless that turns on tokens which the listing does not show.
  *
  * @param goal - The fill to which the fullest members are relieved after the store's own rule, as a share of 1.
  */
-export function possibleEnds(cluster: Cluster, goal?: number): readonly EndState[] {
+export function possibleEnds(cluster: ListedCluster, goal?: number): readonly EndState[] {
   const losses = lossesOf(cluster);
   return rulesOf(cluster).map((rule) => endByRule(cluster, rule, losses, goal));
 }
@@ -49,7 +55,7 @@ export function typicalEnd(ends: readonly EndState[]): EndState {
   return ends.reduce((a, b) => (distanceOf(b) < distanceOf(a) ? b : a));
 }
 
-export function endStateOf(cluster: Cluster): EndState {
+export function endStateOf(cluster: ListedCluster): EndState {
   return typicalEnd(possibleEnds(cluster));
 }
 
@@ -60,7 +66,7 @@ export function peakFillOf({ ends }: EndState): number {
   return peak;
 }
 
-function endByRule(cluster: Cluster, rule: Rule, losses: Losses, goal: number | undefined): EndState {
+function endByRule(cluster: ListedCluster, rule: Rule, losses: Losses, goal: number | undefined): EndState {
   const leaving = cluster.members.filter(({ targetState }) => targetState !== 'stays');
   const { health, survivingShare } = losses;
   const endWith = (arrivingBytes: number): EndState => {
@@ -85,10 +91,10 @@ function endByRule(cluster: Cluster, rule: Rule, losses: Losses, goal: number | 
   return end;
 }
 
-function rulesOf(cluster: Cluster): readonly Rule[] {
+function rulesOf(cluster: ListedCluster): readonly Rule[] {
   const { balancing, members, code } = cluster;
   const found = members.filter(({ targetState }) => targetState === 'stays').length;
-  const tooFewNodes: Placement | undefined =
+  const tooFewNodes: PlacementRuleModel | undefined =
     found < code.width ? { refusal: { tooFew: 'nodes', found, needed: code.width } } : undefined;
   switch (balancing.kind) {
     case 'largest-partitions':
@@ -104,16 +110,19 @@ function rulesOf(cluster: Cluster): readonly Rule[] {
   }
 }
 
-function countsOf({ members, levels, code, replicas }: Cluster, shares: Shares<Member>): Shares<Member> {
+function countsOf(
+  { members, levels, code, replicas }: ListedCluster,
+  shares: DiskShares<ListedMember>,
+): DiskShares<ListedMember> {
   const holders = members.filter((member) => shares.has(member));
   return wholeShares(domainTree(holders, levels, code.width), replicas, shares, ({ held }) => held);
 }
 
 /** @param survivingShare - The share of the lost members' data that can be rebuilt. */
-function moveTo({ members }: Cluster, counts: Shares<Member>, survivingShare: number) {
-  const gainOf = (member: Member) => (counts.get(member) ?? 0) - member.held;
+function moveTo({ members }: ListedCluster, counts: DiskShares<ListedMember>, survivingShare: number) {
+  const gainOf = (member: ListedMember) => (counts.get(member) ?? 0) - member.held;
   const givers = members.filter((member) => gainOf(member) < 0);
-  const bytesGivenBy = (giver: Member) => -gainOf(giver) * replicaBytesOn([giver]);
+  const bytesGivenBy = (giver: ListedMember) => -gainOf(giver) * replicaBytesOn([giver]);
   const shards = sumOf(givers, (giver) => -gainOf(giver));
   const bytes = sumOf(givers, (giver) => bytesGivenBy(giver) * (giver.targetState === 'lost' ? survivingShare : 1));
   const shardBytes = Math.round(bytes / Math.max(1, shards));

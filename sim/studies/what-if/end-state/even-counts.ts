@@ -3,14 +3,14 @@ import { domainTree } from '../../../topology/domains.ts';
 import { type Balancing, limitOn } from '../../../topology/systems.ts';
 import {
   boundlessFill,
-  type Cluster,
-  type Member,
-  type Placement,
+  type ListedCluster,
+  type ListedMember,
+  type PlacementRuleModel,
   partitionsOf,
   remainingTree,
   replicasAt,
 } from './cluster.ts';
-import { type Bounds, lowestEnough, roomIn, type Shares, waterFill } from './water-fill.ts';
+import { type Bounds, type DiskShares, lowestEnough, roomIn, waterFill } from './water-fill.ts';
 
 /** Indices differ in their copies, so a zone may hold this much more than awareness allows for the stated number. */
 const MAX_ZONE_EXCESS = 1.1;
@@ -21,7 +21,11 @@ type Watermarks = Extract<Balancing, { kind: 'even-counts' }>;
  * Elasticsearch's rule: even counts of shards, on nodes below the low watermark. Shards that find no room there are
  * shown above it, so that the fills say by how much the data does not fit.
  */
-export function placeEvenCounts(cluster: Cluster, watermarks: Watermarks, arrivingBytes: number): Placement {
+export function placeEvenCounts(
+  cluster: ListedCluster,
+  watermarks: Watermarks,
+  arrivingBytes: number,
+): PlacementRuleModel {
   const { members, replicas } = cluster;
   const tree = remainingTree(cluster);
   const whole = domainTree(members, cluster.levels, cluster.code.width);
@@ -32,7 +36,7 @@ export function placeEvenCounts(cluster: Cluster, watermarks: Watermarks, arrivi
   const perNode = Math.ceil(partitionsOf(cluster));
   const hasNewZone = zones > [...held.values()].filter((count) => count > 0).length;
   /** @param stuck - Of the shards above the high watermark or beyond awareness, the share that finds no other place. */
-  const boundsAt = (beyondLimit: number, kept?: Shares<Member>, stuck = 1): Bounds<Member> => ({
+  const boundsAt = (beyondLimit: number, kept?: DiskShares<ListedMember>, stuck = 1): Bounds<ListedMember> => ({
     claimOf(member) {
       const evicted = Math.max(0, member.held - replicasAt(member, highOn(member, watermarks), arrivingBytes));
       const below = Math.min(perNode, admittedTo(member, watermarks, arrivingBytes, beyondLimit));
@@ -70,29 +74,34 @@ export function placeEvenCounts(cluster: Cluster, watermarks: Watermarks, arrivi
  * The shards that a node can come to hold. The low watermark is tested before a shard arrives, and the high one after.
  * Source: `canAllocate` of `DiskThresholdDecider`.
  */
-export function admittedTo(member: Member, watermarks: Watermarks, arrivingBytes: number, beyondLimit = 0): number {
+export function admittedTo(
+  member: ListedMember,
+  watermarks: Watermarks,
+  arrivingBytes: number,
+  beyondLimit = 0,
+): number {
   const belowLow = replicasAt(member, member.limit + beyondLimit, arrivingBytes);
   const isAbove = member.storedBytes + member.otherBytes > (member.limit + beyondLimit) * member.capacityBytes;
   if (isAbove || watermarks.isStrict) return belowLow;
   return Math.min(belowLow + 1, replicasAt(member, highOn(member, watermarks) + beyondLimit, arrivingBytes));
 }
 
-function highOn({ limit, capacityBytes }: Member, { highWatermark }: Watermarks): number {
+function highOn({ limit, capacityBytes }: ListedMember, { highWatermark }: Watermarks): number {
   return Math.max(limit, limitOn(highWatermark, capacityBytes));
 }
 
 /** Whether the listed shards lie as allocation awareness would have put them. */
-export function keepsZonesApart(cluster: Cluster): boolean {
+export function keepsZonesApart(cluster: ListedCluster): boolean {
   const counts = [...heldByZone(cluster.members).values()].filter((count) => count > 0);
   return counts.every((count) => count <= MAX_ZONE_EXCESS * mostInZone(cluster, counts.length));
 }
 
 /** Awareness lets a zone have its even number of a shard's copies, rounded up. */
-function mostInZone(cluster: Cluster, zones: number): number {
+function mostInZone(cluster: ListedCluster, zones: number): number {
   return Math.ceil(Math.ceil(cluster.code.width / zones) * partitionsOf(cluster));
 }
 
-function heldByZone(members: readonly Member[]): ReadonlyMap<string, number> {
+function heldByZone(members: readonly ListedMember[]): ReadonlyMap<string, number> {
   const zones = groupBy(members, ({ zone }) => zone);
   return new Map(Array.from(zones, ([zone, own]) => [zone, sumOf(own, ({ held }) => held)]));
 }

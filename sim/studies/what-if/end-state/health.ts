@@ -1,13 +1,13 @@
 import { sumOf } from '../../../collections.ts';
-import { type Overlap, overlapWith } from '../../../topology/replica-sets/overlap.ts';
+import { overlapWith, type ReplicaOverlap } from '../../../topology/replica-sets/overlap.ts';
 import type { Health, Undecided, UnseenCopies } from '../result.ts';
-import { type Cluster, type Member, partitionsOf } from './cluster.ts';
+import { type ListedCluster, type ListedMember, partitionsOf } from './cluster.ts';
 import { EPSILON } from './water-fill.ts';
 
 /** A harm counts as certain if this share of the layouts that fit the listing have it. */
 const MIN_SURE_CHANCE = 0.99;
 
-const NO_OVERLAP: Overlap = { partitions: 0, share: 0, chance: 0, isPossible: false };
+const NO_OVERLAP: ReplicaOverlap = { partitions: 0, share: 0, chance: 0, isPossible: false };
 
 export interface Losses {
   readonly health: Health;
@@ -19,7 +19,7 @@ export interface Losses {
 }
 
 /** How the lost members harm the partitions. Where the listing hides the layout, counts are means, rounded up. */
-export function lossesOf(cluster: Cluster): Losses {
+export function lossesOf(cluster: ListedCluster): Losses {
   const { code, writeQuorum, copyElsewhere } = cluster;
   const { width, losing } = overlapOf(cluster, ({ targetState }) => targetState === 'lost');
   const fatal = Math.max(1, width - code.dataShards + 1);
@@ -51,7 +51,7 @@ export function lossesOf(cluster: Cluster): Losses {
 }
 
 /** The copies on which the loss of data turns, if the listing does not show them. */
-function unseenCopies(cluster: Cluster, lost: Overlap, fatal: number): UnseenCopies | undefined {
+function unseenCopies(cluster: ListedCluster, lost: ReplicaOverlap, fatal: number): UnseenCopies | undefined {
   if (cluster.copyElsewhere === 'unknown' && lost.isPossible) return 'elsewhere';
   if (cluster.mostMissing === 0) return undefined;
   const { losing } = overlapOf(cluster, ({ targetState, isUnlisted }) => targetState === 'lost' && !isUnlisted);
@@ -60,9 +60,9 @@ function unseenCopies(cluster: Cluster, lost: Overlap, fatal: number): UnseenCop
 }
 
 function overlapOf(
-  cluster: Cluster,
-  isLost: (member: Member) => boolean,
-): { width: number; losing: (copies: number) => Overlap } {
+  cluster: ListedCluster,
+  isLost: (member: ListedMember) => boolean,
+): { width: number; losing: (copies: number) => ReplicaOverlap } {
   const { members, code, slices } = cluster;
   const lost = new Set(members.flatMap((member, node) => (isLost(member) && member.held > 0 ? node : [])));
   if (lost.size > 1) return { width: cluster.sets().width, losing: overlapWith(cluster.sets(), lost) };

@@ -1,19 +1,25 @@
 import { sumOf } from '../../../collections.ts';
-import { type Cluster, type Member, type Placement, partitionsOf, remainingTree } from './cluster.ts';
+import {
+  type ListedCluster,
+  type ListedMember,
+  type PlacementRuleModel,
+  partitionsOf,
+  remainingTree,
+} from './cluster.ts';
 import { type Bounds, lowestEnough, roomIn, waterFill } from './water-fill.ts';
 
 /**
  * Garage's rule: partitions are as large as the nodes allow, and among such layouts the nearest to the old one is
  * taken. Source: `calculate_partition_assignment` in Garage's src/rpc/layout/version.rs.
  */
-export function placeLargestPartitions(cluster: Cluster, zoneRedundancy: number | undefined): Placement {
+export function placeLargestPartitions(cluster: ListedCluster, zoneRedundancy: number | undefined): PlacementRuleModel {
   const { code, replicas } = cluster;
   const partitions = partitionsOf(cluster);
   const tree = remainingTree(cluster);
   const zones = tree.children.length;
   const spread = Math.min(code.width, zoneRedundancy ?? zones);
   if (zones < spread) return { refusal: { tooFew: 'zones', found: zones, needed: spread } };
-  const boundsAt = (partitionsPerWeight: number): Bounds<Member> => ({
+  const boundsAt = (partitionsPerWeight: number): Bounds<ListedMember> => ({
     claimOf: ({ weight, held }) => ({
       weight,
       keeps: held,

@@ -1,16 +1,28 @@
 import { sumOf } from '../../../collections.ts';
-import { boundlessFill, type Cluster, type Member, partitionsOf, remainingTree, replicasAt } from './cluster.ts';
-import { type Bounds, EPSILON, lowestEnough, roomIn, type Shares, waterFill } from './water-fill.ts';
+import {
+  boundlessFill,
+  type ListedCluster,
+  type ListedMember,
+  partitionsOf,
+  remainingTree,
+  replicasAt,
+} from './cluster.ts';
+import { type Bounds, type DiskShares, EPSILON, lowestEnough, roomIn, waterFill } from './water-fill.ts';
 
 /**
  * Takes replicas off the fullest members until these are at the goal, or as near as they get. No failure domain gets
  * more crowded than the store's rule has left it.
  */
-export function levelFills(cluster: Cluster, counts: Shares<Member>, goal: number, arrivingBytes: number) {
+export function levelFills(
+  cluster: ListedCluster,
+  counts: DiskShares<ListedMember>,
+  goal: number,
+  arrivingBytes: number,
+) {
   const tree = remainingTree(cluster);
   const partitions = partitionsOf(cluster);
-  const countOn = (member: Member) => counts.get(member) ?? 0;
-  const boundsAt = (fill: number): Bounds<Member> => ({
+  const countOn = (member: ListedMember) => counts.get(member) ?? 0;
+  const boundsAt = (fill: number): Bounds<ListedMember> => ({
     claimOf: (member) => ({
       weight: member.capacityBytes,
       keeps: countOn(member),

@@ -2,13 +2,13 @@ import { groupBy, sumOf } from '../../../collections.ts';
 import { byName } from '../../../names.ts';
 import type { MissingCopies } from '../../../topology/device.ts';
 import { rackOf } from '../../../topology/replica-sets/holders.ts';
-import { type Cluster, type Member, replicaBytesOn } from './cluster.ts';
+import { type ListedCluster, type ListedMember, replicaBytesOn } from './cluster.ts';
 
 /**
  * Lost members that stand for the copies which no node has, so that each rule rebuilds these like any others. They are
  * as few as can be: a partition lacks a second copy only if all lack one.
  */
-export function holdersOfMissing(cluster: Cluster, missing: MissingCopies | undefined): readonly Member[] {
+export function holdersOfMissing(cluster: ListedCluster, missing: MissingCopies | undefined): readonly ListedMember[] {
   const { members, code, replicas } = cluster;
   // More than this would leave nothing to rebuild from.
   const copies = Math.min(missing?.copies ?? 0, Math.floor((replicas * code.parityShards) / code.dataShards));
@@ -24,13 +24,13 @@ export function holdersOfMissing(cluster: Cluster, missing: MissingCopies | unde
   });
 }
 
-export function mostMissingOfOne({ code }: Cluster, missing: MissingCopies | undefined): number {
+export function mostMissingOfOne({ code }: ListedCluster, missing: MissingCopies | undefined): number {
   const { mostOfOne = 0, hasSpares = false } = missing ?? {};
   return hasSpares ? Math.min(mostOfOne, Math.max(1, code.parityShards - 1)) : mostOfOne;
 }
 
 /** The zone or rack that holds least. If the copies would crowd it, they were in one that is no longer listed. */
-function likeliestPlace({ members, code }: Cluster, copies: number, partitions: number) {
+function likeliestPlace({ members, code }: ListedCluster, copies: number, partitions: number) {
   const places = Array.from(groupBy(members, rackOf), ([name, own]) => ({
     name,
     own,

@@ -3,14 +3,14 @@ import { racksOf } from '../../../topology/replica-sets/holders.ts';
 import { blockTargets } from './block-targets.ts';
 import {
   boundlessFill,
-  type Cluster,
-  type Member,
-  type Placement,
+  type ListedCluster,
+  type ListedMember,
+  type PlacementRuleModel,
   partitionsOf,
   remainingTree,
   replicasAt,
 } from './cluster.ts';
-import { type Bounds, EPSILON, lowestEnough, roomIn, type Shares, waterFill } from './water-fill.ts';
+import { type Bounds, type DiskShares, EPSILON, lowestEnough, roomIn, waterFill } from './water-fill.ts';
 
 /** A node that is nobody's first choice still takes what the others have no room for. */
 const LAST_CHOICE = 1e-6;
@@ -19,18 +19,18 @@ const LAST_CHOICE = 1e-6;
  * HDFS's rule: blocks stay where they are, and those of leaving nodes go to random nodes, whatever their size, until
  * these are full. Blocks that find no room are shown above 100 %.
  */
-export function placeRandomBlocks(cluster: Cluster, arrivingBytes: number): Placement {
+export function placeRandomBlocks(cluster: ListedCluster, arrivingBytes: number): PlacementRuleModel {
   const tree = remainingTree(cluster);
   const blocks = Math.ceil(partitionsOf(cluster));
   // When a cluster gets its second rack, the namenode moves a copy of each block there.
   const wasOneRack = racksOf(cluster.members.filter(({ held }) => held > 0)).length === 1;
   const allowed = (tree.children[0]?.evenCopies ?? 0) * blocks;
   const keptShare = wasOneRack ? Math.min(1, allowed / sumOf(tree.disks, ({ held }) => held)) : 1;
-  const keptBy = ({ held }: Member) => held * keptShare;
+  const keptBy = ({ held }: ListedMember) => held * keptShare;
   const moving = cluster.replicas - sumOf(tree.disks, keptBy);
   if (moving < EPSILON) return {};
   const targets = blockTargets(cluster);
-  const boundsAt = (fill: number): Bounds<Member> => ({
+  const boundsAt = (fill: number): Bounds<ListedMember> => ({
     claimOf: (member) => ({
       weight: (targets.get(member) ?? 0) / moving + LAST_CHOICE,
       keeps: 0,
@@ -47,12 +47,12 @@ export function placeRandomBlocks(cluster: Cluster, arrivingBytes: number): Plac
  * Each node's share of new data, whatever it holds. A block's first copy goes to any node, and the next two to the rack
  * of a random node elsewhere, so the nodes of a small rack get more.
  */
-export function newBlockShares(cluster: Cluster): Shares<Member> {
+export function newBlockShares(cluster: ListedCluster): DiskShares<ListedMember> {
   const { width, striped } = cluster.code;
   const tree = remainingTree(cluster);
   const racks = racksOf(tree.disks);
   const remoteCopies = striped || racks.length === 1 ? 0 : Math.min(2, width - 1);
-  const weights = new Map<Member, number>();
+  const weights = new Map<ListedMember, number>();
   for (const rack of racks) {
     const fromOthers = sumOf(racks, (other) =>
       other === rack ? 0 : other.length / (tree.disks.length - other.length),

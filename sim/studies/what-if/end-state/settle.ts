@@ -8,7 +8,7 @@ import {
   type SettledCluster,
 } from '../growth.ts';
 import type { DiskFill } from '../result.ts';
-import { type Cluster, type Member, withSets } from './cluster.ts';
+import { type ListedCluster, type ListedMember, withSets } from './cluster.ts';
 import { type EndState, endStateOf } from './end-state.ts';
 import { admittedTo } from './even-counts.ts';
 import { newBlockShares } from './random-blocks.ts';
@@ -18,7 +18,7 @@ const MAX_TRIED_MEMBERS = 200_000;
 /** A ring whose tokens are not listed is played many times over for each loss. */
 const MAX_HOSTS_ON_DRAWN_RINGS = 12;
 
-export function fillsOf({ balancing }: Cluster, { ends, shardBytes }: EndState): DiskFill[] {
+export function fillsOf({ balancing }: ListedCluster, { ends, shardBytes }: EndState): DiskFill[] {
   const disks = [...ends].filter(([{ isUnlisted }]) => !isUnlisted);
   return disks.map(([member, end]) => {
     const { name, host, capacityBytes, storedBytes, otherBytes, limit, targetState } = member;
@@ -42,12 +42,12 @@ export function fillsOf({ balancing }: Cluster, { ends, shardBytes }: EndState):
 }
 
 /** Lets the moves finish, and then finds the host whose loss fits worst. */
-export function settleByRule(cluster: Cluster, end: EndState): SettledCluster {
+export function settleByRule(cluster: ListedCluster, end: EndState): SettledCluster {
   const members = [...end.ends].flatMap(([member, held]) =>
     member.targetState === 'stays' ? { ...member, ...held } : [],
   );
   const hosts = [...groupBy(members, ({ host }) => host)];
-  const bytesOn = (own: readonly Member[]) => sumOf(own, ({ storedBytes }) => storedBytes);
+  const bytesOn = (own: readonly ListedMember[]) => sumOf(own, ({ storedBytes }) => storedBytes);
   const isDrawn = cluster.balancing.kind === 'token-ring' && !hasListedTokens(members);
   const settled = withSets({ ...cluster, members, mostMissing: 0 });
   const tried = hosts
@@ -66,7 +66,7 @@ export function settleByRule(cluster: Cluster, end: EndState): SettledCluster {
 }
 
 /** Partitions and shards grow where they are, but HDFS places each new block afresh. */
-function growingDisks(cluster: Cluster, end: EndState): GrowingDisk[] {
+function growingDisks(cluster: ListedCluster, end: EndState): GrowingDisk[] {
   const fills = fillsOf(cluster, end);
   if (cluster.balancing.kind !== 'random-blocks' || end.refusal) return fills;
   const shares = newBlockShares(cluster);
@@ -79,9 +79,9 @@ function unplaced(host: string): HostLoss {
   return { host, factor: 0, isUnplaced: true };
 }
 
-function lossOf(host: string, cluster: Cluster): HostLoss {
+function lossOf(host: string, cluster: ListedCluster): HostLoss {
   const members = cluster.members.map(
-    (member): Member => (member.host === host ? { ...member, targetState: 'lost' } : member),
+    (member): ListedMember => (member.host === host ? { ...member, targetState: 'lost' } : member),
   );
   const end = endStateOf({ ...cluster, members });
   if (end.refusal) return unplaced(host);

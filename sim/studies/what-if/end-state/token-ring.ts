@@ -1,6 +1,6 @@
 import seedrandom from 'seedrandom';
 import { sumOf } from '../../../collections.ts';
-import type { ReplicaSet } from '../../../topology/replica-sets/holders.ts';
+import type { WeightedReplicaSet } from '../../../topology/replica-sets/holders.ts';
 import {
   drawTokens,
   ownership,
@@ -9,8 +9,8 @@ import {
   type Token,
 } from '../../../topology/replica-sets/token-ring.ts';
 import { hasAllocatedTokens, withEvenJoiners } from './allocated-tokens.ts';
-import type { Cluster, Member, Placement } from './cluster.ts';
-import type { Shares } from './water-fill.ts';
+import type { ListedCluster, ListedMember, PlacementRuleModel } from './cluster.ts';
+import type { DiskShares } from './water-fill.ts';
 
 /** The tokens of nodes that join a listed ring are drawn this often. */
 const JOIN_DRAWS = 50;
@@ -19,7 +19,7 @@ const JOIN_DRAWS = 50;
  * Cassandra's rule: the tokens of leaving nodes go, those of new nodes come, and each range lies where the new ring
  * puts it, however full a node is. Gives a placement for each ring that was tried.
  */
-export function placeOnRings(cluster: Cluster): readonly Placement[] {
+export function placeOnRings(cluster: ListedCluster): readonly PlacementRuleModel[] {
   const { members } = cluster;
   const sets = cluster.sets();
   const isJoined = members.some(isNew);
@@ -29,7 +29,7 @@ export function placeOnRings(cluster: Cluster): readonly Placement[] {
     return sets.sample().map((ring) => ({ shares: withEvenJoiners(cluster, placeOnRing(cluster, ring, [])) }));
   const rings = sets.isListed && isJoined ? Array.from({ length: JOIN_DRAWS }, sets.sample).flat() : sets.sample();
   const random = seedrandom('new tokens');
-  const tokensOf = (member: Member, node: number) => {
+  const tokensOf = (member: ListedMember, node: number) => {
     if (!sets.isListed || member.token === undefined) return drawTokens(member, node, random);
     // The ranges of a ring are counted from its last token on.
     const last = Math.max(...members.flatMap(({ held, token = 0 }) => (held > 0 ? token : [])));
@@ -41,11 +41,15 @@ export function placeOnRings(cluster: Cluster): readonly Placement[] {
   });
 }
 
-function isNew({ held, targetState }: Member): boolean {
+function isNew({ held, targetState }: ListedMember): boolean {
   return held === 0 && targetState === 'stays';
 }
 
-function placeOnRing(cluster: Cluster, ring: readonly ReplicaSet[], joining: readonly Token[]): Shares<Member> {
+function placeOnRing(
+  cluster: ListedCluster,
+  ring: readonly WeightedReplicaSet[],
+  joining: readonly Token[],
+): DiskShares<ListedMember> {
   const { members } = cluster;
   const { given, taken } = handovers(cluster, ring, joining);
   const owned = ownership(ring, members.length);
@@ -64,7 +68,11 @@ function placeOnRing(cluster: Cluster, ring: readonly ReplicaSet[], joining: rea
 }
 
 /** For each stretch between two old or new tokens, the nodes that give it up, and those that get its data. */
-function handovers({ members, code, copyElsewhere }: Cluster, ring: readonly ReplicaSet[], joining: readonly Token[]) {
+function handovers(
+  { members, code, copyElsewhere }: ListedCluster,
+  ring: readonly WeightedReplicaSet[],
+  joining: readonly Token[],
+) {
   let at = 0;
   const listed = ring.map(({ nodes: [node = 0], share }) => {
     at += share;
@@ -73,8 +81,8 @@ function handovers({ members, code, copyElsewhere }: Cluster, ring: readonly Rep
   const all = [...listed, ...joining].sort((a, b) => a.at - b.at);
   const remaining = all.filter(({ node }) => members[node]?.targetState === 'stays');
   const replicasAt = replicasOn(remaining, members, code.width);
-  const given: ReplicaSet[] = [];
-  const taken: ReplicaSet[] = [];
+  const given: WeightedReplicaSet[] = [];
+  const taken: WeightedReplicaSet[] = [];
   const next = { listed: 0, remaining: 0 };
   for (const [position, token] of all.entries()) {
     const before = ring[next.listed % ring.length]?.nodes ?? [];

@@ -1,6 +1,6 @@
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import { fitOf, type Undecided, type WhatIf } from '../result.ts';
-import type { Cluster } from './cluster.ts';
+import type { ListedCluster } from './cluster.ts';
 import { type EndState, peakFillOf } from './end-state.ts';
 import { fillsOf } from './settle.ts';
 
@@ -9,9 +9,9 @@ const MAX_SAME_SHARE = 0.002;
 
 /** What the listing leaves open about a change, by how its possible ends differ. */
 export function uncertaintyOf(
-  cluster: Cluster,
+  cluster: ListedCluster,
   possible: readonly EndState[],
-  { reweight = [] }: Question,
+  { reweight = [] }: WhatIfQuestion,
   hasCapacities: boolean,
 ): Partial<Pick<WhatIf, 'fits' | 'undecided' | 'isEstimate' | 'fullestRange'>> {
   const { kind } = cluster.balancing;

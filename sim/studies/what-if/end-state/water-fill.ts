@@ -17,7 +17,7 @@ export interface Bounds<Disk> {
   ceilingOf(domain: Domain<Disk>): number;
 }
 
-export type Shares<Disk> = ReadonlyMap<Disk, number>;
+export type DiskShares<Disk> = ReadonlyMap<Disk, number>;
 
 const BISECTIONS = 64;
 /** Shares within this of a whole number count as whole. */
@@ -45,7 +45,7 @@ export function roomIn<Disk>(domain: Domain<Disk>, bounds: Bounds<Disk>): number
 }
 
 /** Divides an amount, which must fit, among the disks. */
-export function waterFill<Disk>(tree: Domain<Disk>, amount: number, bounds: Bounds<Disk>): Shares<Disk> {
+export function waterFill<Disk>(tree: Domain<Disk>, amount: number, bounds: Bounds<Disk>): DiskShares<Disk> {
   const shares = new Map<Disk, number>();
   const topLevel = amount / tree.disks.reduce((least, disk) => Math.min(least, bounds.claimOf(disk).weight), Infinity);
   const fill = ({ disk, children }: Domain<Disk>, share: number) => {
@@ -82,9 +82,9 @@ function gaugeOf<Disk>(domain: Domain<Disk>, bounds: Bounds<Disk>): (level: numb
 export function wholeShares<Disk>(
   tree: Domain<Disk>,
   total: number,
-  shares: Shares<Disk>,
+  shares: DiskShares<Disk>,
   heldBy: (disk: Disk) => number,
-): Shares<Disk> {
+): DiskShares<Disk> {
   const counts = new Map<Disk, number>();
   const deal = ({ disk, children }: Domain<Disk>, count: number) => {
     if (disk !== undefined) return void counts.set(disk, count);

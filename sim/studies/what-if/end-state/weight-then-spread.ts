@@ -1,13 +1,19 @@
 import { sumOf } from '../../../collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
-import { type Cluster, type Member, type Placement, partitionsOf, remainingTree } from './cluster.ts';
-import { EPSILON, lowestEnough, type Shares, waterFill } from './water-fill.ts';
+import {
+  type ListedCluster,
+  type ListedMember,
+  type PlacementRuleModel,
+  partitionsOf,
+  remainingTree,
+} from './cluster.ts';
+import { type DiskShares, EPSILON, lowestEnough, waterFill } from './water-fill.ts';
 
 /**
  * Swift's rule: shares by weight, shifted towards an even spread as far as the overload allows. Source: the replica
  * plan of `RingBuilder` in Swift 2.30.
  */
-export function placeByWeightThenSpread(cluster: Cluster, overload: number): Placement {
+export function placeByWeightThenSpread(cluster: ListedCluster, overload: number): PlacementRuleModel {
   const partitions = partitionsOf(cluster);
   const tree = remainingTree(cluster);
   const weighted = waterFill(tree, cluster.replicas, {
@@ -23,11 +29,11 @@ export function placeByWeightThenSpread(cluster: Cluster, overload: number): Pla
 
 /** Divides an amount by weight, while each domain has its even number of copies, rounded up or down. */
 function spreadOver(
-  { disk, children }: Domain<Member>,
+  { disk, children }: Domain<ListedMember>,
   amount: number,
-  weighted: Shares<Member>,
+  weighted: DiskShares<ListedMember>,
   partitions: number,
-): (readonly [Member, number])[] {
+): (readonly [ListedMember, number])[] {
   if (disk !== undefined) return [[disk, amount]];
   const parts = children.map((child) => {
     const room = child.disks.length * partitions;

@@ -8,7 +8,7 @@ import {
   sized,
 } from '../../../algorithms/rebalancers/shared/layout.ts';
 import { fullBesideMean, layoutRebalancer } from '../../../algorithms/rebalancers/shared/standstill.ts';
-import type { Start } from '../../../experiment/long-run/start/start.ts';
+import type { InitialClusterState } from '../../../experiment/long-run/start/start.ts';
 
 type FillOf = (node: LayoutNode, moreBytes?: number) => number;
 
@@ -16,7 +16,7 @@ type FillOf = (node: LayoutNode, moreBytes?: number) => number;
  * Gives a long run a rebalancer that moves shards off the fullest disk until that disk is at `goalPercent`, or no move
  * helps.
  */
-export function withFullestFirst(start: Start, goalPercent: number): Start {
+export function withFullestFirst(start: InitialClusterState, goalPercent: number): InitialClusterState {
   // A listed fill is not a whole number of shards, which leaves a remainder. A negative remainder fades as shards
   // leave, so it is ignored.
   const rests = new Map(start.usedBytes);

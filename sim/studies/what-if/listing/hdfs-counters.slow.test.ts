@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import { ask } from '../testdata/ask-listing.ts';
 import { headlineAndReason } from '../words/headline.ts';
 import { describeListedState } from '../words/listed-state.ts';
@@ -35,7 +35,7 @@ function report({ staying, leaving = [], dead = [], short, last, hasBlockCounts 
   ].join('\n');
 }
 
-async function outcomeOf(listing: Report, question: Partial<Question> = {}) {
+async function outcomeOf(listing: Report, question: Partial<WhatIfQuestion> = {}) {
   const { fits, bytesToMove } = await ask(report(listing), question);
   return [fits, Number((bytesToMove / TB).toFixed(1))];
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 import { ask } from '../testdata/ask-listing.ts';
 import { TROUBLED_LISTINGS } from '../testdata/troubled.ts';
@@ -13,7 +13,7 @@ const clusters = fc.record({
 });
 
 /** What a listing that gives no sizes needs besides. */
-function sizesFor(store: string, percent: number): Partial<Question> {
+function sizesFor(store: string, percent: number): Partial<WhatIfQuestion> {
   if (store === 'Swift') return { stored: `${percent}%`, capacity: 1e12 };
   return store === 'Cassandra' ? { capacity: 2 ** 40 } : {};
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readTopology } from '../../../topology/read.ts';
 import { resolveChanges } from '../listed-changes.ts';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import { repairTimes } from '../repair-time.ts';
 import { ask, expectAlike, figuresOf, fileOf, like } from '../testdata/ask-listing.ts';
 import { cassandraRing, hdfsReport, UNEQUAL_RING } from '../testdata/listings.ts';
@@ -85,11 +85,12 @@ describe('HDFS', () => {
 });
 
 describe('Cassandra', () => {
-  const cassandra = (listing: string, change: Partial<Question>) => ask(listing, { capacity: 1000 * GIB, ...change });
+  const cassandra = (listing: string, change: Partial<WhatIfQuestion>) =>
+    ask(listing, { capacity: 1000 * GIB, ...change });
   const healthy = cassandraRing('abcabc', { tokens: 16 });
   const firstAs = (start: string) => healthy.replace('UN n1 600 GiB', start);
 
-  it.each<[string, Partial<Question>, Partial<Question>]>([
+  it.each<[string, Partial<WhatIfQuestion>, Partial<WhatIfQuestion>]>([
     ['DN n1 ?', { lose: ['n2'] }, { lose: ['n1', 'n2'] }],
     ['DL n1 600 GiB', { drain: ['n1'] }, { lose: ['n1'], drain: ['n1'] }],
     ['DN n1 600 GiB', { add: like('n1') }, { lose: ['n1'], add: like('n1') }],

@@ -1,11 +1,11 @@
 import { describe, it } from 'vitest';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import { ask, expectAlike, like } from '../testdata/ask-listing.ts';
 
 describe('a table', () => {
   const five = `host,capacity,used,state\n${[...'abcde'].map((host) => `${host},1TB,300GB,up\n`).join('')}`;
 
-  it.each<[string, string, Partial<Question>]>([
+  it.each<[string, string, Partial<WhatIfQuestion>]>([
     ['down', five.replace('up', 'down'), { lose: ['a'] }],
     ['leaving', five.replace('up', 'draining'), { drain: ['a', 'b'] }],
     ['joining', five.replace('\n', '\nnew-1,1TB,0GB,joining\n'), { add: like('a') }],

@@ -5,8 +5,8 @@ import { UserError } from '../../../errors.ts';
 import { defaultBackfillSpeed } from '../../../experiment/cluster/imported-system.ts';
 import { LongRun } from '../../../experiment/long-run/long-run.ts';
 import { longRunInput } from '../../../experiment/long-run/long-trial.ts';
-import { summaryOf } from '../../../experiment/long-run/results/summary.ts';
-import type { Start } from '../../../experiment/long-run/start/start.ts';
+import { buildLongRunRecord } from '../../../experiment/long-run/results/summary.ts';
+import type { InitialClusterState } from '../../../experiment/long-run/start/start.ts';
 import { DEFAULT_SEEDS } from '../../../experiment/schema/scenario-schema.ts';
 import { trafficOf } from '../../../experiment/trial.ts';
 import { findDomainCrowding } from '../../../record/cluster/crowding.ts';
@@ -17,7 +17,7 @@ import { limitOn, SYSTEMS, type System } from '../../../topology/systems.ts';
 import { missingRoom } from '../end-state/missing-room.ts';
 import type { LatencyScene } from '../latency.ts';
 import { isDraining, resolveChanges } from '../listed-changes.ts';
-import { type OnStage, type Question, type Rates, ratesOf, throttledProgress } from '../question.ts';
+import { type OnStage, type Rates, ratesOf, throttledProgress, type WhatIfQuestion } from '../question.ts';
 import {
   countNotices,
   type DiskFill,
@@ -45,7 +45,7 @@ export type ListingRuns = Awaited<ReturnType<typeof playListing>>;
  */
 export async function playListing(
   topology: Topology,
-  question: Question,
+  question: WhatIfQuestion,
   root: string,
   onStage: OnStage,
   maxSeeds = DEFAULT_SEEDS,
@@ -60,7 +60,7 @@ export async function playListing(
     const run = new LongRun({ ...input, start: withBalanceGoal(input.start, question) }).play(
       throttledProgress(stage, onStage),
     );
-    const summary = summaryOf(run, input);
+    const summary = buildLongRunRecord(run, input);
     const outcome = outcomeOf(run, summary, topology, changes, question);
     return { seed, run, outcome, duration: durationOf(run, summary, rates[pace]) };
   };
@@ -96,7 +96,7 @@ export async function playListing(
 }
 
 /** The rates that the user gave, or else those that are usual for the store. */
-export function listingRates(topology: Topology, question: Question) {
+export function listingRates(topology: Topology, question: WhatIfQuestion) {
   const usual = defaultBackfillSpeed(topology.system, isDraining(topology, question));
   return ratesOf(question.backfillRate ? question : { ...usual, ...question });
 }
@@ -149,7 +149,7 @@ function outcomeOf(
   summary: LongRunRecord,
   topology: Topology,
   changes: Changes,
-  question: Question,
+  question: WhatIfQuestion,
 ): Outcome {
   const { obstacle: blocker, leftBytes, crowded, assumed } = summary;
   const bytesToMove = Math.round(run.copies.writtenBytes);
@@ -209,13 +209,13 @@ function withRoomByDomain(
   return bytesMissing > fit.bytesMissing ? { ...fit, fits: false, bytesMissing } : fit;
 }
 
-function withBalanceGoal(start: Start, { balance, reweight }: Question): Start {
+function withBalanceGoal(start: InitialClusterState, { balance, reweight }: WhatIfQuestion): InitialClusterState {
   if (balance === undefined) return start;
   if (reweight) throw new UserError('--balance: on a listing it goes by fill alone; accepted: without --reweight');
   return withFullestFirst(start, balance === true ? 0 : 100 * balance);
 }
 
-function explainBlocker(blocker: MoveBlocker, summary: LongRunRecord, fit: Fit, { balance }: Question): string {
+function explainBlocker(blocker: MoveBlocker, summary: LongRunRecord, fit: Fit, { balance }: WhatIfQuestion): string {
   if (blocker.kind !== 'space') return describeBlocker(blocker, summary);
   const { neededFill } = blocker;
   const limit = fit.limitPercent / 100;

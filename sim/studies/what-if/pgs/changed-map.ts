@@ -9,8 +9,8 @@ import {
 } from '../../../topology/ceph/osd-map/edits.ts';
 import { locationsIn, type OsdMap, osdMapOf } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { withValidUpmaps } from '../../../topology/ceph/osd-map/pg-mapping.ts';
-import { findTarget, type Question } from '../question.ts';
-import { loseOperation, type Operation, removeOperation, reweightOperation, splitOperation } from './operations.ts';
+import { findTarget, type WhatIfQuestion } from '../question.ts';
+import { loseOperation, type OsdMapChange, removeOperation, reweightOperation, splitOperation } from './operations.ts';
 import { bucketsOf, findPool, osdsOf } from './targets.ts';
 
 /**
@@ -19,14 +19,14 @@ import { bucketsOf, findPool, osdsOf } from './targets.ts';
  * @param dumps - The dumps, including those of `--after`, on top of which the other changes apply.
  * @returns also `models`: for each OSD that `--add` creates, the existing OSD that it is modelled on
  */
-export function changedMap(dumped: OsdMap, dumps: Dumps, question: Question) {
+export function changedMap(dumped: OsdMap, dumps: Dumps, question: WhatIfQuestion) {
   const { reweight = [], remove = [], drain, lose, pgNum = [] } = question;
   const { map: start, models, commands } = mapWithNewHosts(dumped, dumps, question);
   const osdsIn = (flag: string, targets: readonly string[]) => [
     ...new Set(targets.flatMap((target) => osdsOf(start, flag, target))),
   ];
   const lost = osdsIn('--lose', lose ?? []);
-  const operations: readonly Operation[] = [
+  const operations: readonly OsdMapChange[] = [
     ...reweight.map(({ target, factor }) => reweightOperation(start, osdsIn('--reweight', [target]), factor)),
     ...remove.map((target) => removeOperation(start, target)),
     reweightOperation(
@@ -37,7 +37,7 @@ export function changedMap(dumped: OsdMap, dumps: Dumps, question: Question) {
     loseOperation(lost),
     ...pgNum.map(({ pool, count }) => splitOperation(findPool('--pg-num', pool, start), count)),
   ].filter((operation) => operation.commands.length > 0);
-  const after = (some: readonly Operation[]) =>
+  const after = (some: readonly OsdMapChange[]) =>
     withSplitsDone(some.reduce((map, operation, i) => operation.apply(i > 0 ? withValidUpmaps(map) : map), start));
   const backs = operations.flatMap(({ back }) => back ?? []).reverse();
   const locations = locationsIn(start.crush);
@@ -58,7 +58,7 @@ export function changedMap(dumped: OsdMap, dumps: Dumps, question: Question) {
 /**
  * Applies `--after` and `--add`. No single Ceph command makes these changes, so the command list gets comments instead.
  */
-function mapWithNewHosts(dumped: OsdMap, dumps: Dumps, { after, add = [] }: Question) {
+function mapWithNewHosts(dumped: OsdMap, dumps: Dumps, { after, add = [] }: WhatIfQuestion) {
   let map: OsdMap = { ...osdMapOf(dumps), oldStraws: withCrush(dumped, dumps.crushDump).oldStraws };
   // An edited CRUSH map may contain disks that the OSD map does not have yet.
   const known = new Set([...map.osds.keys(), ...locationsIn(dumped.crush).keys()]);

@@ -5,7 +5,7 @@ import { type Location, locationsIn, type OsdMap, osdName } from '../../../topol
 import { hashShare, type MappedPg, mapPgs, pgId, stableMod } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { DiskFill } from '../result.ts';
 
-export interface Disk extends Omit<DiskFill, 'percent' | 'percentBefore' | 'limitPercent'> {
+export interface OsdDisk extends Omit<DiskFill, 'percent' | 'percentBefore' | 'limitPercent'> {
   readonly id: number;
   readonly deviceClass: string;
   /** The bytes used before the change. */
@@ -31,13 +31,13 @@ export interface Pg extends MappedPg {
 /** A cluster whose map has changed and whose data has not moved yet. */
 export interface CephCluster {
   readonly map: OsdMap;
-  readonly disks: ReadonlyMap<number, Disk>;
+  readonly disks: ReadonlyMap<number, OsdDisk>;
   readonly pgs: readonly Pg[];
   /** Ceph's backfill-full ratio, or the user's `--limit`. */
   readonly limit: number;
 }
 
-export function inService({ disks }: Pick<CephCluster, 'disks'>): Disk[] {
+export function inService({ disks }: Pick<CephCluster, 'disks'>): OsdDisk[] {
   return [...disks.values()].filter(({ isIn }) => isIn);
 }
 
@@ -90,7 +90,7 @@ export function disksOf(
   const holders = [...before.osds.keys()]
     .filter((id) => held.has(id))
     .map((id): [number, Location] => [id, { weight: 0, path: [] }]);
-  const disks = Array.from(new Map([...holders, ...old, ...now]), ([id, { weight, path }]): Disk => {
+  const disks = Array.from(new Map([...holders, ...old, ...now]), ([id, { weight, path }]): OsdDisk => {
     const { isUp = false, reweight = 0 } = after.osds.get(id) ?? {};
     const deviceClass = classes.get(id) ?? '';
     return {

@@ -1,14 +1,14 @@
-import { type CephCluster, type Disk, inService } from './cluster.ts';
-import { type Move, movesOf, staysUndersized } from './moves.ts';
+import { type CephCluster, inService, type OsdDisk } from './cluster.ts';
+import { movesOf, type PgMove, staysUndersized } from './moves.ts';
 
 /** How full each disk is as shards move, as a share of 1. */
 export class Fills {
   /** Used bytes by OSD id. This is an array because sorting by it is the planner's inner loop. */
   readonly #usedBytes: number[] = [];
-  readonly #inService: readonly Disk[];
+  readonly #inService: readonly OsdDisk[];
   readonly #disks: CephCluster['disks'];
 
-  constructor({ disks, pgs }: CephCluster, moves: readonly Move[] = []) {
+  constructor({ disks, pgs }: CephCluster, moves: readonly PgMove[] = []) {
     this.#disks = disks;
     this.#inService = inService({ disks });
     // A move adds its whole shard, so what is copied already must not count twice.
@@ -22,7 +22,7 @@ export class Fills {
     for (const move of moves) this.apply(move);
   }
 
-  of({ id, capacityBytes }: Disk, moreBytes = 0): number {
+  of({ id, capacityBytes }: OsdDisk, moreBytes = 0): number {
     return capacityBytes === 0 ? 0 : Math.max(0, (this.#usedBytes[id] ?? 0) + moreBytes) / capacityBytes;
   }
 
@@ -30,7 +30,7 @@ export class Fills {
     return disks.reduce((peak, disk) => Math.max(peak, this.of(disk)), 0);
   }
 
-  apply({ pg, from, to }: Omit<Move, 'bytes'>): void {
+  apply({ pg, from, to }: Omit<PgMove, 'bytes'>): void {
     if (from && !(from.isUp && staysUndersized(pg, this.#disks))) this.#add(from.id, -pg.diskBytes);
     this.#add(to.id, pg.diskBytes);
   }

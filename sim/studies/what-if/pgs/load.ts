@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { UserError } from '../../../errors.ts';
 import { type Dumps, readChangedDumps, readDumps } from '../../../topology/ceph/osd-map/dumps.ts';
-import { blameErrorsOn, type Question } from '../question.ts';
+import { blameErrorsOn, type WhatIfQuestion } from '../question.ts';
 import { changedMap } from './changed-map.ts';
 import { type CephCluster, disksOf, inService, remappedPgs } from './cluster.ts';
 import { dumpedPgs } from './dumped-pgs.ts';
@@ -10,7 +10,7 @@ import { dumpNotices } from './notices.ts';
 export type LoadedCluster = Awaited<ReturnType<typeof loadCluster>>;
 
 /** Reads Ceph's dumps, and applies the requested changes to the map. @throws UserError */
-export async function loadCluster(question: Question, root: string) {
+export async function loadCluster(question: WhatIfQuestion, root: string) {
   const inCluster = blameErrorsOn('--cluster', question.cluster);
   const inAfter = question.after === undefined ? inCluster : blameErrorsOn('--after', question.after);
   const dumps = await inCluster(() => readDumps(resolve(root, question.cluster)));

@@ -1,11 +1,11 @@
 import type { Health } from '../result.ts';
-import type { CephCluster, Disk, Pg } from './cluster.ts';
+import type { CephCluster, OsdDisk, Pg } from './cluster.ts';
 
-export interface Move {
+export interface PgMove {
   readonly pg: Pg;
   /** The source disk; undefined if the shard had no disk. If the disk is down, the shard is rebuilt from the others. */
-  readonly from: Disk | undefined;
-  readonly to: Disk;
+  readonly from: OsdDisk | undefined;
+  readonly to: OsdDisk;
   readonly bytes: number;
 }
 
@@ -16,7 +16,7 @@ export function alreadyHoldsShard({ pool, before }: Pg, position: number, osd: n
   return pool.isErasureCoded ? before[position] === osd : before.includes(osd);
 }
 
-export function upDisks(osds: readonly number[], disks: CephCluster['disks']): readonly Disk[] {
+export function upDisks(osds: readonly number[], disks: CephCluster['disks']): readonly OsdDisk[] {
   return osds.flatMap((osd) => disks.get(osd) ?? []).filter(({ isUp }) => isUp);
 }
 
@@ -46,7 +46,7 @@ export function staysUndersized({ osds, pool }: Pg, disks: CephCluster['disks'])
 }
 
 /** The moves that take a PG to its new OSDs. A shard for which no new OSD was found stays where it is. */
-export function movesOf(pg: Pg, disks: CephCluster['disks']): readonly Move[] {
+export function movesOf(pg: Pg, disks: CephCluster['disks']): readonly PgMove[] {
   const { pool, rule, before, osds } = pg;
   if (osds.every((osd, position) => osd === before[position]) || isLost(pg, disks)) return [];
   let current = before;
@@ -66,7 +66,7 @@ export function movesOf(pg: Pg, disks: CephCluster['disks']): readonly Move[] {
   });
 }
 
-export function allMoves({ pgs, disks }: CephCluster): readonly Move[] {
+export function allMoves({ pgs, disks }: CephCluster): readonly PgMove[] {
   return pgs.flatMap((pg) => movesOf(pg, disks));
 }
 

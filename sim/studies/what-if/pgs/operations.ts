@@ -15,7 +15,7 @@ import { findTarget } from '../question.ts';
 import { osdsOf, targetsIn } from './targets.ts';
 
 /** One change of the OSD map. Ceph's monitor drops invalid upmap entries after each change, so the order matters. */
-export interface Operation {
+export interface OsdMapChange {
   readonly apply: (map: OsdMap) => OsdMap;
   readonly commands: readonly string[];
   /** The commands that reverse a drain or a removal. They must run before a plan is undone. */
@@ -26,7 +26,7 @@ function markCommands(state: 'in' | 'out', osds: readonly number[]): readonly st
   return osds.length > 0 ? [`ceph osd ${state} ${osds.join(' ')}`] : [];
 }
 
-export function reweightOperation(start: OsdMap, osds: readonly number[], factor: number): Operation {
+export function reweightOperation(start: OsdMap, osds: readonly number[], factor: number): OsdMapChange {
   const apply = (map: OsdMap) => withReweight(map, osds, factor);
   if (factor === 0 || osds.length === 0) {
     const wereIn = osds.filter((osd) => start.osds.get(osd)?.reweight);
@@ -39,11 +39,11 @@ export function reweightOperation(start: OsdMap, osds: readonly number[], factor
   };
 }
 
-export function loseOperation(osds: readonly number[]): Operation {
+export function loseOperation(osds: readonly number[]): OsdMapChange {
   return { apply: (map) => withLost(map, osds), commands: markCommands('out', osds) };
 }
 
-export function removeOperation(start: OsdMap, target: string): Operation {
+export function removeOperation(start: OsdMap, target: string): OsdMapChange {
   const { id, name } = findTarget('--remove', target, targetsIn(start));
   const osds = osdsOf(start, '--remove', target);
   return {
@@ -73,7 +73,7 @@ function restoreWeightCommands({ crush, pools }: OsdMap, osd: number): readonly 
   return [`ceph osd crush reweight ${osdName(osd)} ${printed(host.items[at]?.weight)}`, ...inSets];
 }
 
-export function splitOperation(pool: Pool, count: number): Operation {
+export function splitOperation(pool: Pool, count: number): OsdMapChange {
   const apply = (map: OsdMap) => {
     const others = map.pools.filter(({ id }) => id !== pool.id);
     const most = others.reduce((left, { pgs, target }) => left - Math.max(pgs, target.pgs), MAX_PGS);

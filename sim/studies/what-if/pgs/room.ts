@@ -2,9 +2,9 @@ import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../../collections.ts';
 import { type Block, placesIn } from '../../../topology/ceph/osd-map/pool-rule.ts';
 import { FlowNode, maxFlowShortfall } from '../../../topology/max-flow.ts';
-import { type CephCluster, type Disk, inService, type Pg } from './cluster.ts';
+import { type CephCluster, inService, type OsdDisk, type Pg } from './cluster.ts';
 import { Fills } from './fills.ts';
-import { isLost, isTooFull, type Move } from './moves.ts';
+import { isLost, isTooFull, type PgMove } from './moves.ts';
 
 /**
  * The bytes that exceed the fill limit under any placement that the CRUSH rules allow. This is a maximum-flow problem:
@@ -15,7 +15,7 @@ export function bytesMissing(cluster: CephCluster, end: Fills): number {
   const { disks, pgs, limit } = cluster;
   const source = new FlowNode();
   const sink = new FlowNode();
-  const spaceOf = (disk: Disk) => ({
+  const spaceOf = (disk: OsdDisk) => ({
     osd: disk.id,
     junction: new FlowNode(),
     bytes: Math.round((limit - end.of(disk)) * disk.capacityBytes),
@@ -59,11 +59,11 @@ export function bytesMissing(cluster: CephCluster, end: Fills): number {
  * reserves more than a shard's size, so a PG that it has already refused stays blocked until one of its targets gets
  * emptier.
  */
-export function countBlockedPgs(cluster: CephCluster, moves: readonly Move[], dumped: readonly Pg[]): number {
+export function countBlockedPgs(cluster: CephCluster, moves: readonly PgMove[], dumped: readonly Pg[]): number {
   const fills = new Fills(cluster);
   const start = new Fills(cluster);
   const refused = new Map(dumped.filter(isTooFull).map(({ id, osds }) => [id, osds.join()]));
-  const isAsRefused = ({ pg, to }: Move) => refused.get(pg.id) === pg.osds.join() && fills.of(to) >= start.of(to);
+  const isAsRefused = ({ pg, to }: PgMove) => refused.get(pg.id) === pg.osds.join() && fills.of(to) >= start.of(to);
   const open = new Set(groupBy(moves, ({ pg }) => pg).values());
   for (let before = Infinity; open.size < before; ) {
     before = open.size;

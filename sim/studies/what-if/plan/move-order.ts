@@ -1,14 +1,14 @@
 import { noItem } from '../../../algorithms/placements/crush/crush-map.ts';
 import { groupBy } from '../../../collections.ts';
-import type { CephCluster, Disk, Pg } from '../pgs/cluster.ts';
+import type { CephCluster, OsdDisk, Pg } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
-import { allMoves, type Move, movesOf } from '../pgs/moves.ts';
+import { allMoves, movesOf, type PgMove } from '../pgs/moves.ts';
 
 /** Tracks where each PG's shards are while its moves are made one by one. */
 class MoveProgress {
   readonly #osds = new Map<Pg, readonly number[]>();
 
-  keepsRule(move: Move): boolean {
+  keepsRule(move: PgMove): boolean {
     const { pg, from, to } = move;
     const { rule, raw } = pg;
     const osds = this.#currentOsds(pg);
@@ -19,7 +19,7 @@ class MoveProgress {
     return rule.spreadOf(this.#osdsAfter(move)) === rule.spreadOf(raw);
   }
 
-  apply(move: Move): void {
+  apply(move: PgMove): void {
     this.#osds.set(move.pg, this.#osdsAfter(move));
   }
 
@@ -27,7 +27,7 @@ class MoveProgress {
     return this.#osds.get(pg) ?? pg.before.filter((osd) => osd !== noItem);
   }
 
-  #osdsAfter({ pg, from, to }: Move): readonly number[] {
+  #osdsAfter({ pg, from, to }: PgMove): readonly number[] {
     const osds = this.#currentOsds(pg);
     return from ? osds.with(osds.indexOf(from.id), to.id) : [...osds, to.id];
   }
@@ -51,7 +51,7 @@ export function canMoveSingly(pg: Pg, disks: CephCluster['disks']): boolean {
  * Orders the moves so that each keeps the CRUSH rule and finds room, and the fullest disk is relieved as early as
  * possible. If a PG's moves cannot be made one at a time, they stay together.
  */
-export function orderedMoves(cluster: CephCluster): readonly Move[] {
+export function orderedMoves(cluster: CephCluster): readonly PgMove[] {
   const moves = allMoves(cluster);
   const fills = new Fills(cluster);
   const final = new Fills(cluster, moves);
@@ -60,7 +60,7 @@ export function orderedMoves(cluster: CephCluster): readonly Move[] {
     canMoveSingly(pg, cluster.disks) ? own.map((move) => [move]) : [own],
   );
   let queues = [...groupBy(batches, ([first]) => first?.from)];
-  const takeFirst = (isReady: (batch: readonly Move[]) => boolean) => {
+  const takeFirst = (isReady: (batch: readonly PgMove[]) => boolean) => {
     for (const [, queue] of queues) {
       const at = queue.findIndex(isReady);
       if (at >= 0) return queue.splice(at, 1)[0];
@@ -73,9 +73,9 @@ export function orderedMoves(cluster: CephCluster): readonly Move[] {
         batch.every(({ pg, to }) => fills.of(to, pg.diskBytes) <= Math.max(ceiling, final.of(to))) &&
         (batch.length > 1 || batch.every((move) => progress.keepsRule(move))),
     );
-  const urgency = (source: Disk | undefined) => (source?.isIn ? fills.of(source) : 0);
+  const urgency = (source: OsdDisk | undefined) => (source?.isIn ? fills.of(source) : 0);
   const level = Math.min(final.peak(), cluster.limit);
-  const ordered: Move[] = [];
+  const ordered: PgMove[] = [];
   for (;;) {
     queues = queues.filter(([, queue]) => queue.length > 0).sort(([a], [b]) => urgency(b) - urgency(a));
     // If disks wait for each other to make room, one of them must temporarily exceed its final fill.

@@ -3,8 +3,8 @@ import { isAtLeast } from '../../../topology/ceph/osd-map/osd-map.ts';
 import type { CephCluster } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import type { LoadedCluster } from '../pgs/load.ts';
-import { allMoves, type Move } from '../pgs/moves.ts';
-import type { Question } from '../question.ts';
+import { allMoves, type PgMove } from '../pgs/moves.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import { countNotices, type Plan, totalsOf } from '../result.ts';
 import { balanceCluster } from './balance.ts';
 import { capacitiesOf } from './capacity.ts';
@@ -15,7 +15,7 @@ import { upmapScripts } from './scripts.ts';
 const MAX_CURVE_POINTS = 400;
 
 /** Plans upmap entries that balance the cluster, on top of the other changes. @throws UserError */
-export function planBalance(loaded: LoadedCluster, question: Question) {
+export function planBalance(loaded: LoadedCluster, question: WhatIfQuestion) {
   const { cluster: changed, osdDump } = loaded;
   const scope = scopeOf(loaded, question);
   const cluster = balanceCluster(changed, scope);
@@ -71,7 +71,7 @@ function commandsAroundScripts({ osdDump, change }: LoadedCluster): Plan['comman
   };
 }
 
-function peakFillCurve(cluster: CephCluster, moves: readonly Move[]): Plan['curve'] {
+function peakFillCurve(cluster: CephCluster, moves: readonly PgMove[]): Plan['curve'] {
   const fills = new Fills(cluster);
   const stride = Math.ceil(moves.length / MAX_CURVE_POINTS);
   const curve = [{ bytes: 0, percent: 100 * fills.peak() }];

@@ -1,7 +1,7 @@
 import seedrandom from 'seedrandom';
 import { shuffle } from 'simple-statistics';
 import { expect, it } from 'vitest';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import { ask, folderWith, recorded, withScripts } from '../testdata/clusters.ts';
 
 const CLUSTERS = ['lose-during-repair', 'stuck-toofull', 'split-under-way', 'mixed-a', 'three-hosts', 'ws-positions'];
@@ -25,7 +25,7 @@ it.each([...Array(48).keys()])('a plan keeps its promises after a random change:
     pgid,
     osds: acting,
   }));
-  const question: Question = { cluster: folderWith(dumps), ...shuffle(changes, random)[0] };
+  const question: WhatIfQuestion = { cluster: folderWith(dumps), ...shuffle(changes, random)[0] };
   const { result: plain } = await ask(question);
   const maxBytes = random() < 0.5 ? Infinity : (random() * plain.bytesToMove) / 20;
   const { result, scripts } = await ask({ ...question, balance: true, maxBytes });

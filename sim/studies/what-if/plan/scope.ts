@@ -1,20 +1,20 @@
-import { type Disk, inService, type Pg } from '../pgs/cluster.ts';
+import { inService, type OsdDisk, type Pg } from '../pgs/cluster.ts';
 import type { LoadedCluster } from '../pgs/load.ts';
 import { isLost, staysUndersized } from '../pgs/moves.ts';
 import { findPool } from '../pgs/targets.ts';
-import { findNamed, type Question } from '../question.ts';
+import { findNamed, type WhatIfQuestion } from '../question.ts';
 
 /** The PGs and disks that a balancing plan may touch, and the goal at which it stops. */
 export interface Scope {
   readonly goal: number | undefined;
   readonly pgs: readonly Pg[];
-  readonly disks: readonly Disk[];
+  readonly disks: readonly OsdDisk[];
   /** The most bytes that the plan may move, on top of what moves without the plan. */
   readonly maxBytes: number;
 }
 
 /** Applies `--pool`, `--class` and `--max-bytes` to a plan. @throws UserError */
-export function scopeOf({ cluster, dumped }: LoadedCluster, question: Question): Scope {
+export function scopeOf({ cluster, dumped }: LoadedCluster, question: WhatIfQuestion): Scope {
   const { balance, maxBytes = Infinity } = question;
   const pools = question.pool?.map((name) => findPool('--pool', name, cluster.map)) ?? cluster.map.pools;
   const blocks = [

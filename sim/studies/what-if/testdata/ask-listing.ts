@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
 import { assessListing } from '../listing/assess.ts';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 import { folderWith } from './clusters.ts';
 
 export const fileOf = (listing: string) => `${folderWith({ listing })}/listing`;
 export const like = (...names: string[]) => names.map((name) => ({ like: name, count: 1, under: undefined }));
 
-export async function ask(listing: string, change: Partial<Question> = {}) {
+export async function ask(listing: string, change: Partial<WhatIfQuestion> = {}) {
   return (await assessListing({ cluster: fileOf(listing), ...change }, '.', async () => {})).result;
 }
 

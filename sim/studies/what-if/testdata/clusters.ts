@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { onTestFinished } from 'vitest';
 import { assessCeph } from '../ceph/assess.ts';
 import { loadCluster } from '../pgs/load.ts';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 
 export const SMALL = 'scenarios/examples/small-24';
 
@@ -27,11 +27,11 @@ export function unzipped(file: string): string {
   return (file.endsWith('.gz') ? gunzipSync(readFileSync(file)) : readFileSync(file)).toString();
 }
 
-export function ask(question: Question) {
+export function ask(question: WhatIfQuestion) {
   return assessCeph(question, '.', async () => {});
 }
 
-export async function mappingOf(question: Question): Promise<Record<string, readonly number[]>> {
+export async function mappingOf(question: WhatIfQuestion): Promise<Record<string, readonly number[]>> {
   const { cluster } = await loadCluster(question, '.');
   return Object.fromEntries(cluster.pgs.map(({ id, osds }) => [id, osds]));
 }

@@ -14,8 +14,8 @@ import type { DiskFillPanel, KeyFigure, StudyReport } from '../../../../reports/
 import { groupBy } from '../../../collections.ts';
 import { quoteForShell } from '../../../experiment/runner/command.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
-import type { Question } from '../question.ts';
-import { type Bottleneck, type DiskFill, fullestFirst, hasFills, type Plan, type WhatIf } from '../result.ts';
+import type { WhatIfQuestion } from '../question.ts';
+import { type DiskFill, fullestFirst, hasFills, type MoveBottleneck, type Plan, type WhatIf } from '../result.ts';
 import { describeFailingHosts, growthPicture, growthTable, isNamed } from './growth.ts';
 import { headlineAndReason } from './headline.ts';
 import { describeMethod } from './method.ts';
@@ -36,7 +36,7 @@ const MAX_DISK_ROWS = 8;
 /** Formats the result of `evenkeel what-if`. `scripts` holds the paths of plan.sh and undo.sh, if there is a plan. */
 export function whatIfStudy(
   result: WhatIf,
-  question: Question,
+  question: WhatIfQuestion,
   command: string,
   scripts: readonly string[],
 ): StudyReport {
@@ -275,7 +275,8 @@ function durationNotes({ duration, isEstimate, isLowerBound, placement }: WhatIf
   if (duration === null) return [];
   const { fast, slow } = duration;
   const backfills = `${countWithNoun(fast.backfillsPerDisk, 'backfill')} a disk (--max-backfills), `;
-  const cause = (bottleneck: Bottleneck | null) => (bottleneck && !isEstimate ? describeBottleneck(bottleneck) : '');
+  const cause = (bottleneck: MoveBottleneck | null) =>
+    bottleneck && !isEstimate ? describeBottleneck(bottleneck) : '';
   const bound = isLowerBound ? 'at least ' : '';
   const cases = fast.diskBytesPerS === slow.diskBytesPerS ? [fast] : [fast, slow];
   return [
@@ -288,7 +289,7 @@ function durationNotes({ duration, isEstimate, isLowerBound, placement }: WhatIf
   ];
 }
 
-function describeBottleneck({ name, kind, work }: Bottleneck): string {
+function describeBottleneck({ name, kind, work }: MoveBottleneck): string {
   const verb = work?.direction === 'in' ? 'receives' : 'sends';
   const load = work ? ` ${verb} ${formatBytes(work.bytes)} (${formatMs(work.ms)})` : '';
   return `. Bottleneck: ${kind === 'link' ? 'the link of ' : ''}${shorten(name)}${load}`;

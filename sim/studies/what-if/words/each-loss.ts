@@ -4,7 +4,7 @@ import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
 import type { StudyReport } from '../../../../reports/answer/study.ts';
 import { groupBy } from '../../../collections.ts';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import { type EachLoss, type Loss, verdictOf } from '../result.ts';
 import { describeChanges, formatFill, hasDoubtfulInput } from './phrases.ts';
 import { lossPicture } from './pictures.ts';
@@ -12,7 +12,7 @@ import { lossPicture } from './pictures.ts';
 const MAX_NAMED = 4;
 const BRIEF_ROWS = 8;
 
-export function eachLossStudy(result: EachLoss, question: Question, command: string): StudyReport {
+export function eachLossStudy(result: EachLoss, question: WhatIfQuestion, command: string): StudyReport {
   const { each, losses, limitPercent, notices } = result;
   const noun = each === 'osd' ? 'OSD' : each;
   const changes = describeChanges(question);

@@ -3,11 +3,11 @@ import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
 import type { StudyPicture, StudyReport } from '../../../../reports/answer/study.ts';
 import { isUnderWay } from '../../../topology/state.ts';
-import { type GrowthRate, PERIOD_DAYS, type Question } from '../question.ts';
+import { type GrowthRate, PERIOD_DAYS, type WhatIfQuestion } from '../question.ts';
 import type { Growth, Stage, WhatIf } from '../result.ts';
 import { describeChanges, formatBytesToMove, formatDurationRange, formatEndFill, formatFill } from './phrases.ts';
 
-export function growthFindings(result: WhatIf, growth: Growth, question: Question) {
+export function growthFindings(result: WhatIf, growth: Growth, question: WhatIfQuestion) {
   const { rate, disk, daysToLimit, limitPercent, stages } = growth;
   const when = `reaches ${formatNumber(limitPercent)} % ${formatDaysAhead(daysToLimit)}`;
   const premise = stages.length > 1 ? `, and after ${describeChanges(question)},` : ',';

@@ -12,7 +12,7 @@ import {
 } from '../../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { type Line, line } from '../../../../reports/answer/lines.ts';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import { type DiskFill, fullestFirst, hasFills, isOverLimit, type PlacementFailure, type WhatIf } from '../result.ts';
 import { growthFindings } from './growth.ts';
 import { describeListedState } from './listed-state.ts';
@@ -33,7 +33,7 @@ interface Answer {
   readonly lines: readonly Line[];
 }
 
-export function headlineAndReason(result: WhatIf, question: Question): Answer {
+export function headlineAndReason(result: WhatIf, question: WhatIfQuestion): Answer {
   const { headline, lines } = leadingAnswer(result, question);
   const { undecided = [], datacenter } = result;
   const doubts = undecided.map((each) => line('doubt', describeUndecided(each, result).why));
@@ -47,7 +47,7 @@ export function headlineAndReason(result: WhatIf, question: Question): Answer {
 }
 
 /** Disks that are above the limit already, if the answer's own fills are all below it and so would hide them. */
-function describeOverfull(result: WhatIf, question: Question): readonly Line[] {
+function describeOverfull(result: WhatIf, question: WhatIfQuestion): readonly Line[] {
   const isOver = ({ percentBefore, limitPercent }: DiskFill) => percentBefore > limitPercent;
   const over = result.disks
     .filter((disk) => disk.isIn && isOver(disk))
@@ -66,7 +66,7 @@ function describeOverfull(result: WhatIf, question: Question): readonly Line[] {
 }
 
 /** The worst finding leads: lost data, then inactive PGs, then data that does not fit. */
-function leadingAnswer(result: WhatIf, question: Question): Answer {
+function leadingAnswer(result: WhatIf, question: WhatIfQuestion): Answer {
   const { health, fits, growth, lostShare, datacenter, undecided: [open] = [] } = result;
   const changes = describeChanges(question);
   const after = (...phrasings: string[]) => {
@@ -193,7 +193,7 @@ function describeUsable({ usableBytesBefore, usableBytes }: WhatIf): readonly Li
   return [line('result', `the usable capacity ${change} ${after}, all copies counted`)];
 }
 
-function describeBalancer({ listing, bytesToMove }: WhatIf, { add, balance }: Question): readonly Line[] {
+function describeBalancer({ listing, bytesToMove }: WhatIf, { add, balance }: WhatIfQuestion): readonly Line[] {
   if (listing?.rule !== 'random-blocks' || !add || balance || bytesToMove > 0) return [];
   return [line('remedy', 'run hdfs balancer to fill the new nodes; --balance shows what that moves')];
 }
@@ -209,7 +209,7 @@ function describeLatency({ latency }: WhatIf): string {
   return `while data moves, get p99 goes ${change}${failed}, ${where}`;
 }
 
-function describeFullestDisk(result: WhatIf, question: Question): string {
+function describeFullestDisk(result: WhatIf, question: WhatIfQuestion): string {
   const { placement, plan, isEstimate, undecided = [] } = result;
   const [disk] = fullestFirst(result.disks);
   if (disk === undefined) return '';
@@ -232,12 +232,16 @@ function describeFullestDisk(result: WhatIf, question: Question): string {
   return `${subject} ends at ${fill}: no move was found${within} that gets nearer to ${goal}`;
 }
 
-function describeLimit({ listing }: WhatIf, { limitPercent }: Pick<DiskFill, 'limitPercent'>, { limit }: Question) {
+function describeLimit(
+  { listing }: WhatIf,
+  { limitPercent }: Pick<DiskFill, 'limitPercent'>,
+  { limit }: WhatIfQuestion,
+) {
   const name = limit === undefined ? (listing?.limitName ?? 'Ceph’s limit') : 'your limit';
   return `${name} of ${formatNumber(limitPercent)} %`;
 }
 
-function explainWhyNoFit(result: WhatIf, question: Question): string {
+function explainWhyNoFit(result: WhatIf, question: WhatIfQuestion): string {
   const { disks, health, unfinished, refusal, isEstimate, bytesMissing } = result;
   if (refusal) return describeRefusal(refusal);
   if (isEstimate && !result.fullestRange && bytesMissing > 0) return `room for ${formatBytes(bytesMissing)} is missing`;
@@ -258,7 +262,7 @@ function describeRefusal(refusal: PlacementFailure): string {
     : `${needed} copies need as many disks, with ${found} left`;
 }
 
-function describeRemedy(result: WhatIf, question: Question): string {
+function describeRemedy(result: WhatIf, question: WhatIfQuestion): string {
   const { disksOverLimit, bytesOverLimit, bytesMissing, health, unfinished, balanceFits, listing } = result;
   if (result.refusal?.tooFew === 'zones')
     return `${listing?.system} refuses such a layout: add a node in another zone, or lower the zone redundancy`;

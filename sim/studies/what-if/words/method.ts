@@ -1,6 +1,6 @@
 import { formatBytes, formatMs } from '../../../../reports/answer/format.ts';
 import { GET_BYTES } from '../latency.ts';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 
 const LISTING_METHOD =
@@ -21,7 +21,7 @@ const GROWTH_METHOD =
   'All data grows alike, so each disk gets the share of new data that it has of the old. A percentage compounds, ' +
   'and a size counts all copies. Days count from now, as if the moves took no time';
 
-export function describeMethod(result: WhatIf, question: Question): readonly string[] {
+export function describeMethod(result: WhatIf, question: WhatIfQuestion): readonly string[] {
   const methods = { ceph: describeCephMethod(result, question), rule: [RULE_METHOD], evenkeel: [LISTING_METHOD] };
   const moves = [...methods[result.placement]];
   if (result.placement === 'rule' && result.isEstimate) moves.push(RING_METHOD);
@@ -37,7 +37,7 @@ export function describeMethod(result: WhatIf, question: Question): readonly str
   ];
 }
 
-function describeCephMethod({ hasRealSizes }: WhatIf, { add }: Question): readonly string[] {
+function describeCephMethod({ hasRealSizes }: WhatIf, { add }: WhatIfQuestion): readonly string[] {
   return [
     'Each PG moves from its acting set to where Ceph maps it. A shard is one copy of a PG, or one of its ' +
       'erasure-coded parts. The data to move counts what is sent. A partly copied shard counts whole',

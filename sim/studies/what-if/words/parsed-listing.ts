@@ -3,7 +3,7 @@ import { countWithNoun, formatBytes, formatNumber, shorten } from '../../../../r
 import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
 import type { StudyReport } from '../../../../reports/answer/study.ts';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import type { ParsedListing, WhatIf } from '../result.ts';
 import { headlineAndReason } from './headline.ts';
 import { describeListedState } from './listed-state.ts';
@@ -16,7 +16,7 @@ const MAX_ROWS = 200;
 export function describeParsedListing(
   result: WhatIf,
   listing: ParsedListing,
-  question: Question,
+  question: WhatIfQuestion,
   command: string,
 ): StudyReport {
   const { fits, fullest, notices } = result;

@@ -6,7 +6,7 @@ import {
   formatShortList,
 } from '../../../../reports/answer/format.ts';
 import type { NoticeKind } from '../../../notices/notice.ts';
-import type { Question } from '../question.ts';
+import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 
 /** Describes the requested changes, such as "draining host03"; empty if there are none. */
@@ -19,7 +19,7 @@ export function describeChanges({
   pgNum = [],
   after,
   balance,
-}: Question): string {
+}: WhatIfQuestion): string {
   const weights = reweight.map(({ target, factor }) => `${target} to ${factor}`);
   return formatList(
     [

@@ -3,7 +3,7 @@ import { plainTitle, tableShapeOf } from '../../../input/table.ts';
 import type { NamedFields } from '../format.ts';
 import { isObject, jsonLine } from './json-line.ts';
 import { isMessage } from './messages.ts';
-import { COLUMNS, type Column, isIrrelevant, type Meaning, meaningOf, REPEATED } from './vocabulary.ts';
+import { COLUMNS, type ColumnName, isIrrelevant, type Meaning, meaningOf, REPEATED } from './vocabulary.ts';
 
 /** The cells of a row by the position of their titles. */
 export type Cells = readonly (string | undefined)[];
@@ -36,12 +36,12 @@ const MAX_DEPTH = 5;
 /** The titles of a log, and the one that is read for each column. JSON lines may bring new titles at any time. */
 export class Header {
   readonly titles: string[] = [];
-  readonly columns: Partial<Record<Column, PlacedColumn>> = {};
+  readonly columns: Partial<Record<ColumnName, PlacedColumn>> = {};
   /**
    * All titles that could supply each column, the best first. The others are fallbacks for cells that are empty or lack
    * a unit.
    */
-  readonly candidates: Partial<Record<Column, PlacedColumn[]>> = {};
+  readonly candidates: Partial<Record<ColumnName, PlacedColumn[]>> = {};
   readonly #positions = new Map<string, number>();
 
   add(title: string): number {
@@ -86,7 +86,7 @@ export class Header {
    * Lists the titles that are not read: unknown titles, titles that lost to a better title, and titles of the `unused`
    * columns.
    */
-  unread(unused: readonly Column[]): readonly string[] {
+  unread(unused: readonly ColumnName[]): readonly string[] {
     // Only a server's log has known irrelevant fields. In a user's own table, `pool` or `version` may mean anything.
     const isOfServer = this.columns.status !== undefined;
     return this.titles.filter((title, at) => {

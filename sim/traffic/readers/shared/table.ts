@@ -8,7 +8,7 @@ import { unreadNotices } from './vocabulary.ts';
  * One line of a table: its fields by the names of their columns. Every method throws BadField if the field is missing
  * or malformed.
  */
-export class Row {
+export class LogRow {
   readonly #columns: readonly string[];
   readonly #cells: readonly string[];
   /** Number of the line among those of the table, from 0. */
@@ -59,7 +59,7 @@ type About = Omit<TraceFormat, 'matches' | 'parser' | 'recordBytes'>;
 interface Table extends About {
   readonly separator: string;
   /** Converts a row to records. Returns none for a row that is no request for an object. */
-  record(row: Row): TraceRecord | readonly TraceRecord[];
+  record(row: LogRow): TraceRecord | readonly TraceRecord[];
 }
 
 /** A table whose columns are known by their order; a line may have any of these forms, recognised by its length. */
@@ -93,7 +93,7 @@ export function plainTable({
         const columns = forms.find(({ length }) => length === cells.length) ?? longest;
         if (cells.length > columns.length)
           throw new BadField('line', line, `${columns.length} fields at most: ${columns.join(', ')}`);
-        return recordsOf(record(new Row(columns, cells, lines++)));
+        return recordsOf(record(new LogRow(columns, cells, lines++)));
       },
       notices: () => notices,
     };
@@ -136,7 +136,7 @@ export function headedTable({
     let lines = 0;
     return {
       parse(line) {
-        if (columns !== undefined) return recordsOf(record(new Row(columns, line.split(separator), lines++)));
+        if (columns !== undefined) return recordsOf(record(new LogRow(columns, line.split(separator), lines++)));
         if (!isHeader(line)) throw new BadField('header', line, `names of columns, ${needs.join(' and ')} among them`);
         columns = columnsOf(line);
         return [];

@@ -15,7 +15,7 @@ const CREATE: Readonly<Partial<Record<PluginKind, string>>> = {
  * Ends the message about an algorithm of the wrong form with a whole file that works, so that its author need not learn
  * the interface one error at a time. The file is one line, since each line of an error is printed behind its place.
  */
-export function withSmallestFile(kind: PluginKind, problem: string): string {
+export function appendMinimalExample(kind: PluginKind, problem: string): string {
   const create = CREATE[kind];
   if (create === undefined) return problem;
   return `${problem}; the smallest file that works: \`export default { name: 'mine', create: ${create} };\``;

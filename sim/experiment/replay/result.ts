@@ -3,25 +3,25 @@ import type { ServingChange } from '../../algorithms/cluster-map.ts';
 import type { PlacementNode, PlacementTable, ReplicaSet } from '../../algorithms/placements/placement.ts';
 import type { PlannedMove, RebalanceView, Standstill } from '../../algorithms/rebalancers/rebalancer.ts';
 import type { NodeId } from '../../host.ts';
-import type { Phase } from '../../simulator/queueing/stopwatch.ts';
-import type { Verdict } from '../../store/metadata/moves/verdict.ts';
+import type { LapPhase } from '../../simulator/queueing/stopwatch.ts';
+import type { MoveVerdict } from '../../store/metadata/moves/verdict.ts';
 import type { PlacementSalt } from '../cluster/seeded-layout.ts';
 import type { Family } from '../schema/scenario-schema.ts';
 
 /** The questions and results of a replay, as plain data that `--json` prints. All times are on the report's clock. */
 
-export type Question = ({ readonly atMs: number; readonly family: Family } | { readonly request: 'slowest' }) & {
+export type ReplayQuery = ({ readonly atMs: number; readonly family: Family } | { readonly request: 'slowest' }) & {
   /** Whether the trial is played on to its end, for its fingerprint. */
   readonly toEnd: boolean;
 };
 
-export type Findings = ({ readonly moment: Moment } | { readonly request: SlowestRequest }) & {
+export type ReplayResult = ({ readonly moment: LastAlgorithmCalls } | { readonly request: SlowestRequest }) & {
   /** The fingerprint of the whole replayed trial; null if the replay stopped before its end. */
   readonly fingerprint: string | null;
 };
 
 /** The last call of each algorithm at or before a time; null if there was none. */
-export interface Moment {
+export interface LastAlgorithmCalls {
   readonly atMs: number;
   /** The family of algorithms (balancer, placement or rebalancer) that the user asked about. */
   readonly family: Family;
@@ -32,7 +32,7 @@ export interface Moment {
   readonly rebalancer: PlanCall | null;
 }
 
-export interface Call {
+export interface AlgorithmCall {
   readonly algorithm: string;
   readonly options: unknown;
   /** When the call was made; null before time 0. */
@@ -41,7 +41,7 @@ export interface Call {
   failure?: string;
 }
 
-export interface PlanCall extends Call {
+export interface PlanCall extends AlgorithmCall {
   /** True for a plan that was not carried out, as for `ask-plan`. The verdicts then say what would have happened. */
   readonly isDryRun: boolean;
   readonly view: RebalanceView;
@@ -49,12 +49,12 @@ export interface PlanCall extends Call {
    * The moves that the rebalancer planned. Each says what the metadata service had done with it by the replayed moment,
    * such as start it, delay it or refuse it.
    */
-  moves: readonly (PlannedMove & { verdict: Verdict })[];
+  moves: readonly (PlannedMove & { verdict: MoveVerdict })[];
   serving: readonly ServingChange[];
   whyNone?: Standstill | undefined;
 }
 
-export interface PlacementCall extends Call {
+export interface PlacementCall extends AlgorithmCall {
   /** The salt with which the seed has changed this call's node ids and partition numbers. */
   readonly salt: PlacementSalt;
   readonly nodes: readonly PlacementNode[];
@@ -68,17 +68,17 @@ export interface PlacedPartition extends ReplicaSet {
   readonly earlier: readonly NodeId[] | undefined;
 }
 
-export interface PickCall extends Call {
+export interface PickCall extends AlgorithmCall {
   readonly gateway: NodeId;
   readonly request: PickRequest;
-  readonly eligible: readonly KnownBackend[];
+  readonly eligible: readonly BackendWithFeedback[];
   /** All backends that the gateway knows, eligible or not. */
   readonly backends: readonly Backend[];
   picked: NodeId | null;
 }
 
 /** A backend, with the latest outcome and load feedback that this gateway's balancer received for it. */
-export interface KnownBackend extends Backend {
+export interface BackendWithFeedback extends Backend {
   readonly done:
     | { readonly atMs: number | null; readonly outcome: AttemptOutcome; readonly latencyMs: number }
     | undefined;
@@ -103,16 +103,16 @@ export interface SlowestRequest extends TimedRequest {
   readonly slowestOkMs: number | null;
   readonly picks: readonly PickCall[];
   /** The request's critical path, in order. The steps add up to its latency. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly RequestStep[];
 }
 
-export interface Step {
+export interface RequestStep {
   /** When the step began, measured from the sending of the request. */
   readonly fromMs: number;
   readonly ms: number;
   readonly kind: 'wait' | 'service';
   /** `timer`: a pause that the node chose. `shared`: the node waited for work that this request did not start. */
-  readonly phase: Exclude<Phase, 'handler'> | 'timer' | 'shared';
+  readonly phase: Exclude<LapPhase, 'handler'> | 'timer' | 'shared';
   readonly node: NodeId;
   /** The call or disk operation, such as `block.read to data-3`. */
   readonly of: string;

@@ -1,10 +1,10 @@
 import { stripVTControlCharacters } from 'node:util';
 import { formatOverrun } from '../../watchdog/time-budget.ts';
-import { MAX_LINE_BYTES, type Reply } from './pipe.ts';
+import { MAX_LINE_BYTES, type PipeReadResult } from './pipe.ts';
 
 /** How a program has broken the protocol. */
-export type Fault =
-  | Exclude<Reply, { kind: 'line' }>
+export type ProtocolViolation =
+  | Exclude<PipeReadResult, { kind: 'line' }>
   | { readonly kind: 'rubbish' | 'unsteady'; readonly line: string }
   | { readonly kind: 'stray'; readonly line: string; readonly id: number }
   | { readonly kind: 'invalid'; readonly problem: string };
@@ -18,7 +18,7 @@ interface Evidence {
 }
 
 /** Describes a protocol violation in one line: what the program did, in which call, and its last error output. */
-export function describeFault(fault: Fault, { sent, errors, ending }: Evidence): string {
+export function describeProtocolViolation(fault: ProtocolViolation, { sent, errors, ending }: Evidence): string {
   const lines = sent.trimEnd().split('\n');
   const names = lines.map((line) => /^\{"call":"(\w+)"/.exec(line)?.[1]);
   const call = names.pop();
@@ -30,7 +30,7 @@ export function describeFault(fault: Fault, { sent, errors, ending }: Evidence):
   ].join('. ');
 }
 
-function describeViolation(fault: Fault, ending: string): string {
+function describeViolation(fault: ProtocolViolation, ending: string): string {
   switch (fault.kind) {
     case 'ended':
       return ending || 'was killed, or printed bytes that are not UTF-8';

@@ -3,7 +3,7 @@ import type { SimulatedNode } from '../../simulator/node.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import type { DataNode } from '../../store/datanode/data-node.ts';
 import { serviceTimeEstimator } from '../cluster/work.ts';
-import type { NodeLoad } from './dry-gateway.ts';
+import type { WarmUpNodeLoad } from './warm-up-gateway.ts';
 
 /** The longest modelled disk queue, since gateways give up on a disk with a longer one. */
 const MAX_BACKLOG_MS = 1_000;
@@ -16,7 +16,7 @@ interface Unstored {
 }
 
 /** A simplified data node for warming caches: the real cache in front of one disk queue. */
-export class DryNode implements NodeLoad {
+export class WarmUpNode implements WarmUpNodeLoad {
   inFlight = 0;
   serviceMs = 0;
   /** Requests before this time leave the cache as it is. */

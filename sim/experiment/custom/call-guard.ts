@@ -1,11 +1,11 @@
 import { messageOf } from '../../errors.ts';
 import { isObject } from '../../input/fields.ts';
 import { type DeterministicGlobals, swapGlobals } from './deterministic-globals.ts';
+import { appendMinimalExample } from './minimal-example.ts';
 import { PluginError, type PluginKind } from './plugin-error.ts';
-import { withSmallestFile } from './smallest-file.ts';
 
 /** The methods of plugins. */
-export const calls = [
+export const PLUGIN_METHODS = [
   'create',
   'update',
   'pick',
@@ -26,13 +26,13 @@ export const calls = [
   'onTimer',
   'parse',
 ] as const;
-export type Call = (typeof calls)[number];
+export type PluginMethod = (typeof PLUGIN_METHODS)[number];
 
 /**
  * Indexes into the watchdog state, the memory that a worker shares with its watchdog. The state holds a counter of the
  * outermost calls' starts and ends, and the method of the innermost call.
  */
-export const COUNT_SLOT = 0;
+export const CALL_COUNT_SLOT = 0;
 const CALL_SLOT = 1;
 
 export function createWatchdogState(): Int32Array<SharedArrayBuffer> {
@@ -42,10 +42,10 @@ export function createWatchdogState(): Int32Array<SharedArrayBuffer> {
 /** Reads which method of custom code a worker is running. `count` changes whenever a call begins or ends. */
 export function readWatchdogState(watchdogState: Int32Array): {
   readonly count: number;
-  readonly running: Call | undefined;
+  readonly running: PluginMethod | undefined;
 } {
-  const count = Atomics.load(watchdogState, COUNT_SLOT);
-  return { count, running: count % 2 === 0 ? undefined : calls[Atomics.load(watchdogState, CALL_SLOT)] };
+  const count = Atomics.load(watchdogState, CALL_COUNT_SLOT);
+  return { count, running: count % 2 === 0 ? undefined : PLUGIN_METHODS[Atomics.load(watchdogState, CALL_SLOT)] };
 }
 
 let watchdogState: Int32Array = new Int32Array(2);
@@ -71,11 +71,11 @@ export function publishWatchdogStateTo(shared: Int32Array): void {
 
 /** Signals progress to the watchdog, during a call that has its own time limit. */
 export function kickWatchdog(): void {
-  Atomics.add(watchdogState, COUNT_SLOT, 2);
+  Atomics.add(watchdogState, CALL_COUNT_SLOT, 2);
 }
 
 /** Whether a method of a plugin is running. */
-export function isInCall(): boolean {
+export function isInPluginCall(): boolean {
   return callers.length > 0;
 }
 
@@ -84,8 +84,8 @@ export function isInCall(): boolean {
  *
  * @throws Error if a plugin is running.
  */
-export function refuseInCall(what: string): void {
-  if (isInCall()) refuse(what);
+export function failIfInPluginCall(what: string): void {
+  if (isInPluginCall()) refuse(what);
 }
 
 function refuse(what: string): never {
@@ -97,14 +97,14 @@ function refuse(what: string): never {
 const NO_GLOBALS: DeterministicGlobals = { random: { next: () => refuse('Math.random') }, nowMs: refuse };
 
 /** Resets the state after a call was terminated. */
-export function leaveAllCalls(): void {
-  if (callers.length > 0) Atomics.add(watchdogState, COUNT_SLOT, 1);
+export function leaveAllPluginCalls(): void {
+  if (callers.length > 0) Atomics.add(watchdogState, CALL_COUNT_SLOT, 1);
   callers.length = 0;
   swapGlobals(undefined);
 }
 
 /** Formats a returned value on one short line. */
-export function formatValue(value: unknown): string {
+export function formatReturnedValue(value: unknown): string {
   if (typeof value !== 'object' || value === null) return formatShallow(value);
   const isList = Array.isArray(value);
   const items = Object.entries(value).map(([key, inner]) => `${isList ? '' : `${key}: `}${formatShallow(inner)}`);
@@ -132,12 +132,12 @@ function allowedAlternatives(kind: PluginKind): string {
 }
 
 /** Runs the calls of one plugin under the watchdog. An exception or a forbidden global fails the variant. */
-export class CallWatch {
+export class PluginCallGuard {
   readonly #kind: PluginKind;
   readonly #name: string;
   readonly #globals: DeterministicGlobals;
   /** The methods that have returned at least once. */
-  readonly #returned = new Set<Call>();
+  readonly #returned = new Set<PluginMethod>();
 
   constructor(kind: PluginKind, name: string, globals = NO_GLOBALS) {
     this.#kind = kind;
@@ -146,11 +146,11 @@ export class CallWatch {
   }
 
   /** Marks the start of a call into custom code. Must be paired with {@link leave}. */
-  enter(call: Call, globals = this.#globals): void {
+  enter(call: PluginMethod, globals = this.#globals): void {
     callers.push({ call: Atomics.load(watchdogState, CALL_SLOT), violation, globals: swapGlobals(globals) });
     violation = undefined;
-    Atomics.store(watchdogState, CALL_SLOT, calls.indexOf(call));
-    if (callers.length === 1) Atomics.add(watchdogState, COUNT_SLOT, 1);
+    Atomics.store(watchdogState, CALL_SLOT, PLUGIN_METHODS.indexOf(call));
+    if (callers.length === 1) Atomics.add(watchdogState, CALL_COUNT_SLOT, 1);
   }
 
   leave(): void {
@@ -159,17 +159,17 @@ export class CallWatch {
     violation = caller?.violation;
     swapGlobals(caller?.globals);
     Atomics.store(watchdogState, CALL_SLOT, caller?.call ?? 0);
-    if (callers.length === 0) Atomics.add(watchdogState, COUNT_SLOT, 1);
+    if (callers.length === 0) Atomics.add(watchdogState, CALL_COUNT_SLOT, 1);
   }
 
   /** Checks a call that returned normally. @throws PluginError if the call used a forbidden global. */
-  settle(call: Call): void {
+  settle(call: PluginMethod): void {
     this.#returned.add(call);
     if (lastViolation !== undefined)
       throw this.failure(call, `${lastViolation}; accepted: ${allowedAlternatives(this.#kind)}`);
   }
 
-  thrown(call: Call, error: unknown): PluginError {
+  thrown(call: PluginMethod, error: unknown): PluginError {
     if (error instanceof PluginError) return error;
     const what =
       violation === undefined
@@ -180,13 +180,13 @@ export class CallWatch {
     return isMisread ? this.wrongForm(call, what, error) : this.failure(call, what, error);
   }
 
-  failure(call: Call, what: string, cause?: unknown): PluginError {
+  failure(call: PluginMethod, what: string, cause?: unknown): PluginError {
     return new PluginError(this.#kind, this.#name, `${call} ${what}`, cause);
   }
 
   /** A failure that comes from not knowing the interface. */
-  wrongForm(call: Call, what: string, cause?: unknown): PluginError {
-    return this.failure(call, withSmallestFile(this.#kind, what), cause);
+  wrongForm(call: PluginMethod, what: string, cause?: unknown): PluginError {
+    return this.failure(call, appendMinimalExample(this.#kind, what), cause);
   }
 
   /** Builds the plugin. @throws PluginError if the plugin lacks any of `methods`. */
@@ -196,7 +196,9 @@ export class CallWatch {
     const lacking = methods.filter((name) => !has(name));
     if (lacking.length === 0) return built;
     const found =
-      typeof built === 'object' && built !== null ? `an object without ${lacking.join(', ')}` : formatValue(built);
+      typeof built === 'object' && built !== null
+        ? `an object without ${lacking.join(', ')}`
+        : formatReturnedValue(built);
     throw this.wrongForm('create', `returned ${found}; accepted: an object with ${methods.join(', ')}`);
   }
 
@@ -204,11 +206,14 @@ export class CallWatch {
   createAny<Instance extends object>(build: () => Instance, methods: readonly (keyof Instance & string)[]): Instance {
     const built = this.run('create', build);
     if (methods.some((name) => typeof built?.[name] === 'function')) return built;
-    throw this.failure('create', `returned ${formatValue(built)}; accepted: an object with ${methods.join(' or ')}`);
+    throw this.failure(
+      'create',
+      `returned ${formatReturnedValue(built)}; accepted: an object with ${methods.join(' or ')}`,
+    );
   }
 
   /** Runs a call into custom code with all checks. Hot paths use `enter` and `leave` instead, which need no closure. */
-  run<Result>(call: Call, work: () => Result, globals?: DeterministicGlobals): Result {
+  run<Result>(call: PluginMethod, work: () => Result, globals?: DeterministicGlobals): Result {
     this.enter(call, globals);
     let result: Result;
     try {

@@ -2,7 +2,7 @@ import type { Overlays } from '../../overlays.ts';
 import type { ActiveFault } from '../fault.ts';
 
 /** A fault that is an overlay on each of several devices. Its effect is the sum of what the overlays have touched. */
-export function layOver<Place, Overlay>(
+export function applyOverlays<Place, Overlay>(
   places: readonly Place[],
   overlaysOf: (place: Place) => Overlays<Overlay>,
   make: (place: Place) => Overlay & { readonly touched: number },

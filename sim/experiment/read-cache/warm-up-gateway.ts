@@ -9,7 +9,7 @@ import { ReplicaSelector } from '../../store/gateway/health/replica-selector.ts'
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** The load of a data node, as a balancer can learn it from feedback. */
-export interface NodeLoad {
+export interface WarmUpNodeLoad {
   /** Requests in flight on the node, from all gateways. */
   inFlight: number;
   /** The service time of the node's latest read. */
@@ -26,14 +26,14 @@ interface Setup {
   readonly seat: GatewaySeat;
   readonly balancer: ClusterSpec['balancer'];
   readonly map: ClusterMap;
-  loadOf(node: NodeId): NodeLoad | undefined;
+  loadOf(node: NodeId): WarmUpNodeLoad | undefined;
 }
 
 /**
  * A lightweight gateway for warming caches: a balancer instance that picks replicas and sees their latencies,
  * without any messages.
  */
-export class DryGateway {
+export class WarmUpGateway {
   readonly zone: string;
   readonly #kernel: Kernel;
   readonly #balancer: Balancer;
@@ -71,7 +71,7 @@ export class DryGateway {
   }
 
   /** Keeps a read in flight for its latency, then reports the result to the balancer. */
-  wait({ backend, pickId }: Picked, load: NodeLoad, latencyMs: number, onDone: () => void): void {
+  wait({ backend, pickId }: Picked, load: WarmUpNodeLoad, latencyMs: number, onDone: () => void): void {
     const { serviceMs } = load;
     backend.inFlight++;
     load.inFlight++;

@@ -9,7 +9,7 @@ const LOOK_AGAIN_MS = 1_000;
 const LOOKS = 30;
 
 /** Restarts processes that aborted because of a disk fault, once the fault is over. */
-export class Supervisor implements EventHandler {
+export class AbortedProcessRestarter implements EventHandler {
   readonly #world: World;
   readonly #nodes: readonly SimulatedNode[];
   #looks = LOOKS;

@@ -2,15 +2,15 @@ import type { Delivery, LinkOverlay } from '../../fabric.ts';
 import type { SimulatedNode } from '../../node.ts';
 import type { ActiveFault, FaultContext } from '../fault.ts';
 import { type TargetSelector, targetSchema, targetText } from '../targets.ts';
-import { layOver } from './lay-over.ts';
+import { applyOverlays } from './apply-overlays.ts';
 
 /** The field of faults that affect either all messages of their targets, or only those to and from some peers. */
-export const peers = targetSchema
+export const peersSchema = targetSchema
   .optional()
   .describe('only messages between the targets and these nodes; by default all');
 
 /** Describes a network fault's targets, with their peers if any are named. */
-export function linksText(target: string, other: TargetSelector | undefined): string {
+export function describeAffectedLinks(target: string, other: TargetSelector | undefined): string {
   return other === undefined ? target : `${target} with ${targetText(other)}`;
 }
 
@@ -18,13 +18,13 @@ export function linksText(target: string, other: TargetSelector | undefined): st
  * Applies `touch` to messages between machines that the targets send or receive, or only to those exchanged with the
  * named peers. `touch` returns whether it affected a message. `dropsAll` says that no message passes.
  */
-export function touchMessages(
+export function interceptMessages(
   { world, targets, group, params }: FaultContext<object>,
   touch: (delivery: Delivery) => boolean,
   dropsAll = false,
 ): ActiveFault {
   const hasPeers = 'other' in params && params.other !== undefined;
-  return layOver(
+  return applyOverlays(
     [world.fabric],
     ({ overlays }) => overlays,
     () => new Touch(new Set(targets), hasPeers ? new Set(group('other')) : undefined, touch, dropsAll),

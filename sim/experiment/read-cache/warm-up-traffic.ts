@@ -11,7 +11,7 @@ const COUNTED_REQUESTS = 500;
  * An endless stream of the traffic as it is at time 0, which stands for the requests that caches served before the
  * trial. Later phases and drift are left out. It is for generated traffic: a log has its own first part.
  */
-export class OpeningTraffic {
+export class CacheWarmUpTraffic {
   readonly requestsPerMs: number;
   readonly #plan: TrafficPlan;
   readonly #streams: Streams;

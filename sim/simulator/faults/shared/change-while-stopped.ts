@@ -3,7 +3,7 @@ import type { World } from '../../world.ts';
 import type { ActiveFault } from '../fault.ts';
 
 /** Stops the processes, changes their disks or machines, and restarts them when the fault ends. */
-export function changeStopped(
+export function changeWhileStopped(
   world: World,
   targets: readonly SimulatedNode[],
   change: (id: string) => void,

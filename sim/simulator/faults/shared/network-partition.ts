@@ -2,11 +2,14 @@ import type { Delivery, LinkOverlay } from '../../fabric.ts';
 import type { SimulatedNode } from '../../node.ts';
 import type { World } from '../../world.ts';
 import type { ActiveFault } from '../fault.ts';
-import { layOver } from './lay-over.ts';
+import { applyOverlays } from './apply-overlays.ts';
 
 /** Starts dropping all messages between the pairs of nodes for which `separates` is true. */
-export function startCut(world: World, separates: (from: SimulatedNode, to: SimulatedNode) => boolean): ActiveFault {
-  return layOver(
+export function startNetworkPartition(
+  world: World,
+  separates: (from: SimulatedNode, to: SimulatedNode) => boolean,
+): ActiveFault {
+  return applyOverlays(
     [world.fabric],
     ({ overlays }) => overlays,
     () => new Cut(separates),

@@ -10,7 +10,7 @@ const MAX_CALLS = 1_000_000;
  * Detects nondeterminism in a program: compares each process's answers with the previous process's, for as long as both
  * got the same calls.
  */
-export class AnswerLog {
+export class ProgramDeterminismCheck {
   readonly #calls: number[] = [];
   readonly #answers: number[] = [];
 

@@ -1,11 +1,11 @@
-/** Marker bytes that the keeper process inserts into the program's output. Neither byte occurs in UTF-8. */
-export const TICK = '\xff';
-export const ENDED = '\xfe';
+/** Marker bytes that the supervisor process inserts into the program's output. Neither byte occurs in UTF-8. */
+export const TICK_MARKER = '\xff';
+export const EXIT_MARKER = '\xfe';
 export const TICK_MS = 100;
 
 /**
  * The source of the process that stands between a thread and a program. A trial never yields, so its thread can neither
- * run a timer nor hear of an exit, and it may be terminated at any time. The keeper therefore
+ * run a timer nor hear of an exit, and it may be terminated at any time. The supervisor therefore
  *
  * - marks the program's output at each tick, which wakes a blocked read;
  * - kills the program's process group when its own input closes, however the thread or its process has ended;
@@ -13,13 +13,14 @@ export const TICK_MS = 100;
  *
  * Descriptors 3 to 5 are the program's standard streams, so calls do not pass through here. 6 takes the marks.
  */
-export const KEEPER = `
+export const SUPERVISOR_SOURCE = `
   const { closeSync, writeSync } = require('node:fs');
   const [, file, NODE_OPTIONS] = process.argv;
   let hasEnded = false;
   let isStopping = false;
   const attempt = (work) => { try { work(); } catch {} };
-  const mark = () => attempt(() => writeSync(6, Buffer.of(hasEnded ? ${ENDED.charCodeAt(0)} : ${TICK.charCodeAt(0)})));
+  const mark = () =>
+    attempt(() => writeSync(6, Buffer.of(hasEnded ? ${EXIT_MARKER.charCodeAt(0)} : ${TICK_MARKER.charCodeAt(0)})));
   const kill = () => attempt(() => process.kill(-program.pid, 'SIGKILL'));
   const stop = () => {
     if (hasEnded) process.exit();
