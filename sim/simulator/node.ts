@@ -24,7 +24,7 @@ export interface NodeGauges {
   readonly disk: LoadReading;
   /** Time in which the disk's channel transferred: divide by elapsed for its utilisation. */
   readonly diskChannelBusyMs: number;
-  /** The bytes received on the wire, including headers and control data. */
+  /** The bytes received and sent on the wire, including headers and control data. */
   readonly bytesIn: number;
   readonly bytesOut: number;
   readonly messagesIn: number;

@@ -29,7 +29,7 @@ class DeterministicAperture implements Balancer {
   readonly #random: RandomStream;
   readonly #seat: Pick<GatewaySeat, 'position' | 'zones'>;
   readonly #minAperture: number;
-  /** Each backend's arc of the ring, by table index. */
+  /** The part of each backend's arc inside this gateway's aperture, by table index; 0 if it is outside. */
   #arcs = new Float64Array(0);
   offBecause: string | undefined;
 

@@ -32,7 +32,7 @@ export type PluginMethod = (typeof PLUGIN_METHODS)[number];
  * Indexes into the watchdog state, the memory that a worker shares with its watchdog. The state holds a counter of the
  * outermost calls' starts and ends, and the method of the innermost call.
  */
-export const CALL_COUNT_SLOT = 0;
+export const PROGRESS_COUNTER_SLOT = 0;
 const CALL_SLOT = 1;
 
 export function createWatchdogState(): Int32Array<SharedArrayBuffer> {
@@ -44,7 +44,7 @@ export function readWatchdogState(watchdogState: Int32Array): {
   readonly count: number;
   readonly running: PluginMethod | undefined;
 } {
-  const count = Atomics.load(watchdogState, CALL_COUNT_SLOT);
+  const count = Atomics.load(watchdogState, PROGRESS_COUNTER_SLOT);
   return { count, running: count % 2 === 0 ? undefined : PLUGIN_METHODS[Atomics.load(watchdogState, CALL_SLOT)] };
 }
 
@@ -71,7 +71,7 @@ export function publishWatchdogStateTo(shared: Int32Array): void {
 
 /** Signals progress to the watchdog, during a call that has its own time limit. */
 export function kickWatchdog(): void {
-  Atomics.add(watchdogState, CALL_COUNT_SLOT, 2);
+  Atomics.add(watchdogState, PROGRESS_COUNTER_SLOT, 2);
 }
 
 /** Whether a method of a plugin is running. */
@@ -98,7 +98,7 @@ const NO_GLOBALS: DeterministicGlobals = { random: { next: () => refuse('Math.ra
 
 /** Resets the state after a call was terminated. */
 export function leaveAllPluginCalls(): void {
-  if (callers.length > 0) Atomics.add(watchdogState, CALL_COUNT_SLOT, 1);
+  if (callers.length > 0) Atomics.add(watchdogState, PROGRESS_COUNTER_SLOT, 1);
   callers.length = 0;
   swapGlobals(undefined);
 }
@@ -150,7 +150,7 @@ export class PluginCallGuard {
     callers.push({ call: Atomics.load(watchdogState, CALL_SLOT), violation, globals: swapGlobals(globals) });
     violation = undefined;
     Atomics.store(watchdogState, CALL_SLOT, PLUGIN_METHODS.indexOf(call));
-    if (callers.length === 1) Atomics.add(watchdogState, CALL_COUNT_SLOT, 1);
+    if (callers.length === 1) Atomics.add(watchdogState, PROGRESS_COUNTER_SLOT, 1);
   }
 
   leave(): void {
@@ -159,7 +159,7 @@ export class PluginCallGuard {
     violation = caller?.violation;
     swapGlobals(caller?.globals);
     Atomics.store(watchdogState, CALL_SLOT, caller?.call ?? 0);
-    if (callers.length === 0) Atomics.add(watchdogState, CALL_COUNT_SLOT, 1);
+    if (callers.length === 0) Atomics.add(watchdogState, PROGRESS_COUNTER_SLOT, 1);
   }
 
   /** Checks a call that returned normally. @throws PluginError if the call used a forbidden global. */

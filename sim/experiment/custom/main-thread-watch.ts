@@ -1,6 +1,11 @@
 import { isMainThread, Worker } from 'node:worker_threads';
 import { type ExceededTimeLimit, tickMsOf, timeLimit } from '../watchdog/time-budget.ts';
-import { CALL_COUNT_SLOT, createWatchdogState, leaveAllPluginCalls, publishWatchdogStateTo } from './call-guard.ts';
+import {
+  createWatchdogState,
+  leaveAllPluginCalls,
+  PROGRESS_COUNTER_SLOT,
+  publishWatchdogStateTo,
+} from './call-guard.ts';
 import { isDebugged, runTerminable } from './inspector.ts';
 
 /** The states of the watched work. Only the watcher sets the last two, and then it terminates the work. */
@@ -18,7 +23,7 @@ const WATCHER = `
   setInterval(() => {
     const { user, system } = process.cpuUsage(usage);
     usage = process.cpuUsage();
-    const count = Atomics.load(watchdogState, ${CALL_COUNT_SLOT});
+    const count = Atomics.load(watchdogState, ${PROGRESS_COUNTER_SLOT});
     if (count !== seen || count % 2 === 0) {
       seen = count;
       spent = { processorMs: 0, wallMs: 0 };

@@ -12,7 +12,7 @@ const MAX_OPEN_OPERATIONS = 64;
 /** Enough to keep several data nodes busy for one download. */
 const BLOCKS_AHEAD = 3;
 
-export type ListPage = Pick<Extract<Result, { kind: 'page' }>, 'entries' | 'prefixes' | 'next'>;
+export type S3ListPage = Pick<Extract<Result, { kind: 'page' }>, 'entries' | 'prefixes' | 'next'>;
 
 /** The store's client with promises, streams and S3's errors. The endpoint reaches the store through nothing else. */
 export class Store {
@@ -68,13 +68,13 @@ export class Store {
       await Promise.all(entries.map(({ key }) => this.delete(key)));
   }
 
-  async page(query: ListQuery): Promise<ListPage> {
+  async page(query: ListQuery): Promise<S3ListPage> {
     if (query.limit === 0) return { entries: [], prefixes: [], next: undefined };
     return expectResult('page', await this.#run(0, (handler) => this.client.list(query, handler, 0)));
   }
 
   /** Each page shows the newest revision, so a listing never expires. */
-  async *#pages(query: ListQuery): AsyncGenerator<ListPage> {
+  async *#pages(query: ListQuery): AsyncGenerator<S3ListPage> {
     for (let after: string | undefined = ''; after !== undefined; ) {
       const page = await this.page({ ...query, after });
       yield page;
@@ -127,7 +127,7 @@ export class Store {
 }
 
 /** The last key or common prefix of a page; undefined if no page follows. */
-export function nextMarker({ entries, prefixes, next }: ListPage): string | undefined {
+export function nextMarker({ entries, prefixes, next }: S3ListPage): string | undefined {
   return next === undefined ? undefined : [entries.at(-1)?.key ?? '', prefixes.at(-1) ?? ''].sort()[1];
 }
 

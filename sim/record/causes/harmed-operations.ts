@@ -62,7 +62,7 @@ export class HarmedOperations {
   readonly #unblamed: HarmedOperation[] = [];
   /** Counts of harmed requests, by figure and then by cause. */
   readonly #counts = new Map<string, Map<string, CauseCount>>();
-  /** The latest operation, if it was harmed. It is kept because its load is reported in a separate, later call. */
+  /** The latest operation, if it was harmed. It is kept because `onLoad` later names the load that sent it. */
   #last: HarmedOperation | undefined;
   /** The kind of the latest operation, if it was measured and succeeded. */
   #answeredOp: string | undefined;

@@ -5,7 +5,7 @@ import { RandomChoices } from '../random-choices.ts';
 import type { AuditedRun, Property } from './property.ts';
 
 /** Plays one variant of a scenario with the trial's seed. */
-export type PlayVariant = (input: ScenarioInput, variant: string) => Promise<AuditedRun>;
+export type VariantPlayer = (input: ScenarioInput, variant: string) => Promise<AuditedRun>;
 
 /**
  * Checks a drawn scenario against the properties. Each violation comes with the scenario that reproduces it, including
@@ -14,7 +14,7 @@ export type PlayVariant = (input: ScenarioInput, variant: string) => Promise<Aud
 export async function audit(
   { seed, input }: FuzzTrial,
   properties: readonly Property[],
-  play: PlayVariant,
+  play: VariantPlayer,
 ): Promise<TrialVerdict> {
   const run = await play(input, 'drawn');
   const failures: TrialFailure[] = [];

@@ -56,7 +56,10 @@ export class DiskContent {
     this.#revocable.push(operation);
   }
 
-  /** Makes a finished operation's effect durable, so that a crash no longer undoes it. */
+  /**
+   * Records an operation's end. A successful sync, a truncation or a removal now survives a crash. A failed sync, or an
+   * append's I/O error, limits what later syncs make durable.
+   */
   served(operation: DiskOperation): void {
     const { file, kind } = operation;
     if (file === undefined) return;

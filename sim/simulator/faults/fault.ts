@@ -8,7 +8,7 @@ import { type TargetSelector, targetSchema } from './targets.ts';
 export interface ActiveFault {
   /** Ends the fault; its past effects remain. Called at most once. */
   stop(): void;
-  /** Counts the messages, operations or processes that the fault has affected. It is also called after `stop`. */
+  /** Proves that the fault fired: its effects so far, in the unit of `counts`. It is also called after `stop`. */
   effects(): number;
   /** Why the cluster refused an operator's order, if it did. */
   refusal?(): string | undefined;

@@ -18,7 +18,7 @@ export interface FaultWindow {
   readonly startMs: number;
   /** The fault's end; null if it lasted to the end of the run. */
   readonly endMs: number | null;
-  /** The number of messages, operations or processes that the fault affected. */
+  /** How much the fault affected, in the unit of its kind's `counts`; 0 if it had no effect. */
   readonly effects: number;
   readonly refused?: string;
 }

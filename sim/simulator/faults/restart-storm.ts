@@ -68,7 +68,7 @@ class CrashLoop implements EventHandler {
     this.#restart();
   }
 
-  /** Restarts the process only if this loop crashed it, and returns whether it did. */
+  /** Returns whether this loop had crashed the process. Restarts it, unless it was started or ended again since. */
   #restart(): boolean {
     if (this.#ended < 0) return false;
     if (this.#node.life === this.#ended) this.#world.restart(this.#node.id);

@@ -6,7 +6,7 @@ import type { AttemptOutcome, Backend, Balancer, BalancerContext, LoadFeedback }
 export interface TestBackendSpec {
   readonly id: NodeId;
   readonly weight: number;
-  /** By default the members are spread over three zones in turn. */
+  /** By default the backends are spread over three zones in turn. */
   readonly zone?: string;
 }
 

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../host.ts';
 import type { BlockRef } from '../../model.ts';
 
 /** A copy that a data node was ordered to make: for a move, or to complete an owner that lacks blocks. */
-export interface OrderedTransfer {
+export interface OpenTransfer {
   readonly transferId: number;
   readonly kind: 'move' | 'refill';
   readonly partition: number;
@@ -31,7 +31,7 @@ export interface OrderedTransfer {
 
 /** The open transfers of this leader and the tokens that they hold: one in total, one at either end. */
 export class TransferTable {
-  readonly #open = new Map<number, OrderedTransfer>();
+  readonly #open = new Map<number, OpenTransfer>();
   readonly #load = new Map<NodeId, number>();
   readonly #counts = { repairs: 0, moves: 0 };
 
@@ -43,12 +43,12 @@ export class TransferTable {
     return this.#counts.moves;
   }
 
-  get(transferId: number): OrderedTransfer | undefined {
+  get(transferId: number): OpenTransfer | undefined {
     return this.#open.get(transferId);
   }
 
-  /** All transfers, in the order in which they were opened. */
-  all(): OrderedTransfer[] {
+  /** The open transfers, in the order in which they were opened. */
+  all(): OpenTransfer[] {
     return [...this.#open.values()];
   }
 
@@ -64,23 +64,23 @@ export class TransferTable {
     return false;
   }
 
-  open(transfer: OrderedTransfer): void {
+  open(transfer: OpenTransfer): void {
     this.#open.set(transfer.transferId, transfer);
     this.#count(transfer, 1);
   }
 
   /** The transfer reads other nodes now. */
-  setReads(transfer: OrderedTransfer, reads: readonly NodeId[]): void {
+  setReads(transfer: OpenTransfer, reads: readonly NodeId[]): void {
     this.#count(transfer, -1);
     transfer.reads = reads;
     this.#count(transfer, 1);
   }
 
-  close(transfer: OrderedTransfer): void {
+  close(transfer: OpenTransfer): void {
     if (this.#open.delete(transfer.transferId)) this.#count(transfer, -1);
   }
 
-  #count(transfer: OrderedTransfer, by: 1 | -1): void {
+  #count(transfer: OpenTransfer, by: 1 | -1): void {
     this.#counts[transfer.cause === 'repair' ? 'repairs' : 'moves'] += by;
     this.#load.set(transfer.to, this.load(transfer.to) + by);
     for (const source of transfer.reads) this.#load.set(source, this.load(source) + by);

@@ -55,7 +55,7 @@ export function withSets(cluster: Omit<ListedCluster, 'sets'>): ListedCluster {
   };
 }
 
-export interface PlacementRuleModel {
+export interface PlacementOutcome {
   /** The replicas that a rule gives each member, which need not be whole. Absent if the store moves nothing. */
   readonly shares?: DiskShares<ListedMember>;
   readonly usableWeight?: number;

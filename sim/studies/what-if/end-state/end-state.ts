@@ -5,7 +5,7 @@ import type { PlacementFailure } from '../result.ts';
 import {
   type ListedCluster,
   type ListedMember,
-  type PlacementRuleModel,
+  type PlacementOutcome,
   partitionsOf,
   replicaBytesOn,
 } from './cluster.ts';
@@ -33,7 +33,7 @@ export interface EndState extends Losses {
 
 const MAX_ROUNDS = 5;
 
-type Rule = (arrivingBytes: number) => PlacementRuleModel;
+type Rule = (arrivingBytes: number) => PlacementOutcome;
 
 /**
  * Where a change may end: in one state, unless that turns on tokens which the listing does not show.
@@ -94,7 +94,7 @@ function endByRule(cluster: ListedCluster, rule: Rule, losses: Losses, goal: num
 function rulesOf(cluster: ListedCluster): readonly Rule[] {
   const { balancing, members, code } = cluster;
   const found = members.filter(({ targetState }) => targetState === 'stays').length;
-  const tooFewNodes: PlacementRuleModel | undefined =
+  const tooFewNodes: PlacementOutcome | undefined =
     found < code.width ? { refusal: { tooFew: 'nodes', found, needed: code.width } } : undefined;
   switch (balancing.kind) {
     case 'largest-partitions':

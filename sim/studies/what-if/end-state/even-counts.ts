@@ -5,7 +5,7 @@ import {
   boundlessFill,
   type ListedCluster,
   type ListedMember,
-  type PlacementRuleModel,
+  type PlacementOutcome,
   partitionsOf,
   remainingTree,
   replicasAt,
@@ -25,7 +25,7 @@ export function placeEvenCounts(
   cluster: ListedCluster,
   watermarks: Watermarks,
   arrivingBytes: number,
-): PlacementRuleModel {
+): PlacementOutcome {
   const { members, replicas } = cluster;
   const tree = remainingTree(cluster);
   const whole = domainTree(members, cluster.levels, cluster.code.width);

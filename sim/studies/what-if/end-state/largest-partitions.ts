@@ -2,7 +2,7 @@ import { sumOf } from '../../../collections.ts';
 import {
   type ListedCluster,
   type ListedMember,
-  type PlacementRuleModel,
+  type PlacementOutcome,
   partitionsOf,
   remainingTree,
 } from './cluster.ts';
@@ -12,7 +12,7 @@ import { type Bounds, lowestEnough, roomIn, waterFill } from './water-fill.ts';
  * Garage's rule: partitions are as large as the nodes allow, and among such layouts the nearest to the old one is
  * taken. Source: `calculate_partition_assignment` in Garage's src/rpc/layout/version.rs.
  */
-export function placeLargestPartitions(cluster: ListedCluster, zoneRedundancy: number | undefined): PlacementRuleModel {
+export function placeLargestPartitions(cluster: ListedCluster, zoneRedundancy: number | undefined): PlacementOutcome {
   const { code, replicas } = cluster;
   const partitions = partitionsOf(cluster);
   const tree = remainingTree(cluster);

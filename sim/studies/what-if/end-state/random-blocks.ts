@@ -5,7 +5,7 @@ import {
   boundlessFill,
   type ListedCluster,
   type ListedMember,
-  type PlacementRuleModel,
+  type PlacementOutcome,
   partitionsOf,
   remainingTree,
   replicasAt,
@@ -19,7 +19,7 @@ const LAST_CHOICE = 1e-6;
  * HDFS's rule: blocks stay where they are, and those of leaving nodes go to random nodes, whatever their size, until
  * these are full. Blocks that find no room are shown above 100 %.
  */
-export function placeRandomBlocks(cluster: ListedCluster, arrivingBytes: number): PlacementRuleModel {
+export function placeRandomBlocks(cluster: ListedCluster, arrivingBytes: number): PlacementOutcome {
   const tree = remainingTree(cluster);
   const blocks = Math.ceil(partitionsOf(cluster));
   // When a cluster gets its second rack, the namenode moves a copy of each block there.

@@ -9,7 +9,7 @@ import {
   type Token,
 } from '../../../topology/replica-sets/token-ring.ts';
 import { hasAllocatedTokens, withEvenJoiners } from './allocated-tokens.ts';
-import type { ListedCluster, ListedMember, PlacementRuleModel } from './cluster.ts';
+import type { ListedCluster, ListedMember, PlacementOutcome } from './cluster.ts';
 import type { DiskShares } from './water-fill.ts';
 
 /** The tokens of nodes that join a listed ring are drawn this often. */
@@ -19,7 +19,7 @@ const JOIN_DRAWS = 50;
  * Cassandra's rule: the tokens of leaving nodes go, those of new nodes come, and each range lies where the new ring
  * puts it, however full a node is. Gives a placement for each ring that was tried.
  */
-export function placeOnRings(cluster: ListedCluster): readonly PlacementRuleModel[] {
+export function placeOnRings(cluster: ListedCluster): readonly PlacementOutcome[] {
   const { members } = cluster;
   const sets = cluster.sets();
   const isJoined = members.some(isNew);

@@ -3,7 +3,7 @@ import type { Domain } from '../../../topology/domains.ts';
 import {
   type ListedCluster,
   type ListedMember,
-  type PlacementRuleModel,
+  type PlacementOutcome,
   partitionsOf,
   remainingTree,
 } from './cluster.ts';
@@ -13,7 +13,7 @@ import { type DiskShares, EPSILON, lowestEnough, waterFill } from './water-fill.
  * Swift's rule: shares by weight, shifted towards an even spread as far as the overload allows. Source: the replica
  * plan of `RingBuilder` in Swift 2.30.
  */
-export function placeByWeightThenSpread(cluster: ListedCluster, overload: number): PlacementRuleModel {
+export function placeByWeightThenSpread(cluster: ListedCluster, overload: number): PlacementOutcome {
   const partitions = partitionsOf(cluster);
   const tree = remainingTree(cluster);
   const weighted = waterFill(tree, cluster.replicas, {
