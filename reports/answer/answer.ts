@@ -69,7 +69,7 @@ function noticeAsAnswer(notice: Notice): Omit<Draft, 'notices'> {
 }
 
 /** The headline and its lines as one text, for the key `sentence` of `--json`. */
-export function asOneText({ headline, lines }: FormattedAnswer): string {
+export function answerAsText({ headline, lines }: FormattedAnswer): string {
   return [headline, ...lines.map(asSentence)].join('. ');
 }
 

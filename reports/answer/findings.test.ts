@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
 import { labelledLine } from '../export/terminal.ts';
-import { answerLines } from '../page/first-screen/lines.ts';
+import { answerLinesHtml } from '../page/first-screen/lines.ts';
 import { chooseLines, defineFindings, findingAsSentence } from './findings.ts';
 import { line, markCommand, markVariant, markVariantList, plainLines } from './lines.ts';
 
@@ -42,7 +42,7 @@ it('wraps a line under its text, but not a command', () => {
 });
 
 it('shows a variant as code on a page, and its name as text', () => {
-  expect(answerLines([line('result', `${markVariant('<b>')} leads`)])?.text).toContain(
+  expect(answerLinesHtml([line('result', `${markVariant('<b>')} leads`)])?.text).toContain(
     '<dd><code>&lt;b&gt;</code> leads</dd>',
   );
 });

@@ -39,7 +39,7 @@ function formatPlain(value: number, unit: Unit): string {
 }
 
 /** Formats an objective's limits: `at most 100 ms`. */
-export function formatLimits(max: number | null, min: number | null, unit: Unit): string {
+export function formatObjectiveLimits(max: number | null, min: number | null, unit: Unit): string {
   return [
     ...(max === null ? [] : [`at most ${formatValue(max, unit)}`]),
     ...(min === null ? [] : [`at least ${formatValue(min, unit)}`]),

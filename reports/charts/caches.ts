@@ -12,7 +12,7 @@ import {
   timeEncoding,
   Y_AXIS,
 } from './parts/layers.ts';
-import { stripChartData, stripChartSpec, stripVariantLabel } from './parts/strips.ts';
+import { stripChartData, stripChartSpec, variantLabelForStrip } from './parts/strips.ts';
 
 /** A node gets a label if its lowest hit ratio is at least this far below the cluster's median. */
 const MIN_DIP = 0.3;
@@ -79,7 +79,7 @@ export const cacheHitChart: Chart = {
         : [...lines, ...dipLabelRows(page, hits, choice), ...hoverReadoutRows(page, hits)];
       return own.map((row) => ({ ...row, variant: name }));
     });
-    return stripChartData(page, choice, rows, (variant) => stripVariantLabel(page, variant, 48));
+    return stripChartData(page, choice, rows, (variant) => variantLabelForStrip(page, variant, 48));
   },
 };
 

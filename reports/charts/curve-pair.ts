@@ -1,9 +1,9 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { chooseBins, fillGapsWithZero, MAX_TIME_BINS, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
 import type { CurveMetric, PlottedMetric } from './data/curves.ts';
-import { describeTimeBasis } from './data/names.ts';
+import { sendOrResponseTimeLabel } from './data/names.ts';
 import type { TimeAxis } from './data/time-axis.ts';
-import { LATENCY_AXIS, legendColumns, quantitativeField, Y_AXIS } from './parts/layers.ts';
+import { LATENCY_AXIS, legendColumnCount, quantitativeField, Y_AXIS } from './parts/layers.ts';
 
 /** Two time series to compare: the original run, and its replay without a cause of harm or with a remedy. */
 export interface BeforeAfterCurves extends PlottedMetric {
@@ -32,7 +32,7 @@ export function isEmptyPair({ real, changed }: BeforeAfterCurves): boolean {
 /** The x axis title, which says whether requests are binned by send or response time. Null for other metrics. */
 function clockTitle({ measure, isBySending }: PlottedMetric): string | null {
   if (measure !== 'latency' && measure !== 'lost') return null;
-  return describeTimeBasis(isBySending);
+  return sendOrResponseTimeLabel(isBySending);
 }
 
 export function curvePairSpec(pair: BeforeAfterCurves, widthPx: number): TopLevelSpec {
@@ -63,7 +63,7 @@ export function curvePairSpec(pair: BeforeAfterCurves, widthPx: number): TopLeve
   const color = {
     field: 'name',
     scale: { domain: names, range: [real.colour, 'var(--good)'] },
-    legend: { columns: legendColumns(names, widthPx), labelLimit: widthPx, title: null },
+    legend: { columns: legendColumnCount(names, widthPx), labelLimit: widthPx, title: null },
   };
   // The real curve is wider, so that it still shows where the replay lies on top of it.
   const strokeWidth = { condition: { test: { field: 'name', equal: real.name }, value: 3.5 }, value: 1.4 };

@@ -2,7 +2,7 @@ import { figuresWhere } from '../../sim/record/schema.ts';
 import { formatMs } from '../answer/format.ts';
 import { type Chart, type ChartRow, legendEntryIf, operationToggle } from './chart.ts';
 import type { VariantData, ViewSelection } from './data/model.ts';
-import { describeTimeBasis } from './data/names.ts';
+import { sendOrResponseTimeLabel } from './data/names.ts';
 import {
   binMidpoint,
   filterByKind,
@@ -17,7 +17,7 @@ import {
   variantColour,
 } from './parts/layers.ts';
 import { objectiveLines } from './parts/objective-lines.ts';
-import { stripChartData, stripChartSpec, stripVariantLabel } from './parts/strips.ts';
+import { stripChartData, stripChartSpec, variantLabelForStrip } from './parts/strips.ts';
 import { timeoutLegend, timeoutsReached } from './parts/timeouts.ts';
 
 /** The chart of median and p99 latency over time, with one strip for each variant. */
@@ -30,7 +30,7 @@ export const latencyOverTime: Chart = {
   look: () =>
     'Look for p99 rising far above p50: some requests queue at one node while most don’t. The axis is logarithmic.',
   legend: (page, choice) => [
-    ['line', 'state', `p99, ${describeTimeBasis(page.isBySending)}`],
+    ['line', 'state', `p99, ${sendOrResponseTimeLabel(page.isBySending)}`],
     ['shade', 'state', 'p50 to p99'],
     ...legendEntryIf(page.variants.length > 1, 'line', 'base', 'baseline’s p99'),
     ...objectiveLines(page, latencyFigureNames(choice.operation)).legend,
@@ -86,7 +86,7 @@ export const latencyOverTime: Chart = {
       timeoutsOfVariant(variant, choice).map(({ ms }) => ({ kind: 'timeout', variant: variant.name, y: ms })),
     );
     return {
-      ...stripChartData(page, choice, [...points, ...timeouts], (variant) => stripVariantLabel(page, variant, 40)),
+      ...stripChartData(page, choice, [...points, ...timeouts], (variant) => variantLabelForStrip(page, variant, 40)),
       references: objectiveLines(page, latencyFigureNames(choice.operation)).rows.map(({ y }) => ({ y: floor(y) })),
     };
   },

@@ -1,5 +1,5 @@
 import { type Chart, legendEntryIf } from './chart.ts';
-import { describeTimeBasis } from './data/names.ts';
+import { sendOrResponseTimeLabel } from './data/names.ts';
 import {
   CHART_CONFIG,
   eventBandLayer,
@@ -26,8 +26,8 @@ export const requestOutcomesChart: Chart = {
   look: (page) =>
     `Look for dips and failures where faults begin and end. Drag across any time chart to zoom all of them.${page.seeds > 1 ? ` They show seed ${page.seed}, the ${page.isWorstSeed ? 'worst' : 'median'} of ${page.sharedSeeds < page.seeds ? `the ${page.sharedSeeds} that all these variants ran` : page.seeds}.` : ''}`,
   legend: (page) => [
-    ['area', 'quiet', `answered, ${describeTimeBasis(false)}`],
-    ['area', 'bad', `lost, ${describeTimeBasis(page.isBySending)}`],
+    ['area', 'quiet', `answered, ${sendOrResponseTimeLabel(false)}`],
+    ['area', 'bad', `lost, ${sendOrResponseTimeLabel(page.isBySending)}`],
     ...legendEntryIf(page.time.warmup > 0, 'area', 'warmup', 'warm-up, not counted'),
     ...objectiveLines(page, ['goodputPerS']).legend,
     ...page.objectives.flatMap(({ figure, says }) =>

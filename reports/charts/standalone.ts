@@ -1,5 +1,5 @@
 /** The parts of the page that a chart's SVG depends on. */
-export interface PageAssets {
+export interface SvgStyling {
   /** The page's style sheet, which defines the colours. */
   readonly style: string;
   /** The SVG definitions of the hatch patterns. */
@@ -9,7 +9,7 @@ export interface PageAssets {
 }
 
 /** Makes a chart's SVG self-contained, with the colours, the font and the hatchings that it uses. */
-export function standaloneSvg(svg: string, { style, patterns, theme }: PageAssets): string {
+export function standaloneSvg(svg: string, { style, patterns, theme }: SvgStyling): string {
   const colours = (block: RegExp): string =>
     [...(block.exec(style)?.[1] ?? '').matchAll(/(--[a-z0-9]+): ?([^;]+);/g)]
       .filter(([, name]) => name === '--page' || `${svg}${patterns}`.includes(`var(${name})`))

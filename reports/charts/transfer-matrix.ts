@@ -27,7 +27,7 @@ export const transferMatrix: Chart = {
     'Rows send, columns receive, and a bar’s length is bytes, also those after the traffic. Any replica may send, ' +
     'not only the former owner. Look for a node that few senders fill, and for nodes that both send and receive.',
   legend: causeLegend,
-  variants: (page, choice) => [variantWithTransfers(page, choice)],
+  variants: (page, choice) => [transferMatrixVariantIndex(page, choice)],
   switches: () => [],
   drawable: (page) => page.senders.length > 0,
   table: { from: 'bars', columns: { sender: 'from', receiver: 'to', cause: 'cause', bytes: 'bytes' } },
@@ -71,7 +71,7 @@ export const transferMatrix: Chart = {
     };
   },
   data: (page, choice) => {
-    const transfers = page.variants[variantWithTransfers(page, choice)]?.transfers ?? [];
+    const transfers = page.variants[transferMatrixVariantIndex(page, choice)]?.transfers ?? [];
     const rows = page.senders.length;
     const columns = page.receivers.length;
     return {
@@ -86,7 +86,7 @@ export const transferMatrix: Chart = {
 };
 
 /** The index of the variant to draw: the chosen one if it moved data, or else its neighbour or any other that did. */
-export function variantWithTransfers(page: PageData, { variant }: ViewSelection): number {
+export function transferMatrixVariantIndex(page: PageData, { variant }: ViewSelection): number {
   const preferred = [variant, ...sideBySideVariants(page, variant), ...page.variants.keys()];
   return preferred.find((index) => page.variants[index]?.transfers.length) ?? variant;
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { requireReplaceable, writeAtomically } from '../../sim/files.ts';
 import { type LongRunRecord, NODE_STATES, type RunRecord } from '../../sim/record/schema.ts';
-import { figureLabel } from '../compare/statistics/evenness.ts';
+import { qualifiedFigureLabel } from '../compare/statistics/evenness.ts';
 import { csvOf } from './csv.ts';
 
 export type Cell = string | number | null;
@@ -37,7 +37,7 @@ export const TABLES: readonly ExportTable[] = [
     rows: (record) =>
       Object.entries(record.figures).map(([name, { unit, better, value, atLeast, why }]) => [
         name,
-        figureLabel(record, name),
+        qualifiedFigureLabel(record, name),
         unit,
         better,
         value,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkSchema, figureSchema, isIoPerOpFigure, revisionDivergenceSchema } from '../../sim/record/schema.ts';
+import { checkResultSchema, figureSchema, isIoPerOpFigure, revisionDivergenceSchema } from '../../sim/record/schema.ts';
 import { STEP_LABELS } from './step-labels.ts';
 
 const RESULT_VERSION = 1;
@@ -99,7 +99,7 @@ const divergence = z.strictObject({
   command: z.string().describe('replays this revision to that moment'),
 });
 
-const violation = checkSchema.omit({ expected: true }).extend({
+const violation = checkResultSchema.omit({ expected: true }).extend({
   scenario: z.string(),
   variant: z.string(),
   seed: z.number().int(),

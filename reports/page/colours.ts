@@ -8,7 +8,11 @@ export const SIDE_BY_SIDE_COLOURS: readonly number[] = [BLACK, BLUE];
  * Assigns each variant one colour index for the whole page. The baseline is black, its rival is blue, and the other
  * variants follow in order. Indexes above 7 repeat the colours.
  */
-export function coloursOf(variants: readonly string[], baseline: string, rival: string | undefined): number[] {
+export function assignVariantColours(
+  variants: readonly string[],
+  baseline: string,
+  rival: string | undefined,
+): number[] {
   const others = variants.filter((variant) => variant !== baseline && variant !== rival);
   return variants.map((variant) => {
     if (variant === rival || variants.length === 1) return BLUE;

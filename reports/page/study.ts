@@ -4,8 +4,8 @@ import { answerOfStudy, type StudyPicture, type StudyReport } from '../answer/st
 import { staticDocument } from './document/style.ts';
 import { topBar } from './document/top-bar.ts';
 import { diskFillPicture } from './first-screen/fills.ts';
-import { answerLines } from './first-screen/lines.ts';
-import { keyFigures, studyRanking } from './first-screen/study-figures.ts';
+import { answerLinesHtml } from './first-screen/lines.ts';
+import { keyFiguresHtml, studyRankingTable } from './first-screen/study-figures.ts';
 import { type Html, html, rawHtml } from './html.ts';
 import { summaryJsonScript } from './index-page.ts';
 
@@ -37,14 +37,14 @@ async function firstScreen(study: StudyReport): Promise<Html> {
   const { question, subject, table, picture, disks = [], ranking } = study;
   const { headline, lines, notes } = answerOfStudy(study);
   const isBeside = table.head.length <= MAX_COLUMNS_BESIDE;
-  const figures = html`${keyFigures(study.keyFigures)}${ranking && studyRanking(ranking)}`;
+  const figures = html`${keyFiguresHtml(study.keyFigures)}${ranking && studyRankingTable(ranking)}`;
   const items = notes.map(({ text }) => html`<li>${joinSentences(text)}</li>`);
   const pictures = html`${disks.length > 0 && diskFillPicture(html`<b>How full each disk gets</b>`, disks)}
 ${picture && (await studyFigure(picture))}`;
   return html`<header class="page" id="answer"><p class="eyebrow">${subject}</p>
 <h1>${question}</h1>
 <p class="answer">${withNoBreakUnits(headline)}</p>
-${answerLines(lines, () => 'figures')}
+${answerLinesHtml(lines, () => 'figures')}
 <div class="first" id="figures"><div>${figures}${isBeside && studyTable(table)}</div>
 <div class="picture">${pictures}</div>
 ${items.length > 0 && html`<ul class="details">${items}</ul>`}</div>

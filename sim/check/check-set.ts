@@ -20,10 +20,10 @@ import { ResurrectionCheck } from './consistency/resurrection.ts';
 import { FaultsFiredCheck } from './faults-fired.ts';
 import { GatewayCheck } from './gateway.ts';
 import { CopyLossTracker } from './missing-copies.ts';
-import { OperationChecks } from './operation-checks.ts';
+import { OperationCheckDispatcher } from './operation-checks.ts';
 import { CapacityCheck } from './redundancy/capacity.ts';
 import { ConvergenceCheck } from './redundancy/convergence.ts';
-import { CorruptionCheck } from './redundancy/corruption.ts';
+import { CorruptionDetectionCheck } from './redundancy/corruption.ts';
 import { ConvergenceDeadline } from './redundancy/deadline.ts';
 import { LeftoversCheck } from './redundancy/leftovers.ts';
 import { NeedlessCopiesCheck } from './redundancy/needless-copies.ts';
@@ -78,12 +78,12 @@ export class CheckSet {
   readonly shards: ShardPositionCheck | undefined;
   readonly lease: LeaseCheck;
   readonly watch: MapWatchCheck;
-  readonly corruption: CorruptionCheck;
+  readonly corruption: CorruptionDetectionCheck;
   readonly gateway: GatewayCheck;
   readonly convergence: ConvergenceCheck;
   readonly leftovers: LeftoversCheck;
   /** The checks that use the answers that clients got. */
-  readonly operations: OperationChecks;
+  readonly operations: OperationCheckDispatcher;
 
   constructor(input: CheckerConfig) {
     const { writeQuorum, dataShards = 1, blocksOn = () => [] } = input;
@@ -105,11 +105,11 @@ export class CheckSet {
       input.targetBy,
     );
     this.watch = new MapWatchCheck(input.mapWithinMs ?? MAP_WITHIN_MS);
-    this.corruption = new CorruptionCheck(input.foundWithinMs ?? (() => Number.POSITIVE_INFINITY));
+    this.corruption = new CorruptionDetectionCheck(input.foundWithinMs ?? (() => Number.POSITIVE_INFINITY));
     this.deadline = new ConvergenceDeadline(input);
     this.convergence = new ConvergenceCheck(truth, this.deadline);
     this.leftovers = new LeftoversCheck(input.orphanWithinMs ?? Number.POSITIVE_INFINITY, input.mostSuspectMs);
-    this.operations = new OperationChecks({
+    this.operations = new OperationCheckDispatcher({
       model,
       stored: this.stored,
       splitBrain: this.splitBrain,
@@ -162,7 +162,7 @@ export class CheckSet {
 let allIds: readonly string[] | undefined;
 
 /** Returns the ids of all checks that a record may hold, including I17, which compares repeated runs. */
-export function checkIds(): readonly string[] {
+export function allCheckIds(): readonly string[] {
   const nowhere = { writeQuorum: 3, dataShards: 2, convergeWithinMs: 0, blocksOf: () => [] };
   allIds ??= [...new CheckSet(nowhere).inOrder().map(({ id }) => id), 'I17'];
   return allIds;

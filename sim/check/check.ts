@@ -97,7 +97,7 @@ export class ViolationTally {
 }
 
 /** A node's clock runs at most this much faster than true time, which shortens its timeouts by the same factor. */
-export const MAX_CLOCK_DRIFT = 1.1;
+export const MAX_CLOCK_RATE = 1.1;
 
 /** Tolerance for comparing times, which are differences of floats. */
 export const TIME_TOLERANCE_MS = 1e-6;

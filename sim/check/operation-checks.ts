@@ -27,7 +27,7 @@ interface OperationChecksInput {
  * Passes each answer that a client got to every check that it concerns. Such answers are the most frequent event, so
  * the key is looked up once, and a read of the newest version, as nearly all are, ends after a few comparisons.
  */
-export class OperationChecks {
+export class OperationCheckDispatcher {
   readonly session = new StaleReadCheck();
   readonly integrity = new IntegrityCheck();
   readonly linearizability: LinearizabilityCheck | undefined;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { faultSpecs } from './faults/faults.ts';
+import { toFaultSpecs } from './faults/faults.ts';
 import { faultRegistry } from './faults/operations.ts';
 import { at, clients, dataNodes, gateways, metadataNodes, some } from './time-line.ts';
 
@@ -34,7 +34,7 @@ describe('an entry built with at()', () => {
   ])('is the plain value that the schema takes: %j', (line, fault) => {
     expect(JSON.parse(JSON.stringify(line))).toEqual(fault);
     expect({ ...line }).toEqual(fault);
-    expect(faultSpecs([line], registry)).toEqual(faultSpecs([fault], registry));
+    expect(toFaultSpecs([line], registry)).toEqual(toFaultSpecs([fault], registry));
   });
 
   it('has a verb for every kind, by its name alone', () => {

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { WorldFault } from '../simulator/faults/registry.ts';
+import type { WorldFaultKind } from '../simulator/faults/registry.ts';
 import type { TargetSelector } from '../simulator/faults/targets.ts';
 import type { OperationKind } from './faults/operations.ts';
 import type { WithPercentages, WithUnits } from './schema/with-units.ts';
@@ -70,7 +70,7 @@ export function at(time: string | number): Verbs {
   return new Proxy({} as Verbs, { get: (_, verb) => (typeof verb === 'string' ? faultBuilder(verb) : undefined) });
 }
 
-type Kind = WorldFault | OperationKind;
+type Kind = WorldFaultKind | OperationKind;
 type VerbsOfKinds = {
   readonly [K in Kind as CamelCase<K['kind']>]: (...args: FaultArguments<K>) => BuiltFault<K['duration']>;
 };

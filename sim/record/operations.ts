@@ -5,7 +5,7 @@ import { Histogram } from './histogram.ts';
 import { LatencyHistogramSeries } from './latency-track.ts';
 import { roundNullable, roundValue } from './round.ts';
 import type { LoggedLatencies, OperationStatsRecord } from './schema.ts';
-import { WorstP99 } from './worst-p99.ts';
+import { WorstP99Tracker } from './worst-p99.ts';
 
 /** The event with which a client reports a finished operation. */
 export type OperationEvent = Extract<StoreEvent, { kind: 'operation' }>;
@@ -39,7 +39,7 @@ export class ClientOperationStats {
   late = 0;
   /** Latencies of all kinds of operations together, by bucket. */
   readonly track: LatencyHistogramSeries;
-  readonly worstP99 = new WorstP99();
+  readonly worstP99 = new WorstP99Tracker();
 
   constructor(buckets: Buckets) {
     this.track = new LatencyHistogramSeries(buckets);

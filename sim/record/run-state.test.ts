@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Buckets } from './buckets.ts';
-import { classifyStability, type StabilityInput } from './run-state.ts';
+import { classifyMetastability, type MetastabilityInput } from './run-state.ts';
 import type { FaultRecord, OperationStatsRecord } from './schema.ts';
 
 const fault = (startMs: number, endMs: number | null): FaultRecord => ({
@@ -15,14 +15,14 @@ const fault = (startMs: number, endMs: number | null): FaultRecord => ({
 /**
  * A run of 30 s of 100 operations a second, cut from 5 to 10 s, in which `badShare` of what ends in each second fails.
  */
-function stateOf(badShare: (second: number) => number, change: Partial<StabilityInput> & { perS?: number[] } = {}) {
+function stateOf(badShare: (second: number) => number, change: Partial<MetastabilityInput> & { perS?: number[] } = {}) {
   const { perS = new Array<number>(30).fill(100), ...rest } = change;
   const unknown = perS.map(() => 0);
   const failed = perS.map((count, second) => count * badShare(second));
   const all = { series: { requests: perS, failed, unknown } } as unknown as OperationStatsRecord;
   const buckets = new Buckets(30_000, 1_000);
   const run = { all, buckets, faults: [fault(5_000, 10_000)], durationMs: 30_000, warmupMs: 1_000, deadlineMs: 3_000 };
-  return classifyStability({ ...run, ...rest });
+  return classifyMetastability({ ...run, ...rest });
 }
 
 const until = (end: number) => (second: number) => (second >= 5 && second < end ? 1 : 0);

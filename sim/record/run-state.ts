@@ -8,7 +8,7 @@ const MAX_LOAD_RATIO = 1.1;
 /** A span needs at least this many operations for its share of successes to mean anything. */
 const MIN_OPERATIONS = 100;
 
-export interface StabilityInput extends Pick<FigureInputs, 'faults' | 'buckets' | 'durationMs' | 'warmupMs'> {
+export interface MetastabilityInput extends Pick<FigureInputs, 'faults' | 'buckets' | 'durationMs' | 'warmupMs'> {
   /** The results of all kinds of operations together. */
   readonly all: OperationStatsRecord | undefined;
   /** How long an operation may take. */
@@ -33,7 +33,7 @@ export interface StabilityInput extends Pick<FigureInputs, 'faults' | 'buckets' 
  * @returns null without faults, with too little time or too few operations before or after them, and if goodput is low
  * for a known reason: a fault that lasts, or a higher load.
  */
-export function classifyStability(run: StabilityInput): StabilityState | null {
+export function classifyMetastability(run: MetastabilityInput): StabilityState | null {
   const { faults, durationMs, warmupMs, deadlineMs } = run;
   if (faults.length === 0) return null;
   const firstMs = Math.min(...faults.map(({ startMs }) => startMs));
@@ -56,7 +56,7 @@ export function classifyStability(run: StabilityInput): StabilityState | null {
 }
 
 /** The count, rate and success share of the operations that ended in the buckets between two times. */
-function resultsBetween({ all, buckets }: StabilityInput, fromMs: number, toMs: number) {
+function resultsBetween({ all, buckets }: MetastabilityInput, fromMs: number, toMs: number) {
   const first = Math.ceil(fromMs / buckets.widthMs);
   const end = Math.floor(toMs / buckets.widthMs);
   const sum = (series: readonly number[] = []) => series.slice(first, end).reduce((total, value) => total + value, 0);

@@ -5,7 +5,7 @@ import { MIN_P99_SAMPLES } from './latency-track.ts';
  * Finds the highest p99 over stretches of consecutive buckets. Each stretch has enough samples for a p99, and every
  * sample is in a stretch.
  */
-export class WorstP99 {
+export class WorstP99Tracker {
   #previous = new Histogram();
   #current = new Histogram();
   #worstMs: number | null = null;

@@ -39,11 +39,11 @@ function foldCaseAndAccents(stem: string): string {
  * @throws RecordError when the record breaks its own schema; WriteError where it can't be written.
  */
 export async function writeRecord(file: string, record: RunRecord): Promise<void> {
-  await writeCheckedRecord(file, checkRecord(record, basename(file)));
+  await writePrecheckedRecord(file, checkRecord(record, basename(file)));
 }
 
 /** Like {@link writeRecord}, for a record that was read from a file or returned by `checkRecord`. */
-export async function writeCheckedRecord(file: string, checked: RunRecord): Promise<void> {
+export async function writePrecheckedRecord(file: string, checked: RunRecord): Promise<void> {
   // No fsync, which would delay each trial: a record lost to a power failure can be run again.
   await writeAtomically(file, `${JSON.stringify(checked)}\n`, { sync: false });
 }

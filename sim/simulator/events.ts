@@ -21,7 +21,7 @@ export type WorldEvent = TraceEvent &
   );
 
 /** Silent changes to a disk by a fault. Only the checks get them, since no component can know. */
-export type DiskEvent = TraceEvent &
+export type SilentDiskFaultEvent = TraceEvent &
   (
     | ({ readonly kind: 'disk-corrupted' } & DamagedRange)
     /** The disk lost all its files. */

@@ -4,13 +4,13 @@ import { SimulatedDisk } from './disk/disk.ts';
 import type { DriftingClock } from './drifting-clock.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { NetworkLocation } from './links.ts';
-import { type Numbered, OpenCalls } from './open-calls.ts';
+import { type HasCallId, OpenCalls } from './open-calls.ts';
 import { Overlays } from './overlays.ts';
 import type { LoadReading } from './queueing/load-gauge.ts';
 import { PauseGate } from './queueing/pause-gate.ts';
 import { CpuCosts } from './queueing/sampler.ts';
 import type { ProcessState } from './runtime.ts';
-import { Runtime } from './runtime.ts';
+import { RuntimeOverhead } from './runtime.ts';
 import type { SharedHost } from './shared-host.ts';
 import type { NodeSpec } from './spec.ts';
 import { warmCpuFactorOf } from './warm-caches.ts';
@@ -43,7 +43,7 @@ export interface RequestRejector {
 }
 
 /** A call that waits for its reply. `machineUp`: the machine of the ended process still runs. */
-interface OpenCall extends Numbered {
+interface OpenCall extends HasCallId {
   cancel(): void;
   callerEnded(machineUp: boolean): void;
   serverEnded(server: SimulatedNode, machineUp: boolean): void;
@@ -60,7 +60,7 @@ export class SimulatedNode {
   readonly gate = new PauseGate();
   readonly costs: CpuCosts;
   /** The process's overhead; undefined where sending and timers are free and the process never stalls. */
-  readonly runtime: Runtime | undefined;
+  readonly runtime: RuntimeOverhead | undefined;
   readonly cpuStream: RandomStream;
   readonly networkStream: RandomStream;
   readonly firewalls = new Overlays<RequestRejector>();
@@ -104,7 +104,7 @@ export class SimulatedNode {
     this.cpuStream = kernel.stream(`cpu:${spec.id}`);
     this.networkStream = kernel.stream(`network:${spec.id}`);
     this.disk = new SimulatedDisk(kernel, this.gate, spec.disk, kernel.stream(`disk:${spec.id}`), host);
-    this.runtime = (send ?? timer ?? stalls) && new Runtime(kernel, this, discount);
+    this.runtime = (send ?? timer ?? stalls) && new RuntimeOverhead(kernel, this, discount);
   }
 
   get state(): ProcessState {

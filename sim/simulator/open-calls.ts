@@ -6,14 +6,14 @@ const SLOTS = 0x400000;
 const LAST_SLOT = SLOTS - 1;
 
 /** Entries get their id when they are added. */
-export interface Numbered {
+export interface HasCallId {
   id: CallId;
 }
 
 /**
  * The open calls of one process, by id. Ids are not used twice; iteration is in order of slot, the same in every run.
  */
-export class OpenCalls<T extends Numbered> implements Iterable<T> {
+export class OpenCalls<T extends HasCallId> implements Iterable<T> {
   #slots: (T | undefined)[] = [];
   #free: number[] = [];
   /** Ids are beyond V8's small integers from the start. Growing out of them would make it compile all callers again. */

@@ -21,7 +21,7 @@ interface RuntimeNode {
 }
 
 /** A process's overhead beyond handling messages: processor time for sending and for timers, and stalls. */
-export class Runtime implements EventHandler {
+export class RuntimeOverhead implements EventHandler {
   readonly #kernel: Kernel;
   readonly #node: RuntimeNode;
   readonly #send: ServiceSampler | undefined;

@@ -1,7 +1,7 @@
 import type { Boot, Message, NodeId, RandomStream, TraceEvent } from '../host.ts';
 import type { DiskContent } from './disk/disk-content.ts';
-import type { DiskDamage } from './disk/disk-damage.ts';
-import type { CrashMode, DiskEvent, RefusalEvent, WorldEvent } from './events.ts';
+import type { DiskCorrupter } from './disk/disk-damage.ts';
+import type { CrashMode, RefusalEvent, SilentDiskFaultEvent, WorldEvent } from './events.ts';
 import { Fabric, type MessageCounts, SEND_COST_OVERLAY } from './fabric.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { NetworkLocation } from './links.ts';
@@ -158,7 +158,7 @@ export class World {
   }
 
   /** Harms durable bytes, in a file that `wanted` accepts. False if nothing durable is there. */
-  damageDisk(id: NodeId, damage: DiskDamage, random: RandomStream, wanted: (file: string) => boolean): boolean {
+  damageDisk(id: NodeId, damage: DiskCorrupter, random: RandomStream, wanted: (file: string) => boolean): boolean {
     const node = this.node(id);
     const places = node.disk.damage(damage, random, wanted);
     for (const place of places) this.#report(node, { kind: 'disk-corrupted', ...place });
@@ -211,7 +211,7 @@ export class World {
     this.#report(node, { kind: 'request-refused', request });
   }
 
-  #report(node: SimulatedNode, event: WorldEvent | DiskEvent | RefusalEvent): void {
+  #report(node: SimulatedNode, event: WorldEvent | SilentDiskFaultEvent | RefusalEvent): void {
     this.#trace(node.id, event);
   }
 }

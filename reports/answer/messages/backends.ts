@@ -220,7 +220,7 @@ function describeShedding(sign: SignOf<'shedding'>, adaptive: string): SignText 
       isFull
         ? `The backends are short of capacity: they refuse ${refused}`
         : `The backends are short of capacity at times: they refuse ${refused}`,
-      `each refuses at once when it has many open, mostly ${formatPeriod(sign.during)}, while the others are ` +
+      `each refuses at once when it has many open, mostly ${formatClockPeriod(sign.during)}, while the others are ` +
         `${formatPercent(sign.othersFill)} full`,
     ),
     remedy: isFull
@@ -256,14 +256,15 @@ function formatRequestShare(share: number): string {
 
 function describeFailingBackend(sign: Failing): string {
   const { share, othersShare, during, fast } = sign;
-  const own = `${describeFailureMode(sign)} ${formatRequestShare(share)}${during ? ` ${formatPeriod(during)}` : ''}`;
+  const period = during ? ` ${formatClockPeriod(during)}` : '';
+  const own = `${describeFailureMode(sign)} ${formatRequestShare(share)}${period}`;
   if (fast === undefined) return `${own} (the others: ${formatPercent(othersShare)})`;
   const { status, bytes, tookMs } = fast.others;
   return `${own}, where the others answer ${status}${bytes > 0 ? ` with ${formatBytes(bytes)}` : ''} in ${formatMs(tookMs)}`;
 }
 
 /** Formats a period as clock times, `from 09:00:15 to 09:00:27`. The period's times count from `clockMs`. */
-export function formatPeriod({ fromMs, untilMs }: { fromMs: number; untilMs: number }, clockMs = 0): string {
+export function formatClockPeriod({ fromMs, untilMs }: { fromMs: number; untilMs: number }, clockMs = 0): string {
   const clock = (ms: number) => new Date(clockMs + ms).toISOString().slice(11, 19);
   return `from ${clock(fromMs)} to ${clock(untilMs)}`;
 }

@@ -20,7 +20,7 @@ export function formatPatternKeys(pattern: KeyAccessPattern): string {
   return pattern.kind === 'range' || pattern.prefix === '' ? formatKeyRange(pattern) : formatKey(pattern.prefix);
 }
 
-export function describePattern(pattern: KeyAccessPattern): string {
+export function describeAccessPattern(pattern: KeyAccessPattern): string {
   const { kind, prefix, keyShare } = pattern;
   const keys = formatPatternKeys(pattern);
   const share = `${formatPercent(pattern.share)} of the requests`;
@@ -73,12 +73,12 @@ export interface HotNodeLoad {
   readonly resource?: Resource | undefined;
 }
 
-export function formatSpan({ startMs, endMs, hasPause }: HotSpan): string {
+export function formatHotSpan({ startMs, endMs, hasPause }: HotSpan): string {
   const from = formatMs(startMs);
   const to = formatMs(endMs);
   return hasPause ? `on and off between ${from} and ${to}` : `from ${from} to ${to}`;
 }
 
 export function describeUtilisation({ busyShare, span }: Omit<HotNodeLoad, 'names'>): string {
-  return `${formatPercent(busyShare)} busy ${formatSpan(span)}`;
+  return `${formatPercent(busyShare)} busy ${formatHotSpan(span)}`;
 }

@@ -54,7 +54,7 @@ export function formatResourcesAsSubject(owned: ResourcesWithOwners): string {
 }
 
 /** Names nodes with their resource, `the disks of data-1 and data-2`, or only the nodes if no resource is known. */
-export function nameNodes(names: readonly string[], resource?: Resource): string {
+export function nameNodeResources(names: readonly string[], resource?: Resource): string {
   const nodes = formatNames(names, MAX_LISTED_NODES);
   return resource === undefined ? nodes : `the ${nameResource(resource, names.length)} of ${nodes}`;
 }

@@ -62,7 +62,7 @@ export function curveOf(record: RunRecord, { figure, measure, isBySending }: Plo
   }
 }
 
-export function describeCurve({ measure, figure }: PlottedMetric): string {
+export function plottedMetricLabel({ measure, figure }: PlottedMetric): string {
   const { load, op } = requestScopeOf(figure);
   const percentile = `the ${isMedian(figure) ? 'median' : 'p99'} of ${op} requests`;
   return `${measure === 'latency' ? percentile : MEASURES[measure]}${load === '' ? '' : ' over all loads'}`;

@@ -1,7 +1,7 @@
 import type { ResourceRecord } from '../../../sim/record/schema.ts';
 
 /** A link's utilisation in each bin, in whichever direction is busier there. */
-export function peakLinkUtilisation(
+export function linkUtilisationSeries(
   directions: readonly ResourceRecord[],
   bins: number,
   meansOf: (values: readonly number[]) => readonly (number | null)[],

@@ -27,6 +27,6 @@ export function trafficPhaseLabel({
 }
 
 /** The label that says whether a chart bins requests by send time or, as older records do, by response time. */
-export function describeTimeBasis(isBySending: boolean): string {
+export function sendOrResponseTimeLabel(isBySending: boolean): string {
   return isBySending ? 'by the time of sending' : 'by the time of the answer';
 }

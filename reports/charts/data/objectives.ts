@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
-import { formatLimits, labelInSentence } from '../../answer/format.ts';
+import { formatObjectiveLimits, labelInSentence } from '../../answer/format.ts';
 import { outcomesByBucket } from '../../compare/statistics/harm/outcomes.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { type Bins, binSpan, reduceBins, runsOfEqualValues } from './bins.ts';
@@ -12,7 +12,7 @@ export function objectivesOf({ slos }: Scorecard) {
     .map(({ figure, label, unit, max, min }) => ({
       figure,
       limits: [max, min].filter((limit) => limit !== null),
-      says: `${labelInSentence(label)} ${formatLimits(max, min, unit)}`,
+      says: `${labelInSentence(label)} ${formatObjectiveLimits(max, min, unit)}`,
     }));
 }
 

@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
-import { type Bins, binStarts } from './bins.ts';
+import { type Bins, binAxis } from './bins.ts';
 
 export type TimeAxis = ReturnType<typeof timeAxis>;
 
@@ -17,6 +17,6 @@ export function timeAxis(record: RunRecord, bins: Bins) {
     msPerUnit,
     end: durationMs / msPerUnit,
     warmup: warmupMs / msPerUnit,
-    ...binStarts(bins, record.buckets.widthMs, msPerUnit),
+    ...binAxis(bins, record.buckets.widthMs, msPerUnit),
   };
 }

@@ -54,7 +54,11 @@ export function matrixAxis(records: readonly RunRecord[], side: 'from' | 'to') {
 }
 
 /** The bytes that one run moved, summed by cell of the transfer matrix and by cause. */
-export function transfersOf(record: RunRecord, senders: MatrixAxis, receivers: MatrixAxis): TransferMatrixCell[] {
+export function transferMatrixCells(
+  record: RunRecord,
+  senders: MatrixAxis,
+  receivers: MatrixAxis,
+): TransferMatrixCell[] {
   const sums = new Map<string, TransferMatrixCell>();
   for (const { cause, ...flow } of record.ledger.flows) {
     const from = senders.of.get(flow.from);

@@ -212,7 +212,7 @@ export const VARIANT_COLOUR = { expr: 'datum.own' } as const;
 const LEGEND_PX = { axis: 50, symbol: 40, letter: 7 };
 
 /** The number of legend columns that fit into this width, given the longest name. */
-export function legendColumns(names: readonly string[], widthPx: number): number {
+export function legendColumnCount(names: readonly string[], widthPx: number): number {
   const entryPx = LEGEND_PX.symbol + LEGEND_PX.letter * Math.max(0, ...names.map(({ length }) => length));
   return Math.max(1, Math.floor((widthPx - LEGEND_PX.axis) / entryPx));
 }

@@ -105,6 +105,6 @@ export function stripChartData(
   return { strips: [...strips, ...labels], bands: eventBandRows(page, bands) };
 }
 
-export function stripVariantLabel({ variants, baseline }: PageData, variant: VariantData, length: number): string {
+export function variantLabelForStrip({ variants, baseline }: PageData, variant: VariantData, length: number): string {
   return `${shorten(variant.name, length)}${variants.length > 1 && variant === variants[baseline] ? ', baseline' : ''}`;
 }

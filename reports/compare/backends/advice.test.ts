@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import type { FittedBackendModel, PolicyForecast, Sign } from '../../../sim/record/schema.ts';
+import type { PolicyForecast, ProxyLogAnalysis, Sign } from '../../../sim/record/schema.ts';
 import { topicAsSummary } from '../leads.ts';
 import type { Advice } from './advice.ts';
-import { summariseForecasts } from './topic.ts';
+import { adviseFromForecasts } from './topic.ts';
 import { isForecastVoid } from './voiding.ts';
 
 const logged = { getP50Ms: 100, getP99Ms: 1_000, errors: 50, shares: [0.5, 0.5] };
 const stretch = { scenario: '', clockMs: 0, durationMs: 60_000, requests: 10_000, logged, backends: [], allSlow: [] };
-const LOG: FittedBackendModel = {
+const LOG: ProxyLogAnalysis = {
   ...stretch,
   proxy: 'nginx',
   section: '',
@@ -37,7 +37,7 @@ const POLLS: Sign = { kind: 'long-connections', route: '/poll', count: 9, share:
 const WORKERS: Sign = { kind: 'several-balancers', drift: 2 };
 const CACHE: Sign = { kind: 'cache', factor: 4 };
 
-interface Case extends Partial<FittedBackendModel> {
+interface Case extends Partial<ProxyLogAnalysis> {
   readonly replay?: Partial<PolicyForecast>;
   readonly others?: readonly Partial<PolicyForecast>[];
 }
@@ -48,7 +48,7 @@ function forecastsOf(replay: Partial<PolicyForecast>, others: readonly Partial<P
 }
 
 function advise({ replay = {}, others = [FAST], ...log }: Case) {
-  const lead = summariseForecasts({ ...LOG, ...log }, replay.policy ?? 'now', forecastsOf(replay, others));
+  const lead = adviseFromForecasts({ ...LOG, ...log }, replay.policy ?? 'now', forecastsOf(replay, others));
   if (lead === undefined) throw new Error('no lead');
   const { verdict, findings, details, ...data } = lead;
   return { headline: '', ...topicAsSummary(lead), ...data };

@@ -1,9 +1,9 @@
 import type { Mismatch, MismatchCause } from '../../../sim/notices/backends.ts';
 import {
   type BackendModelOfPeriod,
-  type FittedBackendModel,
   isLatency,
   type PolicyForecast,
+  type ProxyLogAnalysis,
   type Sign,
 } from '../../../sim/record/schema.ts';
 import type { Decision } from '../decision/decide.ts';
@@ -58,7 +58,7 @@ const MAX_RING_SKEW = 0.3;
  * replay of the current policy matches the log in every stretch.
  */
 export function decideAdvice(
-  log: FittedBackendModel,
+  log: ProxyLogAnalysis,
   replays: readonly [ReplayedLogPeriod, ...ReplayedLogPeriod[]],
 ): Advice {
   const voiding = log.signs.find(voidsAllForecasts);
@@ -87,7 +87,7 @@ export function adviceAsDecision(advice: Advice, current: string): Decision {
   return { ...open, kind: 'winner', figure: figures[0] ?? null, best, leaders: best, against: current, claims };
 }
 
-export function hasForecast(advice: Advice): boolean {
+export function hasReliableForecast(advice: Advice): boolean {
   return advice.kind === 'diagnosis' ? advice.forecastsHold : advice.kind !== 'mismatch' && advice.kind !== 'trial';
 }
 
@@ -106,7 +106,7 @@ function abandonsHashing(current: string, policy: string): boolean {
  * Chooses the policy to advise. A significant gain without drawbacks comes first, and the worst stretch before the
  * usual.
  */
-function choosePolicy({ directives }: FittedBackendModel, replays: readonly ReplayedLogPeriod[]): Advice {
+function choosePolicy({ directives }: ProxyLogAnalysis, replays: readonly ReplayedLogPeriod[]): Advice {
   const offers = replays.flatMap((replay) => gainingPolicies(replay, replays));
   const [first] = GRADES.flatMap((grade) => offers.filter(({ kind }) => kind === grade));
   if (first === undefined) return { kind: 'keep' };
@@ -152,7 +152,7 @@ function gainingPolicies(replay: ReplayedLogPeriod, all: readonly ReplayedLogPer
  */
 function isGainLargeEnough(
   { to, stretch }: Gain,
-  { signs }: FittedBackendModel,
+  { signs }: ProxyLogAnalysis,
   replays: readonly ReplayedLogPeriod[],
 ): boolean {
   const most = MAX_BEST_CASE_P99_SHARE[signs.some(({ kind }) => kind === 'long-connections') ? 'polls' : 'balancers'];
@@ -164,7 +164,7 @@ function isGainLargeEnough(
   );
 }
 
-function findReplayMismatch(replay: ReplayedLogPeriod, log: FittedBackendModel): Advice | undefined {
+function findReplayMismatch(replay: ReplayedLogPeriod, log: ProxyLogAnalysis): Advice | undefined {
   // Several independent balancers cause more queueing than the single balancer of the replay, so expect a faster
   // replay.
   const isExpected = ({ figure, logged, replayed }: Mismatch) =>
@@ -192,7 +192,7 @@ function findReplayMismatch(replay: ReplayedLogPeriod, log: FittedBackendModel):
 function guessMismatchCause(
   mismatches: readonly Mismatch[],
   { current, allSlow, requests }: ReplayedLogPeriod,
-  log: FittedBackendModel,
+  log: ProxyLogAnalysis,
 ): MismatchCause {
   const misses = (name: Mismatch['figure']) => mismatches.some(({ figure }) => figure === name);
   const ofErrors = log.suspects.find((suspect) => 'count' in suspect);

@@ -1,6 +1,6 @@
-import type { BackendModelOfPeriod, FittedBackendModel } from '../../../sim/record/schema.ts';
+import type { BackendModelOfPeriod, ProxyLogAnalysis } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
-import { formatPeriod } from '../../answer/messages/backends.ts';
+import { formatClockPeriod } from '../../answer/messages/backends.ts';
 import { failsWithoutErrors } from './voiding.ts';
 
 type Period = BackendModelOfPeriod['allSlow'][number];
@@ -15,7 +15,7 @@ export type BackendEvent = Period &
   );
 
 /** The periods in which backends were slow, down or got no requests, in order of time, the worst stretch first. */
-export function backendEvents(log: FittedBackendModel): BackendEvent[] {
+export function backendEvents(log: ProxyLogAnalysis): BackendEvent[] {
   // Next to a backend that rejects requests at once, all healthy backends would be reported as slow.
   if (log.signs.some(failsWithoutErrors)) return [];
   // Shed load and backends that the proxy marked down would be misreported as outages.
@@ -49,7 +49,7 @@ export function describeEvent(event: BackendEvent): string {
 }
 
 function describePeriod({ fromMs, untilMs, clockMs, durationMs, isWhole }: BackendEvent): string {
-  const period = formatPeriod({ fromMs, untilMs }, clockMs);
+  const period = formatClockPeriod({ fromMs, untilMs }, clockMs);
   const meetsEdge = fromMs < 0.01 * durationMs || untilMs > 0.99 * durationMs;
   if (!isWhole) return meetsEdge ? `${period}, and perhaps beyond this stretch` : period;
   return untilMs - fromMs > 0.99 * durationMs

@@ -1,10 +1,10 @@
 import type { SignFacts } from '../../../sim/notices/backends.ts';
 import type { Notice } from '../../../sim/notices/notice.ts';
-import type { FittedBackendModel } from '../../../sim/record/schema.ts';
+import type { ProxyLogAnalysis } from '../../../sim/record/schema.ts';
 import { defineFindings } from '../../answer/findings.ts';
 import { formatList, formatMs, formatNumber, formatPercent } from '../../answer/format.ts';
 import { markVariant } from '../../answer/lines.ts';
-import { describeLogProblem, formatPeriod, logProblemHeadline } from '../../answer/messages/backends.ts';
+import { describeLogProblem, formatClockPeriod, logProblemHeadline } from '../../answer/messages/backends.ts';
 import { noticeSentences } from '../../answer/notices.ts';
 import { TIE_MARGIN } from '../statistics/margins.ts';
 import type { ReplayedLogPeriod } from './advice.ts';
@@ -13,7 +13,7 @@ import { isHashPolicy } from './voiding.ts';
 
 interface Switch {
   readonly policy: string;
-  readonly log: FittedBackendModel;
+  readonly log: ProxyLogAnalysis;
 }
 
 export const finding = defineFindings({
@@ -71,7 +71,7 @@ export const finding = defineFindings({
   'no-event': {
     label: 'where',
     section: 'fit',
-    format: ({ backends, whole }: FittedBackendModel) =>
+    format: ({ backends, whole }: ProxyLogAnalysis) =>
       `none of the ${backends.length} backends was slow or down${whole === undefined ? '' : ' in the replayed stretches'}`,
   },
   replayed: {
@@ -81,7 +81,7 @@ export const finding = defineFindings({
       replays,
       matches,
     }: {
-      log: FittedBackendModel;
+      log: ProxyLogAnalysis;
       replays: readonly ReplayedLogPeriod[];
       matches: boolean;
     }) => {
@@ -89,7 +89,7 @@ export const finding = defineFindings({
       const size = `the log's ${formatNumber(requests)} requests in ${formatMs(durationMs)}`;
       if (log.whole === undefined) return matches ? `the replay matches ${size}` : '';
       const [worst, usual] = replays.map(({ clockMs, durationMs: untilMs }) => {
-        return `${new Date(clockMs).toISOString().slice(0, 10)} ${formatPeriod({ fromMs: 0, untilMs }, clockMs)}`;
+        return `${new Date(clockMs).toISOString().slice(0, 10)} ${formatClockPeriod({ fromMs: 0, untilMs }, clockMs)}`;
       });
       const replayed = `two stretches of ${size} were replayed${matches ? ', and both match' : ''}`;
       return `${replayed}: the worst, on ${worst}, and a usual one, on ${usual}`;

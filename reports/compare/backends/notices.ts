@@ -1,14 +1,14 @@
 import type { SignFacts } from '../../../sim/notices/backends.ts';
 import { type Notice, notice, textNotices } from '../../../sim/notices/notice.ts';
-import type { FittedBackendModel, Sign } from '../../../sim/record/schema.ts';
-import { type Advice, hasForecast } from './advice.ts';
+import type { ProxyLogAnalysis, Sign } from '../../../sim/record/schema.ts';
+import { type Advice, hasReliableForecast } from './advice.ts';
 import { failsWithoutErrors, voidsAllForecasts } from './voiding.ts';
 
 /**
  * The notices of `compare backends`: why there is no forecast, other problems in the log, assumptions, and missing
  * fields.
  */
-export function backendNotices(log: FittedBackendModel, advice: Advice, policy: string): readonly Notice[] {
+export function backendNotices(log: ProxyLogAnalysis, advice: Advice, policy: string): readonly Notice[] {
   const { signs, suspects, unseen } = log;
   const diagnosed = advice.kind === 'diagnosis' ? advice.sign : undefined;
   const beside = (sign: Sign) => {
@@ -23,17 +23,17 @@ export function backendNotices(log: FittedBackendModel, advice: Advice, policy: 
     advice.kind === 'mismatch' && mismatchNotice(advice, policy),
     ...signs.filter((sign) => sign !== diagnosed).map(beside),
     signs.some(failsWithoutErrors) && notice('bad-answers-counted', 'decisive', {}),
-    diagnosed !== undefined && !hasForecast(advice) && notice('replay-lacks-sign', 'decisive', {}),
+    diagnosed !== undefined && !hasReliableForecast(advice) && notice('replay-lacks-sign', 'decisive', {}),
     ...amongErrors.map((suspect) => notice('replay-suspect', diagnosed ? 'detail' : 'decisive', { suspect })),
-    ...(hasForecast(advice) ? assumptionNotices(log) : []),
+    ...(hasReliableForecast(advice) ? assumptionNotices(log) : []),
     unseen.length > 0 &&
-      notice('signs-unseen', log.hasWholeSeconds && hasForecast(advice) ? 'decisive' : 'detail', { unseen }),
+      notice('signs-unseen', log.hasWholeSeconds && hasReliableForecast(advice) ? 'decisive' : 'detail', { unseen }),
     ...log.notices,
     ...textNotices(log.notes, 'decisive'),
   ].filter((each) => each !== false);
 }
 
-export function logProblemFacts(sign: Sign, { proxy, directives, whole }: FittedBackendModel): SignFacts {
+export function logProblemFacts(sign: Sign, { proxy, directives, whole }: ProxyLogAnalysis): SignFacts {
   const adaptive = ['least-conn', 'random-two', 'ewma'].find((policy) => policy in directives) ?? 'least-conn';
   return { sign, proxy, adaptive, isStretch: whole !== undefined };
 }
@@ -42,7 +42,7 @@ export function mismatchNotice({ stretch, cause, mismatches }: Extract<Advice, {
   return notice('replay-mismatch', 'voids', { policy, stretch, cause, mismatches });
 }
 
-function assumptionNotices({ backends, allSlow, suspects, signs }: FittedBackendModel): (Notice | false)[] {
+function assumptionNotices({ backends, allSlow, suspects, signs }: ProxyLogAnalysis): (Notice | false)[] {
   const hasCache = signs.some(({ kind }) => kind === 'cache');
   const weights = backends.map(({ weight }) => weight);
   const names = backends.filter(({ slow, hasQueued }) => slow.length > 0 && !hasQueued).map(({ name }) => name);

@@ -1,8 +1,8 @@
 import type {
   BackendModelOfPeriod,
   Comparison,
-  FittedBackendModel,
   PolicyForecast,
+  ProxyLogAnalysis,
   RunRecord,
 } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
@@ -11,7 +11,7 @@ import {
   type Advice,
   adviceAsDecision,
   decideAdvice,
-  hasForecast,
+  hasReliableForecast,
   mayPrintPolicyFigures,
   type ReplayedLogPeriod,
 } from './advice.ts';
@@ -29,7 +29,7 @@ export function summariseBackends(
   scorecard: Scorecard,
   records: readonly RunRecord[],
 ) {
-  return log && summariseForecasts(log, scorecard.baseline, forecastPolicies(log, scorecard, records), own);
+  return log && adviseFromForecasts(log, scorecard.baseline, forecastPolicies(log, scorecard, records), own);
 }
 
 /**
@@ -37,8 +37,8 @@ export function summariseBackends(
  *
  * @param own - Custom balancers, which always get a row.
  */
-export function summariseForecasts(
-  log: FittedBackendModel,
+export function adviseFromForecasts(
+  log: ProxyLogAnalysis,
   policy: string,
   forecasts: readonly PolicyForecast[],
   own: readonly string[] = [],
@@ -75,7 +75,8 @@ export function summariseForecasts(
     ];
   });
   const { verdict, findings } = findingsOfAdvice(advice, log, policy, replays);
-  const matches = hasForecast(advice) && replays.every((each) => compareReplayWithLog(each, each.current).length === 0);
+  const matches =
+    hasReliableForecast(advice) && replays.every((each) => compareReplayWithLog(each, each.current).length === 0);
   const events = backendEvents(log)
     .sort((a, b) => b.untilMs - b.fromMs - (a.untilMs - a.fromMs))
     .map((event) => finding('event', event));
@@ -106,7 +107,7 @@ export function summariseForecasts(
 
 function findingsOfAdvice(
   advice: Advice,
-  log: FittedBackendModel,
+  log: ProxyLogAnalysis,
   current: string,
   replays: readonly ReplayedLogPeriod[],
 ) {

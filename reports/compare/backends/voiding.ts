@@ -1,4 +1,4 @@
-import type { FittedBackendModel, Sign, Suspect } from '../../../sim/record/schema.ts';
+import type { ProxyLogAnalysis, Sign, Suspect } from '../../../sim/record/schema.ts';
 
 const VOIDING_KINDS: readonly (Sign | Suspect)['kind'][] = [
   'all-marked-down',
@@ -36,7 +36,7 @@ export function makesForecastOptimistic(sign: Sign): boolean {
 /** Whether a finding in the log makes this policy's forecast unreliable. Such a policy is not simulated at all. */
 export function isForecastVoid(
   policy: string,
-  { signs, suspects }: Pick<FittedBackendModel, 'signs' | 'suspects'>,
+  { signs, suspects }: Pick<ProxyLogAnalysis, 'signs' | 'suspects'>,
 ): boolean {
   return [...signs, ...suspects].some(
     (finding) =>

@@ -1,8 +1,8 @@
 import { groupBy } from '../../../sim/collections.ts';
 import {
-  formatLimits,
   formatName,
   formatNumber,
+  formatObjectiveLimits,
   formatSeeds,
   formatShortList,
   formatValue,
@@ -84,7 +84,7 @@ function describeMissedObjectives(scorecard: Scorecard): string[] {
       .filter(isSloInconclusive)
       .map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
     return [
-      `The objective ${labelInSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} ` +
+      `The objective ${labelInSentence(first.label)} ${formatObjectiveLimits(first.max, first.min, first.unit)} ` +
         `is missed by ${formatShortList(by)}` +
         (met.length > 0 ? `; met by ${formatShortList(met)}` : '') +
         (open.length > 0 ? `; open for ${formatShortList(open)}` : ''),

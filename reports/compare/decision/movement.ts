@@ -2,11 +2,11 @@ import { MIN_LARGE_RATIO } from '../statistics/margins.ts';
 import {
   beatsSignificantly,
   cellOf,
-  meanByVariant,
   rankVariants,
   rowOf,
   type Scorecard,
   type ScorecardRow,
+  variantMeanLookup,
 } from '../statistics/scorecard.ts';
 
 /** This file weighs data balance against data moved after a membership change, unless the scenario has `answeredBy`. */
@@ -24,7 +24,7 @@ export function variantsMovingTooMuch(row: ScorecardRow, scorecard: Scorecard) {
   const found = measureMovement(scorecard);
   if (found === undefined || row === found.moved) return [];
   const { imbalance, moved, overLeast, finishers } = found;
-  const imbalanceOf = meanByVariant(imbalance);
+  const imbalanceOf = variantMeanLookup(imbalance);
   const isWasteful = (variant: string, rival: string) => {
     const gain = Math.max(1, imbalanceOf(rival) / imbalanceOf(variant));
     const needed = Math.max(overLeast(rival), 1 / overLeast(rival));
@@ -56,7 +56,7 @@ function measureMovement(scorecard: Scorecard) {
   const moved = rowOf(scorecard, 'bytesMoved');
   const shares = rowOf(scorecard, 'bytesMovedOverLeast');
   if (imbalance === undefined || moved === undefined || shares === undefined) return undefined;
-  const overLeast = meanByVariant(shares);
+  const overLeast = variantMeanLookup(shares);
   const finishers = rankVariants(imbalance, contenders).filter(
     (variant) => overLeast(variant) >= MIN_DONE_SHARE && !cellOf(moved, variant)?.atLeast,
   );

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
-import { formatLimits, labelInSentence } from '../../answer/format.ts';
+import { formatObjectiveLimits, labelInSentence } from '../../answer/format.ts';
 import type { SloOutcome } from '../statistics/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import { evennessNotices } from './random-imbalance.ts';
@@ -27,7 +27,7 @@ export function missedObjectiveNotices({ slos, rows }: Scorecard): Notice[] {
 
 /** Describes an objective: `get p99 at most 100 ms`. */
 export function describeObjective({ label, max, min, unit }: SloOutcome): string {
-  return `${labelInSentence(label)} ${formatLimits(max, min, unit)}`;
+  return `${labelInSentence(label)} ${formatObjectiveLimits(max, min, unit)}`;
 }
 
 /** Notices for unfinished moves. Without them, the variant that moves least would seem to hurt clients least. */

@@ -3,7 +3,7 @@ import type { Figure } from '../../../sim/record/schema.ts';
 import { comparing } from '../../testdata/comparing.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { buildScorecard } from '../statistics/scorecard.ts';
-import { groupRivals, rankInFigure, rankManyVariants, remarkOnVariant } from './ranking.ts';
+import { groupAgainstBaseline, rankInFigure, rankManyVariants, remarkOnVariant } from './ranking.ts';
 
 const p99 = { label: 'Get, p99', unit: 'ms', better: 'lower' } as const;
 const evenness = { label: 'Load, peak to mean', unit: 'ratio', better: 'lower' } as const;
@@ -106,7 +106,7 @@ describe('ranking', () => {
     };
     const { comparison, records } = comparing({ getP99Ms }, { own: ['mine'] });
     const scorecard = buildScorecard(comparison, records);
-    expect(scorecard.rows.map((row) => groupRivals(row, scorecard))).toMatchObject([
+    expect(scorecard.rows.map((row) => groupAgainstBaseline(row, scorecard))).toMatchObject([
       { better: ['c3'], worse: ['random'], close: ['prequal'], out: [] },
     ]);
   });

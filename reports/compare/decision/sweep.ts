@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { significantHarmLeads } from './by-harm.ts';
+import { significantHarmAdvantages } from './by-harm.ts';
 import { distinguishesVariants, findDecidingRow, rankableHeadlineRows, variesByVariant } from './deciding-figure.ts';
-import { type Elimination, listWinsByMovingLess } from './rule-out.ts';
+import { type EliminationResult, listWinsByMovingLess } from './rule-out.ts';
 
 /** Which value of a swept setting to use. */
 interface SweepDecision {
@@ -22,7 +22,7 @@ export function decidingRowOfSweep(scorecard: Scorecard): ScorecardRow | undefin
   return (isTie ? undefined : asked.find(variesByVariant)) ?? findDecidingRow(scorecard);
 }
 
-export function decideSweep(ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): SweepDecision {
+export function decideSweep(ruling: EliminationResult, row: ScorecardRow, scorecard: Scorecard): SweepDecision {
   const { candidates, leaders } = ruling;
   const { fit, unfit, isBeyondChance } = scorecard.fitness;
   const order = rankVariants(row, fit);
@@ -32,7 +32,7 @@ export function decideSweep(ruling: Elimination, row: ScorecardRow, scorecard: S
   const surelyMisses = unfit.some(({ variant, missed }) =>
     scorecard.rows.some((each) => missed.includes(each.figure) && beatsSignificantly(each, first, variant)),
   );
-  const harmsLess = significantHarmLeads(leaders, scorecard).length > 0;
+  const harmsLess = significantHarmAdvantages(leaders, scorecard).length > 0;
   const movesLess = listWinsByMovingLess(ruling).length > 0;
   const isSure = beatsFit || movesLess || harmsLess || order.length < fit.length || isBeyondChance || surelyMisses;
   return {

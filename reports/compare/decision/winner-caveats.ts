@@ -11,14 +11,14 @@ import {
   variantListCaveats,
   worstSeedCaveats,
 } from './caveats.ts';
-import { type Elimination, variantsExcludedFor } from './rule-out.ts';
+import { type EliminationResult, variantsExcludedFor } from './rule-out.ts';
 import { MAX_NAMED_VARIANTS } from './ties.ts';
 import { isPassFailSplitSignificant, type WinnerChoice } from './winners.ts';
 
 /** Gathers what a reader must know about a choice. Nothing here changes who wins. */
 export function caveatsOfChoice(
   choice: WinnerChoice,
-  ruling: Elimination,
+  ruling: EliminationResult,
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Caveat[] {
@@ -29,7 +29,7 @@ export function caveatsOfChoice(
 
 function caveatsOnLeaders(
   { leaders, against }: WinnerChoice,
-  ruling: Elimination,
+  ruling: EliminationResult,
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Caveat[] {
@@ -46,7 +46,12 @@ function caveatsOnLeaders(
   ];
 }
 
-function caveatsOnRivals(choice: WinnerChoice, ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): Caveat[] {
+function caveatsOnRivals(
+  choice: WinnerChoice,
+  ruling: EliminationResult,
+  row: ScorecardRow,
+  scorecard: Scorecard,
+): Caveat[] {
   const { leaders, wins, losers } = choice;
   const { fit, contenders } = scorecard.fitness;
   const isSplit = isPassFailSplitSignificant(scorecard);

@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { isDecidingHarmRow, significantHarmLeads } from './by-harm.ts';
+import { isDecidingHarmRow, significantHarmAdvantages } from './by-harm.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
-import { type Elimination, listWinsByMovingLess, variantsExcludedFor } from './rule-out.ts';
+import { type EliminationResult, listWinsByMovingLess, variantsExcludedFor } from './rule-out.ts';
 import { groupBySloResult } from './split.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
@@ -25,7 +25,7 @@ export interface WinnerChoice {
 }
 
 /** The variants that no step has ruled out win if they beat another variant significantly. */
-export function chooseWinners(ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): WinnerChoice {
+export function chooseWinners(ruling: EliminationResult, row: ScorecardRow, scorecard: Scorecard): WinnerChoice {
   const { fit, yardsticks } = scorecard.fitness;
   const { leaders } = ruling;
   const wins = winsOfLeaders(ruling, row, scorecard);
@@ -48,10 +48,10 @@ export function isPassFailSplitSignificant({ fitness: { isBeyondChance, fit, unf
   return isBeyondChance && fit.length > 0 && unfit.length > 0;
 }
 
-function winsOfLeaders(ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): SignificantWin[] {
+function winsOfLeaders(ruling: EliminationResult, row: ScorecardRow, scorecard: Scorecard): SignificantWin[] {
   const { candidates, leaders } = ruling;
   const winsInHarm = (ahead: readonly string[]): SignificantWin[] =>
-    significantHarmLeads(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
+    significantHarmAdvantages(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
   const winsInCost = listWinsByMovingLess(ruling);
   if (isDecidingHarmRow(row, scorecard)) return [...winsInCost, ...winsInHarm(candidates)];
   const wins = row.apart

@@ -27,7 +27,7 @@ export function isMeasuredAlike(records: readonly RunRecord[], figure: string): 
 }
 
 /** A figure's label for use outside the verdict. The label says so if evenness was measured over the whole run. */
-export function figureLabel(record: RunRecord, figure: string): string {
+export function qualifiedFigureLabel(record: RunRecord, figure: string): string {
   const { label = figure, value } = record.figures[figure] ?? {};
   return value != null && definitionOf(figure).isWindowed && isEvennessOverWholeRun(record)
     ? `${label}, over the whole run`

@@ -1,5 +1,5 @@
 import { type CheckResult, canProveWithinLimit, type Figure, type RunRecord } from '../../../sim/record/schema.ts';
-import { formatLimits, formatList, formatValue, labelInSentence, shorten } from '../../answer/format.ts';
+import { formatList, formatObjectiveLimits, formatValue, labelInSentence, shorten } from '../../answer/format.ts';
 import { comparableValueReader } from './evenness.ts';
 import type { Trials } from './trials.ts';
 
@@ -21,7 +21,7 @@ export interface ExpectedViolation {
 }
 
 /** The scenario's expectations of its variants, judged against each trial. */
-export interface Expectations {
+export interface ExpectationResults {
   /** The number of variants with expectations. */
   readonly variants: number;
   /** Each expectation of a variant and each predicted ranking, with the number of seeds on which it came true. */
@@ -31,7 +31,7 @@ export interface Expectations {
   readonly shown: readonly ExpectedViolation[];
 }
 
-export function judgeExpectations(trials: Trials): Expectations {
+export function judgeExpectations(trials: Trials): ExpectationResults {
   const judged = trials.ran().filter(({ variant }) => variant.expected !== undefined);
   return {
     variants: new Set(judged.map(({ variant }) => variant.name)).size,
@@ -40,7 +40,7 @@ export function judgeExpectations(trials: Trials): Expectations {
       ...trials.variants.flatMap((variant) => judgeVariantExpectation(trials.ran(variant))),
     ],
     unmet: judged.flatMap((record) =>
-      unmetExpectations(record).map((what) => ({ variant: record.variant.name, seed: record.seed, what })),
+      describeUnmetExpectations(record).map((what) => ({ variant: record.variant.name, seed: record.seed, what })),
     ),
     shown: trials.variants.flatMap((variant) => expectedViolations(variant, trials.ran(variant))),
   };
@@ -57,10 +57,10 @@ function judgeVariantExpectation(records: readonly RunRecord[]): ExpectationOutc
     ...(check === undefined ? [] : [`violates ${check}`]),
     ...expected.figures.map(({ figure, max = null, min = null }) => {
       const about = records.find((record) => record.figures[figure])?.figures[figure];
-      return `${labelInSentence(about?.label ?? figure)} ${formatLimits(max, min, about?.unit ?? 'count')}`;
+      return `${labelInSentence(about?.label ?? figure)} ${formatObjectiveLimits(max, min, about?.unit ?? 'count')}`;
     }),
   ];
-  const trueOn = records.filter((record) => unmetExpectations(record).length === 0).length;
+  const trueOn = records.filter((record) => describeUnmetExpectations(record).length === 0).length;
   return [{ expected: `${shorten(first.variant.name)}: ${formatList(parts)}`, trueOn, seeds: records.length }];
 }
 
@@ -86,7 +86,7 @@ export function describeUnmetExpectation({ variant, seed, what }: UnmetExpectati
 }
 
 /** Describes each expectation that a run did not meet. */
-export function unmetExpectations(record: RunRecord): readonly string[] {
+export function describeUnmetExpectations(record: RunRecord): readonly string[] {
   const { figures, runState } = record;
   const { expected } = record.variant;
   if (expected === undefined) return [];
@@ -97,7 +97,7 @@ export function unmetExpectations(record: RunRecord): readonly string[] {
     const value = formatValue(found?.value ?? null, unit, found?.atLeast);
     return [
       `${labelInSentence(found?.label ?? figure)}: found ${value}, ` +
-        `expected ${formatLimits(max ?? null, min ?? null, unit)}`,
+        `expected ${formatObjectiveLimits(max ?? null, min ?? null, unit)}`,
     ];
   });
   if (expected.runState !== undefined && runState !== expected.runState)

@@ -38,7 +38,7 @@ export function hasRefusedDrain({ faults }: RunRecord): boolean {
  * A run's check results, with `faults-fired` not judged if only refused drains violated it. A gate must fail on such a
  * drain, but an answer reports the refusal as a finding, not as a bug in the store.
  */
-export function checksExcusingRefusedDrains(record: RunRecord): readonly CheckResult[] {
+export function checkResultsToReport(record: RunRecord): readonly CheckResult[] {
   const idle = record.faults.filter(({ effects }) => effects === 0);
   if (idle.length === 0 || !idle.every(isRefusedDeparture)) return record.checks;
   return record.checks.map((check) =>
@@ -53,7 +53,7 @@ export function checkOutcomes(trials: Trials) {
     const ids = [...new Set(records.flatMap((record) => record.checks.map((check) => check.id)))];
     return ids.flatMap((id) => {
       const results = records.flatMap((record) =>
-        checksExcusingRefusedDrains(record)
+        checkResultsToReport(record)
           .filter((check) => check.id === id)
           .map((check) => ({ check, seed: record.seed, command: record.command })),
       );

@@ -4,7 +4,7 @@ import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/for
 type Replay = NonNullable<Comparison['replay']>;
 
 /** Describes a trace's replay: `61 min of access.log replayed in 40 s, 91 × faster`. */
-export function describeReplay({ trace, fromMs, lengthMs, playedMs, times, timeScale }: Replay): string {
+export function describeTraceReplay({ trace, fromMs, lengthMs, playedMs, times, timeScale }: Replay): string {
   const part = `${formatMs(lengthMs)} of ${shorten(trace.split(/[\\/]/).at(-1) ?? trace)}${fromMs > 0 ? `, from ${formatMs(fromMs)} on,` : ''}`;
   const again = times > 1.05 ? ` ${formatNumber(times, 2)} times over` : '';
   const pace =
@@ -29,7 +29,7 @@ export function describeReplayedLoad(
   const recorded = Math.abs(factor - 1) < 0.01 ? 'your' : `${formatNumber(factor, 2)} × your`;
   const holds = `at ${formatNumber(requestsPerS)} requests/s, ${recorded} recorded rate, with data nodes busy for about ${formatPercent(busyShare)} of the time`;
   return {
-    replayed: describeReplay(replay),
+    replayed: describeTraceReplay(replay),
     holds: variant === undefined ? holds : `${holds} under ${shorten(variant)}`,
   };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compareSimAndLiveRankings, summariseSimVersusLiveWinners } from './live-choices.ts';
+import { compareSimAndLiveRankings, simVersusLiveHeadline } from './live-choices.ts';
 
 /** By variant, the simulated and the live value of each round. */
 function trialsOf(id: string, variants: Record<string, (number | null)[][]>, drifted?: number) {
@@ -111,5 +111,5 @@ it.each([
   [['same', 'partial', 'different'], 'choose different winners on f2'],
 ])('the headline for %j', (agreements, verdict) => {
   const choices = agreements.map((agreement, i) => ({ agreement, label: `f${i}` }));
-  expect(summariseSimVersusLiveWinners(choices as never, [])).toBe(`Simulation and real processes ${verdict}`);
+  expect(simVersusLiveHeadline(choices as never, [])).toBe(`Simulation and real processes ${verdict}`);
 });

@@ -142,7 +142,7 @@ function rank(samples: readonly Sample[], world: World, { unit, clearLead }: Sca
 }
 
 /** The headline: whether the simulation leads to the same choice as real processes do. */
-export function summariseSimVersusLiveWinners(
+export function simVersusLiveHeadline(
   choices: readonly SimVersusLiveWinners[],
   incomplete: readonly IncompleteFigure[],
 ): string {
@@ -182,7 +182,7 @@ export function describeSimVersusLiveWinners(choice: SimVersusLiveWinners): stri
   return `On ${labelInSentence(label)}, ${verdict}${ofRounds}`;
 }
 
-export function describeIncomplete({ label, variants }: IncompleteFigure): string {
+export function describeIncompleteFigure({ label, variants }: IncompleteFigure): string {
   return `On ${labelInSentence(label)}, the ranking leaves out ${formatNames(variants)}: some runs have no value`;
 }
 

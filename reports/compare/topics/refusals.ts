@@ -32,6 +32,6 @@ export function refusalNotice(
 }
 
 /** The command that shows the first plan which broke the commonest rule. */
-export function refusalCommand({ record, commonest }: RefusalFinding): string {
+export function commandToShowRefusedPlan({ record, commonest }: RefusalFinding): string {
   return `${record.command} --at ${formatCallTime(commonest.firstAtMs)} --algorithm rebalancer`;
 }

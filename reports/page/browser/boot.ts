@@ -1,4 +1,4 @@
-import { readPackedBlock } from './payload.ts';
+import { readCompressedPayload } from './payload.ts';
 
 /**
  * The page's only uncompressed script. It sets the theme before the first paint, then unpacks and starts the
@@ -11,6 +11,6 @@ root.dataset['theme'] = chosen ?? (matchMedia('(prefers-color-scheme: dark)').ma
 
 document.addEventListener('DOMContentLoaded', async () => {
   const script = document.createElement('script');
-  script.textContent = await readPackedBlock('application');
+  script.textContent = await readCompressedPayload('application');
   document.body.append(script);
 });

@@ -1,17 +1,17 @@
 import { formatMs, formatNumber } from '../../answer/format.ts';
 import { parseEventFilter } from '../../charts/data/events.ts';
-import type { PageControls } from './page-controls.ts';
+import type { PageController } from './page-controls.ts';
 
 /** The maximum number of events listed without a filter. With a filter, every match is listed. */
 const MAX_ROWS = 200;
 
 /** The list of events, filtered by the chosen variant, the time window and the reader's search text. */
 export class EventList {
-  readonly #app: PageControls;
+  readonly #app: PageController;
   readonly #section: HTMLElement;
   readonly #input: HTMLInputElement;
 
-  private constructor(app: PageControls, section: HTMLElement, input: HTMLInputElement) {
+  private constructor(app: PageController, section: HTMLElement, input: HTMLInputElement) {
     this.#app = app;
     this.#section = section;
     this.#input = input;
@@ -26,7 +26,7 @@ export class EventList {
   }
 
   /** Attaches to the page's event list. Null if the page has no event list. */
-  static on(app: PageControls): EventList | null {
+  static on(app: PageController): EventList | null {
     const section = document.querySelector<HTMLElement>('#happened');
     const input = section?.querySelector('input');
     return section && input ? new EventList(app, section, input) : null;

@@ -2,7 +2,7 @@ import type { PageData, ViewSelection } from '../../charts/data/model.ts';
 import type { ViewState } from './link.ts';
 
 /** The application's state and actions, as the page's widgets use them. Times are in the unit of the time axis. */
-export interface PageControls {
+export interface PageController {
   readonly page: PageData;
   readonly view: ViewState;
   readonly choice: ViewSelection;

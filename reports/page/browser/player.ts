@@ -1,4 +1,4 @@
-import { type AnimationMode, clipOf, longestDurationMs, type PlayerPosition } from '../motion/clip.ts';
+import { type AnimationMode, clipForMode, longestDurationMs, type PlayerPosition } from '../motion/clip.ts';
 import { defaultPlayheadMs, eventTimes } from '../motion/moments.ts';
 import { nodeCard } from '../motion/node-card.ts';
 import type { AnimationPanel } from '../motion/scene.ts';
@@ -104,11 +104,11 @@ export class Player {
   }
 
   get #axis(): 'run' | 'long' {
-    return this.#animations.some((animation) => clipOf(animation, this.#subject) !== animation) ? 'long' : 'run';
+    return this.#animations.some((animation) => clipForMode(animation, this.#subject) !== animation) ? 'long' : 'run';
   }
 
   get #clock() {
-    const clips = this.#animations.map((animation) => clipOf(animation, this.#subject));
+    const clips = this.#animations.map((animation) => clipForMode(animation, this.#subject));
     const endMs = longestDurationMs(clips);
     const frameMs = Math.max(endMs / MAX_STEPS, Math.min(...clips.map((clip) => clip.frameMs)));
     const last = Math.ceil(endMs / frameMs - 1e-9) - 1;

@@ -1,4 +1,4 @@
-import { formatLimits, formatList, formatValue, shorten } from '../../answer/format.ts';
+import { formatList, formatObjectiveLimits, formatValue, shorten } from '../../answer/format.ts';
 import { type Decision, formatMean, rankInFigure } from '../../compare/answer.ts';
 import type { Scorecard, ScorecardCell, ScorecardRow } from '../../compare/statistics/scorecard.ts';
 import { colourClass } from '../colours.ts';
@@ -30,7 +30,7 @@ export function rankingTable(
   const key = [
     scorecard.seeds.length > 1 ? 'A dot is a seed, a stroke their mean' : 'One seed',
     marked >= 0 && 'The ringed seed is in the picture',
-    axis.limit !== null && `Dashes: objective, ${formatLimits(max, min, row.unit)}`,
+    axis.limit !== null && `Dashes: objective, ${formatObjectiveLimits(max, min, row.unit)}`,
     best.length > 0 && '✓\u00a0recommended',
     unfit.length > 0 && `✗\u00a0${formatList([...new Set(unfit.map(({ why }) => why))], 'or')}`,
   ];

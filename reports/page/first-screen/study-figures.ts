@@ -6,7 +6,7 @@ import { axisEndLabels, dotAxis, dotPlot } from './dots.ts';
 
 /** The list of key figures to the left of the picture on a study's first screen. */
 
-export function keyFigures(figures: readonly KeyFigure[] = []): Html | null {
+export function keyFiguresHtml(figures: readonly KeyFigure[] = []): Html | null {
   if (figures.length === 0) return null;
   const items = figures.map(
     ({ label, value, note, isBad }) => html`<div><dt>${label}</dt>
@@ -16,7 +16,7 @@ export function keyFigures(figures: readonly KeyFigure[] = []): Html | null {
 }
 
 /** A study's ranking table, in the same style as the ranking of a comparison. */
-export function studyRanking({ title, note, unit, rows }: StudyRankingChart): Html {
+export function studyRankingTable({ title, note, unit, rows }: StudyRankingChart): Html {
   const axis = dotAxis(
     rows.flatMap(({ bySeed }) => bySeed),
     unit,

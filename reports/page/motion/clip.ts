@@ -54,7 +54,7 @@ export interface AnimationClip {
 }
 
 /** The clip that shows this subject: the animation itself, except that a long run's data has a clip of its own. */
-export function clipOf(
+export function clipForMode(
   animation: AnimationClip & { readonly data: { readonly long: AnimationClip | null } | null },
   subject: AnimationMode,
 ): AnimationClip {

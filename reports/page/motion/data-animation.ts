@@ -8,8 +8,8 @@ import { roundSeries } from '../../charts/data/bins.ts';
 import { naturalOrder, zoneName } from '../../charts/data/names.ts';
 import { hasExactFills, hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
 import type { AnimationClip } from './clip.ts';
-import { longClipOf } from './long-clip.ts';
-import { ownershipAtTheEnd, ownershipByDiskUsage } from './older-ownership.ts';
+import { buildLongRunClip } from './long-clip.ts';
+import { estimateDataPerNode, estimateFinalDataPerDisk } from './older-ownership.ts';
 
 /** The data that each node holds in each frame, in bytes or as a share of its capacity. */
 export type DataAnimation = NonNullable<ReturnType<typeof dataAnimationOf>>;
@@ -34,12 +34,12 @@ export function dataAnimationOf(
 ) {
   const { longRun, ledger } = record;
   if (ledger === undefined) return null;
-  const long = longRun && longClipOf(record, longRun, limits.frames, limits.moves, window.clients.op);
+  const long = longRun && buildLongRunClip(record, longRun, limits.frames, limits.moves, window.clients.op);
   const clip = long?.clip ?? window;
   // If the end state under the user's real placement is known, it is drawn instead of the simulated ownership, whose
   // disk fills would contradict the answer.
   const recorded = longRun?.endState ? undefined : (longRun ?? record).holdings;
-  const ownership = recorded ?? (longRun ? ownershipAtTheEnd(longRun) : ownershipByDiskUsage(record));
+  const ownership = recorded ?? (longRun ? estimateFinalDataPerDisk(longRun) : estimateDataPerNode(record));
   if (ownership.nodes.every(({ keptBytes, gainedBytes }) => ![...keptBytes, ...gainedBytes].some(Boolean))) return null;
   const samples = Array.from({ length: clip.frames }, (_, frame) =>
     Math.max(

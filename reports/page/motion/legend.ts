@@ -2,12 +2,12 @@ import { formatMs } from '../../answer/format.ts';
 import { describeSlowLimits } from '../../compare/statistics/harm/limit-text.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, type AnimationMode, clipOf, shouldChartOutcomes } from './clip.ts';
+import { type AnimationClip, type AnimationMode, clipForMode, shouldChartOutcomes } from './clip.ts';
 import { columnLegendEntries, columnLegendNote } from './columns.ts';
 import { columnHeightsAt } from './data-panel.ts';
 import { BUSY_COLOUR_LEVELS_PERCENT } from './load-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
-import { type AnimationPanel, colourClassOf } from './scene.ts';
+import { type AnimationPanel, panelColourClass } from './scene.ts';
 
 /** The legend text of each mark, by the mark's CSS class; false for a mark that does not occur. */
 type Marks = Readonly<Record<string, string | false>>;
@@ -18,13 +18,13 @@ const IN_VARIANT_COLOUR = ['kept', 'gained', 'done'];
 /** The legend of the cluster picture. It lists only the marks that occur in these animations. */
 export function playerLegend(panels: readonly AnimationPanel[], subject: AnimationMode): Html {
   const animations = panels.map(({ film }) => film);
-  const clips = animations.map((animation) => clipOf(animation, subject));
+  const clips = animations.map((animation) => clipForMode(animation, subject));
   const { marks, notes } = subject === 'load' ? loadLegend(animations) : dataLegend(animations);
   const shared = {
     objective: marks['objective'] || (clips.some(({ clients }) => clients.objectiveMs !== null) && 'objective'),
     ...requestMarks(clips),
   };
-  return legendOfMarks({ ...marks, ...shared }, notes, panels.map(colourClassOf));
+  return legendOfMarks({ ...marks, ...shared }, notes, panels.map(panelColourClass));
 }
 
 function requestMarks(clips: readonly AnimationClip[]): Marks {

@@ -8,7 +8,7 @@ import { type AnimationClip, frameAt, truncateMoves } from './clip.ts';
 const OVERRUN = 1.04;
 
 /** Builds the clip that spans a whole long run. The record's ordinary time series cover only a short window of it. */
-export function longClipOf(
+export function buildLongRunClip(
   { figures = {}, scenario }: PartialRecord,
   run: LongRunRecord,
   frames: number,

@@ -5,7 +5,7 @@ import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import {
   type AnimationClip,
   type AnimationMode,
-  clipOf,
+  clipForMode,
   frameAt,
   longestDurationMs,
   type PlayerPosition,
@@ -54,7 +54,7 @@ export function initialPlayerPosition(animations: readonly RunAnimation[], figur
 export function defaultPlayheadMs(animations: readonly RunAnimation[], subject: AnimationMode, figure = ''): number {
   if (subject === 'load')
     return worstMomentMs(animations) ?? momentOfLargestDifference(animations, measureForFigure(figure));
-  const clips = animations.map((animation) => clipOf(animation, subject));
+  const clips = animations.map((animation) => clipForMode(animation, subject));
   return peakMoveRateAtMs(clips) ?? longestDurationMs(clips);
 }
 
@@ -139,7 +139,7 @@ function peakOfLargestStretch(scores: readonly number[]): number {
 export function eventTimes(animations: readonly RunAnimation[], subject: AnimationMode): number[] {
   return animations
     .flatMap((animation) => {
-      const { faults, phases, moves, durationMs } = clipOf(animation, subject);
+      const { faults, phases, moves, durationMs } = clipForMode(animation, subject);
       const ending = animation.data?.ending;
       return [
         ...[...faults, ...phases].flatMap(({ startMs, endMs }) => [startMs, endMs]),

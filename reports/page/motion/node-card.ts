@@ -2,7 +2,7 @@ import { groupBy } from '../../../sim/collections.ts';
 import { formatCallTime } from '../../../sim/units.ts';
 import { countWithNoun, formatBytes, formatMs, formatPercent, formatShortList, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, clipOf, frameAt, type PlayerPosition } from './clip.ts';
+import { type AnimationClip, clipForMode, frameAt, type PlayerPosition } from './clip.ts';
 import type { DataAnimation } from './data-animation.ts';
 import { columnsAt, nodeMovesSoFar } from './data-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
@@ -16,7 +16,7 @@ const MAX_PARTNERS = 5;
  * and the command that replays the run to that time.
  */
 export function nodeCard(animation: RunAnimation, id: string, { subject, atMs }: PlayerPosition): Html | null {
-  const clip = clipOf(animation, subject);
+  const clip = clipForMode(animation, subject);
   const node = clusterFrameAt(animation, atMs).nodes.find((each) => each.id === id);
   const details =
     subject === 'data' && animation.data

@@ -1,7 +1,7 @@
 import { formatNumber, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import type { AnimationClip } from './clip.ts';
-import { type AnimationPanel, colourClassOf } from './scene.ts';
+import { type AnimationPanel, panelColourClass } from './scene.ts';
 
 const TITLE_PX = 17;
 /** The minimum height of a non-empty layer, so that one failed request among thousands is still visible. */
@@ -33,7 +33,7 @@ export function requestOutcomeCharts(panels: readonly AnimationPanel[], { top, h
     });
     const name = panels.length > 1 && html`<tspan>${shorten(animation.variant, 24)}</tspan>: `;
     const viewBox = `0 0 ${endMs / animation.frameMs} ${plotPx}`;
-    return html`<g class="stack ${colourClassOf(panel, side)}">
+    return html`<g class="stack ${panelColourClass(panel, side)}">
 <svg y="${plotTop}" height="${plotPx}" viewBox="${viewBox}" preserveAspectRatio="none">${layers}</svg>
 <text x="-7" y="${plotTop + 8}" text-anchor="end">${formatNumber(peakPerS, 2)}/s</text>
 <text class="title" x="100%" y="${plotTop - 3}">${name}requests sent</text></g>`;

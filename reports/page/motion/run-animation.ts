@@ -1,6 +1,6 @@
 import {
   type FaultRecord,
-  isBusyNode,
+  isBusyNodeHotspot,
   isOperatorQuery,
   type NodeRecord,
   type PartialRecord,
@@ -17,7 +17,7 @@ import {
   meanPerBin,
 } from '../../charts/data/bins.ts';
 import { nodeStateSpans } from '../../charts/data/heat-rows.ts';
-import { peakLinkUtilisation } from '../../charts/data/link-series.ts';
+import { linkUtilisationSeries } from '../../charts/data/link-series.ts';
 import { trafficPhaseLabel } from '../../charts/data/names.ts';
 import { findNotableBottlenecks } from '../../compare/answer.ts';
 import type { Incident } from '../../compare/statistics/harm/incident.ts';
@@ -109,7 +109,7 @@ export function animationOf(
     states: nodeStateSpans(nodes, bins),
     data: dataAnimationOf(record, clip, { frames: maxFrames, moves: most('moves') }),
     hotspots: hotspots
-      .filter(isBusyNode)
+      .filter(isBusyNodeHotspot)
       .map((spot) => ({ ...spanOf(spot), node: indexOf(spot.id), cause: spot.cause ? describeCause(spot.cause) : '' })),
     decisions: decisions.map(({ atMs, by, subject, chose, why }) => ({
       atMs: Math.round(atMs),
@@ -151,7 +151,7 @@ function nodeSeries({ id, name = id, role, series }: NodeRecord, bins: Bins, coa
 }
 
 function linkSeries({ name, role, directions }: ReturnType<typeof fullLinks>[number], bins: Bins, coarse: Bins) {
-  const shares = peakLinkUtilisation(directions, bins.count, (values) => meansByFrame(values, bins, coarse));
+  const shares = linkUtilisationSeries(directions, bins.count, (values) => meansByFrame(values, bins, coarse));
   return {
     id: `${role} of ${name}`,
     name,

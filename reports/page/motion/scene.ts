@@ -11,7 +11,7 @@ export interface AnimationPanel {
   readonly colour?: number;
 }
 
-export function colourClassOf({ colour }: AnimationPanel, side: number): string {
+export function panelColourClass({ colour }: AnimationPanel, side: number): string {
   return colourClass(colour ?? SIDE_BY_SIDE_COLOURS[side] ?? BLUE);
 }
 

@@ -2,7 +2,7 @@ import { formatBytes, formatMs, formatNumber, formatShortList, shorten } from '.
 import { type Html, html } from '../html.ts';
 import {
   type AnimationClip,
-  clipOf,
+  clipForMode,
   frameAt,
   overlapsFrameAt,
   type PlayerPosition,
@@ -11,7 +11,7 @@ import {
 import { columnScaleOf, dataPanel } from './data-panel.ts';
 import { playerLegend } from './legend.ts';
 import { loadPanel } from './load-panel.ts';
-import { type AnimationPanel, colourClassOf } from './scene.ts';
+import { type AnimationPanel, panelColourClass } from './scene.ts';
 import { timelineSvg } from './timeline.ts';
 
 /** These three sizes must match the style sheet. */
@@ -64,23 +64,23 @@ export function timeDependentParts(
     widthPx: Math.floor((widthPx + PANEL_GAP_PX) / across - PANEL_GAP_PX),
     heightPx:
       ROOM_PX[subject][across < panels.length ? 'stacked' : 'beside'] -
-      (shouldChartOutcomes(panels.map(({ film }) => clipOf(film, subject))) ? GIVEN_TO_STACKS_PX[subject] : 0),
+      (shouldChartOutcomes(panels.map(({ film }) => clipForMode(film, subject))) ? GIVEN_TO_STACKS_PX[subject] : 0),
   };
   const scale = subject === 'data' ? columnScaleOf(panels.flatMap(({ film }) => film.data ?? [])) : null;
   const drawn = panels.map((panel, side) => {
     const { film: animation, role } = panel;
-    const clip = clipOf(animation, subject);
+    const clip = clipForMode(animation, subject);
     const options = { ...size, atMs, selected: selected?.side === side ? selected.id : undefined };
     const body =
       scale && animation.data
         ? dataPanel(animation.data, clip, animation.variant, { ...options, scale })
         : loadPanel(animation, options);
     const name = shorten(animation.variant, 40);
-    return html`<div class="panel ${colourClassOf(panel, side)}" data-side="${side}">
+    return html`<div class="panel ${panelColourClass(panel, side)}" data-side="${side}">
 <p class="who"><b>${name}</b><span>${role}</span>${formatDataMovement(clip, atMs)}</p>${body}</div>`;
   });
   const now = panels
-    .map(({ film }) => clipOf(film, subject))
+    .map(({ film }) => clipForMode(film, subject))
     .flatMap((clip) => [...clip.faults, ...clip.phases].filter(overlapsFrameAt(clip, atMs)).map(({ label }) => label));
   const seed = panels[0]?.film.seed;
   return {

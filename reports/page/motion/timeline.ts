@@ -2,11 +2,11 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
 import { formatMs, shorten } from '../../answer/format.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, type AnimationMode, clipOf, longestDurationMs, shouldChartOutcomes } from './clip.ts';
+import { type AnimationClip, type AnimationMode, clipForMode, longestDurationMs, shouldChartOutcomes } from './clip.ts';
 import { type TimelineChart, timelineCharts } from './lanes.ts';
 import { requestOutcomeCharts } from './request-stacks.ts';
 import type { RunAnimation } from './run-animation.ts';
-import { type AnimationPanel, colourClassOf } from './scene.ts';
+import { type AnimationPanel, panelColourClass } from './scene.ts';
 
 const TOP_PX = 18;
 /** The approximate total height of the timeline's lanes, including their titles. */
@@ -48,7 +48,7 @@ export function timelineSvg(
   widthPx: number,
 ): Html {
   const animations = panels.map(({ film }) => film);
-  const clips = animations.map((animation) => clipOf(animation, subject));
+  const clips = animations.map((animation) => clipForMode(animation, subject));
   const endMs = longestDurationMs(clips);
   const x = (ms: number) => `${((100 * Math.min(ms, endMs)) / endMs).toFixed(2)}%`;
   const axis = { endMs, x };
@@ -71,10 +71,10 @@ ${label !== '' && html`<text x="${x(labelMs)}" y="12">${label}</text>`}</g>`;
     return html`<text x="${x(ms)}" y="${bottom + 22}" text-anchor="${anchor}">${ms && formatMs(ms)}</text>`;
   });
   const below = panels.map((panel, side) => {
-    const clip = clipOf(panel.film, subject);
+    const clip = clipForMode(panel.film, subject);
     const movesTop = TOP_PX + (isIncident ? stackPx * side + 2 : 5 * side);
     const failed = !isIncident && bars('failed', clip, clip.clients.failed, bottom + 2 + 4 * side, axis);
-    return html`<g class="${colourClassOf(panel, side)}">${failed}</g>
+    return html`<g class="${panelColourClass(panel, side)}">${failed}</g>
 ${subject === 'load' && bars('moves', clip, clip.movedBytesPerS, movesTop, axis)}`;
   });
   const titles = [...(isIncident ? ['good, slow and lost requests'] : []), ...lanes.map(({ title }) => title)];
@@ -103,7 +103,7 @@ function laneSvg(
     return html`${level('grid', y(value))}<text x="-7" y="${y(value) + 3}" text-anchor="end">${label}</text>`;
   });
   const curves = panels.map((panel, side) => {
-    const { frameMs } = clipOf(panel.film, subject);
+    const { frameMs } = clipForMode(panel.film, subject);
     const at = (frame: number) =>
       Math.min(VIEW_BOX_WIDTH, Math.round((VIEW_BOX_WIDTH * (frame + 0.5) * frameMs) / endMs));
     const values = lane.curves[side] ?? [];
@@ -113,13 +113,13 @@ function laneSvg(
         if (value === null || isAlone(i) !== wanted) return '';
         return values[i - 1] == null ? `M${at(i)},${y(value)}h0` : `L${at(i)},${y(value)}`;
       });
-    return html`<g class="${colourClassOf(panel, side)}"><path class="curve ${lane.kind}" d="${points(false)}"/>
+    return html`<g class="${panelColourClass(panel, side)}"><path class="curve ${lane.kind}" d="${points(false)}"/>
 ${points(true).some(Boolean) && html`<path class="dots" d="${points(true)}"/>`}</g>`;
   });
   const ends = panels.map((panel, side) => {
     const ending = panel.film.data?.ending;
     if (lane.kind !== 'left' || ending?.kind !== 'done') return null;
-    return html`<circle class="done ${colourClassOf(panel, side)}" cx="${x(ending.atMs)}" cy="${bottom}" r="3.5"/>`;
+    return html`<circle class="done ${panelColourClass(panel, side)}" cx="${x(ending.atMs)}" cy="${bottom}" r="3.5"/>`;
   });
   return html`${level('grid', bottom)}${ticks}${lane.objective != null && level('objective', y(lane.objective))}
 <svg viewBox="0 0 ${VIEW_BOX_WIDTH} ${bottom}" height="${bottom}" preserveAspectRatio="none">${curves}</svg>${ends}
@@ -145,7 +145,7 @@ function timeTicks(endMs: number, widthPx: number): number[] {
  * label that would overlap moves right by up to its own length, or else is left out.
  */
 function labelledBands(animations: readonly RunAnimation[], subject: AnimationMode, widthPx: number) {
-  const clips = animations.map((animation) => clipOf(animation, subject));
+  const clips = animations.map((animation) => clipForMode(animation, subject));
   const endMs = longestDurationMs(clips);
   const bands = clips.map(({ faults, phases }) => [
     ...faults.map((fault) => ({ ...fault, kind: 'fault', key: `${fault.line} ${fault.startMs}` })),

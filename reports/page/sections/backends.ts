@@ -1,11 +1,11 @@
-import type { FittedBackendModel } from '../../../sim/record/schema.ts';
+import type { ProxyLogAnalysis } from '../../../sim/record/schema.ts';
 import { formatMs, formatPercent } from '../../answer/format.ts';
 import { backendEvents, describeEvent } from '../../compare/backends/events.ts';
 import { type Html, html } from '../html.ts';
 import { studyTable } from '../study.ts';
 
 /** The section that describes the backends as they were fitted to a proxy's log. */
-export function backendsSection(log: FittedBackendModel | undefined): Html | null {
+export function fittedBackendsSection(log: ProxyLogAnalysis | undefined): Html | null {
   if (log === undefined) return null;
   const { timeoutMs, retries, failTimeoutMs } = log.rules;
   const head = ['Backend', 'Share of answers', 'Mean service time', 'Slots'];

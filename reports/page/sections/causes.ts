@@ -9,12 +9,12 @@ import { capitalised, formatNumber, labelInSentence, shorten } from '../../answe
 import { nameSafeguards } from '../../answer/messages/store.ts';
 import type { StudyPicture } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
-import { curveOf, describeCurve, plottedMetricForCause } from '../../charts/data/curves.ts';
+import { curveOf, plottedMetricForCause, plottedMetricLabel } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import {
   areHarmless,
-  describeHarmedRequests,
   figureLabelAndFormat,
+  harmedRequestsLabel,
   nameFaultsAndPhases,
   nameOmittedFaultsAndPhases,
   wasReplayedAlone,
@@ -75,9 +75,9 @@ function causePicture(finding: CauseFinding, replays: CauseReplays, parts: Repor
   };
   if (isEmptyPair(pair)) return undefined;
   return {
-    title: `What caused the ${describeHarmedRequests(finding)}?`,
+    title: `What caused the ${harmedRequestsLabel(finding)}?`,
     caption:
-      `${capitalised(describeCurve(subject))}${under}, on seed ${seed}. The same run was played again without ` +
+      `${capitalised(plottedMetricLabel(subject))}${under}, on seed ${seed}. The same run was played again without ` +
       `each entry of the script.${limitMs === null ? '' : ' The dashed line is your limit.'}`,
     spec: (widthPx) => curvePairSpec(pair, widthPx),
   };
@@ -93,7 +93,7 @@ function describeRole(effect: OmissionEffect, replays: CauseReplays): string {
 
 function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }: ReportContent): Html {
   const { label, format } = figureLabelAndFormat(finding, scorecard);
-  const counted = capitalised(describeHarmedRequests(finding));
+  const counted = capitalised(harmedRequestsLabel(finding));
   const row = (played: string, harm: MeasuredHarm | null, verdict = '', isCause = false) =>
     tableRow(
       rowHeading(played, 'text'),

@@ -1,4 +1,4 @@
-import { formatLimits, formatValue, NO_SAMPLE, shorten } from '../../answer/format.ts';
+import { formatObjectiveLimits, formatValue, NO_SAMPLE, shorten } from '../../answer/format.ts';
 import { describeUnjudgedSeeds, formatMeanWithSeedCount, formatWorstSloValue } from '../../compare/answer.ts';
 import { isMetOnEverySeed, type SloOutcome, sloKey } from '../../compare/statistics/failures.ts';
 import {
@@ -54,7 +54,7 @@ function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCe
     const share = isPartly && html` <small>${shareMissed(found)}</small>`;
     return html`<td class="${tone}">${text}${share}${open && html`<br><small>${open}</small>`}</td>`;
   };
-  const heads = columns.map((slo) => columnHeading(slo.label, formatLimits(slo.max, slo.min, slo.unit)));
+  const heads = columns.map((slo) => columnHeading(slo.label, formatObjectiveLimits(slo.max, slo.min, slo.unit)));
   const legend = partly && `; ${partly}: missed on ${partly.replace('/', ' of ')} seeds`;
   return html`<div class="scroll" tabindex="0" role="region" aria-label="Objectives">
 ${variantTable('Objective', heads, order, (variant) => columns.map((column) => outcome(column, variant)))}

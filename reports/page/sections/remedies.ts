@@ -8,7 +8,7 @@ import {
 import { capitalised, countWithNoun, formatList, labelInSentence, shorten } from '../../answer/format.ts';
 import type { StudyPicture } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
-import { curveOf, describeCurve, plottedMetricForRemedy } from '../../charts/data/curves.ts';
+import { curveOf, plottedMetricForRemedy, plottedMetricLabel } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import { describeRejection, describeRemedyCost, formatBeforeOrAfter } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
@@ -62,7 +62,7 @@ function remedyPicture(
   const limit = limitMs === null ? '' : ' The dashed line is the objective.';
   return {
     title: `What does the remedy do for ${labelInSentence(record.figures[figure]?.label ?? figure)}?`,
-    caption: `${capitalised(describeCurve(subject))}${trial}.${limit}`,
+    caption: `${capitalised(plottedMetricLabel(subject))}${trial}.${limit}`,
     spec: (widthPx) => curvePairSpec(pair, widthPx),
   };
 }

@@ -1,6 +1,6 @@
 import { shorten } from '../../answer/format.ts';
 import { line } from '../../answer/lines.ts';
-import { type Answer, describeExclusion, VERDICT_STEPS } from '../../compare/answer.ts';
+import { type Answer, describeExclusion, ELIMINATION_STEPS } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import { labelledCell, rowHeading, scrollingTable, tableRow, textHeadings } from './table.ts';
 
@@ -20,7 +20,7 @@ export function ruledOutSection({
 }: Answer): Html | null {
   // A sweep over several variants has a winner at each swept value, so it gets no table of eliminated variants.
   if (ruledOut.length === 0 || (sweep?.lines.length ?? 1) > 1) return null;
-  const rows = VERDICT_STEPS.flatMap((step, i) =>
+  const rows = ELIMINATION_STEPS.flatMap((step, i) =>
     ruledOut
       .filter((each) => each.step === step)
       .map((each) =>

@@ -1,7 +1,7 @@
 import type { Comparison } from '../../../sim/record/schema.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import { type Trend, trendSpec } from '../../charts/trend.ts';
-import { sweepTableRows, variesByVariant } from '../../compare/answer.ts';
+import { sweepTableFigures, variesByVariant } from '../../compare/answer.ts';
 import { cellOf, type ScorecardRow } from '../../compare/statistics/scorecard.ts';
 import { drawAtWidth } from '../figures/draw.ts';
 import { html, rawHtml } from '../html.ts';
@@ -25,7 +25,7 @@ export async function sweepCharts(parts: ReportContent) {
   };
   const grid = async (rows: readonly ScorecardRow[]) =>
     html`<div class="study curves">${await Promise.all(rows.map(picture))}</div>`;
-  const leading = sweepTableRows(scorecard)
+  const leading = sweepTableFigures(scorecard)
     .filter(({ cells }) => cells.some(({ mean }) => mean !== null))
     .filter((row, i) => i === 0 || variesByVariant(row))
     .slice(0, MAX_LEADING);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
 import { verdictLine } from '../testdata/check-events.ts';
-import { CorruptionCheck } from './corruption.ts';
+import { CorruptionDetectionCheck } from './corruption.ts';
 
 /** A bit of a's disk is turned over at 1 s; it is to be found within 20 s. */
 function stage(withinMs = 20_000) {
-  const check = new CorruptionCheck(() => withinMs);
+  const check = new CorruptionDetectionCheck(() => withinMs);
   check.onInjected('a', 'segment-1', 1_000);
   const verdict = (nowMs: number, running = true, faults: readonly FaultRecord[] = []) => {
     check.close(() => running, nowMs, faults);

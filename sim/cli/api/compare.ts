@@ -3,7 +3,7 @@ import { UserError } from '../../errors.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { DEFAULT_OUTPUT_DIR, readConfig } from '../../experiment/scenario/file/config.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
-import { measureCauses } from '../../studies/causes/study.ts';
+import { findCausesByReplay } from '../../studies/causes/study.ts';
 import type { ComparisonOptions } from '../../studies/compare/options.ts';
 import { planComparison } from '../../studies/compare/plan.ts';
 import { runComparisonTrials, runnerOptionsOf, writeReports } from '../../studies/compare/run.ts';
@@ -68,7 +68,7 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
   let trials = await runComparisonTrials(root, planned, run, progress, signal);
   const plan = { root, ...planned, ...runnerOptionsOf(root, run) };
   const keepIfAborted = (error: unknown) => (signal.aborted ? trials.comparison : Promise.reject(error));
-  if (causes) trials = { ...trials, comparison: await measureCauses(plan, trials, signal).catch(keepIfAborted) };
+  if (causes) trials = { ...trials, comparison: await findCausesByReplay(plan, trials, signal).catch(keepIfAborted) };
   if (run.remedies) trials = { ...trials, comparison: await findRemedies(plan, trials, signal).catch(keepIfAborted) };
   const report = await writeReports(root, trials, run);
   return { ...comparisonAsJson(root, { ...trials, report }), exitCode: exitCodeOf(outcomeOf(trials)) };

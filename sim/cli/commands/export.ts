@@ -6,7 +6,7 @@ import { UserError } from '../../errors.ts';
 import { displayPath } from '../../experiment/scenario/file/find.ts';
 import { writeAtomically } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import { openResult } from '../../studies/compare/stored-result.ts';
+import { readStoredResult } from '../../studies/compare/stored-result.ts';
 
 interface ExportOptions {
   readonly format: ExportFormat;
@@ -27,7 +27,7 @@ export function exportCommand(): Command {
     .option('--seed <seed>', 'only this seed; with --perfetto the default is the first')
     .action(async (folder: string, options: ExportOptions) => {
       const root = process.cwd();
-      const { comparison, records, foreignFiles } = await openResult(resolve(root, folder));
+      const { comparison, records, foreignFiles } = await readStoredResult(resolve(root, folder));
       for (const file of foreignFiles)
         process.stderr.write(`warning: ${file} is of another run than the one that comparison.json names\n`);
       const ofVariant = filterRecords(records, '--variant', options.variant, ({ variant }) => variant.name);

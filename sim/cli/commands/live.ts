@@ -19,7 +19,7 @@ import { runComparisonTrials, writeReports } from '../../studies/compare/run.ts'
 import { setExitCode } from '../failure.ts';
 import { MAX_SEEDS, type RunOptions, wholeNumberParser, withRunOptions } from '../options.ts';
 import { openReport } from '../output/open-report.ts';
-import { batchProgressOf } from '../output/progress.ts';
+import { createBatchProgress } from '../output/progress.ts';
 import { requireWritableFile } from '../output/result-files.ts';
 import { runTrials } from '../run-comparison.ts';
 import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCalibration } from './calibrate.ts';
@@ -70,7 +70,7 @@ async function runLive(
     root,
     planned,
     options,
-    batchProgressOf('', true),
+    createBatchProgress('', true),
     new AbortController().signal,
   );
   const comparison = { ...cached.comparison, live: result };

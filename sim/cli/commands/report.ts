@@ -4,9 +4,9 @@ import { writeIndex } from '../../../reports/page/index-page.ts';
 import { findPlaygroundLink } from '../../../reports/page/playground-link.ts';
 import { writeReport } from '../../../reports/page/report.ts';
 import type { ComparisonResult } from '../../studies/compare/run.ts';
-import { openResult } from '../../studies/compare/stored-result.ts';
+import { readStoredResult } from '../../studies/compare/stored-result.ts';
 import { verboseOption } from '../options.ts';
-import { comparisonText, printJson } from '../output/comparison.ts';
+import { comparisonText, printComparisonsAsJson } from '../output/comparison.ts';
 import { openOption, openReport } from '../output/open-report.ts';
 
 export function reportCommand(): Command {
@@ -22,7 +22,7 @@ export function reportCommand(): Command {
       const results: ComparisonResult[] = [];
       for (const path of folders) {
         const folder = resolve(root, path);
-        const { comparison, records } = await openResult(folder);
+        const { comparison, records } = await readStoredResult(folder);
         const report = join(folder, 'report.html');
         await writeReport({ comparison, records, playground: findPlaygroundLink(folder) }, report);
         await writeIndex(resolve(folder, '..'));
@@ -31,6 +31,6 @@ export function reportCommand(): Command {
         else if (!options.quiet) process.stdout.write(comparisonText(root, result, options));
         if (options.open) await openReport(report);
       }
-      if (options.json) printJson(root, results);
+      if (options.json) printComparisonsAsJson(root, results);
     });
 }

@@ -15,7 +15,7 @@ import { readTrace, type TraceReadOptions } from '../../traffic/trace/read-trace
 import { summariseTrace } from '../../traffic/trace/summarise-trace.ts';
 import { withTraceOptions } from '../options.ts';
 import { presentStudy, reproducibleCommandLine, type StudyOptions } from '../output/study.ts';
-import { CHART_WIDTH, originAsJson, summariseTraceAsAnswer, traceDescription } from '../output/trace-description.ts';
+import { CHART_WIDTH, formatTraceDescription, formatTraceSummary, originAsJson } from '../output/trace-description.ts';
 
 interface ProfileCommandOptions extends TraceOptions {
   readonly name?: string;
@@ -45,9 +45,11 @@ function describeCommand(): Command {
       if (out !== undefined)
         return drawKeySpace(file, options, { out, ...(json && { json }), ...(verbose && { verbose }) }, command);
       const description = describeTrace(await readTrace(file, await resolveReadOptions(file, options)), CHART_WIDTH);
-      const { headline, notices } = summariseTraceAsAnswer(description);
+      const { headline, notices } = formatTraceSummary(description);
       const result = { headline, ...description, origin: originAsJson(description.origin), notices };
-      process.stdout.write(json ? `${JSON.stringify(result, null, 2)}\n` : traceDescription(description, verbose));
+      process.stdout.write(
+        json ? `${JSON.stringify(result, null, 2)}\n` : formatTraceDescription(description, verbose),
+      );
     });
 }
 

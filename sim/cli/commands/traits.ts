@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { algorithmListSettings } from '../../experiment/scenario/file/algorithm-list.ts';
+import { ALGORITHM_LIST_KEYS } from '../../experiment/scenario/file/algorithm-list.ts';
 import { checkOutputFolder, STUDY_FILES } from '../../files.ts';
 import { traitResult, traitsStudy } from '../../studies/traits/answer.ts';
 import { type AlgorithmLists, candidatesOf } from '../../studies/traits/candidates.ts';
@@ -15,10 +15,10 @@ export function traitsCommand(): Command {
   const command = new Command('traits')
     .description('measure what an algorithm does well and badly, and what it costs, beside shipped ones')
     .argument('[algorithms...]', 'the path of your own, a shipped one, or {"name":…,"options":…}');
-  for (const list of algorithmListSettings) {
+  for (const list of ALGORITHM_LIST_KEYS) {
     const about = `the ${list} to show beside it, in place of four usual ones: all, names or paths, comma-separated`;
     command.addOption(
-      new Option(`--${list} <list>`, about).conflicts(algorithmListSettings.filter((other) => other !== list)),
+      new Option(`--${list} <list>`, about).conflicts(ALGORITHM_LIST_KEYS.filter((other) => other !== list)),
     );
   }
   return withStudyOptions(command).action((words: string[], options: StudyOptions & AlgorithmLists) =>

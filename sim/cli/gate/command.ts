@@ -13,7 +13,7 @@ import { writeGateReports } from '../../studies/gate/reports.ts';
 import { DEFAULT_FOLDERS, planSuite, type Suite, suiteRun } from '../../studies/gate/suite.ts';
 import { exitCodeOf } from '../failure.ts';
 import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
-import { printShardLocation } from '../output/comparison.ts';
+import { printTrialShardFolder } from '../output/comparison.ts';
 import {
   type ResultFileOptions,
   validateResultFilePaths,
@@ -103,7 +103,7 @@ async function runShard(root: string, { plans }: Suite, options: GateOptions): P
   for (const planned of plans) {
     const trials = await runTrials(root, planned, options);
     if (!trials.complete) return;
-    printShardLocation(root, trials);
+    printTrialShardFolder(root, trials);
   }
 }
 

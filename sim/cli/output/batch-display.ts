@@ -1,6 +1,6 @@
 import pc from 'picocolors';
 import { answerComparison } from '../../../reports/compare/answer.ts';
-import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
+import type { BatchProgressListener } from '../../experiment/runner/run-batch.ts';
 import { describeFinishedTrial, describeRunningTrial } from './describe-trial.ts';
 import { clearProgress, maxProgressLines, redrawProgress } from './progress-display.ts';
 import { TimeLeftEstimator } from './time-left.ts';
@@ -9,7 +9,7 @@ import { variantTable } from './variant-table.ts';
 const BAR_WIDTH = 12;
 
 /** Shows a batch of trials on a terminal: a progress bar, and below it a results table of the finished seeds. */
-export function terminalBatchProgress(label: string): BatchProgress {
+export function terminalBatchProgress(label: string): BatchProgressListener {
   let total = 0;
   let done = 0;
   let last = 'starting';
@@ -17,7 +17,7 @@ export function terminalBatchProgress(label: string): BatchProgress {
   let isOver = false;
   const clock = new TimeLeftEstimator();
   let table: readonly string[] = [];
-  let newest: Parameters<NonNullable<BatchProgress['onResults']>>[0] | undefined;
+  let newest: Parameters<NonNullable<BatchProgressListener['onResults']>>[0] | undefined;
   let isUpdating = false;
 
   const draw = () => {

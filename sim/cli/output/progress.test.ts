@@ -1,12 +1,12 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { batchProgressOf } from './progress.ts';
+import { createBatchProgress } from './progress.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
 it('writes how far a long trial is after ten seconds of silence, then ever more rarely', () => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
-  const progress = batchProgressOf('large', false);
+  const progress = createBatchProgress('large', false);
   progress.onStart(1);
   for (let second = 1; second <= 45; second++) {
     now.mockReturnValue(1_000 * second);

@@ -1,6 +1,6 @@
 import { Presets, SingleBar } from 'cli-progress';
 import { countWithNoun } from '../../../reports/answer/format.ts';
-import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
+import type { BatchProgressListener } from '../../experiment/runner/run-batch.ts';
 import type { SearchProgress } from '../../search/search.ts';
 import { type ReadShare, readProgress } from '../../traffic/trace/read-progress.ts';
 import { terminalBatchProgress } from './batch-display.ts';
@@ -9,7 +9,7 @@ import { canRedraw } from './progress-display.ts';
 import { TimeLeftEstimator } from './time-left.ts';
 
 /** Shows a batch of trials on stderr as it runs: redrawn on a terminal, as lines elsewhere. */
-export function batchProgressOf(label: string, quiet: boolean): BatchProgress {
+export function createBatchProgress(label: string, quiet: boolean): BatchProgressListener {
   if (quiet) return { onStart: () => {}, onTrial: () => {} };
   return canRedraw() ? terminalBatchProgress(label) : batchLines(label);
 }
@@ -25,7 +25,7 @@ const FIRST_SILENCE_MS = 10_000;
 const MAX_SILENCE_MS = 300_000;
 
 /** Shows progress without a terminal: a line at the start, after the first trial, and then at growing intervals. */
-function batchLines(label: string): BatchProgress {
+function batchLines(label: string): BatchProgressListener {
   const write = progressLogger(label);
   let total = 0;
   let done = 0;

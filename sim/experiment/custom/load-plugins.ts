@@ -21,10 +21,10 @@ const PLACES: readonly (readonly [PluginKind, RegExp])[] = [
 
 const MODULE = /\.[cm]?[jt]s$/;
 /** Matches a plugin's path. Names of shipped plugins have neither dots nor slashes. */
-export const MODULE_PATH = /\/|\.\w+$/;
+export const PLUGIN_PATH_PATTERN = /\/|\.\w+$/;
 
 export function isPluginPath(choice: string): boolean {
-  return MODULE_PATH.test(choice);
+  return PLUGIN_PATH_PATTERN.test(choice);
 }
 
 /** A slash does not imply a path here: a server's `log_format` may contain slashes. */

@@ -6,14 +6,14 @@ import { z } from 'zod';
 import { isDefinition } from '../../algorithms/algorithm.ts';
 import { messageOf, UserError } from '../../errors.ts';
 import { accepted, isObject, notNegative, strict, text, wholeFromOne } from '../../input/fields.ts';
-import { checkSchema, figureSchema } from '../../record/schema/verdicts.ts';
+import { checkResultSchema, figureSchema } from '../../record/schema/verdicts.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
 import { appendMinimalExample } from './minimal-example.ts';
 import { importDeterministicModule } from './modules/import-module.ts';
 import type { PluginKind } from './plugin-error.ts';
 import { programAsDefinition } from './program/definitions.ts';
 import { Program } from './program/program.ts';
-import { isProgram, readProgram } from './program/program-file.ts';
+import { isProgram, readProgramAndSource } from './program/program-file.ts';
 
 /** Imports the file of a plugin, and checks the fields of the definition that it exports. */
 
@@ -42,7 +42,7 @@ const FIELDS: Readonly<Record<PluginKind, z.ZodObject>> = {
   placement: algorithm,
   rebalancer: algorithm,
   figure: strict({ name, label: text, unit: oneOf(unit), better: oneOf(better), options, create }),
-  check: strict({ name, statement: text, kind: oneOf(checkSchema.shape.kind).optional(), options, create }),
+  check: strict({ name, statement: text, kind: oneOf(checkResultSchema.shape.kind).optional(), options, create }),
   layer: strict({ name, options, create }),
   'log format': strict({
     name,
@@ -84,7 +84,7 @@ export async function importPlugin(kind: PluginKind, file: string, written: stri
 function programPlugin(family: Family, file: string, where: string) {
   const program = new Program(family, file);
   const definition: { name: string } = programAsDefinition(family, program);
-  return { definition, source: readProgram(file, where), program };
+  return { definition, source: readProgramAndSource(file, where), program };
 }
 
 async function modulePlugin(kind: PluginKind, file: string, where: string) {

@@ -22,7 +22,7 @@ export function utcMethods(): readonly Replacement[] {
   ];
   const localized = (name: string): Replacement => {
     const original = Reflect.get(prototype, name);
-    return method(name, (date, ...args) => Reflect.apply(original, date, utcFormat(args)));
+    return method(name, (date, ...args) => Reflect.apply(original, date, utcFormatArguments(args)));
   };
   return [
     ...[...PARTS, 'Day'].map((part) => utcMethod('get', part)),
@@ -44,7 +44,7 @@ export function utcArguments(args: readonly unknown[]): readonly unknown[] {
 }
 
 /** The locales and options of a format, with UTC and English as their defaults. */
-export function utcFormat([locales = 'en-US', options]: readonly unknown[]): readonly unknown[] {
+export function utcFormatArguments([locales = 'en-US', options]: readonly unknown[]): readonly unknown[] {
   const { timeZone = 'UTC', ...others } = Object(options);
   return [locales, { ...others, timeZone }];
 }

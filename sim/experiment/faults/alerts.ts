@@ -1,9 +1,9 @@
 import { naming } from '../../input/notices.ts';
 import type { NoticeHandler } from './failure.ts';
-import { isUp, toLowerCaseWords } from './state-changes.ts';
+import { isUpEvent, toLowerCaseWords } from './state-changes.ts';
 
 /** The fields in which a row of an outage table describes the problem. */
-export interface ProblemDescription {
+export interface AlertFields {
   readonly cause: string;
   readonly severity: string;
   readonly state: string;
@@ -42,7 +42,7 @@ const THRESHOLD =
  */
 export function withoutNonOutageAlerts<Line>(
   lines: readonly Line[],
-  reportOf: (line: Line) => ProblemDescription,
+  reportOf: (line: Line) => AlertFields,
   namesAlerts: boolean,
   warn: NoticeHandler,
 ): readonly Line[] {
@@ -65,8 +65,8 @@ export function withoutNonOutageAlerts<Line>(
     // A cause of several words may be a warning, while a single word such as `fan` names the part that failed.
     if (CONDITION.test(words) && words.includes(' ')) return 'unsure';
     // A mild severity marks an alert, unless the row ends an outage: such rows often have the severity `info`.
-    if (isMild && (!isUp(state) || cause !== '') && !isUp(cause)) return 'alert';
-    return cause === '' || isUp(cause) || !hasAlertStates ? 'outage' : 'unsure';
+    if (isMild && (!isUpEvent(state) || cause !== '') && !isUpEvent(cause)) return 'alert';
+    return cause === '' || isUpEvent(cause) || !hasAlertStates ? 'outage' : 'unsure';
   });
   const causes = (kind: string) =>
     reports.flatMap(({ cause, severity, state }, at) => (kinds[at] === kind ? cause || severity || state : []));
@@ -77,7 +77,7 @@ export function withoutNonOutageAlerts<Line>(
 /**
  * Whether a row describes an outage. A link or port that is down does not count, since the machine may have a second.
  */
-function isOutage({ cause, state }: ProblemDescription): boolean {
+function isOutage({ cause, state }: AlertFields): boolean {
   return (
     OUTAGE.test(toLowerCaseWords(cause).replace(/\b(?:link|port|interface)\b.*\bdown/, '')) || /^down$/i.test(state)
   );

@@ -20,7 +20,7 @@ export function validationOnlyFaultRegistry(): FaultRegistry {
  *
  * @throws UserError naming the fault by its position, the field, what was found and what is accepted.
  */
-export function faultSpecs(
+export function toFaultSpecs(
   faults: readonly ParsedScenarioFault[],
   registry = validationOnlyFaultRegistry(),
 ): readonly FaultSpec[] {

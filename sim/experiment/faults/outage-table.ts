@@ -14,10 +14,10 @@ import { parseMachineNames } from './machine-list.ts';
 import {
   areDownAndUpEvents,
   containsDownKeyword,
-  isDown,
-  isUp,
+  isDownEvent,
+  isUpEvent,
   pairIntoOutages,
-  refuseAmbiguousStarts,
+  refuseAmbiguousStartEvents,
   withoutRepeatedAlerts,
 } from './state-changes.ts';
 
@@ -101,7 +101,7 @@ export function parseOutageTable(text: string, warn: NoticeHandler = () => {}): 
   const events = rows.map(({ cell }) => cell('event'));
   // A duration does not give an outage's end if rows alternate between down and up, since monitors also list uptimes.
   const hasEnds = columns[end] !== undefined || (columns.duration !== undefined && !areDownAndUpEvents(events));
-  if (!hasEnds && !events.some(isUp) && ignored.length > 0)
+  if (!hasEnds && !events.some(isUpEvent) && ignored.length > 0)
     throw new InputError(
       `has no column end or duration (found ${ignored.join(', ')}); ` +
         'name one so, and leave it empty where a machine never came back',
@@ -122,11 +122,11 @@ export function parseOutageTable(text: string, warn: NoticeHandler = () => {}): 
   const spaced = lines.flatMap(({ failure: { node } }) => (/\s\D/.test(node) ? node : []));
   warn([...naming('machines-as-one', spaced, {}), ...clockNotices(lines, clock)]);
   if (hasEnds || columns.event === undefined) return wholeOutages(lines, table.title('event') ?? '', warn);
-  refuseAmbiguousStarts(events);
+  refuseAmbiguousStartEvents(events);
   if (clock.isUnitAssumed && samples('start').some((time) => /[.,]/.test(time)))
     throw new InputError('has times without a unit; accepted: dates, Unix times, or whole ms from the start');
   return pairIntoOutages(
-    lines.map(({ row, failure }) => ({ ...failure, isDown: atLine(row.line, () => isDown(row.cell('event'))) })),
+    lines.map(({ row, failure }) => ({ ...failure, isDown: atLine(row.line, () => isDownEvent(row.cell('event'))) })),
     warn,
   );
 }
@@ -139,8 +139,12 @@ function wholeOutages(lines: readonly Line[], title: string, warn: NoticeHandler
   // If rows in the state "down" have an end, the state describes that period, so rows in the state "up" are uptime.
   const arePeriods = all.some(({ state, failure }) => /^(?:down|offline)/i.test(state) && failure.endMs !== null);
   const kept = all.filter(({ state }) => !arePeriods || !/^(?:up|online|ok)$/i.test(state));
-  const odd = kept.flatMap(({ state }) => (NONE.test(state) || isUp(state) || containsDownKeyword(state) ? [] : state));
-  const unended = kept.flatMap(({ state, failure }) => (isUp(state) && failure.endMs === null ? failure.node : []));
+  const odd = kept.flatMap(({ state }) =>
+    NONE.test(state) || isUpEvent(state) || containsDownKeyword(state) ? [] : state,
+  );
+  const unended = kept.flatMap(({ state, failure }) =>
+    isUpEvent(state) && failure.endMs === null ? failure.node : [],
+  );
   const failures = withoutRepeatedAlerts(kept.map(({ failure }) => failure));
   const passing = failures.flatMap(({ node, endMs, cause }) =>
     endMs === null && TEMPORARY_CAUSE.test(cause) ? node : [],
@@ -222,7 +226,8 @@ function timeReaders({ columns, rows, separator, title }: Table<Column>, end: Co
         return endMs < startMs && TIME_OF_DAY.test(cell(end)) && cell('endDay') === '' ? endMs + DAY_MS : endMs;
       }
       // Monitors list an open outage with its duration so far, which must not be read as its end.
-      const isOpen = columns[end] !== undefined && (cell(end) !== '' || (cell('event') !== '' && !isUp(cell('event'))));
+      const isOpen =
+        columns[end] !== undefined && (cell(end) !== '' || (cell('event') !== '' && !isUpEvent(cell('event'))));
       if (isOpen || NONE.test(cell('duration'))) return null;
       if (statedMs(row) >= 0) return startMs + statedMs(row);
       throw new InputError(

@@ -27,7 +27,7 @@ export interface OutageReplayPlan {
 }
 
 /** The cluster and the time span on which a failure log is replayed. */
-export interface ReplayTarget {
+export interface OutageReplayContext {
   /** The cluster's data nodes. */
   readonly nodes: readonly NamedNode[];
   /** The end of the replay; outages that start later are dropped. */
@@ -50,7 +50,7 @@ const ASSUMED_REPAIR_MS = 21_600_000;
 export function planOutageReplay(
   failures: readonly LoggedFailure[],
   log: FailureLogSpec,
-  { nodes, endMs, budget }: ReplayTarget,
+  { nodes, endMs, budget }: OutageReplayContext,
 ): OutageReplayPlan {
   const { from, until = Number.POSITIVE_INFINITY, only = '', downFor = Number.POSITIVE_INFINITY } = log;
   const known = new NodeNames(log.nodes === undefined ? nodes : []);
@@ -97,7 +97,7 @@ function toScenarioTime(
   logged: readonly MachineOutage[],
   { at, timeScale, repairTime }: FailureLogSpec,
   originMs: number,
-  budget: ReplayTarget['budget'],
+  budget: OutageReplayContext['budget'],
 ): Pick<OutageReplayPlan, 'outages' | 'timeScale' | 'repairTime'> {
   const mapTimes = (outages: readonly MachineOutage[], time: (ms: number) => number) =>
     outages.map((outage) => ({ ...outage, startMs: time(outage.startMs), endMs: time(outage.endMs) }));

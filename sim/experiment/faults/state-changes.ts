@@ -21,7 +21,7 @@ export function toLowerCaseWords(event: string): string {
   return event.replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ').toLowerCase();
 }
 
-export function isUp(event: string): boolean {
+export function isUpEvent(event: string): boolean {
   return UP.test(toLowerCaseWords(event)) && !/\bnot\b/.test(toLowerCaseWords(event));
 }
 
@@ -30,9 +30,9 @@ export function containsDownKeyword(event: string): boolean {
 }
 
 /** Whether an event begins an outage, such as `down` or `fault_start`, or ends one. @throws InputError if neither */
-export function isDown(event: string): boolean {
+export function isDownEvent(event: string): boolean {
   const words = toLowerCaseWords(event);
-  if (UP.test(words)) return !isUp(event);
+  if (UP.test(words)) return !isUpEvent(event);
   // `stop` is ambiguous: it may mean that the machine stopped, or that its outage did.
   if (!/\bstop/.test(words) && (DOWN.test(words) || /\b(?:start(?:ed)?|begin)\b/.test(words))) return true;
   throw new InputError(`event: found '${event}'; accepted: down and up, start and end, or firing and resolved`);
@@ -54,9 +54,9 @@ export function areDownAndUpEvents(events: readonly string[]): boolean {
  *
  * @throws InputError
  */
-export function refuseAmbiguousStarts(events: readonly string[]): void {
+export function refuseAmbiguousStartEvents(events: readonly string[]): void {
   const start = events.find((event) => /\bstart/.test(toLowerCaseWords(event)) && !DOWN.test(toLowerCaseWords(event)));
-  if (start !== undefined && !events.some(isUp) && events.some((event) => DOWN.test(toLowerCaseWords(event))))
+  if (start !== undefined && !events.some(isUpEvent) && events.some((event) => DOWN.test(toLowerCaseWords(event))))
     throw new InputError(`has the event '${start}', which may begin or end an outage; accepted: down and up`);
 }
 

@@ -5,7 +5,7 @@ import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Trial } from '../trial-input.ts';
 import type { LongRunSnapshot } from './moment.ts';
 import { metadataSettingsOf } from './start/settings.ts';
-import { settledBytesPerS, type TrafficWindowResult } from './window.ts';
+import { type TrafficWindowResult, totalThrottledRate } from './window.ts';
 
 /** Transfers that reach this share of the flow model's rate count as not throttled. */
 const MIN_UNTHROTTLED_SHARE = 0.9;
@@ -13,7 +13,7 @@ const MIN_UNTHROTTLED_SHARE = 0.9;
 const NEAR_LIMIT_SHARE = 0.5;
 
 /** The rate at which the latency limit settles for each transfer of a moment; undefined if it does not slow them. */
-export function throttledRate(
+export function throttledRatePerTransfer(
   trial: Trial,
   plan: TrafficPlan,
   moment: LongRunSnapshot,
@@ -24,7 +24,7 @@ export function throttledRate(
   const isNear = (window.record.figures['getP99Ms']?.value ?? 0) > NEAR_LIMIT_SHARE * clientP99LimitMs;
   if (moment.transfers.length === 0 || !(window.isThrottled || isNear)) return undefined;
   const rates = moment.transfers.map(({ bytesPerS }) => bytesPerS);
-  const total = settledBytesPerS(trial, plan, moment);
+  const total = totalThrottledRate(trial, plan, moment);
   if (total === undefined || total >= MIN_UNTHROTTLED_SHARE * sum(rates)) return undefined;
   return roundValue(Math.max(leastBytesPerSecond, limitForTotal(rates, total)));
 }

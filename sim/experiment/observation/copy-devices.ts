@@ -2,7 +2,7 @@ import type { NodeId } from '../../host.ts';
 import type { TransferBottleneck } from '../../record/schema.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import type { World } from '../../simulator/world.ts';
-import { transferMs } from '../cluster/work.ts';
+import { diskTransferMs } from '../cluster/work.ts';
 
 /** A disk, CPU or network link that a data transfer passes through. */
 export interface TransferPathResource {
@@ -43,7 +43,7 @@ function devicesOf(world: World, id: NodeId, accessMs: number): TransferPathReso
     const { busyMs, servers } = gauge.read(world.kernel.nowMs);
     return busyMs / servers;
   };
-  const channelMs = (bytes: number) => transferMs(bytes, spec.disk);
+  const channelMs = (bytes: number) => diskTransferMs(bytes, spec.disk);
   const queueMs = (bytes: number) => (accessMs + channelMs(bytes)) / spec.disk.queueDepth;
   return [
     { kind: 'disk', key: disk, busyMs: () => disk.channelBusyMs, leastMs: channelMs },

@@ -6,7 +6,7 @@ import type { World } from '../../simulator/world.ts';
  * The data nodes that no client reaches through any running gateway. If clients reach no gateway at all, that is an
  * outage of the gateways, and says nothing about replicas.
  */
-export function cutOffNodes(world: World): ReadonlySet<NodeId> {
+export function unreachableDataNodes(world: World): ReadonlySet<NodeId> {
   const cuts = world.fabric.overlays.active.filter(({ separates }) => separates !== undefined);
   if (cuts.length === 0) return new Set();
   const withRole = (role: string) => world.nodes().filter(({ spec }) => spec.role === role);

@@ -1,7 +1,7 @@
 import { meanOf } from '../../collections.ts';
 import type { NodeInfo } from '../../record/cluster/node-table.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { type ClusterNode, machineFor } from '../cluster/components.ts';
+import { type ClusterNode, machineSpecOfNode } from '../cluster/components.ts';
 import { defaultDataMachine } from '../cluster/machines.ts';
 import { serviceTimeEstimator } from '../cluster/work.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
@@ -20,7 +20,7 @@ export function nodeSpeedEstimator(cluster: ClusterSpec, plan: TrafficPlan) {
   const usualMs = serviceTimeEstimator(defaultDataMachine(cluster))('read', bytes);
   return (node: ClusterNode): Pick<NodeInfo, 'loadWeight' | 'workMs' | 'cacheBytes'> => {
     if (node.role !== 'data') return {};
-    const machine = machineFor(node, cluster);
+    const machine = machineSpecOfNode(node, cluster);
     const workMs = serviceTimeEstimator(machine);
     const loadWeight = hasWeights ? node.weight : usualMs / workMs('read', bytes);
     return { workMs, loadWeight, cacheBytes: machine.disk.cacheBytes };

@@ -1,6 +1,6 @@
 import type { NodeId, TraceEvent } from '../../host.ts';
 import { Buckets } from '../../record/buckets.ts';
-import { HarmedOperations } from '../../record/causes/harmed-operations.ts';
+import { HarmCauseTracker } from '../../record/causes/harmed-operations.ts';
 import { figuresOfProbe } from '../../record/figures.ts';
 import { ClientHarm } from '../../record/harm/client-harm.ts';
 import { type EndedKeyedOperation, LoadFigures } from '../../record/loads.ts';
@@ -56,7 +56,7 @@ export class ClientMetricsObserver implements KernelObserver {
   readonly #buckets: Buckets;
   readonly #operations: ClientOperationStats;
   readonly #loads: LoadFigures;
-  readonly #harmed: HarmedOperations;
+  readonly #harmed: HarmCauseTracker;
   readonly #harm: ClientHarm;
   readonly #downClients = new CrashedClientLossCounter((_client, requests) => {
     this.#operations.addUnknownToBucket(requests);
@@ -83,7 +83,7 @@ export class ClientMetricsObserver implements KernelObserver {
     this.#loads = new LoadFigures(plan.names, this.#buckets, { warmupMs, durationMs });
     const limits = { slo: sloLimitsOf(slo), slowAboveMs: slowAbove };
     const traffic = { durationMs, warmupMs, loads: plan.names, isClosedLoop: plan.isClosed };
-    this.#harmed = new HarmedOperations(limits, this.#buckets);
+    this.#harmed = new HarmCauseTracker(limits, this.#buckets);
     this.#harm = new ClientHarm({ ...limits, ...traffic, disturbedAtMs: null }, this.#buckets);
     this.#stops = stops.map((stop) => ({ stop, bad: 0 }));
   }

@@ -14,7 +14,7 @@ export interface ReplayHooks extends Pick<TrialWatcher, 'onProgress'> {
 }
 
 /** The author's own function for a method of an algorithm, without the wrapper that checks custom code. */
-export function unguardedMethod<Part extends object>(part: Part, method: keyof Part): unknown {
+export function unwrapPluginMethod<Part extends object>(part: Part, method: keyof Part): unknown {
   return Reflect.get('unguarded' in part ? Object(part.unguarded) : part, method);
 }
 

@@ -1,6 +1,6 @@
 import type { Backend, BalancerDefinition, LoadFeedback, PickRequest } from '../../algorithms/balancers/balancer.ts';
 import type { NodeId } from '../../host.ts';
-import { type ReplayPass, unguardedMethod } from './pass.ts';
+import { type ReplayPass, unwrapPluginMethod } from './pass.ts';
 import type { BackendWithFeedback, PickCall } from './result.ts';
 
 /** A balancer's pick that is about to be made. */
@@ -21,7 +21,7 @@ export function tappedBalancer(
   return (context, options) => {
     const inner = definition.create(context, options);
     const about = { algorithm: definition.name, options, gateway: `gateway-${(context.seat?.position ?? 0) + 1}` };
-    const code = unguardedMethod(inner, 'pick');
+    const code = unwrapPluginMethod(inner, 'pick');
     const done = new Map<NodeId, BackendWithFeedback['done']>();
     const feedback = new Map<NodeId, LoadFeedback>();
     let table: readonly Backend[] = [];

@@ -2,7 +2,7 @@ import type { PlacementDefinition } from '../../algorithms/placements/placement.
 import type { NodeId } from '../../host.ts';
 import type { PlacementSalt } from '../cluster/seeded-layout.ts';
 import type { CallLog } from './call-log.ts';
-import { unguardedMethod } from './pass.ts';
+import { unwrapPluginMethod } from './pass.ts';
 import type { PlacementCall } from './result.ts';
 
 /**
@@ -23,7 +23,7 @@ export function tappedPlacement(
       ...structuredClone({ nodes, before }),
       partitions: [],
     }));
-    const inner = entry.run(() => definition.create(nodes, options, before), unguardedMethod(definition, 'create'));
+    const inner = entry.run(() => definition.create(nodes, options, before), unwrapPluginMethod(definition, 'create'));
     const copied = new Set<number>();
     return {
       replicas(partition, count) {

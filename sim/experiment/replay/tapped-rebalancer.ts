@@ -1,7 +1,7 @@
 import type { PlannedMove, RebalancerDefinition } from '../../algorithms/rebalancers/rebalancer.ts';
 import type { MoveVerdict, WatchedRebalancer } from '../../store/metadata/moves/verdict.ts';
 import type { CallLog } from './call-log.ts';
-import { unguardedMethod } from './pass.ts';
+import { unwrapPluginMethod } from './pass.ts';
 import type { PlanCall } from './result.ts';
 
 /** The default verdict on a move. Metadata gives an explicit verdict on all moves except those left to repair. */
@@ -35,7 +35,7 @@ export function tappedRebalancer(definition: RebalancerDefinition<unknown>, log:
         latest = entry;
         if (round !== undefined) entry.takeEffect();
         round = undefined;
-        const moves = entry.run(() => inner.plan(view), unguardedMethod(inner, 'plan'));
+        const moves = entry.run(() => inner.plan(view), unwrapPluginMethod(inner, 'plan'));
         if (entry.copy === undefined) return moves;
         entry.copy.moves = moves.map((move) => {
           const { partition, from, to, cause, why, notBeforeMs, asReader } = move;

@@ -6,7 +6,7 @@ import { isDebugged } from '../custom/inspector.ts';
 import type { LoadedScenario } from '../scenario/loaded-scenario.ts';
 import { TrialCache } from './trial-cache.ts';
 import { computeCacheKeys, type TrialCacheKeys } from './trial-keys.ts';
-import { reportOf, type TrialReport } from './trial-report.ts';
+import { type FinishedTrialSummary, summariseFinishedTrial } from './trial-report.ts';
 import type { TrialTask } from './worker.ts';
 
 export interface BatchCacheOptions {
@@ -50,12 +50,12 @@ export class CachedTrials {
   }
 
   /** Copies a cached record into the task's folder, byte for byte. Returns undefined if the trial is not cached. */
-  async restore(task: TrialTask): Promise<TrialReport | undefined> {
+  async restore(task: TrialTask): Promise<FinishedTrialSummary | undefined> {
     if (this.#keyed.outside.has(task.variant)) return undefined;
     const text = await this.#cache.find(this.#keyed.keyOf(task));
     if (text === undefined) return undefined;
     // This program validated the record when it wrote it, and the cache has verified its digest.
-    const report = reportOf(JSON.parse(text), task.file);
+    const report = summariseFinishedTrial(JSON.parse(text), task.file);
     await writeAtomically(join(task.folder, task.file), text, { sync: false });
     return report;
   }
@@ -64,7 +64,7 @@ export class CachedTrials {
    * Stores the records of trials that ran. A record is not stored if custom code read something that the cache key does
    * not cover, or if an input changed during the run.
    */
-  async keep(tasks: readonly TrialTask[], reports: readonly TrialReport[]): Promise<void> {
+  async keep(tasks: readonly TrialTask[], reports: readonly FinishedTrialSummary[]): Promise<void> {
     const uncached = new Set(this.#keyed.outside.keys());
     for (const report of reports) {
       const input = uncached.has(report.variant) ? undefined : this.#keyed.uncoveredInput(report);

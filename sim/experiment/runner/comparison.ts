@@ -9,12 +9,12 @@ import { resolveVariant } from '../scenario/load.ts';
 import { selectableVariantNames } from '../scenario/loaded-scenario.ts';
 import type { BatchPlan } from './batch-plan.ts';
 import { reproductionCommand } from './command.ts';
-import type { TrialReport } from './trial-report.ts';
+import type { FinishedTrialSummary } from './trial-report.ts';
 
 /** Builds the content of `comparison.json` for the finished trials of a batch. */
 export async function comparisonOf(
   plan: BatchPlan,
-  trials: readonly TrialReport[],
+  trials: readonly FinishedTrialSummary[],
 ): Promise<Omit<Comparison, 'failures'>> {
   return {
     version: RECORD_VERSION,

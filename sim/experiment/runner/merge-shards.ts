@@ -6,7 +6,7 @@ import { hasComparison, readComparison, readRecords } from '../../record/compari
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { trialsOfShard } from '../../record/shard.ts';
 import { StagedFolder } from './staged-folder.ts';
-import { emptyResultError, reportOf } from './trial-report.ts';
+import { describeEmptyResult, summariseFinishedTrial } from './trial-report.ts';
 
 /** A comparison merged from its shards, with the same bytes as if one machine had run it. */
 export interface MergedComparison {
@@ -44,8 +44,8 @@ export async function mergeShards(folders: readonly string[], outDir: string): P
     const records = group.flatMap((part) => part.records);
     const why =
       records[0] &&
-      emptyResultError(
-        records.map((record) => reportOf(record, '')),
+      describeEmptyResult(
+        records.map((record) => summariseFinishedTrial(record, '')),
         records[0].scenario,
       );
     if (why !== undefined) throw new UserError(why);

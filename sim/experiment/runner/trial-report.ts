@@ -4,7 +4,7 @@ import type { ObservedRead } from '../custom/modules/observed-reads.ts';
 import type { ProbeRecord } from '../observation/probe.ts';
 
 /** The summary of a finished trial. Its record stays on disk. */
-export interface TrialReport {
+export interface FinishedTrialSummary {
   readonly variant: string;
   readonly seed: number;
   /** The record's path, relative to the comparison's folder. */
@@ -20,7 +20,7 @@ export interface TrialReport {
   readonly imports?: readonly ObservedImport[];
 }
 
-export function reportOf(record: ProbeRecord, file: string): TrialReport {
+export function summariseFinishedTrial(record: ProbeRecord, file: string): FinishedTrialSummary {
   return {
     variant: record.variant.name,
     seed: record.seed,
@@ -32,8 +32,8 @@ export function reportOf(record: ProbeRecord, file: string): TrialReport {
 }
 
 /** An error message if no trial of a comparison measured a request; otherwise undefined. */
-export function emptyResultError(
-  trials: readonly Pick<TrialReport, 'requests'>[],
+export function describeEmptyResult(
+  trials: readonly Pick<FinishedTrialSummary, 'requests'>[],
   { name, warmupMs, durationMs }: Pick<RunRecord['scenario'], 'name' | 'warmupMs' | 'durationMs'>,
 ): string | undefined {
   if (trials.some(({ requests }) => requests > 0)) return undefined;

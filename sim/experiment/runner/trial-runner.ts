@@ -10,8 +10,8 @@ import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
 import type { EarlyStopRule, ProbeRecord } from '../observation/probe.ts';
 import { type BatchPlan, type BatchScenario, nextBatchId, plannedTrials, taskOf } from './batch-plan.ts';
 import { CachedTrials } from './cached-trials.ts';
-import { describeFailure, runRound, type TrialListener } from './run-tasks.ts';
-import type { TrialReport } from './trial-report.ts';
+import { describePluginFailure, runRound, type TrialListener } from './run-tasks.ts';
+import type { FinishedTrialSummary } from './trial-report.ts';
 import { acquireThreads, releaseThreads, type TrialThreads } from './trial-threads.ts';
 import type { TrialPluginFailure, TrialTask } from './worker.ts';
 
@@ -55,7 +55,7 @@ export async function withTrialRunner<Result>(
     const restored = await Promise.all(tasks.map((task) => cached?.restore(task)));
     const fresh = tasks.filter((_, i) => restored[i] === undefined);
     const failures: TrialPluginFailure[] = [];
-    const reports: TrialReport[] = [];
+    const reports: FinishedTrialSummary[] = [];
     const listener: TrialListener = {
       onReport: (report) => reports.push(report),
       onFailure: (failure) => failures.push(failure),
@@ -66,7 +66,7 @@ export async function withTrialRunner<Result>(
       unclean += 1;
       if (await runRound(fresh, await threads, { jobs, callLimitMs: CALL_LIMIT_MS }, stop, listener)) unclean -= 1;
     }
-    if (failures[0] !== undefined) throw new UserError(describeFailure(failures[0]));
+    if (failures[0] !== undefined) throw new UserError(describePluginFailure(failures[0]));
     await cached?.keep(fresh, reports);
     return Promise.all(tasks.map(({ file }) => readUncheckedRecord<Played>(join(place.folder, file))));
   };

@@ -66,7 +66,7 @@ export function adjustedTimers(settings: unknown): AdjustedTimer[] {
   );
 }
 
-export function withAdjustedTimers(scenario: Scenario): Scenario {
+export function withConsistentTimers(scenario: Scenario): Scenario {
   const { cluster } = scenario;
   const settings = adjustedTimers(cluster.settings).reduce(withSetting, cluster.settings) as StoreSettings;
   return { ...scenario, cluster: { ...cluster, settings } };

@@ -1,6 +1,6 @@
 import { mapValues } from '../../collections.ts';
 import { isObject } from '../../input/fields.ts';
-import { type DiskPresetChoice, diskKindOf } from './disks.ts';
+import { type DiskPresetChoice, diskPresetOf } from './disks.ts';
 
 /** A value that switches off a limit of time, latency or count, being far above anything that the store reaches. */
 export const UNLIMITED = 1e9;
@@ -27,7 +27,7 @@ interface Paced {
  */
 export function impliedDiskBandwidth({ backfillRate = 0, data }: Paced): number | undefined {
   const nodes = Object.values(data.overrides);
-  if (nodes.every((node) => diskKindOf(data, node) !== undefined)) return undefined;
+  if (nodes.every((node) => diskPresetOf(data, node) !== undefined)) return undefined;
   const isImported = nodes.some(({ name }) => name !== undefined);
   const bytesPerS = DISK_HEADROOM * backfillRate;
   return isImported && bytesPerS > DEFAULT_DISK_BYTES_PER_S ? bytesPerS : undefined;
@@ -55,7 +55,7 @@ export function withBackfillRate<Cluster extends Paced>(cluster: Cluster): Clust
  * the group would override their presets.
  */
 function withBandwidth(data: Paced['data'], bandwidthPerS: number): Paced['data'] {
-  const isNamed = (node: PacedNode) => diskKindOf(data, node) !== undefined;
+  const isNamed = (node: PacedNode) => diskPresetOf(data, node) !== undefined;
   const raised = <Node extends PacedNode>(node: Node) => ({
     ...node,
     disk: { ...node.disk, bandwidthPerS: node.disk?.bandwidthPerS ?? bandwidthPerS * (node.listed?.disks ?? 1) },

@@ -24,7 +24,7 @@ export function skipsRebalanceOnJoin({ rebalancer }: ClusterSpec): boolean {
 }
 
 /** Applies the defaults for `partitions` and `rebalancer` of a cluster that places new data by a policy. */
-export function withNewDataDefaults(cluster: ClusterSpec, isWritten: (field: string) => boolean): ClusterSpec {
+export function withNewDataPolicyDefaults(cluster: ClusterSpec, isWritten: (field: string) => boolean): ClusterSpec {
   if (!hasNewDataPolicy(cluster)) return cluster;
   const wanted = Math.min(MAX_DEFAULT_PARTITIONS, PARTITIONS_PER_NODE * (cluster.data.count + cluster.data.standby));
   let { partitions } = cluster;

@@ -2,10 +2,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { groupBy } from '../../collections.ts';
 
 /** Returns the processor time in ms since its last call; 0 at the first. */
-export type ProcessorMeter = () => number;
+export type CpuTimeMeter = () => number;
 
 /** Measures all threads of this process. */
-export function ownProcessCpuMeter(): ProcessorMeter {
+export function ownProcessCpuMeter(): CpuTimeMeter {
   return meterOf(() => {
     const { user, system } = process.cpuUsage();
     return (user + system) / 1_000;
@@ -16,7 +16,7 @@ export function ownProcessCpuMeter(): ProcessorMeter {
  * Measures another process and its descendants. Node has no API for that, so this reads `/proc`; without it, it gives
  * 0.
  */
-export function processTreeMeter(root: number | undefined): ProcessorMeter {
+export function processTreeCpuMeter(root: number | undefined): CpuTimeMeter {
   return meterOf(() => {
     const all = existsSync('/proc/self/stat') ? readdirSync('/proc').flatMap(readProcess) : [];
     const children = groupBy(all, ({ parent }) => parent);
@@ -26,7 +26,7 @@ export function processTreeMeter(root: number | undefined): ProcessorMeter {
   });
 }
 
-function meterOf(readTotalMs: () => number): ProcessorMeter {
+function meterOf(readTotalMs: () => number): CpuTimeMeter {
   let lastMs: number | undefined;
   return () => {
     const totalMs = readTotalMs();

@@ -1,4 +1,4 @@
-import { ownProcessCpuMeter, type ProcessorMeter, processTreeMeter } from './processor-time.ts';
+import { type CpuTimeMeter, ownProcessCpuMeter, processTreeCpuMeter } from './processor-time.ts';
 import { type ExceededTimeLimit, TimeBudget, type TimeLimit, tickMsOf } from './time-budget.ts';
 
 /**
@@ -34,10 +34,10 @@ export function watchThread(watch: WatchdogOptions): () => void {
 
 /** Like {@link watchThread}, for a child process. */
 export function watchProcess(pid: number | undefined, watch: WatchdogOptions): () => void {
-  return startWatch(watch, processTreeMeter(pid));
+  return startWatch(watch, processTreeCpuMeter(pid));
 }
 
-function startWatch({ limit, hasProgressed, onHang }: WatchdogOptions, meter: ProcessorMeter): () => void {
+function startWatch({ limit, hasProgressed, onHang }: WatchdogOptions, meter: CpuTimeMeter): () => void {
   const tickMs = tickMsOf(limit);
   let budget = new TimeBudget(limit);
   const timer = setInterval(() => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Outcome } from '../../store/client/outcome.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
-import { BulkRequestRunner } from './bulk.ts';
+import { ConcurrentRequestRunner } from './bulk.ts';
 
 it('reads back no faster than a store with short timeouts can answer', async () => {
   const scenario = smallScenario({
@@ -35,7 +35,7 @@ it('gives up on no item while others still succeed', async () => {
     onStage(stage, { kernel, cluster }) {
       if (stage !== 'read-back') return;
       // Item 0 times out until the 150 others are done. That takes more than its 40 tries.
-      const run = new BulkRequestRunner(
+      const run = new ConcurrentRequestRunner(
         cluster.clients,
         Array(151).keys(),
         2,

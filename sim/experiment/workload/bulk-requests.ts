@@ -3,7 +3,7 @@ import type { StoreClient } from '../../store/client/client.ts';
 import type { Outcome } from '../../store/client/outcome.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import { syntheticBody } from './body.ts';
-import { BulkRequestRunner } from './bulk.ts';
+import { ConcurrentRequestRunner } from './bulk.ts';
 
 /** The most operations that one client has open at once. */
 const WINDOW_PER_CLIENT = 16;
@@ -19,9 +19,9 @@ export function fillStore(
   clients: readonly StoreClient[],
   objects: Iterable<StoredObject>,
   bodyOf = syntheticBody,
-): BulkRequestRunner<StoredObject> {
+): ConcurrentRequestRunner<StoredObject> {
   let stamp = 0;
-  return new BulkRequestRunner(
+  return new ConcurrentRequestRunner(
     clients,
     objects,
     WINDOW_PER_CLIENT * clients.length,
@@ -53,9 +53,9 @@ export interface ReadBack {
 export function readBack(
   clients: readonly StoreClient[],
   keys: Iterable<string>,
-): { readonly run: BulkRequestRunner<string>; readonly found: ReadBack[] } {
+): { readonly run: ConcurrentRequestRunner<string>; readonly found: ReadBack[] } {
   const found: ReadBack[] = [];
-  const run = new BulkRequestRunner<string>(
+  const run = new ConcurrentRequestRunner<string>(
     clients,
     clients.length === 0 ? [] : keys,
     WINDOW_PER_CLIENT * clients.length,

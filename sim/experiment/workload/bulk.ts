@@ -11,7 +11,7 @@ export type BulkItemOperation<Item> = (client: StoreClient, item: Item, handler:
  * treated as permanent for all items. Each failure halves the number in flight and each success adds one (AIMD), so
  * that a store with short timeouts is not overloaded by the bulk run itself.
  */
-export class BulkRequestRunner<Item> implements OutcomeHandler, TimerHandler {
+export class ConcurrentRequestRunner<Item> implements OutcomeHandler, TimerHandler {
   readonly #clients: readonly StoreClient[];
   readonly #items: Iterator<Item>;
   readonly #step: BulkItemOperation<Item>;

@@ -10,7 +10,7 @@ const ROUNDING = 1e-9;
  * Otherwise the fill or an earlier pass would turn the only read of a key into a cache hit. Returns undefined without a
  * log or without caches.
  */
-export function createCacheEvictor(clients: readonly StoreClient[], { passMs, startMs = 0 }: Load) {
+export function createFirstUseEvictor(clients: readonly StoreClient[], { passMs, startMs = 0 }: Load) {
   if (passMs === undefined || clients.every(({ cache }) => cache === undefined)) return undefined;
   const lastPasses = new Map<string, number>();
   return ({ key, atMs }: TrafficRequest): void => {

@@ -1,4 +1,4 @@
-import { machineOf } from '../../experiment/cluster/machines.ts';
+import { mergeMachineSpec } from '../../experiment/cluster/machines.ts';
 import type { TrialWatcher } from '../../experiment/observation/watcher.ts';
 import type { ClusterSpec, ParsedScenarioFault, TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { runTrial } from '../../experiment/trial.ts';
@@ -68,7 +68,7 @@ function slowed<Nodes extends Pick<ClusterSpec['data'], 'cpu' | 'disk'>>(
   nodes: Nodes,
   drift: number,
 ): Nodes {
-  const { cpu, disk } = machineOf(role, nodes);
+  const { cpu, disk } = mergeMachineSpec(role, nodes);
   const { speed, stalls } = cpu;
   const access = (time: number | Distribution = 0) => {
     const factor = 1 + (drift - 1) * Math.min(1, SOFTWARE_MS / meanOf(time));

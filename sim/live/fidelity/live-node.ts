@@ -4,7 +4,7 @@ import {
   type ClusterNode,
   componentConfigOf,
   layOutClusterNodes,
-  machineFor,
+  machineSpecOfNode,
 } from '../../experiment/cluster/components.ts';
 import { withSeededLayout } from '../../experiment/cluster/seeded-layout.ts';
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
@@ -83,7 +83,7 @@ export class LiveNode {
     const { id } = node;
     const { folder, ports, seed } = this.#plan;
     const { cluster } = withSeededLayout(this.#scenario, seed);
-    const { disk } = machineFor(node, cluster);
+    const { disk } = machineSpecOfNode(node, cluster);
     const addressOf = (peer: NodeId) => ({ host: '127.0.0.1', port: ports.get(peer) ?? 0 });
     const live = new LiveHost({
       id,

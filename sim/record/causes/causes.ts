@@ -5,22 +5,22 @@ import type { Buckets } from '../buckets.ts';
 import type { TrackedNodes } from '../cluster/node-table.ts';
 import type { RunRecord } from '../schema.ts';
 import { findDomainForcedSkew } from './forced-spread.ts';
-import { HarmedOperations } from './harmed-operations.ts';
-import { InterventionCounter } from './interventions.ts';
+import { HarmCauseTracker } from './harmed-operations.ts';
+import { SafeguardTriggerCounter } from './interventions.ts';
 
 /** Records the causes behind a run's figures: what harmed requests, and when the store's policies intervened. */
 export class CauseRecorder {
-  readonly harmed: HarmedOperations;
+  readonly harmed: HarmCauseTracker;
   /** Data nodes that clients cannot reach over the network. */
   cutOff: ReadonlySet<NodeId> = new Set();
-  readonly #interventions = new InterventionCounter();
+  readonly #interventions = new SafeguardTriggerCounter();
   readonly #scenario: RunRecord['scenario'];
   readonly #table: TrackedNodes;
 
   constructor(scenario: RunRecord['scenario'], table: TrackedNodes, buckets: Buckets, timeoutsMs: readonly number[]) {
     this.#scenario = scenario;
     this.#table = table;
-    this.harmed = new HarmedOperations(scenario, buckets, timeoutsMs);
+    this.harmed = new HarmCauseTracker(scenario, buckets, timeoutsMs);
   }
 
   onEvent(event: ExplainingEvent, nowMs: number): void {

@@ -53,7 +53,7 @@ interface HarmedOperation {
 }
 
 /** Finds the cause of each operation that was lost, or slower than an objective allows. */
-export class HarmedOperations {
+export class HarmCauseTracker {
   readonly attempts: BadAttempts;
   readonly #buckets: Buckets;
   readonly #limits: readonly LatencyLimit[];

@@ -7,7 +7,7 @@ import { CountsByNode } from './counts-by-node.ts';
 const PASSIVE_HEALTH_KINDS: readonly Intervention[] = ['passive-health', 'tried-anyway', 'all-out', 'error-ignored'];
 
 /** Counts the store's interventions by kind. */
-export class InterventionCounter {
+export class SafeguardTriggerCounter {
   readonly #byKind = new Map<
     Intervention,
     { readonly tally: CountsByNode; readonly firstMs: number; lastMs: number }

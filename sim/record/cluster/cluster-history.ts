@@ -13,7 +13,7 @@ import { findDomainCrowding } from './crowding.ts';
 import { RedundancyTracker } from './durability.ts';
 import type { InjectedDamage } from './injected-damage.ts';
 import type { TransferLedger } from './ledger.ts';
-import type { NodeChange, ProcessState, TrackedNodes } from './node-table.ts';
+import type { NodeChange, TrackedNodes, TrackedProcessState } from './node-table.ts';
 import { ActualReplicaState } from './replica-truth.ts';
 import { ReportedLostBlocks } from './reported-losses.ts';
 
@@ -130,7 +130,7 @@ export class ClusterHistory {
     this.#durability.update(nowMs);
   }
 
-  nodeState(id: NodeId, state: ProcessState, nowMs: number): void {
+  nodeState(id: NodeId, state: TrackedProcessState, nowMs: number): void {
     const node = this.#table.get(id);
     const before = node.process;
     if (before === state) return;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
 
 /** How a disk fails its reads: `often` is at least every other read, `always` and `for-good` are all of them. */
-export type ReadFailure = 'often' | 'always' | 'for-good';
+export type ReadFailureMode = 'often' | 'always' | 'for-good';
 
 /** A block of a stored object, of which a fault has damaged some copies. */
 export interface DamagedBlock {
@@ -15,7 +15,7 @@ export interface DamagedBlock {
 
 /** What faults have done to the data nodes' disks, whether the store has noticed it or not. */
 export interface InjectedDamage {
-  readonly failingDisks: ReadonlyMap<NodeId, ReadFailure>;
+  readonly failingDisks: ReadonlyMap<NodeId, ReadFailureMode>;
   blocksIn(partition: number): Iterable<DamagedBlock>;
 }
 

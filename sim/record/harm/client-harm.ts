@@ -4,7 +4,7 @@ import type { Buckets } from '../buckets.ts';
 import { absent, exact, exactOrLowerBound, type FigureValue, OUTLASTS_TRAFFIC_REASON } from '../figure-value.ts';
 import type { EndedOperation } from '../operations.ts';
 import type { RunRecord } from '../schema.ts';
-import { RequestGroupCounter } from './group-counter.ts';
+import { RequestsBySendTime } from './group-counter.ts';
 import { LongestOutageFinder, outageLengthMs } from './outages.ts';
 import { hasSlowLimit, type ScenarioLatencyLimits, slowLimitMs } from './slow-limit.ts';
 
@@ -30,7 +30,7 @@ export class ClientHarm {
   readonly #outages: LongestOutageFinder;
   readonly #outagesByLoad: ReadonlyMap<string, LongestOutageFinder>;
   /** The request counters, by load and then by kind of operation. */
-  readonly #groups: ReadonlyMap<string, Map<string, RequestGroupCounter>>;
+  readonly #groups: ReadonlyMap<string, Map<string, RequestsBySendTime>>;
   readonly #unanswered: number[];
 
   constructor(run: Run, buckets: Buckets) {
@@ -92,7 +92,7 @@ export class ClientHarm {
     if (byOp === undefined) return;
     let group = byOp.get(op);
     if (group === undefined) {
-      group = new RequestGroupCounter(this.#run, this.#buckets, slowLimitMs(this.#run, load, op));
+      group = new RequestsBySendTime(this.#run, this.#buckets, slowLimitMs(this.#run, load, op));
       byOp.set(op, group);
     }
     group.record(ended, nowMs);

@@ -11,7 +11,7 @@ interface Run {
 }
 
 /** Counts the requests of one load and operation, by the time at which they were sent. */
-export class RequestGroupCounter {
+export class RequestsBySendTime {
   readonly #buckets: Buckets;
   readonly #warmupMs: number;
   readonly #disturbedAtMs: number;

@@ -7,7 +7,7 @@ import { type BucketSpan, DEFAULT_SLOW_MS, type HotspotHarm, type RunRecord } fr
 type HarmScope = string | number | null;
 
 /** Counts the requests to data nodes that were slow or failed, by where they went and when they were sent. */
-export class HarmedRequests {
+export class HarmedRequestCounter {
   readonly #scenario: RunRecord['scenario'];
   readonly #buckets: Buckets;
   readonly #counts = new Map<HarmScope, Map<number, number>>();

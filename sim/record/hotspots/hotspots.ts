@@ -17,13 +17,13 @@ import {
 } from '../schema.ts';
 import { dominantTenant } from './cause.ts';
 import { HotspotEvidenceCollector } from './diagnosis.ts';
-import { HarmedRequests } from './harm.ts';
+import { HarmedRequestCounter } from './harm.ts';
 import { type EpisodeEndContext, type FinishedHotEpisode, toHotspot } from './hotspot-candidate.ts';
 import { mergeOverlapping, type NodeEpisode, saturatedEpisode } from './node-episodes.ts';
 import { type KeyspaceInfo, NodeWorkTracker, type ServedEvent } from './node-work.ts';
 import { OverShareDetector } from './over-share.ts';
 import { bucketsWhileNodeRuns } from './peers.ts';
-import { findLinkSaturation, findSaturation } from './saturation.ts';
+import { findLinkHotspots, findSaturation } from './saturation.ts';
 
 const MAX_HOTSPOTS = 1_000;
 /** How many requests are sampled to find causes: in the whole cluster, and at least for each node. */
@@ -35,7 +35,7 @@ const SAMPLE_SIZE = { cluster: 32_768, node: 256 };
  */
 export class Hotspots {
   readonly overShare: OverShareDetector;
-  readonly harmed: HarmedRequests;
+  readonly harmed: HarmedRequestCounter;
   readonly #scenario: RunRecord['scenario'];
   readonly #buckets: Buckets;
   readonly #keys: KeyspaceInfo;
@@ -49,7 +49,7 @@ export class Hotspots {
   ) {
     const { hotspot, durationMs, partitions, warmupMs } = scenario;
     this.overShare = new OverShareDetector(hotspot, durationMs, partitions, data, warmupMs);
-    this.harmed = new HarmedRequests(scenario, buckets);
+    this.harmed = new HarmedRequestCounter(scenario, buckets);
     this.#scenario = scenario;
     this.#buckets = buckets;
     this.#keys = keys;
@@ -91,7 +91,7 @@ export class Hotspots {
     const episodes = this.overShare.finish();
     const overShare = episodes.filter(({ subject }) => subject === 'node');
     const { hot, overloaded } = findSaturation(nodes, buckets);
-    const fullLinks = findLinkSaturation(nodes, resources, buckets);
+    const fullLinks = findLinkHotspots(nodes, resources, buckets);
     const ofNodes = hot.flatMap(({ node, spans }) => {
       const ofLink = fullLinks.flatMap(({ id, span }) => (id === node.id ? span : []));
       const saturated = [...spans, ...ofLink].map((span) => saturatedEpisode(node, span, nodes, buckets));

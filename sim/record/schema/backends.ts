@@ -45,7 +45,7 @@ const forecast = figures.extend({
  * The backend model fitted to a proxy's whole log, or to its worst interval. The comparison's baseline is the policy in
  * use.
  */
-export const fittedBackendModelSchema = stretch.extend({
+export const proxyLogAnalysisSchema = stretch.extend({
   proxy: z.string(),
   section: z.string().describe('the part of its configuration that chooses the policy'),
   directives: z.record(z.string(), z.array(z.string())).describe('the lines that choose each of its policies'),
@@ -70,7 +70,7 @@ export const fittedBackendModelSchema = stretch.extend({
   notes: z.array(z.string()).describe('of earlier releases: what was left out of the log'),
   notices: notices.default([]),
 });
-export type FittedBackendModel = z.infer<typeof fittedBackendModelSchema>;
+export type ProxyLogAnalysis = z.infer<typeof proxyLogAnalysisSchema>;
 export type BackendModelOfPeriod = z.infer<typeof stretch>;
 export type PolicyForecast = z.infer<typeof forecast>;
 export type { Sign, SignOf, Suspect } from '../../notices/backends.ts';

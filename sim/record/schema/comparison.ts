@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { fittedBackendModelSchema } from './backends.ts';
+import { proxyLogAnalysisSchema } from './backends.ts';
 import { count, ms, notice, RECORD_VERSION } from './fields.ts';
 import { remedySearchSchema } from './remedies.ts';
-import { replaysSchema } from './replays.ts';
+import { causeReplaysSchema } from './replays.ts';
 
 /** The first point at which a trial differs from the same trial run by another revision. */
 export const revisionDivergenceSchema = z.strictObject({
@@ -96,7 +96,7 @@ const liveSchema = z.strictObject({
   ),
 });
 export type RealProcessComparison = z.infer<typeof liveSchema>;
-export type LiveFigure = z.infer<typeof liveFigureSchema>;
+export type RealProcessFigure = z.infer<typeof liveFigureSchema>;
 
 const sweepSchema = z.strictObject({
   path: z.string(),
@@ -145,9 +145,9 @@ export const comparisonSchema = z.strictObject({
   resemblance: logLatencyComparisonSchema.optional().describe('present if the traffic is a log with latencies'),
   replay: replaySchema.optional().describe('absent where the traffic is not one recorded trace'),
   sweep: sweepSchema.optional().describe('which value of a swept setting each variant has'),
-  backends: fittedBackendModelSchema.optional().describe('written by compare backends'),
+  backends: proxyLogAnalysisSchema.optional().describe('written by compare backends'),
   live: liveSchema.optional().describe('written by evenkeel live'),
-  causes: replaysSchema.optional().describe('present if a harmed trial was replayed to find its causes'),
+  causes: causeReplaysSchema.optional().describe('present if a harmed trial was replayed to find its causes'),
   remedies: remedySearchSchema.optional().describe('present if --remedies made a search'),
   environment: z.strictObject({
     evenkeel: z.string(),

@@ -8,7 +8,7 @@ import {
   isDuration,
   isTail,
   requestScopeOf,
-  wholeRunQuantile,
+  wholeRunQuantileLevelOf,
 } from './figures.ts';
 import { judgeObjective } from './verdicts.ts';
 
@@ -31,7 +31,7 @@ it('gives every latency an operation and a quantile', () => {
 it('looks up the figure of a load by its last part', () => {
   expect(requestScopeOf('get.v2.putP99Ms')).toEqual({ load: 'get.v2', op: 'put' });
   expect(requestScopeOf('availability')).toEqual({ load: '', op: 'all' });
-  expect(['web.getP50Ms', 'getP999Ms', 'worstP99Ms'].map(wholeRunQuantile)).toEqual([0.5, 0.999, undefined]);
+  expect(['web.getP50Ms', 'getP999Ms', 'worstP99Ms'].map(wholeRunQuantileLevelOf)).toEqual([0.5, 0.999, undefined]);
   expect(['web.getP50Ms', 'getP999Ms', 'outageMs'].map(isTail)).toEqual([false, true, false]);
   expect(['timeToDrainMs', 'unavailableSeconds', 'bytesMoved'].map(isDuration)).toEqual([true, true, false]);
 });

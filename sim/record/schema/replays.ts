@@ -76,7 +76,7 @@ const liftedSafeguardSchema = z.strictObject({
 /**
  * The results of replaying one harmed trial with entries of its script omitted, to find which entries caused the harm.
  */
-export const replaysSchema = z.strictObject({
+export const causeReplaysSchema = z.strictObject({
   variant: z.string(),
   seed: z.number().int(),
   fingerprint: z.string().optional().describe('of the trial that was replayed; absent in older comparisons'),
@@ -85,11 +85,11 @@ export const replaysSchema = z.strictObject({
   safeguards: z.array(liftedSafeguardSchema).optional().describe('replayed on the same seed'),
 });
 
-export type CauseReplays = z.infer<typeof replaysSchema>;
+export type CauseReplays = z.infer<typeof causeReplaysSchema>;
 export type ScriptEntry = z.infer<typeof scriptEntrySchema>;
 export type MeasuredHarm = z.infer<typeof measuredHarmSchema>;
 export type OmissionEffect = z.infer<typeof entryEffectSchema>;
-export type LateLoadEffect = z.infer<typeof lateLoadSchema>;
+export type MidRunLoadEffect = z.infer<typeof lateLoadSchema>;
 export type CauseFinding = z.infer<typeof findingSchema>;
 export type DisabledSafeguardEffect = z.infer<typeof liftedSafeguardSchema>;
 
@@ -104,7 +104,7 @@ export function excessHarm({ harmed, allowed = 0 }: MeasuredHarm): number {
  */
 export function suspectsAmong<T extends ScriptEntry>(
   entries: readonly T[],
-  lateLoads: readonly LateLoadEffect[] = [],
+  lateLoads: readonly MidRunLoadEffect[] = [],
 ): T[] {
   return entries.filter(({ path }) => !lateLoads.some(({ entry, role }) => entry === path && role === 'suffers'));
 }

@@ -11,7 +11,7 @@ export const HIGH_UTILISATION = 0.85;
 export const SATURATED_UTILISATION = 0.95;
 
 /** How busy one processor, one disk, or one direction of a link was. */
-export const resourceSchema = z.strictObject({
+export const resourceRecordSchema = z.strictObject({
   resource: z.enum(RESOURCES),
   direction: z.enum(['out', 'in']).optional().describe('of a link or an uplink'),
   owner: z.string().describe('the node, host or rack, by the user’s name'),
@@ -22,7 +22,7 @@ export const resourceSchema = z.strictObject({
   utilisation: series,
 });
 
-export type ResourceRecord = z.infer<typeof resourceSchema>;
+export type ResourceRecord = z.infer<typeof resourceRecordSchema>;
 
 /** A range of time buckets. `from` is included, and `to` is not. */
 export interface BucketSpan {

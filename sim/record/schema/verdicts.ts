@@ -44,7 +44,7 @@ export function judgeObjective(
 /** State of a run after its faults had ended, from best to worst (Bronson, HotOS'21; Huang, OSDI'22). */
 export const STABILITY_STATES = ['stable', 'vulnerable', 'metastable'] as const;
 
-export const checkSchema = z.strictObject({
+export const checkResultSchema = z.strictObject({
   id: z.string().describe('I1 to I18, or a name'),
   statement: z.string(),
   verdict: z.enum(['held', 'violated', 'not-judged']),
@@ -68,7 +68,7 @@ export const checkSchema = z.strictObject({
 
 export type Figure = z.infer<typeof figureSchema>;
 export type StabilityState = (typeof STABILITY_STATES)[number];
-export type CheckResult = z.infer<typeof checkSchema>;
+export type CheckResult = z.infer<typeof checkResultSchema>;
 
 /** True for a violation that the scenario does not expect. */
 export function isUnexpectedViolation({ verdict, expected }: Pick<CheckResult, 'verdict' | 'expected'>): boolean {

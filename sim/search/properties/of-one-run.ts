@@ -1,7 +1,7 @@
 import { sum } from 'simple-statistics';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { blockName, partitionOf } from '../../algorithms/hashes/hash.ts';
-import { machineOf } from '../../experiment/cluster/machines.ts';
+import { mergeMachineSpec } from '../../experiment/cluster/machines.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { drawSilentDamage } from './draw.ts';
 import {
@@ -17,7 +17,7 @@ import {
   type Property,
 } from './property.ts';
 
-const DISK = machineOf('data').disk;
+const DISK = mergeMachineSpec('data').disk;
 /** The resolution of a histogram of latencies. */
 const HISTOGRAM_TOLERANCE = 0.02;
 
@@ -84,7 +84,7 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
     judge({ record: { longRun }, scenario: { cluster }, truth }) {
       // An imported disk also holds a remainder of bytes that belong to no replica.
       if (longRun === undefined || cluster.stored === 'imported') return undefined;
-      const share = longRun.assumed.replicaBytes / machineOf('data', cluster.data).disk.capacityBytes;
+      const share = longRun.assumed.replicaBytes / mergeMachineSpec('data', cluster.data).disk.capacityBytes;
       return longRun.disks.map(
         ({ id, after }) =>
           after !== null && checkEqual(`fill of ${id}`, after, (truth.held.get(id)?.size ?? 0) * share),

@@ -22,10 +22,10 @@ export interface NamedFile {
  * Damages durable bytes of one of the files and returns the places. The store does not learn of it. Empty if there was
  * nothing to damage.
  */
-export type DiskDamage = (files: readonly NamedFile[], random: RandomStream) => readonly DamagedRange[];
+export type DiskCorrupter = (files: readonly NamedFile[], random: RandomStream) => readonly DamagedRange[];
 
 /** Flips one bit of a byte, which is drawn evenly over all files. */
-export const flippedBit: DiskDamage = (files, random) => {
+export const flipRandomBit: DiskCorrupter = (files, random) => {
   const place = drawPlace(files, random);
   if (place === undefined) return [];
   const { name, file, offset } = place;
@@ -35,7 +35,7 @@ export const flippedBit: DiskDamage = (files, random) => {
 };
 
 /** Moves one sector over another of the same file, and leaves zeros behind. Files of one sector are spared. */
-export function misdirectedSector(sectorBytes: number): DiskDamage {
+export function misdirectedSector(sectorBytes: number): DiskCorrupter {
   return (files, random) => {
     const place = drawPlace(
       files.filter(({ file }) => file.syncedBytes >= 2 * sectorBytes),

@@ -25,7 +25,7 @@ export const FAILED: { readonly [error in DiskError]: DiskResult } = {
 };
 
 /** Events of an operation: its service is over; a read has finished seeking. */
-export const SERVED = 0;
+export const SERVICE_DONE = 0;
 export const SEEK_DONE = 2;
 /** The event of a result that needs no disk time: it was cached, or has waited for a paused process. */
 export const RESULT_READY = 1;
@@ -89,7 +89,7 @@ export class DiskOperation implements EventHandler {
       this.#server.accessed(this);
       return;
     }
-    if (op === SERVED) this.#server.served(this);
+    if (op === SERVICE_DONE) this.#server.served(this);
     // The disk continues while the process is stopped; the process gets the result later.
     if (this.#server.gate.closed) this.#server.gate.defer(this, RESULT_READY);
     else this.#handler.onDisk(this.#tag, this.result);

@@ -8,15 +8,15 @@ import type { SharedHost } from '../shared-host.ts';
 import type { DiskSpec, Distribution } from '../spec.ts';
 import { CachedReads } from './cached-reads.ts';
 import { DiskContent } from './disk-content.ts';
-import type { DamagedRange, DiskDamage, FileRange } from './disk-damage.ts';
+import type { DamagedRange, DiskCorrupter, FileRange } from './disk-damage.ts';
 import { DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED, OK } from './disk-operation.ts';
-import { DiskService } from './disk-service.ts';
 import { ReadCache } from './read-cache.ts';
 import type { SimulatedFile } from './simulated-file.ts';
+import { DiskTimingModel } from './timing-model.ts';
 
 /**
  * The disk of a node, which outlives the processes that use it: `Disk` of host.ts. The content changes at once, so that
- * a read sees all that was issued before it; the time passes after ({@link DiskService}), and only then is a change
+ * a read sees all that was issued before it; the time passes after ({@link DiskTimingModel}), and only then is a change
  * durable ({@link DiskContent}).
  *
  * By default an append has no access time (a log on a write-back cache).
@@ -36,7 +36,7 @@ export class SimulatedDisk {
   readonly #stream: RandomStream;
   readonly #msPerByte: number;
   readonly #content = new DiskContent();
-  readonly #service: DiskService;
+  readonly #service: DiskTimingModel;
 
   constructor(kernel: Kernel, gate: PauseGate, spec: DiskSpec, stream: RandomStream, host?: SharedHost) {
     this.#seek = accessTime(spec.seekMs);
@@ -46,7 +46,7 @@ export class SimulatedDisk {
     this.#msPerByte = 1000 / spec.bandwidthBytesPerS;
     this.capacityBytes = spec.capacityBytes;
     this.foreignBytes = spec.foreignBytes ?? 0;
-    this.#service = new DiskService(kernel, gate, spec, this.#content, host);
+    this.#service = new DiskTimingModel(kernel, gate, spec, this.#content, host);
     this.cache = spec.cacheBytes ? new ReadCache(spec, this.#content, kernel) : undefined;
     this.#cachedReads = this.cache && this.#readsThrough(this.cache, spec);
     this.#cacheSurvivesRestart = spec.cacheSurvivesRestart ?? false;
@@ -163,7 +163,7 @@ export class SimulatedDisk {
   }
 
   /** Damages durable data in the files that `wanted` accepts. The store is not notified; a checksum may show it. */
-  damage(damage: DiskDamage, random: RandomStream, wanted: (file: string) => boolean): readonly DamagedRange[] {
+  damage(damage: DiskCorrupter, random: RandomStream, wanted: (file: string) => boolean): readonly DamagedRange[] {
     return damage(
       this.#content.namedFiles().filter(({ name }) => wanted(name)),
       random,

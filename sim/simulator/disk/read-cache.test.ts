@@ -4,7 +4,7 @@ import { Kernel } from '../kernel/kernel.ts';
 import { PauseGate } from '../queueing/pause-gate.ts';
 import type { DiskSpec } from '../spec.ts';
 import { SimulatedDisk } from './disk.ts';
-import { flippedBit } from './disk-damage.ts';
+import { flipRandomBit } from './disk-damage.ts';
 import { FAILED } from './disk-operation.ts';
 
 /** A record has two real bytes, and is declared this large. */
@@ -142,7 +142,7 @@ describe('the read cache of a disk', () => {
 
   it('does not hide damage', () => {
     const { kernel, disk, read } = bench({ cacheBytes: 9 * SIZE });
-    const record = Math.floor((disk.damage(flippedBit, kernel.stream('rot'), () => true)[0]?.offset ?? 0) / 2);
+    const record = Math.floor((disk.damage(flipRandomBit, kernel.stream('rot'), () => true)[0]?.offset ?? 0) / 2);
     expect(read(record).ms).toBe(0);
     expect(read(record).result).not.toMatchObject({ bytes: Uint8Array.of(record, record) });
   });

@@ -3,7 +3,7 @@ import { groupBy } from '../../collections.ts';
 import type { SimulatedNode } from '../node.ts';
 import { defineFault } from './fault.ts';
 import { interceptMessages } from './shared/intercept-messages.ts';
-import { OVERRUN_MS } from './shared/slowdown.ts';
+import { MAX_SLOWDOWN_OVERRUN_MS } from './shared/slowdown.ts';
 
 /**
  * A line that carries less than it should (a port that fell back to 1 Gbit/s, a throttled virtual machine): messages
@@ -25,7 +25,7 @@ export const bandwidthLimit = defineFault({
       const line = freeAtMs.get(node);
       if (line === undefined) return atMs;
       const startMs = Math.max(line[direction], atMs);
-      const doneMs = Math.min(startMs + (1_000 * sizeBytes) / params.bytesPerS, endMs + OVERRUN_MS);
+      const doneMs = Math.min(startMs + (1_000 * sizeBytes) / params.bytesPerS, endMs + MAX_SLOWDOWN_OVERRUN_MS);
       line[direction] = doneMs;
       // Each target has a line of its own, so the link of a host is as busy as the mean of its nodes' lines.
       const { gauge, msPerByte } = world.fabric.links.at(node.place).link[direction];

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { flippedBit } from '../disk/disk-damage.ts';
+import { flipRandomBit } from '../disk/disk-damage.ts';
 import { defineFault } from './fault.ts';
 
 /** Durable bytes change by themselves; the reader learns it from a checksum or not at all. */
@@ -19,7 +19,7 @@ export const bitRot = defineFault({
     let flipped = 0;
     for (const { id } of targets) {
       for (let i = 0; i < params.flips; i++) {
-        if (world.damageDisk(id, flippedBit, random, (file) => file.startsWith(params.files))) flipped++;
+        if (world.damageDisk(id, flipRandomBit, random, (file) => file.startsWith(params.files))) flipped++;
       }
     }
     return { stop: () => {}, effects: () => flipped };

@@ -3,7 +3,7 @@ import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { defineFault } from './fault.ts';
 import { applyOverlays } from './shared/apply-overlays.ts';
-import { OVERRUN_MS } from './shared/slowdown.ts';
+import { MAX_SLOWDOWN_OVERRUN_MS } from './shared/slowdown.ts';
 
 /**
  * A volume with a limit on operations per second, as in clouds: operations beyond it wait. Appends are free: they go to
@@ -22,7 +22,7 @@ export const iopsLimit = defineFault({
     applyOverlays(
       targets,
       ({ disk }) => disk.overlays,
-      () => new SpacedOperations(world.kernel, 1_000 / params.iops, endMs + OVERRUN_MS),
+      () => new SpacedOperations(world.kernel, 1_000 / params.iops, endMs + MAX_SLOWDOWN_OVERRUN_MS),
     ),
 });
 
@@ -40,7 +40,11 @@ export const diskBandwidthLimit = defineFault({
       targets,
       ({ disk }) => disk.overlays,
       ({ spec }) =>
-        new SlowTransfers(world.kernel, spec.disk.bandwidthBytesPerS / params.bytesPerS, endMs + OVERRUN_MS),
+        new SlowTransfers(
+          world.kernel,
+          spec.disk.bandwidthBytesPerS / params.bytesPerS,
+          endMs + MAX_SLOWDOWN_OVERRUN_MS,
+        ),
     ),
 });
 

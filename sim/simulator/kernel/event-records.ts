@@ -34,7 +34,7 @@ export class EventRecord {
  * The pool of records. The last one freed is used first, so a steady simulation allocates nothing and stays in the
  * cache.
  */
-export class EventRecords {
+export class EventRecordPool {
   private readonly all: EventRecord[] = [];
   private free: EventRecord | undefined = undefined;
 

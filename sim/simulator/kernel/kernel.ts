@@ -2,7 +2,7 @@ import { Digest } from './digest.ts';
 import type { DrawLog } from './draw-log.ts';
 import type { EventHandler, EventId } from './event.ts';
 import { EventQueue } from './event-queue.ts';
-import { type EventRecord, EventRecords } from './event-records.ts';
+import { type EventRecord, EventRecordPool } from './event-records.ts';
 import { type RandomStream, SeededStream } from './random-stream.ts';
 import { TimeoutQueues } from './timeout-queues.ts';
 
@@ -18,7 +18,7 @@ export interface KernelObserver {
 }
 
 /** Event counts of a run. Invariant: scheduled = fired + cancelled + pending. */
-export interface EventCensus {
+export interface EventCounts {
   readonly scheduled: number;
   readonly fired: number;
   readonly cancelled: number;
@@ -59,7 +59,7 @@ export class Kernel {
   private tick = 0;
   private nextTickMs = Number.POSITIVE_INFINITY;
 
-  private readonly records = new EventRecords();
+  private readonly records = new EventRecordPool();
   private readonly queue = new EventQueue();
   private readonly timeouts = new TimeoutQueues(this.queue);
   /** Cancelled events that are still in the queue. */
@@ -85,7 +85,7 @@ export class Kernel {
   }
 
   /** Counts the pending events one by one, to check the counters: {@link pendingCount} is their difference. */
-  census(): EventCensus {
+  census(): EventCounts {
     const pending = this.timeouts.count() + this.queue.records().filter(({ handler }) => handler !== undefined).length;
     return { scheduled: this.scheduled, fired: this.fired, cancelled: this.cancelled, pending };
   }

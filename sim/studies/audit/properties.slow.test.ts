@@ -44,7 +44,7 @@ const changing = (owner: object, method: string, change: (result: never) => unkn
     vi.spyOn(owner as Methods, method).mockImplementation((...all) => change(original?.(...all) as never));
   },
 });
-const alwaysDone = returning(workLeft, 'workLeftIn', undefined);
+const alwaysDone = returning(workLeft, 'findUnfinishedMoves', undefined);
 const alwaysWins = changing(lead, 'answerComparison', (answer: lead.Answer) => ({
   ...answer,
   decision: { ...answer.decision, kind: 'winner', best: [] },

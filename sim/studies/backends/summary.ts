@@ -2,7 +2,7 @@ import { quantile } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import { noticeIf } from '../../input/notices.ts';
 import type { Notice } from '../../notices/notice.ts';
-import type { BackendModelOfPeriod, FittedBackendModel } from '../../record/schema.ts';
+import type { BackendModelOfPeriod, ProxyLogAnalysis } from '../../record/schema.ts';
 import { defaultsNotice } from './defaults.ts';
 import type { Fit } from './fit/fit.ts';
 import { periodsWhenAllWereSlow } from './fit/service-time.ts';
@@ -20,7 +20,7 @@ export function summaryOf(
   scenario: string,
   findings: Findings,
   ofPolicy: readonly Notice[],
-): FittedBackendModel {
+): ProxyLogAnalysis {
   const { proxy, hasWholeSeconds, requests, notices } = log;
   const { tries, ...rules } = fit.rules;
   const hasWorkers = findings.signs.some(({ kind }) => kind === 'several-balancers');

@@ -2,9 +2,9 @@ import type { TopLevelSpec } from 'vega-lite';
 import {
   capitalised,
   countWithNoun,
-  formatLimits,
   formatList,
   formatNumber,
+  formatObjectiveLimits,
   formatPercent,
   labelInSentence,
   uncapitalised,
@@ -14,7 +14,7 @@ import { type Line, line, markVariant, markVariantList } from '../../../reports/
 import { formatResourcesAsSubject, nameResourcePool } from '../../../reports/answer/messages/resources.ts';
 import { setupLine } from '../../../reports/answer/setup.ts';
 import type { StudyRankingChart, StudyReport } from '../../../reports/answer/study.ts';
-import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
+import { legendColumnCount, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { notice } from '../../notices/notice.ts';
 import { isCloseToLeader, monthsUntilFull, type ObjectiveResult, type TrafficGrowth } from './estimate.ts';
 import type { CapacityResult, CapacityRow } from './result.ts';
@@ -198,7 +198,7 @@ function describeMethod(result: CapacityResult, hasPeak: boolean): readonly stri
 }
 
 function describeObjective({ label, bound, limit, unit }: ObjectiveResult): string {
-  const limits = formatLimits(bound === 'max' ? limit : null, bound === 'min' ? limit : null, unit);
+  const limits = formatObjectiveLimits(bound === 'max' ? limit : null, bound === 'min' ? limit : null, unit);
   return `${labelInSentence(label)} ${limits}`;
 }
 
@@ -252,7 +252,7 @@ function curvesChart(
   const color = {
     field: 'variant',
     scale: { domain: variants, range: variants.map((_, i) => variantColour(i)) },
-    legend: { columns: legendColumns(variants, widthPx), title: null },
+    legend: { columns: legendColumnCount(variants, widthPx), title: null },
   };
   const objective = { values: [{ value: limit }] };
   const theory = {

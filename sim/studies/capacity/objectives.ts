@@ -3,8 +3,8 @@ import type { EarlyStopRule, ProbeRecord } from '../../experiment/observation/pr
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { didYouMean } from '../../names.ts';
 import { isClientFigure } from '../../record/figures.ts';
-import { judgeObjective, requestScopeOf, splitFigureName, wholeRunQuantile } from '../../record/schema.ts';
-import { type AskedObjectives, type Objective, readObjectives } from '../compare/objectives.ts';
+import { judgeObjective, requestScopeOf, splitFigureName, wholeRunQuantileLevelOf } from '../../record/schema.ts';
+import { type AskedObjectives, type Objective, resolveObjectives } from '../compare/objectives.ts';
 import type { ObjectiveResult } from './estimate.ts';
 
 /**
@@ -15,7 +15,7 @@ const DEFAULT_AVAILABILITY: Objective = { figure: 'availability', limit: 0.999 }
 
 /** The objectives from the command line, followed by the scenario's objectives for other figures. */
 export function statedObjectives(scenario: Scenario, asked: AskedObjectives): readonly Objective[] {
-  const given = readObjectives(scenario, asked);
+  const given = resolveObjectives(scenario, asked);
   const own = Object.entries(scenario.slo)
     .filter(([figure]) => !given.some((each) => each.figure === figure))
     .flatMap(([figure, limits]) =>
@@ -51,7 +51,7 @@ export function earlyStopRules(objectives: readonly Objective[]): readonly Early
     if (figure === DEFAULT_AVAILABILITY.figure && bound !== 'max')
       return [{ figure, share: EARLY_STOP_FACTOR * (1 - limit) }];
     const { load, op } = requestScopeOf(figure);
-    const quantile = wholeRunQuantile(figure);
+    const quantile = wholeRunQuantileLevelOf(figure);
     if (quantile === undefined || load !== '' || bound === 'min') return [];
     return [{ figure, share: 1 - quantile, slow: { op, overMs: EARLY_STOP_FACTOR * limit } }];
   });

@@ -6,7 +6,7 @@ import type { RandomStream } from '../../host.ts';
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
 import { planComparison } from '../compare/plan.ts';
 import { runComparisonTrials } from '../compare/run.ts';
-import { measureCauses } from './study.ts';
+import { findCausesByReplay } from './study.ts';
 
 type Entry = { readonly kind: string } & Readonly<Record<string, unknown>>;
 
@@ -81,7 +81,7 @@ async function causesOf(root: string, file: string, seed: number): Promise<strin
   const { signal } = new AbortController();
   const planned = await planComparison(root, file, options);
   const trials = await runComparisonTrials(root, planned, options, { onStart() {}, onTrial() {} }, signal);
-  const causes = listCauses(await measureCauses({ root, ...planned, jobs: 1 }, trials, signal));
+  const causes = listCauses(await findCausesByReplay({ root, ...planned, jobs: 1 }, trials, signal));
   return causes === null ? 'nothing was harmed' : [...new Set(causes.map(({ entry }) => entry))].join();
 }
 

@@ -16,13 +16,13 @@ import {
   type CauseFinding,
   type CauseReplays,
   type Comparison,
-  type LateLoadEffect,
   type MeasuredHarm,
+  type MidRunLoadEffect,
   type RunRecord,
   suspectsAmong,
 } from '../../record/schema.ts';
-import { judgeLateLoad } from './late-loads.ts';
 import { measureHarm } from './measured-harm.ts';
+import { judgeMidRunLoad } from './mid-run-loads.ts';
 import { replayWithoutSafeguards, suspectedSafeguards } from './safeguards.ts';
 import { hasUnrecordedTargets, type OmittableEntry, omittableEntriesOf, recordedFaultTargets } from './script.ts';
 import { attributeHarm } from './search.ts';
@@ -45,7 +45,7 @@ type Replay = (omitted: readonly string[]) => Promise<ProbeRecord | { readonly f
  *
  * @throws the reason of `interrupt`
  */
-export async function measureCauses(
+export async function findCausesByReplay(
   plan: ReplayPlan,
   { comparison, records }: FinishedComparison,
   interrupt: AbortSignal,
@@ -115,11 +115,11 @@ async function judgeLateLoads(
   record: RunRecord,
   script: readonly OmittableEntry[],
   replay: Replay,
-): Promise<LateLoadEffect[]> {
+): Promise<MidRunLoadEffect[]> {
   const play = (omitted: readonly string[]) => replay(omitted).then((run) => ('failure' in run ? undefined : run));
   const judged = script
     .filter(({ kind }) => kind === 'load')
-    .map(({ path, of: [load = ''] }) => judgeLateLoad({ path, load }, script, figure, record, play));
+    .map(({ path, of: [load = ''] }) => judgeMidRunLoad({ path, load }, script, figure, record, play));
   return (await Promise.all(judged)).filter((each) => each !== undefined);
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { formatNotice } from '../../../reports/answer/notices.ts';
-import { answerComparison, findBusiest, hotspotTableRows } from '../../../reports/compare/answer.ts';
+import { answerComparison, findBusiestResources, hotspotTableRows } from '../../../reports/compare/answer.ts';
 import { animationOf } from '../../../reports/page/motion/run-animation.ts';
 import { selectReportContent } from '../../../reports/page/parts.ts';
 import {
@@ -114,7 +114,7 @@ describe('a planted bottleneck', () => {
       expect(answer.scorecard.fitness.fit).toEqual([]);
       expect(answer.bottlenecks).toMatchObject([{ role, resource }]);
       expect(hotspotTableRows(record)[0]).toMatchObject({ resource });
-      expect(findBusiest(record)).toMatchObject({ role, resource });
+      expect(findBusiestResources(record)).toMatchObject({ role, resource });
       const { pools } = estimateUtilisation(variant.scenario, await trafficOf(ROOT, variant, 1));
       expect(busiestResourcePool(pools)).toMatchObject({ role, resource });
 
@@ -236,7 +236,11 @@ it('does not take disks that share their syncs for full', async () => {
   };
   const { record, answer } = await play(writes, links(52e6, 6, 2, 9));
   const full = { resource: 'link', role: 'gateway' };
-  expect([...answer.bottlenecks, findBusiest(record), hotspotTableRows(record)[0]]).toMatchObject([full, full, full]);
+  expect([...answer.bottlenecks, findBusiestResources(record), hotspotTableRows(record)[0]]).toMatchObject([
+    full,
+    full,
+    full,
+  ]);
   expect((await play(writes)).answer.bottlenecks).toEqual([]);
 });
 

@@ -12,7 +12,11 @@ import { programFolder } from '../../installation.ts';
  *
  * @param program - The folder of the built program. Without a build there is no digest, and so no caching.
  */
-export async function cachedPage(input: ReportInput, folder?: string, program = programFolder): Promise<string> {
+export async function renderReportCached(
+  input: ReportInput,
+  folder?: string,
+  program = programFolder,
+): Promise<string> {
   // The chart libraries take half a second to load, so they are imported only on a cache miss.
   const render = async () => (await import('../../../reports/page/report.ts')).renderReport(input);
   if (folder === undefined || program === undefined) return render();

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { parseOverride } from '../../experiment/scenario/file/override.ts';
 import { HOME } from '../../installation.ts';
 import type { ComparisonOptions } from './options.ts';
-import { loadWithOptions } from './plan.ts';
+import { loadScenarioWithOptions } from './plan.ts';
 
 const load = (reference: string, options: Partial<ComparisonOptions> = {}) =>
-  loadWithOptions(HOME, reference, { code: ['4+2'], set: [], cache: false, out: '', ...options });
+  loadScenarioWithOptions(HOME, reference, { code: ['4+2'], set: [], cache: false, out: '', ...options });
 
 it.each([
   [{}, 38, 1],

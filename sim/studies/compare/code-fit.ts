@@ -1,5 +1,5 @@
 import { parseCode } from '../../algorithms/codes/code.ts';
-import { algorithmListSettings } from '../../experiment/scenario/file/algorithm-list.ts';
+import { ALGORITHM_LIST_KEYS } from '../../experiment/scenario/file/algorithm-list.ts';
 import { needsFullReplicas } from '../../experiment/scenario/file/erasure-code-issues.ts';
 import { findScenario, isBuiltInScenario } from '../../experiment/scenario/file/find.ts';
 import { isAtOrBelow, type Override, overrides } from '../../experiment/scenario/file/override.ts';
@@ -56,7 +56,7 @@ function lowerRateForCode(
 
 function dropVariantsNeedingCopies(loaded: LoadedScenario, options: ComparisonOptions): ScenarioAdaptation {
   const { variants, baseline, predictions = [] } = loaded.scenario;
-  const areReplaced = options.code?.length !== 1 || algorithmListSettings.some((list) => options[list] !== undefined);
+  const areReplaced = options.code?.length !== 1 || ALGORITHM_LIST_KEYS.some((list) => options[list] !== undefined);
   if (areReplaced || options.set.some((set) => isAtOrBelow(set, 'variants', 'cluster.rebalancer'))) return UNCHANGED;
   const named = [baseline, ...(namedVariants(options, selectableVariantNames(loaded)) ?? [])];
   const unfit = Object.keys(variants).filter(

@@ -12,7 +12,7 @@ import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { checkRecord } from '../../record/read.ts';
 import { roundValue } from '../../record/round.ts';
 import { type LongRunRecord, NEARLY_FULL, type RunRecord } from '../../record/schema.ts';
-import { writeCheckedRecord } from '../../record/write.ts';
+import { writePrecheckedRecord } from '../../record/write.ts';
 import { type Device, deviceOn } from '../../topology/device.ts';
 import type { EndFills } from '../what-if/end-fills.ts';
 import type { WhatIfQuestion } from '../what-if/question.ts';
@@ -57,7 +57,7 @@ export async function correctFinalDiskFills(
         ? checkRecord(withFills(record, longRun, end), variant.name)
         : record;
     const trial = comparison.trials.find((each) => each.variant === variant.name && each.seed === seed);
-    if (trial && ended !== record) await writeCheckedRecord(join(folder, trial.file), ended);
+    if (trial && ended !== record) await writePrecheckedRecord(join(folder, trial.file), ended);
     all.push(ended);
   }
   return all;

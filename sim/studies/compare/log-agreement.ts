@@ -35,7 +35,7 @@ interface Subject extends Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'job
  * @param onNote - Receives a progress note, and the reason if the comparison fails.
  * @returns undefined if the traffic is not a log with latencies, or the log has too few of them
  */
-export async function compareLatenciesWithLog(
+export async function validateAgainstLog(
   subject: Subject,
   onNote: (text: string) => void,
   interrupt: AbortSignal,

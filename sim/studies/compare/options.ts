@@ -1,4 +1,4 @@
-import { algorithmListSettings } from '../../experiment/scenario/file/algorithm-list.ts';
+import { ALGORITHM_LIST_KEYS } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { parseValue, type Sweep } from '../../experiment/scenario/file/set-path.ts';
 import { splitNames } from '../../names.ts';
@@ -10,7 +10,7 @@ import type { AskedObjectives } from './objectives.ts';
 export interface ComparisonOptions
   extends TraceOptions,
     FileOptions,
-    Readonly<Partial<Record<(typeof algorithmListSettings)[number], string>>> {
+    Readonly<Partial<Record<(typeof ALGORITHM_LIST_KEYS)[number], string>>> {
   readonly seeds?: readonly number[] | 'auto';
   /**
    * True if the set of trials must be known in advance, as for a baseline. `auto` then means the default number of
@@ -60,7 +60,7 @@ export function overridesOf(options: ComparisonOptions): readonly Override[] {
   const { cluster, failures, machine, backfillRate, code = [], set } = options;
   const listed = (text: string | undefined) => text && parseValue(text);
   return [
-    ...algorithmListSettings.flatMap((list) => overrides(`--${list}`, { [list]: listed(options[list]) })),
+    ...ALGORITHM_LIST_KEYS.flatMap((list) => overrides(`--${list}`, { [list]: listed(options[list]) })),
     ...overrides('--machine', { machine }),
     ...overrides('--cluster', { 'cluster.import': cluster }),
     ...overrides('--backfill-rate', backfillRate === undefined ? {} : settingsForBackfillRate(backfillRate)),

@@ -3,12 +3,12 @@ import { overrides } from '../../experiment/scenario/file/override.ts';
 import { HOME } from '../../installation.ts';
 import { parseObjectives } from './objectives.ts';
 import type { ComparisonOptions } from './options.ts';
-import { loadWithOptions, planComparison } from './plan.ts';
+import { loadScenarioWithOptions, planComparison } from './plan.ts';
 
 const USUAL = { set: [], cache: false, out: '', variants: ['random'] } as const;
 
 it("puts the objectives of --slo on the right side, beside the scenario's", async () => {
-  const load = (text: string) => loadWithOptions(HOME, 'web-day', { ...USUAL, slo: parseObjectives(text) });
+  const load = (text: string) => loadScenarioWithOptions(HOME, 'web-day', { ...USUAL, slo: parseObjectives(text) });
   expect((await load('getP99Ms=1s,goodputPerS=5,bytesMoved>1kb,worstAvailability=90%')).scenario.slo).toEqual({
     availability: { min: 0.999 },
     getP99Ms: { max: 1_000 },

@@ -7,12 +7,12 @@ import { ScratchFolder } from '../../files.ts';
 import { writeComparison } from '../../record/comparison-file.ts';
 import * as pages from './cached-page.ts';
 import { writeReports } from './run.ts';
-import { openResult } from './stored-result.ts';
+import { readStoredResult } from './stored-result.ts';
 
 let out: ScratchFolder;
 beforeAll(() => {
   out = new ScratchFolder('results');
-  vi.spyOn(pages, 'cachedPage').mockResolvedValue('<title>tiny · evenkeel</title>');
+  vi.spyOn(pages, 'renderReportCached').mockResolvedValue('<title>tiny · evenkeel</title>');
 });
 afterAll(() => {
   out.remove();
@@ -34,7 +34,7 @@ async function publish(name: string, fingerprint: string) {
 }
 
 async function open(folder: string) {
-  const { isVoid, comparison, notices } = answerComparison(await openResult(folder));
+  const { isVoid, comparison, notices } = answerComparison(await readStoredResult(folder));
   const kinds = notices.map(({ kind }) => kind).filter((kind) => kind.startsWith('foreign'));
   return { isVoid, hasReplays: comparison.causes !== undefined, kinds };
 }
@@ -43,12 +43,12 @@ it('publishes replays with their own records, over those of another command', as
   await publish('shared', 'other');
   const { folder } = await publish('shared', 'own');
   expect(await open(folder)).toEqual({ isVoid: false, hasReplays: true, kinds: [] });
-  expect((await openResult(folder)).records[0]?.fingerprint).toBe('own');
+  expect((await readStoredResult(folder)).records[0]?.fingerprint).toBe('own');
 });
 
 it('opens a folder with a record of another run, but gives no answer', async () => {
   const own = await publish('own', 'own');
-  const leaders = async () => answerComparison(await openResult(own.folder)).decision.front?.leaders ?? [];
+  const leaders = async () => answerComparison(await readStoredResult(own.folder)).decision.front?.leaders ?? [];
   expect(await leaders()).not.toEqual([]);
   await copyFile((await publish('other', 'other')).replayed, own.replayed);
   expect(await leaders()).toEqual([]);

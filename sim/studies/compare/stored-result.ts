@@ -1,6 +1,6 @@
 import { toStoredWarnings } from '../../../reports/answer/warnings.ts';
 import { notice } from '../../notices/notice.ts';
-import { readComparison, recordOfTrial } from '../../record/comparison-file.ts';
+import { findTrialRecord, readComparison } from '../../record/comparison-file.ts';
 import type { CauseReplays, Comparison, RemedySearch, RunRecord } from '../../record/schema.ts';
 
 interface StoredResult {
@@ -18,11 +18,11 @@ interface StoredResult {
  *
  * @throws RecordError if a file is missing or invalid
  */
-export async function openResult(folder: string): Promise<StoredResult> {
+export async function readStoredResult(folder: string): Promise<StoredResult> {
   const { comparison: stored, records } = await readComparison(folder);
   const comparison = withoutForeignReplays(stored, records);
   const files = comparison.trials
-    .filter((trial) => trial.fingerprint !== recordOfTrial(records, trial)?.fingerprint)
+    .filter((trial) => trial.fingerprint !== findTrialRecord(records, trial)?.fingerprint)
     .map(({ file }) => file);
   const voiding = notice('foreign-records', 'voids', { files, command: comparison.command });
   const warnings = toStoredWarnings(files.length === 0 ? [] : [{ path: 'trials', notice: voiding }]);
@@ -51,7 +51,7 @@ function belongTo(
   records: readonly RunRecord[],
 ): boolean {
   const listed = trials.find(({ variant, seed }) => variant === replays.variant && seed === replays.seed);
-  const record = recordOfTrial(records, replays);
+  const record = findTrialRecord(records, replays);
   // Replays from older versions have no fingerprint, so they are matched to the record by their figures' values.
   const findings = 'findings' in replays ? replays.findings : [];
   return (

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { capitalised, formatMs, formatNumber, formatPercent, uncapitalised } from '../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { line } from '../../../reports/answer/lines.ts';
-import { describePattern, formatKey, formatPatternKeys } from '../../../reports/answer/messages/hotspot.ts';
+import { describeAccessPattern, formatKey, formatPatternKeys } from '../../../reports/answer/messages/hotspot.ts';
 import type { StudyReport } from '../../../reports/answer/study.ts';
 import { keyHeatmapPicture } from '../../../reports/page/sections/key-map.ts';
 import { quoteForShell } from '../../experiment/runner/command.ts';
@@ -39,7 +39,7 @@ export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], 
   const none = isFew
     ? `Too few requests to tell: ${requests}`
     : 'No hot key, hot prefix or sequential writes stand out';
-  const described = leading.map(describePattern);
+  const described = leading.map(describeAccessPattern);
   const kinds = `Found: ${leading.map(({ kind }) => KINDS[kind].label).join(', ')}`;
   const headline = described[0] === undefined ? none : firstFittingHeadline(described[0], kinds);
   const lines = [

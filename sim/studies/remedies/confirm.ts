@@ -1,4 +1,4 @@
-import { unmetExpectations } from '../../../reports/compare/statistics/expectations.ts';
+import { describeUnmetExpectations } from '../../../reports/compare/statistics/expectations.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { Remedy, RemedyRejection } from '../../record/schema.ts';
@@ -77,7 +77,7 @@ function waiversFor(pairs: readonly RunPair[], { plan: { loaded }, variant }: Va
     after.faults.some(({ effects }, i) => effects <= Math.min(FEW_EFFECTS, (before.faults[i]?.effects ?? 0) / 3)),
   );
   const allowsIdleFaults = resolveVariant(loaded, variant).scenario.checks.idleFaults;
-  const defiesExpectation = pairs.some(({ after }) => unmetExpectations(after).length > 0);
+  const defiesExpectation = pairs.some(({ after }) => describeUnmetExpectations(after).length > 0);
   return [
     ...(avoidsFault && !allowsIdleFaults ? setArguments(loaded, variant, { 'checks.idleFaults': true }) : []),
     ...(defiesExpectation ? [`variants.${writtenName(loaded, variant)}.expect={}`] : []),

@@ -12,7 +12,7 @@ import {
   type RunRecord,
   requestScopeOf,
   SLOW_REQUEST_COUNT_FIGURES,
-  wholeRunQuantile,
+  wholeRunQuantileLevelOf,
 } from '../../record/schema.ts';
 import type { Settings } from '../changed-variant.ts';
 import { READ_CACHE_SHARE } from './catalogue.ts';
@@ -29,7 +29,7 @@ export interface RunPair {
 const PRICED: readonly (readonly [isPriced: (figure: string) => boolean, margin: number])[] = [
   [isTimeToFinish, 0.1],
   // Percentiles above p99 are ignored, since they depend on too few requests.
-  [(figure) => requestScopeOf(figure).op !== 'all' && (wholeRunQuantile(figure) ?? 1) <= 0.99, 0.1],
+  [(figure) => requestScopeOf(figure).op !== 'all' && (wholeRunQuantileLevelOf(figure) ?? 1) <= 0.99, 0.1],
   [(figure) => isAbout(figure, 'goodput'), 0.05],
   [(figure) => figure === 'attemptsPerRequest', 0.03],
   [(figure) => figure === 'bytesMoved', 0.1],

@@ -1,5 +1,5 @@
 import { ROLE_NOUNS } from '../../../reports/answer/messages/resources.ts';
-import { machineOf } from '../../experiment/cluster/machines.ts';
+import { mergeMachineSpec } from '../../experiment/cluster/machines.ts';
 import { roundUpToEthernetGbps } from '../../experiment/demand/limiting-defaults.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
 import { GROUPS, RESOURCES, type ResourcePool, ROLES, settingOf } from '../../notices/resources.ts';
@@ -41,7 +41,7 @@ function upgradeOf(pool: ResourcePool, cluster: ClusterSpec, factor: number): Up
   if (resource === 'cpu') return { words: `${size} cores for each ${ROLE_NOUNS[role]}`, settings: { [path]: size } };
   // Data disks get no upgrade here, since another candidate change adds data nodes.
   if (role !== 'metadata') return undefined;
-  const syncMs = meanOf(machineOf(role, cluster.metadata).disk.syncMs) / factor;
+  const syncMs = meanOf(mergeMachineSpec(role, cluster.metadata).disk.syncMs) / factor;
   return {
     words: `disks ${factor} times as fast for metadata`,
     settings: { [path]: size, 'cluster.metadata.disk.sync': syncMs },
@@ -51,6 +51,6 @@ function upgradeOf(pool: ResourcePool, cluster: ClusterSpec, factor: number): Up
 /** The configured capacity of a resource: cores, or bandwidth in bytes a second. */
 function sizeOf({ resource, role }: ResourcePool, cluster: ClusterSpec): number {
   const { bandwidthPerS, rackUplinkPerS = Infinity } = cluster.network;
-  const { cpu, disk } = machineOf(role ?? 'data', cluster[GROUPS[role ?? 'data']]);
+  const { cpu, disk } = mergeMachineSpec(role ?? 'data', cluster[GROUPS[role ?? 'data']]);
   return { cpu: cpu.cores, disk: disk.bandwidthBytesPerS, link: bandwidthPerS, uplink: rackUplinkPerS }[resource];
 }

@@ -1,7 +1,7 @@
 import { sentencesAsParagraph } from '../../../reports/answer/answer.ts';
 import { formatNumber } from '../../../reports/answer/format.ts';
 import { answerOfStudy, type StudyReport } from '../../../reports/answer/study.ts';
-import { answerLines } from '../../../reports/page/first-screen/lines.ts';
+import { answerLinesHtml } from '../../../reports/page/first-screen/lines.ts';
 import { type Html, html } from '../../../reports/page/html.ts';
 import { studyTable } from '../../../reports/page/study.ts';
 import { formatTraitValue } from '../../../reports/traits/format.ts';
@@ -18,7 +18,7 @@ export function traitsPage({ algorithms }: Examination, study: StudyReport): Pro
   const { headline, lines, notes, details } = answerOfStudy(study);
   const own = itemAt(algorithms, 0);
   const flaws = own.isOwn ? flawsOf(own, algorithms.slice(1)) : [];
-  const body = html`<p class="answer">${headline}</p>${answerLines(lines)}
+  const body = html`<p class="answer">${headline}</p>${answerLinesHtml(lines)}
 ${notes.map(({ text }) => html`<p class="warnings">${sentencesAsParagraph([text])}</p>`)}
 ${flawList(`The worst traits of ${own.name}`, flaws)}${traitMatrix('All traits', algorithms, flaws[0]?.trait.name)}
 <section><h2>Cost</h2><p class="look">Times are this machine's. Their ratios to the fastest say more.</p>

@@ -163,7 +163,7 @@ export function requestTalliesIn(run: RequestHistory, buckets: readonly number[]
 }
 
 /** A latency quantile of the requests sent in the given time buckets, to two digits; null with too few requests. */
-export function quantileInMs(
+export function latencyQuantileMs(
   run: RequestHistory,
   buckets: readonly number[],
   scope: RequestScope,

@@ -1,5 +1,5 @@
 import type { LargeHarmGap } from './gaps.ts';
-import { HARM_CRITERIA } from './steps.ts';
+import { HARM_CRITERION_KINDS } from './steps.ts';
 
 /**
  * Goes through the kinds of harm, the gravest first, and drops each variant that is far behind a remaining one. Returns
@@ -8,7 +8,7 @@ import { HARM_CRITERIA } from './steps.ts';
 export function eliminateByHarm(variants: readonly string[], gaps: readonly LargeHarmGap[]) {
   let ahead = variants;
   const behind: LargeHarmGap[] = [];
-  for (const step of HARM_CRITERIA) {
+  for (const step of HARM_CRITERION_KINDS) {
     const own = gaps.filter((gap) => gap.step === step && ahead.includes(gap.better));
     const left = ahead.filter((variant) => !own.some(({ worse }) => worse === variant));
     // Variants that stopped early are compared on fewer seeds, so gaps can form a circle.

@@ -1,5 +1,10 @@
-import { builtInFigure, type RunRecord, requestScopeOf, wholeRunQuantile } from '../../../../sim/record/schema.ts';
-import { bucketsInSpan, quantileInMs, type TimeSpan } from './incident.ts';
+import {
+  builtInFigure,
+  type RunRecord,
+  requestScopeOf,
+  wholeRunQuantileLevelOf,
+} from '../../../../sim/record/schema.ts';
+import { bucketsInSpan, latencyQuantileMs, type TimeSpan } from './incident.ts';
 import { MIN_REQUEST_SAMPLE_SIZE } from './slow-limits.ts';
 
 /** The shortest span over which a figure is judged. In a shorter one, a few requests make any figure look bad. */
@@ -10,7 +15,7 @@ export const MIN_JUDGED_SPAN_MS = 1_000;
  * copied. Null if the figure is no percentile, or if too few requests were sent in those times.
  */
 export function latencyUnderStressMs(record: RunRecord, figure: string, incident: TimeSpan): number | null {
-  const quantile = wholeRunQuantile(figure);
+  const quantile = wholeRunQuantileLevelOf(figure);
   if (quantile === undefined || builtInFigure(record, figure) === undefined) return null;
   const ofIncident = record.sent?.disturbedAtMs == null ? [] : [incident];
   const ofFaults = record.faults.flatMap(({ startMs, endMs }) =>
@@ -23,7 +28,9 @@ export function latencyUnderStressMs(record: RunRecord, figure: string, incident
         toMs: Math.max(toMs, fromMs + MIN_JUDGED_SPAN_MS),
       }),
     );
-    return quantileInMs(record, [...new Set(buckets)], requestScopeOf(figure), quantile, MIN_REQUEST_SAMPLE_SIZE) ?? [];
+    return (
+      latencyQuantileMs(record, [...new Set(buckets)], requestScopeOf(figure), quantile, MIN_REQUEST_SAMPLE_SIZE) ?? []
+    );
   });
   return values.length === 0 ? null : Math.max(...values);
 }

@@ -2,8 +2,8 @@ import {
   type CauseFinding,
   type CauseReplays,
   excessHarm,
-  type LateLoadEffect,
   type MeasuredHarm,
+  type MidRunLoadEffect,
   type OmissionEffect,
   requestScopeOf,
   suspectsAmong,
@@ -12,7 +12,7 @@ import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../
 import { countWithNoun, formatNumber, formatPercent, formatShortList, formatValue } from '../../../answer/format.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import { isPhase, nameFaultOrPhase } from './entry-names.ts';
-import { describeHarmedRequests, formatHarmedCount } from './harm-findings.ts';
+import { formatHarmedCount, harmedRequestsLabel } from './harm-findings.ts';
 import { wasReplayedAlone } from './measured.ts';
 
 /** A fault or phase is a necessary part of a combined cause if omitting it lowers the harm by this share. */
@@ -41,7 +41,7 @@ const finding = defineFindings({
   },
   'harms-others': {
     label: 'cause',
-    format: ({ load, ...facts }: Replayed & { load: LateLoadEffect }) => [
+    format: ({ load, ...facts }: Replayed & { load: MidRunLoadEffect }) => [
       `${nameFaultOrPhase(load.entry, facts)}: it also harms the other loads, which have ` +
         `${countWithNoun(load.with, `${describeOutcome(facts)} request`)} ` +
         `with it and ${formatNumber(load.without, 9)} without`,
@@ -50,7 +50,7 @@ const finding = defineFindings({
   },
   'harms-itself': {
     label: 'cause',
-    format: ({ load, ...facts }: Replayed & { load: LateLoadEffect }) => [
+    format: ({ load, ...facts }: Replayed & { load: MidRunLoadEffect }) => [
       `${nameFaultOrPhase(load.entry, facts)} by itself: with no fault or phase of traffic, ` +
         `it has ${countWithNoun(load.with, `${describeOutcome(facts)} request`)}`,
       nameTrial(facts.trial),
@@ -98,15 +98,14 @@ const finding = defineFindings({
   'too-few': {
     label: 'cause',
     format: (facts: Replayed) => [
-      `the ${describeHarmedRequests(facts)} are too few to show a cause: ${facts.real.harmed} as it ran, ` +
+      `the ${harmedRequestsLabel(facts)} are too few to show a cause: ${facts.real.harmed} as it ran, ` +
         `and ${facts.withoutAll?.harmed} ${withoutAny(facts)}`,
       nameTrial(facts.trial),
     ],
   },
   unproven: {
     label: 'cause',
-    format: (facts: Replayed) =>
-      `the cause of the ${describeHarmedRequests(facts)} is not known, because a replay failed`,
+    format: (facts: Replayed) => `the cause of the ${harmedRequestsLabel(facts)} is not known, because a replay failed`,
   },
 });
 

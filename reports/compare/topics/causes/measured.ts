@@ -45,7 +45,7 @@ export function wasReplayedAlone({ isAlone, alsoMuted }: OmissionEffect, { verdi
   return isAlone ?? (verdict === 'each-alone' && alsoMuted === undefined);
 }
 
-export function causesOf({ effects }: CauseFinding): string[] {
+export function causeEntryPaths({ effects }: CauseFinding): string[] {
   return effects.flatMap(({ role, entries }) => (role === 'cause' ? entries : []));
 }
 

@@ -92,7 +92,7 @@ export function findNotableBottlenecks(record: PartialRecord): Bottleneck[] {
 }
 
 /** The busiest resources in a span, or else after warm-up, however much room they have left. */
-export function findBusiest(record: PartialRecord, span?: HarmSpan): BusyResources | undefined {
+export function findBusiestResources(record: PartialRecord, span?: HarmSpan): BusyResources | undefined {
   const found = poolsOf(record).flatMap((pool) => {
     const scored = pool.map((resource) => ({
       resource,

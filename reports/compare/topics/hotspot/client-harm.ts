@@ -2,7 +2,7 @@ import type { SloOutcome } from '../../statistics/failures.ts';
 import { failsMoreRequests } from '../../statistics/margins.ts';
 import { meanOfFigure } from '../../statistics/scorecard.ts';
 import type { DecidedComparison } from '../topic.ts';
-import { type HotspotFinding, isFeltByClients } from './hotspot.ts';
+import { type HotspotFinding, isClientFacingFigure } from './hotspot.ts';
 
 /** A hotspot's effect on clients under the variant without a remedy, and the variants that avoid that effect. */
 export type HotspotClientImpact = {
@@ -27,7 +27,7 @@ export function findClientHarm(
     return { kind: 'lost', variant, met, share: untreated.failedShare, losingNone };
   }
   const objective = scorecard.slos.find(
-    (slo) => slo.variant === variant && slo.failedSeeds.length > 0 && isFeltByClients(slo.figure),
+    (slo) => slo.variant === variant && slo.failedSeeds.length > 0 && isClientFacingFigure(slo.figure),
   );
   return objective && { kind: 'missed', variant, met, objective };
 }

@@ -9,7 +9,7 @@ import { parseDuration } from '../../../units.ts';
 import { setExitCode } from '../../failure.ts';
 import { interruptible } from '../../interrupt.ts';
 import { numberParser, type RunOptions } from '../../options.ts';
-import { batchProgressOf } from '../../output/progress.ts';
+import { createBatchProgress } from '../../output/progress.ts';
 
 /** `run --at` and `run --request`: one trial is played again and explained. No record or report is written. */
 
@@ -47,7 +47,7 @@ export async function replay(root: string, planned: ComparisonPlan, options: Rep
   const { at: atMs, algorithm: family = familyUnderTest(variant), saveTest, json = false } = options;
   const save = saveTest === undefined ? undefined : prepareTestSaver(root, saveTest, subject, family);
   const asked = atMs === undefined ? { request: 'slowest' as const } : { atMs, family };
-  const progress = batchProgressOf(variant.scenario.name, json || options.quiet === true);
+  const progress = createBatchProgress(variant.scenario.name, json || options.quiet === true);
   const findings = await interruptible((stop) => explain(root, subject, { ...asked, toEnd: json }, progress, stop));
   const whole = { scenario: variant.scenario.name, variant: variant.name, seed, ...findings };
   const text = () =>

@@ -43,9 +43,9 @@ it('gives a module the same chance and time while it loads, whatever was loaded 
     });
     const saltAfter = (TZ: string, ...earlier: string[]) => {
       const script = `
-        const { importDirectly } = await import(${JSON.stringify(join(import.meta.dirname, 'import-directly.ts'))});
+        const { importOnThisThread } = await import(${JSON.stringify(join(import.meta.dirname, 'import-directly.ts'))});
         let last;
-        for (const file of process.argv.slice(1)) last = await importDirectly(file);
+        for (const file of process.argv.slice(1)) last = await importOnThisThread(file);
         console.log(JSON.stringify(last.salt));`;
       const files = [...earlier, 'salt.mjs'].map((file) => join(folder, file));
       const words = ['--import', TYPESCRIPT_LOADERS, '--input-type=module', '-e', script, ...files];

@@ -45,7 +45,7 @@ export async function loadedCode(files: readonly string[]): Promise<LoadedCode> 
  * One of the `entries` that a thread loads may set a global, or configure a module that another imports. The returned
  * function gives the code of all entries that are so linked to some files; undefined if no other entry is.
  */
-export function codeSharingState(
+export function stateSharingCodeFinder(
   entries: readonly string[],
 ): (files: readonly string[]) => Promise<LoadedCode | undefined> {
   let loading: Promise<({ readonly file: string } & LoadedCode)[]> | undefined;

@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import { replaceProperty } from '../deterministic-globals.ts';
 import { isInNodeModules, userModuleBeingLoaded } from './call-stack.ts';
-import { importDirectly } from './import-directly.ts';
+import { importOnThisThread } from './import-directly.ts';
 import { type ObservedImport, observedImports } from './observed-imports.ts';
 
 /** Entry point of the thread that loads one module, and reports what that took. */
@@ -36,7 +36,7 @@ noteDraws(nodeCrypto, ['randomBytes', 'randomFillSync', 'randomInt', 'randomUUID
 syncBuiltinESMExports();
 
 parentPort?.postMessage('begins');
-const hasLoaded = await importDirectly(workerData.file).then(
+const hasLoaded = await importOnThisThread(workerData.file).then(
   () => true,
   () => false,
 );

@@ -7,7 +7,7 @@ import { timeLimit } from '../../watchdog/time-budget.ts';
 import { withPluginsLoaded } from '../load-plugins.ts';
 import { programAsDefinition } from './definitions.ts';
 import { Program } from './program.ts';
-import { isProgram, readProgram } from './program-file.ts';
+import { isProgram, readProgramAndSource } from './program-file.ts';
 
 const { write } = programFolder();
 const BACKENDS = ['a', 'ü'].map((id, index) => ({ id, index, zone: 'z', weight: 1, inFlight: 0 }));
@@ -111,12 +111,12 @@ describe('the file of a program', () => {
     ['#!/bin/sh\r\n', 0o755, 'ends in CR'],
     ['\ufeff#!/bin/sh\n', 0o755, 'byte order mark'],
   ])('is refused as %j with mode %i', (text, mode, message) => {
-    expect(() => readProgram(write(`file-${files++}`, text, mode), 'here')).toThrow(message);
+    expect(() => readProgramAndSource(write(`file-${files++}`, text, mode), 'here')).toThrow(message);
   });
 
   it('includes the source of its name', () => {
     write('launcher.go', 'package main');
-    expect(readProgram(write('launcher', '#!/bin/sh\n'), 'here')).toBe('#!/bin/sh\npackage main');
+    expect(readProgramAndSource(write('launcher', '#!/bin/sh\n'), 'here')).toBe('#!/bin/sh\npackage main');
   });
 
   it.each([

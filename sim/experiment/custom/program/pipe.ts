@@ -2,7 +2,7 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ScratchFolder } from '../../../files.ts';
-import { processTreeMeter } from '../../watchdog/processor-time.ts';
+import { processTreeCpuMeter } from '../../watchdog/processor-time.ts';
 import { type ExceededTimeLimit, TimeBudget, type TimeLimit, tickMsOf } from '../../watchdog/time-budget.ts';
 import { kickWatchdog } from '../call-guard.ts';
 import { EXIT_MARKER, SUPERVISOR_SOURCE, TICK_MARKER, TICK_MS } from './supervisor.ts';
@@ -54,7 +54,7 @@ export class Pipe {
   /** Sends lines to the program, and blocks until it answers with one line. */
   exchange(lines: string, limit: TimeLimit): PipeReadResult {
     const budget = new TimeBudget(limit);
-    const meter = processTreeMeter(this.#supervisor.pid);
+    const meter = processTreeCpuMeter(this.#supervisor.pid);
     this.#waitedMs = 0;
     let unsent: Buffer = Buffer.from(lines);
     while (!this.#hasLine) {

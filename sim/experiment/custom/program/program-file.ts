@@ -16,7 +16,7 @@ export function isProgram(path: string): boolean {
 }
 
 /** Whether a file may be a program or its source, rather than data. */
-export function isProgramCode(file: string): boolean {
+export function mayBeProgramOrSource(file: string): boolean {
   return statSync(file).isFile() && (SOURCE_ENDINGS.includes(extname(file)) || isExecutable(file));
 }
 
@@ -26,7 +26,7 @@ export function isProgramCode(file: string): boolean {
  *
  * @throws UserError if the file cannot be executed
  */
-export function readProgram(file: string, where: string): string {
+export function readProgramAndSource(file: string, where: string): string {
   refuseWindows(`${where}: a program`, 'it needs named pipes');
   const sources = SOURCE_ENDINGS.map((ending) => file + ending).filter(existsSync);
   for (const each of [file, ...sources]) inputFileChannel.publish(each);

@@ -7,7 +7,7 @@ import type { CustomRebalancer } from '../../../algorithms/rebalancers/rebalance
 import { UserError } from '../../../errors.ts';
 import { optionSchema, programAsDefinition } from './definitions.ts';
 import { Program } from './program.ts';
-import { isProgram, readProgram } from './program-file.ts';
+import { isProgram, readProgramAndSource } from './program-file.ts';
 
 interface Algorithms {
   readonly balancer: CustomBalancer;
@@ -27,7 +27,7 @@ export function programAlgorithm<Family extends keyof Algorithms>(family: Family
   if (!isProgram(path)) throw new UserError(`${where}: found the path of a module; accepted: what it exports`);
   const beside = resolve(dirname(expect.getState().testPath ?? ''), path);
   const file = [beside, resolve(path)].find(existsSync) ?? beside;
-  readProgram(file, where);
+  readProgramAndSource(file, where);
   const program = new Program(family, file);
   afterAll(() => program.stop());
   const name = [...(program.name.toLowerCase().match(/[a-z0-9]+/g) ?? []), 'program'].join('-');

@@ -84,7 +84,7 @@ export class UnavailabilityTracker {
 }
 
 /** An outage tracker for all requests, under the key `undefined`, and one for each named load. */
-export function outageTrackers(
+export function unavailabilityTrackersByLoad(
   { requests, sampledMs }: TrafficSample,
   loads: readonly string[],
   warmupMs: number,

@@ -1,7 +1,7 @@
 import {
   keepTextForReparse,
-  type ProvisionalArgument,
   parseSetting,
+  type ReparsableArgument,
   type SettingAssignment,
   userDefinedNamesIn,
 } from './set-path.ts';
@@ -10,7 +10,7 @@ import {
 export type Origin = `--${string}` | 'study';
 
 /** A value that replaces the scenario's own. Later overrides take precedence. */
-export interface Override extends SettingAssignment, ProvisionalArgument {
+export interface Override extends SettingAssignment, ReparsableArgument {
   readonly origin: Origin;
 }
 

@@ -29,12 +29,12 @@ const NAMED_PATH = /^\s*((?:variants|traffic\.loads|slo|gate)\.[^=]*)/;
  * A command-line argument that was parsed before the names of variants and loads were known. Those names may contain
  * dots or equals signs, so only the beginning of the path is certain.
  */
-export interface ProvisionalArgument {
+export interface ReparsableArgument {
   /** The argument as typed; set only if it must be parsed again once the names of variants and loads are known. */
   readonly text?: string;
 }
 
-export function keepTextForReparse(text: string): ProvisionalArgument {
+export function keepTextForReparse(text: string): ReparsableArgument {
   return NAMED_PATH.test(text) ? { text } : {};
 }
 
@@ -84,7 +84,7 @@ export function settingText({ path, value }: SettingAssignment): string {
   return `${path}=${typeof value === 'string' && parseValue(value) === value ? value : JSON.stringify(value)}`;
 }
 
-export interface Sweep extends ProvisionalArgument {
+export interface Sweep extends ReparsableArgument {
   readonly path: string;
   readonly values: readonly unknown[];
 }

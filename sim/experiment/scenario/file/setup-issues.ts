@@ -4,8 +4,8 @@ import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { World } from '../../../simulator/world.ts';
 import { type ClusterNode, componentConfigOf, layOutClusterNodes } from '../../cluster/components.ts';
 import { DynamicTargetResolver } from '../../cluster/live-roles.ts';
-import { machineOf } from '../../cluster/machines.ts';
-import { faultSpecs, validationOnlyFaultRegistry } from '../../faults/faults.ts';
+import { mergeMachineSpec } from '../../cluster/machines.ts';
+import { toFaultSpecs, validationOnlyFaultRegistry } from '../../faults/faults.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
 
 /**
@@ -40,9 +40,12 @@ function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly Clust
   const { latency, bandwidthPerS } = cluster.network;
   const world = new World(new Kernel('targets'), { latency, bandwidthBytesPerS: bandwidthPerS, lossRate: 0 }, () => {});
   for (const { id, role, zone, rack } of nodes)
-    world.addNode({ id, role, zone, rack, host: cluster.data.overrides[id]?.host ?? id, ...machineOf(role) }, () => {});
+    world.addNode(
+      { id, role, zone, rack, host: cluster.data.overrides[id]?.host ?? id, ...mergeMachineSpec(role) },
+      () => {},
+    );
   const targets = new TargetResolver(world, new DynamicTargetResolver());
-  for (const [position, spec] of faultSpecs(faults).entries()) {
+  for (const [position, spec] of toFaultSpecs(faults).entries()) {
     const { selectors, acceptedTargets } = validationOnlyFaultRegistry().get(spec.kind).bind(spec);
     const groups = [['target', spec.target ?? []] as const, ...selectors];
     for (const [field, selector] of groups.flatMap(([name, group]) =>

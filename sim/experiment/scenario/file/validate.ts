@@ -11,7 +11,7 @@ import { powerOfTwo } from '../../../algorithms/balancers/power-of-two.ts';
 import { balancers } from '../../../algorithms/balancers/registry.ts';
 import { placements } from '../../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../../algorithms/rebalancers/registry.ts';
-import { checkIds } from '../../../check/check-set.ts';
+import { allCheckIds } from '../../../check/check-set.ts';
 import { UserError } from '../../../errors.ts';
 import { log2 } from '../../../math.ts';
 import { MUTANTS } from '../../../mutants/mutants.ts';
@@ -22,7 +22,7 @@ import { RESERVED_FIGURES } from '../../../record/reserved-figures.ts';
 import { clientConfigSchema } from '../../../store/client/config.ts';
 import { MAX_PARTITIONS, metadataConfigSchema } from '../../../store/metadata/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
-import { faultSpecs } from '../../faults/faults.ts';
+import { toFaultSpecs } from '../../faults/faults.ts';
 import { isLongRun, storedSizeIssues } from '../../real-size.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
@@ -45,7 +45,7 @@ export function checkScenario(place: string, scenario: Scenario): void {
     ...servingIssues(scenario),
     ...algorithmIssues(scenario),
     ...customIssues('figure', 'figures', scenario.figures, () => RESERVED_FIGURES),
-    ...customIssues('check', 'checks.custom', scenario.checks.custom, checkIds),
+    ...customIssues('check', 'checks.custom', scenario.checks.custom, allCheckIds),
     ...timeIssues(scenario),
     ...lateLoadIssues(scenario),
     ...storedSizeIssues(scenario),
@@ -206,7 +206,7 @@ function* lateLoadIssues(scenario: Scenario): Generator<string> {
 function faultIssues(scenario: Scenario): string[] {
   const { faults, duration } = scenario;
   try {
-    return faultSpecs(faults).flatMap(({ atMs }, position) =>
+    return toFaultSpecs(faults).flatMap(({ atMs }, position) =>
       atMs < duration || isLongRun(scenario)
         ? []
         : [`faults.${position}.at: found ${atMs} ms; accepted: before the end, ${duration} ms`],
@@ -274,7 +274,7 @@ function unknownMeasures(scenario: Scenario): string[] {
       ...unknownFigureErrors(`variants.${name}.expect.figures`, Object.keys(expect?.figures ?? {}), known),
       ...unknownNames(`variants.${name}.expect.violates`, expect?.violates ?? [], [
         ...namesOf(checks.custom),
-        ...checkIds(),
+        ...allCheckIds(),
       ]),
     ]),
   ];

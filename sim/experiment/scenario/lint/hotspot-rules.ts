@@ -5,7 +5,7 @@ import { clientConfigSchema } from '../../../store/client/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
 import { partitionsPerRangeOf } from '../../cluster/key-ranges.ts';
 import { metadataSettings } from '../../cluster/settings.ts';
-import { faultSpecs } from '../../faults/faults.ts';
+import { toFaultSpecs } from '../../faults/faults.ts';
 import { warning } from '../../warning.ts';
 import type { LintedVariant, Rule } from './rule.ts';
 
@@ -87,7 +87,7 @@ const unnoticedRestart = warnOfFirstVariant(
   ({ scenario }) => {
     const { primaries, suspectAfterMs = 0 } = metadataSettings(scenario.cluster) ?? {};
     if (primaries !== 'stay') return undefined;
-    const brief = faultSpecs(scenario.faults).find((fault) => downMsOf(fault) < suspectAfterMs);
+    const brief = toFaultSpecs(scenario.faults).find((fault) => downMsOf(fault) < suspectAfterMs);
     if (brief === undefined) return undefined;
     return { fault: brief.kind, suspectAfterMs };
   },
@@ -100,7 +100,7 @@ function downMsOf({ kind, durationMs = Infinity, downMs = 0 }: FaultSpec): numbe
 }
 
 /** Rules that warn where the model of ranges, tenants or primaries differs from what a scenario seems to expect. */
-export const HOTSPOT_RULES: readonly Rule[] = [
+export const KEY_LAYOUT_RULES: readonly Rule[] = [
   namesAreHashed,
   loadScansRanges,
   onlyTouchedKeys,

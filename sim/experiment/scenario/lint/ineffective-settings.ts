@@ -67,7 +67,10 @@ export function comparesBalancers(variants: readonly LintedVariant[]): boolean {
 }
 
 /** Warns of settings that can have no effect in any of the variants that have them. */
-export function ineffectiveSettings({ overrides }: LoadedScenario, variants: readonly LintedVariant[]): Warning[] {
+export function ineffectiveSettingWarnings(
+  { overrides }: LoadedScenario,
+  variants: readonly LintedVariant[],
+): Warning[] {
   const isChosen = ({ settings }: LintedVariant, setting: string) =>
     [...Object.keys(settings), ...overrides.flatMap(({ path, origin }) => (origin === '--set' ? path : []))].some(
       (path) => isAtOrBelow({ path }, setting) || isAtOrBelow({ path: setting }, path),

@@ -1,6 +1,6 @@
 import type { ScenarioFacts } from '../../../notices/scenario.ts';
 import { definitionOf } from '../../../record/schema.ts';
-import { machineOf } from '../../cluster/machines.ts';
+import { mergeMachineSpec } from '../../cluster/machines.ts';
 import { type Warning, warning } from '../../warning.ts';
 import { hasClientCache } from '../../workload/fill.ts';
 import type { LintedVariant, Rule } from './rule.ts';
@@ -29,7 +29,9 @@ export const unreachableObjectives: Rule = ({ slo }, variants) =>
 function diskMs({ scenario }: LintedVariant, op: 'get' | 'put'): number {
   if (op === 'get' && hasClientCache(scenario)) return 0;
   const { cluster } = scenario;
-  const disks = [{}, ...Object.values(cluster.data.overrides)].map((own) => machineOf('data', cluster.data, own).disk);
+  const disks = [{}, ...Object.values(cluster.data.overrides)].map(
+    (own) => mergeMachineSpec('data', cluster.data, own).disk,
+  );
   // A time that is drawn from a distribution sets no lower bound.
   return Math.min(
     ...disks

@@ -5,14 +5,14 @@ import type { Scenario } from '../../schema/scenario-schema.ts';
 import type { Warning } from '../../warning.ts';
 import type { ResolvedVariant } from '../loaded-scenario.ts';
 import type { RangeTraffic } from './range-traffic.ts';
-import type { RequestKindPredicate } from './sent-requests.ts';
+import type { TrafficMatcher } from './sent-requests.ts';
 
 /** A variant with its estimated load. */
 export interface LintedVariant extends ResolvedVariant {
   readonly demand: UtilisationEstimate;
   /** About how many requests a trial plays, or each window of a long run. */
   readonly requests: number;
-  readonly sends: RequestKindPredicate;
+  readonly sends: TrafficMatcher;
   readonly keyCount: number;
   /** The mean bytes that a data node stores; computed only if data nodes have caches. */
   readonly bytesPerNode: number;

@@ -1,6 +1,6 @@
 import { meanOf } from '../../../simulator/queueing/sampler.ts';
 import { formatSettingValue } from '../../../units.ts';
-import { type MachineSpec, machineOf } from '../../cluster/machines.ts';
+import { type MachineSpec, mergeMachineSpec } from '../../cluster/machines.ts';
 import { fractionUnitAt, numericUnitAt } from '../file/quantities.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
 import { alternativesOf, definitionsOf, discriminatorOf, isSchema, refNameOf, type Schema } from './schema-parts.ts';
@@ -127,7 +127,7 @@ function hardwareDefaults(): Readonly<Record<string, unknown>> {
   const roles = { data: 'data', gateways: 'gateway', metadata: 'metadata', clients: 'client' } as const;
   return Object.fromEntries(
     Object.entries(roles).flatMap(([group, role]) => {
-      const { cpu, disk } = machineOf(role);
+      const { cpu, disk } = mergeMachineSpec(role);
       const { capacityBytes, seekMs: seek, bandwidthBytesPerS: bandwidthPerS, syncMs: sync, queueDepth } = disk;
       const capacity = formatDefault(capacityBytes, 'size');
       const parts = {

@@ -114,10 +114,10 @@ function synonymMatches(
     .flatMap((entry) => placesFor(entry).flatMap((place) => (isPlain(entry, place) ? { entry, place } : [])));
   return found
     .filter(({ entry }) => entry.rest.length === found[0]?.entry.rest.length)
-    .map(({ entry, place }) => ({ ...place, match: matchKindOf(entry), remark: entry.remark }));
+    .map(({ entry, place }) => ({ ...place, match: classifySynonymMatch(entry), remark: entry.remark }));
 }
 
-export function matchKindOf({ relation }: SynonymMatch): MatchKind {
+export function classifySynonymMatch({ relation }: SynonymMatch): MatchKind {
   return relation === undefined ? 'meaning' : 'similar';
 }
 

@@ -20,7 +20,7 @@ const MAX_VALUE_LENGTH = 110;
 const HOMES: Readonly<Record<string, string>> = { phases: 'phase of traffic', faults: 'fault' };
 
 /** Formats one line for each error, in the order of the file. */
-export function formatFindings(
+export function formatScenarioIssues(
   findings: readonly LocatedIssue[],
   { file, raw, text }: RawScenarioFile,
   overrides: readonly Override[],

@@ -3,7 +3,7 @@ import { families } from '../../schema/scenario-schema.ts';
 import { ALGORITHM_AND_KIND_SYNONYMS, synonymsWithin } from '../reference/synonyms.ts';
 import { containsAllWords, findNearSpellings, hasSameWords, rankedByWords, wordsOf } from '../reference/words.ts';
 import { pathAfterVariantApplied } from './draft.ts';
-import { matchKindOf, type SettingMatch, type UnknownFieldQuery } from './field-search.ts';
+import { classifySynonymMatch, type SettingMatch, type UnknownFieldQuery } from './field-search.ts';
 import { fitsSchema } from './forms.ts';
 import type { Correction, MatchKind, NameOrShapeIssue } from './issue.ts';
 import {
@@ -112,7 +112,14 @@ export function suggestChoices(found: string, choices: readonly TaggedUnionMembe
     .map((entry) =>
       entry.means
         .flatMap((name) => choices.filter((choice) => choice.name === name))
-        .map((choice): Meant => ({ ...choice, fields: entry.fields, remark: entry.remark, match: matchKindOf(entry) })),
+        .map(
+          (choice): Meant => ({
+            ...choice,
+            fields: entry.fields,
+            remark: entry.remark,
+            match: classifySynonymMatch(entry),
+          }),
+        ),
     );
   const likeliestFirst = [
     named(choices.filter(({ name }) => hasSameWords(found, name))),

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../../host.ts';
-import { flippedBit } from '../../../simulator/disk/disk-damage.ts';
+import { flipRandomBit } from '../../../simulator/disk/disk-damage.ts';
 import { type DataNodeConfig, dataNodeConfigSchema } from '../config.ts';
 import { IDENTITY_FILE } from '../disk/disk-identity.ts';
 import { HEARTBEAT_MS } from '../testdata/data-node-metadata.ts';
@@ -92,7 +92,8 @@ describe('the scrub', () => {
     const rig = rigWithBlocks(SCRUBBING);
     const [block = testBlock('')] = BLOCKS;
     const stream = rig.kernel.stream('rot');
-    for (let flip = 0; flip < 60; flip++) rig.node().disk.damage(flippedBit, stream, (file) => file === IDENTITY_FILE);
+    for (let flip = 0; flip < 60; flip++)
+      rig.node().disk.damage(flipRandomBit, stream, (file) => file === IDENTITY_FILE);
     rig.run(2_500);
     rig.restart();
     expect(isBlock(rig.read(block), block)).toBe(true);

@@ -1,6 +1,6 @@
 import { isHashPolicy } from '../../../../reports/compare/backends/voiding.ts';
 import { groupBy } from '../../../collections.ts';
-import type { FittedBackendModel, Sign, Suspect } from '../../../record/schema.ts';
+import type { ProxyLogAnalysis, Sign, Suspect } from '../../../record/schema.ts';
 import { isAnswered, type Visit, visitsByBackend } from '../fit/visits.ts';
 import { inferWeights } from '../fit/weights.ts';
 import { isClientErrorStatus, type ProxiedRequest } from '../log/proxied-request.ts';
@@ -16,7 +16,7 @@ import { sharedBottleneckSign } from './shared-bottleneck.ts';
 import { suspectsOf } from './suspects.ts';
 import { undetectableSigns } from './unseen.ts';
 
-export type Findings = Pick<FittedBackendModel, 'signs' | 'suspects' | 'unseen'>;
+export type Findings = Pick<ProxyLogAnalysis, 'signs' | 'suspects' | 'unseen'>;
 
 export interface Diagnosis extends Findings {
   /** The part of the log that is fitted and replayed. */

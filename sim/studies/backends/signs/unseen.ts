@@ -1,13 +1,9 @@
-import type { FittedBackendModel } from '../../../record/schema.ts';
+import type { ProxyLogAnalysis } from '../../../record/schema.ts';
 import type { ProxyLog } from '../log/read-log.ts';
 import { shareOf } from './measures.ts';
 
 /** Lists the problems that this log cannot reveal, each with the field to log or the place to look instead. */
-export function undetectableSigns(
-  log: ProxyLog,
-  isRoundRobin: boolean,
-  isByUrl: boolean,
-): FittedBackendModel['unseen'] {
+export function undetectableSigns(log: ProxyLog, isRoundRobin: boolean, isByUrl: boolean): ProxyLogAnalysis['unseen'] {
   const { proxy, requests, hasWholeSeconds } = log;
   const isNginx = proxy === 'nginx' || proxy === 'ingress-nginx';
   const isEnvoy = proxy === 'Envoy' || proxy === 'Istio';

@@ -3,7 +3,7 @@ import { initialPlayerPosition, peakMoveRateAtMs } from '../../../../reports/pag
 import { withUserNodeNames } from '../../../../reports/page/node-names.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import './without-eval.ts';
-import { readPackedBlock } from '../../../../reports/page/browser/payload.ts';
+import { readCompressedPayload } from '../../../../reports/page/browser/payload.ts';
 import { type NodeSelection, Player } from '../../../../reports/page/browser/player.ts';
 import { BLUE, SIDE_BY_SIDE_COLOURS } from '../../../../reports/page/colours.ts';
 import { html } from '../../../../reports/page/html.ts';
@@ -202,9 +202,9 @@ class Playground {
 
 async function start(): Promise<void> {
   const [config, simulator, custom] = await Promise.all([
-    readPackedBlock('payload'),
-    readPackedBlock('simulator'),
-    readPackedBlock('custom'),
+    readCompressedPayload('payload'),
+    readCompressedPayload('simulator'),
+    readCompressedPayload('custom'),
   ]);
   document.documentElement.classList.add('script');
   new Playground(JSON.parse(config), `${simulator}\n${custom}`).run();

@@ -1,5 +1,5 @@
 import { colourClass } from '../../../../reports/page/colours.ts';
-import { answerLines } from '../../../../reports/page/first-screen/lines.ts';
+import { answerLinesHtml } from '../../../../reports/page/first-screen/lines.ts';
 import { type Html, html } from '../../../../reports/page/html.ts';
 import type { RunRecord } from '../../../record/schema.ts';
 import type { AddedFault } from '../model/config.ts';
@@ -38,6 +38,6 @@ export function figuresTable(
   );
   const heads = records.map(({ variant: { name } }) => html`<th class="${colourClass(colourOf(name))}">${name}</th>`);
   return html`<table><thead><tr><th>Seed ${records[0]?.seed}</th>${heads}</tr></thead><tbody>${body}</tbody></table>
-<div><p><b>${headline}</b></p>${answerLines(lines)}</div>
+<div><p><b>${headline}</b></p>${answerLinesHtml(lines)}</div>
 ${items.length > 0 && html`<div class="warnings"><ul>${items}</ul></div>`}`;
 }

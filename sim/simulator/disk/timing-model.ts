@@ -6,7 +6,7 @@ import type { PauseGate } from '../queueing/pause-gate.ts';
 import type { SharedHost } from '../shared-host.ts';
 import type { DiskSpec } from '../spec.ts';
 import type { DiskContent } from './disk-content.ts';
-import { type DiskOperation, type DiskOverlay, RESULT_READY, SEEK_DONE, SERVED } from './disk-operation.ts';
+import { type DiskOperation, type DiskOverlay, RESULT_READY, SEEK_DONE, SERVICE_DONE } from './disk-operation.ts';
 import { SerialWrites } from './serial-writes.ts';
 
 /**
@@ -15,7 +15,7 @@ import { SerialWrites } from './serial-writes.ts';
  * the appends before it. Operations that change a file finish in the order in which they were issued; reads may
  * overtake them.
  */
-export class DiskService {
+export class DiskTimingModel {
   readonly gauge: LoadGauge;
   readonly overlays = new Overlays<DiskOverlay>();
   readonly gate: PauseGate;
@@ -66,7 +66,7 @@ export class DiskService {
   accessed(operation: DiskOperation): void {
     const endMs = this.#channel.take(this.#kernel.nowMs, operation.transferMs);
     operation.stopwatch?.interrupt('disk-queue', this.#kernel.nowMs, endMs - operation.transferMs);
-    this.#kernel.scheduleAt(endMs, operation, SERVED, undefined);
+    this.#kernel.scheduleAt(endMs, operation, SERVICE_DONE, undefined);
   }
 
   /** Completes an operation whose service time has passed. */
@@ -131,7 +131,7 @@ export class DiskService {
       file.lastChangeMs = endMs;
     }
     operation.stopwatch?.lap(phase, endMs - serviceMs);
-    this.#kernel.scheduleAt(endMs, operation, SERVED, undefined);
+    this.#kernel.scheduleAt(endMs, operation, SERVICE_DONE, undefined);
   }
 }
 

@@ -3,10 +3,10 @@ import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import {
   type CauseFinding,
   countLatencies,
-  type LateLoadEffect,
+  type MidRunLoadEffect,
   requestScopeOf,
   roundToNearestBinEdge,
-  wholeRunQuantile,
+  wholeRunQuantileLevelOf,
 } from '../../record/schema.ts';
 import { judgeHarmReduction, MIN_CAUSE_SHARE } from './judge.ts';
 import type { SuspectedCause } from './round.ts';
@@ -30,17 +30,17 @@ type Play = (omitted: readonly string[]) => Promise<Run | undefined>;
  * removes its own requests, so a drop in a figure that counts them proves nothing. Returns undefined if the figure
  * counts no harm to this load, or if a replay fails.
  */
-export async function judgeLateLoad(
+export async function judgeMidRunLoad(
   { path: entry, load }: { readonly path: string; readonly load: string },
   script: readonly SuspectedCause[],
   figure: Figure,
   real: Run,
   play: Play,
-): Promise<LateLoadEffect | undefined> {
+): Promise<MidRunLoadEffect | undefined> {
   const own = (run: Run) => harmIn(run, figure, (each) => each === load);
   const others = (run: Run) => harmIn(run, figure, (each) => each !== load);
   if (!['', load].includes(requestScopeOf(figure.figure).load) || own(real).harmed === 0) return undefined;
-  const gainOfOthers = (from: Run, to: Run): LateLoadEffect | undefined =>
+  const gainOfOthers = (from: Run, to: Run): MidRunLoadEffect | undefined =>
     others(from).harmed > 0 && judgeHarmReduction(others(from), others(to), others(real)).role === 'cause'
       ? { entry, role: 'harms-others', with: others(from).harmed, without: others(to).harmed }
       : undefined;
@@ -92,6 +92,6 @@ function harmIn({ sent }: Run, { figure, limitMs }: Figure, isCounted: (load: st
   );
   const harmed = sum(tallies.map((tally) => tally.harmed));
   const requests = sum(tallies.map((tally) => tally.requests));
-  const excess = Math.max(0, harmed - requests * (1 - (wholeRunQuantile(figure) ?? 1)));
+  const excess = Math.max(0, harmed - requests * (1 - (wholeRunQuantileLevelOf(figure) ?? 1)));
   return { value: null, harmed, excess, requests, share: harmed / Math.max(1, requests) };
 }

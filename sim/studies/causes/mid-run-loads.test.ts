@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RequestGroup } from '../../record/schema.ts';
-import { judgeLateLoad } from './late-loads.ts';
+import { judgeMidRunLoad } from './mid-run-loads.ts';
 
 const LATE = { path: 'traffic.loads.late', load: 'late', needs: [] };
 
@@ -27,5 +27,5 @@ it.each([
   const steady = group('steady', othersLost, others);
   const real = runOf(steady, group('late', lost, 1_000));
   const figure = { figure: 'late.availability', limitMs: null };
-  expect(await judgeLateLoad(LATE, [LATE], figure, real, async () => runOf(steady))).toMatchObject({ role });
+  expect(await judgeMidRunLoad(LATE, [LATE], figure, real, async () => runOf(steady))).toMatchObject({ role });
 });
