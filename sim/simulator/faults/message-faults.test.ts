@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../host.ts';
 import { stage } from '../testdata/fault-stage.ts';
+import { delay } from './delay.ts';
 import type { FaultSpec } from './fault.ts';
 
 describe('faults of messages', () => {
@@ -20,6 +21,14 @@ describe('faults of messages', () => {
     expect(late).toHaveLength(200);
     expect(Math.min(...late)).toBeGreaterThanOrEqual(30);
     expect(Math.max(...late)).toBeLessThan(35);
+  });
+
+  it.each([
+    [{}, 'messages of data-1 + 30 ms, jitter 5 ms'],
+    [{ tail: 1.5 }, 'messages of data-1 + 30 ms, jitter 5 ms with a long tail (σ 1.5)'],
+  ])('delay: its description gives the times, with %o', (fields, line) => {
+    const fault = delay.bind({ kind: 'delay', target: 'data-1', atMs: 0, byMs: 30, jitterMs: 5, ...fields });
+    expect(fault.describe('data-1')).toBe(line);
   });
 
   it('reorder: all arrive, some overtaken', () => {
