@@ -1,7 +1,7 @@
 import type { Notice } from '../../sim/notices/notice.ts';
 import { MAX_HEADLINE_LENGTH } from './headline.ts';
-import { asSentence, inOrderOfLabels, type Line, line } from './lines.ts';
-import { type FormattedNotice, noticeSentences, rankNotices } from './notices.ts';
+import { inOrderOfLabels, type Line, line, lineAsSentence } from './lines.ts';
+import { type FormattedNotice, formatAndRankNotices, noticeSentences } from './notices.ts';
 
 export const MAX_NOTES = 3;
 
@@ -41,7 +41,7 @@ export function assembleAnswer(
   draft: Draft,
   wasShown: (notice: FormattedNotice) => boolean = () => false,
 ): FormattedAnswer {
-  const notices = rankNotices(draft.notices);
+  const notices = formatAndRankNotices(draft.notices);
   const voiding = notices.find(({ severity }) => severity === 'voids');
   const { headline, lines: unordered } = voiding === undefined ? draft : noticeAsAnswer(voiding);
   const lines = inOrderOfLabels(unordered);
@@ -70,7 +70,7 @@ function noticeAsAnswer(notice: Notice): Omit<Draft, 'notices'> {
 
 /** The headline and its lines as one text, for the key `sentence` of `--json`. */
 export function answerAsText({ headline, lines }: FormattedAnswer): string {
-  return [headline, ...lines.map(asSentence)].join('. ');
+  return [headline, ...lines.map(lineAsSentence)].join('. ');
 }
 
 /** Sentences as running text, each with its full stop. */

@@ -79,13 +79,13 @@ const ORDINARY_WORDS = new Set(
   ].flatMap((words) => words.split(' ')),
 );
 
-export function isOrdinaryWord(name: string): boolean {
+export function nameNeedsQuotes(name: string): boolean {
   return ORDINARY_WORDS.has(name.toLowerCase());
 }
 
 /** A user's name within a sentence: shortened, and in quotes if it is an ordinary word. */
 export function formatName(name: string): string {
-  return isOrdinaryWord(name) ? `"${name}"` : shorten(name);
+  return nameNeedsQuotes(name) ? `"${name}"` : shorten(name);
 }
 
 /** Formats a list of users' names, shortening both long names and a long list. */

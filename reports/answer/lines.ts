@@ -1,4 +1,4 @@
-import { capitalised, formatList, isOrdinaryWord, shorten } from './format.ts';
+import { capitalised, formatList, nameNeedsQuotes, shorten } from './format.ts';
 
 /** The labels of an answer's lines, in the order in which they stand. sim/docs/reference/reports.md explains each. */
 export const LABELS = [
@@ -51,7 +51,7 @@ export function plainLines(lines: readonly Line[]): PlainLine[] {
 /** Marks a variant's name within the text of a {@link line}, so that views can highlight it. */
 export function markVariant(variant: string, limit?: number): string {
   const name = VARIANT + shorten(unmarked(variant), limit) + VARIANT;
-  return isOrdinaryWord(variant) ? `"${name}"` : name;
+  return nameNeedsQuotes(variant) ? `"${name}"` : name;
 }
 
 /** Marks a command or option within the text of a {@link line}. Views never wrap it, so that it can be copied. */
@@ -75,6 +75,6 @@ export function inOrderOfLabels<Labelled extends { readonly label: Label }>(all:
 }
 
 /** A line's text as a sentence of its own. A name at its start, such as `data-8` or `osd.1`, keeps its case. */
-export function asSentence({ text, spans }: Line): string {
+export function lineAsSentence({ text, spans }: Line): string {
   return /^[a-z]+([,:]? |$)/.test(spans[0]?.text ?? '') ? capitalised(text) : text;
 }

@@ -8,7 +8,7 @@ import {
 } from '../../sim/notices/notice.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { capitalised } from './format.ts';
-import { asSentence } from './lines.ts';
+import { lineAsSentence } from './lines.ts';
 import { ALGORITHM_MESSAGES } from './messages/algorithm.ts';
 import { BACKENDS_MESSAGES } from './messages/backends.ts';
 import { CACHE_MESSAGES } from './messages/cache.ts';
@@ -67,12 +67,12 @@ export function noticeSentences<Kind extends NoticeKind>({ kind, facts }: Notice
  */
 export function formatNotice(notice: Notice): string {
   return noticeSentences(notice)
-    .map((words) => (typeof words === 'string' ? words : asSentence(words)))
+    .map((words) => (typeof words === 'string' ? words : lineAsSentence(words)))
     .join('. ');
 }
 
 /** Removes duplicate notices, adds each notice's text, and sorts the most important first. */
-export function rankNotices(notices: readonly Notice[]): FormattedNotice[] {
+export function formatAndRankNotices(notices: readonly Notice[]): FormattedNotice[] {
   const severityOf = ({ severity }: Notice) => SEVERITIES.indexOf(severity);
   return distinctNotices(notices)
     .sort((a, b) => severityOf(a) - severityOf(b) || KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
@@ -95,5 +95,7 @@ export function isInputNotice({ kind }: Notice): boolean {
 
 /** The notices of these runs, including the plain-text notes that earlier releases stored instead. */
 export function noticesOfRuns(records: readonly Pick<RunRecord, 'notes' | 'notices'>[]): FormattedNotice[] {
-  return rankNotices(records.flatMap(({ notes, notices = [] }) => [...notices, ...textNotices(notes, 'detail')]));
+  return formatAndRankNotices(
+    records.flatMap(({ notes, notices = [] }) => [...notices, ...textNotices(notes, 'detail')]),
+  );
 }

@@ -22,7 +22,7 @@ export interface StudyReport {
   readonly table: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
   /** The rows of a long table that the terminal shows without `--verbose`: leaders, baseline and the user's own. */
   readonly briefRows?: readonly (readonly string[])[];
-  readonly picture?: StudyPicture;
+  readonly picture?: StudyChart;
   /** The page's description of what was studied, such as `small-24: 24 disks on 6 hosts`. */
   readonly subject?: string;
   /** Two to four figures that the page shows beside the picture. Their values match the headline and the table. */
@@ -31,7 +31,7 @@ export interface StudyReport {
   /** One or two panels of disk fills, which the page shows above the picture. */
   readonly disks?: readonly DiskFillPanel[];
   /** Further pictures and tables, for the page only. */
-  readonly details?: readonly (StudyPicture | (StudyReport['table'] & { readonly title: string }))[];
+  readonly details?: readonly (StudyChart | (StudyReport['table'] & { readonly title: string }))[];
   /** Commands for the reader to run. They are never wrapped, so that they can be copied. */
   readonly steps?: readonly { readonly title: string; readonly lines: readonly string[] }[];
   /** Command lines that try remedies. */
@@ -40,7 +40,7 @@ export interface StudyReport {
   readonly command: string;
 }
 
-export interface StudyPicture {
+export interface StudyChart {
   readonly title: string;
   readonly caption: string;
   /** A single or layered Vega-Lite view of the given width, with inline data. Colours are the page's CSS variables. */

@@ -18,7 +18,7 @@ export function noticeOfWarning({ path, message, notice: stored }: Stored[number
 /**
  * The warnings to print before a run. Warnings about input files wait for the answer's notes if all of them fit there.
  */
-export function warningsBeforeRun(warnings: Stored): Stored {
+export function warningsToPrintBeforeRun(warnings: Stored): Stored {
   const urgent = warnings.filter((warning) => noticeOfWarning(warning).severity !== 'detail');
   const waiting = urgent.filter((warning) => isInputNotice(noticeOfWarning(warning)));
   return waiting.length > MAX_NOTES ? urgent : urgent.filter((warning) => !waiting.includes(warning));

@@ -5,8 +5,8 @@ import type { PageData, VariantData, ViewSelection } from './data/model.ts';
 import {
   binMidpoint,
   filterByKind,
+  HORIZONTAL_MARGINS_PX,
   lineMark,
-  MARGIN_PX,
   nominalField,
   quantitativeField,
   timeEncoding,
@@ -27,7 +27,7 @@ type Hits = NonNullable<VariantData['cacheHits']>;
 export const cacheHitChart: Chart = {
   id: 'caches',
   timed: true,
-  marginPx: MARGIN_PX,
+  marginPx: HORIZONTAL_MARGINS_PX,
   absent: 'Data nodes have no read cache (cluster.data.cacheBytes): every read goes to a disk, and hashing saves none.',
   title: () => 'How warm are the caches?',
   look: () =>

@@ -6,7 +6,7 @@ import type { TimeAxis } from './data/time-axis.ts';
 import { LATENCY_AXIS, legendColumnCount, quantitativeField, Y_AXIS } from './parts/layers.ts';
 
 /** Two time series to compare: the original run, and its replay without a cause of harm or with a remedy. */
-export interface BeforeAfterCurves extends PlottedMetric {
+export interface RunAndReplayCurves extends PlottedMetric {
   readonly real: { readonly name: string; readonly colour: string; readonly values: SeriesWithGaps };
   readonly changed: { readonly name: string; readonly values: SeriesWithGaps };
   readonly bucketMs: number;
@@ -25,7 +25,7 @@ const RATE_LABELS: Partial<Record<CurveMetric, string>> = {
 };
 
 /** Whether neither curve has a value other than zero, so that the chart would be empty. */
-export function isEmptyPair({ real, changed }: BeforeAfterCurves): boolean {
+export function isEmptyPair({ real, changed }: RunAndReplayCurves): boolean {
   return !real.values.some(Boolean) && !changed.values.some(Boolean);
 }
 
@@ -35,7 +35,7 @@ function clockTitle({ measure, isBySending }: PlottedMetric): string | null {
   return sendOrResponseTimeLabel(isBySending);
 }
 
-export function curvePairSpec(pair: BeforeAfterCurves, widthPx: number): TopLevelSpec {
+export function curvePairSpec(pair: RunAndReplayCurves, widthPx: number): TopLevelSpec {
   const { real, changed, measure, bucketMs, time, limitMs } = pair;
   const labelExpr = RATE_LABELS[measure];
   const floor = measure === 'latency' ? FLOOR_MS : 0;

@@ -6,14 +6,14 @@ import { sendOrResponseTimeLabel } from './data/names.ts';
 import {
   binMidpoint,
   filterByKind,
+  HORIZONTAL_MARGINS_PX,
   horizontalRuleLayer,
   LATENCY_AXIS,
   type Layer,
   lineMark,
-  MARGIN_PX,
   quantitativeField,
   timeEncoding,
-  VARIANT_COLOUR,
+  VARIANT_COLOUR_EXPRESSION,
   variantColour,
 } from './parts/layers.ts';
 import { objectiveLines } from './parts/objective-lines.ts';
@@ -24,7 +24,7 @@ import { timeoutLegend, timeoutsReached } from './parts/timeouts.ts';
 export const latencyOverTime: Chart = {
   id: 'latency',
   timed: true,
-  marginPx: MARGIN_PX,
+  marginPx: HORIZONTAL_MARGINS_PX,
   absent: 'No request was answered, so there is no latency to show.',
   title: (_page, choice) => `How long do requests wait while things break? (${choice.operation})`,
   look: () =>
@@ -55,11 +55,21 @@ export const latencyOverTime: Chart = {
       },
       {
         transform: filterByKind('point'),
-        mark: { type: 'area', clip: true, fill: VARIANT_COLOUR, opacity: 0.16, invalid: 'break-paths-show-domains' },
+        mark: {
+          type: 'area',
+          clip: true,
+          fill: VARIANT_COLOUR_EXPRESSION,
+          opacity: 0.16,
+          invalid: 'break-paths-show-domains',
+        },
         encoding: { x, y: y('p99'), y2: { field: 'p50' } },
       },
       { transform: filterByKind('point'), mark: lineMark('base', 1.2), encoding: { x, y: y('base') } },
-      { transform: filterByKind('point'), mark: lineMark(VARIANT_COLOUR, 1.6), encoding: { x, y: y('p99') } },
+      {
+        transform: filterByKind('point'),
+        mark: lineMark(VARIANT_COLOUR_EXPRESSION, 1.6),
+        encoding: { x, y: y('p99') },
+      },
     ];
     return stripChartSpec(page, layers, { readout: 'datum.readout', extra: { references: [] } });
   },

@@ -5,9 +5,9 @@ import {
   eventBandLayer,
   eventBandRows,
   eventLabelLayer,
+  HORIZONTAL_MARGINS_PX,
   horizontalRuleLayer,
   hoverLayer,
-  MARGIN_PX,
   placeEventLabels,
   quantitativeField,
   timeEncoding,
@@ -20,7 +20,7 @@ import { objectiveLines } from './parts/objective-lines.ts';
 export const requestOutcomesChart: Chart = {
   id: 'overview',
   timed: true,
-  marginPx: MARGIN_PX,
+  marginPx: HORIZONTAL_MARGINS_PX,
   absent: 'The run holds no requests.',
   title: () => 'What happened, and when?',
   look: (page) =>

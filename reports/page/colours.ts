@@ -1,8 +1,8 @@
 /** Indexes of the style sheet's colours `--v0` to `--v7`. */
-export const BLUE = 0;
-export const BLACK = 5;
+export const BLUE_INDEX = 0;
+export const BLACK_INDEX = 5;
 /** The default colours of two runs that are shown side by side. */
-export const SIDE_BY_SIDE_COLOURS: readonly number[] = [BLACK, BLUE];
+export const SIDE_BY_SIDE_COLOUR_INDEXES: readonly number[] = [BLACK_INDEX, BLUE_INDEX];
 
 /**
  * Assigns each variant one colour index for the whole page. The baseline is black, its rival is blue, and the other
@@ -15,10 +15,10 @@ export function assignVariantColours(
 ): number[] {
   const others = variants.filter((variant) => variant !== baseline && variant !== rival);
   return variants.map((variant) => {
-    if (variant === rival || variants.length === 1) return BLUE;
-    if (variant === baseline) return BLACK;
+    if (variant === rival || variants.length === 1) return BLUE_INDEX;
+    if (variant === baseline) return BLACK_INDEX;
     const place = others.indexOf(variant) + 1;
-    return place < BLACK ? place : place + 1;
+    return place < BLACK_INDEX ? place : place + 1;
   });
 }
 

@@ -1,6 +1,6 @@
 import { sentencesAsParagraph } from '../answer/answer.ts';
 import { withNoBreakUnits } from '../answer/format.ts';
-import { answerOfStudy, type StudyPicture, type StudyReport } from '../answer/study.ts';
+import { answerOfStudy, type StudyChart, type StudyReport } from '../answer/study.ts';
 import { staticDocument } from './document/style.ts';
 import { topBar } from './document/top-bar.ts';
 import { diskFillPicture } from './first-screen/fills.ts';
@@ -40,7 +40,7 @@ async function firstScreen(study: StudyReport): Promise<Html> {
   const figures = html`${keyFiguresHtml(study.keyFigures)}${ranking && studyRankingTable(ranking)}`;
   const items = notes.map(({ text }) => html`<li>${joinSentences(text)}</li>`);
   const pictures = html`${disks.length > 0 && diskFillPicture(html`<b>How full each disk gets</b>`, disks)}
-${picture && (await studyFigure(picture))}`;
+${picture && (await staticChartFigure(picture))}`;
   return html`<header class="page" id="answer"><p class="eyebrow">${subject}</p>
 <h1>${question}</h1>
 <p class="answer">${withNoBreakUnits(headline)}</p>
@@ -57,7 +57,7 @@ async function sectionsOf(study: StudyReport): Promise<Record<string, Html | nul
   const commands = [...steps, ...(next.length === 0 ? [] : [{ title: 'Try remedies', lines: next }])];
   const parts = await Promise.all(
     details.map(async (part) =>
-      'spec' in part ? studyFigure(part) : html`<div><h2>${part.title}</h2>${studyTable(part)}</div>`,
+      'spec' in part ? staticChartFigure(part) : html`<div><h2>${part.title}</h2>${studyTable(part)}</div>`,
     ),
   );
   if (more.length > 0) parts.unshift(html`<div><h2>What else was found</h2>${sentenceList('findings', more)}</div>`);
@@ -91,7 +91,7 @@ export function studyTable({ head, rows }: StudyReport['table']): Html {
 <tbody>${rows.map((row) => html`<tr>${row.map(cell)}</tr>`)}</tbody></table></div>`;
 }
 
-export async function studyFigure({ title, caption, spec }: StudyPicture): Promise<Html> {
+export async function staticChartFigure({ title, caption, spec }: StudyChart): Promise<Html> {
   // The chart libraries take half a second to load, which must not delay the start of a command.
   const { drawAtWidth } = await import('./figures/draw.ts');
   const drawn = await Promise.all(

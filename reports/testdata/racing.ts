@@ -1,5 +1,5 @@
 import { decide } from '../compare/decision/decide.ts';
-import { nextRound, seedsOfFirstRound, type TrialRound } from '../compare/race.ts';
+import { firstRoundSeedCount, nextRound, type TrialRound } from '../compare/race.ts';
 import { buildScorecard } from '../compare/statistics/scorecard.ts';
 import type { comparing } from './comparing.ts';
 
@@ -7,7 +7,7 @@ import type { comparing } from './comparing.ts';
 export function raceOf({ comparison, records }: ReturnType<typeof comparing>) {
   const ran: Record<string, number> = {};
   for (
-    let round: TrialRound = { variants: comparison.variants, seeds: seedsOfFirstRound(comparison.variants.length) };
+    let round: TrialRound = { variants: comparison.variants, seeds: firstRoundSeedCount(comparison.variants.length) };
     ;
   ) {
     for (const variant of round.variants) ran[variant] = round.seeds;

@@ -8,13 +8,13 @@ import { ElectionsCheck } from './consensus/elections.ts';
 import { FencingCheck } from './consensus/fencing.ts';
 import { LeaseCheck } from './consensus/lease.ts';
 import { LogAgreementCheck } from './consensus/log-agreement.ts';
-import { SplitBrainCheck } from './consensus/one-content.ts';
-import { MapAgreementCheck, MapsByEpoch } from './consensus/one-map.ts';
+import { UniqueGenerationCheck } from './consensus/one-content.ts';
+import { MapAgreementCheck, MapDigestsByEpoch } from './consensus/one-map.ts';
 import { MapWatchCheck } from './consensus/watch.ts';
 import { ConservationCheck } from './conservation.ts';
 import { PostRunAvailabilityCheck } from './consistency/availability.ts';
 import { DurabilityCheck } from './consistency/durability.ts';
-import { KeyHistories } from './consistency/key-model.ts';
+import { SampledKeyHistories } from './consistency/key-model.ts';
 import { SurvivingCopyReadCheck } from './consistency/last-copy.ts';
 import { ResurrectionCheck } from './consistency/resurrection.ts';
 import { FaultsFiredCheck } from './faults-fired.ts';
@@ -26,7 +26,7 @@ import { ConvergenceCheck } from './redundancy/convergence.ts';
 import { CorruptionDetectionCheck } from './redundancy/corruption.ts';
 import { ConvergenceDeadline } from './redundancy/deadline.ts';
 import { LeftoversCheck } from './redundancy/leftovers.ts';
-import { NeedlessCopiesCheck } from './redundancy/needless-copies.ts';
+import { MinimalMovementCheck } from './redundancy/needless-copies.ts';
 import { PartitionSizeTracker } from './redundancy/partition-bytes.ts';
 import { HarmfulMovesCheck } from './redundancy/rebalance-progress.ts';
 import { MassFailureCheck } from './redundancy/restraint.ts';
@@ -45,7 +45,7 @@ const HYSTERESIS_MS = 10_000;
  */
 export class CheckSet {
   readonly stored: PartitionSizeTracker;
-  readonly model: KeyHistories;
+  readonly model: SampledKeyHistories;
   readonly missing: CopyLossTracker;
   readonly deadline: ConvergenceDeadline;
   /**
@@ -54,11 +54,11 @@ export class CheckSet {
    */
   readonly truth = new ActualReplicaState();
   readonly losses = new ReportedLostBlocks();
-  readonly maps = new MapsByEpoch();
+  readonly maps = new MapDigestsByEpoch();
 
   readonly availability = new PostRunAvailabilityCheck();
   readonly resurrection = new ResurrectionCheck();
-  readonly splitBrain = new SplitBrainCheck();
+  readonly splitBrain = new UniqueGenerationCheck();
   readonly fencing = new FencingCheck();
   readonly mapAgreement = new MapAgreementCheck(this.maps);
   readonly log = new LogAgreementCheck();
@@ -69,7 +69,7 @@ export class CheckSet {
   readonly faultsFired = new FaultsFiredCheck();
   readonly conservation = new ConservationCheck();
   readonly durability: DurabilityCheck;
-  readonly needlessCopies: NeedlessCopiesCheck;
+  readonly needlessCopies: MinimalMovementCheck;
   readonly restraint: MassFailureCheck;
   readonly rebalance: HarmfulMovesCheck;
   readonly revival: BlockResurrectionCheck;
@@ -89,10 +89,10 @@ export class CheckSet {
     const { writeQuorum, dataShards = 1, blocksOn = () => [] } = input;
     this.missing = new CopyLossTracker(writeQuorum, dataShards, input.damage ?? NO_DAMAGE);
     this.shards = dataShards > 1 ? new ShardPositionCheck(writeQuorum) : undefined;
-    this.model = new KeyHistories(input.mostKeys ?? MAX_CHECKED_KEYS);
+    this.model = new SampledKeyHistories(input.mostKeys ?? MAX_CHECKED_KEYS);
     this.stored = new PartitionSizeTracker(input.blocksOf, dataShards);
     this.lease = new LeaseCheck(input.trueMs);
-    this.needlessCopies = new NeedlessCopiesCheck(this.stored, input.placementDisruption, input.followsPlacement);
+    this.needlessCopies = new MinimalMovementCheck(this.stored, input.placementDisruption, input.followsPlacement);
     this.restraint = new MassFailureCheck(input.restraint);
     this.gateway = new GatewayCheck(input.limits ?? {});
     this.revival = new BlockResurrectionCheck(blocksOn);

@@ -1,7 +1,7 @@
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
 import { changedPartitions } from '../algorithms/map-changes.ts';
 import type { NodeId } from '../host.ts';
-import type { OperationEvent } from '../record/operations.ts';
+import type { OperationEndEvent } from '../record/operations.ts';
 import type { StoreEvent } from '../store/events.ts';
 import { Check } from './check.ts';
 
@@ -115,7 +115,7 @@ export class GatewayCheck extends Check {
     );
   }
 
-  onOperation({ op, key, attempts }: OperationEvent, node: NodeId, nowMs: number): void {
+  onOperation({ op, key, attempts }: OperationEndEvent, node: NodeId, nowMs: number): void {
     const most = this.#limits.clientAttempts;
     if (most === undefined || attempts <= most) return this.tally.pass();
     this.tally.failAt(

@@ -1,8 +1,8 @@
 import type { NodeId } from '../host.ts';
-import type { OperationEvent } from '../record/operations.ts';
-import type { SplitBrainCheck } from './consensus/one-content.ts';
+import type { OperationEndEvent } from '../record/operations.ts';
+import type { UniqueGenerationCheck } from './consensus/one-content.ts';
 import { IntegrityCheck } from './consistency/integrity.ts';
-import type { KeyHistories } from './consistency/key-model.ts';
+import type { SampledKeyHistories } from './consistency/key-model.ts';
 import { LinearizabilityCheck, type LinearizabilityScope } from './consistency/linearizability-check.ts';
 import { ListingCheck } from './consistency/listing.ts';
 import type { ResurrectionCheck } from './consistency/resurrection.ts';
@@ -12,9 +12,9 @@ import type { CapacityCheck } from './redundancy/capacity.ts';
 import type { PartitionSizeTracker } from './redundancy/partition-bytes.ts';
 
 interface OperationChecksInput {
-  readonly model: KeyHistories;
+  readonly model: SampledKeyHistories;
   readonly stored: PartitionSizeTracker;
-  readonly splitBrain: SplitBrainCheck;
+  readonly splitBrain: UniqueGenerationCheck;
   readonly gateway: GatewayCheck;
   readonly capacity: CapacityCheck;
   readonly resurrection: ResurrectionCheck;
@@ -41,7 +41,7 @@ export class OperationCheckDispatcher {
     this.listing = new ListingCheck(input.model, input.resurrection);
   }
 
-  onOperation(event: OperationEvent, nodeId: NodeId, nowMs: number): void {
+  onOperation(event: OperationEndEvent, nodeId: NodeId, nowMs: number): void {
     this.#input.gateway.onOperation(event, nodeId, nowMs);
     switch (event.op) {
       case 'get':
@@ -71,7 +71,7 @@ export class OperationCheckDispatcher {
     this.listing.close(unfinished);
   }
 
-  #onRead(event: OperationEvent, nodeId: NodeId, nowMs: number): void {
+  #onRead(event: OperationEndEvent, nodeId: NodeId, nowMs: number): void {
     const { model, resurrection, staleWithinMs } = this.#input;
     const history = model.of(event.key);
     // A read that may be stale counts as invoked earlier by its staleness bound.
@@ -93,14 +93,14 @@ export class OperationCheckDispatcher {
   }
 
   /** Handles a copy as a write. A copy that completes a multipart upload also deletes the parts, if it takes effect. */
-  #onCopy(event: OperationEvent, nodeId: NodeId, nowMs: number): void {
+  #onCopy(event: OperationEndEvent, nodeId: NodeId, nowMs: number): void {
     this.#onWrite(event, nodeId, nowMs);
     if (event.generation === 0 && event.status !== 'unknown') return;
     for (const key of event.consumed ?? [])
       this.#onWrite({ ...event, op: 'delete', key, condition: undefined }, nodeId, nowMs);
   }
 
-  #onWrite(event: OperationEvent, nodeId: NodeId, nowMs: number): void {
+  #onWrite(event: OperationEndEvent, nodeId: NodeId, nowMs: number): void {
     const { model, stored, splitBrain, capacity } = this.#input;
     const { op, key, status, generation, checksum } = event;
     const calledMs = nowMs - event.latencyMs;
@@ -119,7 +119,7 @@ export class OperationCheckDispatcher {
     this.session.onWrite(event, write, calledMs);
   }
 
-  #onList(event: OperationEvent, nodeId: NodeId, nowMs: number): void {
+  #onList(event: OperationEndEvent, nodeId: NodeId, nowMs: number): void {
     const { listing, status } = event;
     if (listing !== undefined && status === 'ok')
       this.listing.onListing(listing, nowMs - event.latencyMs, nodeId, nowMs);

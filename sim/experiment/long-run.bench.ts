@@ -1,6 +1,6 @@
 import { LongRun } from './long-run/long-run.ts';
 import { longRunInput } from './long-run/long-trial.ts';
-import { playWindow } from './long-run/window.ts';
+import { playTrafficWindow } from './long-run/window.ts';
 import { resolveVariant } from './scenario/load.ts';
 import { type ParsedScenarioFault, scenarioSchema } from './schema/scenario-schema.ts';
 import { trafficOf } from './trial.ts';
@@ -24,7 +24,7 @@ export async function runLongRunBench(): Promise<string> {
     const startS = processorSeconds();
     const { busiest, copies, history } = new LongRun(longRunInput(trial, plan)).play();
     const ranS = processorSeconds();
-    if (busiest.moment !== undefined) playWindow(trial, plan, busiest.moment);
+    if (busiest.moment !== undefined) playTrafficWindow(trial, plan, busiest.moment);
     const days = history.lastChangeMs / 86_400_000;
     lines.push(
       `${event}: ${(copies.writtenBytes / 1e12).toFixed(0)} TB in ${days.toFixed(2)} days`,

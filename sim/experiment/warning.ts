@@ -16,7 +16,7 @@ export function warningsAt(path: string, notices: readonly Notice[]): Warning[] 
 }
 
 /** An unvalidated scenario after a reference to a user's file has been expanded, with the resulting warnings. */
-export interface ScenarioWithFileInlined {
+export interface RawScenarioWithWarnings {
   readonly raw: unknown;
   readonly warnings: readonly Warning[];
 }

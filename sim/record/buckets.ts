@@ -14,7 +14,7 @@ export function niceBucketWidthMs(durationMs: number): number {
 }
 
 /** The time axis of a record's series. */
-export class Buckets {
+export class TimeBuckets {
   readonly widthMs: number;
   readonly count: number;
 

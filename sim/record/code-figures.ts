@@ -1,5 +1,5 @@
 import type { Code } from '../algorithms/codes/code.ts';
-import { exact, exactOrAbsent, type FigureValue, storedFigure } from './figure-value.ts';
+import { exact, exactOrAbsent, type FigureValue, toStoredFigure } from './figure-value.ts';
 import { FIGURES } from './schema.ts';
 
 interface CodeCosts {
@@ -14,8 +14,8 @@ export function codingCostFigures(code: Code, costs: CodeCosts) {
   const { all, degraded } = costs.stripeReads;
   const degradedShare = all === 0 ? null : degraded / all;
   return {
-    storageOverhead: storedFigure(storageOverhead, exact(code.overhead)),
-    repairBytesRead: storedFigure(repairBytesRead, costs.repairBytesRead),
-    degradedReads: storedFigure(degradedReads, exactOrAbsent(code.striped ? degradedShare : 0, 'no block was read')),
+    storageOverhead: toStoredFigure(storageOverhead, exact(code.overhead)),
+    repairBytesRead: toStoredFigure(repairBytesRead, costs.repairBytesRead),
+    degradedReads: toStoredFigure(degradedReads, exactOrAbsent(code.striped ? degradedShare : 0, 'no block was read')),
   };
 }

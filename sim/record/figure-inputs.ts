@@ -1,4 +1,4 @@
-import type { Buckets } from './buckets.ts';
+import type { TimeBuckets } from './buckets.ts';
 import type { ReducedRedundancyTimes } from './cluster/durability.ts';
 import type { WholeRunEvenness } from './cluster/whole-run.ts';
 import type { FigureValue } from './figure-value.ts';
@@ -11,7 +11,7 @@ import type { FaultRecord, RunRecord, StabilityState } from './schema.ts';
 export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 'imbalance'> {
   readonly durationMs: number;
   readonly warmupMs: number;
-  readonly buckets: Buckets;
+  readonly buckets: TimeBuckets;
   readonly faults: readonly FaultRecord[];
   /** Results of client operations, by bucket. */
   readonly track: LatencyHistogramSeries;

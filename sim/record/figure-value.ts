@@ -7,10 +7,10 @@ import type { Figure, FigureDefinition } from './schema.ts';
  */
 export type FigureValue = Omit<Figure, 'label' | 'unit' | 'better'>;
 
-export const OUTLASTS_TRAFFIC_REASON = 'it went on when the traffic ended';
+export const ONGOING_LOWER_BOUND_REASON = 'it went on when the traffic ended';
 
 /** Combines a figure's definition and value into the form that a record stores. */
-export function storedFigure({ label, unit, better }: FigureDefinition, figureValue: FigureValue): Figure {
+export function toStoredFigure({ label, unit, better }: FigureDefinition, figureValue: FigureValue): Figure {
   return { label, unit, better, ...figureValue };
 }
 

@@ -1,4 +1,4 @@
-import type { Buckets } from './buckets.ts';
+import type { TimeBuckets } from './buckets.ts';
 import { Histogram, type SparseHistogram } from './histogram.ts';
 
 /** With fewer samples the p99 would be the maximum. */
@@ -20,10 +20,10 @@ export interface IntervalRequestStats {
  * but histograms can be added.
  */
 export class LatencyHistogramSeries {
-  readonly #buckets: Buckets;
+  readonly #buckets: TimeBuckets;
   readonly #results: (BucketResults | undefined)[] = [];
 
-  constructor(buckets: Buckets) {
+  constructor(buckets: TimeBuckets) {
     this.#buckets = buckets;
   }
 

@@ -1,7 +1,7 @@
-import type { Buckets } from './buckets.ts';
-import { type CacheReads, cacheFigures } from './cache-figures.ts';
+import type { TimeBuckets } from './buckets.ts';
+import { type CacheHitCounts, cacheFigures } from './cache-figures.ts';
 import { figuresOfNamedLoad } from './figures.ts';
-import type { ClientHarm } from './harm/client-harm.ts';
+import type { ClientHarmTracker } from './harm/client-harm.ts';
 import { ClientOperationStats, type EndedOperation } from './operations.ts';
 import { type Figure, figuresWhere } from './schema.ts';
 
@@ -21,21 +21,21 @@ export function allFigureLabels(loads: readonly string[]): ReadonlyMap<string, s
 }
 
 /** Computes figures for each named load of a scenario, which show whether one load suffers from another. */
-export class LoadFigures {
+export class PerLoadStatsRecorder {
   readonly #operations = new Map<string, ClientOperationStats>();
   /** The block reads and cache hits of each load; empty without read caches. */
-  readonly #cacheReads = new Map<string, CacheReads>();
+  readonly #cacheReads = new Map<string, CacheHitCounts>();
   /**
    * Block reads by key that are not yet attributed to a load. Data nodes do not know a read's load, so the next get of
    * that key to finish claims them.
    */
-  readonly #unclaimedReads = new Map<string, CacheReads>();
+  readonly #unclaimedReads = new Map<string, CacheHitCounts>();
   readonly #warmupMs: number;
   readonly #endMs: number;
 
   constructor(
     names: readonly string[],
-    buckets: Buckets,
+    buckets: TimeBuckets,
     { warmupMs, durationMs }: { readonly warmupMs: number; readonly durationMs: number },
     hasCaches = false,
   ) {
@@ -62,7 +62,7 @@ export class LoadFigures {
   }
 
   /** @param open - Operations that were never answered, by load: they count as unknown. */
-  finish(open: ReadonlyMap<string, number>, harm: ClientHarm): Record<string, Figure> {
+  finish(open: ReadonlyMap<string, number>, harm: ClientHarmTracker): Record<string, Figure> {
     const figures: Record<string, Figure> = {};
     for (const [load, operations] of this.#operations) {
       const stillOpen = open.get(load) ?? 0;
@@ -86,6 +86,6 @@ export class LoadFigures {
   }
 }
 
-function noReads(): CacheReads {
+function noReads(): CacheHitCounts {
   return { hasCache: true, all: 0, cached: 0 };
 }

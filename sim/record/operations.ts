@@ -1,6 +1,6 @@
 import { recordOf } from '../collections.ts';
 import type { StoreEvent } from '../store/events.ts';
-import type { Buckets } from './buckets.ts';
+import type { TimeBuckets } from './buckets.ts';
 import { Histogram } from './histogram.ts';
 import { LatencyHistogramSeries } from './latency-track.ts';
 import { roundNullable, roundValue } from './round.ts';
@@ -8,10 +8,10 @@ import type { LoggedLatencies, OperationStatsRecord } from './schema.ts';
 import { WorstP99Tracker } from './worst-p99.ts';
 
 /** The event with which a client reports a finished operation. */
-export type OperationEvent = Extract<StoreEvent, { kind: 'operation' }>;
+export type OperationEndEvent = Extract<StoreEvent, { kind: 'operation' }>;
 
 /** The fields of a finished operation that go into the statistics. */
-export type EndedOperation = Pick<OperationEvent, 'op' | 'status' | 'latencyMs'>;
+export type EndedOperation = Pick<OperationEndEvent, 'op' | 'status' | 'latencyMs'>;
 
 const OPS = ['get', 'put', 'head', 'delete', 'list', 'copy'] as const;
 const COUNTS = ['requests', 'failed', 'unknown'] as const;
@@ -24,7 +24,7 @@ export interface UnansweredRequests {
   /** Requests that were still waiting for an answer when the run ended. */
   readonly stillOpen: number;
   /** Unanswered requests by kind of operation, where the kind is known. The rest count only under 'all'. */
-  readonly byOp: Readonly<Partial<Record<OperationEvent['op'], number>>>;
+  readonly byOp: Readonly<Partial<Record<OperationEndEvent['op'], number>>>;
 }
 
 /**
@@ -34,14 +34,14 @@ export interface UnansweredRequests {
  */
 export class ClientOperationStats {
   readonly #all: OperationStats;
-  readonly #byOp: Record<OperationEvent['op'], OperationStats>;
+  readonly #byOp: Record<OperationEndEvent['op'], OperationStats>;
   /** The number of operations that ended after the last bucket. They are in the totals, but in no series. */
   late = 0;
   /** Latencies of all kinds of operations together, by bucket. */
   readonly track: LatencyHistogramSeries;
   readonly worstP99 = new WorstP99Tracker();
 
-  constructor(buckets: Buckets) {
+  constructor(buckets: TimeBuckets) {
     this.track = new LatencyHistogramSeries(buckets);
     this.#all = new OperationStats(buckets);
     this.#byOp = recordOf(OPS, () => new OperationStats(buckets));
@@ -146,7 +146,7 @@ class OperationStats {
   readonly bucket = new OperationOutcomeCounts();
   readonly #series: OperationStatsRecord['series'];
 
-  constructor(buckets: Buckets) {
+  constructor(buckets: TimeBuckets) {
     this.#series = { ...recordOf(COUNTS, () => buckets.zeros()), ...recordOf(LATENCIES, () => buckets.gaps()) };
   }
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { OperationEvent } from './operations.ts';
-import { PhaseStatsRecorder, planPhases } from './phases.ts';
+import type { OperationEndEvent } from './operations.ts';
+import { PhaseStatsRecorder, planFaultPhases } from './phases.ts';
 import { operation } from './testdata/recorder-stage.ts';
 
-const names = (...args: Parameters<typeof planPhases>) =>
-  planPhases(...args).map(({ name, startMs, endMs }) => `${name} ${startMs}-${endMs}`);
+const names = (...args: Parameters<typeof planFaultPhases>) =>
+  planFaultPhases(...args).map(({ name, startMs, endMs }) => `${name} ${startMs}-${endMs}`);
 
-describe('planPhases', () => {
+describe('planFaultPhases', () => {
   it('cuts a run at its faults', () => {
     expect(names(100, 10, [{ name: 'crash a', startMs: 40, endMs: 60 }])).toEqual([
       'warm-up 0-10',
@@ -55,7 +55,7 @@ describe('planPhases', () => {
         startMs: (i * 37) % 900,
         endMs: ((i * 37) % 900) + 5 + (i % 50),
       }));
-      const phases = planPhases(1000, 100, faults);
+      const phases = planFaultPhases(1000, 100, faults);
       expect(phases.length).toBeLessThanOrEqual(40);
       expect([phases[0]?.startMs, phases.at(-1)?.endMs]).toEqual([0, 1000]);
       for (const [i, phase] of phases.entries()) expect(phase.startMs).toBe(phases[i - 1]?.endMs ?? 0);
@@ -70,9 +70,9 @@ it('ends the phase of a join when its data has moved', () => {
     [],
   );
   phases.closePhase(10);
-  phases.record(operation() as OperationEvent, 20);
+  phases.record(operation() as OperationEndEvent, 20);
   phases.endMigrations(40);
-  for (const calledMs of [39, 50]) phases.record(operation() as OperationEvent, calledMs);
+  for (const calledMs of [39, 50]) phases.record(operation() as OperationEndEvent, calledMs);
   expect(phases.finish()).toMatchObject([
     { name: 'before', requests: 0 },
     { name: 'during join', endMs: 40, requests: 2 },

@@ -1,6 +1,6 @@
 /**
  * The names that a custom figure may not take. Never add one: a user may already have a figure of that name. A custom
- * figure may shadow any other built-in figure, so read those with `builtInFigure`.
+ * figure may shadow any other built-in figure, so read those with `readBuiltInFigure`.
  */
 export const RESERVED_FIGURES: readonly string[] = [
   'goodputPerS',

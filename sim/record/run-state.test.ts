@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Buckets } from './buckets.ts';
+import { TimeBuckets } from './buckets.ts';
 import { classifyMetastability, type MetastabilityInput } from './run-state.ts';
 import type { FaultRecord, OperationStatsRecord } from './schema.ts';
 
@@ -20,7 +20,7 @@ function stateOf(badShare: (second: number) => number, change: Partial<Metastabi
   const unknown = perS.map(() => 0);
   const failed = perS.map((count, second) => count * badShare(second));
   const all = { series: { requests: perS, failed, unknown } } as unknown as OperationStatsRecord;
-  const buckets = new Buckets(30_000, 1_000);
+  const buckets = new TimeBuckets(30_000, 1_000);
   const run = { all, buckets, faults: [fault(5_000, 10_000)], durationMs: 30_000, warmupMs: 1_000, deadlineMs: 3_000 };
   return classifyMetastability({ ...run, ...rest });
 }

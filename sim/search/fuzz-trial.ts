@@ -1,4 +1,4 @@
-import { checkScenario } from '../experiment/scenario/file/validate.ts';
+import { checkCrossFieldRules } from '../experiment/scenario/file/validate.ts';
 import { resolveVariant } from '../experiment/scenario/load.ts';
 import type { ResolvedVariant } from '../experiment/scenario/loaded-scenario.ts';
 import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/schema/scenario-schema.ts';
@@ -76,6 +76,6 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
 export function resolveTrial({ input, mode }: FuzzTrial): ResolvedVariant {
   const scenario: Scenario = scenarioSchema.parse(input);
   const file = `${scenario.name}.ts`;
-  checkScenario(file, scenario);
+  checkCrossFieldRules(file, scenario);
   return resolveVariant({ file, scenario, raw: input, overrides: [] }, mode);
 }

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { UserError } from '../errors.ts';
 import { WorkerPool } from '../experiment/runner/worker-pool.ts';
-import { formatOverrun, timeLimit } from '../experiment/watchdog/time-budget.ts';
+import { formatTimeLimit, timeLimit } from '../experiment/watchdog/time-budget.ts';
 import { watchThread } from '../experiment/watchdog/watchdog.ts';
 import { byName } from '../names.ts';
 import { drawTrial, type FuzzTrial, type TrialKey } from './fuzz-trial.ts';
@@ -108,7 +108,7 @@ async function runWithinLimit(
     return await pool.run({ root: plan.root, trial }, { signal: AbortSignal.any([hang.signal, interrupt]) });
   } catch (error) {
     if (interrupt.aborted || !hang.signal.aborted) throw error;
-    const detail = `the trial had not ended after ${formatOverrun(hang.signal.reason)}`;
+    const detail = `the trial had not ended after ${formatTimeLimit(hang.signal.reason)}`;
     return verdictWithoutRecord([{ check: 'hang', kind: 'liveness', detail }]);
   } finally {
     unwatch();

@@ -5,7 +5,7 @@ import type { DamagedRange } from './disk/disk-damage.ts';
 export type CrashMode = 'process' | 'machine';
 
 /** Events that the simulator itself traces. */
-export type WorldEvent = TraceEvent &
+export type ProcessLifecycleEvent = TraceEvent &
   (
     | { readonly kind: 'process-started'; readonly incarnation: number }
     | {
@@ -31,4 +31,4 @@ export type SilentDiskFaultEvent = TraceEvent &
   );
 
 /** A fault refused a request in the name of a node, whose process never saw it. */
-export type RefusalEvent = TraceEvent & { readonly kind: 'request-refused'; readonly request: Message };
+export type InjectedRefusalEvent = TraceEvent & { readonly kind: 'request-refused'; readonly request: Message };

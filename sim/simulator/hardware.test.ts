@@ -4,7 +4,7 @@ import type { Host } from '../host.ts';
 import { Kernel } from './kernel/kernel.ts';
 import { meanOf, Sampler, withMean } from './queueing/sampler.ts';
 import { SharedHost } from './shared-host.ts';
-import { type CpuSpec, type DiskSpec, type Distribution, distributionSchema, type HostSpec } from './spec.ts';
+import { type CpuSpec, type DiskSpec, type Distribution, distributionSchema, type SharedHostSpec } from './spec.ts';
 import { instantNetwork, smallDisk, smallNode } from './testdata/simulator.ts';
 import { World } from './world.ts';
 
@@ -12,7 +12,7 @@ const fixed = (meanMs: number): Distribution => ({ kind: 'fixed', meanMs });
 const PING = { kind: 'ping' };
 
 /** Nodes a and b on one host, c on another. `times` has when messages were handled and disk operations ended. */
-function threeNodes(cpu: Partial<CpuSpec>, hosts?: HostSpec, disk: Partial<DiskSpec> = {}) {
+function threeNodes(cpu: Partial<CpuSpec>, hosts?: SharedHostSpec, disk: Partial<DiskSpec> = {}) {
   const kernel = new Kernel('hardware');
   const world = new World(kernel, instantNetwork, () => {}, hosts);
   const times: number[] = [];

@@ -13,10 +13,10 @@ import type { ProcessState } from './runtime.ts';
 import { RuntimeOverhead } from './runtime.ts';
 import type { SharedHost } from './shared-host.ts';
 import type { NodeSpec } from './spec.ts';
-import { warmCpuFactorOf } from './warm-caches.ts';
+import { trackCpuWarmth } from './warm-caches.ts';
 
 /** A reading of a node's gauges. Counts and integrals start at 0 and only grow: take differences over a bucket. */
-export interface NodeGauges {
+export interface NodeReading {
   readonly state: ProcessState;
   readonly incarnation: number;
   readonly cpu: LoadReading;
@@ -99,7 +99,7 @@ export class SimulatedNode {
     this.place = place;
     this.cpu = new Cpu(kernel, this.gate, spec.cpu.cores, spec.cpu.speed, host);
     const { costs, send, timer, stalls } = spec.cpu;
-    const discount = warmCpuFactorOf(this.cpu, spec.cpu);
+    const discount = trackCpuWarmth(this.cpu, spec.cpu);
     this.costs = new CpuCosts(costs, discount);
     this.cpuStream = kernel.stream(`cpu:${spec.id}`);
     this.networkStream = kernel.stream(`network:${spec.id}`);
@@ -112,7 +112,7 @@ export class SimulatedNode {
     return this.gate.closed && !this.stalled ? 'paused' : 'up';
   }
 
-  gauges(): NodeGauges {
+  gauges(): NodeReading {
     const nowMs = this.#kernel.nowMs;
     return {
       state: this.state,

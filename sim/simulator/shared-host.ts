@@ -1,6 +1,6 @@
 import type { RandomStream } from '../host.ts';
 import { Sampler } from './queueing/sampler.ts';
-import type { HostSpec } from './spec.ts';
+import type { SharedHostSpec } from './spec.ts';
 
 /**
  * Servers behind one queue, first come first served. A job books its time on arrival, so a process that dies holds
@@ -67,7 +67,7 @@ export class SharedHost {
       sliceMs = 0,
       jitter,
       diskQueueDepth,
-    }: HostSpec,
+    }: SharedHostSpec,
     random: RandomStream,
   ) {
     this.sliceMs = sliceMs;

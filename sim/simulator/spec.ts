@@ -59,7 +59,7 @@ export const serviceTimeSchema = z.discriminatedUnion('kind', [
 export type ServiceTime = z.infer<typeof serviceTimeSchema>;
 
 export const MAX_CORES = 1_024;
-export const MAX_QUEUE_DEPTH = 4_096;
+export const MAX_DISK_QUEUE_DEPTH = 4_096;
 
 /** The processor of a node: one queue, first in first out, in front of its cores. */
 export const cpuSpecSchema = z.strictObject({
@@ -117,7 +117,7 @@ export const diskSpecSchema = z.strictObject({
     .number()
     .int()
     .min(1)
-    .max(MAX_QUEUE_DEPTH)
+    .max(MAX_DISK_QUEUE_DEPTH)
     .describe('operations in progress at once; more wait, first in first out'),
   serialWrites: z
     .boolean()
@@ -132,7 +132,7 @@ export const diskSpecSchema = z.strictObject({
 export type DiskSpec = z.infer<typeof diskSpecSchema>;
 
 /** Resources shared by the nodes of one host. Each node has the others to itself. */
-export const hostSpecSchema = z.strictObject({
+export const sharedHostSpecSchema = z.strictObject({
   cores: z.int().min(1).max(MAX_CORES).optional().describe('cores for which the nodes of a host compete'),
   background: z
     .number()
@@ -161,12 +161,12 @@ export const hostSpecSchema = z.strictObject({
   diskQueueDepth: z
     .int()
     .min(1)
-    .max(MAX_QUEUE_DEPTH)
+    .max(MAX_DISK_QUEUE_DEPTH)
     .optional()
     .describe('the nodes of a host share one disk and its bandwidth, with so many operations in progress at once'),
   single: z.boolean().optional().describe('all nodes and clients run on one host; failure domains stay as they are'),
 });
-export type HostSpec = z.infer<typeof hostSpecSchema>;
+export type SharedHostSpec = z.infer<typeof sharedHostSpecSchema>;
 
 const name = z.string().min(1);
 

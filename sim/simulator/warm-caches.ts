@@ -14,7 +14,7 @@ export function costFactorAfterSleep(sleptMs: number, { batched = 1, coolingMs =
 }
 
 /** The factor for the next message of a process; undefined if all messages cost the same. */
-export function warmCpuFactorOf(cpu: Cpu, warmth: CpuWarmthSpec): WarmCpuFactor | undefined {
+export function trackCpuWarmth(cpu: Cpu, warmth: CpuWarmthSpec): WarmCpuFactor | undefined {
   if (warmth.batched === undefined) return undefined;
   let sleptMs = Number.POSITIVE_INFINITY;
   return () => {

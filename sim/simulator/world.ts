@@ -1,14 +1,14 @@
 import type { Boot, Message, NodeId, RandomStream, TraceEvent } from '../host.ts';
 import type { DiskContent } from './disk/disk-content.ts';
 import type { DiskCorrupter } from './disk/disk-damage.ts';
-import type { CrashMode, RefusalEvent, SilentDiskFaultEvent, WorldEvent } from './events.ts';
+import type { CrashMode, InjectedRefusalEvent, ProcessLifecycleEvent, SilentDiskFaultEvent } from './events.ts';
 import { Fabric, type MessageCounts, SEND_COST_OVERLAY } from './fabric.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { NetworkLocation } from './links.ts';
 import { SimulatedNode } from './node.ts';
 import { SharedHost } from './shared-host.ts';
 import { SimulatedHost, type WorldAccess } from './simulated-host.ts';
-import { type HostSpec, type NetworkSpec, type NodeSpec, parseNetworkSpec, parseNodeSpec } from './spec.ts';
+import { type NetworkSpec, type NodeSpec, parseNetworkSpec, parseNodeSpec, type SharedHostSpec } from './spec.ts';
 
 /** Receives everything that components and the simulator report, in order. */
 export type TraceListener = (node: NodeId, event: TraceEvent) => void;
@@ -21,12 +21,12 @@ export class World {
   readonly #nodes: SimulatedNode[] = [];
   readonly #byId = new Map<NodeId, SimulatedNode>();
   readonly #places = new Places();
-  readonly #hostSpec: HostSpec | undefined;
+  readonly #hostSpec: SharedHostSpec | undefined;
   readonly #hosts: SharedHost[] = [];
   readonly #surroundings: WorldAccess;
 
   /** @throws Error if the network's description is not acceptable, naming the field. */
-  constructor(kernel: Kernel, network: NetworkSpec, trace: TraceListener, hosts?: HostSpec) {
+  constructor(kernel: Kernel, network: NetworkSpec, trace: TraceListener, hosts?: SharedHostSpec) {
     this.#hostSpec = hosts;
     this.kernel = kernel;
     this.fabric = new Fabric(kernel, parseNetworkSpec(network));
@@ -211,7 +211,7 @@ export class World {
     this.#report(node, { kind: 'request-refused', request });
   }
 
-  #report(node: SimulatedNode, event: WorldEvent | SilentDiskFaultEvent | RefusalEvent): void {
+  #report(node: SimulatedNode, event: ProcessLifecycleEvent | SilentDiskFaultEvent | InjectedRefusalEvent): void {
     this.#trace(node.id, event);
   }
 }

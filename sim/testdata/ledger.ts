@@ -1,4 +1,4 @@
-import type { TrialStage, TrialState, TrialWatcher } from '../experiment/observation/watcher.ts';
+import type { RunningTrialContext, TrialMilestone, TrialWatcher } from '../experiment/observation/watcher.ts';
 import type { NodeId, TraceEvent } from '../host.ts';
 import type { StoreEvent } from '../store/events.ts';
 
@@ -48,7 +48,7 @@ export class Ledger implements TrialWatcher {
     }
   }
 
-  onStage(stage: TrialStage, { readBack }: TrialState): void {
+  onStage(stage: TrialMilestone, { readBack }: RunningTrialContext): void {
     if (stage === 'settled') this.#closed = true;
     if (stage !== 'read-back') return;
     const read = new Map(readBack.map(({ key, found }) => [key, found]));

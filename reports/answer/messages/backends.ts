@@ -43,8 +43,8 @@ const MIN_FULL_SHARE = 0.85;
 
 export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
   'sign-voids': (facts) => {
-    const { evidence, remedy } = describeLogProblem(facts);
-    return [logProblemHeadline(facts), ...(evidence ? [line('result', evidence)] : []), line('remedy', remedy)];
+    const { evidence, remedy } = describeDiagnosis(facts);
+    return [diagnosisHeadline(facts), ...(evidence ? [line('result', evidence)] : []), line('remedy', remedy)];
   },
   'replay-mismatch': ({ policy, stretch, cause, mismatches }) => {
     const what = stretch === 'whole' ? 'your log' : `the ${stretch} stretch of your log`;
@@ -61,7 +61,7 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
     `The log is taken for one of ${policy}, the default of ${proxy}${versions && ` ${versions}`} (${source}); ` +
     '--current names another policy',
   'sign-beside': ({ isAdvised, ...facts }) => {
-    const { found, remedy } = describeLogProblem(facts);
+    const { found, remedy } = describeDiagnosis(facts);
     return `${found}: ${isAdvised ? 'the forecast holds only if they share their counts' : remedy}`;
   },
   'bad-answers-counted': () => 'The table counts a 4xx, a redirect or an empty page as an answer, not as an error',
@@ -98,8 +98,8 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
 };
 
 /** The headline for a problem found in a proxy's log. */
-export function logProblemHeadline(facts: SignFacts): string {
-  const { headlines, found } = describeLogProblem(facts);
+export function diagnosisHeadline(facts: SignFacts): string {
+  const { headlines, found } = describeDiagnosis(facts);
   return firstFittingHeadline(...headlines, found);
 }
 
@@ -114,7 +114,7 @@ interface SignText {
 }
 
 /** Describes a problem found in a proxy's log, such as a failing backend or sticky sessions, and its remedy. */
-export function describeLogProblem({ sign, proxy, adaptive, isStretch }: SignFacts): SignText {
+export function describeDiagnosis({ sign, proxy, adaptive, isStretch }: SignFacts): SignText {
   switch (sign.kind) {
     case 'failing-backend':
       return describeFailingSign(sign, adaptive, isStretch);

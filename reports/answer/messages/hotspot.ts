@@ -16,13 +16,13 @@ function formatKeyRange({ firstKey, lastKey }: Pick<KeyAccessPattern, 'firstKey'
   return `${formatKey(firstKey)} to ${formatKey(lastKey)}`;
 }
 
-export function formatPatternKeys(pattern: KeyAccessPattern): string {
+export function formatKeyPrefixOrRange(pattern: KeyAccessPattern): string {
   return pattern.kind === 'range' || pattern.prefix === '' ? formatKeyRange(pattern) : formatKey(pattern.prefix);
 }
 
 export function describeAccessPattern(pattern: KeyAccessPattern): string {
   const { kind, prefix, keyShare } = pattern;
-  const keys = formatPatternKeys(pattern);
+  const keys = formatKeyPrefixOrRange(pattern);
   const share = `${formatPercent(pattern.share)} of the requests`;
   if (kind === 'tail') return `Sequential writes ${prefix === '' ? 'from' : 'under'} ${keys} are ${share}`;
   if (kind === 'key') return `The key ${keys} draws ${share}`;
@@ -53,7 +53,7 @@ export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: Hot
  */
 export const CLUSTER_OVERLOAD_THRESHOLD = 0.9;
 
-export function describeClusterOverload({ busyShare, hasColdCaches }: Overload): string {
+export function clusterOverloadLabel({ busyShare, hasColdCaches }: Overload): string {
   const state = busyShare >= CLUSTER_OVERLOAD_THRESHOLD ? 'overloaded' : 'near its limit';
   return `${state}${hasColdCaches ? ' from cold caches' : ''}`;
 }

@@ -28,13 +28,13 @@ export interface ResourcesWithOwners extends ResourcePool {
 }
 
 /** Names a resource in the singular or plural: `processor`, or `links`. */
-export function nameResource(resource: Resource, count: number): string {
+export function resourceNoun(resource: Resource, count: number): string {
   return `${resource === 'cpu' ? 'processor' : resource}${count === 1 ? '' : 's'}`;
 }
 
 /** Names all resources of one kind and role: `the gateways’ links`. */
 export function nameResourcePool({ resource, role }: ResourcePool): string {
-  return `the ${ownerNoun({ resource, role })}s’ ${nameResource(resource, 2)}`;
+  return `the ${ownerNoun({ resource, role })}s’ ${resourceNoun(resource, 2)}`;
 }
 
 /** Names the owners of some resources: `both gateways`, `9 of 24 data nodes`, or `data-1 and data-2`. */
@@ -48,21 +48,21 @@ export function nameOwners({ names, owners, nodes, ...pool }: ResourcesWithOwner
 }
 
 /** Names resources as a sentence's subject, with its verb: `the links of both gateways are`. */
-export function formatResourcesAsSubject(owned: ResourcesWithOwners): string {
+export function resourcesAsSubjectAndVerb(owned: ResourcesWithOwners): string {
   const count = owned.names.length;
-  return `the ${nameResource(owned.resource, count)} of ${nameOwners(owned)} ${count === 1 ? 'is' : 'are'}`;
+  return `the ${resourceNoun(owned.resource, count)} of ${nameOwners(owned)} ${count === 1 ? 'is' : 'are'}`;
 }
 
 /** Names nodes with their resource, `the disks of data-1 and data-2`, or only the nodes if no resource is known. */
 export function nameNodeResources(names: readonly string[], resource?: Resource): string {
   const nodes = formatNames(names, MAX_LISTED_NODES);
-  return resource === undefined ? nodes : `the ${nameResource(resource, names.length)} of ${nodes}`;
+  return resource === undefined ? nodes : `the ${resourceNoun(resource, names.length)} of ${nodes}`;
 }
 
 /** Refers back to nodes or their resource: `their disks`, `its link`, or `they` or `it` if no resource is known. */
-export function referToNodes(count: number, resource: Resource | undefined): string {
+export function pronounForNodes(count: number, resource: Resource | undefined): string {
   if (resource === undefined) return count === 1 ? 'it' : 'they';
-  return `${count === 1 ? 'its' : 'their'} ${nameResource(resource, count)}`;
+  return `${count === 1 ? 'its' : 'their'} ${resourceNoun(resource, count)}`;
 }
 
 /** Describes the default settings that size these resources: `2 gateways`, `links of 10 Gbit/s`. */

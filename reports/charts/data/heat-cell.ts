@@ -1,8 +1,8 @@
 import { countWithNoun, formatMs, formatPercent, shorten } from '../../answer/format.ts';
-import type { HeatGrid } from './heat-grid.ts';
+import type { HotKeyGrid } from './heat-grid.ts';
 
 /** Describes a heatmap cell in up to three lines: the node's requests, its busiest partitions and its busiest keys. */
-export function describeHeatCell({ variant, rows, windows }: HeatGrid, row: number, column: number): string {
+export function describeHotKeyCell({ variant, rows, windows }: HotKeyGrid, row: number, column: number): string {
   const node = rows[row];
   const window = windows[column];
   const cell = node?.cells[column];

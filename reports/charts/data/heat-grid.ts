@@ -8,13 +8,13 @@ const MAX_ROWS_IN_ALL = 144;
 /** The limit on cells over all variants. Each cell adds its busiest keys to the size of the page. */
 const MAX_CELLS = 1_800;
 
-export type HeatGrid = ReturnType<typeof heatGrids>[number];
+export type HotKeyGrid = ReturnType<typeof hotKeyGrids>[number];
 
 /**
  * For each variant, a grid of data nodes by time windows, with the busiest partitions and keys of each cell. All grids
  * show the same nodes.
  */
-export function heatGrids(records: readonly RunRecord[]) {
+export function hotKeyGrids(records: readonly RunRecord[]) {
   const columns = records.flatMap(({ heat = [] }) => heat).length;
   const shown = busiestNodesOfAllVariants(
     records,

@@ -21,7 +21,7 @@ export const STATIC_WIDTH_PX = 1024;
 /** The width of the y axis in every chart. */
 export const Y_AXIS_WIDTH_PX = 74;
 export const RIGHT_MARGIN_PX = 18;
-export const MARGIN_PX = Y_AXIS_WIDTH_PX + RIGHT_MARGIN_PX + 2;
+export const HORIZONTAL_MARGINS_PX = Y_AXIS_WIDTH_PX + RIGHT_MARGIN_PX + 2;
 
 const FONT = 'system-ui, sans-serif';
 
@@ -207,7 +207,7 @@ export function variantColour(i: number): string {
 }
 
 /** Takes a mark's colour from the field `own`, in which a row carries the colour of its variant. */
-export const VARIANT_COLOUR = { expr: 'datum.own' } as const;
+export const VARIANT_COLOUR_EXPRESSION = { expr: 'datum.own' } as const;
 
 const LEGEND_PX = { axis: 50, symbol: 40, letter: 7 };
 

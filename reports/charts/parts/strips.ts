@@ -16,7 +16,7 @@ import {
   nominalField,
   placeEventLabels,
   timeParameters,
-  VARIANT_COLOUR,
+  VARIANT_COLOUR_EXPRESSION,
   variantColour,
 } from './layers.ts';
 
@@ -48,7 +48,11 @@ export function stripChartSpec(
         eventBandLayer(page),
         ...layers,
         hoverLayer,
-        { transform: filterByKind('name'), ...CAPTION_LAYER, mark: { ...CAPTION_LAYER.mark, fill: VARIANT_COLOUR } },
+        {
+          transform: filterByKind('name'),
+          ...CAPTION_LAYER,
+          mark: { ...CAPTION_LAYER.mark, fill: VARIANT_COLOUR_EXPRESSION },
+        },
         {
           transform: [
             { filter: `datum.kind === 'point' && ${isHoveredExpression(page)} && child_width >= ${MIN_READOUT_PX}` },

@@ -11,7 +11,7 @@ import { compareReplayWithLog, improvedFigures } from './forecasts.ts';
 import { isHashPolicy, makesForecastOptimistic, voidsAllForecasts } from './voiding.ts';
 
 /** One stretch of a proxy's log, with the forecast of each policy for that stretch. */
-export interface ReplayedLogPeriod extends BackendModelOfPeriod {
+export interface LogPeriodWithForecasts extends BackendModelOfPeriod {
   readonly name: 'whole' | 'worst' | 'usual';
   readonly current: PolicyForecast;
   readonly forecasts: readonly PolicyForecast[];
@@ -20,7 +20,7 @@ export interface ReplayedLogPeriod extends BackendModelOfPeriod {
 /** A policy that beats the current policy, with the stretch of the log and the figures in which it does. */
 interface Gain {
   readonly to: PolicyForecast;
-  readonly stretch: ReplayedLogPeriod['name'];
+  readonly stretch: LogPeriodWithForecasts['name'];
   readonly figures: readonly string[];
 }
 
@@ -31,7 +31,7 @@ export type Advice =
   | { readonly kind: 'diagnosis'; readonly sign: Sign; readonly forecastsHold: boolean }
   | {
       readonly kind: 'mismatch';
-      readonly stretch: ReplayedLogPeriod['name'];
+      readonly stretch: LogPeriodWithForecasts['name'];
       readonly mismatches: readonly Mismatch[];
       readonly cause: MismatchCause;
     }
@@ -59,7 +59,7 @@ const MAX_RING_SKEW = 0.3;
  */
 export function decideAdvice(
   log: ProxyLogAnalysis,
-  replays: readonly [ReplayedLogPeriod, ...ReplayedLogPeriod[]],
+  replays: readonly [LogPeriodWithForecasts, ...LogPeriodWithForecasts[]],
 ): Advice {
   const voiding = log.signs.find(voidsAllForecasts);
   if (voiding !== undefined) return { kind: 'diagnosis', sign: voiding, forecastsHold: false };
@@ -106,7 +106,7 @@ function abandonsHashing(current: string, policy: string): boolean {
  * Chooses the policy to advise. A significant gain without drawbacks comes first, and the worst stretch before the
  * usual.
  */
-function choosePolicy({ directives }: ProxyLogAnalysis, replays: readonly ReplayedLogPeriod[]): Advice {
+function choosePolicy({ directives }: ProxyLogAnalysis, replays: readonly LogPeriodWithForecasts[]): Advice {
   const offers = replays.flatMap((replay) => gainingPolicies(replay, replays));
   const [first] = GRADES.flatMap((grade) => offers.filter(({ kind }) => kind === grade));
   if (first === undefined) return { kind: 'keep' };
@@ -121,9 +121,9 @@ function choosePolicy({ directives }: ProxyLogAnalysis, replays: readonly Replay
 }
 
 /** The policies that beat the current policy in a stretch, the lowest p99 first. */
-function gainingPolicies(replay: ReplayedLogPeriod, all: readonly ReplayedLogPeriod[]) {
+function gainingPolicies(replay: LogPeriodWithForecasts, all: readonly LogPeriodWithForecasts[]) {
   const { current, forecasts, requests, name: stretch } = replay;
-  const harms = (policy: string, other: ReplayedLogPeriod) => {
+  const harms = (policy: string, other: LogPeriodWithForecasts) => {
     const there = other.forecasts.find((each) => each.policy === policy);
     return there === undefined || improvedFigures(other.current, there, other.requests).length > 0;
   };
@@ -153,7 +153,7 @@ function gainingPolicies(replay: ReplayedLogPeriod, all: readonly ReplayedLogPer
 function isGainLargeEnough(
   { to, stretch }: Gain,
   { signs }: ProxyLogAnalysis,
-  replays: readonly ReplayedLogPeriod[],
+  replays: readonly LogPeriodWithForecasts[],
 ): boolean {
   const most = MAX_BEST_CASE_P99_SHARE[signs.some(({ kind }) => kind === 'long-connections') ? 'polls' : 'balancers'];
   return replays.some(
@@ -164,7 +164,7 @@ function isGainLargeEnough(
   );
 }
 
-function findReplayMismatch(replay: ReplayedLogPeriod, log: ProxyLogAnalysis): Advice | undefined {
+function findReplayMismatch(replay: LogPeriodWithForecasts, log: ProxyLogAnalysis): Advice | undefined {
   // Several independent balancers cause more queueing than the single balancer of the replay, so expect a faster
   // replay.
   const isExpected = ({ figure, logged, replayed }: Mismatch) =>
@@ -191,7 +191,7 @@ function findReplayMismatch(replay: ReplayedLogPeriod, log: ProxyLogAnalysis): A
 
 function guessMismatchCause(
   mismatches: readonly Mismatch[],
-  { current, allSlow, requests }: ReplayedLogPeriod,
+  { current, allSlow, requests }: LogPeriodWithForecasts,
   log: ProxyLogAnalysis,
 ): MismatchCause {
   const misses = (name: Mismatch['figure']) => mismatches.some(({ figure }) => figure === name);

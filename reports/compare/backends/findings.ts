@@ -4,10 +4,10 @@ import type { ProxyLogAnalysis } from '../../../sim/record/schema.ts';
 import { defineFindings } from '../../answer/findings.ts';
 import { formatList, formatMs, formatNumber, formatPercent } from '../../answer/format.ts';
 import { markVariant } from '../../answer/lines.ts';
-import { describeLogProblem, formatClockPeriod, logProblemHeadline } from '../../answer/messages/backends.ts';
+import { describeDiagnosis, diagnosisHeadline, formatClockPeriod } from '../../answer/messages/backends.ts';
 import { noticeSentences } from '../../answer/notices.ts';
 import { TIE_MARGIN } from '../statistics/margins.ts';
-import type { ReplayedLogPeriod } from './advice.ts';
+import type { LogPeriodWithForecasts } from './advice.ts';
 import { describeEvent } from './events.ts';
 import { isHashPolicy } from './voiding.ts';
 
@@ -33,12 +33,12 @@ export const finding = defineFindings({
     format: (policy: string) => `only a trial can tell whether to leave ${markVariant(policy)}`,
   },
   mismatch: { label: 'alarm', format: (notice: Notice<'replay-mismatch'>) => noticeSentences(notice)[0] },
-  diagnosis: { label: 'where', beginsWithName: true, format: logProblemHeadline },
-  evidence: { label: 'result', section: 'fit', format: (facts: SignFacts) => describeLogProblem(facts).evidence ?? '' },
+  diagnosis: { label: 'where', beginsWithName: true, format: diagnosisHeadline },
+  evidence: { label: 'result', section: 'fit', format: (facts: SignFacts) => describeDiagnosis(facts).evidence ?? '' },
   cure: {
     label: 'remedy',
     format: ({ toTry, ...facts }: SignFacts & { toTry: readonly Switch[] }) =>
-      [describeLogProblem(facts).remedy, ...toTry.map(describeSetting)].join('; '),
+      [describeDiagnosis(facts).remedy, ...toTry.map(describeSetting)].join('; '),
   },
   gain: {
     label: 'result',
@@ -48,7 +48,7 @@ export const finding = defineFindings({
       isBestCase,
     }: {
       policy: string;
-      replays: readonly ReplayedLogPeriod[];
+      replays: readonly LogPeriodWithForecasts[];
       isBestCase: boolean;
     }) =>
       `${isBestCase ? 'at best, ' : ''}${markVariant(policy)} ` +
@@ -82,7 +82,7 @@ export const finding = defineFindings({
       matches,
     }: {
       log: ProxyLogAnalysis;
-      replays: readonly ReplayedLogPeriod[];
+      replays: readonly LogPeriodWithForecasts[];
       matches: boolean;
     }) => {
       const { requests, durationMs } = log.whole ?? log;
@@ -97,7 +97,7 @@ export const finding = defineFindings({
   },
 });
 
-function describeChange(policy: string, { name, logged, current, forecasts }: ReplayedLogPeriod): string {
+function describeChange(policy: string, { name, logged, current, forecasts }: LogPeriodWithForecasts): string {
   const where = name === 'whole' ? '' : ` in the ${name} stretch`;
   const to = forecasts.find((each) => each.policy === policy);
   if (to === undefined) return `failed${where}`;

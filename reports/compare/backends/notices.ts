@@ -13,13 +13,13 @@ export function backendNotices(log: ProxyLogAnalysis, advice: Advice, policy: st
   const diagnosed = advice.kind === 'diagnosis' ? advice.sign : undefined;
   const beside = (sign: Sign) => {
     const isAdvised = sign.kind === 'several-balancers' && advice.kind === 'change';
-    return notice('sign-beside', 'decisive', { ...logProblemFacts(sign, log), isAdvised });
+    return notice('sign-beside', 'decisive', { ...diagnosisFacts(sign, log), isAdvised });
   };
   const amongErrors = suspects.filter((each) => 'count' in each && !('cause' in advice && advice.cause === each));
   return [
     diagnosed !== undefined &&
       voidsAllForecasts(diagnosed) &&
-      notice('sign-voids', 'voids', logProblemFacts(diagnosed, log)),
+      notice('sign-voids', 'voids', diagnosisFacts(diagnosed, log)),
     advice.kind === 'mismatch' && mismatchNotice(advice, policy),
     ...signs.filter((sign) => sign !== diagnosed).map(beside),
     signs.some(failsWithoutErrors) && notice('bad-answers-counted', 'decisive', {}),
@@ -33,7 +33,7 @@ export function backendNotices(log: ProxyLogAnalysis, advice: Advice, policy: st
   ].filter((each) => each !== false);
 }
 
-export function logProblemFacts(sign: Sign, { proxy, directives, whole }: ProxyLogAnalysis): SignFacts {
+export function diagnosisFacts(sign: Sign, { proxy, directives, whole }: ProxyLogAnalysis): SignFacts {
   const adaptive = ['least-conn', 'random-two', 'ewma'].find((policy) => policy in directives) ?? 'least-conn';
   return { sign, proxy, adaptive, isStretch: whole !== undefined };
 }

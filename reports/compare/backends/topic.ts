@@ -12,19 +12,19 @@ import {
   adviceAsDecision,
   decideAdvice,
   hasReliableForecast,
+  type LogPeriodWithForecasts,
   mayPrintPolicyFigures,
-  type ReplayedLogPeriod,
 } from './advice.ts';
 import { backendEvents } from './events.ts';
 import { finding } from './findings.ts';
 import { compareReplayWithLog, forecastPolicies } from './forecasts.ts';
-import { backendNotices, logProblemFacts, mismatchNotice } from './notices.ts';
+import { backendNotices, diagnosisFacts, mismatchNotice } from './notices.ts';
 import { makesForecastOptimistic } from './voiding.ts';
 
 const MAX_ROWS = 8;
 
 /** The answer of `compare backends`. */
-export function summariseBackends(
+export function adviseOnBalancingPolicy(
   { backends: log, own }: Comparison,
   scorecard: Scorecard,
   records: readonly RunRecord[],
@@ -44,10 +44,10 @@ export function adviseFromForecasts(
   own: readonly string[] = [],
 ) {
   const replayOf = (
-    name: ReplayedLogPeriod['name'],
+    name: LogPeriodWithForecasts['name'],
     stretch: BackendModelOfPeriod,
     all: readonly PolicyForecast[],
-  ): ReplayedLogPeriod[] =>
+  ): LogPeriodWithForecasts[] =>
     all.filter((each) => each.policy === policy).map((current) => ({ ...stretch, name, current, forecasts: all }));
   const [first] = replayOf(log.usual === undefined ? 'whole' : 'worst', log, forecasts);
   if (first === undefined) return undefined;
@@ -109,11 +109,11 @@ function findingsOfAdvice(
   advice: Advice,
   log: ProxyLogAnalysis,
   current: string,
-  replays: readonly ReplayedLogPeriod[],
+  replays: readonly LogPeriodWithForecasts[],
 ) {
   switch (advice.kind) {
     case 'diagnosis': {
-      const facts = logProblemFacts(advice.sign, log);
+      const facts = diagnosisFacts(advice.sign, log);
       const hasZone = advice.sign.kind === 'several-balancers' && log.proxy === 'nginx';
       const policies = advice.sign.kind === 'cache' ? ['hash'] : hasZone ? ['least-conn'] : [];
       const toTry = policies.filter((policy) => policy in log.directives).map((policy) => ({ policy, log }));

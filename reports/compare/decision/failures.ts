@@ -10,11 +10,11 @@ import {
   shorten,
 } from '../../answer/format.ts';
 import { describeUnmetExpectation } from '../statistics/expectations.ts';
-import { isMetOnEverySeed, isSloInconclusive, type SloOutcome, sloKey } from '../statistics/failures.ts';
+import { isMetOnEverySeed, isSloMissingSamples, type SloOutcome, sloKey } from '../statistics/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
 /** Something that went wrong in a comparison. `broken`: a variant's custom code failed. */
-export interface ComparisonFailure {
+export interface VariantFailure {
   readonly kind: 'broken' | 'unmet' | 'metastable' | 'violated' | 'missed';
   readonly sentence: string;
   /** A violated check's first occurrence, and the command that replays it. */
@@ -22,8 +22,8 @@ export interface ComparisonFailure {
 }
 
 /** All failures of a comparison, with the missed objectives last. */
-export function listFailures(scorecard: Scorecard): ComparisonFailure[] {
-  const ofKind = (kind: ComparisonFailure['kind'], sentences: readonly string[]) =>
+export function listFailures(scorecard: Scorecard): VariantFailure[] {
+  const ofKind = (kind: VariantFailure['kind'], sentences: readonly string[]) =>
     sentences.map((sentence) => ({ kind, sentence }));
   const broken = scorecard.broken.map(
     ({ variant, seed, failure }) =>
@@ -54,7 +54,7 @@ export function describeMetastable({ states, rows }: Scorecard, asExpected: bool
   });
 }
 
-function listViolations(scorecard: Scorecard, kind: 'correctness' | 'liveness'): ComparisonFailure[] {
+function listViolations(scorecard: Scorecard, kind: 'correctness' | 'liveness'): VariantFailure[] {
   const violated = scorecard.checks.filter((check) => check.kind === kind && check.violatedSeeds.length > 0);
   return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;
@@ -81,7 +81,7 @@ function describeMissedObjectives(scorecard: Scorecard): string[] {
       });
     const met = same.filter(isMetOnEverySeed).map((slo) => formatName(slo.variant));
     const open = same
-      .filter(isSloInconclusive)
+      .filter(isSloMissingSamples)
       .map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
     return [
       `The objective ${labelInSentence(first.label)} ${formatObjectiveLimits(first.max, first.min, first.unit)} ` +

@@ -4,7 +4,7 @@ import type { Scorecard } from '../statistics/scorecard.ts';
 import { meanOfFigure } from '../statistics/scorecard.ts';
 
 /** Whether an evenness objective is easier to meet for some variants than for others, so that it can pick no winner. */
-export function hasUnfairEvennessObjective({ wholeRunEvenness, slos }: Scorecard): boolean {
+export function hasIncomparableEvennessSlo({ wholeRunEvenness, slos }: Scorecard): boolean {
   return wholeRunEvenness.isLeftOut && slos.some(({ figure }) => definitionOf(figure).isWindowed);
 }
 
@@ -48,12 +48,7 @@ function randomImbalanceNotices(scorecard: Scorecard): Notice[] {
 }
 
 /** The winner, if any, that may look more even than the loser only because it has more requests per node. */
-export function findWinnerFavouredByVolume(
-  figure: string,
-  best: readonly string[],
-  loser: string,
-  scorecard: Scorecard,
-) {
+export function findRequestVolumeBias(figure: string, best: readonly string[], loser: string, scorecard: Scorecard) {
   const levels = definitionOf(figure).isWindowed ? randomImbalances(scorecard) : [];
   const ours = levels.find(({ variant }) => best.includes(variant));
   const theirs = levels.find(({ variant }) => variant === loser);
@@ -64,7 +59,7 @@ function wholeRunNotices(scorecard: Scorecard): Notice[] {
   const { variants, isLeftOut } = scorecard.wholeRunEvenness;
   if (isLeftOut)
     return [
-      notice('evenness-not-compared', 'decisive', { variants, hasObjective: hasUnfairEvennessObjective(scorecard) }),
+      notice('evenness-not-compared', 'decisive', { variants, hasObjective: hasIncomparableEvennessSlo(scorecard) }),
     ];
   const isHeadline = scorecard.rows.some(
     ({ figure, headline }) => headline !== null && definitionOf(figure).isWindowed,

@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { significantHarmAdvantages } from './by-harm.ts';
 import { distinguishesVariants, findDecidingRow, rankableHeadlineRows, variesByVariant } from './deciding-figure.ts';
-import { type EliminationResult, listWinsByMovingLess } from './rule-out.ts';
+import { type EliminationResult, winsOverWastefulVariants } from './rule-out.ts';
 
 /** Which value of a swept setting to use. */
 interface SweepDecision {
@@ -33,7 +33,7 @@ export function decideSweep(ruling: EliminationResult, row: ScorecardRow, scorec
     scorecard.rows.some((each) => missed.includes(each.figure) && beatsSignificantly(each, first, variant)),
   );
   const harmsLess = significantHarmAdvantages(leaders, scorecard).length > 0;
-  const movesLess = listWinsByMovingLess(ruling).length > 0;
+  const movesLess = winsOverWastefulVariants(ruling).length > 0;
   const isSure = beatsFit || movesLess || harmsLess || order.length < fit.length || isBeyondChance || surelyMisses;
   return {
     kind: isSure ? 'best' : 'unsure',

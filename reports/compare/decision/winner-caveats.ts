@@ -1,14 +1,14 @@
 import { rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { isDecidingHarmRow } from './by-harm.ts';
 import {
-  availabilityCaveats,
   type Caveat,
+  caveatsNamingVariants,
   favouredByChanceCaveats,
   harmCaveats,
+  lowerAvailabilityCaveats,
   runnerUpTradeOffCaveats,
   tradeOffCaveats,
   unfinishedMoveCaveats,
-  variantListCaveats,
   worstSeedCaveats,
 } from './caveats.ts';
 import { type EliminationResult, variantsExcludedFor } from './rule-out.ts';
@@ -23,7 +23,7 @@ export function caveatsOfChoice(
   scorecard: Scorecard,
 ): Caveat[] {
   if (choice.kind === 'undecided')
-    return scorecard.fitness.fit.length === 0 ? [] : variantListCaveats('unfit', unfitOf(scorecard));
+    return scorecard.fitness.fit.length === 0 ? [] : caveatsNamingVariants('unfit', unfitOf(scorecard));
   return [...caveatsOnLeaders(choice, ruling, row, scorecard), ...caveatsOnRivals(choice, ruling, row, scorecard)];
 }
 
@@ -39,7 +39,7 @@ function caveatsOnLeaders(
     ...(against === null ? [] : worstSeedCaveats(row, first, against)),
     ...(against === null ? [] : favouredByChanceCaveats(row, leaders, against, scorecard)),
     ...harmCaveats(row, leaders, scorecard),
-    ...availabilityCaveats(row, leaders, scorecard),
+    ...lowerAvailabilityCaveats(row, leaders, scorecard),
     ...unfinishedMoveCaveats(leaders, scorecard),
     ...(against === null ? [] : tradeOffCaveats(row, leaders, against, scorecard)),
     ...runnerUpTradeOffCaveats(row, leaders, against, runnerUp, scorecard),
@@ -68,10 +68,10 @@ function caveatsOnRivals(
   const passedOver = contenders.filter((variant) => failing.includes(variant) && !isBeaten(variant));
   const unbeaten = rivals.filter((each) => !leaders.includes(each) && !isBeaten(each) && !trailsBeaten(each));
   return [
-    ...variantListCaveats('also-fit', alsoFit),
-    ...variantListCaveats('fast-by-failing', passedOver),
-    ...variantListCaveats('not-significant', unbeaten),
-    ...variantListCaveats('unfit', isSplit ? unfitOf(scorecard).filter((variant) => !losers.includes(variant)) : []),
+    ...caveatsNamingVariants('also-fit', alsoFit),
+    ...caveatsNamingVariants('fast-by-failing', passedOver),
+    ...caveatsNamingVariants('not-significant', unbeaten),
+    ...caveatsNamingVariants('unfit', isSplit ? unfitOf(scorecard).filter((variant) => !losers.includes(variant)) : []),
   ];
 }
 

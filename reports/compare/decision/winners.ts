@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { isDecidingHarmRow, significantHarmAdvantages } from './by-harm.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
-import { type EliminationResult, listWinsByMovingLess, variantsExcludedFor } from './rule-out.ts';
+import { type EliminationResult, variantsExcludedFor, winsOverWastefulVariants } from './rule-out.ts';
 import { groupBySloResult } from './split.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
@@ -52,7 +52,7 @@ function winsOfLeaders(ruling: EliminationResult, row: ScorecardRow, scorecard: 
   const { candidates, leaders } = ruling;
   const winsInHarm = (ahead: readonly string[]): SignificantWin[] =>
     significantHarmAdvantages(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
-  const winsInCost = listWinsByMovingLess(ruling);
+  const winsInCost = winsOverWastefulVariants(ruling);
   if (isDecidingHarmRow(row, scorecard)) return [...winsInCost, ...winsInHarm(candidates)];
   const wins = row.apart
     .filter(({ better }) => better === candidates[0])

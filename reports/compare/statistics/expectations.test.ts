@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
-import { describeUnmetExpectations } from './expectations.ts';
+import { unmetExpectationsOfRun } from './expectations.ts';
 
 type Expected = Partial<NonNullable<RunRecord['variant']['expected']>>;
 
@@ -13,7 +13,7 @@ function complaints(expected: Expected): readonly string[] {
   const record = syntheticRecord('p2c', 1, { dataNodes: 3, buckets: 4, calm: true });
   const [check] = record.checks;
   if (check === undefined) throw new Error('no check');
-  return describeUnmetExpectations({
+  return unmetExpectationsOfRun({
     ...record,
     runState: 'metastable',
     figures: {

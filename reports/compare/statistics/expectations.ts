@@ -36,11 +36,11 @@ export function judgeExpectations(trials: Trials): ExpectationResults {
   return {
     variants: new Set(judged.map(({ variant }) => variant.name)).size,
     outcomes: [
-      ...judgePredictions(trials),
+      ...judgePredictedRankings(trials),
       ...trials.variants.flatMap((variant) => judgeVariantExpectation(trials.ran(variant))),
     ],
     unmet: judged.flatMap((record) =>
-      describeUnmetExpectations(record).map((what) => ({ variant: record.variant.name, seed: record.seed, what })),
+      unmetExpectationsOfRun(record).map((what) => ({ variant: record.variant.name, seed: record.seed, what })),
     ),
     shown: trials.variants.flatMap((variant) => expectedViolations(variant, trials.ran(variant))),
   };
@@ -60,7 +60,7 @@ function judgeVariantExpectation(records: readonly RunRecord[]): ExpectationOutc
       return `${labelInSentence(about?.label ?? figure)} ${formatObjectiveLimits(max, min, about?.unit ?? 'count')}`;
     }),
   ];
-  const trueOn = records.filter((record) => describeUnmetExpectations(record).length === 0).length;
+  const trueOn = records.filter((record) => unmetExpectationsOfRun(record).length === 0).length;
   return [{ expected: `${shorten(first.variant.name)}: ${formatList(parts)}`, trueOn, seeds: records.length }];
 }
 
@@ -86,7 +86,7 @@ export function describeUnmetExpectation({ variant, seed, what }: UnmetExpectati
 }
 
 /** Describes each expectation that a run did not meet. */
-export function describeUnmetExpectations(record: RunRecord): readonly string[] {
+export function unmetExpectationsOfRun(record: RunRecord): readonly string[] {
   const { figures, runState } = record;
   const { expected } = record.variant;
   if (expected === undefined) return [];
@@ -134,7 +134,7 @@ type Prediction = NonNullable<RunRecord['scenario']['predictions']>[number];
  * Judges the scenario's predicted rankings. A prediction is skipped unless a variant that it names and a rival both
  * ran.
  */
-export function judgePredictions(trials: Trials): readonly ExpectationOutcome[] {
+export function judgePredictedRankings(trials: Trials): readonly ExpectationOutcome[] {
   const [first] = trials.ran();
   return (first?.scenario.predictions ?? []).flatMap((prediction) => judgePrediction(prediction, trials) ?? []);
 }

@@ -25,7 +25,7 @@ export function isMetOnEverySeed(slo: SloOutcome): boolean {
 }
 
 /** Whether an objective is neither met on every seed, nor missed on any. */
-export function isSloInconclusive(slo: SloOutcome): boolean {
+export function isSloMissingSamples(slo: SloOutcome): boolean {
   return slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length > 0;
 }
 

@@ -18,7 +18,7 @@ export interface MoveTimePart {
 }
 
 /** A breakdown of the time that a variant's repair and rebalancing took, averaged over its seeds. */
-export interface MeanMoveTime {
+export interface MeanMoveTimeBreakdown {
   /** The parts of the time, such as waiting or copying at some limit, the longest first. */
   readonly parts: readonly [MoveTimePart, ...MoveTimePart[]];
   readonly boundMs: number;
@@ -31,7 +31,7 @@ const MIN_THROTTLED_SHARE = 0.1;
 const MAX_ROUNDING_SHARE = 0.001;
 
 /** The mean breakdown of move time. Undefined if no data moved, or if the parts exceed the time to balance. */
-export function meanMoveTime(runs: readonly RunRecord[]): MeanMoveTime | undefined {
+export function meanMoveTimeBreakdown(runs: readonly RunRecord[]): MeanMoveTimeBreakdown | undefined {
   if (runs.some(exceedsTimeToBalance)) return undefined;
   const times = runs.flatMap(({ moveTime }) => moveTime ?? []);
   // A seed on which nothing moved counts as it does in the mean time to balance.
@@ -72,7 +72,7 @@ export function meanBytesMovedByTrafficEnd(runs: readonly RunRecord[]): number |
   return isCut ? mean(runs.map(({ ledger }) => bytesMovedDuringTraffic(ledger))) : null;
 }
 
-export function isThrottled(time: MeanMoveTime | undefined): boolean {
+export function isThrottledByLatency(time: MeanMoveTimeBreakdown | undefined): boolean {
   const copying = time?.parts.filter(({ phase }) => phase === 'copying') ?? [];
   return copying.some(({ by, ms }) => by === 'latency' && ms >= MIN_THROTTLED_SHARE * totalMs(copying));
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
-import { judgePredictions } from './expectations.ts';
+import { judgePredictedRankings } from './expectations.ts';
 import { indexTrials, restrictToVariants } from './trials.ts';
 
 type Predictions = NonNullable<RunRecord['scenario']['predictions']>;
@@ -36,7 +36,7 @@ function trialsWith(predictions: Predictions) {
 }
 
 it('counts the seeds on which those named are ahead of all others, or behind them', () => {
-  const found = judgePredictions(
+  const found = judgePredictedRankings(
     trialsWith([
       { figure: 'getP99Ms', best: ['p2c', 'least'] },
       { figure: 'getP99Ms', worst: ['none'] },
@@ -53,6 +53,6 @@ it('says nothing where those named or all others did not run, or no run has the 
     { figure: 'getP99Ms', best: ['p2c'] },
     { figure: 'putP99Ms', best: ['least'] },
   ]);
-  expect(judgePredictions(restrictToVariants(trials, ['p2c']))).toEqual([]);
-  expect(judgePredictions(restrictToVariants(trials, ['least', 'random']))).toEqual([]);
+  expect(judgePredictedRankings(restrictToVariants(trials, ['p2c']))).toEqual([]);
+  expect(judgePredictedRankings(restrictToVariants(trials, ['least', 'random']))).toEqual([]);
 });

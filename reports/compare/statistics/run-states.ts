@@ -2,10 +2,10 @@ import { STABILITY_STATES, type StabilityState } from '../../../sim/record/schem
 import type { Trials } from './trials.ts';
 
 /** A variant's seeds, grouped by the run state after the faults: from best to worst, then the undetermined seeds. */
-export type SeedsByRunState = ReturnType<typeof groupSeedsByRunState>[number];
+export type SeedsByStability = ReturnType<typeof groupSeedsByStability>[number];
 
 /** The run states of each variant; empty if no run had a fault. */
-export function groupSeedsByRunState(trials: Trials) {
+export function groupSeedsByStability(trials: Trials) {
   const outcomes = trials.variants.map((variant) => {
     const records = trials.ran(variant);
     const states = [...STABILITY_STATES, null].map((state) => ({
@@ -19,7 +19,7 @@ export function groupSeedsByRunState(trials: Trials) {
 }
 
 /** Describes a variant's run states: "metastable", or "stable on 3, metastable on 2 of 5 seeds". */
-export function describeStabilityBySeed({ states }: SeedsByRunState): string {
+export function describeStabilityBySeed({ states }: SeedsByStability): string {
   const name = (state: StabilityState | null) => state ?? 'undetermined';
   const [first] = states;
   if (first === undefined) return '';

@@ -1,10 +1,10 @@
-import { builtInFigure, FIGURES, type RunRecord } from '../../../sim/record/schema.ts';
+import { FIGURES, type RunRecord, readBuiltInFigure } from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 
 export const STORAGE_OVERHEAD_FIGURE_NAME = 'storageOverhead';
 
 /** The bytes that each variant stores for a byte of data; undefined if all store the same. */
-export function storageOverheadFigure(trials: Trials) {
+export function storageOverheadSamples(trials: Trials) {
   if (new Set(trials.ran().map(overheadOf)).size < 2) return undefined;
   return {
     figure: STORAGE_OVERHEAD_FIGURE_NAME,
@@ -16,5 +16,5 @@ export function storageOverheadFigure(trials: Trials) {
 
 /** A run's storage overhead. Only erasure-coded scenarios record it; otherwise it is the replication factor. */
 function overheadOf(record: RunRecord): number {
-  return builtInFigure(record, STORAGE_OVERHEAD_FIGURE_NAME)?.value ?? record.scenario.replication;
+  return readBuiltInFigure(record, STORAGE_OVERHEAD_FIGURE_NAME)?.value ?? record.scenario.replication;
 }

@@ -63,7 +63,10 @@ export function indexTrials(comparison: Comparison, records: readonly RunRecord[
  * All finished trials, including those that {@link indexTrials} leaves out after an interruption, because a failure
  * counts on any seed. Variants that lack a seed count as dropped.
  */
-export function finishedTrials({ interrupted, ...comparison }: Comparison, records: readonly RunRecord[]): Trials {
+export function indexAllFinishedTrials(
+  { interrupted, ...comparison }: Comparison,
+  records: readonly RunRecord[],
+): Trials {
   if (interrupted === undefined) return indexTrials(comparison, records);
   const seeds = comparison.seeds.filter((seed) => records.some((record) => record.seed === seed));
   return indexTrials({ ...comparison, seeds, sequential: true }, records);

@@ -1,7 +1,7 @@
 import { defineFindings, type Finding } from '../../answer/findings.ts';
 import { countWithNoun, formatSeeds } from '../../answer/format.ts';
 import { markVariantList } from '../../answer/lines.ts';
-import type { ComparisonFailure } from '../decision/failures.ts';
+import type { VariantFailure } from '../decision/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import type { TopicFindings } from './topic.ts';
 
@@ -35,7 +35,7 @@ const finding = defineFindings({
     format: (variants: readonly string[]) =>
       `${markVariantList(variants, 'and', 50)} failed in custom code, and cannot be compared`,
   },
-  failure: { label: 'alarm', format: ({ sentence }: ComparisonFailure) => sentence },
+  failure: { label: 'alarm', format: ({ sentence }: VariantFailure) => sentence },
 });
 
 /** Finds the gravest problem that makes a comparison's figures unreliable, and the headline that reports it. */
@@ -66,7 +66,7 @@ export function findValidityAlarm(
 }
 
 /** The alarm lines of an answer. Missed objectives get none, since the result line and the table show them. */
-export function alarmFindings(alarm: ValidityAlarm | null, failures: readonly ComparisonFailure[]): Finding[] {
+export function alarmFindings(alarm: ValidityAlarm | null, failures: readonly VariantFailure[]): Finding[] {
   return [
     ...failures.flatMap((failure) => (failure.kind === 'missed' ? [] : finding('failure', failure))),
     ...(alarm?.kind === 'interrupted' ? [finding('few-seeds', alarm)] : []),

@@ -5,14 +5,14 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { formatCallTime } from '../../../sim/units.ts';
 
 /** The refused moves of a variant, on the seed with the most. */
-export interface RefusalFinding {
+export interface VariantRefusals {
   readonly record: RunRecord;
   readonly total: number;
   readonly commonest: NonNullable<RunRecord['refusals']>[number];
 }
 
 /** The refused moves of each variant that has any, the variant with the most refusals first. */
-export function findRefusedMoves(records: readonly RunRecord[]): RefusalFinding[] {
+export function findRefusedMoves(records: readonly RunRecord[]): VariantRefusals[] {
   const found = records
     .flatMap((record) => {
       const { refusals = [] } = record;
@@ -24,7 +24,7 @@ export function findRefusedMoves(records: readonly RunRecord[]): RefusalFinding[
 }
 
 export function refusalNotice(
-  { record, total, commonest: { count, rule } }: RefusalFinding,
+  { record, total, commonest: { count, rule } }: VariantRefusals,
   severity: Severity,
 ): Notice {
   const { variant, seed, longRun } = record;
@@ -32,6 +32,6 @@ export function refusalNotice(
 }
 
 /** The command that shows the first plan which broke the commonest rule. */
-export function commandToShowRefusedPlan({ record, commonest }: RefusalFinding): string {
+export function commandToShowRefusedPlan({ record, commonest }: VariantRefusals): string {
   return `${record.command} --at ${formatCallTime(commonest.firstAtMs)} --algorithm rebalancer`;
 }

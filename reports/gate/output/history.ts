@@ -1,10 +1,10 @@
 import { countWithNoun, formatValue, shorten } from '../../answer/format.ts';
-import type { StudyPicture, StudyReport } from '../../answer/study.ts';
+import type { StudyChart, StudyReport } from '../../answer/study.ts';
 import { trendSpec } from '../../charts/trend.ts';
 import { meanWithInterval } from '../../compare/statistics/paired.ts';
 import { staticPageWithHeader } from '../../page/document/style.ts';
 import { html } from '../../page/html.ts';
-import { studyFigure, studyTable } from '../../page/study.ts';
+import { staticChartFigure, studyTable } from '../../page/study.ts';
 import type { Baseline } from '../baseline.ts';
 import { sampledFigures } from '../measurement.ts';
 import { modelVersionOf } from '../model-version.ts';
@@ -73,7 +73,7 @@ export async function historyPage(histories: readonly History[], notes: readonly
   const sections = histories.map(async (history) => {
     const { scenario, commits } = history;
     const reasons = commits.map(({ commit, on, reason }) => html`<li>${commit}, ${on}: ${shorten(reason, 300)}</li>`);
-    return html`${await Promise.all(historyCharts(history).map(studyFigure))}
+    return html`${await Promise.all(historyCharts(history).map(staticChartFigure))}
 <details><summary>${scenario}: the reasons for ${countWithNoun(commits.length, 'baseline')}</summary><ul>${reasons}</ul>
 </details>`;
   });
@@ -85,7 +85,7 @@ the scenario or evenkeel's model changed.</p>${await Promise.all(sections)}
   );
 }
 
-function historyCharts({ scenario, commits, points: all }: History): StudyPicture[] {
+function historyCharts({ scenario, commits, points: all }: History): StudyChart[] {
   const steps = commits.map(({ commit }) => commit);
   const lines = [...new Set(all.map(({ variant }) => variant))];
   return [...new Map(all.map((point) => [point.figure, point])).values()].map(({ figure, label, unit }) => {

@@ -8,14 +8,14 @@ import {
   withNoBreakUnits,
 } from '../../answer/format.ts';
 import { firstFittingHeadline } from '../../answer/headline.ts';
-import type { StudyPicture, StudyReport } from '../../answer/study.ts';
+import type { StudyChart, StudyReport } from '../../answer/study.ts';
 import { trendSpec } from '../../charts/trend.ts';
 import { scriptedPage } from '../../page/document/scripted-page.ts';
 import { bodyWithTitle, staticPageWithHeader } from '../../page/document/style.ts';
 import { axisEndLabels, dotAxis, dotPlot } from '../../page/first-screen/dots.ts';
 import { type Html, html } from '../../page/html.ts';
 import { clusterPlayerHtml } from '../../page/motion/stage.ts';
-import { studyFigure, studyTable } from '../../page/study.ts';
+import { staticChartFigure, studyTable } from '../../page/study.ts';
 import { gradedStarts } from '../../traits/grade.ts';
 import { type MatrixRow, traitMatrix } from '../../traits/matrix.ts';
 import { flawList, traitsDocument } from '../../traits/page.ts';
@@ -80,7 +80,9 @@ export async function failurePage(result: GateReport, sides: Sides, reportFile: 
   const drawn = countsFirst(regressed).filter(({ variant, figure }) => sides.now.variants[variant]?.figures[figure]);
   const [worst] = drawn;
   const motion = worst && oldAndNewAnimations(worst, sides.runs, result.against);
-  const charts = await Promise.all(drawn.slice(0, MAX_CHARTS).map((row) => studyFigure(seedBySeedChart(row, sides))));
+  const charts = await Promise.all(
+    drawn.slice(0, MAX_CHARTS).map((row) => staticChartFigure(seedBySeedChart(row, sides))),
+  );
   const picture = motion
     ? html`<div id="motion">${clusterPlayerHtml(motion.reels, motion.shot)}</div>`
     : charts.shift();
@@ -178,7 +180,7 @@ function changesTable(rows: readonly FigureTableRow[]): StudyReport['table'] {
   };
 }
 
-function seedBySeedChart({ variant, figure, label, unit, note }: JudgedFigure, sides: Sides): StudyPicture {
+function seedBySeedChart({ variant, figure, label, unit, note }: JudgedFigure, sides: Sides): StudyChart {
   const { seeds } = sides.now;
   const lines = ['baseline', 'now'] as const;
   const points = lines.flatMap((line) => {

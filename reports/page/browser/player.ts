@@ -11,20 +11,20 @@ const MAX_STEPS = 200;
 const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
 
 /** The selected node. If the tile of a host or rack was selected, this is its busiest node. */
-export interface NodeSelection extends SelectedNode {
+export interface NodeSelectEvent extends SelectedNode {
   readonly name: string;
   readonly atMs: number;
 }
 
 /** Callbacks for the reader's actions. They do not fire when the page's own code seeks or selects. */
 export interface PlayerHooks {
-  onSelect?(selection: NodeSelection | null): void;
+  onSelect?(selection: NodeSelectEvent | null): void;
   /** Called when the reader seeks to a time. It is not called on the separate time axis of a long run's data. */
   onTime?(atMs: number): void;
   onDraw?(): void;
   onSubject?(subject: AnimationMode): void;
   /** Returns extra controls for the card of the selected node. */
-  actions?(selection: NodeSelection): Node;
+  actions?(selection: NodeSelectEvent): Node;
 }
 
 /** Plays the animations of one or two runs in sync, inside the given element. */
@@ -115,7 +115,7 @@ export class Player {
     return { frameMs, endMs, frame: Math.min(last, Math.floor(this.position.atMs / frameMs)), last };
   }
 
-  get #selection(): NodeSelection | null {
+  get #selection(): NodeSelectEvent | null {
     if (this.#selected === null) return null;
     const { side, id } = this.#selected;
     const animation = this.#panels[side]?.film;

@@ -6,7 +6,7 @@ import type { InteractiveChart } from './live-chart.ts';
 const PIXEL_RATIO = 2;
 
 /** Saves or copies a chart: its data as CSV or JSON, or its picture as SVG or PNG. */
-export async function saveChart(live: InteractiveChart, form: string, name: string): Promise<void> {
+export async function exportChart(live: InteractiveChart, form: string, name: string): Promise<void> {
   const { rows, columns } = live.table();
   const csv = () => csvOf([columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))]);
   if (form === 'copy') return navigator.clipboard.writeText(csv());

@@ -1,10 +1,16 @@
 import { formatPercent, shorten } from '../../answer/format.ts';
 import type { DiskFillPanel } from '../../answer/study.ts';
 import { naturalOrder } from '../../charts/data/names.ts';
-import { BLUE, colourClass } from '../colours.ts';
+import { BLUE_INDEX, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { columnChart, columnLegendEntries, columnLegendNote, fillScale, type NodeColumn } from '../motion/columns.ts';
-import { legendOfMarks } from '../motion/legend.ts';
+import {
+  columnChart,
+  columnLegendEntries,
+  columnLegendNote,
+  diskFillScale,
+  type NodeColumn,
+} from '../motion/columns.ts';
+import { swatchLegendHtml } from '../motion/legend.ts';
 
 const HEIGHT_PX = 216;
 /** The width for which labels are laid out. It is that of a phone, because the page has no script to adapt them. */
@@ -18,15 +24,15 @@ export function diskFillPicture(title: Html, panels: readonly DiskFillPanel[]): 
     const [fullest] = disks.toSorted((a, b) => (b.after ?? -1) - (a.after ?? -1));
     const isOver = (fullest?.after ?? 0) > limit;
     const label = 'The fill of each disk, before and after';
-    return html`<div class="panel ${colourClass(BLUE)}"><p class="who"><b>${shorten(name, 40)}</b></p>
+    return html`<div class="panel ${colourClass(BLUE_INDEX)}"><p class="who"><b>${shorten(name, 40)}</b></p>
 <p class="felt"><span>fullest disk <b class="${isOver && 'bad'}">${formatFill(fullest?.after ?? null)}</b></span>
 ${shorten(fullest?.name ?? '', 24)}</p>
-${columnChart(columnsOf(disks), { label, scale: fillScale(limit), widthPx: WIDTH_PX, heightPx: HEIGHT_PX })}</div>`;
+${columnChart(columnsOf(disks), { label, scale: diskFillScale(limit), widthPx: WIDTH_PX, heightPx: HEIGHT_PX })}</div>`;
   });
   const marks = columnLegendEntries(panels.map(({ disks, limit }) => ({ columns: columnsOf(disks), limit })));
   const note = columnLegendNote(Math.max(...panels.map(({ disks }) => disks.length)), 'disk');
   return html`<div class="stage"><div class="clock"><p>${title}</p></div>
-<div class="panels">${drawn}</div>${legendOfMarks(marks, [note])}</div>`;
+<div class="panels">${drawn}</div>${swatchLegendHtml(marks, [note])}</div>`;
 }
 
 function columnsOf(disks: readonly Disk[]): NodeColumn[] {

@@ -67,13 +67,13 @@ export function shouldChartOutcomes(clips: readonly AnimationClip[]): boolean {
   return clips.every(({ clients }) => clients.answered !== undefined) && clips.some(isHarmed);
 }
 
-export function frameAt({ frames, frameMs }: Pick<AnimationClip, 'frames' | 'frameMs'>, atMs: number): number {
+export function frameIndexAt({ frames, frameMs }: Pick<AnimationClip, 'frames' | 'frameMs'>, atMs: number): number {
   return Math.max(0, Math.min(frames - 1, Math.floor(atMs / frameMs)));
 }
 
 /** Returns a predicate that tests whether a time span overlaps the frame that contains `atMs`. */
-export function overlapsFrameAt(clip: AnimationClip, atMs: number): (span: ClipSpan) => boolean {
-  const fromMs = frameAt(clip, atMs) * clip.frameMs;
+export function frameOverlapFilter(clip: AnimationClip, atMs: number): (span: ClipSpan) => boolean {
+  const fromMs = frameIndexAt(clip, atMs) * clip.frameMs;
   return ({ startMs, endMs }) => startMs < fromMs + clip.frameMs && (endMs > fromMs || startMs >= fromMs);
 }
 

@@ -57,7 +57,7 @@ interface Placed extends NodeColumn {
 }
 
 /** The y scale from 0 to 100 % of a disk's capacity, with the fill limit. */
-export function fillScale(limit: number): ColumnScale {
+export function diskFillScale(limit: number): ColumnScale {
   return { top: 1, ticks: [0.5, 1].map((value) => ({ value, label: formatPercent(value) })), limit };
 }
 
@@ -97,11 +97,11 @@ export function columnChart(all: readonly NodeColumn[], options: ChartOptions): 
  aria-label="${label}">${rule('grid', 0)}
 ${scale.ticks.map((tick) => html`${rule('grid', tick.value)}<text class="tick" x="-7" y="${y(tick.value) + 4}">${tick.label}</text>`)}
 <svg viewBox="0 0 ${slots} ${bottom}" height="${bottom}" preserveAspectRatio="none">
-${bars('given', (column) => [storedAmount(column), storedAmount(column) + column.given])}
+${bars('given', (column) => [storedHeight(column), storedHeight(column) + column.given])}
 ${bars('kept', (column) => !column.isDown && [0, column.kept])}
-${bars('gained', (column) => !column.isDown && [column.kept, storedAmount(column)])}
-${bars('unreachable', (column) => column.isDown === true && [0, storedAmount(column)])}
-${bars('over', (column) => storedAmount(column) > limit && [Math.min(column.kept, limit), storedAmount(column)])}
+${bars('gained', (column) => !column.isDown && [column.kept, storedHeight(column)])}
+${bars('unreachable', (column) => column.isDown === true && [0, storedHeight(column)])}
+${bars('over', (column) => storedHeight(column) > limit && [Math.min(column.kept, limit), storedHeight(column)])}
 ${fair.some(Boolean) && html`<path class="fair" d="${fair}"/>`}</svg>
 ${scale.limit !== null && html`${rule('objective', limit)}<text class="limit" x="100%" y="${y(limit) - 4}">${formatPercent(limit)}</text>`}
 ${arrowsAbove(columns, options.arrows ?? [], slots, width)}${labels}${targets}</svg>`;
@@ -117,8 +117,8 @@ export function columnLegendEntries(
     kept: 'held before',
     gained: occurs(({ gained }) => gained) && 'gained',
     given: occurs(({ given }) => given) && 'lost or moved away',
-    unreachable: occurs((column) => column.isDown && storedAmount(column)) && 'on a node that is down',
-    over: occurs((column, limit) => storedAmount(column) > limit) && 'above the limit',
+    unreachable: occurs((column) => column.isDown && storedHeight(column)) && 'on a node that is down',
+    over: occurs((column, limit) => storedHeight(column) > limit) && 'above the limit',
     fair: occurs(({ fair }) => fair) && 'fair share',
     objective: charts.some(({ limit }) => limit !== null) && 'limit',
   };
@@ -130,12 +130,12 @@ export function columnLegendNote(count: number, noun: string): string {
   return size > 1 ? `A column is the fullest of up to ${size} ${noun}s.` : `A column is a ${noun}.`;
 }
 
-export function storedAmount({ kept, gained }: ColumnHeights): number {
+export function storedHeight({ kept, gained }: ColumnHeights): number {
   return kept + gained;
 }
 
 function fullest<T extends NodeColumn>(columns: readonly [T, ...T[]]): T {
-  return columns.reduce((most, column) => (storedAmount(column) > storedAmount(most) ? column : most));
+  return columns.reduce((most, column) => (storedHeight(column) > storedHeight(most) ? column : most));
 }
 
 /**

@@ -3,8 +3,8 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { asProxyRecord } from '../proxy.ts';
-import { columnChart, type NodeColumn, storedAmount } from './columns.ts';
-import { columnsAt } from './data-panel.ts';
+import { columnChart, type NodeColumn, storedHeight } from './columns.ts';
+import { columnsInFrame } from './data-panel.ts';
 import { initialPlayerPosition } from './moments.ts';
 import { animationOf } from './run-animation.ts';
 import { clusterPlayerHtml } from './stage.ts';
@@ -35,7 +35,7 @@ describe('the animation of the data', () => {
 
   it('shows the recorded ownership by zone, and when the moves were done', () => {
     const data = dataOf({ ...older, holdings });
-    expect(columnsAt(data, 1).map(({ group, facts }) => `${group}: ${facts}`)).toEqual([
+    expect(columnsInFrame(data, 1).map(({ group, facts }) => `${group}: ${facts}`)).toEqual([
       'zone-a: holds 140 B, gained 40 B, fair share 100 B',
       'zone-b: holds 60 B, gave up 40 B, fair share 100 B',
       'zone-c: holds 100 B, fair share 100 B',
@@ -53,8 +53,8 @@ describe('the animation of the data', () => {
   });
 
   it('falls back to disk usage in an older record, and says so', () => {
-    const [first] = columnsAt(dataOf(older), 1);
-    expect((first && storedAmount(first)) ?? 0).toBeCloseTo(older.nodes[0]?.series.storedBytes[1] ?? 0, -8);
+    const [first] = columnsInFrame(dataOf(older), 1);
+    expect((first && storedHeight(first)) ?? 0).toBeCloseTo(older.nodes[0]?.series.storedBytes[1] ?? 0, -8);
     const panels = [{ film: animationOf(older), role: '' }];
     expect(clusterPlayerHtml(panels, { subject: 'data', atMs: 0 }).text).toContain('disk usage imbalance');
   });
@@ -79,7 +79,7 @@ describe('the animation of the data', () => {
     const record = await longRecord('heal-a-terabyte.yaml', 'random', 1);
     const { disks, holdings: _, ...rest } = record.longRun;
     const fillsAt = (data: ReturnType<typeof dataOf>, frame: number) =>
-      Object.fromEntries(columnsAt(data, frame).map((column) => [column.id, storedAmount(column)]));
+      Object.fromEntries(columnsInFrame(data, frame).map((column) => [column.id, storedHeight(column)]));
     const expected = (when: 'before' | 'after') =>
       Object.fromEntries(disks.map((disk) => [disk.id, expect.closeTo(disk[when] ?? 0, 2)]));
     const data = dataOf(record);
@@ -90,7 +90,7 @@ describe('the animation of the data', () => {
     expect(new Set(totals).size).toBe(4);
     expect(totals).toEqual(totals.toSorted((a, b) => a - b));
     expect(fillsAt(data, last)).toEqual(expected('after'));
-    expect(Object.fromEntries(columnsAt(data, last).map(({ id, kept, given }) => [id, kept + given]))).toEqual(
+    expect(Object.fromEntries(columnsInFrame(data, last).map(({ id, kept, given }) => [id, kept + given]))).toEqual(
       expected('before'),
     );
     expect(fillsAt(dataOf({ ...record, longRun: { ...rest, disks } }), 0)).toEqual(expected('after'));

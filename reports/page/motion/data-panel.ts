@@ -1,14 +1,14 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, frameAt, overlapsFrameAt } from './clip.ts';
+import { type AnimationClip, frameIndexAt, frameOverlapFilter } from './clip.ts';
 import {
   type ColumnHeights,
   type ColumnScale,
   columnChart,
-  fillScale,
+  diskFillScale,
   type NodeColumn,
-  storedAmount,
+  storedHeight,
 } from './columns.ts';
 import type { DataAnimation, DataNodeSeries, MovesOutcome } from './data-animation.ts';
 
@@ -21,13 +21,18 @@ export interface DataPanelOptions {
 }
 
 /** The panel of one variant's stored data at one time: summary figures above a column for each node. */
-export function dataPanel(data: DataAnimation, clip: AnimationClip, variant: string, options: DataPanelOptions): Html {
+export function dataPanelHtml(
+  data: DataAnimation,
+  clip: AnimationClip,
+  variant: string,
+  options: DataPanelOptions,
+): Html {
   const { atMs, selected } = options;
-  const frame = frameAt(clip, atMs);
-  const columns = columnsAt(data, frame);
+  const frame = frameIndexAt(clip, atMs);
+  const columns = columnsInFrame(data, frame);
   const imbalance = data.imbalance[frame] ?? null;
   const leftBytes = data.leftBytes[frame] ?? 0;
-  const fill = Math.max(0, ...columns.map(storedAmount));
+  const fill = Math.max(0, ...columns.map(storedHeight));
   const first =
     data.fillLimit === null
       ? imbalance !== null && html`imbalance <b>${formatNumber(imbalance)}</b>`
@@ -39,7 +44,7 @@ ${leftBytes > 0 && html`<span>left <b>${formatBytes(leftBytes)}</b></span>`}
 ${columns.length > 0 && columnChart(columns, { ...options, arrows, label: `Data under ${shorten(variant)}` })}`;
 }
 
-export function columnHeightsAt({ nodes }: DataAnimation, frame: number): ColumnHeights[] {
+export function columnHeightsInFrame({ nodes }: DataAnimation, frame: number): ColumnHeights[] {
   return nodes.map((node) => heightsOf(node, frame));
 }
 
@@ -58,7 +63,7 @@ function heightsOf(node: DataNodeSeries, frame: number): Required<ColumnHeights>
   };
 }
 
-export function columnsAt(data: DataAnimation, frame: number): NodeColumn[] {
+export function columnsInFrame(data: DataAnimation, frame: number): NodeColumn[] {
   const format = data.fillLimit === null ? formatBytes : (share: number) => formatPercent(share, 3);
   return data.nodes.map((node) => {
     const heights = heightsOf(node, frame);
@@ -79,12 +84,12 @@ export function columnsAt(data: DataAnimation, frame: number): NodeColumn[] {
 /** One scale for all variants and frames, so that columns can be compared. */
 export function columnScaleOf(animations: readonly DataAnimation[]): ColumnScale {
   const fillLimit = animations[0]?.fillLimit ?? null;
-  if (fillLimit !== null) return fillScale(fillLimit);
+  if (fillLimit !== null) return diskFillScale(fillLimit);
   const tops = animations.flatMap(({ nodes }) =>
     nodes.map((node) => {
       const length = Math.max(node.kept.length, node.gained.length, node.given.length);
       const columns = Array.from({ length }, (_, frame) => heightsOf(node, frame));
-      return Math.max(...node.fair, ...columns.map((column) => storedAmount(column) + column.given));
+      return Math.max(...node.fair, ...columns.map((column) => storedHeight(column) + column.given));
     }),
   );
   const top = Math.max(1, ...tops);
@@ -109,13 +114,13 @@ function describeEnding(ending: MovesOutcome, nowMs: number): string {
 
 /** The moves to and from a node that have begun by this time. */
 export function nodeMovesSoFar(clip: AnimationClip, id: string, atMs: number): AnimationClip['moves'] {
-  const untilMs = (frameAt(clip, atMs) + 1) * clip.frameMs;
+  const untilMs = (frameIndexAt(clip, atMs) + 1) * clip.frameMs;
   return clip.moves.filter(({ from, to, startMs }) => (from === id || to === id) && startMs < untilMs);
 }
 
 function arrowsOf(clip: AnimationClip, id: string, atMs: number) {
   const byPair = groupBy(nodeMovesSoFar(clip, id, atMs), ({ from, to }) => JSON.stringify([from, to]));
   return [...byPair.values()].flatMap((moves) =>
-    moves.slice(0, 1).map(({ from, to }) => ({ from, to, isOpen: moves.some(overlapsFrameAt(clip, atMs)) })),
+    moves.slice(0, 1).map(({ from, to }) => ({ from, to, isOpen: moves.some(frameOverlapFilter(clip, atMs)) })),
   );
 }

@@ -1,10 +1,10 @@
 import { formatMs } from '../../answer/format.ts';
 import { describeSlowLimits } from '../../compare/statistics/harm/limit-text.ts';
-import { BLUE, colourClass } from '../colours.ts';
+import { BLUE_INDEX, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, type AnimationMode, clipForMode, shouldChartOutcomes } from './clip.ts';
 import { columnLegendEntries, columnLegendNote } from './columns.ts';
-import { columnHeightsAt } from './data-panel.ts';
+import { columnHeightsInFrame } from './data-panel.ts';
 import { BUSY_COLOUR_LEVELS_PERCENT } from './load-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
 import { type AnimationPanel, panelColourClass } from './scene.ts';
@@ -24,7 +24,7 @@ export function playerLegend(panels: readonly AnimationPanel[], subject: Animati
     objective: marks['objective'] || (clips.some(({ clients }) => clients.objectiveMs !== null) && 'objective'),
     ...requestMarks(clips),
   };
-  return legendOfMarks({ ...marks, ...shared }, notes, panels.map(panelColourClass));
+  return swatchLegendHtml({ ...marks, ...shared }, notes, panels.map(panelColourClass));
 }
 
 function requestMarks(clips: readonly AnimationClip[]): Marks {
@@ -38,7 +38,11 @@ function requestMarks(clips: readonly AnimationClip[]): Marks {
   };
 }
 
-export function legendOfMarks(marks: Marks, notes: readonly (string | false)[], colours = [colourClass(BLUE)]): Html {
+export function swatchLegendHtml(
+  marks: Marks,
+  notes: readonly (string | false)[],
+  colours = [colourClass(BLUE_INDEX)],
+): Html {
   const swatches = (mark: string) =>
     IN_VARIANT_COLOUR.includes(mark)
       ? colours.map((colour) => html`<i class="mark-${mark} ${colour}"></i>`)
@@ -73,7 +77,7 @@ function dataLegend(animations: readonly RunAnimation[]): { marks: Marks; notes:
   const [first] = all;
   if (first === undefined || first.nodes.length === 0) return { marks: {}, notes: [] };
   const charts = all.flatMap((data) =>
-    data.leftBytes.map((_, frame) => ({ columns: columnHeightsAt(data, frame), limit: data.fillLimit })),
+    data.leftBytes.map((_, frame) => ({ columns: columnHeightsInFrame(data, frame), limit: data.fillLimit })),
   );
   return {
     marks: {

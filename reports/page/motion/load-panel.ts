@@ -5,7 +5,7 @@ import {
   busiestNode,
   type ClusterFrame,
   clusterFrameAt,
-  describeNodeState,
+  describeStateAndLoad,
   type FrameNode,
   isLink,
   isRunning,
@@ -26,7 +26,7 @@ interface PanelOptions {
 }
 
 /** The panel of one variant's load at one time: client latency and failures above a tile for each node. */
-export function loadPanel(animation: RunAnimation, options: PanelOptions): Html {
+export function loadPanelHtml(animation: RunAnimation, options: PanelOptions): Html {
   if (options.atMs > Math.max(animation.durationMs, animation.frames * animation.frameMs))
     return html`<p class="felt">This run ended at ${formatMs(animation.durationMs)}.</p>`;
   const scene = clusterFrameAt(animation, options.atMs);
@@ -76,7 +76,7 @@ function tileSvg(name: string, members: readonly FrameNode[], box: Box, selected
   const isHot = members.some((node) => node.hotspot !== undefined && isRunning(node));
   const isLeader = members.length === 1 && lead.isLeader;
   const fault = members.flatMap(({ faults }) => faults).at(-1)?.kind;
-  const label = [`${shorten(name)}: ${describeNodeState(lead)}`, isLeader && 'leader', isHot && 'hotspot', fault]
+  const label = [`${shorten(name)}: ${describeStateAndLoad(lead)}`, isLeader && 'leader', isHot && 'hotspot', fault]
     .filter(Boolean)
     .join(', ');
   const kind = isRunning(lead) ? isHot && ' hot' : ` off ${lead.state}`;
@@ -113,7 +113,7 @@ function levelOf({ busyPercent }: FrameNode): string {
 function loadLabels(node: FrameNode, { width, height }: Box, inset: number): Html {
   const hasLine = height >= 48;
   if (!isRunning(node)) {
-    const state = height >= 34 && shortenToWidth(describeNodeState(node), width);
+    const state = height >= 34 && shortenToWidth(describeStateAndLoad(node), width);
     return html`<text x="${inset}" y="${hasLine ? 35 : 30}">${state}</text>`;
   }
   const perRow = Math.max(1, Math.floor((width - 2 * inset) / DOT_PX));

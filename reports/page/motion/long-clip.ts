@@ -2,7 +2,7 @@ import type { LongRunRecord, PartialRecord } from '../../../sim/record/schema.ts
 import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
-import { type AnimationClip, frameAt, truncateMoves } from './clip.ts';
+import { type AnimationClip, frameIndexAt, truncateMoves } from './clip.ts';
 
 /** The clip's duration as a multiple of the run's. The extra time lets the reader see the final state. */
 const OVERRUN = 1.04;
@@ -20,7 +20,8 @@ export function buildLongRunClip(
   const p99Ms = new Array<number | null>(frames).fill(null);
   const op = shown === 'put' ? shown : 'get';
   const measured = { [`${op}P99BeforeMs`]: 0, [`${op}P99AfterMs`]: durationMs, [`${op}P99Ms`]: run.windowAtMs };
-  for (const [figure, atMs] of Object.entries(measured)) p99Ms[frameAt(axis, atMs)] = figures[figure]?.value ?? null;
+  for (const [figure, atMs] of Object.entries(measured))
+    p99Ms[frameIndexAt(axis, atMs)] = figures[figure]?.value ?? null;
   const course = courseByFrame(run.course, axis);
   const clip: AnimationClip = {
     ...axis,

@@ -6,7 +6,7 @@ import {
   type AnimationClip,
   type AnimationMode,
   clipForMode,
-  frameAt,
+  frameIndexAt,
   longestDurationMs,
   type PlayerPosition,
   shouldChartOutcomes,
@@ -105,12 +105,12 @@ function momentOfLargestDifference(animations: readonly RunAnimation[], measure:
     (atMs) => atMs >= animation.warmupMs && atMs < endMs,
   );
   const gaps = times.map((atMs) => {
-    const ours = MEASURES[measure](animation, frameAt(animation, atMs));
-    const theirs = other ? MEASURES[measure](other, frameAt(other, atMs)) : 0;
+    const ours = MEASURES[measure](animation, frameIndexAt(animation, atMs));
+    const theirs = other ? MEASURES[measure](other, frameIndexAt(other, atMs)) : 0;
     return ours == null || theirs == null ? 0 : ours - theirs;
   });
   if (gaps.every((gap) => gap === 0)) {
-    const isAbsent = times.every((atMs) => !MEASURES[measure](animation, frameAt(animation, atMs)));
+    const isAbsent = times.every((atMs) => !MEASURES[measure](animation, frameIndexAt(animation, atMs)));
     if (isAbsent && measure !== 'latency') return momentOfLargestDifference(animations);
     if (other !== undefined) return momentOfLargestDifference([animation], measure);
   }

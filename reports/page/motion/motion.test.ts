@@ -3,7 +3,7 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { findIncident } from '../../compare/statistics/harm/incident.ts';
 import { incident } from '../../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
-import { legendOfMarks } from './legend.ts';
+import { swatchLegendHtml } from './legend.ts';
 import { animationModeForFigure, defaultPlayheadMs, initialPlayerPosition } from './moments.ts';
 import { nodeCard } from './node-card.ts';
 import { animationOf, type RunAnimation } from './run-animation.ts';
@@ -213,6 +213,6 @@ it('gives a node its own decisions, and the command that stops at the moment', (
 });
 
 it('shows a mark in the colour of each variant, if it is drawn so', () => {
-  const { text } = legendOfMarks({ gained: 'gained', fair: 'fair share' }, [], ['v0', 'v1']);
+  const { text } = swatchLegendHtml({ gained: 'gained', fair: 'fair share' }, [], ['v0', 'v1']);
   expect(text.match(/mark-[^"]+/g)).toEqual(['mark-gained v0', 'mark-gained v1', 'mark-fair']);
 });

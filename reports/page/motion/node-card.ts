@@ -2,11 +2,11 @@ import { groupBy } from '../../../sim/collections.ts';
 import { formatCallTime } from '../../../sim/units.ts';
 import { countWithNoun, formatBytes, formatMs, formatPercent, formatShortList, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, clipForMode, frameAt, type PlayerPosition } from './clip.ts';
+import { type AnimationClip, clipForMode, frameIndexAt, type PlayerPosition } from './clip.ts';
 import type { DataAnimation } from './data-animation.ts';
-import { columnsAt, nodeMovesSoFar } from './data-panel.ts';
+import { columnsInFrame, nodeMovesSoFar } from './data-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
-import { clusterFrameAt, describeNodeState, type FrameNode } from './scene.ts';
+import { clusterFrameAt, describeStateAndLoad, type FrameNode } from './scene.ts';
 
 const MAX_DECISIONS = 2;
 const MAX_PARTNERS = 5;
@@ -32,7 +32,7 @@ export function nodeCard(animation: RunAnimation, id: string, { subject, atMs }:
 function loadFacts(animation: RunAnimation, node: FrameNode, atMs: number) {
   const { name, hotspot, faults, index } = node;
   const facts = [
-    describeNodeState(node),
+    describeStateAndLoad(node),
     hotspot && `hot${hotspot.cause && ` from ${hotspot.cause}`}`,
     ...faults.map(({ line }) => line),
   ];
@@ -41,7 +41,7 @@ function loadFacts(animation: RunAnimation, node: FrameNode, atMs: number) {
 }
 
 function dataFacts(data: DataAnimation, clip: AnimationClip, id: string, atMs: number) {
-  const column = columnsAt(data, frameAt(clip, atMs)).find((each) => each.id === id);
+  const column = columnsInFrame(data, frameIndexAt(clip, atMs)).find((each) => each.id === id);
   if (column === undefined) return undefined;
   const moves = nodeMovesSoFar(clip, id, atMs);
   const partners = (side: 'from' | 'to') => {

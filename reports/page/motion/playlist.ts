@@ -3,7 +3,7 @@ import type { AnimationMode } from './clip.ts';
 import type { AnimationPanel } from './scene.ts';
 
 /** The animations of a report, one panel for each variant in order, and which of them are shown at first. */
-export interface VariantAnimations {
+export interface ReportPlaylist {
   readonly reels: readonly AnimationPanel[];
   readonly baseline: number;
   /** The index of the variant that is shown beside the baseline until the reader chooses another; -1 for none. */
@@ -13,7 +13,7 @@ export interface VariantAnimations {
 }
 
 export function shownPanels(
-  { reels: panels, baseline, rival }: Omit<VariantAnimations, 'subject'>,
+  { reels: panels, baseline, rival }: Omit<ReportPlaylist, 'subject'>,
   chosen = baseline,
 ): AnimationPanel[] {
   return sideBySideVariants({ baseline, rival }, chosen).flatMap((variant) => panels[variant] ?? []);

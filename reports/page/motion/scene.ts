@@ -1,5 +1,5 @@
-import { BLUE, colourClass, SIDE_BY_SIDE_COLOURS } from '../colours.ts';
-import { frameAt, overlapsFrameAt } from './clip.ts';
+import { BLUE_INDEX, colourClass, SIDE_BY_SIDE_COLOUR_INDEXES } from '../colours.ts';
+import { frameIndexAt, frameOverlapFilter } from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
 import type { TileMembers } from './tiles.ts';
 
@@ -12,7 +12,7 @@ export interface AnimationPanel {
 }
 
 export function panelColourClass({ colour }: AnimationPanel, side: number): string {
-  return colourClass(colour ?? SIDE_BY_SIDE_COLOURS[side] ?? BLUE);
+  return colourClass(colour ?? SIDE_BY_SIDE_COLOUR_INDEXES[side] ?? BLUE_INDEX);
 }
 
 export type ClusterFrame = ReturnType<typeof clusterFrameAt>;
@@ -20,8 +20,8 @@ export type FrameNode = ClusterFrame['nodes'][number];
 
 /** The load of the cluster in the frame that contains this time. */
 export function clusterFrameAt(animation: RunAnimation, atMs: number) {
-  const frame = frameAt(animation, atMs);
-  const isNow = overlapsFrameAt(animation, atMs);
+  const frame = frameIndexAt(animation, atMs);
+  const isNow = frameOverlapFilter(animation, atMs);
   const faults = animation.faults.filter(isNow);
   const hotspots = animation.hotspots.filter(isNow);
   const states = animation.states.filter(({ from, to }) => from <= frame && frame < to);
@@ -73,7 +73,7 @@ export function busiestNode(nodes: readonly FrameNode[]): FrameNode | undefined 
   )[0];
 }
 
-export function describeNodeState(node: FrameNode): string {
+export function describeStateAndLoad(node: FrameNode): string {
   if (isLink(node)) return `${node.role} ${node.busyPercent} % busy`;
   if (!isRunning(node)) return node.state === 'absent' ? 'not joined' : node.state;
   return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy, queue ${node.queue}`;

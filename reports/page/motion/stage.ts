@@ -3,14 +3,14 @@ import { type Html, html } from '../html.ts';
 import {
   type AnimationClip,
   clipForMode,
-  frameAt,
-  overlapsFrameAt,
+  frameIndexAt,
+  frameOverlapFilter,
   type PlayerPosition,
   shouldChartOutcomes,
 } from './clip.ts';
-import { columnScaleOf, dataPanel } from './data-panel.ts';
+import { columnScaleOf, dataPanelHtml } from './data-panel.ts';
 import { playerLegend } from './legend.ts';
-import { loadPanel } from './load-panel.ts';
+import { loadPanelHtml } from './load-panel.ts';
 import { type AnimationPanel, panelColourClass } from './scene.ts';
 import { timelineSvg } from './timeline.ts';
 
@@ -73,15 +73,17 @@ export function timeDependentParts(
     const options = { ...size, atMs, selected: selected?.side === side ? selected.id : undefined };
     const body =
       scale && animation.data
-        ? dataPanel(animation.data, clip, animation.variant, { ...options, scale })
-        : loadPanel(animation, options);
+        ? dataPanelHtml(animation.data, clip, animation.variant, { ...options, scale })
+        : loadPanelHtml(animation, options);
     const name = shorten(animation.variant, 40);
     return html`<div class="panel ${panelColourClass(panel, side)}" data-side="${side}">
 <p class="who"><b>${name}</b><span>${role}</span>${formatDataMovement(clip, atMs)}</p>${body}</div>`;
   });
   const now = panels
     .map(({ film }) => clipForMode(film, subject))
-    .flatMap((clip) => [...clip.faults, ...clip.phases].filter(overlapsFrameAt(clip, atMs)).map(({ label }) => label));
+    .flatMap((clip) =>
+      [...clip.faults, ...clip.phases].filter(frameOverlapFilter(clip, atMs)).map(({ label }) => label),
+    );
   const seed = panels[0]?.film.seed;
   return {
     moment: html`<b>${formatMs(atMs)}</b> of seed ${seed} <span>${formatShortList([...new Set(now)], 4)}</span>`,
@@ -92,8 +94,8 @@ export function timeDependentParts(
 
 function formatDataMovement(clip: AnimationClip, atMs: number): Html | null {
   if (atMs > clip.frames * clip.frameMs) return null;
-  const degraded = clip.degraded[frameAt(clip, atMs)] ?? 0;
-  const bytesPerS = clip.movedBytesPerS[frameAt(clip, atMs)] ?? 0;
+  const degraded = clip.degraded[frameIndexAt(clip, atMs)] ?? 0;
+  const bytesPerS = clip.movedBytesPerS[frameIndexAt(clip, atMs)] ?? 0;
   if (degraded === 0 && bytesPerS === 0) return null;
   const lacking = html`<span class="degraded" title="Under-replicated partitions">
 ${formatNumber(degraded, 9)} under-replicated${bytesPerS > 0 && ','}</span>`;

@@ -7,7 +7,7 @@ import {
 } from '../../../sim/record/schema.ts';
 import { capitalised, formatNumber, labelInSentence, shorten } from '../../answer/format.ts';
 import { nameSafeguards } from '../../answer/messages/store.ts';
-import type { StudyPicture } from '../../answer/study.ts';
+import type { StudyChart } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
 import { curveOf, plottedMetricForCause, plottedMetricLabel } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
@@ -21,7 +21,7 @@ import {
 } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
-import { studyFigure } from '../study.ts';
+import { staticChartFigure } from '../study.ts';
 import {
   labelledCell,
   numericColumnHeadings,
@@ -29,7 +29,7 @@ import {
   scrollingTable,
   tableCell,
   tableRow,
-  textHeadings,
+  textColumnHeadings,
 } from './table.ts';
 
 const ROLES: Readonly<Record<OmissionEffect['role'], string>> = {
@@ -48,12 +48,12 @@ export async function causesSection(parts: ReportContent): Promise<Html | null> 
   if (replays === undefined || replays.entries.length === 0) return null;
   const findings = replays.findings.map(async (finding) => {
     const picture = causePicture(finding, replays, parts);
-    return html`${picture && (await studyFigure(picture))}${replayTable(finding, replays, parts)}`;
+    return html`${picture && (await staticChartFigure(picture))}${replayTable(finding, replays, parts)}`;
   });
   return html`${await Promise.all(findings)}`;
 }
 
-function causePicture(finding: CauseFinding, replays: CauseReplays, parts: ReportContent): StudyPicture | undefined {
+function causePicture(finding: CauseFinding, replays: CauseReplays, parts: ReportContent): StudyChart | undefined {
   const { figure, limitMs, curve, effects, withoutAll } = finding;
   const { variant, seed } = replays;
   const record = parts.records.find((each) => each.variant.name === variant && each.seed === seed);
@@ -124,7 +124,7 @@ function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }
   const { withoutAll } = finding;
   return scrollingTable(
     `Replays, ${labelInSentence(label)}`,
-    [textHeadings(`Seed ${replays.seed}`), numericColumnHeadings(label, counted), textHeadings('Verdict')],
+    [textColumnHeadings(`Seed ${replays.seed}`), numericColumnHeadings(label, counted), textColumnHeadings('Verdict')],
     [
       row('As it ran', finding.real),
       rows,

@@ -2,7 +2,7 @@ import { groupBy } from '../../../sim/collections.ts';
 import { formatNumber, shorten } from '../../answer/format.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { type Html, html } from '../html.ts';
-import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textColumnHeadings } from './table.ts';
 
 /** The tables of checks. Violated checks are shown, and the other checks are folded away. */
 export function checksSection(scorecard: Scorecard): Html | null {
@@ -21,7 +21,7 @@ ${rest.length > 0 ? html`<details><summary>${summary}</summary>${checkTable('Che
 }
 
 function checkTable(name: string, checked: readonly Scorecard['checks'][]): Html {
-  const head = [textHeadings('Check', 'Statement', 'Verdict'), numericColumnHeadings('Evaluated')];
+  const head = [textColumnHeadings('Check', 'Statement', 'Verdict'), numericColumnHeadings('Evaluated')];
   return scrollingTable(name, head, checked.map(checkRow));
 }
 

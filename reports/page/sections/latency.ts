@@ -3,12 +3,19 @@ import { formatMs, formatNumber, NO_SAMPLE, shorten } from '../../answer/format.
 import type { PageData } from '../../charts/data/model.ts';
 import { closedLoopWarning } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
-import { labelledCell, numericColumnHeadings, rowHeading, scrollingTable, tableRow, textHeadings } from './table.ts';
+import {
+  labelledCell,
+  numericColumnHeadings,
+  rowHeading,
+  scrollingTable,
+  tableRow,
+  textColumnHeadings,
+} from './table.ts';
 
 const QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 
 /** The table of requests, failures and latency percentiles for each variant and operation, as load testers print it. */
-export function latencyTable(records: readonly RunRecord[], page: PageData): Html | null {
+export function latencySection(records: readonly RunRecord[], page: PageData): Html | null {
   const [all, ...others] = page.operations;
   if (all === undefined) return null;
   const warning = closedLoopWarning(records);
@@ -21,7 +28,7 @@ ${tables.length > 0 && html`<details><summary>By operation</summary>${tables}</d
 
 function operationTable(records: readonly RunRecord[], op: string, { seed }: PageData): Html {
   const head = [
-    textHeadings(`${op === 'all' ? 'All operations' : op} (seed ${seed})`),
+    textColumnHeadings(`${op === 'all' ? 'All operations' : op} (seed ${seed})`),
     numericColumnHeadings('Requests', 'Failed', 'Mean', ...QUANTILES.map(percentileLabel), 'Longest'),
   ];
   const rows = records.map((record) => operationRow(record, op));

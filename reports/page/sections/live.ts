@@ -1,14 +1,14 @@
 import type { RealProcessComparison } from '../../../sim/record/schema.ts';
 import { liveSummary, type SimVersusLiveRow } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
-import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textColumnHeadings } from './table.ts';
 
 /** The section that compares the simulated figures with those of the same trials on real processes. */
 export function realProcessComparisonSection(live: RealProcessComparison | undefined): Html | null {
   if (live === undefined) return null;
   const { answer, lines, tables, notes } = liveSummary(live);
   const comparisons = tables.map(({ variant, rows }) => {
-    const head = [textHeadings(variant), numericColumnHeadings('Simulated', 'Live', 'Error')];
+    const head = [textColumnHeadings(variant), numericColumnHeadings('Simulated', 'Live', 'Error')];
     return scrollingTable(`${variant}, simulated and live`, head, rows.map(liveRow), 'worlds');
   });
   return html`<h2>How far is the simulation from real processes?</h2>

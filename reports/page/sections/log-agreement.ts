@@ -1,7 +1,7 @@
 import type { LogLatencyComparison } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatValue, quantileName } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textColumnHeadings } from './table.ts';
 
 /**
  * The section that compares the latencies in the user's log with the simulated ones, also under suggested machine
@@ -25,7 +25,7 @@ as the client takes them: until it has the answer, in the same data centre, with
 
 function timesTable({ times, remedies }: LogLatencyComparison): Html {
   const withRemedies = remedies.map(({ option }) => html`Simulated with<br><code>${option}</code>`);
-  const head = [textHeadings('Answers'), numericColumnHeadings('Logged', 'Simulated', ...withRemedies)];
+  const head = [textColumnHeadings('Answers'), numericColumnHeadings('Logged', 'Simulated', ...withRemedies)];
   const rows = times.map(({ op, quantile, answers, loggedMs, lowMs, highMs, simulatedMs, apart }, i) => {
     const range = `${formatMs(lowMs)} to ${formatMs(highMs)}, of ${formatNumber(answers, 9)}`;
     return tableRow(

@@ -6,14 +6,14 @@ import {
   type TriedChange,
 } from '../../../sim/record/schema.ts';
 import { capitalised, countWithNoun, formatList, labelInSentence, shorten } from '../../answer/format.ts';
-import type { StudyPicture } from '../../answer/study.ts';
+import type { StudyChart } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
 import { curveOf, plottedMetricForRemedy, plottedMetricLabel } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
-import { describeRejection, describeRemedyCost, formatBeforeOrAfter } from '../../compare/answer.ts';
+import { describeRejection, describeRemedyCost, formatChangeValue } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
-import { studyFigure } from '../study.ts';
+import { staticChartFigure } from '../study.ts';
 import {
   labelledCell,
   numericColumnHeadings,
@@ -21,7 +21,7 @@ import {
   scrollingTable,
   tableCell,
   tableRow,
-  textHeadings,
+  textColumnHeadings,
 } from './table.ts';
 
 /**
@@ -33,7 +33,9 @@ export async function remediesSection(parts: ReportContent): Promise<Html | null
   if (search === undefined || record === undefined) return null;
   const under = parts.scorecard.variants.length > 1 ? ` under ${shorten(search.variant)}` : '';
   const trial = `${under} on seed ${search.seed}`;
-  const pictures = search.curves.flatMap((curve) => remedyPicture(curve, record, trial, parts) ?? []).map(studyFigure);
+  const pictures = search.curves
+    .flatMap((curve) => remedyPicture(curve, record, trial, parts) ?? [])
+    .map(staticChartFigure);
   const played = search.tried.filter(hasTrialRun).length;
   return html`${await Promise.all(pictures)}<h3>Which changes were tried?</h3>
 <p>The search played ${countWithNoun(played, 'change')}${trial}, within a budget of ${search.budget}.
@@ -46,7 +48,7 @@ function remedyPicture(
   record: RunRecord,
   trial: string,
   parts: ReportContent,
-): StudyPicture | undefined {
+): StudyChart | undefined {
   const subject = plottedMetricForRemedy(record, figure, isBySending === true);
   const real = curveOf(record, subject);
   const limitMs = record.scenario.slo.find((each) => each.figure === figure && isLatency(figure))?.max ?? null;
@@ -71,7 +73,7 @@ function triedTable(search: RemedySearch, { figures: terms }: RunRecord): Html {
   const columns = search.tried.find(({ figures }) => figures.length > 0)?.figures ?? [];
   const labels = columns.map(({ figure }) => terms[figure]?.label ?? figure);
   const cells = (figures: TriedChange['figures'], side: 'before' | 'after') =>
-    labels.map((label, i) => labelledCell(label, figures[i] ? formatBeforeOrAfter(figures[i], side, terms) : ''));
+    labels.map((label, i) => labelledCell(label, figures[i] ? formatChangeValue(figures[i], side, terms) : ''));
   const verdictOn = ({ rejection, options }: TriedChange) => {
     const remedy = search.found.find((each) => each.options === options);
     if (remedy !== undefined) {
@@ -93,7 +95,7 @@ function triedTable(search: RemedySearch, { figures: terms }: RunRecord): Html {
   );
   return scrollingTable(
     'Changes that were tried',
-    [textHeadings('Change'), numericColumnHeadings(...labels), textHeadings('Verdict')],
+    [textColumnHeadings('Change'), numericColumnHeadings(...labels), textColumnHeadings('Verdict')],
     [tableRow(rowHeading('As it ran', 'text'), cells(columns, 'before'), tableCell('', 'text')), rows],
     'tiles replays',
   );

@@ -3,7 +3,7 @@ import { countWithNoun, formatMs, formatNumber, shorten } from '../../answer/for
 import type { Trials } from '../../compare/statistics/trials.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
-import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textColumnHeadings } from './table.ts';
 
 /** The replay commands, the environment and the settings of each variant. */
 export function reproductionSection({ comparison, all: trials, record, records }: ReportContent): Html {
@@ -54,11 +54,15 @@ function settingsTable(trials: Trials): Html {
       tableCell(settings.join(', ') || 'as the scenario', 'long'),
     );
   });
-  return scrollingTable('Variants', textHeadings('Variant', 'Settings'), rows);
+  return scrollingTable('Variants', textColumnHeadings('Variant', 'Settings'), rows);
 }
 
 function fingerprintTable({ trials }: Comparison): Html {
-  const head = [textHeadings('Variant'), numericColumnHeadings('Seed'), textHeadings('Fingerprint', 'Record')];
+  const head = [
+    textColumnHeadings('Variant'),
+    numericColumnHeadings('Seed'),
+    textColumnHeadings('Fingerprint', 'Record'),
+  ];
   const rows = trials.map(({ variant, seed, fingerprint, file }) =>
     tableRow(
       tableCell(shorten(variant, 40), 'text name'),

@@ -2,7 +2,7 @@ import { shorten } from '../../answer/format.ts';
 import { line } from '../../answer/lines.ts';
 import { type Answer, describeExclusion, ELIMINATION_STEPS } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
-import { labelledCell, rowHeading, scrollingTable, tableRow, textHeadings } from './table.ts';
+import { labelledCell, rowHeading, scrollingTable, tableRow, textColumnHeadings } from './table.ts';
 
 const STEP_NAMES = {
   requirements: 'Requirements',
@@ -32,5 +32,5 @@ export function ruledOutSection({
       ),
   );
   return html`<h2>Why not the others?</h2>
-${scrollingTable('Variants that are ruled out', textHeadings('Variant', 'Step', 'Reason'), rows, 'tiles')}`;
+${scrollingTable('Variants that are ruled out', textColumnHeadings('Variant', 'Step', 'Reason'), rows, 'tiles')}`;
 }

@@ -12,7 +12,7 @@ export function numericColumnHeadings(...titles: readonly HtmlValue[]): Html {
 }
 
 /** Headings of columns that hold text, which is aligned to the left. */
-export function textHeadings(...titles: readonly HtmlValue[]): Html {
+export function textColumnHeadings(...titles: readonly HtmlValue[]): Html {
   return html`${titles.map((title) => html`<th class="text">${title}</th>`)}`;
 }
 

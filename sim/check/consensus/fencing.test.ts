@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { verdictLine } from '../testdata/check-events.ts';
 import { type BlockAcceptedEvent, FencingCheck } from './fencing.ts';
-import { SplitBrainCheck } from './one-content.ts';
+import { UniqueGenerationCheck } from './one-content.ts';
 
 const block = (change: Partial<BlockAcceptedEvent>): BlockAcceptedEvent => ({
   kind: 'block-accepted',
@@ -46,7 +46,7 @@ describe('I6 fencing', () => {
 
 describe('I6 contents of blocks', () => {
   it('catches two contents of one block, but lets an update have another', () => {
-    const check = new SplitBrainCheck();
+    const check = new UniqueGenerationCheck();
     check.onBlock(block({}), 'a', 1);
     check.onBlock(block({}), 'b', 2);
     check.onBlock(block({ generation: 2, checksum: 12 }), 'b', 3);

@@ -2,7 +2,7 @@ import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { Check } from '../check.ts';
 
-export type LeaseRevoked = Extract<StoreEvent, { kind: 'lease-revoked' }>;
+export type LeaseRevokedEvent = Extract<StoreEvent, { kind: 'lease-revoked' }>;
 
 /** Tolerance for the rounding error of converting times to and from a drifting clock. */
 const ROUNDING_MS = 0.001;
@@ -71,7 +71,7 @@ export class LeaseCheck extends Check {
     );
   }
 
-  onRevoked({ node, incarnation, term }: LeaseRevoked, leader: NodeId, nowMs: number): void {
+  onRevoked({ node, incarnation, term }: LeaseRevokedEvent, leader: NodeId, nowMs: number): void {
     // A paused leader applies its committed entries late. Such a revocation took effect before its successor led.
     const late = this.#appliedLate;
     if (late?.member === leader && late.term === term && late.atMs === nowMs) return;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import { Check } from '../check.ts';
 import type { BlockAcceptedEvent } from './fencing.ts';
 
@@ -10,7 +10,7 @@ const REMEMBERED = 8_192;
  * Detects split brain (invariant I6): if two leaders both committed, two writes would get the same generation, and one
  * block would have two contents.
  */
-export class SplitBrainCheck extends Check {
+export class UniqueGenerationCheck extends Check {
   readonly id = 'I6';
   readonly statement = 'No generation is given to two writes, and no block has two contents under one generation.';
   /** A ring buffer of recent writes, indexed by generation modulo its size. */
@@ -22,7 +22,7 @@ export class SplitBrainCheck extends Check {
   readonly #blockGenerations = new Float64Array(REMEMBERED);
   readonly #blockChecksums = new Float64Array(REMEMBERED);
 
-  onPut({ key, generation, checksum }: OperationEvent, node: NodeId, nowMs: number): void {
+  onPut({ key, generation, checksum }: OperationEndEvent, node: NodeId, nowMs: number): void {
     if (generation === 0) return;
     const slot = generation % REMEMBERED;
     const otherKey = this.#keys[slot] ?? '';

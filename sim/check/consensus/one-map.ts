@@ -12,10 +12,10 @@ export class MapAgreementCheck extends Check {
   readonly id = 'I7';
   readonly statement =
     'Each epoch has one cluster map wherever it is installed, and no node goes back to an older epoch.';
-  readonly #maps: MapsByEpoch;
+  readonly #maps: MapDigestsByEpoch;
   readonly #seen = new Map<NodeId, number>();
 
-  constructor(maps: MapsByEpoch) {
+  constructor(maps: MapDigestsByEpoch) {
     super();
     this.#maps = maps;
   }
@@ -54,7 +54,7 @@ const REMEMBERED = 256;
 const digests = new WeakMap<ClusterMap, string>();
 
 /** Remembers the first cluster map that was seen for each epoch, to compare later ones with it. */
-export class MapsByEpoch {
+export class MapDigestsByEpoch {
   readonly #digests = new Map<number, string>();
   /** The partition entries of the last digested map. `#hashes` is the XOR of their hashes, under two seeds. */
   #entries: readonly PartitionEntry[] = [];

@@ -1,6 +1,6 @@
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import { Check, type Violation } from '../check.ts';
-import { EMPTY_CHECKSUM, type ObservedKeyHistory } from './key-history.ts';
+import { EMPTY_CHECKSUM_SENTINEL, type ObservedKeyHistory } from './key-history.ts';
 import { type ExplainingWrite, UnexplainedReads } from './pending-reads.ts';
 
 /** Checks invariant I11: no client ever gets bytes that no client wrote. */
@@ -15,7 +15,7 @@ export class IntegrityCheck extends Check {
    * Resolves the pending reads that a successful or indeterminate write explains. Call it before the key's history is
    * updated.
    */
-  onWrite(event: OperationEvent, write: ExplainingWrite, calledMs: number): void {
+  onWrite(event: OperationEndEvent, write: ExplainingWrite, calledMs: number): void {
     if (!write.deletes) this.tally.pass(this.#pending.resolve(event.key, write, calledMs));
   }
 
@@ -25,7 +25,7 @@ export class IntegrityCheck extends Check {
   }
 
   /** Checks that a get returned content that was written. Call it before the key's history is updated. */
-  onGet(event: OperationEvent, history: ObservedKeyHistory, node: string, nowMs: number): void {
+  onGet(event: OperationEndEvent, history: ObservedKeyHistory, node: string, nowMs: number): void {
     const { key, status, generation, checksum } = event;
     if (status !== 'ok' || event.missing || checksum === 0) return;
     const known = history.version(generation);
@@ -34,7 +34,7 @@ export class IntegrityCheck extends Check {
       return this.tally.failAt(
         { timeMs: nowMs, node, key, event: 'get' },
         `a read of ${key}, generation ${generation}, gave bytes with checksum ${checksum}; ` +
-          `written was ${known.checksum === EMPTY_CHECKSUM ? 'an empty body' : known.checksum}`,
+          `written was ${known.checksum === EMPTY_CHECKSUM_SENTINEL ? 'an empty body' : known.checksum}`,
       );
     }
     if (history.mayHold(checksum) || (generation === 0 && history.held(checksum))) return this.tally.pass();

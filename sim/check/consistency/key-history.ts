@@ -3,7 +3,7 @@ import { TIME_TOLERANCE_MS } from '../check.ts';
 import type { LinearizabilityMonitor } from './linearizability-monitor.ts';
 
 /** A sentinel for the checksum of an empty object. Its real checksum is 0, which here means unknown. */
-export const EMPTY_CHECKSUM = -1;
+export const EMPTY_CHECKSUM_SENTINEL = -1;
 
 /** A version that surely existed: acknowledged, or returned by a read. */
 export interface KnownVersion {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { KeyHistories } from './key-model.ts';
+import { SampledKeyHistories } from './key-model.ts';
 
-describe('KeyHistories', () => {
+describe('SampledKeyHistories', () => {
   it('follows every key while there are few', () => {
-    const model = new KeyHistories(100);
+    const model = new SampledKeyHistories(100);
     for (let i = 0; i < 100; i++) model.preload(`k${i}`, i + 1, 1);
     expect([model.size, model.share]).toEqual([100, 1]);
     expect(model.of('k42')?.newest?.generation).toBe(43);
@@ -12,7 +12,7 @@ describe('KeyHistories', () => {
   it('follows an even sample of many, always the same keys, whatever their order', () => {
     const keys = Array.from({ length: 20_000 }, (_, i) => `object/${i}`);
     const sample = (order: readonly string[]) => {
-      const model = new KeyHistories(1_000);
+      const model = new SampledKeyHistories(1_000);
       for (const key of order) model.preload(key, 1, 1);
       return model;
     };
@@ -25,7 +25,7 @@ describe('KeyHistories', () => {
   });
 
   it('says nothing of keys outside the sample', () => {
-    const model = new KeyHistories(1);
+    const model = new SampledKeyHistories(1);
     for (let i = 0; i < 50; i++) model.preload(`k${i}`, 1, 1);
     const followed = Array.from({ length: 50 }, (_, i) => `k${i}`).filter((key) => model.of(key)?.acknowledged);
     expect(followed.length).toBeLessThanOrEqual(1);

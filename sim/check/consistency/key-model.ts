@@ -1,5 +1,5 @@
-import type { OperationEvent } from '../../record/operations.ts';
-import { EMPTY_CHECKSUM, ObservedKeyHistory } from './key-history.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
+import { EMPTY_CHECKSUM_SENTINEL, ObservedKeyHistory } from './key-history.ts';
 
 export interface KeyTrackingListener {
   onKey(key: string): void;
@@ -11,7 +11,7 @@ export interface KeyTrackingListener {
  * sample if there are too many. When it is full, the keys whose hash is in the upper half are dropped and no longer
  * accepted: adaptive sampling (Wegman 1984; Flajolet, "On adaptive sampling", Computing 1990).
  */
-export class KeyHistories {
+export class SampledKeyHistories {
   /** The callbacks that run when a key enters the sample or is dropped from it. */
   listener: KeyTrackingListener | undefined;
   readonly #most: number;
@@ -62,7 +62,7 @@ export class KeyHistories {
   }
 
   /** Updates the history of a key after a write. */
-  recordWrite(event: OperationEvent, history: ObservedKeyHistory, nowMs: number): void {
+  recordWrite(event: OperationEndEvent, history: ObservedKeyHistory, nowMs: number): void {
     const { op, status, generation, checksum, sizeBytes } = event;
     const deleted = op === 'delete';
     if (!deleted && status === 'unknown') history.scattered = true;
@@ -77,7 +77,7 @@ export class KeyHistories {
 
   /** Updates the history of a key after a get. */
   recordGet(
-    { status, missing, generation, checksum }: OperationEvent,
+    { status, missing, generation, checksum }: OperationEndEvent,
     history: ObservedKeyHistory,
     nowMs: number,
   ): void {
@@ -118,7 +118,7 @@ export class KeyHistories {
 }
 
 function contentOf(checksum: number, sizeBytes: number): number {
-  return checksum === 0 && sizeBytes === 0 ? EMPTY_CHECKSUM : checksum;
+  return checksum === 0 && sizeBytes === 0 ? EMPTY_CHECKSUM_SENTINEL : checksum;
 }
 
 /** Hashes a key to 32 bits, using FNV-1a with a final mix. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import { LinearizabilityCheck, type LinearizabilityScope } from './linearizability-check.ts';
 
-const BASE: OperationEvent = {
+const BASE: OperationEndEvent = {
   kind: 'operation',
   op: 'get',
   key: 'k',
@@ -20,7 +20,7 @@ const BASE: OperationEvent = {
 
 function stage(scope?: LinearizabilityScope) {
   const check = new LinearizabilityCheck(scope);
-  const report = (nowMs: number, change: Partial<OperationEvent>) => {
+  const report = (nowMs: number, change: Partial<OperationEndEvent>) => {
     const event = { ...BASE, ...change };
     check.onOperation(event, nowMs - event.latencyMs, nowMs);
   };

@@ -1,4 +1,4 @@
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import { Check } from '../check.ts';
 import type { ObservedKeyHistory } from './key-history.ts';
 import { type KeySampleSizes, MonitoredKeys } from './monitored-keys.ts';
@@ -40,7 +40,7 @@ export class LinearizabilityCheck extends Check {
   }
 
   /** Checks a finished operation. Passing the key's `history` saves a lookup. */
-  onOperation(event: OperationEvent, calledMs: number, nowMs: number, history?: ObservedKeyHistory): void {
+  onOperation(event: OperationEndEvent, calledMs: number, nowMs: number, history?: ObservedKeyHistory): void {
     const { op } = event;
     const monitor = op === 'list' ? undefined : this.#keys.of(event.key, nowMs, history);
     if (monitor === undefined) return;

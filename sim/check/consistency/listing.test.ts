@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import type { ListedPage } from '../../store/events.ts';
 import { operation, verdictLine } from '../testdata/check-events.ts';
-import { KeyHistories } from './key-model.ts';
+import { SampledKeyHistories } from './key-model.ts';
 import { ListingCheck } from './listing.ts';
 import { ResurrectionCheck } from './resurrection.ts';
 
 /** Keys a, b and d/1, d/2 written by generations 1 to 4 in this order; b deleted by 5. */
 function stage() {
-  const model = new KeyHistories(1_000);
+  const model = new SampledKeyHistories(1_000);
   const resurrection = new ResurrectionCheck();
   const check = new ListingCheck(model, resurrection);
-  const write = (nowMs: number, change: Partial<OperationEvent>) => {
+  const write = (nowMs: number, change: Partial<OperationEndEvent>) => {
     const event = operation({ op: 'put', checksum: 7, ...change });
     if (event.status === 'ok') check.onWrite(event, nowMs - event.latencyMs, 'client-1', nowMs);
     const history = model.of(event.key);

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../host.ts';
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import type { ListedPage } from '../../store/events.ts';
 import { SortedKeys } from '../../store/metadata/state/sorted-keys.ts';
 import { Check, TIME_TOLERANCE_MS, type ViolationText } from '../check.ts';
 import type { ObservedKeyHistory } from './key-history.ts';
-import type { KeyHistories } from './key-model.ts';
+import type { SampledKeyHistories } from './key-model.ts';
 import type { ResurrectionCheck } from './resurrection.ts';
 
 /**
@@ -34,7 +34,7 @@ export class ListingCheck extends Check {
   readonly id = 'I3';
   readonly statement =
     'Each page of a list equals the keys at one revision within its interval, complete and in order, and all pages of one listing show the same revision.';
-  readonly #model: KeyHistories;
+  readonly #model: SampledKeyHistories;
   readonly #resurrection: ResurrectionCheck;
   readonly #clock = new RevisionClock();
   readonly #pending: Page[] = [];
@@ -45,14 +45,14 @@ export class ListingCheck extends Check {
   #keys: SortedKeys | undefined;
   #unjudged = 0;
 
-  constructor(model: KeyHistories, resurrection: ResurrectionCheck) {
+  constructor(model: SampledKeyHistories, resurrection: ResurrectionCheck) {
     super();
     this.#model = model;
     this.#resurrection = resurrection;
   }
 
   /** Checks that an acknowledged write got a generation above every revision that was visible before its call. */
-  onWrite({ op, key, generation }: OperationEvent, calledMs: number, node: NodeId, nowMs: number): void {
+  onWrite({ op, key, generation }: OperationEndEvent, calledMs: number, node: NodeId, nowMs: number): void {
     const before = this.#clock.before(calledMs);
     this.#clock.note(generation, nowMs);
     if (generation > before) return;

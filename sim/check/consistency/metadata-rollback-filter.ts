@@ -1,5 +1,5 @@
 import type { NodeId, TraceEvent } from '../../host.ts';
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import type { CheckResult } from '../../record/schema.ts';
 
 /**
@@ -37,7 +37,7 @@ export class MetadataRollbackFilter {
   }
 
   /** Marks an operation's outcome as unknown if it overlaps the rollback, since it may have reached either history. */
-  asJudged(event: OperationEvent, nowMs: number): OperationEvent {
+  asJudged(event: OperationEndEvent, nowMs: number): OperationEndEvent {
     if (nowMs - event.latencyMs > this.#untilMs) return event;
     return { ...event, status: 'unknown', generation: 0 };
   }

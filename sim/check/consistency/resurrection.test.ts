@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import { Checker } from '../checker.ts';
 import { operation } from '../testdata/check-events.ts';
 
 function stage() {
   const checker = new Checker({ writeQuorum: 2, convergeWithinMs: 1, blocksOf: () => [] });
-  const report = (nowMs: number, change: Partial<OperationEvent>) =>
+  const report = (nowMs: number, change: Partial<OperationEndEvent>) =>
     checker.onEvent('client-1', operation(change), nowMs);
   const verdict = (id: string) => {
     const services = { gateways: ['g'], metadata: ['m'] };
@@ -102,7 +102,7 @@ describe('bounded staleness', () => {
   it('lets a read be as old as it may, and no older', () => {
     const run = (staleWithinMs: number) => {
       const checker = new Checker({ writeQuorum: 2, convergeWithinMs: 1, blocksOf: () => [], staleWithinMs });
-      const report = (nowMs: number, change: Partial<OperationEvent>) =>
+      const report = (nowMs: number, change: Partial<OperationEndEvent>) =>
         checker.onEvent('client-1', operation(change), nowMs);
       report(100, { op: 'put', generation: 1, checksum: 11 });
       report(1_000, { op: 'put', generation: 2, checksum: 12 });

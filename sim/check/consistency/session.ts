@@ -1,4 +1,4 @@
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import { Check, type Violation } from '../check.ts';
 import type { KnownVersion, ObservedKeyHistory } from './key-history.ts';
 import { type ExplainingWrite, UnexplainedReads } from './pending-reads.ts';
@@ -16,7 +16,7 @@ export class StaleReadCheck extends Check {
   #unfinished = 0;
 
   /** Resolves the pending reads of a missing key that a successful or indeterminate delete explains. */
-  onWrite(event: OperationEvent, write: ExplainingWrite, calledMs: number): void {
+  onWrite(event: OperationEndEvent, write: ExplainingWrite, calledMs: number): void {
     if (write.deletes) this.tally.pass(this.#pending.resolve(event.key, write, calledMs));
   }
 
@@ -27,7 +27,7 @@ export class StaleReadCheck extends Check {
 
   /** Checks a successful read against `floor`, the newest version that was certain when the read was called. */
   onRead(
-    event: OperationEvent,
+    event: OperationEndEvent,
     history: ObservedKeyHistory,
     floor: KnownVersion | 'none' | 'forgotten',
     node: string,

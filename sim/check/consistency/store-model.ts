@@ -1,4 +1,4 @@
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import type { SequentialModel } from './model.ts';
 
 /**
@@ -85,7 +85,7 @@ export const sequentialKeyModel: SequentialModel<KeyState, StoreOp> = {
  * Converts a client's operation to the model's form, and says whether it certainly took effect. Returns undefined if
  * the operation says nothing about the key.
  */
-export function storeOpOf(event: OperationEvent): { readonly op: StoreOp; readonly certain: boolean } | undefined {
+export function storeOpOf(event: OperationEndEvent): { readonly op: StoreOp; readonly certain: boolean } | undefined {
   const { op, status, generation, checksum } = event;
   const onlyIf = expectationOf(event);
   if (op === 'list' || status === 'failed') return undefined;
@@ -116,7 +116,7 @@ export function storeOpOf(event: OperationEvent): { readonly op: StoreOp; readon
   };
 }
 
-function expectationOf({ condition }: OperationEvent): number | undefined {
+function expectationOf({ condition }: OperationEndEvent): number | undefined {
   if (condition === undefined || condition.kind === 'none') return undefined;
   return condition.kind === 'if-absent' ? 0 : condition.generation;
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import { Check } from '../check.ts';
 
 export interface DiskSpaceUsage {
@@ -36,7 +36,7 @@ export class CapacityCheck extends Check {
     );
   }
 
-  onDelete({ key, status, error }: OperationEvent, node: NodeId, nowMs: number): void {
+  onDelete({ key, status, error }: OperationEndEvent, node: NodeId, nowMs: number): void {
     if (status === 'ok') return this.tally.pass();
     if (!error.includes('space') && !error.includes('full')) return;
     this.tally.failAt(

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { verdictLine } from '../testdata/check-events.ts';
-import { type LeftoverDeadlines, LeftoversCheck, type LeftoverWorkAndBlocks } from './leftovers.ts';
+import { LeftoversCheck, type LeftoversCheckContext, type LeftoverWorkAndBlocks } from './leftovers.ts';
 
 const IDLE = { leader: 'm', repairs: 0, moves: 0, transfers: 0 };
-const CALM: LeftoverDeadlines = {
+const CALM: LeftoversCheckContext = {
   nowMs: 500_000,
   workDueMs: 60_000,
   disturbedMs: 30_000,
@@ -11,7 +11,11 @@ const CALM: LeftoverDeadlines = {
   canBeReached: () => true,
 };
 
-function judge(left: Partial<LeftoverWorkAndBlocks>, due: Partial<LeftoverDeadlines> = {}, hasOrders = false): string {
+function judge(
+  left: Partial<LeftoverWorkAndBlocks>,
+  due: Partial<LeftoversCheckContext> = {},
+  hasOrders = false,
+): string {
   const check = new LeftoversCheck(200_000);
   const unknown = [
     { id: 'old', partition: 3, ageMs: 300_000 },

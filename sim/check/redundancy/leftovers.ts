@@ -3,7 +3,7 @@ import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
 
 /** The numbers of repairs, moves and transfers that the metadata leader has not finished. */
-export interface UnfinishedWorkCounts {
+export interface PendingDataMovement {
   readonly leader: NodeId;
   readonly repairs: number;
   readonly moves: number;
@@ -30,13 +30,13 @@ export interface FinalNodeBlocks {
 /** The unfinished repairs and moves, and the blocks on each node, at the end of a run. */
 export interface LeftoverWorkAndBlocks {
   /** The metadata leader's unfinished work; undefined if no leader could be inspected. */
-  readonly work: UnfinishedWorkCounts | undefined;
+  readonly work: PendingDataMovement | undefined;
   /** The block inventories of the data nodes that could be compared with the leader's state. */
   readonly inventories: readonly FinalNodeBlocks[];
 }
 
 /** The deadlines for finishing repairs and moves and for deleting orphaned blocks, and what may excuse missing them. */
-export interface LeftoverDeadlines {
+export interface LeftoversCheckContext {
   readonly nowMs: number;
   /** The time by which all repairs, moves and transfers had to be finished. */
   readonly workDueMs: number;
@@ -76,7 +76,7 @@ export class LeftoversCheck extends Check {
     else if (untilMs !== undefined && untilMs > nowMs) this.#suspectUntilMs.set(node, nowMs);
   }
 
-  close({ work, inventories }: LeftoverWorkAndBlocks, due: LeftoverDeadlines): void {
+  close({ work, inventories }: LeftoverWorkAndBlocks, due: LeftoversCheckContext): void {
     if (work === undefined) {
       this.#notJudged = 'there was no metadata leader to inspect';
       return;
@@ -99,8 +99,8 @@ export class LeftoversCheck extends Check {
   }
 
   #closeWork(
-    { leader, repairs, moves, transfers }: UnfinishedWorkCounts,
-    { nowMs, workDueMs, blocker }: LeftoverDeadlines,
+    { leader, repairs, moves, transfers }: PendingDataMovement,
+    { nowMs, workDueMs, blocker }: LeftoversCheckContext,
   ): void {
     const open = `${repairs} repairs, ${moves} moves and ${transfers} transfers`;
     if (repairs + moves + transfers === 0) return this.tally.pass();
@@ -116,7 +116,7 @@ export class LeftoversCheck extends Check {
   /** Returns the number of unknown blocks that are not yet due for deletion. */
   #closeInventory(
     { node, blocks, unknown, hasOrders }: FinalNodeBlocks,
-    { nowMs, disturbedMs, blocker }: LeftoverDeadlines,
+    { nowMs, disturbedMs, blocker }: LeftoversCheckContext,
   ): number {
     const calmSinceMs = Math.max(disturbedMs, this.#suspectUntilMs.get(node) ?? disturbedMs);
     const calm = blocker === undefined && nowMs - calmSinceMs > this.#orphanWithinMs && !hasOrders;

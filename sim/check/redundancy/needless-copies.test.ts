@@ -3,7 +3,7 @@ import type { MoveCause } from '../../algorithms/cluster-map.ts';
 import type { Disruption } from '../../algorithms/placements/placement.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { verdictLine } from '../testdata/check-events.ts';
-import { NeedlessCopiesCheck } from './needless-copies.ts';
+import { MinimalMovementCheck } from './needless-copies.ts';
 import { type KeyBlocksLookup, PartitionSizeTracker } from './partition-bytes.ts';
 
 const join: FaultRecord = {
@@ -50,7 +50,7 @@ function verdict(
     followsPlacement?: boolean;
   } = {},
 ): string {
-  const check = new NeedlessCopiesCheck(stored, disruption, followsPlacement);
+  const check = new MinimalMovementCheck(stored, disruption, followsPlacement);
   for (const [transferId, [cause, sizeBytes]] of copied.entries()) {
     check.onCopied({ kind: 'copied', id: 'b', transferId, cause, partition: transferId, from: 'a', sizeBytes });
     check.onEnded({ kind: 'move-ended', transferId, outcome, bytes: sizeBytes, blocks: 1, why: '' });

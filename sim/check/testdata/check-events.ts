@@ -1,5 +1,5 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
-import type { OperationEvent } from '../../record/operations.ts';
+import type { OperationEndEvent } from '../../record/operations.ts';
 import type { Check } from '../check.ts';
 
 /** Formats a check's verdict and detail as one line. */
@@ -9,7 +9,7 @@ export function verdictLine(check: Pick<Check, 'result'>): string {
 }
 
 /** Builds an operation event: a successful get of key `k` that took 10 ms, with `change` applied. */
-export function operation(change: Partial<OperationEvent>): OperationEvent {
+export function operation(change: Partial<OperationEndEvent>): OperationEndEvent {
   return {
     kind: 'operation',
     op: 'get',

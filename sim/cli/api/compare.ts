@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { UserError } from '../../errors.ts';
-import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
+import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { DEFAULT_OUTPUT_DIR, readConfig } from '../../experiment/scenario/file/config.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { findCausesByReplay } from '../../studies/causes/study.ts';
@@ -91,5 +91,5 @@ function parseAsCommandOptions(options: object): ComparisonOptions {
 function checkedSeeds(count: number): readonly number[] {
   if (!Number.isInteger(count) || count < 1)
     throw new UserError(`seeds: found ${count}; accepted: 1 or more, or a list`);
-  return firstSeeds(count);
+  return seedsUpTo(count);
 }

@@ -10,7 +10,7 @@ import {
 import { markdownTable } from '../../../reports/export/markdown.ts';
 import { itemAt } from '../../collections.ts';
 import { HOME } from '../../installation.ts';
-import { readComparison } from '../../record/comparison-file.ts';
+import { readComparisonWithRecords } from '../../record/comparison-file.ts';
 import type { RealProcessComparison } from '../../record/schema.ts';
 import { MACHINE_FILE } from '../commands/calibrate.ts';
 
@@ -43,7 +43,7 @@ export function runLiveBench(): Promise<string> {
 export async function tabulateLiveResults(folder: string): Promise<string> {
   const rows: string[][] = [];
   for (const name of SCENARIOS) {
-    const { live } = (await readComparison(join(folder, name))).comparison;
+    const { live } = (await readComparisonWithRecords(join(folder, name))).comparison;
     if (live === undefined) throw new Error(`${name}: found no results of real processes`);
     const { tables, choices } = liveSummary(live);
     const forecast = liveSummary(withoutDriftCorrection(live)).tables;

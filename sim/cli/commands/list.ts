@@ -3,9 +3,9 @@ import { z } from 'zod';
 import { ruledTable } from '../../../reports/export/terminal.ts';
 import { isUserError, UserError } from '../../errors.ts';
 import { importForListing } from '../../experiment/custom/modules/import-module.ts';
-import { withDefaults } from '../../experiment/scenario/file/defaults.ts';
-import { displayPath, findScenario, scenarioFolders, scenarioNames } from '../../experiment/scenario/file/find.ts';
-import { ignoreNoScenarioError, readScenario } from '../../experiment/scenario/file/read.ts';
+import { withTopLevelDefaults } from '../../experiment/scenario/file/defaults.ts';
+import { displayPath, findScenarioFile, scenarioFolders, scenarioNames } from '../../experiment/scenario/file/find.ts';
+import { ignoreNoScenarioExport, readScenario } from '../../experiment/scenario/file/read.ts';
 
 export function listCommand(): Command {
   return new Command('list')
@@ -44,10 +44,10 @@ const listedFieldsSchema = z.object({ question: z.string(), variants: z.record(z
 /** A scenario's row in the list. An unreadable file shows its error; a module that holds no scenario gets no row. */
 async function scenarioRow(root: string, name: string): Promise<string[] | undefined> {
   try {
-    const path = await findScenario(root, name);
-    const written = await readScenario(path, displayPath(root, path), importForListing).catch(ignoreNoScenarioError);
+    const path = await findScenarioFile(root, name);
+    const written = await readScenario(path, displayPath(root, path), importForListing).catch(ignoreNoScenarioExport);
     if (written === undefined) return undefined;
-    const { data } = listedFieldsSchema.safeParse(withDefaults(written.raw, path));
+    const { data } = listedFieldsSchema.safeParse(withTopLevelDefaults(written.raw, path));
     if (data === undefined) return [name, `${written.file}: found no scenario`, ''];
     return [name, data.question, Object.keys(data.variants).join(', ')];
   } catch (error) {

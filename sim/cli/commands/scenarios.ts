@@ -4,10 +4,10 @@ import { countWithNoun } from '../../../reports/answer/format.ts';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import { hasRefusedDrain } from '../../../reports/compare/statistics/failures.ts';
 import { wrapText } from '../../../reports/export/terminal.ts';
-import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
+import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { scenarioNames } from '../../experiment/scenario/file/find.ts';
 import { MAX_SCENARIO_SEEDS } from '../../experiment/scenario/file/limits.ts';
-import { ignoreNoScenarioError } from '../../experiment/scenario/file/read.ts';
+import { ignoreNoScenarioExport } from '../../experiment/scenario/file/read.ts';
 import { type ComparisonPlan, planComparison } from '../../studies/compare/plan.ts';
 import { requireKnown } from '../../studies/known-names.ts';
 import {
@@ -44,11 +44,11 @@ export function scenariosCommand(): Command {
 async function runCatalogue(root: string, { only, seeds, ...options }: CatalogueOptions): Promise<void> {
   const known = await scenarioNames(root);
   requireKnown('--only', only, known);
-  const wanted = { ...options, set: [], seeds: typeof seeds === 'number' ? firstSeeds(seeds) : seeds };
+  const wanted = { ...options, set: [], seeds: typeof seeds === 'number' ? seedsUpTo(seeds) : seeds };
   // Validate all scenarios before the first one runs.
   const plans: ComparisonPlan[] = [];
   for (const name of only ?? known) {
-    const planned = await planComparison(root, name, wanted).catch(ignoreNoScenarioError);
+    const planned = await planComparison(root, name, wanted).catch(ignoreNoScenarioExport);
     if (planned !== undefined) plans.push(planned);
   }
   const unexpected: string[] = [];

@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { askStatus } from '../../live/serve/monitoring/ask-status.ts';
-import { describeStatus } from '../output/cluster-status.ts';
+import { formatClusterStatus } from '../output/cluster-status.ts';
 
 const UNHEALTHY = 1;
 
@@ -13,7 +13,7 @@ export function statusCommand(): Command {
     .option('--json', 'print the status as JSON, which --cluster reads')
     .action(async (file: string | undefined, options: { readonly listen?: string; readonly json?: true }) => {
       const status = await askStatus({ ...options, file });
-      process.stdout.write(`${options.json ? JSON.stringify(status, null, 2) : describeStatus(status)}\n`);
+      process.stdout.write(`${options.json ? JSON.stringify(status, null, 2) : formatClusterStatus(status)}\n`);
       if (status.health !== 'healthy') process.exitCode = UNHEALTHY;
     });
 }

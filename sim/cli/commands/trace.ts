@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { Command } from 'commander';
-import { rankNotices } from '../../../reports/answer/notices.ts';
+import { formatAndRankNotices } from '../../../reports/answer/notices.ts';
 import { bullet } from '../../../reports/export/terminal.ts';
 import { resolveLogFormat } from '../../experiment/custom/load-plugins.ts';
 import { quoteForShell } from '../../experiment/runner/command.ts';
@@ -15,7 +15,7 @@ import { readTrace, type TraceReadOptions } from '../../traffic/trace/read-trace
 import { summariseTrace } from '../../traffic/trace/summarise-trace.ts';
 import { withTraceOptions } from '../options.ts';
 import { presentStudy, reproducibleCommandLine, type StudyOptions } from '../output/study.ts';
-import { CHART_WIDTH, formatTraceDescription, formatTraceSummary, originAsJson } from '../output/trace-description.ts';
+import { CHART_WIDTH, formatTraceDescription, originAsJson, traceAnswer } from '../output/trace-description.ts';
 
 interface ProfileCommandOptions extends TraceOptions {
   readonly name?: string;
@@ -45,7 +45,7 @@ function describeCommand(): Command {
       if (out !== undefined)
         return drawKeySpace(file, options, { out, ...(json && { json }), ...(verbose && { verbose }) }, command);
       const description = describeTrace(await readTrace(file, await resolveReadOptions(file, options)), CHART_WIDTH);
-      const { headline, notices } = formatTraceSummary(description);
+      const { headline, notices } = traceAnswer(description);
       const result = { headline, ...description, origin: originAsJson(description.origin), notices };
       process.stdout.write(
         json ? `${JSON.stringify(result, null, 2)}\n` : formatTraceDescription(description, verbose),
@@ -88,7 +88,7 @@ function profileCommand(): Command {
         ...(await resolveReadOptions(file, options)),
       });
       // Notices go to stderr, because the profile itself may go to stdout.
-      for (const { text, severity } of rankNotices(notices))
+      for (const { text, severity } of formatAndRankNotices(notices))
         if (severity !== 'detail') process.stderr.write(`${bullet(text)}\n`);
       const text = serializeProfile(profile);
       if (out === undefined) process.stdout.write(text);

@@ -12,7 +12,7 @@ import { formatBytes } from '../../units.ts';
 const MAX_LINES = 5;
 const COLOURS = { healthy: pc.green, degraded: pc.yellow, down: pc.red };
 
-export function describeStatus(status: ClusterStatus): string {
+export function formatClusterStatus(status: ClusterStatus): string {
   const { health, leader, partitions, partitionsShort, nodes, moves, hotKeys, fatalLoss } = status;
   const verdict = pc.bold(COLOURS[health](health));
   if (leader === null && nodes.every(({ state }) => state === 'unreachable')) {

@@ -20,7 +20,7 @@ const KEY_MAP_HINT = '--out DIR draws the keys, and finds hot prefixes and seque
 const LAYOUT = { chars: { mid: '', 'left-mid': '', 'mid-mid': '', 'right-mid': '' } };
 
 /** Summarises a trace: its size and rate in the headline, then its typical request, hottest key and peak rate. */
-export function formatTraceSummary(trace: TraceDescription): FormattedAnswer {
+export function traceAnswer(trace: TraceDescription): FormattedAnswer {
   const { requests, durationMs, keys, mix, objectBytes, hottest, rate, origin } = trace;
   const perS = (1_000 * requests) / durationMs;
   const [[op, most] = ['', 0]] = Object.entries(mix).sort(([, a], [, b]) => b - a);
@@ -53,7 +53,7 @@ export function formatTraceDescription(trace: TraceDescription, verbose: boolean
     ]);
   const hottest = ruledTable(['hottest keys', 'requests', 'share', 'size'], keys, LAYOUT);
   const table = `${ruledTable([], traceFigureRows(trace), LAYOUT)}\n${hottest}\n${rateChart(trace)}`;
-  return answerText(formatTraceSummary(trace), { table, paths: [KEY_MAP_HINT] }, verbose);
+  return answerText(traceAnswer(trace), { table, paths: [KEY_MAP_HINT] }, verbose);
 }
 
 /** Converts the facts about a trace's file for `--json`, with the notices as plain texts in `notes`. */

@@ -31,7 +31,7 @@ const ROUND_ROBIN_PLACEMENTS = ['modulo', 'kafka', 'directory'];
  *
  * @param tap - Wraps the placement inside the salt, so that it sees the salted input.
  */
-export function withSeededLayout<Scenario extends { readonly cluster: ClusterSpec }>(
+export function withSaltedPlacement<Scenario extends { readonly cluster: ClusterSpec }>(
   scenario: Scenario,
   seed: number,
   tap?: (definition: Definition, salt: PlacementSalt) => Definition['create'],

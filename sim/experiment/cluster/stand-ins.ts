@@ -1,8 +1,8 @@
-import { type ScenarioWithFileInlined, type Warning, warning } from '../warning.ts';
+import { type RawScenarioWithWarnings, type Warning, warning } from '../warning.ts';
 import { mapFaultTargets, targetsIn } from './fault-targets.ts';
 
-/** The number of data nodes that a scenario generates, without standbys. */
-export interface GeneratedNodeCounts {
+/** How many active and standby data nodes a scenario generates. */
+export interface DataNodeCounts {
   readonly count: number;
   readonly standby: number;
 }
@@ -23,9 +23,9 @@ const MIN_GROWTH = 2;
  */
 export function withSubstituteTargets(
   faults: Faults,
-  before: GeneratedNodeCounts,
+  before: DataNodeCounts,
   count: number,
-): { faults: Faults } & Pick<ScenarioWithFileInlined, 'warnings'> {
+): { faults: Faults } & Pick<RawScenarioWithWarnings, 'warnings'> {
   const named = new Set(targetsIn(faults));
   const free = Array.from({ length: count }, (_, i) => `data-${count - i}`);
   const unnamed = free.filter((name) => !named.has(name));

@@ -7,7 +7,7 @@ import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import type { Host } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
-import { type PlacementSalt, withSeededLayout } from './seeded-layout.ts';
+import { type PlacementSalt, withSaltedPlacement } from './seeded-layout.ts';
 
 /**
  * Wrappers with which an observer sees the calls to a cluster's algorithms, hosts and clients. A wrapper must behave
@@ -23,7 +23,7 @@ export interface ClusterInterceptors {
 
 /** Returns the cluster's specification with the placement salted for one seed, and the algorithms wrapped by `tap`. */
 export function instrumentedClusterSpec(spec: ClusterSpec, seed: number, tap: ClusterInterceptors = {}): ClusterSpec {
-  const { cluster } = withSeededLayout({ cluster: spec }, seed, tap.placement);
+  const { cluster } = withSaltedPlacement({ cluster: spec }, seed, tap.placement);
   const balancer = findAlgorithm('balancer', balancers, cluster.balancer.name);
   const rebalancer = findAlgorithm('rebalancer', rebalancers, cluster.rebalancer.name);
   return {

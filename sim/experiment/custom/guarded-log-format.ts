@@ -7,10 +7,10 @@ import type { TraceFormat, TraceRecord } from '../../traffic/readers/format.ts';
 import { operations } from '../../traffic/request.ts';
 import { TrafficError } from '../../traffic/traffic-error.ts';
 import type { CustomLogFormat } from '../schema/custom-parts.ts';
-import { formatOverrun } from '../watchdog/time-budget.ts';
+import { formatTimeLimit } from '../watchdog/time-budget.ts';
 import { formatReturnedValue, PluginCallGuard } from './call-guard.ts';
 import { withoutNondeterminism } from './forbidden.ts';
-import { CALL_LIMIT_MS } from './hang-watch.ts';
+import { CALL_CPU_LIMIT_MS } from './hang-watch.ts';
 import { runWithHangWatchdog } from './main-thread-watch.ts';
 import { PluginError } from './plugin-error.ts';
 
@@ -33,7 +33,7 @@ const recordSchema = strict({
  * Wraps a custom format for the readers, and checks its contract at every line. A line is malformed if the format
  * throws or returns an invalid request. Any other violation throws a TrafficError.
  */
-export function guardedLogFormat(definition: CustomLogFormat, title: string, limitMs = CALL_LIMIT_MS): TraceFormat {
+export function guardedLogFormat(definition: CustomLogFormat, title: string, limitMs = CALL_CPU_LIMIT_MS): TraceFormat {
   const { name, gridMs = 0, hasEpoch = false, unknownSizeBytes = 64 * 1024 } = definition;
   const watch = new PluginCallGuard('log format', name);
   const malformed = (what: string) => new InputError(`log format "${name}": ${what}`);
@@ -73,7 +73,7 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
       try {
         const outcome = withoutNondeterminism(() => runWithHangWatchdog(work, limitMs));
         if ('overrun' in outcome)
-          throw watch.failure('parse', `did not return within ${formatOverrun(outcome.overrun)}`);
+          throw watch.failure('parse', `did not return within ${formatTimeLimit(outcome.overrun)}`);
       } catch (error) {
         throw error instanceof PluginError ? new TrafficError(error.message) : error;
       }

@@ -4,7 +4,7 @@ import { type PluginMethod, readWatchdogState } from './call-guard.ts';
 import { isDebugged } from './inspector.ts';
 
 /** The processor time that one call of a plugin may take. */
-export const CALL_LIMIT_MS = 10_000;
+export const CALL_CPU_LIMIT_MS = 10_000;
 
 /**
  * Watches a worker from another thread, and reports once if a call of a plugin exceeds the limit. Such a call

@@ -13,7 +13,7 @@ import { importDeterministicModule } from './modules/import-module.ts';
 import type { PluginKind } from './plugin-error.ts';
 import { programAsDefinition } from './program/definitions.ts';
 import { Program } from './program/program.ts';
-import { isProgram, readProgramAndSource } from './program/program-file.ts';
+import { isProgramPath, readProgramAndSource } from './program/program-file.ts';
 
 /** Imports the file of a plugin, and checks the fields of the definition that it exports. */
 
@@ -74,7 +74,7 @@ export async function importPlugin(kind: PluginKind, file: string, written: stri
   const where = `${place}: '${written}'`;
   const family = families.find((each) => each === kind);
   const { definition, source, program } =
-    family && isProgram(file) ? programPlugin(family, file, where) : await modulePlugin(kind, file, where);
+    family && isProgramPath(file) ? programPlugin(family, file, where) : await modulePlugin(kind, file, where);
   const digest = createHash('sha256').update(source).digest('hex').slice(0, 16);
   // The digest must not depend on the project's location.
   const shownPath = isAbsolute(written) ? basename(written) : written;

@@ -22,7 +22,7 @@ const HOT_RANGE_AIM = 0.8;
  * @throws TrafficError if the trace can't be read
  */
 export async function chooseReplayPace(root: string, scenario: TrialScenario, trace: TraceSpec): Promise<Pace> {
-  const pacing = await replayLoadPredictorOf(root, scenario, trace);
+  const pacing = await readTracePacing(root, scenario, trace);
   let pace = await paceForEvenLoad(root, scenario, trace, pacing);
   // A speed that suits an even load could overload a hot range and leave no latency to compare, so it is lowered.
   for (let round = 0; scenario.cluster.keyLayout === 'ordered' && round < MAX_ROUNDS; round++) {
@@ -56,7 +56,7 @@ async function paceForEvenLoad(
 }
 
 /** Statistics of a trace as the scenario plays it. @throws TrafficError if it can't be read */
-export function replayLoadPredictorOf(
+export function readTracePacing(
   root: string,
   { duration, cluster }: TrialScenario,
   trace: TraceSpec,

@@ -20,7 +20,7 @@ export interface LoggedFailure {
 }
 
 /** Downtime of a machine in the simulated cluster. */
-export interface MachineOutage {
+export interface SimulatedOutage {
   /** A node's id, or a whole host such as `host:ceph-07`. */
   readonly target: string;
   readonly startMs: number;
@@ -37,7 +37,7 @@ export type NoticeHandler = (notices: readonly Notice[]) => void;
  *
  * @throws InputError naming the line, what was found and what is accepted.
  */
-export type FailureReader = (text: string, warn?: NoticeHandler) => readonly LoggedFailure[];
+export type FailureLogParser = (text: string, warn?: NoticeHandler) => readonly LoggedFailure[];
 
 export function requireEndAfterStart(failure: LoggedFailure): LoggedFailure {
   if (failure.endMs === null || failure.endMs >= failure.startMs) return failure;

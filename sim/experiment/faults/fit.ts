@@ -1,8 +1,8 @@
 import { bisect } from '../../traffic/trace/pace.ts';
-import type { MachineOutage } from './failure.ts';
+import type { SimulatedOutage } from './failure.ts';
 
 /** The simulated time into which a failure log must fit, in ms. */
-export interface OutageTimeLimits {
+export interface OutageTimeBudget {
   readonly lengthMs: number;
   /** Time from power-on until a machine serves again. */
   readonly restartMs: number;
@@ -12,7 +12,7 @@ export interface OutageTimeLimits {
 
 /** Outages in simulated time, where time 0 is the start of the first outage. */
 export interface TimeCompressedOutages {
-  readonly outages: readonly MachineOutage[];
+  readonly outages: readonly SimulatedOutage[];
   /** Speed-up over the log, outside the skipped quiet periods. */
   readonly timeScale: number;
 }
@@ -35,8 +35,8 @@ interface Transition {
  * @param repairTime - How long it takes to copy what a lost machine held, in the log's time.
  */
 export function compressOutageTimeline(
-  outages: readonly MachineOutage[],
-  budget: OutageTimeLimits,
+  outages: readonly SimulatedOutage[],
+  budget: OutageTimeBudget,
   repairTime: number,
 ): TimeCompressedOutages {
   const transitions = outages
@@ -56,7 +56,7 @@ export function compressOutageTimeline(
   };
 }
 
-function transitionsOf({ startMs, endMs }: MachineOutage, outage: number, repairTime: number): Transition[] {
+function transitionsOf({ startMs, endMs }: SimulatedOutage, outage: number, repairTime: number): Transition[] {
   const fails = { outage, returns: false, atMs: startMs, settledMs: Math.min(endMs, startMs + repairTime) };
   if (endMs === Number.POSITIVE_INFINITY) return [fails];
   return [fails, { outage, returns: true, atMs: endMs, settledMs: endMs + Math.min(endMs - startMs, repairTime) }];

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import { formatNotice } from '../../../reports/answer/notices.ts';
-import { detectFailureLogFormat, FAILURE_FORMATS } from './formats.ts';
+import { detectFailureLogFormat, FAILURE_LOG_PARSERS } from './formats.ts';
 
 const read = (text: string) =>
-  FAILURE_FORMATS[detectFailureLogFormat(text)](text).map(({ node, startMs, endMs }) => `${node} ${startMs} ${endMs}`);
+  FAILURE_LOG_PARSERS[detectFailureLogFormat(text)](text).map(
+    ({ node, startMs, endMs }) => `${node} ${startMs} ${endMs}`,
+  );
 
 it.each([
   ['events', 'node,time,event_type\na,1,fault_start\nb,2,fault_start\na,5,fault_end'],
@@ -46,7 +48,7 @@ it.each([
 
 function noted(text: string) {
   const notes: string[] = [];
-  return { failures: FAILURE_FORMATS.csv(text, (more) => notes.push(...more.map(formatNotice))), notes };
+  return { failures: FAILURE_LOG_PARSERS.csv(text, (more) => notes.push(...more.map(formatNotice))), notes };
 }
 
 it.each([

@@ -2,10 +2,10 @@ import { datesLike } from '../../input/dates.ts';
 import { hasJson, readAsTable } from '../../input/embedded-json.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { tableOf } from '../../input/table.ts';
-import { type FailureReader, type LoggedFailure, requireEndAfterStart } from './failure.ts';
+import { type FailureLogParser, type LoggedFailure, requireEndAfterStart } from './failure.ts';
 import { parseOutageTable } from './outage-table.ts';
 
-export const FAILURE_FORMATS = {
+export const FAILURE_LOG_PARSERS = {
   /** Reads a table or JSON objects, with one entry for each outage, or one for each start and each end. */
   csv: (text, warn?) =>
     hasJson(text) ? readAsTable(text, (csv) => parseOutageTable(csv, warn)) : parseOutageTable(text, warn),
@@ -13,10 +13,10 @@ export const FAILURE_FORMATS = {
   lanl: readLanl,
   /** Google cluster data 2011, `machine_events`: a machine is gone from its REMOVE to its next ADD. */
   'google-machine-events': readGoogleMachineEvents,
-} as const satisfies Record<string, FailureReader>;
+} as const satisfies Record<string, FailureLogParser>;
 
 /** Detects the format of a failure log from its first lines. */
-export function detectFailureLogFormat(text: string): keyof typeof FAILURE_FORMATS {
+export function detectFailureLogFormat(text: string): keyof typeof FAILURE_LOG_PARSERS {
   const [line = '', next = ''] = text.split('\n', 2);
   if (hasJson(line)) return 'csv';
   if (line.includes('Prob Started')) return 'lanl';

@@ -1,12 +1,12 @@
 import { type NamedNode, NodeNames } from '../../topology/node-names.ts';
-import type { LoggedFailure, MachineOutage } from './failure.ts';
-import { compressOutageTimeline, type OutageTimeLimits } from './fit.ts';
+import type { LoggedFailure, SimulatedOutage } from './failure.ts';
+import { compressOutageTimeline, type OutageTimeBudget } from './fit.ts';
 import { LoggedMachineToNodeMap } from './machine-mapping.ts';
 import type { FailureLogSpec } from './schema.ts';
 
 export interface OutageReplayPlan {
   /** The outages to play, in the scenario's time. */
-  readonly outages: readonly MachineOutage[];
+  readonly outages: readonly SimulatedOutage[];
   /** Time in the log from the first start to the last known end. */
   readonly loggedMs: number;
   /** The number of outages that would begin after the scenario's end. */
@@ -33,7 +33,7 @@ export interface OutageReplayContext {
   /** The end of the replay; outages that start later are dropped. */
   readonly endMs: number;
   /** The time available to a log with `timeScale: fit`. */
-  readonly budget: OutageTimeLimits & { readonly atMs: number };
+  readonly budget: OutageTimeBudget & { readonly atMs: number };
 }
 
 /** The minimum duration of an outage; shorter outages are extended. */
@@ -94,12 +94,12 @@ function narrowToDisk(failure: LoggedFailure, known: NodeNames): LoggedFailure {
 
 /** Converts outages to the scenario's time, by the log's `timeScale` or by a scale that fits them into the run. */
 function toScenarioTime(
-  logged: readonly MachineOutage[],
+  logged: readonly SimulatedOutage[],
   { at, timeScale, repairTime }: FailureLogSpec,
   originMs: number,
   budget: OutageReplayContext['budget'],
 ): Pick<OutageReplayPlan, 'outages' | 'timeScale' | 'repairTime'> {
-  const mapTimes = (outages: readonly MachineOutage[], time: (ms: number) => number) =>
+  const mapTimes = (outages: readonly SimulatedOutage[], time: (ms: number) => number) =>
     outages.map((outage) => ({ ...outage, startMs: time(outage.startMs), endMs: time(outage.endMs) }));
   if (timeScale !== 'fit') {
     const outages = mapTimes(logged, (ms) => (at ?? 0) + (ms - originMs) / timeScale);
@@ -112,9 +112,9 @@ function toScenarioTime(
 }
 
 /** Merges overlapping outages of the same target. */
-function mergeOverlapping(outages: readonly MachineOutage[]): readonly MachineOutage[] {
+function mergeOverlapping(outages: readonly SimulatedOutage[]): readonly SimulatedOutage[] {
   const latest = new Map<string, number>();
-  const result: MachineOutage[] = [];
+  const result: SimulatedOutage[] = [];
   for (const outage of outages) {
     const position = latest.get(outage.target) ?? result.length;
     const before = result[position];
@@ -128,7 +128,7 @@ function mergeOverlapping(outages: readonly MachineOutage[]): readonly MachineOu
   return result;
 }
 
-function loggedLengthMs(outages: readonly MachineOutage[]): number {
+function loggedLengthMs(outages: readonly SimulatedOutage[]): number {
   const known = outages.map(({ startMs, endMs }) => (endMs === Number.POSITIVE_INFINITY ? startMs : endMs));
   return known.reduce((last, ms) => Math.max(last, ms), 0) - (outages[0]?.startMs ?? 0);
 }

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { accepted, positive, strict, text } from '../../input/fields.ts';
 import { duration } from '../../input/units.ts';
-import { FAILURE_FORMATS } from './formats.ts';
+import { FAILURE_LOG_PARSERS } from './formats.ts';
 
-const formats = Object.keys(FAILURE_FORMATS);
+const formats = Object.keys(FAILURE_LOG_PARSERS);
 
 /** An entry among a scenario's `faults` that stands for all outages of a recorded log. */
 export const failureLogSchema = strict({

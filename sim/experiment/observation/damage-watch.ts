@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import type { DamagedBlock, InjectedDamage, ReadFailureMode } from '../../record/cluster/injected-damage.ts';
+import type { DamagedBlock, DiskReadFailureSeverity, InjectedDamage } from '../../record/cluster/injected-damage.ts';
 import type { FileRange } from '../../simulator/disk/disk-damage.ts';
 import type { DataNode } from '../../store/datanode/data-node.ts';
 import type { StoreEvent } from '../../store/events.ts';
@@ -18,7 +18,7 @@ interface WatchedBlock extends DamagedBlock {
 
 /** Follows the damage that faults do to the data nodes' disks, from the fault until a good copy replaces it. */
 export class DiskDamageTracker implements InjectedDamage {
-  readonly failingDisks = new Map<NodeId, ReadFailureMode>();
+  readonly failingDisks = new Map<NodeId, DiskReadFailureSeverity>();
   readonly #cluster: Cluster;
   readonly #onChange: (partition?: number) => void;
   /** The blocks that have a damaged copy, by partition and block id. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import type { WorldEvent } from '../../simulator/events.ts';
+import type { ProcessLifecycleEvent } from '../../simulator/events.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
@@ -16,7 +16,7 @@ export class CrashedClientLossCounter {
   }
 
   /** Notes that a process has started or ended, if it is a client's. */
-  onEvent(id: NodeId, { kind }: WorldEvent, { world, nodes, clients }: Cluster): void {
+  onEvent(id: NodeId, { kind }: ProcessLifecycleEvent, { world, nodes, clients }: Cluster): void {
     if (world.node(id).spec.role !== 'client' || (kind !== 'process-started' && kind !== 'process-ended')) return;
     const client = clients[nodes.filter(({ role }) => role === 'client').findIndex((node) => node.id === id)];
     if (kind === 'process-ended' && client !== undefined && this.#down.get(id)?.client !== client)

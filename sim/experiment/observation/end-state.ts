@@ -1,7 +1,7 @@
 import type { FinishedRunFacts } from '../../check/checker-input.ts';
 import type { ConservationEquation } from '../../check/conservation.ts';
 import type { GatewayCounts } from '../../check/gateway.ts';
-import type { FinalNodeBlocks, OrphanedBlock, UnfinishedWorkCounts } from '../../check/redundancy/leftovers.ts';
+import type { FinalNodeBlocks, OrphanedBlock, PendingDataMovement } from '../../check/redundancy/leftovers.ts';
 import type { NodeId } from '../../host.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
@@ -123,7 +123,7 @@ function gatewayCounts({ gatewayViews }: Cluster): GatewayCounts[] {
   );
 }
 
-function openWorkOf(leader: NodeId, { repairs, moves, transfers }: Backlog): UnfinishedWorkCounts {
+function openWorkOf(leader: NodeId, { repairs, moves, transfers }: Backlog): PendingDataMovement {
   return { leader, repairs, moves, transfers: transfers.length };
 }
 
@@ -135,7 +135,7 @@ function nodeInventoriesOf({ world }: Cluster, inventories: readonly Inventory[]
 }
 
 /** The gateway policies that currently have no effect, with the affected nodes; undefined if there are none. */
-export function ineffectiveGatewayPolicies({ gatewayViews }: Pick<Cluster, 'gatewayViews'>): RunRecord['switchedOff'] {
+export function inactiveGatewayPolicies({ gatewayViews }: Pick<Cluster, 'gatewayViews'>): RunRecord['switchedOff'] {
   const found = new Map<string, { policy: string; why: string; nodes: string[] }>();
   for (const [node, processes] of gatewayViews) {
     for (const { policy, why } of processes.at(-1)?.switchedOff() ?? []) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMap, MapNode, Membership } from '../../algorithms/cluster-map.ts';
 import { PartitionSizeTracker } from '../../check/redundancy/partition-bytes.ts';
-import { MinimumMovement } from './membership.ts';
+import { MinimumMovementTracker } from './membership.ts';
 
 /** 12 partitions of 10 bytes, one replica each, given to `owners` in turn. */
 function mapOf(epoch: number, members: Readonly<Record<string, Membership>>, owners: readonly string[]): ClusterMap {
@@ -25,10 +25,10 @@ function mapOf(epoch: number, members: Readonly<Record<string, Membership>>, own
   return { epoch, replication: 1, nodes, partitions };
 }
 
-function followed(...maps: readonly ClusterMap[]): MinimumMovement {
+function followed(...maps: readonly ClusterMap[]): MinimumMovementTracker {
   const stored = new PartitionSizeTracker((key) => [{ id: key, partition: Number(key), sizeBytes: 10 }]);
   for (let key = 0; key < 12; key++) stored.onWrite(String(key));
-  const bytes = new MinimumMovement(stored);
+  const bytes = new MinimumMovementTracker(stored);
   const [first, ...others] = maps;
   if (first !== undefined) bytes.setMap(first);
   bytes.begin();

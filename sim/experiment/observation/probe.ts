@@ -1,14 +1,14 @@
 import type { NodeId, TraceEvent } from '../../host.ts';
-import { Buckets } from '../../record/buckets.ts';
+import { TimeBuckets } from '../../record/buckets.ts';
 import { HarmCauseTracker } from '../../record/causes/harmed-operations.ts';
-import { figuresOfProbe } from '../../record/figures.ts';
-import { ClientHarm } from '../../record/harm/client-harm.ts';
-import { type EndedKeyedOperation, LoadFigures } from '../../record/loads.ts';
-import { ClientOperationStats, type OperationEvent } from '../../record/operations.ts';
+import { clientFiguresOf } from '../../record/figures.ts';
+import { ClientHarmTracker } from '../../record/harm/client-harm.ts';
+import { type EndedKeyedOperation, PerLoadStatsRecorder } from '../../record/loads.ts';
+import { ClientOperationStats, type OperationEndEvent } from '../../record/operations.ts';
 import type { HarmedRequestsRecord, RunRecord } from '../../record/schema.ts';
-import type { WorldEvent } from '../../simulator/events.ts';
+import type { ProcessLifecycleEvent } from '../../simulator/events.ts';
 import type { ResolvedTargets } from '../../simulator/faults/injector.ts';
-import type { KernelObserver } from '../../simulator/kernel/kernel.ts';
+import type { TickObserver } from '../../simulator/kernel/kernel.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Load, TrafficPlan } from '../../traffic/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -16,7 +16,7 @@ import type { Trial } from '../trial-input.ts';
 import type { TrafficDriver } from '../workload/driver.ts';
 import { sloLimitsOf } from './describe-trial.ts';
 import { CrashedClientLossCounter } from './down-clients.ts';
-import { correctClockDrift } from './true-time.ts';
+import { withTrueLatency } from './true-time.ts';
 
 /** The reduced record of a probe, which is a trial that measures only the clients' figures and runs no checks. */
 export interface ProbeRecord extends Pick<RunRecord, 'seed' | 'fingerprint' | 'operations' | 'figures' | 'checks'> {
@@ -49,15 +49,15 @@ export interface EarlyStopRule {
 const STOP_MARGIN = 1.5;
 
 /** A lightweight observer that counts the clients' operations as the recorder does, and nothing else. */
-export class ClientMetricsObserver implements KernelObserver {
+export class ClientMetricsObserver implements TickObserver {
   readonly everyMs: number;
   readonly #trial: Trial;
   readonly #plan: TrafficPlan;
-  readonly #buckets: Buckets;
+  readonly #buckets: TimeBuckets;
   readonly #operations: ClientOperationStats;
-  readonly #loads: LoadFigures;
+  readonly #loads: PerLoadStatsRecorder;
   readonly #harmed: HarmCauseTracker;
-  readonly #harm: ClientHarm;
+  readonly #harm: ClientHarmTracker;
   readonly #downClients = new CrashedClientLossCounter((_client, requests) => {
     this.#operations.addUnknownToBucket(requests);
     this.#harm.onLostByClient(requests, this.#nowMs());
@@ -77,14 +77,14 @@ export class ClientMetricsObserver implements KernelObserver {
     const { duration: durationMs, warmup: warmupMs, slo, slowAbove } = trial.variant.scenario;
     this.#trial = trial;
     this.#plan = plan;
-    this.#buckets = new Buckets(durationMs);
+    this.#buckets = new TimeBuckets(durationMs);
     this.everyMs = this.#buckets.widthMs;
     this.#operations = new ClientOperationStats(this.#buckets);
-    this.#loads = new LoadFigures(plan.names, this.#buckets, { warmupMs, durationMs });
+    this.#loads = new PerLoadStatsRecorder(plan.names, this.#buckets, { warmupMs, durationMs });
     const limits = { slo: sloLimitsOf(slo), slowAboveMs: slowAbove };
     const traffic = { durationMs, warmupMs, loads: plan.names, isClosedLoop: plan.isClosed };
     this.#harmed = new HarmCauseTracker(limits, this.#buckets);
-    this.#harm = new ClientHarm({ ...limits, ...traffic, disturbedAtMs: null }, this.#buckets);
+    this.#harm = new ClientHarmTracker({ ...limits, ...traffic, disturbedAtMs: null }, this.#buckets);
     this.#stops = stops.map((stop) => ({ stop, bad: 0 }));
   }
 
@@ -113,11 +113,11 @@ export class ClientMetricsObserver implements KernelObserver {
   }
 
   onEvent(node: NodeId, traced: TraceEvent): void {
-    const event = traced as StoreEvent | WorldEvent;
+    const event = traced as StoreEvent | ProcessLifecycleEvent;
     const cluster = this.#cluster;
     if (cluster === undefined) return;
     if (event.kind === 'operation')
-      this.#onOperation(correctClockDrift(event, cluster.world.node(node).drift, cluster.world.kernel.nowMs));
+      this.#onOperation(withTrueLatency(event, cluster.world.node(node).drift, cluster.world.kernel.nowMs));
     else if (event.kind === 'process-started' || event.kind === 'process-ended')
       this.#downClients.onEvent(node, event, cluster);
   }
@@ -160,7 +160,7 @@ export class ClientMetricsObserver implements KernelObserver {
       operations,
       sent: this.#harm.finish().sent,
       figures: {
-        ...figuresOfProbe(run),
+        ...clientFiguresOf(run),
         ...this.#loads.finish(traffic?.openByLoad ?? new Map(), this.#harm),
       },
       harmed: this.#harmed.finish().map(({ causes, ...counts }) => counts),
@@ -170,7 +170,7 @@ export class ClientMetricsObserver implements KernelObserver {
     };
   }
 
-  #onOperation(operation: OperationEvent): void {
+  #onOperation(operation: OperationEndEvent): void {
     const nowMs = this.#nowMs();
     const calledMs = nowMs - operation.latencyMs;
     const { warmup, duration } = this.#trial.variant.scenario;
@@ -192,7 +192,7 @@ export class ClientMetricsObserver implements KernelObserver {
   }
 }
 
-function isBad({ op, status, latencyMs }: OperationEvent, { slow }: EarlyStopRule): boolean {
+function isBad({ op, status, latencyMs }: OperationEndEvent, { slow }: EarlyStopRule): boolean {
   if (slow === undefined) return status !== 'ok';
   return status === 'ok' && latencyMs > slow.overMs && (slow.op === op || slow.op === 'all');
 }

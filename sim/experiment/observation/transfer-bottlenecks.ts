@@ -42,7 +42,7 @@ interface OpenCopy {
 }
 
 /** Finds the bottleneck of each data transfer in an ordinary trial: its rate limit, or else its busiest device. */
-export class TransferBottlenecks {
+export class TransferBottleneckTracker {
   readonly #world: World;
   readonly #limits: MetadataSettings['transfers'];
   readonly #isAtBackfillRate: boolean;

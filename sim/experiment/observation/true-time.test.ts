@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DriftingClock } from '../../simulator/drifting-clock.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import { correctClockDrift } from './true-time.ts';
+import { withTrueLatency } from './true-time.ts';
 
 it('the latency of an operation is in true time, whatever the drift of its client', () => {
   const clock = new DriftingClock();
@@ -24,6 +24,6 @@ it('the latency of an operation is in true time, whatever the drift of its clien
     latencyMs: clock.localMs(400) - startedMs,
   };
   expect(reported.latencyMs).toBe(200);
-  expect(correctClockDrift(reported, clock, 400)).toEqual({ ...reported, latencyMs: 250 });
-  expect(correctClockDrift(reported, undefined, 400)).toBe(reported);
+  expect(withTrueLatency(reported, clock, 400)).toEqual({ ...reported, latencyMs: 250 });
+  expect(withTrueLatency(reported, undefined, 400)).toBe(reported);
 });

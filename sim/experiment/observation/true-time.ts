@@ -10,7 +10,7 @@ type Operation = Extract<StoreEvent, { kind: 'operation' }>;
  *
  * @param drift - The client's clock; undefined if it has never drifted.
  */
-export function correctClockDrift(event: Operation, drift: DriftingClock | undefined, nowMs: number): Operation {
+export function withTrueLatency(event: Operation, drift: DriftingClock | undefined, nowMs: number): Operation {
   if (drift === undefined) return event;
   return { ...event, latencyMs: nowMs - drift.trueMs(event.startedMs) };
 }

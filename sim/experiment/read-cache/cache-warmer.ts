@@ -25,7 +25,7 @@ interface BlockAccess {
 }
 
 /** Whether a node's process is running or paused, and so still has its cache. */
-export function isProcessAlive({ state }: SimulatedNode): boolean {
+export function isNodeUpOrPaused({ state }: SimulatedNode): boolean {
   return state === 'up' || state === 'paused';
 }
 
@@ -57,7 +57,7 @@ export class CacheWarmer {
     this.#metadata = metadata;
     this.#spec = spec;
     this.#isStriped = redundancySchemeOf(spec).striped;
-    const running = [...dataNodes].filter(([id]) => isProcessAlive(world.node(id)));
+    const running = [...dataNodes].filter(([id]) => isNodeUpOrPaused(world.node(id)));
     this.nodes = new Map(running.map(([id, process]) => [id, new WarmUpNode(world.node(id), process)]));
     const zones = gatewayIds.map((id) => world.node(id).spec.zone);
     this.#gateways = gatewayIds.map((id, position) => {

@@ -3,7 +3,7 @@ import type { MetadataView } from '../../store/metadata/view.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
-import { CacheWarmer, isProcessAlive } from './cache-warmer.ts';
+import { CacheWarmer, isNodeUpOrPaused } from './cache-warmer.ts';
 import { earlierRequests, nextPassStartMs } from './earlier-requests.ts';
 
 /** The interval at which a paused node is checked. A resumed node gets as long to hand its reads to the disk. */
@@ -87,7 +87,7 @@ export class LogCacheWarmer {
     const { leader, dataNodes, world } = this.#cluster;
     const metadata = leader?.view ?? this.#metadata;
     const kept = metadata === this.#metadata && metadata.map === this.#warmer?.map ? this.#warmer : undefined;
-    const hasSameNodes = [...dataNodes.keys()].every((id) => kept?.nodes.has(id) === isProcessAlive(world.node(id)));
+    const hasSameNodes = [...dataNodes.keys()].every((id) => kept?.nodes.has(id) === isNodeUpOrPaused(world.node(id)));
     this.#metadata = metadata;
     this.#warmer = kept && hasSameNodes ? kept : new CacheWarmer(this.#cluster, metadata, this.#spec, this.#seed);
     return this.#warmer;

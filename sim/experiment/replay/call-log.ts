@@ -8,7 +8,7 @@ type Clock = Pick<ReplayPass, 'subrun' | 'nowMs'> & { isPast(): boolean };
  * Numbers the calls of one algorithm during a replay. The first pass finds the last call before the requested time, and
  * the second pass copies that call's input and result.
  */
-export class CallLog<Copy extends AlgorithmCall> {
+export class CallCapture<Copy extends AlgorithmCall> {
   /** The number of the last call that took effect or failed. */
   last: number | undefined;
   copy: Copy | null = null;

@@ -10,7 +10,7 @@ import { guardedRebalancer } from '../custom/guarded-rebalancer.ts';
 import type { Family, ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
-import { replayMoment } from './moment.ts';
+import { replayUntil } from './moment.ts';
 
 const ABOUT = { name: 'spy', summary: '', source: '', complexity: '', weakness: '', options: z.strictObject({}) };
 
@@ -37,7 +37,7 @@ const planning = (plan: Rebalancer['plan']) => ({
 });
 
 const momentOf = async (trial: Trial, atMs: number, family: Family = 'rebalancer') =>
-  (await replayMoment(trial, { atMs, family, toEnd: false })).moment;
+  (await replayUntil(trial, { atMs, family, toEnd: false })).moment;
 
 /** A rebalancer that moves every partition to data-1. */
 const hoarding = ({ partitions }: RebalanceView) =>
@@ -60,7 +60,7 @@ describe('a replay', () => {
     { balancer: 'c3', code: '2+1', layout: 'fixed' },
   ])('changes no fingerprint: %j', async (cluster) => {
     const trial = growing(cluster);
-    const { fingerprint, moment } = await replayMoment(trial, { atMs: 2_000, family: 'balancer', toEnd: true });
+    const { fingerprint, moment } = await replayUntil(trial, { atMs: 2_000, family: 'balancer', toEnd: true });
     expect(fingerprint).toBe((await runTrial(trial)).fingerprint);
     expect(moment.placement?.nodes).toHaveLength(7);
   });
@@ -96,7 +96,7 @@ describe('a replay', () => {
     const record = await runTrial(trial);
     const begun = record.decisions.entries.filter(({ by, chose }) => by === 'rebalance' && chose.includes('→'));
     const atMs = (begun[0]?.atMs ?? 0) + 1;
-    const { moment, fingerprint } = await replayMoment(trial, { atMs, family: 'rebalancer', toEnd: true });
+    const { moment, fingerprint } = await replayUntil(trial, { atMs, family: 'rebalancer', toEnd: true });
     const started = moment.rebalancer?.moves.filter(({ verdict }) => verdict.kind === 'started') ?? [];
     expect(started.map(({ partition, from, to }) => `partition ${partition} ${from} → ${to}`)).toEqual(
       begun.filter((each) => each.atMs <= atMs).map(({ subject, chose }) => `${subject} ${chose}`),

@@ -5,7 +5,7 @@ import type { Subrun } from '../observation/watcher.ts';
 import { isLongRun } from '../real-size.ts';
 import type { Family } from '../schema/scenario-schema.ts';
 import type { Trial } from '../trial-input.ts';
-import { CallLog } from './call-log.ts';
+import { CallCapture } from './call-log.ts';
 import { notRepeatableError, type ReplayHooks, ReplayPass } from './pass.ts';
 import type {
   AlgorithmCall,
@@ -16,9 +16,9 @@ import type {
   ReplayQuery,
   ReplayResult,
 } from './result.ts';
-import { tappedBalancer } from './tapped-balancer.ts';
-import { tappedPlacement } from './tapped-placement.ts';
-import { tappedRebalancer } from './tapped-rebalancer.ts';
+import { tappedBalancerFactory } from './tapped-balancer.ts';
+import { tappedPlacementFactory } from './tapped-placement.ts';
+import { tappedRebalancerFactory } from './tapped-rebalancer.ts';
 
 type Asked = Extract<ReplayQuery, { atMs: number }>;
 
@@ -30,7 +30,7 @@ const ROUNDING_MS = 1e-6;
  *
  * @throws UserError if the trial ends before that time, or is not repeatable.
  */
-export async function replayMoment(
+export async function replayUntil(
   trial: Trial,
   asked: Asked,
   hooks: ReplayHooks = {},
@@ -54,17 +54,17 @@ export async function replayMoment(
 
 class MomentPass extends ReplayPass {
   readonly logs: {
-    readonly balancer: CallLog<PickCall>;
-    readonly placement: CallLog<PlacementCall>;
-    readonly rebalancer: CallLog<PlanCall>;
+    readonly balancer: CallCapture<PickCall>;
+    readonly placement: CallCapture<PlacementCall>;
+    readonly rebalancer: CallCapture<PlanCall>;
   };
   /** The fingerprint of each subrun at the requested time, or at the subrun's end if that comes first. */
   readonly marks: string[] = [];
   protected readonly tap: ClusterInterceptors = {
-    placement: (definition, salt) => tappedPlacement(definition, salt, this.logs.placement),
-    rebalancer: (definition) => tappedRebalancer(definition, this.logs.rebalancer),
+    placement: (definition, salt) => tappedPlacementFactory(definition, salt, this.logs.placement),
+    rebalancer: (definition) => tappedRebalancerFactory(definition, this.logs.rebalancer),
     balancer: (definition) =>
-      tappedBalancer(definition, this, ({ copy, run, code }) => {
+      tappedBalancerFactory(definition, this, ({ copy, run, code }) => {
         const entry = this.logs.balancer.open(copy);
         entry.takeEffect();
         return entry.run(run, code);
@@ -80,7 +80,7 @@ class MomentPass extends ReplayPass {
     this.#asked = asked;
     this.#first = first;
     const logOf = <Copy extends AlgorithmCall>(family: Family) =>
-      new CallLog<Copy>(this, first?.logs[family].last, family === asked.family ? hooks : {});
+      new CallCapture<Copy>(this, first?.logs[family].last, family === asked.family ? hooks : {});
     this.logs = { balancer: logOf('balancer'), placement: logOf('placement'), rebalancer: logOf('rebalancer') };
   }
 

@@ -1,11 +1,11 @@
 import type { Exchange, Message, NodeId } from '../../host.ts';
 import { SimulatedCall } from '../../simulator/call.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
-import { ROUNDING_MS, Stopwatch, timeNextOperation } from '../../simulator/queueing/stopwatch.ts';
+import { LAP_EPSILON_MS, Stopwatch, timeNextOperation } from '../../simulator/queueing/stopwatch.ts';
 import { type SpanAttributes, SpanTracker, type TraceSpan } from '../workload/span-tracker.ts';
-import type { RequestStep } from './result.ts';
+import type { CriticalPathStep } from './result.ts';
 
-const SERVICES: readonly RequestStep['phase'][] = ['network', 'cpu', 'disk', 'faulty-disk'];
+const SERVICES: readonly CriticalPathStep['phase'][] = ['network', 'cpu', 'disk', 'faulty-disk'];
 
 /** Times each call and disk operation of one request, and finds its critical path. */
 export class RequestTrace extends SpanTracker {
@@ -49,7 +49,7 @@ export class RequestTrace extends SpanTracker {
   }
 
   /** The critical path of a request that ends now. */
-  stepsOf(root: TraceSpan, client: NodeId): RequestStep[] {
+  stepsOf(root: TraceSpan, client: NodeId): CriticalPathStep[] {
     return this.#inNode(root, client, this.nowMs);
   }
 
@@ -57,9 +57,9 @@ export class RequestTrace extends SpanTracker {
    * The critical path within one node, found by walking backwards. Handlers take no time, so each step began when its
    * cause ended.
    */
-  #inNode(span: TraceSpan, node: NodeId, untilMs: number): RequestStep[] {
+  #inNode(span: TraceSpan, node: NodeId, untilMs: number): CriticalPathStep[] {
     const isCutOff = span.parent !== null && span.endMs !== untilMs;
-    const parts: RequestStep[][] = [];
+    const parts: CriticalPathStep[][] = [];
     for (let atMs = untilMs; atMs > span.startMs; ) {
       const begun = (this.#children.get(span) ?? []).filter(({ startMs }) => startMs < atMs);
       const open = begun.filter((child) => this.#endMs(child) >= atMs);
@@ -86,7 +86,7 @@ export class RequestTrace extends SpanTracker {
     return parts.reverse().flat();
   }
 
-  #inCall(span: TraceSpan, untilMs: number): RequestStep[] {
+  #inCall(span: TraceSpan, untilMs: number): CriticalPathStep[] {
     const laps = (this.#stopwatches.get(span)?.laps ?? []).filter(({ fromMs }) => fromMs < untilMs);
     const [served] = this.#children.get(span) ?? [];
     const steps = laps.flatMap(({ phase, node, fromMs }, i) => {
@@ -107,12 +107,12 @@ export class RequestTrace extends SpanTracker {
 
 function stepsBetween(
   { request, what, message, diskOperation }: TraceSpan,
-  phase: RequestStep['phase'],
+  phase: CriticalPathStep['phase'],
   node: NodeId,
   fromMs: number,
   toMs: number,
-): RequestStep[] {
-  if (toMs - fromMs < ROUNDING_MS) return [];
+): CriticalPathStep[] {
+  if (toMs - fromMs < LAP_EPSILON_MS) return [];
   const kind = SERVICES.includes(phase) ? 'service' : 'wait';
   return [
     {

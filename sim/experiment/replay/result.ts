@@ -103,10 +103,10 @@ export interface SlowestRequest extends TimedRequest {
   readonly slowestOkMs: number | null;
   readonly picks: readonly PickCall[];
   /** The request's critical path, in order. The steps add up to its latency. */
-  readonly steps: readonly RequestStep[];
+  readonly steps: readonly CriticalPathStep[];
 }
 
-export interface RequestStep {
+export interface CriticalPathStep {
   /** When the step began, measured from the sending of the request. */
   readonly fromMs: number;
   readonly ms: number;

@@ -4,7 +4,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
-import type { RequestStep } from './result.ts';
+import type { CriticalPathStep } from './result.ts';
 import { replaySlowest } from './slowest-request.ts';
 
 /** Replays the slowest request, and checks its latency against the clients' timings in an unobserved trial. */
@@ -29,7 +29,7 @@ async function slowest(cluster: object, traffic: object = {}, faults: ScenarioIn
     },
   });
   const { request, fingerprint } = await replaySlowest(trial, true);
-  const msIn = (...phases: RequestStep['phase'][]) =>
+  const msIn = (...phases: CriticalPathStep['phase'][]) =>
     sum(request.steps.filter(({ phase }) => phases.includes(phase)).map(({ ms }) => ms));
   expect(fingerprint).toBe(record.fingerprint);
   expect(request.among).toBe(record.operations[0]?.requests);

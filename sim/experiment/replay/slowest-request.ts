@@ -10,8 +10,8 @@ import type { Trial } from '../trial-input.ts';
 import { tracedHost } from '../workload/traced-host.ts';
 import { notRepeatableError, type ReplayHooks, ReplayPass } from './pass.ts';
 import { RequestTrace } from './request-trace.ts';
-import type { PickCall, ReplayResult, RequestStep, SlowestRequest, TimedRequest } from './result.ts';
-import { tappedBalancer } from './tapped-balancer.ts';
+import type { CriticalPathStep, PickCall, ReplayResult, SlowestRequest, TimedRequest } from './result.ts';
+import { tappedBalancerFactory } from './tapped-balancer.ts';
 
 /** Times every request of a trial, then plays it again and follows the slowest. @throws UserError, PluginError */
 export async function replaySlowest(
@@ -109,7 +109,7 @@ class TimingPass extends ReplayPass {
 }
 
 class TracingPass extends ReplayPass {
-  found: { readonly latencyMs: number; readonly steps: readonly RequestStep[] } | undefined;
+  found: { readonly latencyMs: number; readonly steps: readonly CriticalPathStep[] } | undefined;
   readonly picks: PickCall[] = [];
   protected readonly tap: ClusterInterceptors;
   readonly #toEnd: boolean;
@@ -123,7 +123,7 @@ class TracingPass extends ReplayPass {
       host: (host) => (this.#trace ? tracedHost(host, this.#trace) : host),
       client: (client) => tappedClient(client, (send) => (count++ === wanted ? this.#follow(client, send) : send())),
       balancer: (definition) =>
-        tappedBalancer(definition, this, ({ request, copy, run, code }) => {
+        tappedBalancerFactory(definition, this, ({ request, copy, run, code }) => {
           if (this.found !== undefined || this.#trace?.causeOf(request) === undefined) return run();
           this.picks.push(copy());
           return hooks.runRequestedCall ? hooks.runRequestedCall(run, this.subrun, code) : run();

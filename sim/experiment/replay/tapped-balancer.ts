@@ -4,7 +4,7 @@ import { type ReplayPass, unwrapPluginMethod } from './pass.ts';
 import type { BackendWithFeedback, PickCall } from './result.ts';
 
 /** A balancer's pick that is about to be made. */
-export interface PendingPick {
+export interface InterceptedPick {
   readonly request: PickRequest;
   readonly code: unknown;
   /** Copies the pick's input. {@link run} adds the chosen backend to the copy. */
@@ -13,10 +13,10 @@ export interface PendingPick {
 }
 
 /** Builds balancers whose picks go through `onPick`. */
-export function tappedBalancer(
+export function tappedBalancerFactory(
   definition: BalancerDefinition<unknown>,
   pass: ReplayPass,
-  onPick: (pick: PendingPick) => Backend,
+  onPick: (pick: InterceptedPick) => Backend,
 ): BalancerDefinition<unknown>['create'] {
   return (context, options) => {
     const inner = definition.create(context, options);

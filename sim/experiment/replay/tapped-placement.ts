@@ -1,17 +1,17 @@
 import type { PlacementDefinition } from '../../algorithms/placements/placement.ts';
 import type { NodeId } from '../../host.ts';
 import type { PlacementSalt } from '../cluster/seeded-layout.ts';
-import type { CallLog } from './call-log.ts';
+import type { CallCapture } from './call-log.ts';
 import { unwrapPluginMethod } from './pass.ts';
 import type { PlacementCall } from './result.ts';
 
 /**
  * Builds placements whose calls are recorded in the log. A `create` and all its `replicas` calls count as one entry.
  */
-export function tappedPlacement(
+export function tappedPlacementFactory(
   definition: PlacementDefinition<unknown>,
   salt: PlacementSalt,
-  log: CallLog<PlacementCall>,
+  log: CallCapture<PlacementCall>,
 ): PlacementDefinition<unknown>['create'] {
   const answers = new Map<number, readonly NodeId[]>();
   return (nodes, options, before) => {

@@ -1,6 +1,6 @@
 import type { PlannedMove, RebalancerDefinition } from '../../algorithms/rebalancers/rebalancer.ts';
 import type { MoveVerdict, WatchedRebalancer } from '../../store/metadata/moves/verdict.ts';
-import type { CallLog } from './call-log.ts';
+import type { CallCapture } from './call-log.ts';
 import { unwrapPluginMethod } from './pass.ts';
 import type { PlanCall } from './result.ts';
 
@@ -8,7 +8,7 @@ import type { PlanCall } from './result.ts';
 const LEFT_TO_REPAIR: MoveVerdict = { kind: 'waits', why: 'its node was replaced, so repair moves this replica' };
 
 /** Builds rebalancers whose plans are recorded in the log, with metadata's verdict on each move. */
-export function tappedRebalancer(definition: RebalancerDefinition<unknown>, log: CallLog<PlanCall>) {
+export function tappedRebalancerFactory(definition: RebalancerDefinition<unknown>, log: CallCapture<PlanCall>) {
   return (context: undefined, options: unknown): WatchedRebalancer => {
     const inner = definition.create(context, options);
     let round: 'real' | 'dry-run' | undefined;

@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UserError } from '../../errors.ts';
 import { writeAtomically } from '../../files.ts';
-import { hasComparison, readComparison, readRecords } from '../../record/comparison-file.ts';
+import { hasComparison, readComparisonWithRecords, readRecords } from '../../record/comparison-file.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { trialsOfShard } from '../../record/shard.ts';
 import { StagedFolder } from './staged-folder.ts';
@@ -78,7 +78,7 @@ async function comparisonsIn(folder: string): Promise<readonly string[]> {
 }
 
 async function readPart(folder: string): Promise<Part> {
-  const { comparison, records } = await readComparison(folder);
+  const { comparison, records } = await readComparisonWithRecords(folder);
   const { shard, trials } = comparison;
   if (shard === undefined)
     throw new UserError(`${folder}: found a whole comparison; accepted: one part of it, as --shard writes them`);

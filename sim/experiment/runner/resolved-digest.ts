@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { ResolvedVariant } from '../scenario/loaded-scenario.ts';
 
 /** A digest of the whole resolved variant, including its prose, since all of that may appear in the record. */
-export function resolvedDigest(variant: ResolvedVariant): string {
+export function resolvedVariantDigest(variant: ResolvedVariant): string {
   const { name, settings, scenario, unwritten, defect, expect, pilot } = variant;
   const piloted = pilot ? [pilot.name, pilot.scenario] : [];
   return createHash('sha256')

@@ -1,6 +1,6 @@
 import { isUnexpectedViolation, type RunRecord } from '../../record/schema.ts';
 import type { ObservedImport } from '../custom/modules/observed-imports.ts';
-import type { ObservedRead } from '../custom/modules/observed-reads.ts';
+import type { ExternalRead } from '../custom/modules/observed-reads.ts';
 import type { ProbeRecord } from '../observation/probe.ts';
 
 /** The summary of a finished trial. Its record stays on disk. */
@@ -15,7 +15,7 @@ export interface FinishedTrialSummary {
   /** Whether custom code printed something. Such a trial is not cached, so that its output appears on every run. */
   readonly hasPrinted?: boolean;
   /** The files and variables that custom code has read on the trial's thread so far. */
-  readonly reads?: readonly ObservedRead[];
+  readonly reads?: readonly ExternalRead[];
   /** The modules that the trial's thread has imported so far. */
   readonly imports?: readonly ObservedImport[];
 }

@@ -6,13 +6,13 @@ import { ScratchFolder } from '../../files.ts';
 import { readUncheckedRecord } from '../../record/read.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Ablation } from '../ablation.ts';
-import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
+import { CALL_CPU_LIMIT_MS } from '../custom/hang-watch.ts';
 import type { EarlyStopRule, ProbeRecord } from '../observation/probe.ts';
 import { type BatchPlan, type BatchScenario, nextBatchId, plannedTrials, taskOf } from './batch-plan.ts';
 import { CachedTrials } from './cached-trials.ts';
 import { describePluginFailure, runRound, type TrialListener } from './run-tasks.ts';
 import type { FinishedTrialSummary } from './trial-report.ts';
-import { acquireThreads, releaseThreads, type TrialThreads } from './trial-threads.ts';
+import { acquireThreads, keepThreadsForReuse, type TrialThreads } from './trial-threads.ts';
 import type { TrialPluginFailure, TrialTask } from './worker.ts';
 
 /**
@@ -64,7 +64,7 @@ export async function withTrialRunner<Result>(
       stop.throwIfAborted();
       threads ??= acquireThreads(jobs);
       unclean += 1;
-      if (await runRound(fresh, await threads, { jobs, callLimitMs: CALL_LIMIT_MS }, stop, listener)) unclean -= 1;
+      if (await runRound(fresh, await threads, { jobs, callLimitMs: CALL_CPU_LIMIT_MS }, stop, listener)) unclean -= 1;
     }
     if (failures[0] !== undefined) throw new UserError(describePluginFailure(failures[0]));
     await cached?.keep(fresh, reports);
@@ -80,7 +80,7 @@ export async function withTrialRunner<Result>(
     return await search(run, probe);
   } finally {
     end.abort();
-    if (threads !== undefined) await (unclean === 0 ? releaseThreads(await threads) : (await threads).destroy());
+    if (threads !== undefined) await (unclean === 0 ? keepThreadsForReuse(await threads) : (await threads).destroy());
     scratch.remove();
   }
 }

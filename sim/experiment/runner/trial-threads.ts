@@ -26,7 +26,7 @@ export async function acquireThreads(maxThreads: number): Promise<TrialThreads> 
  * Leaves the threads to the next batch. Threads that were stopped during a trial, or that have loaded custom code, must
  * be destroyed instead.
  */
-export async function releaseThreads(threads: TrialThreads): Promise<void> {
+export async function keepThreadsForReuse(threads: TrialThreads): Promise<void> {
   const others = idle;
   idle = threads;
   await others?.destroy();

@@ -34,7 +34,7 @@ export function checkKeySpaceFitsHeap(
  * Refuses key counts that are too large for the heap, without opening the traffic, which takes time.
  * @throws UserError
  */
-export function checkKeyCounts(place: string, scenario: unknown): void {
+export function checkKeyCountsFitHeap(place: string, scenario: unknown): void {
   const limitBytes = heapLimitBytes();
   for (const [path, count] of keyCountsByLoad(scenario))
     if (typeof count === 'number' && count * KEY_BYTES > limitBytes)

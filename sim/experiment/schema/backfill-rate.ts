@@ -1,15 +1,15 @@
 import { mapValues } from '../../collections.ts';
 import { isObject } from '../../input/fields.ts';
-import { type DiskPresetChoice, diskPresetOf } from './disks.ts';
+import { type DiskPresetSource, diskPresetOf } from './disks.ts';
 
 /** A value that switches off a limit of time, latency or count, being far above anything that the store reaches. */
-export const UNLIMITED = 1e9;
+export const EFFECTIVELY_UNLIMITED = 1e9;
 
 /** The assumed ratio of a real disk's bandwidth to its backfill rate. The default disk has the same ratio. */
 const DISK_HEADROOM = 2.5;
 export const DEFAULT_DISK_BYTES_PER_S = 150e6;
 
-type PacedNode = DiskPresetChoice & {
+type PacedNode = DiskPresetSource & {
   readonly name?: string | undefined;
   readonly disk?: { readonly bandwidthPerS?: number | undefined } | undefined;
   readonly listed?: { readonly disks?: number | undefined } | undefined;
@@ -41,7 +41,13 @@ export function withBackfillRate<Cluster extends Paced>(cluster: Cluster): Clust
   const { backfillRate: bytesPerSecond, data, settings } = cluster;
   const { transfers: written = {} } = settings.metadata;
   if (bytesPerSecond === undefined || !isObject(written)) return cluster;
-  const paced = { repairs: UNLIMITED, moves: UNLIMITED, clientP99LimitMs: UNLIMITED, perNode: 1, bytesPerSecond };
+  const paced = {
+    repairs: EFFECTIVELY_UNLIMITED,
+    moves: EFFECTIVELY_UNLIMITED,
+    clientP99LimitMs: EFFECTIVELY_UNLIMITED,
+    perNode: 1,
+    bytesPerSecond,
+  };
   const bandwidthPerS = data.disk?.bandwidthPerS === undefined ? impliedDiskBandwidth(cluster) : undefined;
   return {
     ...cluster,

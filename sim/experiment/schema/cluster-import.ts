@@ -4,7 +4,7 @@ import { byteSize } from '../../input/units.ts';
 
 export const CLUSTER_FILES_HELP = 'a listing such as `ceph osd df tree`, a folder of Ceph’s dumps, or a table';
 
-export const importSchema = strict({
+export const clusterImportSchema = strict({
   file: text.describe(`relative to the scenario or to where evenkeel is started: ${CLUSTER_FILES_HELP}`),
   root: text.optional().describe('the CRUSH root to import; by default the one with the most devices'),
   class: text.optional().describe('only disks of this device class, such as `ssd`; by default all'),
@@ -21,5 +21,5 @@ export const importSchema = strict({
 });
 
 /** `cluster.import`: a path, or a path with filters. */
-export type ImportInput = string | z.input<typeof importSchema>;
-export type ClusterImportSpec = z.output<typeof importSchema>;
+export type ClusterImportInput = string | z.input<typeof clusterImportSchema>;
+export type ClusterImportSpec = z.output<typeof clusterImportSchema>;

@@ -1,5 +1,5 @@
 import type { DiskMediaType } from '../../record/schema.ts';
-import type { ImportInput } from './cluster-import.ts';
+import type { ClusterImportInput } from './cluster-import.ts';
 import type { OptionalScenarioField, ScenarioInput } from './scenario-schema.ts';
 import type { SettingHints } from './setting-hints.ts';
 import type { WithUnits } from './with-units.ts';
@@ -12,7 +12,10 @@ type ClusterInput = ScenarioInput['cluster'];
 
 /** A scenario whose data nodes are those of a real cluster. */
 type ImportingScenario = Omit<ScenarioInput, 'cluster'> & {
-  cluster: Omit<ClusterInput, 'zones' | 'data'> & { import: ImportInput; data?: Omit<ClusterInput['data'], 'count'> };
+  cluster: Omit<ClusterInput, 'zones' | 'data'> & {
+    import: ClusterImportInput;
+    data?: Omit<ClusterInput['data'], 'count'>;
+  };
 };
 
 /**

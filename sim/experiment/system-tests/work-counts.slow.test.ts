@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { comparedFigures } from '../../../reports/compare/statistics/main-figures.ts';
-import { builtInFigure, type RunRecord } from '../../record/schema.ts';
+import { type RunRecord, readBuiltInFigure } from '../../record/schema.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
@@ -45,7 +45,7 @@ describe('counts of work', () => {
       slo: { clientMessagesPerOp: { max: 3 } },
     });
     expect(record.figures['dataSyncsPerOp']).toMatchObject({ label: 'Mine', value: 7 });
-    expect(builtInFigure(record, 'dataSyncsPerOp')).toBeUndefined();
+    expect(readBuiltInFigure(record, 'dataSyncsPerOp')).toBeUndefined();
     const compared = [...comparedFigures([record])].filter((name) => name.endsWith('PerOp'));
     expect(compared).toEqual(['dataSyncsPerOp', 'clientMessagesPerOp']);
   });

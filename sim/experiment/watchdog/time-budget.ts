@@ -22,7 +22,7 @@ export function tickMsOf({ processorMs }: TimeLimit): number {
   return Math.min(1_000, processorMs / 4);
 }
 
-export function formatOverrun({ clock, limitMs }: ExceededTimeLimit): string {
+export function formatTimeLimit({ clock, limitMs }: ExceededTimeLimit): string {
   return `${limitMs / 1_000} s${clock === 'processor' ? ' of processor time' : ''}`;
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../record/schema.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
-import { fillMethod } from './fill.ts';
+import { choosePreloadMethod } from './fill.ts';
 
 const { cluster, traffic } = smallScenario();
 const keysOf = (count: number) => ({ ...traffic, rate: 30, keys: { count } });
@@ -163,7 +163,7 @@ describe('a bulk fill', () => {
 
 it('fills through the clients if their settings turn on a cache that cluster.client turns off', () => {
   const cached = { ...cluster, client: { cacheBytes: 0 }, settings: { client: { cacheBytes: 1_000 } } };
-  expect(fillMethod(variantOf(smallScenario({ cluster: cached }), 'only').scenario, 20_001)).toBe('clients');
+  expect(choosePreloadMethod(variantOf(smallScenario({ cluster: cached }), 'only').scenario, 20_001)).toBe('clients');
 });
 
 it.each([
@@ -173,5 +173,5 @@ it.each([
   ['bulk', 1_000, 'bulk'],
 ] as const)('takes fill %s of a few keys, with a client cache of %i bytes, for %s', (fill, cacheBytes, method) => {
   const scenario = smallScenario({ fill, cluster: { ...cluster, client: { cacheBytes } } });
-  expect(fillMethod(variantOf(scenario, 'only').scenario, 100)).toBe(method);
+  expect(choosePreloadMethod(variantOf(scenario, 'only').scenario, 100)).toBe(method);
 });

@@ -42,7 +42,7 @@ export function fillStore(
 }
 
 /** The result of reading a key back: generation 0 if there is no such key; undefined if it could not be read. */
-export interface ReadBack {
+export interface KeyReadBackResult {
   readonly key: string;
   readonly found: { readonly generation: number; readonly checksum: number } | undefined;
   /** Why the read failed. A timeout does not count as data loss. */
@@ -50,11 +50,11 @@ export interface ReadBack {
 }
 
 /** Reads keys back after a run, unless no client is left. `found` is complete once `run` is done. */
-export function readBack(
+export function prepareReadBack(
   clients: readonly StoreClient[],
   keys: Iterable<string>,
-): { readonly run: ConcurrentRequestRunner<string>; readonly found: ReadBack[] } {
-  const found: ReadBack[] = [];
+): { readonly run: ConcurrentRequestRunner<string>; readonly found: KeyReadBackResult[] } {
+  const found: KeyReadBackResult[] = [];
   const run = new ConcurrentRequestRunner<string>(
     clients,
     clients.length === 0 ? [] : keys,
@@ -70,7 +70,7 @@ export function readBack(
   return { run, found };
 }
 
-function versionOf(outcome: Outcome): ReadBack['found'] {
+function versionOf(outcome: Outcome): KeyReadBackResult['found'] {
   if (outcome.status !== 'ok') return undefined;
   if (outcome.result.kind === 'object')
     return { generation: outcome.result.generation, checksum: outcome.result.checksum };

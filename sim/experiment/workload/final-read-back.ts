@@ -1,6 +1,6 @@
 import type { CircuitBreakerConfig } from '../../store/gateway/health/config.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { type ReadBack, readBack } from './bulk-requests.ts';
+import { type KeyReadBackResult, prepareReadBack } from './bulk-requests.ts';
 
 /** The time limit of the read-back. Keys that are still unread after it count as unanswered. */
 const LIMIT_MS = 3_600_000;
@@ -18,13 +18,13 @@ type WithinReach = (keys: readonly string[]) => string[];
  * Reads the keys back after a run. The read-back checks the data, so the scenario's timeouts must not fail it. Without
  * any timeout, a dead node would block a read for ever, so timeouts are lengthened step by step while reads fail.
  */
-export function finalReadBack(cluster: Cluster, keys: Iterable<string>, withinReach: WithinReach): ReadBack[] {
+export function finalReadBack(cluster: Cluster, keys: Iterable<string>, withinReach: WithinReach): KeyReadBackResult[] {
   const { kernel } = cluster.world;
   const endMs = kernel.nowMs + LIMIT_MS;
-  const results = new Map<string, ReadBack>();
+  const results = new Map<string, KeyReadBackResult>();
   let left = [...keys];
   for (const nextMs of [...PATIENCE_MS, undefined]) {
-    const { run, found } = readBack(cluster.livingClients, left);
+    const { run, found } = prepareReadBack(cluster.livingClients, left);
     const failed = () => found.flatMap((each) => (each.found === undefined ? each.key : []));
     const needsPatience = () => nextMs !== undefined && withinReach([...failed(), ...run.retried]).length > 0;
     run.start();

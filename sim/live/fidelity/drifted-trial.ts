@@ -6,7 +6,7 @@ import type { Trial } from '../../experiment/trial-input.ts';
 import type { Role } from '../../notices/resources.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { meanOf, scaleDistribution } from '../../simulator/queueing/sampler.ts';
-import type { Distribution, HostSpec } from '../../simulator/spec.ts';
+import type { Distribution, SharedHostSpec } from '../../simulator/spec.ts';
 import { driftOf, type MachineSpeed, type Reference } from './drift.ts';
 
 /**
@@ -52,7 +52,7 @@ export function withDrift(scenario: TrialScenario, drift: number): TrialScenario
   };
 }
 
-function withSlowerDiskWork<Hosts extends HostSpec>(hosts: Hosts, drift: number): Hosts {
+function withSlowerDiskWork<Hosts extends SharedHostSpec>(hosts: Hosts, drift: number): Hosts {
   const { diskWorkMs = 0, diskWriteWorkMs = diskWorkMs } = hosts;
   return { ...hosts, diskWorkMs: diskWorkMs * drift, diskWriteWorkMs: diskWriteWorkMs * drift };
 }

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import {
   bootFunctionOf,
   type ClusterNode,
-  componentConfigOf,
   layOutClusterNodes,
   machineSpecOfNode,
+  roleAndConfigOf,
 } from '../../experiment/cluster/components.ts';
-import { withSeededLayout } from '../../experiment/cluster/seeded-layout.ts';
+import { withSaltedPlacement } from '../../experiment/cluster/seeded-layout.ts';
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Host, NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
@@ -82,7 +82,7 @@ export class LiveNode {
   #boot(node: ClusterNode, slowdown: number): void {
     const { id } = node;
     const { folder, ports, seed } = this.#plan;
-    const { cluster } = withSeededLayout(this.#scenario, seed);
+    const { cluster } = withSaltedPlacement(this.#scenario, seed);
     const { disk } = machineSpecOfNode(node, cluster);
     const addressOf = (peer: NodeId) => ({ host: '127.0.0.1', port: ports.get(peer) ?? 0 });
     const live = new LiveHost({
@@ -112,7 +112,7 @@ export class LiveNode {
       random: { stream: (purpose) => (purpose === 'balancer' ? draws : live.random.stream(purpose)) },
       abort: (reason) => live.abort(reason),
     };
-    bootFunctionOf(componentConfigOf(node, layOutClusterNodes(cluster), cluster), {
+    bootFunctionOf(roleAndConfigOf(node, layOutClusterNodes(cluster), cluster), {
       client: (client) => {
         this.#load = new LoadGenerator(client, this.#scenario, this.#root, seed);
       },

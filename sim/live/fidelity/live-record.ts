@@ -3,7 +3,7 @@ import { LeaderEventMerger } from '../../experiment/observation/leader-reports.t
 import type { NodeId } from '../../host.ts';
 import type { GaugeSource, NodeGauges } from '../../record/cluster/gauges.ts';
 import { Recorder } from '../../record/recorder.ts';
-import { type FaultRecord, faultName, type RunRecord } from '../../record/schema.ts';
+import { type FaultRecord, faultLineWithoutTimes, type RunRecord } from '../../record/schema.ts';
 import type { ClusterLog } from './live-cluster.ts';
 
 /**
@@ -41,7 +41,10 @@ export function liveRecord(
         ...(standby && { fromMs: Number.POSITIVE_INFINITY }),
       })),
       expectedRequests,
-      script: { planned: () => faults.map((fault) => ({ ...fault, name: faultName(fault) })), windows: () => faults },
+      script: {
+        planned: () => faults.map((fault) => ({ ...fault, name: faultLineWithoutTimes(fault) })),
+        windows: () => faults,
+      },
       bucketWidthMs: simulated.buckets.widthMs,
       deadlineMs: Math.max(...(simulated.variant.timeouts ?? []).map(({ ms }) => ms)),
     },

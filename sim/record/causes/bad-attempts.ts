@@ -2,7 +2,7 @@ import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { ExplainingEvent } from '../../store/interventions.ts';
 import type { BadAttempt } from './blame.ts';
-import { CutOffGateways } from './cut-off-gateways.ts';
+import { CutOffGatewayDetector } from './cut-off-gateways.ts';
 
 /** Limits on the number of attempts that are kept in memory. */
 const MAX_KEYS = 10_000;
@@ -13,12 +13,12 @@ const SLACK_MS = 1e-6;
 const MAX_LAG_MS = 250;
 
 /** The slow or failed attempts of a finished operation. Gateways may still report more until `untilMs`. */
-export interface AttemptTrail {
+export interface BadAttemptTrail {
   readonly attempts: BadAttempt[];
   readonly untilMs: number;
 }
 
-interface OpenTrail extends AttemptTrail {
+interface OpenTrail extends BadAttemptTrail {
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -29,11 +29,11 @@ interface OfKey {
 }
 
 /** Remembers the recent slow and failed attempts by key. */
-export class BadAttempts {
+export class BadAttemptTracker {
   readonly #longMs: number;
   #byKey = new Map<string, OfKey>();
   #olderByKey = new Map<string, OfKey>();
-  readonly #cutOff = new CutOffGateways();
+  readonly #cutOff = new CutOffGatewayDetector();
 
   /** @param longMs - An attempt that takes this long is slow. */
   constructor(longMs: number) {
@@ -59,7 +59,7 @@ export class BadAttempts {
   }
 
   /** Returns the slow or failed attempts on a key that began during an operation that has just ended. */
-  trailOf(key: string, calledMs: number, nowMs: number): AttemptTrail {
+  trailOf(key: string, calledMs: number, nowMs: number): BadAttemptTrail {
     const ofKey = this.#ofKey(key);
     const fromMs = calledMs - SLACK_MS;
     const attempts = ofKey.attempts.filter((attempt) => attempt.fromMs >= fromMs);

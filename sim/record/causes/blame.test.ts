@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { OperationEvent } from '../operations.ts';
+import type { OperationEndEvent } from '../operations.ts';
 import { type BadAttempt, findBlamedStep } from './blame.ts';
 
-const operation = (latencyMs: number, error = '', metadataMs = 0): OperationEvent => ({
+const operation = (latencyMs: number, error = '', metadataMs = 0): OperationEndEvent => ({
   kind: 'operation',
   op: 'get',
   key: 'k',
@@ -28,7 +28,7 @@ const at = (node: string, how: BadAttempt['how'], fromMs: number, toMs: number):
   toMs,
 });
 
-it.each<[string, OperationEvent, BadAttempt[], string]>([
+it.each<[string, OperationEndEvent, BadAttempt[], string]>([
   [
     'the node that timed out, not the one that served',
     operation(1_050),

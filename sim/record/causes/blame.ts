@@ -1,6 +1,6 @@
 import type { NodeId } from '../../host.ts';
-import type { OperationEvent } from '../operations.ts';
-import type { HarmSymptom } from '../schema.ts';
+import type { OperationEndEvent } from '../operations.ts';
+import type { HarmSymptomStats } from '../schema.ts';
 
 /** An attempt at a data node or a gateway that was slow or failed. */
 export interface BadAttempt {
@@ -13,7 +13,7 @@ export interface BadAttempt {
   readonly toMs: number;
 }
 
-export interface BlamedStep extends Pick<HarmSymptom, 'role' | 'how'> {
+export interface BlamedStep extends Pick<HarmSymptomStats, 'role' | 'how'> {
   /** The node to blame; '' if no single node is known. */
   readonly node: NodeId;
 }
@@ -32,7 +32,7 @@ const REFUSALS = new Map<string, BlamedStep>([
  *
  * @param trail - The slow or failed attempts on the operation's key that began during it, ordered by their ends.
  */
-export function findBlamedStep(operation: OperationEvent, trail: readonly BadAttempt[]): BlamedStep {
+export function findBlamedStep(operation: OperationEndEvent, trail: readonly BadAttempt[]): BlamedStep {
   const attempts = trail.map((attempt) => innermost(attempt, trail));
   const { status, error } = operation;
   const isLate = status === 'ok' || error === 'timeout' || METADATA_ERRORS.includes(error);
@@ -59,7 +59,10 @@ function innermost(call: BadAttempt, trail: readonly BadAttempt[]): BadAttempt {
   return { ...call, role: 'data', node: longestOf(inner).node };
 }
 
-function longestStep(operation: OperationEvent, attempts: readonly BadAttempt[]): Omit<BlamedStep, 'how'> | undefined {
+function longestStep(
+  operation: OperationEndEvent,
+  attempts: readonly BadAttempt[],
+): Omit<BlamedStep, 'how'> | undefined {
   const { latencyMs, metadataMs = 0, gatewayMs = 0, slowestGateway = '' } = operation;
   const attemptsMs = coveredMs(attempts);
   // A gateway's answer includes its wait for data nodes.

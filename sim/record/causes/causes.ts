@@ -1,7 +1,7 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { ExplainingEvent } from '../../store/interventions.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import type { TrackedNodes } from '../cluster/node-table.ts';
 import type { RunRecord } from '../schema.ts';
 import { findDomainForcedSkew } from './forced-spread.ts';
@@ -17,7 +17,12 @@ export class CauseRecorder {
   readonly #scenario: RunRecord['scenario'];
   readonly #table: TrackedNodes;
 
-  constructor(scenario: RunRecord['scenario'], table: TrackedNodes, buckets: Buckets, timeoutsMs: readonly number[]) {
+  constructor(
+    scenario: RunRecord['scenario'],
+    table: TrackedNodes,
+    buckets: TimeBuckets,
+    timeoutsMs: readonly number[],
+  ) {
     this.#scenario = scenario;
     this.#table = table;
     this.harmed = new HarmCauseTracker(scenario, buckets, timeoutsMs);

@@ -18,7 +18,7 @@ interface Contact {
  * Detects gateways that are cut off from the data nodes: their attempts go unanswered while those nodes serve other
  * gateways.
  */
-export class CutOffGateways {
+export class CutOffGatewayDetector {
   readonly #gateways = new Map<NodeId, Contact>();
   /** The send time of the attempt that each data node served last. Updated only while some gateway gets no answers. */
   readonly #servedMs = new Map<NodeId, number>();

@@ -1,19 +1,19 @@
 import { sumSimple } from 'simple-statistics';
 import { itemAt } from '../../collections.ts';
 import type { NodeId } from '../../host.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import type { ScenarioLatencyLimits } from '../harm/slow-limit.ts';
-import type { OperationEvent } from '../operations.ts';
+import type { OperationEndEvent } from '../operations.ts';
 import {
   type HarmedRequestsRecord,
   type HarmSpan,
-  type HarmSymptom,
+  type HarmSymptomStats,
   isAbout,
   isLatency,
   qualifiedFigureName,
   requestScopeOf,
 } from '../schema.ts';
-import { type AttemptTrail, BadAttempts } from './bad-attempts.ts';
+import { BadAttemptTracker, type BadAttemptTrail } from './bad-attempts.ts';
 import { type BlamedStep, findBlamedStep } from './blame.ts';
 import { CountsByNode } from './counts-by-node.ts';
 
@@ -38,24 +38,24 @@ interface LatencyLimit {
   answered: number;
 }
 
-interface CauseCount extends Pick<HarmSymptom, 'role' | 'how'> {
+interface CauseCount extends Pick<HarmSymptomStats, 'role' | 'how'> {
   readonly tally: CountsByNode;
   /** For each node, the number of requests in each bucket that has any. */
   readonly bucketsByNode: Map<NodeId, Map<number, number>>;
 }
 
 interface HarmedOperation {
-  readonly event: OperationEvent;
+  readonly event: OperationEndEvent;
   readonly calledMs: number;
-  readonly trail: AttemptTrail;
+  readonly trail: BadAttemptTrail;
   /** The figures that the harmed operation counts against. */
   readonly figures: string[];
 }
 
 /** Finds the cause of each operation that was lost, or slower than an objective allows. */
 export class HarmCauseTracker {
-  readonly attempts: BadAttempts;
-  readonly #buckets: Buckets;
+  readonly attempts: BadAttemptTracker;
+  readonly #buckets: TimeBuckets;
   readonly #limits: readonly LatencyLimit[];
   readonly #strictestMs: number;
   /** Harmed operations that await blame, oldest first, because their gateways may still report slow attempts. */
@@ -67,7 +67,7 @@ export class HarmCauseTracker {
   /** The kind of the latest operation, if it was measured and succeeded. */
   #answeredOp: string | undefined;
 
-  constructor({ slo, slowAboveMs }: ScenarioLatencyLimits, buckets: Buckets, timeoutsMs: readonly number[] = []) {
+  constructor({ slo, slowAboveMs }: ScenarioLatencyLimits, buckets: TimeBuckets, timeoutsMs: readonly number[] = []) {
     this.#buckets = buckets;
     const loads = slo.flatMap(({ figure }) => (isAbout(figure, 'harm') ? requestScopeOf(figure).load : []));
     const counts = [...new Set(['', ...loads])].map((load) => ({
@@ -80,11 +80,13 @@ export class HarmCauseTracker {
     );
     this.#strictestMs = Math.min(...this.#limits.map(({ maxMs }) => maxMs));
     const ofTimeoutMs = LONG_SHARE_OF_TIMEOUT * Math.min(...timeoutsMs);
-    this.attempts = new BadAttempts(Math.min(LONG_ATTEMPT_MS, ofTimeoutMs, LONG_SHARE_OF_LIMIT * this.#strictestMs));
+    this.attempts = new BadAttemptTracker(
+      Math.min(LONG_ATTEMPT_MS, ofTimeoutMs, LONG_SHARE_OF_LIMIT * this.#strictestMs),
+    );
   }
 
   /** @param isMeasured - Whether the operation counts in the figures. */
-  onOperation(event: OperationEvent, nowMs: number, isMeasured: boolean): void {
+  onOperation(event: OperationEndEvent, nowMs: number, isMeasured: boolean): void {
     this.#last = undefined;
     this.#answeredOp = isMeasured && event.status === 'ok' ? event.op : undefined;
     if (!isMeasured || (event.status === 'ok' && event.latencyMs <= this.#strictestMs)) return this.onLoad('');
@@ -149,7 +151,7 @@ export class HarmCauseTracker {
     cause.bucketsByNode.set(node, byBucket.set(bucket, (byBucket.get(bucket) ?? 0) + requests));
   }
 
-  #summarise({ role, how, tally, bucketsByNode }: CauseCount): HarmSymptom {
+  #summarise({ role, how, tally, bucketsByNode }: CauseCount): HarmSymptomStats {
     const { nodes, nodeCount } = tally.nodes();
     const spanAt = (ids: readonly NodeId[]) => {
       const byBucket = this.#buckets.zeros();

@@ -3,11 +3,11 @@ import { exposureFacts, exposureIn } from '../../algorithms/codes/exposure.ts';
 import type { NodeId } from '../../host.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import { PostTrafficRaceDetector } from '../moves/late-race.ts';
 import type { MoveTimeline, TimelineTransfer } from '../moves/timeline.ts';
 import { roundTime } from '../round.ts';
-import { type DecisionRecord, OPERATOR_QUERY_MARKER, type RunRecord } from '../schema.ts';
+import { DECISION_BY_OPERATOR, type DecisionRecord, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
 import { findDomainCrowding } from './crowding.ts';
 import { RedundancyTracker } from './durability.ts';
@@ -18,7 +18,7 @@ import { ActualReplicaState } from './replica-truth.ts';
 import { ReportedLostBlocks } from './reported-losses.ts';
 
 /** All events except the three kinds that occur for every request. */
-export type ClusterEvent = Exclude<StoreEvent, { kind: 'served' | 'attempt' | 'operation' }>;
+export type NonRequestStoreEvent = Exclude<StoreEvent, { kind: 'served' | 'attempt' | 'operation' }>;
 type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
 
 /**
@@ -51,7 +51,7 @@ export class ClusterHistory {
     table: TrackedNodes,
     ledger: TransferLedger,
     timeline: MoveTimeline,
-    buckets: Buckets,
+    buckets: TimeBuckets,
     run: { readonly warmupMs: number; readonly durationMs: number },
   ) {
     this.#table = table;
@@ -88,7 +88,7 @@ export class ClusterHistory {
     });
   }
 
-  onEvent(id: NodeId, event: ClusterEvent, nowMs: number): void {
+  onEvent(id: NodeId, event: NonRequestStoreEvent, nowMs: number): void {
     switch (event.kind) {
       case 'epoch':
         this.#onMap(event, nowMs);
@@ -253,7 +253,7 @@ export class ClusterHistory {
     const copies = rejected.map((each) => ({ ...each }));
     this.#decisions.add(
       { atMs: roundTime(nowMs), by, subject, chose, why, ...(move && { move }), rejected: copies },
-      by === OPERATOR_QUERY_MARKER,
+      by === DECISION_BY_OPERATOR,
     );
   }
 

@@ -1,5 +1,5 @@
 import { itemAt, recordOf } from '../../collections.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import { roundTime } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
@@ -29,12 +29,12 @@ interface LevelTrack {
 /** Series and spans of reduced redundancy, updated after each change of replicas and at the end of each bucket. */
 export class RedundancyTracker {
   readonly #truth: ActualReplicaState;
-  readonly #buckets: Buckets;
+  readonly #buckets: TimeBuckets;
   readonly #durationMs: number;
   readonly #levels: Record<(typeof LEVELS)[number], LevelTrack>;
   readonly spans = new CappedList<Span>(500);
 
-  constructor(truth: ActualReplicaState, buckets: Buckets, durationMs: number) {
+  constructor(truth: ActualReplicaState, buckets: TimeBuckets, durationMs: number) {
     this.#truth = truth;
     this.#buckets = buckets;
     this.#durationMs = durationMs;

@@ -10,7 +10,7 @@ type Flow = RunRecord['ledger']['flows'][number];
 const MAX_FLOWS = 2_000;
 
 /** Bytes moved between each pair of nodes, bytes that returned to a former owner, and bytes that moved to and fro. */
-export class MovedBytesTracker {
+export class TransferFlowTracker {
   readonly #flows = new Map<string, Flow>();
   /** Former owners, by partition. */
   readonly #formerOwners = new Map<number, Set<NodeId>>();

@@ -1,6 +1,6 @@
 import type { PartitionEntry } from '../../algorithms/cluster-map.ts';
 import { itemAt, recordOf } from '../../collections.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import { roundNullable } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
 import { evenness } from './evenness.ts';
@@ -54,7 +54,7 @@ const MEASURES = ['peakToMean', 'cov', 'jain', 'gini'] as const;
  * size comes from the expected number of requests, so that all seeds get the same windows. Each node is weighted by the
  * time for which it was live.
  */
-export class Imbalance {
+export class ImbalanceRecorder {
   readonly #nodes: readonly TrackedNode[];
   readonly #gauges: GaugeSource;
   readonly #span: NodeRequestCounter;
@@ -65,7 +65,7 @@ export class Imbalance {
   constructor(
     nodes: readonly TrackedNode[],
     gauges: GaugeSource,
-    buckets: Buckets,
+    buckets: TimeBuckets,
     warmupMs: number,
     expectedRequests = Number.POSITIVE_INFINITY,
   ) {

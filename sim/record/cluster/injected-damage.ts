@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
 
 /** How a disk fails its reads: `often` is at least every other read, `always` and `for-good` are all of them. */
-export type ReadFailureMode = 'often' | 'always' | 'for-good';
+export type DiskReadFailureSeverity = 'often' | 'always' | 'for-good';
 
 /** A block of a stored object, of which a fault has damaged some copies. */
 export interface DamagedBlock {
@@ -15,13 +15,13 @@ export interface DamagedBlock {
 
 /** What faults have done to the data nodes' disks, whether the store has noticed it or not. */
 export interface InjectedDamage {
-  readonly failingDisks: ReadonlyMap<NodeId, ReadFailureMode>;
+  readonly failingDisks: ReadonlyMap<NodeId, DiskReadFailureSeverity>;
   blocksIn(partition: number): Iterable<DamagedBlock>;
 }
 
 export const NO_DAMAGE: InjectedDamage = { failingDisks: new Map(), blocksIn: () => [] };
 
 /** Returns the nodes that hold an undamaged copy of the block on a disk that has not failed permanently. */
-export function goodCopiesOf({ spared }: DamagedBlock, { failingDisks }: InjectedDamage): NodeId[] {
+export function nodesWithIntactCopy({ spared }: DamagedBlock, { failingDisks }: InjectedDamage): NodeId[] {
   return [...spared].filter((node) => failingDisks.get(node) !== 'for-good');
 }

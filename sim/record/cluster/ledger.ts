@@ -1,13 +1,13 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import { exactOrLowerBound, type FigureValue } from '../figure-value.ts';
 import { TRANSFER_RACE_REASON } from '../moves/late-race.ts';
 import { roundTime, roundValue } from '../round.ts';
 import { MOVE_CAUSES, type MoveCause, type RunRecord, type TransferRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
-import { MovedBytesTracker } from './flows.ts';
+import { TransferFlowTracker } from './flows.ts';
 
 type Started = Extract<StoreEvent, { kind: 'move-started' }>;
 type Ended = Extract<StoreEvent, { kind: 'move-ended' }>;
@@ -16,7 +16,7 @@ type Move = { readonly entry: TransferRecord; readonly before: number | null };
 
 /** Records moves and repairs. The first 2,000 are listed one by one, and the totals count all of them. */
 export class TransferLedger {
-  readonly #buckets: Buckets;
+  readonly #buckets: TimeBuckets;
   readonly #measureImbalance: () => number | null;
   #imbalance: { readonly second: number; readonly value: number | null } | undefined;
   /** Moves that have completed since the last cluster map arrived. */
@@ -24,12 +24,12 @@ export class TransferLedger {
   readonly #entries = new CappedList<TransferRecord>(2_000);
   readonly #open = new Map<number, Move>();
   readonly #movedBytes = new Map<MoveCause, number[]>();
-  readonly #flows = new MovedBytesTracker();
+  readonly #flows = new TransferFlowTracker();
   /** Bytes that repairs have read. Rebuilding a shard counts the reads from all its sources. */
   readonly #repairReads = { inTraffic: 0, later: 0 };
 
   /** @param measureImbalance - Returns the current data imbalance, which shows whether a move helped. */
-  constructor(buckets: Buckets, measureImbalance: () => number | null) {
+  constructor(buckets: TimeBuckets, measureImbalance: () => number | null) {
     this.#buckets = buckets;
     this.#measureImbalance = measureImbalance;
   }

@@ -1,6 +1,6 @@
 import type { PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import { MAX_OWNERSHIP_SAMPLES, type OwnershipSample, ownershipSeriesOf } from '../moves/ownership.ts';
 import type { MoveTimeline } from '../moves/timeline.ts';
 import type { RunRecord } from '../schema.ts';
@@ -20,7 +20,7 @@ export class OwnedBytesSampler {
   readonly #gauges: GaugeSource;
   readonly #history: ClusterHistory;
   readonly #timeline: MoveTimeline;
-  readonly #buckets: Buckets;
+  readonly #buckets: TimeBuckets;
   readonly #samples: Sample[] = [];
   /**
    * Partitions that held data while on their initial owners. A partition that moved while empty adds nothing to those
@@ -33,7 +33,7 @@ export class OwnedBytesSampler {
     gauges: GaugeSource,
     history: ClusterHistory,
     timeline: MoveTimeline,
-    buckets: Buckets,
+    buckets: TimeBuckets,
   ) {
     this.#nodes = nodes;
     this.#gauges = gauges;

@@ -1,5 +1,5 @@
 import { groupBy } from '../../collections.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import type { ResourceRecord } from '../schema.ts';
 import type { GaugeSource, LinkGauge } from './gauges.ts';
 import type { NodeSeries } from './node-series.ts';
@@ -22,7 +22,7 @@ export class ResourceSeries {
   readonly #links: WatchedLink[] = [];
   #lastMs = 0;
 
-  constructor(nodes: readonly NodeSeries[], gauges: GaugeSource, buckets: Buckets) {
+  constructor(nodes: readonly NodeSeries[], gauges: GaugeSource, buckets: TimeBuckets) {
     this.#nodes = nodes;
     const infos = nodes.map(({ info }) => info);
     for (const resource of ['link', 'uplink'] as const)

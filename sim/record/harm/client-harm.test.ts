@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { Buckets } from '../buckets.ts';
+import { TimeBuckets } from '../buckets.ts';
 import type { EndedOperation } from '../operations.ts';
 import { coarseQuantileMs, countLatencies } from '../schema.ts';
-import { ClientHarm } from './client-harm.ts';
+import { ClientHarmTracker } from './client-harm.ts';
 
 type Outcome = Partial<EndedOperation> & { readonly load?: string };
-type Run = Partial<ConstructorParameters<typeof ClientHarm>[0]>;
+type Run = Partial<ConstructorParameters<typeof ClientHarmTracker>[0]>;
 
 /** Sends a get every 10 ms, which succeeds in 5 ms unless `outcomeOf` says otherwise. Null skips the request. */
 function play(outcomeOf: (sentMs: number) => Outcome | null, run: Run = {}) {
   const { durationMs = 10_000 } = run;
   const defaults = { durationMs, warmupMs: 1_000, slo: [], loads: [], isClosedLoop: false, disturbedAtMs: 3_000 };
-  const harm = new ClientHarm({ ...defaults, ...run }, new Buckets(durationMs));
+  const harm = new ClientHarmTracker({ ...defaults, ...run }, new TimeBuckets(durationMs));
   const requests = Array.from({ length: durationMs / 10 }, (_, i) => 10 * i).flatMap((sentMs) => {
     const outcome = outcomeOf(sentMs);
     const ended = { op: 'get', status: 'ok', latencyMs: 5, ...outcome } as const;

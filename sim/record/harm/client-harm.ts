@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import { itemAt } from '../../collections.ts';
-import type { Buckets } from '../buckets.ts';
-import { absent, exact, exactOrLowerBound, type FigureValue, OUTLASTS_TRAFFIC_REASON } from '../figure-value.ts';
+import type { TimeBuckets } from '../buckets.ts';
+import { absent, exact, exactOrLowerBound, type FigureValue, ONGOING_LOWER_BOUND_REASON } from '../figure-value.ts';
 import type { EndedOperation } from '../operations.ts';
 import type { RunRecord } from '../schema.ts';
 import { RequestsBySendTime } from './group-counter.ts';
@@ -24,16 +24,16 @@ export interface ClientHarmFigures {
 }
 
 /** Measures an incident's impact on clients, in figures that healthy time before or after it does not dilute. */
-export class ClientHarm {
+export class ClientHarmTracker {
   readonly #run: Run;
-  readonly #buckets: Buckets;
+  readonly #buckets: TimeBuckets;
   readonly #outages: LongestOutageFinder;
   readonly #outagesByLoad: ReadonlyMap<string, LongestOutageFinder>;
   /** The request counters, by load and then by kind of operation. */
   readonly #groups: ReadonlyMap<string, Map<string, RequestsBySendTime>>;
   readonly #unanswered: number[];
 
-  constructor(run: Run, buckets: Buckets) {
+  constructor(run: Run, buckets: TimeBuckets) {
     this.#run = run;
     this.#buckets = buckets;
     this.#outages = new LongestOutageFinder(run);
@@ -71,7 +71,7 @@ export class ClientHarm {
     const whyPartial = load !== undefined && unanswered > 0 ? CLIENT_DOWN : undefined;
     return {
       harmedRequests: hasSlowLimit(this.#run, loads) ? exact(harmed) : absent(NO_LIMIT),
-      outageMs: exactOrLowerBound(outageLengthMs(longest), isOngoing ? OUTLASTS_TRAFFIC_REASON : whyPartial),
+      outageMs: exactOrLowerBound(outageLengthMs(longest), isOngoing ? ONGOING_LOWER_BOUND_REASON : whyPartial),
     };
   }
 

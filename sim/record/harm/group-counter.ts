@@ -1,4 +1,4 @@
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import type { EndedOperation } from '../operations.ts';
 import { binOf, emptyBins, packBins, type RequestGroup, type RequestTally } from '../schema.ts';
 
@@ -12,7 +12,7 @@ interface Run {
 
 /** Counts the requests of one load and operation, by the time at which they were sent. */
 export class RequestsBySendTime {
-  readonly #buckets: Buckets;
+  readonly #buckets: TimeBuckets;
   readonly #warmupMs: number;
   readonly #disturbedAtMs: number;
   readonly #slowAboveMs: number;
@@ -20,7 +20,7 @@ export class RequestsBySendTime {
   readonly #after = new Tally();
   readonly #byBucket: (Tally | undefined)[];
 
-  constructor(run: Run, buckets: Buckets, slowAboveMs = Number.POSITIVE_INFINITY) {
+  constructor(run: Run, buckets: TimeBuckets, slowAboveMs = Number.POSITIVE_INFINITY) {
     this.#buckets = buckets;
     this.#warmupMs = run.warmupMs;
     this.#disturbedAtMs = run.disturbedAtMs ?? Number.POSITIVE_INFINITY;

@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import type { HotspotCause } from '../schema.ts';
-import type { RequestWorkSample } from './node-work.ts';
+import type { SampledNodeRequest } from './node-work.ts';
 
 /**
  * Measurements of a hot node during its episode. Work is the share of the time that it would take on a healthy node.
@@ -18,8 +18,8 @@ export interface HotNodeEvidence {
   readonly dataRatio: number;
   readonly readTimeRatio: number;
   readonly hasDeviceFault: boolean;
-  readonly items: readonly RequestWorkSample[];
-  peersItems(): readonly RequestWorkSample[];
+  readonly items: readonly SampledNodeRequest[];
+  peersItems(): readonly SampledNodeRequest[];
 }
 
 /** A cause must explain at least this share of the work that a node does beyond its peers. */
@@ -58,27 +58,27 @@ export function diagnoseHotNode(evidence: HotNodeEvidence, rangeLength: number |
   const surplus = dataRatio * readTimeRatio - 1;
   if (surplus >= MIN_DATA_SURPLUS && surplus * clientWork.peers > needed) return { kind: 'data' };
   const { tenant } = dominantTenant(items);
-  const shareIn = (all: readonly RequestWorkSample[]) =>
+  const shareIn = (all: readonly SampledNodeRequest[]) =>
     totalWorkMs(all.filter((item) => item.tenant === tenant)) / totalWorkMs(all) || 0;
   const isTenant = tenant !== undefined && shareIn(items) - shareIn(evidence.peersItems()) >= MIN_TENANT_EXCESS;
   return isTenant ? { kind: 'tenant', tenant } : { kind: 'requests' };
 }
 
 export function diagnoseHotPartition(
-  items: readonly RequestWorkSample[],
+  items: readonly SampledNodeRequest[],
   rangeLength: number | undefined,
 ): HotspotCause {
   if (dominantGroup(items, ({ isPlaced }) => isPlaced, MIN_EXPLAINED_SHARE)[0]?.isPlaced) return { kind: 'new-data' };
   return dominantKeys(items, MIN_EXPLAINED_SHARE, rangeLength) ?? { kind: 'requests', ...dominantTenant(items) };
 }
 
-export function dominantTenant(items: readonly RequestWorkSample[]): Pick<HotspotCause, 'tenant'> {
+export function dominantTenant(items: readonly SampledNodeRequest[]): Pick<HotspotCause, 'tenant'> {
   const tenant = dominantGroup(items, (item) => item.tenant, MIN_SHARE.tenant)[0]?.tenant;
   return tenant === undefined ? {} : { tenant };
 }
 
 function dominantKeys(
-  items: readonly RequestWorkSample[],
+  items: readonly SampledNodeRequest[],
   minShare: number,
   rangeLength: number | undefined,
 ): HotspotCause | undefined {
@@ -100,15 +100,15 @@ function dominantKeys(
  * samples.
  */
 function dominantGroup(
-  items: readonly RequestWorkSample[],
-  groupOf: (item: RequestWorkSample) => unknown,
+  items: readonly SampledNodeRequest[],
+  groupOf: (item: SampledNodeRequest) => unknown,
   minShare: number,
-): RequestWorkSample[] {
+): SampledNodeRequest[] {
   const groups = Array.from(groupBy(items, groupOf).values(), (group) => ({ group, workMs: totalWorkMs(group) }));
   const [most] = groups.sort((a, b) => b.workMs - a.workMs);
   return most && most.group.length >= MIN_ITEMS && most.workMs >= minShare * totalWorkMs(items) ? most.group : [];
 }
 
-function totalWorkMs(items: readonly RequestWorkSample[]): number {
+function totalWorkMs(items: readonly SampledNodeRequest[]): number {
   return sumSimple(items.map(({ workMs }) => workMs));
 }

@@ -1,26 +1,27 @@
 import type { StoreEvent } from '../../store/events.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import { roundValue } from '../round.ts';
-import { type BucketSpan, DEFAULT_SLOW_MS, type HotspotHarm, type RunRecord } from '../schema.ts';
+import { type BucketSpan, DEFAULT_HOTSPOT_SLOW_MS, type HotspotHarm, type RunRecord } from '../schema.ts';
 
 /** A node's id, a partition's number, or null for the whole cluster. */
 type HarmScope = string | number | null;
 
 /** Counts the requests to data nodes that were slow or failed, by where they went and when they were sent. */
-export class HarmedRequestCounter {
+export class HarmedNodeRequestCounter {
   readonly #scenario: RunRecord['scenario'];
-  readonly #buckets: Buckets;
+  readonly #buckets: TimeBuckets;
   readonly #counts = new Map<HarmScope, Map<number, number>>();
   #total = 0;
 
-  constructor(scenario: RunRecord['scenario'], buckets: Buckets) {
+  constructor(scenario: RunRecord['scenario'], buckets: TimeBuckets) {
     this.#scenario = scenario;
     this.#buckets = buckets;
   }
 
   add({ backend, partition, outcome, latencyMs }: Extract<StoreEvent, { kind: 'attempt' }>, nowMs: number): void {
     const { hotspot, warmupMs, durationMs } = this.#scenario;
-    if (latencyMs <= (hotspot.slowMs ?? DEFAULT_SLOW_MS) && outcome !== 'failed' && outcome !== 'timeout') return;
+    if (latencyMs <= (hotspot.slowMs ?? DEFAULT_HOTSPOT_SLOW_MS) && outcome !== 'failed' && outcome !== 'timeout')
+      return;
     const sentMs = nowMs - latencyMs;
     if (sentMs < warmupMs || sentMs >= durationMs) return;
     this.#total++;

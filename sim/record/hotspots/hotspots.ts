@@ -3,21 +3,21 @@ import { itemAt, meanOf } from '../../collections.ts';
 import { byName } from '../../names.ts';
 import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import type { TrackedNode } from '../cluster/node-table.ts';
 import { roundValue } from '../round.ts';
 import {
   type BucketSpan,
   type Hotspot,
   type NodeRecord,
-  NodeResources,
   type Overload,
   type ResourceRecord,
+  ResourcesByNode,
   type RunRecord,
 } from '../schema.ts';
 import { dominantTenant } from './cause.ts';
 import { HotspotEvidenceCollector } from './diagnosis.ts';
-import { HarmedRequestCounter } from './harm.ts';
+import { HarmedNodeRequestCounter } from './harm.ts';
 import { type EpisodeEndContext, type FinishedHotEpisode, toHotspot } from './hotspot-candidate.ts';
 import { mergeOverlapping, type NodeEpisode, saturatedEpisode } from './node-episodes.ts';
 import { type KeyspaceInfo, NodeWorkTracker, type ServedEvent } from './node-work.ts';
@@ -33,23 +33,23 @@ const SAMPLE_SIZE = { cluster: 32_768, node: 256 };
  * Finds the nodes, partitions and keys that are saturated or far over their share, with the cause and the harm to
  * requests.
  */
-export class Hotspots {
+export class HotspotDetector {
   readonly overShare: OverShareDetector;
-  readonly harmed: HarmedRequestCounter;
+  readonly harmed: HarmedNodeRequestCounter;
   readonly #scenario: RunRecord['scenario'];
-  readonly #buckets: Buckets;
+  readonly #buckets: TimeBuckets;
   readonly #keys: KeyspaceInfo;
   readonly #work: ReadonlyMap<string, NodeWorkTracker>;
 
   constructor(
     scenario: RunRecord['scenario'],
     data: readonly TrackedNode[],
-    buckets: Buckets,
+    buckets: TimeBuckets,
     keys: KeyspaceInfo = {},
   ) {
     const { hotspot, durationMs, partitions, warmupMs } = scenario;
     this.overShare = new OverShareDetector(hotspot, durationMs, partitions, data, warmupMs);
-    this.harmed = new HarmedRequestCounter(scenario, buckets);
+    this.harmed = new HarmedNodeRequestCounter(scenario, buckets);
     this.#scenario = scenario;
     this.#buckets = buckets;
     this.#keys = keys;
@@ -76,7 +76,7 @@ export class Hotspots {
    * that the record omits.
    */
   finish(all: readonly NodeRecord[], context: EpisodeEndContext, recorded: readonly ResourceRecord[] = []) {
-    const resources = new NodeResources(recorded);
+    const resources = new ResourcesByNode(recorded);
     const nodes = all.filter(({ role }) => role === 'data');
     const buckets = this.#buckets;
     const { durationMs } = this.#scenario;

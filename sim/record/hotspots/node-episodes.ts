@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import type { BucketSpan, NodeRecord } from '../schema.ts';
 import type { FinishedHotEpisode } from './hotspot-candidate.ts';
 import { bucketsWhileNodeRuns, sumOver } from './peers.ts';
@@ -16,7 +16,7 @@ export function saturatedEpisode(
   node: NodeRecord,
   span: BucketSpan,
   nodes: readonly NodeRecord[],
-  buckets: Buckets,
+  buckets: TimeBuckets,
 ): NodeEpisode {
   const shareOf = (value: (each: NodeRecord) => number) => value(node) / sumSimple(nodes.map(value));
   const fair = shareOf((each) => (each.loadWeight ?? each.weight) * bucketsWhileNodeRuns(each, span).length);

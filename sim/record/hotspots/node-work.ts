@@ -2,7 +2,7 @@ import { isReserved } from '../../algorithms/new-data/reserve.ts';
 import { StreamSample } from '../../collections.ts';
 import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import type { Buckets } from '../buckets.ts';
+import type { TimeBuckets } from '../buckets.ts';
 import type { NodeInfo } from '../cluster/node-table.ts';
 import type { BucketSpan } from '../schema.ts';
 
@@ -18,7 +18,7 @@ export interface KeyspaceInfo {
   tenantOf?(key: string, op: ServedEvent['op']): string | undefined;
 }
 
-export interface RequestWorkSample {
+export interface SampledNodeRequest {
   readonly bucket: number;
   readonly key: string;
   readonly partition: number;
@@ -45,13 +45,13 @@ export class NodeWorkTracker {
   readonly diskReadMs: number[];
   readonly missMs: number[];
   readonly workMs: NonNullable<NodeInfo['workMs']>;
-  readonly #sample: StreamSample<RequestWorkSample>;
+  readonly #sample: StreamSample<SampledNodeRequest>;
   readonly #keys: KeyspaceInfo;
   readonly #hasCache: boolean;
 
   constructor(
     { workMs = () => 1, cacheBytes = 0 }: NodeInfo,
-    buckets: Buckets,
+    buckets: TimeBuckets,
     keys: KeyspaceInfo,
     sampleSize: number,
   ) {
@@ -97,7 +97,7 @@ export class NodeWorkTracker {
    * Returns the sampled client requests of a span. Their work is scaled up to stand for the requests that were not
    * sampled.
    */
-  sampledRequests({ from, to }: BucketSpan, only?: number): RequestWorkSample[] {
+  sampledRequests({ from, to }: BucketSpan, only?: number): SampledNodeRequest[] {
     const { items, share } = this.#sample;
     return items
       .filter(({ bucket, partition }) => bucket >= from && bucket < to && partition === (only ?? partition))

@@ -3,11 +3,11 @@ import type { NodeId } from '../../host.ts';
 import { absent, exactOrLowerBound, type FigureValue } from '../figure-value.ts';
 import type { FaultRecord } from '../schema.ts';
 
-export type InjectedFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
+export type StartedFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
 
 /** Times each drain, from the operator's order until the node owns no partition. */
 export class DrainDurationTracker {
-  readonly #faults: () => readonly InjectedFault[];
+  readonly #faults: () => readonly StartedFault[];
   /** The times at which each drained node became empty. */
   readonly #emptiedMs = new Map<NodeId, number[]>();
   /**
@@ -15,7 +15,7 @@ export class DrainDurationTracker {
    */
   readonly #lastOwned = new Map<NodeId, number>();
 
-  constructor(faults: () => readonly InjectedFault[]) {
+  constructor(faults: () => readonly StartedFault[]) {
     this.#faults = faults;
   }
 

@@ -1,7 +1,7 @@
 import { sum } from 'simple-statistics';
 import { roundTime } from '../round.ts';
 import type { RunRecord, TransferBottleneck } from '../schema.ts';
-import type { IntervalUnion, Span } from './spans.ts';
+import type { IntervalUnion, TimeInterval } from './spans.ts';
 import type { MoveTimeline, NodeLossRepair } from './timeline.ts';
 
 /** Measurements of what limited the transfers' speed. */
@@ -20,7 +20,7 @@ export function breakDownMoveTime(timeline: MoveTimeline, found: TransferBottlen
   if (timeline.periods.length === 0) return {};
   const { untilMs = Infinity } = found;
   const divide = (
-    periods: readonly Span[],
+    periods: readonly TimeInterval[],
     copying: IntervalUnion,
     limitedMs: TransferBottleneckTimes['limitedMs'],
     lossMs?: number,
@@ -49,7 +49,7 @@ export function breakDownMoveTime(timeline: MoveTimeline, found: TransferBottlen
   };
 }
 
-function coveredMs(periods: readonly Span[], spans: IntervalUnion): number {
+function coveredMs(periods: readonly TimeInterval[], spans: IntervalUnion): number {
   return sum(periods.map(({ startMs, endMs }) => spans.totalMs(startMs, endMs)));
 }
 

@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
 
-export interface Span {
+export interface TimeInterval {
   readonly startMs: number;
   readonly endMs: number;
 }
@@ -8,7 +8,7 @@ export interface Span {
 /** A union of spans of time. */
 export class IntervalUnion {
   /** The disjoint spans, in order of time. */
-  readonly all: Span[] = [];
+  readonly all: TimeInterval[] = [];
 
   /** Adds a span and merges it with any that it overlaps. Spans must be added in the order of their ends. */
   add(fromMs: number, endMs: number): void {
@@ -26,7 +26,7 @@ export class IntervalUnion {
   }
 
   /** The parts of a period that no span covers. */
-  gapsIn({ startMs, endMs }: Span): Span[] {
+  gapsIn({ startMs, endMs }: TimeInterval): TimeInterval[] {
     const within = this.all.filter((span) => span.startMs < endMs && span.endMs > startMs);
     return [startMs, ...within.map((span) => span.endMs)]
       .map((fromMs, at) => ({ startMs: fromMs, endMs: within[at]?.startMs ?? endMs }))

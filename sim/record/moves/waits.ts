@@ -1,6 +1,6 @@
 import type { NodeId } from '../../host.ts';
 import type { WaitReason } from '../schema.ts';
-import type { Span } from './spans.ts';
+import type { TimeInterval } from './spans.ts';
 
 interface WaitSpan {
   readonly by: WaitReason;
@@ -64,7 +64,7 @@ export class MoveWaitTracker {
    *
    * @param lossMs - Set for the repair of one loss, which does not wait for the timers of other losses.
    */
-  divide(idle: readonly Span[], lossMs?: number): ReadonlyMap<WaitReason, number> {
+  divide(idle: readonly TimeInterval[], lossMs?: number): ReadonlyMap<WaitReason, number> {
     const outages = this.#outages.filter(({ startMs }) => lossMs === undefined || startMs === lossMs);
     const parts = new Map<WaitReason, number>();
     const reasons: readonly WaitSpan[] = [

@@ -64,7 +64,7 @@ export const domainForcedSkewSchema = z.strictObject({
 });
 
 export type HarmSpan = z.infer<typeof harmSpanSchema>;
-export type HarmSymptom = z.infer<typeof harmCauseSchema>;
+export type HarmSymptomStats = z.infer<typeof harmCauseSchema>;
 export type HarmedRequestsRecord = z.infer<typeof harmedRequestsSchema>;
 export type SafeguardTriggerStats = z.infer<typeof safeguardTriggerStatsSchema>;
 export type DomainForcedSkew = z.infer<typeof domainForcedSkewSchema>;

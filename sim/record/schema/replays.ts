@@ -94,7 +94,7 @@ export type CauseFinding = z.infer<typeof findingSchema>;
 export type DisabledSafeguardEffect = z.infer<typeof liftedSafeguardSchema>;
 
 /** The harmed requests beyond those that the objective allows: half of all requests may exceed a median's limit. */
-export function excessHarm({ harmed, allowed = 0 }: MeasuredHarm): number {
+export function harmBeyondObjective({ harmed, allowed = 0 }: MeasuredHarm): number {
   return Math.max(0, harmed - allowed);
 }
 

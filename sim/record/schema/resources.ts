@@ -38,7 +38,7 @@ export function meanUtilisationOver(
 }
 
 /** Looks up the resources of a run by the nodes that use them. */
-export class NodeResources {
+export class ResourcesByNode {
   readonly #byNode: ReadonlyMap<string, readonly { readonly record: ResourceRecord }[]>;
 
   constructor(resources: readonly ResourceRecord[] = []) {

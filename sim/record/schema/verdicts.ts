@@ -14,7 +14,7 @@ export const figureSchema = z.strictObject({
 });
 
 /** Returns a built-in figure of a record. Undefined if the record lacks it, or a custom figure has taken its name. */
-export function builtInFigure({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
+export function readBuiltInFigure({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
   const figure = figures[name];
   return figure?.isCustom ? undefined : figure;
 }

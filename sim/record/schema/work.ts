@@ -46,6 +46,6 @@ export function isIoPerOpFigure(name: string, figure: Pick<Figure, 'label' | 'is
 }
 
 /** Returns the value of a work counter in a record; null if the record has none of this name. */
-export function ioPerOpValue({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
+export function readIoPerOpValue({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
   return isIoPerOpFigure(name, figures[name]) ? (figures[name]?.value ?? null) : null;
 }

@@ -2,7 +2,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { z } from 'zod';
-import { type ExceededTimeLimit, formatOverrun, timeLimit } from '../../experiment/watchdog/time-budget.ts';
+import { type ExceededTimeLimit, formatTimeLimit, timeLimit } from '../../experiment/watchdog/time-budget.ts';
 import { watchProcess } from '../../experiment/watchdog/watchdog.ts';
 import type { FuzzTrial } from '../fuzz-trial.ts';
 import type { TrialFailure } from '../judge.ts';
@@ -61,7 +61,7 @@ export class MutantProcess {
     const { stderr } = this.#running;
     this.#running = undefined;
     if (hang === undefined) throw new Error(`trial ${trial.seed}: ${stderr.trim()}`);
-    return [{ check: 'hang', kind: 'liveness', detail: `no end within ${formatOverrun(hang)}` }];
+    return [{ check: 'hang', kind: 'liveness', detail: `no end within ${formatTimeLimit(hang)}` }];
   }
 
   close(): void {

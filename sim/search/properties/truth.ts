@@ -4,9 +4,9 @@ import type { Cluster } from '../../experiment/cluster/cluster.ts';
 import type { LongRun } from '../../experiment/long-run/long-run.ts';
 import type { LongRunWatcher } from '../../experiment/long-run/long-trial.ts';
 import type { TrialProgressLabel } from '../../experiment/observation/activity.ts';
-import type { TrialStage, TrialState } from '../../experiment/observation/watcher.ts';
+import type { RunningTrialContext, TrialMilestone } from '../../experiment/observation/watcher.ts';
 import type { NodeId, TraceEvent } from '../../host.ts';
-import type { SilentDiskFaultEvent, WorldEvent } from '../../simulator/events.ts';
+import type { ProcessLifecycleEvent, SilentDiskFaultEvent } from '../../simulator/events.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { BlockAt } from '../../store/model.ts';
 
@@ -83,7 +83,7 @@ export class TruthWatcher implements LongRunWatcher {
   onEvent(node: NodeId, traced: TraceEvent, nowMs: number): void {
     if (this.#isOver) return;
     const { maps, copies, stops, requests, reads } = this.truth;
-    const event = traced as StoreEvent | WorldEvent | SilentDiskFaultEvent;
+    const event = traced as StoreEvent | ProcessLifecycleEvent | SilentDiskFaultEvent;
     const atMs = nowMs - this.#originMs;
     if (event.kind === 'epoch' && event.map.epoch > maps.last.epoch) {
       maps.last = event.map;
@@ -100,7 +100,7 @@ export class TruthWatcher implements LongRunWatcher {
     }
   }
 
-  #trackOwners(node: NodeId, event: StoreEvent | WorldEvent | SilentDiskFaultEvent, atMs: number): void {
+  #trackOwners(node: NodeId, event: StoreEvent | ProcessLifecycleEvent | SilentDiskFaultEvent, atMs: number): void {
     if (event.kind === 'process-ended') this.#stopped.add(node);
     else if (event.kind === 'process-started') this.#stopped.delete(node);
     else if (event.kind === 'disk-wiped') this.#refilled.set(node, new Set());
@@ -124,7 +124,7 @@ export class TruthWatcher implements LongRunWatcher {
     this.truth.damaged.push({ atMs, partitions: new Set(damaged.map(({ partition }) => partition)).size });
   }
 
-  onStage(stage: TrialStage, { kernel, cluster }: TrialState): void {
+  onStage(stage: TrialMilestone, { kernel, cluster }: RunningTrialContext): void {
     const { truth } = this;
     if (stage === 'filled') {
       this.#originMs = kernel.nowMs;

@@ -35,7 +35,7 @@ export const flipRandomBit: DiskCorrupter = (files, random) => {
 };
 
 /** Moves one sector over another of the same file, and leaves zeros behind. Files of one sector are spared. */
-export function misdirectedSector(sectorBytes: number): DiskCorrupter {
+export function misdirectedWriteCorrupter(sectorBytes: number): DiskCorrupter {
   return (files, random) => {
     const place = drawPlace(
       files.filter(({ file }) => file.syncedBytes >= 2 * sectorBytes),

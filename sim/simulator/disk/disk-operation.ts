@@ -15,9 +15,9 @@ export interface DiskOverlay {
 }
 
 /** The result of operations that succeed and return nothing. */
-export const OK: DiskResult = Object.freeze({ ok: true });
+export const OK_RESULT: DiskResult = Object.freeze({ ok: true });
 /** The results of operations that fail. */
-export const FAILED: { readonly [error in DiskError]: DiskResult } = {
+export const ERROR_RESULTS: { readonly [error in DiskError]: DiskResult } = {
   'no-space': Object.freeze({ ok: false, error: 'no-space' }),
   'io-error': Object.freeze({ ok: false, error: 'io-error' }),
   'not-found': Object.freeze({ ok: false, error: 'not-found' }),

@@ -9,7 +9,7 @@ import type { DiskSpec, Distribution } from '../spec.ts';
 import { CachedReads } from './cached-reads.ts';
 import { DiskContent } from './disk-content.ts';
 import type { DamagedRange, DiskCorrupter, FileRange } from './disk-damage.ts';
-import { DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED, OK } from './disk-operation.ts';
+import { DiskOperation, type DiskOperationKind, type DiskOverlay, ERROR_RESULTS, OK_RESULT } from './disk-operation.ts';
 import { ReadCache } from './read-cache.ts';
 import type { SimulatedFile } from './simulated-file.ts';
 import { DiskTimingModel } from './timing-model.ts';
@@ -76,7 +76,7 @@ export class SimulatedDisk {
     const before = this.#content.file(name);
     const offset = before?.lengthBytes ?? 0;
     if (this.usedBytes + this.foreignBytes + chargedBytes > this.capacityBytes) {
-      this.#submit('append', name, before, 0, 0, FAILED['no-space'], handler, tag);
+      this.#submit('append', name, before, 0, 0, ERROR_RESULTS['no-space'], handler, tag);
       return offset;
     }
     const file = this.#content.append(name, bytes, chargedBytes, records);
@@ -88,7 +88,7 @@ export class SimulatedDisk {
       chargedBytes,
       requestBytes: handler.requestBytes,
     });
-    this.#submit('append', name, file, this.#append, chargedBytes * this.#msPerByte, OK, handler, tag);
+    this.#submit('append', name, file, this.#append, chargedBytes * this.#msPerByte, OK_RESULT, handler, tag);
     return offset;
   }
 
@@ -108,7 +108,7 @@ export class SimulatedDisk {
     const inside = file !== undefined && offset + lengthBytes <= file.lengthBytes;
     const result: DiskResult = inside
       ? { ok: true, bytes: file.read(offset, lengthBytes) }
-      : FAILED[file === undefined ? 'not-found' : 'out-of-range'];
+      : ERROR_RESULTS[file === undefined ? 'not-found' : 'out-of-range'];
     const transferMs = inside ? chargedBytes * this.#msPerByte : 0;
     if (this.#cachedReads === undefined || !result.ok || (handler.isScrub && this.cache?.isUnderLog)) {
       if (inside) this.work.readBytes += chargedBytes;
@@ -125,7 +125,7 @@ export class SimulatedDisk {
 
   sync(name: string, handler: DiskHandler, tag: number): void {
     const file = this.#content.file(name);
-    const result = file === undefined ? FAILED['not-found'] : OK;
+    const result = file === undefined ? ERROR_RESULTS['not-found'] : OK_RESULT;
     this.work.syncs++;
     const operation = this.#submit('sync', name, file, this.#sync, 0, result, handler, tag);
     if (file !== undefined) this.#content.sync(operation, file);
@@ -135,7 +135,7 @@ export class SimulatedDisk {
     requireSize('lengthBytes', lengthBytes);
     const file = this.#content.file(name);
     const inside = file !== undefined && lengthBytes <= file.lengthBytes;
-    const result = inside ? OK : FAILED[file === undefined ? 'not-found' : 'out-of-range'];
+    const result = inside ? OK_RESULT : ERROR_RESULTS[file === undefined ? 'not-found' : 'out-of-range'];
     const operation = this.#submit('truncate', name, file, this.#seek, 0, result, handler, tag);
     if (inside) this.#content.truncate(operation, file, lengthBytes);
   }
@@ -146,7 +146,7 @@ export class SimulatedDisk {
 
   remove(name: string, handler: DiskHandler, tag: number): void {
     const file = this.#content.file(name);
-    const operation = this.#submit('remove', name, file, this.#seek, 0, OK, handler, tag);
+    const operation = this.#submit('remove', name, file, this.#seek, 0, OK_RESULT, handler, tag);
     this.cache?.forget(name);
     if (file !== undefined) this.#content.remove(operation, file);
   }

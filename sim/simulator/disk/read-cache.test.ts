@@ -5,7 +5,7 @@ import { PauseGate } from '../queueing/pause-gate.ts';
 import type { DiskSpec } from '../spec.ts';
 import { SimulatedDisk } from './disk.ts';
 import { flipRandomBit } from './disk-damage.ts';
-import { FAILED } from './disk-operation.ts';
+import { ERROR_RESULTS } from './disk-operation.ts';
 
 /** A record has two real bytes, and is declared this large. */
 const SIZE = 1_000_000;
@@ -64,7 +64,7 @@ describe('the read cache of a disk', () => {
   it('takes in each record of a read of several, but nothing from a scan of headers or a failed read', () => {
     const { disk, read, hits } = bench();
     read(0, { count: 5, chargedBytes: 10 });
-    const failing = { apply: (operation: { result: DiskResult }) => (operation.result = FAILED['io-error']) };
+    const failing = { apply: (operation: { result: DiskResult }) => (operation.result = ERROR_RESULTS['io-error']) };
     disk.overlays.add(failing);
     read(0);
     disk.overlays.remove(failing);
@@ -90,7 +90,7 @@ describe('the read cache of a disk', () => {
     read(0);
     disk.remove('log', IGNORED, 0);
     expect(disk.cache?.lru.usedBytes).toBe(0);
-    expect(read(0).result).toEqual(FAILED['not-found']);
+    expect(read(0).result).toEqual(ERROR_RESULTS['not-found']);
     append('log', 9);
     expect(read(0).result).toMatchObject({ bytes: Uint8Array.of(9, 9) });
   });
@@ -108,7 +108,7 @@ describe('the read cache of a disk', () => {
 
   it('lets a miss read for itself if the read under way fails, or ends with its process', () => {
     const { disk, begin, read, settle } = bench();
-    const failing = { apply: (operation: { result: DiskResult }) => (operation.result = FAILED['io-error']) };
+    const failing = { apply: (operation: { result: DiskResult }) => (operation.result = ERROR_RESULTS['io-error']) };
     disk.overlays.add(failing);
     const reads = [begin(0), begin(0), begin(0)];
     disk.overlays.remove(failing);

@@ -5,7 +5,7 @@ import type { DiskOperation } from './disk-operation.ts';
  * Lets one change of each file reach the disk at a time. The others wait here, where they hold no place that a read
  * needs.
  */
-export class SerialWrites {
+export class PerFileWriteQueue {
   /** The changes behind the one that is under way, by file. */
   readonly #waiting = new Map<string, Fifo<DiskOperation>>();
 

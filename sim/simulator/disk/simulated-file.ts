@@ -157,7 +157,7 @@ export class SimulatedFile {
     return this.lengthBytes === cut.toBytes;
   }
 
-  /** Puts back what a truncation cut off, if nothing was appended since. */
+  /** Undoes a truncation. Call it only if {@link untouchedSince} holds. */
   restore(cut: TruncatedTail): void {
     this.#chunks = [...cut.chunks];
     this.#ends = [...cut.ends];

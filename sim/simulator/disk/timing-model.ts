@@ -7,7 +7,7 @@ import type { SharedHost } from '../shared-host.ts';
 import type { DiskSpec } from '../spec.ts';
 import type { DiskContent } from './disk-content.ts';
 import { type DiskOperation, type DiskOverlay, RESULT_READY, SEEK_DONE, SERVICE_DONE } from './disk-operation.ts';
-import { SerialWrites } from './serial-writes.ts';
+import { PerFileWriteQueue } from './serial-writes.ts';
 
 /**
  * The timing model of a disk. Up to `queueDepth` operations are served at once, the rest wait first in first out. Each
@@ -27,7 +27,7 @@ export class DiskTimingModel {
   readonly #queueDepth: number;
   readonly #content: DiskContent;
   readonly #host: SharedHost | undefined;
-  readonly #serialWrites: SerialWrites | undefined;
+  readonly #serialWrites: PerFileWriteQueue | undefined;
   readonly #queue = new Fifo<DiskOperation>();
   readonly #channel = new Channel();
   #running = 0;
@@ -40,7 +40,7 @@ export class DiskTimingModel {
     this.#kernel = kernel;
     this.gate = gate;
     this.#queueDepth = spec.queueDepth;
-    this.#serialWrites = spec.serialWrites ? new SerialWrites() : undefined;
+    this.#serialWrites = spec.serialWrites ? new PerFileWriteQueue() : undefined;
     this.#content = content;
     this.gauge = new LoadGauge(spec.queueDepth);
   }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
 import { percent } from '../../units.ts';
-import { type DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED } from '../disk/disk-operation.ts';
+import { type DiskOperation, type DiskOperationKind, type DiskOverlay, ERROR_RESULTS } from '../disk/disk-operation.ts';
 import { defineFault, type FaultContext } from './fault.ts';
 import { applyOverlays } from './shared/apply-overlays.ts';
 import { AbortedProcessRestarter } from './shared/restarter.ts';
@@ -71,7 +71,7 @@ class FailingOperations implements DiskOverlay {
 
   apply(operation: DiskOperation): void {
     if (operation.kind !== this.#kind || !operation.result.ok || this.#random.next() >= this.#rate) return;
-    operation.result = FAILED['io-error'];
+    operation.result = ERROR_RESULTS['io-error'];
     this.touched++;
   }
 }

@@ -10,7 +10,7 @@ import type { FaultRegistry } from './registry.ts';
 import { type DynamicTargets, TargetResolver, type TargetSelector, targetText } from './targets.ts';
 
 /** A fault's time and effect, for the record. */
-export interface FaultWindow {
+export interface InjectedFaultSummary {
   readonly kind: string;
   /** The fault's description, such as "crash data-3 at 60 s for 20 s". */
   readonly line: string;
@@ -89,7 +89,7 @@ export class FaultInjector {
   }
 
   /** All faults that have been injected so far, in the order of the scenario. */
-  windows(): FaultWindow[] {
+  windows(): InjectedFaultSummary[] {
     return this.#faults.flatMap((fault) => fault.window() ?? []);
   }
 
@@ -137,7 +137,7 @@ class ScheduledFault implements EventHandler {
     else this.#lift();
   }
 
-  window(): FaultWindow | undefined {
+  window(): InjectedFaultSummary | undefined {
     if (this.#affected === undefined) return undefined;
     const refused = this.#active?.refusal?.();
     return {

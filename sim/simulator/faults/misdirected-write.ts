@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { misdirectedSector } from '../disk/disk-damage.ts';
+import { misdirectedWriteCorrupter } from '../disk/disk-damage.ts';
 import { defineFault } from './fault.ts';
 
 /**
@@ -22,7 +22,7 @@ export const misdirectedWrite = defineFault({
     let astray = 0;
     for (const { id } of targets) {
       for (let i = 0; i < params.writes; i++) {
-        const damage = misdirectedSector(params.sectorBytes);
+        const damage = misdirectedWriteCorrupter(params.sectorBytes);
         if (world.damageDisk(id, damage, random, (file) => file.startsWith(params.files))) astray++;
       }
     }

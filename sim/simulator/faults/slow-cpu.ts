@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { CpuOverlay } from '../cpu.ts';
 import { defineFault } from './fault.ts';
 import { applyOverlays } from './shared/apply-overlays.ts';
-import { type Slowdown, slowdownUntil } from './shared/slowdown.ts';
+import { type SlowdownFunction, slowdownUntil } from './shared/slowdown.ts';
 
 /**
  * All work that starts takes longer (throttling, a noisy neighbour). Of several such faults the worst counts, as for
@@ -26,9 +26,9 @@ export const slowCpu = defineFault({
 
 class SlowCpu implements CpuOverlay {
   touched = 0;
-  readonly #slowdown: Slowdown;
+  readonly #slowdown: SlowdownFunction;
 
-  constructor(slowdown: Slowdown) {
+  constructor(slowdown: SlowdownFunction) {
     this.#slowdown = slowdown;
   }
 

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
 import { applyOverlays } from './shared/apply-overlays.ts';
-import { type Slowdown, slowdownUntil } from './shared/slowdown.ts';
+import { type SlowdownFunction, slowdownUntil } from './shared/slowdown.ts';
 
 /**
  * Every disk operation takes longer. Of several such faults the worst counts. Multiplied, they would make an operation
@@ -29,9 +29,9 @@ export const slowDisk = defineFault({
 
 class SlowDisk implements DiskOverlay {
   touched = 0;
-  readonly #slowdown: Slowdown;
+  readonly #slowdown: SlowdownFunction;
 
-  constructor(slowdown: Slowdown) {
+  constructor(slowdown: SlowdownFunction) {
     this.#slowdown = slowdown;
   }
 

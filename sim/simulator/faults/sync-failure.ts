@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type DiskOperation, type DiskOverlay, FAILED } from '../disk/disk-operation.ts';
+import { type DiskOperation, type DiskOverlay, ERROR_RESULTS } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
 import { AbortedProcessRestarter } from './shared/restarter.ts';
 
@@ -46,7 +46,7 @@ class FailingSyncs implements DiskOverlay {
 
   apply(operation: DiskOperation): void {
     if (operation.kind !== 'sync' || !operation.result.ok || this.failed >= this.#syncs) return;
-    operation.result = FAILED['io-error'];
+    operation.result = ERROR_RESULTS['io-error'];
     this.failed++;
   }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type DrawLog, DrawsDifferError, expectSameDraws } from './draw-log.ts';
+import { type DrawLog, DrawsDifferError, expectRepeatableDraws } from './draw-log.ts';
 import { type EventHandler, Kernel } from './kernel.ts';
 
 /** Draws at every event; at event `oddAt` it draws from whatever `odd` says. */
@@ -30,7 +30,7 @@ function traced(log: DrawLog, events: number, oddAt: number, odd: (kernel: Kerne
 
 function failureOf(run: (log: DrawLog) => void): DrawsDifferError {
   try {
-    expectSameDraws(run);
+    expectRepeatableDraws(run);
   } catch (error) {
     if (error instanceof DrawsDifferError) return error;
     throw error;
@@ -38,9 +38,9 @@ function failureOf(run: (log: DrawLog) => void): DrawsDifferError {
   throw new Error('the runs drew the same');
 }
 
-describe('expectSameDraws', () => {
+describe('expectRepeatableDraws', () => {
   it('passes what draws the same, and counts the draws', () => {
-    const draws = expectSameDraws((log) => traced(log, 100, 50, (kernel) => kernel.stream('odd').normal()));
+    const draws = expectRepeatableDraws((log) => traced(log, 100, 50, (kernel) => kernel.stream('odd').normal()));
     expect(draws).toBe(101);
   });
 

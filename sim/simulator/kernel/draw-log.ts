@@ -14,7 +14,7 @@ interface StackWindow {
 }
 
 /**
- * Every random draw of a run in order, for {@link expectSameDraws}. Stacks take about a kilobyte each, so
+ * Every random draw of a run in order, for {@link expectRepeatableDraws}. Stacks take about a kilobyte each, so
  * they are kept for a window of draws only.
  */
 export class DrawLog {
@@ -91,7 +91,7 @@ export class DrawsDifferError extends Error {
  * @returns the number of draws of a run.
  * @throws DrawsDifferError at the first draw that differs, with the stacks of both.
  */
-export function expectSameDraws(run: (log: DrawLog) => void): number {
+export function expectRepeatableDraws(run: (log: DrawLog) => void): number {
   let window: StackWindow = { first: 0, end: STACKS };
   let [first, second] = runTwice(run, window);
   let index = first.firstDifference(second);

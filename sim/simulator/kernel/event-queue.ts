@@ -231,7 +231,7 @@ function earliest(records: readonly EventRecord[]): number {
   return firstMs;
 }
 
-/** The mean time between sorted events: of the first third, unless those are all at one time. */
+/** The mean gap in the first third of the sorted events. If that is 0, it tries two thirds, and then all. */
 function meanGap(sorted: readonly EventRecord[]): number {
   const count = sorted.length;
   const firstMs = sorted[0]?.timeMs ?? 0;

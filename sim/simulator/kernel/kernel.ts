@@ -10,7 +10,7 @@ export type { EventHandler, EventId } from './event.ts';
 export type { RandomStream } from './random-stream.ts';
 
 /** Watches a run at fixed intervals of virtual time. It may read anything, but not schedule, cancel or draw. */
-export interface KernelObserver {
+export interface TickObserver {
   /** The time between two ticks, in ms. The first falls on the moment at which the observer is set. */
   readonly everyMs: number;
   /** Called with all events before `nowMs` done, and none at or after it. */
@@ -54,7 +54,7 @@ export class Kernel {
   private drawLog: DrawLog | undefined;
   private readonly digest = new Digest();
 
-  private observer: KernelObserver | undefined;
+  private observer: TickObserver | undefined;
   private firstTickMs = 0;
   private tick = 0;
   private nextTickMs = Number.POSITIVE_INFINITY;
@@ -187,7 +187,7 @@ export class Kernel {
   }
 
   /** Calls `observer.onTick` between events; it takes part in neither the order of events nor the fingerprint. */
-  observe(observer: KernelObserver | undefined): void {
+  observe(observer: TickObserver | undefined): void {
     this.observer = observer;
     this.nextTickMs = Number.POSITIVE_INFINITY;
     if (observer === undefined) return;

@@ -14,7 +14,7 @@ export type LapPhase =
   | 'faulty-disk';
 
 /** Laps shorter than this are rounding errors. */
-export const ROUNDING_MS = 1e-7;
+export const LAP_EPSILON_MS = 1e-7;
 
 export interface Lap {
   readonly phase: LapPhase;
@@ -43,7 +43,7 @@ export class Stopwatch {
 
   /** Inserts a lap of another phase, after which the current phase resumes. */
   interrupt(by: LapPhase, fromMs: number, untilMs: number): void {
-    if (untilMs - fromMs < ROUNDING_MS) return;
+    if (untilMs - fromMs < LAP_EPSILON_MS) return;
     const phase = this.laps.at(-1)?.phase ?? by;
     this.lap(by, fromMs);
     this.lap(phase, untilMs);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DiskOperation, DiskOverlay } from '../../simulator/disk/disk-operation.ts';
-import { FAILED } from '../../simulator/disk/disk-operation.ts';
+import { ERROR_RESULTS } from '../../simulator/disk/disk-operation.ts';
 import { Bench } from './testdata/bench.ts';
 
 class Failing implements DiskOverlay {
@@ -13,7 +13,7 @@ class Failing implements DiskOverlay {
   }
 
   apply(operation: DiskOperation): void {
-    if (operation.kind === this.#kind) operation.result = FAILED[this.#error];
+    if (operation.kind === this.#kind) operation.result = ERROR_RESULTS[this.#error];
   }
 }
 

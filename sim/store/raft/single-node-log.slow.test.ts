@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { DiskHandler, DiskResult, Host, TimerHandler, TraceEvent } from '../../host.ts';
-import { FAILED } from '../../simulator/disk/disk-operation.ts';
+import { ERROR_RESULTS } from '../../simulator/disk/disk-operation.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import { instantNetwork, smallNode } from '../../simulator/testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
@@ -191,7 +191,7 @@ describe('the log of one member', () => {
     disk.foreignBytes = disk.capacityBytes;
     disk.overlays.add({
       apply(operation) {
-        if (operation.kind === 'sync') operation.result = FAILED[error];
+        if (operation.kind === 'sync') operation.result = ERROR_RESULTS[error];
       },
     });
     const handler = { onApplied: vi.fn(), onProposalFailed: vi.fn() };

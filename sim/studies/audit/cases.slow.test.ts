@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { sum } from 'simple-statistics';
 import { expect, it } from 'vitest';
 import { TABLES } from '../../../reports/export/tables.ts';
-import { firstSeeds, plannedTrials } from '../../experiment/runner/batch-plan.ts';
-import { resolvedDigest } from '../../experiment/runner/resolved-digest.ts';
+import { plannedTrials, seedsUpTo } from '../../experiment/runner/batch-plan.ts';
+import { resolvedVariantDigest } from '../../experiment/runner/resolved-digest.ts';
 import { parseOverride } from '../../experiment/scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import { canProveWithinLimit, type Figure, isUnexpectedViolation, type RunRecord } from '../../record/schema.ts';
@@ -16,7 +16,7 @@ async function subjectOf(name: string, settings: object = {}) {
   const sets = Object.entries(settings).map(([path, value]) => `${path}=${JSON.stringify(value)}`);
   const loaded = await loadScenario(root, `./${name}.yaml`, sets.map(parseOverride));
   const { variants, seeds } = loaded.scenario;
-  return { root, reference: name, loaded, variants: Object.keys(variants), seeds: firstSeeds(Number(seeds)) };
+  return { root, reference: name, loaded, variants: Object.keys(variants), seeds: seedsUpTo(Number(seeds)) };
 }
 
 async function compared(name: string, settings?: object) {
@@ -113,7 +113,7 @@ it("keeps the baseline in a variant's replay command and cache key", async () =>
   const behind = (first: string) => subjectOf('hottest-is-dead', { balancers: `${first},maglev,random` });
   const subjects = [await behind('primary-first'), await behind('ring-hash')] as const;
   expect(plannedTrials(subjects[0]).at(-1)?.command).toMatch(/--variants random .*--balancers=primary-first,random/);
-  expect(new Set(subjects.map(({ loaded }) => resolvedDigest(resolveVariant(loaded, 'random')))).size).toBe(2);
+  expect(new Set(subjects.map(({ loaded }) => resolvedVariantDigest(resolveVariant(loaded, 'random')))).size).toBe(2);
 });
 
 it('does not blame the store for a repair without room', async () => {

@@ -3,7 +3,7 @@ import type { Decision } from '../../../reports/compare/answer.ts';
 import { judge as judgeGate } from '../../../reports/gate/judge/judge.ts';
 import { measurementOf } from '../../../reports/gate/measurement.ts';
 import { codeOf } from '../../algorithms/codes/code.ts';
-import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
+import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import { withScratchFolder, writeAtomically } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
@@ -133,7 +133,7 @@ function runComparison({ input, random, record }: Subject, change: object) {
   const answeredBy = [random.pick(['bytesMoved', 'timeToBalanceMs', 'peakToMean'])];
   return withFiles({ 'a.json': JSON.stringify({ ...input, answeredBy, ...change }) }, async (root) => {
     const loaded = await loadScenario(root, './a.json', []);
-    const seeds = firstSeeds(SEEDS).map((seed) => record.seed + seed - 1);
+    const seeds = seedsUpTo(SEEDS).map((seed) => record.seed + seed - 1);
     const records = await runTrialsInProcess({
       root,
       reference: '',

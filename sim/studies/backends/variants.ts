@@ -3,7 +3,7 @@ import { mapValues } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
 import { expandOverrides } from '../../experiment/scenario/file/algorithm-list.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
-import { parseValue } from '../../experiment/scenario/file/set-path.ts';
+import { parseJsonOrText } from '../../experiment/scenario/file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
 import type { ComparisonOptions } from '../compare/options.ts';
@@ -69,7 +69,7 @@ export function variantsOf(
     const variants =
       each === ''
         ? undefined
-        : expandOverrides(overrides('--balancers', { balancers: parseValue(each) }), root)[0]?.value;
+        : expandOverrides(overrides('--balancers', { balancers: parseJsonOrText(each) }), root)[0]?.value;
     return isObject(variants) ? Object.entries(variants).filter(([name]) => !(name in own)) : [];
   });
   const all: Readonly<Record<string, unknown>> = { ...own, ...Object.fromEntries(added) };

@@ -11,7 +11,7 @@ import {
 } from '../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { type Line, line, markVariant, markVariantList } from '../../../reports/answer/lines.ts';
-import { formatResourcesAsSubject, nameResourcePool } from '../../../reports/answer/messages/resources.ts';
+import { nameResourcePool, resourcesAsSubjectAndVerb } from '../../../reports/answer/messages/resources.ts';
 import { setupLine } from '../../../reports/answer/setup.ts';
 import type { StudyRankingChart, StudyReport } from '../../../reports/answer/study.ts';
 import { legendColumnCount, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
@@ -150,7 +150,7 @@ function describeBusiest({ busiest }: CapacityResult): Line[] {
   return [
     line(
       'where',
-      `${formatResourcesAsSubject(busiest)} the busiest resource: ${formatPercent(busiest.busyShare)} busy on average`,
+      `${resourcesAsSubjectAndVerb(busiest)} the busiest resource: ${formatPercent(busiest.busyShare)} busy on average`,
     ),
   ];
 }

@@ -4,7 +4,7 @@ import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { didYouMean } from '../../names.ts';
 import { isClientFigure } from '../../record/figures.ts';
 import { judgeObjective, requestScopeOf, splitFigureName, wholeRunQuantileLevelOf } from '../../record/schema.ts';
-import { type AskedObjectives, type Objective, resolveObjectives } from '../compare/objectives.ts';
+import { type AskedObjectives, type Objective, parseAskedObjectives } from '../compare/objectives.ts';
 import type { ObjectiveResult } from './estimate.ts';
 
 /**
@@ -15,7 +15,7 @@ const DEFAULT_AVAILABILITY: Objective = { figure: 'availability', limit: 0.999 }
 
 /** The objectives from the command line, followed by the scenario's objectives for other figures. */
 export function statedObjectives(scenario: Scenario, asked: AskedObjectives): readonly Objective[] {
-  const given = resolveObjectives(scenario, asked);
+  const given = parseAskedObjectives(scenario, asked);
   const own = Object.entries(scenario.slo)
     .filter(([figure]) => !given.some((each) => each.figure === figure))
     .flatMap(([figure, limits]) =>

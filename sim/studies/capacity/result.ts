@@ -1,7 +1,7 @@
 import type { BusyResources } from '../../../reports/compare/answer.ts';
 import type { Notice } from '../../notices/notice.ts';
 import type { ResourcePool } from '../../notices/resources.ts';
-import type { TrialSetup } from '../../record/schema.ts';
+import type { TrialSetupSummary } from '../../record/schema.ts';
 import { type Capacity, type LevelResult, monthsUntilFull, type Sought, type TrafficGrowth } from './estimate.ts';
 
 export interface CapacityRow extends Capacity {
@@ -34,7 +34,7 @@ export interface CapacityResult {
   /** The variant in use today. */
   readonly current: string;
   /** Each variant's setup, before the search changes its rate or its size. */
-  readonly setups: readonly TrialSetup[];
+  readonly setups: readonly TrialSetupSummary[];
   readonly notices: readonly Notice[];
   /** Notes for the report on how the cluster was imported and resized. */
   readonly method: readonly string[];

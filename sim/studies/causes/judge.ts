@@ -1,4 +1,4 @@
-import { excessHarm, type MeasuredHarm, type OmissionEffect } from '../../record/schema.ts';
+import { harmBeyondObjective, type MeasuredHarm, type OmissionEffect } from '../../record/schema.ts';
 
 /** A fault or traffic phase is a cause if it accounts for at least this share of the failed or slow requests. */
 export const MIN_CAUSE_SHARE = 1 / 4;
@@ -27,7 +27,7 @@ export function judgeHarmReduction(
   real: MeasuredHarm,
   isQuiet = false,
 ): HarmReduction {
-  const share = (excessHarm(from) - excessHarm(to)) / excessHarm(real);
+  const share = (harmBeyondObjective(from) - harmBeyondObjective(to)) / harmBeyondObjective(real);
   if (share < MIN_CAUSE_SHARE) return { share, role: share < MAX_HARMLESS_SHARE ? 'harmless' : 'minor' };
   const noise = MIN_DEVIATIONS * Math.sqrt(from.harmed + to.harmed);
   const isBeyondChance = (isQuiet && to.harmed === 0) || from.harmed - to.harmed >= noise;

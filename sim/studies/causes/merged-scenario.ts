@@ -1,7 +1,7 @@
-import { inputsDigest } from '../../experiment/runner/inputs-digest.ts';
+import { batchInputsDigest } from '../../experiment/runner/inputs-digest.ts';
 import type { MergedComparison } from '../../experiment/runner/merge-shards.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
-import type { ReplayPlan } from './study.ts';
+import type { ReplayContext } from './study.ts';
 
 /**
  * Loads the scenario that the merged shards ran. Returns undefined unless the local scenario file, traces and code are
@@ -10,13 +10,13 @@ import type { ReplayPlan } from './study.ts';
 export async function loadScenarioOfShards(
   root: string,
   { source, inputs, comparison: { variants, seeds } }: MergedComparison,
-): Promise<ReplayPlan | undefined> {
+): Promise<ReplayContext | undefined> {
   if (source === undefined) return undefined;
   try {
     const { reference } = source;
     const overrides = source.overrides.map(({ path, value, origin }) => ({ path, value, origin }));
     const plan = { root, reference, loaded: await loadScenario(root, reference, overrides) };
-    return (await inputsDigest({ ...plan, variants, seeds })) === inputs ? plan : undefined;
+    return (await batchInputsDigest({ ...plan, variants, seeds })) === inputs ? plan : undefined;
   } catch {
     return undefined;
   }

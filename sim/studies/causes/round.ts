@@ -1,4 +1,4 @@
-import { excessHarm, type MeasuredHarm, type OmissionEffect } from '../../record/schema.ts';
+import { harmBeyondObjective, type MeasuredHarm, type OmissionEffect } from '../../record/schema.ts';
 import { type HarmReduction, judgeHarmReduction } from './judge.ts';
 
 /** A fault, traffic phase or late-starting load of the scenario that may have caused failed or slow requests. */
@@ -95,7 +95,7 @@ export class AblationRound {
     if ('failure' in without) return unproven(tested, without);
     if ('failure' in withGroup) return unproven(tested, withGroup);
     if ('failure' in all) return unproven(tested, all);
-    const from = excessHarm(withGroup) < excessHarm(all) ? withGroup : all;
+    const from = harmBeyondObjective(withGroup) < harmBeyondObjective(all) ? withGroup : all;
     return { ...tested, with: all, without, ...judgeHarmReduction(from, without, this.#search.real) };
   }
 

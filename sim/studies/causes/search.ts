@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { type CauseFinding, excessHarm, type MeasuredHarm } from '../../record/schema.ts';
+import { type CauseFinding, harmBeyondObjective, type MeasuredHarm } from '../../record/schema.ts';
 import { judgeHarmReduction, MAX_HARMLESS_SHARE, MIN_CAUSE_SHARE } from './judge.ts';
 import { AblationRound, type MeasureHarmWithout, type OmissionEffectWithShare, type SuspectedCause } from './round.ts';
 
@@ -72,7 +72,7 @@ async function hidesHarm(
 ): Promise<boolean> {
   if (round.suspects.length === 0) return false;
   const left = await round.harmWithout([]);
-  if ('failure' in left || excessHarm(left) < MAX_HARMLESS_SHARE * excessHarm(real)) return false;
+  if ('failure' in left || harmBeyondObjective(left) < MAX_HARMLESS_SHARE * harmBeyondObjective(real)) return false;
   const none = await round.harmWithout(round.suspects);
   if ('failure' in none) return false;
   const known = sum(effects.filter(({ role }) => role === 'minor').map(({ share }) => share));
@@ -95,5 +95,5 @@ function isCause({ role }: OmissionEffectWithShare): boolean {
 }
 
 function isWithinObjective(harm: MeasuredHarm | null): boolean {
-  return harm !== null && excessHarm(harm) === 0;
+  return harm !== null && harmBeyondObjective(harm) === 0;
 }

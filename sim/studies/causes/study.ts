@@ -34,7 +34,7 @@ export interface FinishedComparison {
 }
 
 /** The scenario that a comparison ran, and the limits of its replays. */
-export type ReplayPlan = Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache'>;
+export type ReplayContext = Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache'>;
 
 /** Replays the trial without the faults, phases and loads at these scenario paths. */
 type Replay = (omitted: readonly string[]) => Promise<ProbeRecord | { readonly failure: string }>;
@@ -46,7 +46,7 @@ type Replay = (omitted: readonly string[]) => Promise<ProbeRecord | { readonly f
  * @throws the reason of `interrupt`
  */
 export async function findCausesByReplay(
-  plan: ReplayPlan,
+  plan: ReplayContext,
   { comparison, records }: FinishedComparison,
   interrupt: AbortSignal,
   onStart?: (trial: Pick<CauseReplays, 'variant' | 'seed'>) => void,

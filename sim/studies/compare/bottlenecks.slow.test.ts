@@ -13,7 +13,7 @@ import { lint } from '../../experiment/scenario/lint/lint.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { applySettings, parseScenario } from '../../experiment/scenario/variant.ts';
 import { runTrial, trafficOf } from '../../experiment/trial.ts';
-import { NodeResources } from '../../record/schema.ts';
+import { ResourcesByNode } from '../../record/schema.ts';
 import { ROOT, trialOf } from '../../testdata/trials.ts';
 import { comparisonOf } from '../audit/in-process.ts';
 import { applicableChanges } from '../remedies/catalogue.ts';
@@ -132,7 +132,7 @@ it.each(['get', 'put'])('measures what the estimate of demand foresees, under %s
   expect(loaded).toHaveLength(7);
   for (const { role, resource, mean } of loaded) {
     const ids = record.nodes.flatMap((node) => (node.role === (role ?? 'gateway') ? node.id : []));
-    const measured = new NodeResources(record.resources).busyShare(ids, resource, { from: 0, to: Infinity });
+    const measured = new ResourcesByNode(record.resources).busyShare(ids, resource, { from: 0, to: Infinity });
     expect(Math.abs(measured / mean - 1), `${role} ${resource}`).toBeLessThan(0.1);
   }
 });

@@ -1,7 +1,7 @@
 import { parseCode } from '../../algorithms/codes/code.ts';
 import { ALGORITHM_LIST_KEYS } from '../../experiment/scenario/file/algorithm-list.ts';
 import { needsFullReplicas } from '../../experiment/scenario/file/erasure-code-issues.ts';
-import { findScenario, isBuiltInScenario } from '../../experiment/scenario/file/find.ts';
+import { findScenarioFile, isBuiltInScenario } from '../../experiment/scenario/file/find.ts';
 import { isAtOrBelow, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
@@ -27,7 +27,7 @@ export async function adaptScenarioToCodes(
   options: ComparisonOptions,
 ): Promise<ScenarioAdaptation> {
   const dataShards = Math.max(1, ...(options.code ?? []).map((name) => parseCode(name)?.dataShards ?? 1));
-  if (dataShards === 1 || !isBuiltInScenario(await findScenario(root, reference))) return UNCHANGED;
+  if (dataShards === 1 || !isBuiltInScenario(await findScenarioFile(root, reference))) return UNCHANGED;
   const loaded = await loadScenario(root, reference, []);
   const { cluster, variants } = loaded.scenario;
   if ([cluster, ...Object.values(variants)].some(({ code }) => code !== undefined)) return UNCHANGED;

@@ -6,7 +6,7 @@ import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { withScratchFolder } from '../../files.ts';
-import { readComparison } from '../../record/comparison-file.ts';
+import { readComparisonWithRecords } from '../../record/comparison-file.ts';
 import type { LogLatencyComparison, RunRecord } from '../../record/schema.ts';
 import type { TraceSpec } from '../../traffic/schema.ts';
 import { fitHardware } from './hardware-fit.ts';
@@ -122,7 +122,7 @@ async function runOnce(
   return withScratchFolder('log', async (outDir) => {
     const plan = { ...subject, loaded, variants: [variant], seeds: [1], outDir, inspectPort: undefined };
     const { folder } = await runBatch(plan, { onStart: () => {}, onTrial: () => {} }, interrupt);
-    const [record] = (await readComparison(folder)).records;
+    const [record] = (await readComparisonWithRecords(folder)).records;
     if (record === undefined) throw new Error(`${variant}: its trial left no record`);
     return record;
   });

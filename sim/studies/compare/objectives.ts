@@ -47,7 +47,7 @@ function parseObjective(prefix: string, text: string): Objective {
 /** Objectives, or texts of `--slo`, which cannot be split until the names of the loads are known. */
 export type AskedObjectives = readonly (Objective | string)[];
 
-export function resolveObjectives({ traffic }: Scenario, asked: AskedObjectives): readonly Objective[] {
+export function parseAskedObjectives({ traffic }: Scenario, asked: AskedObjectives): readonly Objective[] {
   const loads = 'loads' in traffic ? Object.keys(traffic.loads) : [];
   return asked.flatMap((each) => (typeof each === 'string' ? parseObjectives(each, loads) : each));
 }
@@ -57,7 +57,7 @@ export function objectiveOverrides(scenario: Scenario, asked: AskedObjectives): 
   const { slo, figures = [] } = scenario;
   const custom = figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name));
   const limits: Record<string, object> = {};
-  for (const { figure, limit, bound } of resolveObjectives(scenario, asked)) {
+  for (const { figure, limit, bound } of parseAskedObjectives(scenario, asked)) {
     const { unit, better } = custom.find(({ name }) => name === figure) ?? definitionOf(figure);
     if (unit === 'fraction' && limit > 1)
       throw new UserError(`--slo: ${figure}: found ${limit}; accepted: a share such as 0.999 or 99.9%`);

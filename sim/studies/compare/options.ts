@@ -1,6 +1,6 @@
 import { ALGORITHM_LIST_KEYS } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
-import { parseValue, type Sweep } from '../../experiment/scenario/file/set-path.ts';
+import { parseJsonOrText, type Sweep } from '../../experiment/scenario/file/set-path.ts';
 import { splitNames } from '../../names.ts';
 import type { ComparisonShard } from '../../record/shard.ts';
 import type { TraceOptions } from '../trace-options.ts';
@@ -58,7 +58,7 @@ interface FileOptions {
  */
 export function overridesOf(options: ComparisonOptions): readonly Override[] {
   const { cluster, failures, machine, backfillRate, code = [], set } = options;
-  const listed = (text: string | undefined) => text && parseValue(text);
+  const listed = (text: string | undefined) => text && parseJsonOrText(text);
   return [
     ...ALGORITHM_LIST_KEYS.flatMap((list) => overrides(`--${list}`, { [list]: listed(options[list]) })),
     ...overrides('--machine', { machine }),

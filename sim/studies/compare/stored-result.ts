@@ -1,6 +1,6 @@
 import { toStoredWarnings } from '../../../reports/answer/warnings.ts';
 import { notice } from '../../notices/notice.ts';
-import { findTrialRecord, readComparison } from '../../record/comparison-file.ts';
+import { findTrialRecord, readComparisonWithRecords } from '../../record/comparison-file.ts';
 import type { CauseReplays, Comparison, RemedySearch, RunRecord } from '../../record/schema.ts';
 
 interface StoredResult {
@@ -19,7 +19,7 @@ interface StoredResult {
  * @throws RecordError if a file is missing or invalid
  */
 export async function readStoredResult(folder: string): Promise<StoredResult> {
-  const { comparison: stored, records } = await readComparison(folder);
+  const { comparison: stored, records } = await readComparisonWithRecords(folder);
   const comparison = withoutForeignReplays(stored, records);
   const files = comparison.trials
     .filter((trial) => trial.fingerprint !== findTrialRecord(records, trial)?.fingerprint)

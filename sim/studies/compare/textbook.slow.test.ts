@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
+import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import { ROOT } from '../../testdata/trials.ts';
 import { runTrialsInProcess, statementForRecords } from '../audit/in-process.ts';
@@ -19,7 +19,7 @@ describe('a textbook comparison', { tags: 'full' }, () => {
     const reference = `sim/studies/compare/testdata/textbook/${name}.yaml`;
     const loaded = await loadScenario(ROOT, reference, []);
     const variants = Object.keys(loaded.scenario.variants);
-    const records = await runTrialsInProcess({ root: ROOT, reference, loaded, variants, seeds: firstSeeds(seeds) });
+    const records = await runTrialsInProcess({ root: ROOT, reference, loaded, variants, seeds: seedsUpTo(seeds) });
     expect(statementForRecords(records, variants[0] ?? '').answer.best).toEqual([winner]);
   });
 });

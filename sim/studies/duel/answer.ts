@@ -7,7 +7,7 @@ import { formatEffectSize } from '../../../reports/compare/answer.ts';
 import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
 import type { PairedDifference } from '../../../reports/compare/statistics/paired.ts';
 import { ALPHA } from '../../../reports/compare/statistics/significance.ts';
-import { BLACK, BLUE } from '../../../reports/page/colours.ts';
+import { BLACK_INDEX, BLUE_INDEX } from '../../../reports/page/colours.ts';
 import type { Objection } from '../../notices/duel.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { Figure } from '../../record/schema.ts';
@@ -37,7 +37,7 @@ export function duelStudy(figures: DuelFigures, command: string): StudyReport {
   );
   const ranked = rankWorstCases(worst);
   const [asked, other] = isCustomAlgorithmUnbeaten(worst) ? [ranked[1], ranked[0]] : ranked;
-  const colours = worst.map((each) => (each === asked ? BLUE : BLACK));
+  const colours = worst.map((each) => (each === asked ? BLUE_INDEX : BLACK_INDEX));
   return {
     subject: `Duel of two ${figures.family}s · ${countWithNoun(cases, 'case')}, ${countWithNoun(trials, 'trial')}`,
     question: `Where does ${asked.subject.variant} lose to ${asked.opponent.variant}, and the reverse?`,

@@ -1,5 +1,5 @@
 import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
-import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
+import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { ln } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
@@ -110,7 +110,7 @@ export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: strin
   onStage('shrinking');
   const found = await forBothSides((loser) => shrinkCase(leading[loser][0], gapMeasurer(play, loser)));
   onStage(`confirming on ${plan.seeds} fresh seeds`);
-  const confirm = (ingredients: Case) => Promise.all(firstSeeds(plan.seeds).map((seed) => play(ingredients, seed)));
+  const confirm = (ingredients: Case) => Promise.all(seedsUpTo(plan.seeds).map((seed) => play(ingredients, seed)));
   const [plain, worst] = await Promise.all([
     confirm([]),
     forBothSides(async (loser) => ({ ...found[loser], outcomes: await confirm(found[loser].ingredients) })),

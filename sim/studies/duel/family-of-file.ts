@@ -2,7 +2,7 @@ import { completed, isDefinition, parseOptions } from '../../algorithms/algorith
 import { PluginCallGuard } from '../../experiment/custom/call-guard.ts';
 import { placementGlobals } from '../../experiment/custom/deterministic-globals.ts';
 import { withoutNondeterminism } from '../../experiment/custom/forbidden.ts';
-import { CALL_LIMIT_MS } from '../../experiment/custom/hang-watch.ts';
+import { CALL_CPU_LIMIT_MS } from '../../experiment/custom/hang-watch.ts';
 import { runWithHangWatchdog } from '../../experiment/custom/main-thread-watch.ts';
 import { importPlugin } from '../../experiment/custom/plugin-file.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
@@ -26,7 +26,7 @@ export async function familyOfFile(file: string): Promise<Family | undefined> {
     const options = parseOptions('placement', definition, {});
     const watch = new PluginCallGuard('placement', given.name, placementGlobals(NODES));
     const create = () => watch.run('create', () => definition.create(NODES, options));
-    const built = withoutNondeterminism(() => runWithHangWatchdog(create, CALL_LIMIT_MS));
+    const built = withoutNondeterminism(() => runWithHangWatchdog(create, CALL_CPU_LIMIT_MS));
     if ('overrun' in built || 'pick' in built.result) return undefined;
     return METHODS.find(([, method]) => method in built.result)?.[0];
   } catch {

@@ -14,7 +14,7 @@ import { withFreshPrograms } from '../../experiment/custom/fresh-programs.ts';
 import { withPluginsLoaded } from '../../experiment/custom/load-plugins.ts';
 import { expandOverrides } from '../../experiment/scenario/file/algorithm-list.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
-import { parseValue } from '../../experiment/scenario/file/set-path.ts';
+import { parseJsonOrText } from '../../experiment/scenario/file/set-path.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { InputError } from '../../input/input-error.ts';
 import { readCluster, type Topology } from '../../topology/read.ts';
@@ -105,7 +105,7 @@ function hardwareOf(fields: object): Hardware {
 
 /** Parses a list of placements, in the syntax of `compare --placements`. */
 export function parsePlacements(list: string, root: string): readonly PlacementChoice[] {
-  const [variants] = expandOverrides(overrides('--placements', { placements: parseValue(list) }), root);
+  const [variants] = expandOverrides(overrides('--placements', { placements: parseJsonOrText(list) }), root);
   const { data } = z.record(z.string(), z.object({ placement: choiceSchema })).safeParse(variants?.value);
   if (data === undefined) throw new UserError(`--placements: found ${list}; accepted: options as a JSON object`);
   return Object.entries(data).map(([label, { placement }]) => ({ label, ...placement }));

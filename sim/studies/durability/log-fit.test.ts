@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import type { LoggedFailure } from '../../experiment/faults/failure.ts';
-import { FAILURE_FORMATS } from '../../experiment/faults/formats.ts';
+import { FAILURE_LOG_PARSERS } from '../../experiment/faults/formats.ts';
 import { uniformHardware } from './designs.ts';
 import { FailureSource } from './failure-source.ts';
 import { countClosePairs, fitLog, logHazards, upperBoundFit } from './log-fit.ts';
@@ -42,7 +42,7 @@ describe('the fit of a log', () => {
 
   it('counts every removal in a Google log without returns, and takes few of them for final', () => {
     const lines = [5, 6, 5, 5].map((machine, day) => `${day * DAY_MS * 1_000},${machine},1,p,1,1`);
-    const fit = fitLog(FAILURE_FORMATS['google-machine-events'](lines.join('\n')), year);
+    const fit = fitLog(FAILURE_LOG_PARSERS['google-machine-events'](lines.join('\n')), year);
     expect(fit).toMatchObject({ outages: 4, isShareAssumed: true });
     expect(fit.perMachineYear).toBeCloseTo((4 / 50) * 0.01083, 6);
   });

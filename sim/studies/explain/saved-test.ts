@@ -4,7 +4,7 @@ import { inspect } from 'node:util';
 import type { RebalancePartition } from '../../algorithms/rebalancers/rebalancer.ts';
 import { risingMoves } from '../../algorithms/rebalancers/shared/rising-moves.ts';
 import { UserError } from '../../errors.ts';
-import { withSeededLayout } from '../../experiment/cluster/seeded-layout.ts';
+import { withSaltedPlacement } from '../../experiment/cluster/seeded-layout.ts';
 import { pluginsOf } from '../../experiment/custom/plugins.ts';
 import type { LastAlgorithmCalls, PlacementCall, PlanCall } from '../../experiment/replay/result.ts';
 import type { ClusterSpec, Family } from '../../experiment/schema/scenario-schema.ts';
@@ -36,7 +36,9 @@ export function prepareTestSaver(root: string, written: string, { variant, seed 
   const isTyped = file.endsWith('ts');
   const { name } = scenario.cluster[family];
   // A trial sizes a shipped placement for its store.
-  const { options } = (family === 'placement' && !origin ? withSeededLayout(scenario, seed) : scenario).cluster[family];
+  const { options } = (family === 'placement' && !origin ? withSaltedPlacement(scenario, seed) : scenario).cluster[
+    family
+  ];
   const path =
     origin &&
     relative(dirname(file), origin.file)

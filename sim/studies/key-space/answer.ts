@@ -2,9 +2,9 @@ import { basename } from 'node:path';
 import { capitalised, formatMs, formatNumber, formatPercent, uncapitalised } from '../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { line } from '../../../reports/answer/lines.ts';
-import { describeAccessPattern, formatKey, formatPatternKeys } from '../../../reports/answer/messages/hotspot.ts';
+import { describeAccessPattern, formatKey, formatKeyPrefixOrRange } from '../../../reports/answer/messages/hotspot.ts';
 import type { StudyReport } from '../../../reports/answer/study.ts';
-import { keyHeatmapPicture } from '../../../reports/page/sections/key-map.ts';
+import { keyHeatmapChart } from '../../../reports/page/sections/key-map.ts';
 import { quoteForShell } from '../../experiment/runner/command.ts';
 import { commandLine } from '../../installation.ts';
 import type { mapTrace } from '../../traffic/key-space/map-trace.ts';
@@ -51,7 +51,11 @@ export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], 
       ? [line('doubt', 'the whole log was counted; brief hotspots would show in the picture')]
       : []),
   ];
-  const rows = patterns.map((each) => [formatPatternKeys(each), KINDS[each.kind].label, formatPercent(each.share)]);
+  const rows = patterns.map((each) => [
+    formatKeyPrefixOrRange(each),
+    KINDS[each.kind].label,
+    formatPercent(each.share),
+  ]);
   const sampled = sampledShare < 1 ? `; shares are estimated from one in ${1 / sampledShare}` : '';
   return {
     question: `Which keys of ${formatKey(basename(origin.path))} are hot?`,
@@ -62,7 +66,7 @@ export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], 
       head: ['keys', 'pattern', 'requests'],
       rows: rows.length > 0 ? rows : [['all', 'none', formatPercent(1)]],
     },
-    picture: keyHeatmapPicture(keyMap, 'Keys against time'),
+    picture: keyHeatmapChart(keyMap, 'Keys against time'),
     notices: origin.notices,
     more: [
       ...lines.slice(2).map(({ text }) => capitalised(text)),

@@ -1,5 +1,5 @@
 import { capitalised } from '../../../reports/answer/format.ts';
-import { colourClass, SIDE_BY_SIDE_COLOURS } from '../../../reports/page/colours.ts';
+import { colourClass, SIDE_BY_SIDE_COLOUR_INDEXES } from '../../../reports/page/colours.ts';
 import { type Html, html } from '../../../reports/page/html.ts';
 import { groupBy } from '../../collections.ts';
 import { SECOND_MS } from '../../units.ts';
@@ -46,6 +46,6 @@ function renderSideMenus(choices: readonly MenuChoice[], chosen: string | undefi
 ${kind !== VARIANT && 'hidden disabled'}>${groups}</select>`;
   });
   const options = [...kinds.keys()].map((kind) => html`<option value="${kind}">${capitalised(kind)}</option>`);
-  return html`<div class="side ${colourClass(SIDE_BY_SIDE_COLOURS[index] ?? 0)}">
+  return html`<div class="side ${colourClass(SIDE_BY_SIDE_COLOUR_INDEXES[index] ?? 0)}">
 <select aria-label="${place}">${options}</select>${menus}</div>`;
 }

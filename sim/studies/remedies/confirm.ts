@@ -1,5 +1,5 @@
-import { describeUnmetExpectations } from '../../../reports/compare/statistics/expectations.ts';
-import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
+import { unmetExpectationsOfRun } from '../../../reports/compare/statistics/expectations.ts';
+import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { Remedy, RemedyRejection } from '../../record/schema.ts';
 import { setArguments, writtenName } from '../changed-variant.ts';
@@ -34,7 +34,7 @@ export async function confirmRemedy(
   const { changes, settings, set } = candidate;
   const { variant, records, objectives, missed } = problem;
   const own = records.map(({ seed }) => seed);
-  const fresh = firstSeeds(own.length + FRESH_SEEDS_IF_CLOSE).filter((seed) => !own.includes(seed));
+  const fresh = seedsUpTo(own.length + FRESH_SEEDS_IF_CLOSE).filter((seed) => !own.includes(seed));
   const further = fresh.slice(FRESH_SEEDS, FRESH_SEEDS_IF_CLOSE);
   const pairs: RunPair[] = [];
   const headroom = () =>
@@ -77,7 +77,7 @@ function waiversFor(pairs: readonly RunPair[], { plan: { loaded }, variant }: Va
     after.faults.some(({ effects }, i) => effects <= Math.min(FEW_EFFECTS, (before.faults[i]?.effects ?? 0) / 3)),
   );
   const allowsIdleFaults = resolveVariant(loaded, variant).scenario.checks.idleFaults;
-  const defiesExpectation = pairs.some(({ after }) => describeUnmetExpectations(after).length > 0);
+  const defiesExpectation = pairs.some(({ after }) => unmetExpectationsOfRun(after).length > 0);
   return [
     ...(avoidsFault && !allowsIdleFaults ? setArguments(loaded, variant, { 'checks.idleFaults': true }) : []),
     ...(defiesExpectation ? [`variants.${writtenName(loaded, variant)}.expect={}`] : []),

@@ -10,8 +10,8 @@ import { meanOf } from '../../collections.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import { ln } from '../../math.ts';
 import {
-  excessHarm,
   type FigureChange,
+  harmBeyondObjective,
   isLatency,
   judgeObjective,
   type RemedyRejection,
@@ -130,7 +130,7 @@ export function distanceFromObjectives(
   const distances = objectives.map((objective) => {
     const { figure, max, min } = objective;
     const lost = harmedRequests(run, availabilityFigureOf(figure));
-    if (isLatency(figure)) return ln(1 + excessHarm(measureHarm(run, figure, max ?? null)) + lost);
+    if (isLatency(figure)) return ln(1 + harmBeyondObjective(measureHarm(run, figure, max ?? null)) + lost);
     if (!isMissed(run, objective, untreated)) return 0;
     if (isRequestLossFigure(figure)) return ln(1 + lost);
     const value = run.figures[figure]?.value ?? Number.MAX_SAFE_INTEGER;

@@ -1,5 +1,5 @@
 import { harmedRequests } from '../../../reports/compare/answer.ts';
-import { MIN_LARGE_GAP } from '../../../reports/compare/statistics/harm/gaps.ts';
+import { MIN_LARGE_GAP_BY_KIND } from '../../../reports/compare/statistics/harm/gaps.ts';
 import { meanOf } from '../../collections.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { Remedy } from '../../record/schema.ts';
@@ -23,7 +23,7 @@ export function losesMoreRequests(
   availability: string,
   before: Runs,
   after: Runs,
-  least = MIN_LARGE_GAP.lost,
+  least = MIN_LARGE_GAP_BY_KIND.lost,
 ): boolean {
   const lostShare = (runs: Runs) => 1 - meanShare(availability, runs);
   if (lostShare(after) <= MIN_RATIO * lostShare(before)) return false;

@@ -1,12 +1,12 @@
 import { answerComparison, chooseVariantToRemedy } from '../../../reports/compare/answer.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import type { FinishedComparison, ReplayPlan } from '../causes/study.ts';
+import type { FinishedComparison, ReplayContext } from '../causes/study.ts';
 import type { ComparisonPlan } from '../compare/plan.ts';
 import { distanceFromObjectives, isMissed, type RecordedObjective } from './judge.ts';
 
 /** A variant that misses its objectives. */
 export interface VariantMissingObjectives {
-  readonly plan: ReplayPlan & Pick<ComparisonPlan, 'fittedTimeScale'>;
+  readonly plan: ReplayContext & Pick<ComparisonPlan, 'fittedTimeScale'>;
   readonly variant: string;
   /** The records of the variant's trials in the comparison. */
   readonly records: readonly RunRecord[];

@@ -3,10 +3,10 @@ import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { itemAt } from '../../collections.ts';
 import { messageOf } from '../../errors.ts';
 import { createWatchdogState } from '../../experiment/custom/call-guard.ts';
-import { CALL_LIMIT_MS, watchForHang } from '../../experiment/custom/hang-watch.ts';
+import { CALL_CPU_LIMIT_MS, watchForHang } from '../../experiment/custom/hang-watch.ts';
 import { v8FlagsIfSupported } from '../../experiment/platform.ts';
 import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
-import { formatOverrun } from '../../experiment/watchdog/time-budget.ts';
+import { formatTimeLimit } from '../../experiment/watchdog/time-budget.ts';
 import { failedTraits } from './measure.ts';
 import type { Kind, Source, Task, TraitReply, TraitRequest } from './worker.ts';
 
@@ -67,8 +67,8 @@ export class Examiner {
     const thread = await this.#thread;
     let hang: string | undefined;
     const stop = () => void this.stop();
-    const endWatch = watchForHang(this.#watchdogState, CALL_LIMIT_MS, (call, overrun) => {
-      hang = `${call} did not return within ${formatOverrun(overrun)}`;
+    const endWatch = watchForHang(this.#watchdogState, CALL_CPU_LIMIT_MS, (call, overrun) => {
+      hang = `${call} did not return within ${formatTimeLimit(overrun)}`;
       stop();
     });
     this.#interrupt.addEventListener('abort', stop);

@@ -1,9 +1,9 @@
 import { meanOf } from '../../collections.ts';
 import { maxObjectBytesForTimeout } from '../../experiment/demand/demand.ts';
-import { replayLoadPredictorOf } from '../../experiment/demand/trace-pace.ts';
+import { readTracePacing } from '../../experiment/demand/trace-pace.ts';
 import type { LongRunSnapshot } from '../../experiment/long-run/moment.ts';
-import { playWindow } from '../../experiment/long-run/window.ts';
-import { UNLIMITED } from '../../experiment/schema/backfill-rate.ts';
+import { playTrafficWindow } from '../../experiment/long-run/window.ts';
+import { EFFECTIVELY_UNLIMITED } from '../../experiment/schema/backfill-rate.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { traceFields } from '../../traffic/schema.ts';
 import { type OnStage, ratesOf, throttledProgress, type WhatIfQuestion } from './question.ts';
@@ -41,7 +41,7 @@ export async function measureLatency(
   const measure = async (moment: 'before' | 'during') => {
     const stage = `measuring latency ${moment} the change`;
     await onStage(stage);
-    const { figures } = playWindow(trial, plan, scene[moment], {
+    const { figures } = playTrafficWindow(trial, plan, scene[moment], {
       onProgress: throttledProgress(stage, onStage),
     }).record;
     const read = (name: string) => figures[name]?.value ?? null;
@@ -70,7 +70,7 @@ async function latencyTrialOf({ code, hosts, during }: LatencyScene, question: W
     gateways: frontEnds,
     clients: frontEnds,
     network: { bandwidthPerS: hostBytesPerS },
-    settings: { metadata: { transfers: { bytesPerSecond, clientP99LimitMs: UNLIMITED } } },
+    settings: { metadata: { transfers: { bytesPerSecond, clientP99LimitMs: EFFECTIVELY_UNLIMITED } } },
   };
   const playing = (traffic: object) => storeTrial(root, { duration, warmup: '1s', cluster, traffic });
   const { rate, trace } = question;
@@ -83,6 +83,6 @@ async function latencyTrialOf({ code, hosts, during }: LatencyScene, question: W
   const { scenario } = trial.variant;
   if (!('trace' in scenario.traffic)) return trial;
   const { rate: _, ...recorded } = { ...scenario.traffic, largest: maxObjectBytesForTimeout(scenario.cluster) };
-  const pacing = await replayLoadPredictorOf(root, scenario, recorded);
+  const pacing = await readTracePacing(root, scenario, recorded);
   return playing({ ...recorded, ...pacing.at(rate === undefined ? 1 : pacing.timeScaleFor(rate)) });
 }

@@ -5,14 +5,21 @@ import {
   type RequestGroup,
   type RequestTally,
 } from '../../../../sim/record/schema.ts';
-import { addOutcomes, countRequests, outcomesByBucket, outcomesOf, type RequestOutcomes, tallyAt } from './outcomes.ts';
+import {
+  countRequests,
+  outcomesByBucket,
+  outcomesOfTally,
+  type RequestOutcomes,
+  sumOutcomes,
+  tallyAt,
+} from './outcomes.ts';
 import {
   findSlowThresholds,
   isDisturbed,
   MIN_P99_SAMPLE_SIZE,
   MIN_REQUEST_SAMPLE_SIZE,
-  type RequestHistory,
   type RequestScope,
+  type RunRequestStats,
   requestGroupsInScope,
   type SlowRequestThreshold,
   slowLimitOf,
@@ -50,7 +57,7 @@ export interface TrialHarm {
 }
 
 /** Finds the span in which requests were lost or slow. Null if none was, or if the records are too old to tell. */
-export function findIncident(runs: readonly RequestHistory[], limits = findSlowThresholds(runs)): Incident | null {
+export function findIncident(runs: readonly RunRequestStats[], limits = findSlowThresholds(runs)): Incident | null {
   if (runs.some(({ sent }) => sent === undefined)) return null;
   const spans = splitByVariant(runs).flatMap((own) => harmedSpan(own, limits) ?? []);
   if (spans.length === 0) return null;
@@ -65,7 +72,7 @@ export function findIncident(runs: readonly RequestHistory[], limits = findSlowT
 
 /** The span from a variant's first lost request or slow period to its last, over all its seeds. */
 function harmedSpan(
-  runs: readonly RequestHistory[],
+  runs: readonly RunRequestStats[],
   limits: readonly SlowRequestThreshold[],
 ): Incident['spans'][number] | undefined {
   const [first] = runs;
@@ -74,9 +81,9 @@ function harmedSpan(
   const { warmupMs, durationMs } = first.scenario;
   const bySeed = runs.map((run) => outcomesByBucket(run, limits));
   const buckets = Array.from({ length: count }, (_, i) =>
-    addOutcomes((i + 1) * widthMs <= warmupMs ? [] : bySeed.flatMap((outcomes) => outcomes[i] ?? [])),
+    sumOutcomes((i + 1) * widthMs <= warmupMs ? [] : bySeed.flatMap((outcomes) => outcomes[i] ?? [])),
   );
-  const calm = addOutcomes(
+  const calm = sumOutcomes(
     runs.flatMap((run) => (run.sent?.groups ?? []).map((group) => splitAtDisturbance(run, group, limits).calm)),
   );
   const answered = calm.good + calm.slow;
@@ -119,17 +126,17 @@ function boundsOfSlowPeriods(surplus: readonly number[], least: number): number[
  * Splits a group's requests into those before the disturbance, which give the usual rate of slow requests, and those
  * judged against that rate. In an undisturbed trial all requests count as usual, unless `slowAbove` is set.
  */
-function splitAtDisturbance(run: RequestHistory, group: RequestGroup, limits: readonly SlowRequestThreshold[]) {
+function splitAtDisturbance(run: RunRequestStats, group: RequestGroup, limits: readonly SlowRequestThreshold[]) {
   const limit = slowLimitOf(group, limits);
-  const before = outcomesOf(group.before, limit);
-  const after = outcomesOf(group.after, limit);
+  const before = outcomesOfTally(group.before, limit);
+  const after = outcomesOfTally(group.after, limit);
   const hasCalm = isDisturbed(run)
     ? countRequests(before) >= MIN_REQUEST_SAMPLE_SIZE
     : run.scenario.slowAboveMs === undefined;
-  return hasCalm ? { calm: before, judged: after } : { calm: addOutcomes([]), judged: addOutcomes([before, after]) };
+  return hasCalm ? { calm: before, judged: after } : { calm: sumOutcomes([]), judged: sumOutcomes([before, after]) };
 }
 
-export function measureHarm(run: RequestHistory, incident: Incident): TrialHarm {
+export function measureHarm(run: RunRequestStats, incident: Incident): TrialHarm {
   const { groups = [], unanswered = [] } = run.sent ?? {};
   const { limits } = incident;
   const later = bucketsAfter(run, incident);
@@ -145,7 +152,7 @@ export function measureHarm(run: RequestHistory, incident: Incident): TrialHarm 
   return {
     lost: ofClients.lost + sum(groups.map(({ before, after }) => before.lost + after.lost)),
     slow: Math.round(sum(slow)),
-    sent: addOutcomes([ofClients, ...groups.map((group) => outcomesIn(group, within, limits))]),
+    sent: sumOutcomes([ofClients, ...groups.map((group) => outcomesIn(group, within, limits))]),
   };
 }
 
@@ -155,16 +162,20 @@ function outcomesIn(
   limits: readonly SlowRequestThreshold[],
 ): RequestOutcomes {
   const limit = slowLimitOf(group, limits);
-  return addOutcomes(buckets.map((bucket) => outcomesOf(tallyAt(group, bucket), limit)));
+  return sumOutcomes(buckets.map((bucket) => outcomesOfTally(tallyAt(group, bucket), limit)));
 }
 
-export function requestTalliesIn(run: RequestHistory, buckets: readonly number[], scope: RequestScope): RequestTally[] {
+export function requestTalliesIn(
+  run: RunRequestStats,
+  buckets: readonly number[],
+  scope: RequestScope,
+): RequestTally[] {
   return requestGroupsInScope([run], scope).flatMap((group) => buckets.map((bucket) => tallyAt(group, bucket)));
 }
 
 /** A latency quantile of the requests sent in the given time buckets, to two digits; null with too few requests. */
 export function latencyQuantileMs(
-  run: RequestHistory,
+  run: RunRequestStats,
   buckets: readonly number[],
   scope: RequestScope,
   quantile: number,
@@ -180,12 +191,12 @@ export function latencyQuantileMs(
 }
 
 /** The indexes of the time buckets that begin after a span. */
-export function bucketsAfter(run: RequestHistory, { toMs }: TimeSpan): number[] {
+export function bucketsAfter(run: RunRequestStats, { toMs }: TimeSpan): number[] {
   return bucketsInSpan(run, { fromMs: Math.ceil(toMs / run.buckets.widthMs) * run.buckets.widthMs, toMs: Infinity });
 }
 
 /** The indexes of the time buckets that a span touches. */
-export function bucketsInSpan({ buckets: { widthMs, count } }: RequestHistory, { fromMs, toMs }: TimeSpan): number[] {
+export function bucketsInSpan({ buckets: { widthMs, count } }: RunRequestStats, { fromMs, toMs }: TimeSpan): number[] {
   const first = Math.floor(fromMs / widthMs);
   return Array.from({ length: Math.min(count, Math.ceil(toMs / widthMs)) - first }, (_, i) => first + i);
 }

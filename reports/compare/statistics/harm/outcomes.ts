@@ -1,6 +1,6 @@
 import { itemAt } from '../../../../sim/collections.ts';
 import { countLatencies, type RequestGroup, type RequestTally } from '../../../../sim/record/schema.ts';
-import { countSlow, type RequestHistory, type SlowRequestThreshold, slowLimitOf } from './slow-limits.ts';
+import { countSlow, type RunRequestStats, type SlowRequestThreshold, slowLimitOf } from './slow-limits.ts';
 
 const READS = ['get', 'head', 'list'];
 
@@ -11,12 +11,12 @@ export interface RequestOutcomes {
   readonly lost: number;
 }
 
-export function outcomesOf(tally: RequestTally, limit: SlowRequestThreshold | undefined): RequestOutcomes {
+export function outcomesOfTally(tally: RequestTally, limit: SlowRequestThreshold | undefined): RequestOutcomes {
   const slow = countSlow(tally, limit);
   return { good: countLatencies(tally.latencies) - slow, slow, lost: tally.lost };
 }
 
-export function addOutcomes(parts: readonly RequestOutcomes[]): RequestOutcomes {
+export function sumOutcomes(parts: readonly RequestOutcomes[]): RequestOutcomes {
   const total = { good: 0, slow: 0, lost: 0 };
   for (const { good, slow, lost } of parts) {
     total.good += good;
@@ -36,7 +36,7 @@ export function tallyAt({ series }: RequestGroup, bucket: number): RequestTally 
 
 /** The outcomes of the requests sent in each time bucket. Older records bucket requests by the time of the answer. */
 export function outcomesByBucket(
-  { sent, operations }: RequestHistory,
+  { sent, operations }: RunRequestStats,
   limits: readonly SlowRequestThreshold[] = [],
 ): RequestOutcomes[] {
   if (sent === undefined) {
@@ -48,15 +48,15 @@ export function outcomesByBucket(
   }
   const groups = sent.groups.map((group) => ({ group, limit: slowLimitOf(group, limits) }));
   return sent.unanswered.map((lost, bucket) =>
-    addOutcomes([
+    sumOutcomes([
       { good: 0, slow: 0, lost },
-      ...groups.map(({ group, limit }) => outcomesOf(tallyAt(group, bucket), limit)),
+      ...groups.map(({ group, limit }) => outcomesOfTally(tallyAt(group, bucket), limit)),
     ]),
   );
 }
 
 /** Whether requests were lost, and all of those are known to be writes. `load` restricts the question to one load. */
-export function doOnlyWritesFail(runs: readonly RequestHistory[], load = ''): boolean {
+export function doOnlyWritesFail(runs: readonly RunRequestStats[], load = ''): boolean {
   if (runs.some(({ sent }) => sent === undefined || sent.unanswered.some((lost) => lost > 0))) return false;
   const failing = runs
     .flatMap(({ sent }) => sent?.groups ?? [])

@@ -1,6 +1,6 @@
 import {
-  builtInFigure,
   type RunRecord,
+  readBuiltInFigure,
   requestScopeOf,
   wholeRunQuantileLevelOf,
 } from '../../../../sim/record/schema.ts';
@@ -16,7 +16,7 @@ export const MIN_JUDGED_SPAN_MS = 1_000;
  */
 export function latencyUnderStressMs(record: RunRecord, figure: string, incident: TimeSpan): number | null {
   const quantile = wholeRunQuantileLevelOf(figure);
-  if (quantile === undefined || builtInFigure(record, figure) === undefined) return null;
+  if (quantile === undefined || readBuiltInFigure(record, figure) === undefined) return null;
   const ofIncident = record.sent?.disturbedAtMs == null ? [] : [incident];
   const ofFaults = record.faults.flatMap(({ startMs, endMs }) =>
     endMs !== null && endMs > startMs ? { fromMs: startMs, toMs: endMs } : [],

@@ -1,7 +1,7 @@
 import {
   type CauseFinding,
   type CauseReplays,
-  excessHarm,
+  harmBeyondObjective,
   type MeasuredHarm,
   type MidRunLoadEffect,
   type OmissionEffect,
@@ -11,7 +11,7 @@ import {
 import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { countWithNoun, formatNumber, formatPercent, formatShortList, formatValue } from '../../../answer/format.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
-import { isPhase, nameFaultOrPhase } from './entry-names.ts';
+import { isTrafficPhase, nameFaultOrPhase } from './entry-names.ts';
 import { formatHarmedCount, harmedRequestsLabel } from './harm-findings.ts';
 import { wasReplayedAlone } from './measured.ts';
 
@@ -159,7 +159,7 @@ function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed)
   const fewer = formatPercent(Math.min(0.99, 1 - harmed / facts.real.harmed));
   const proof = formatHarmedCount(harmed, facts) + (harmed > 0 ? `, ${fewer} fewer` : '');
   // Say so if the objective is met: a median can be within its limit despite hundreds of slow requests.
-  const isAllowed = harmed > 0 && replay != null && excessHarm(replay) === 0;
+  const isAllowed = harmed > 0 && replay != null && harmBeyondObjective(replay) === 0;
   return isAllowed ? `${proof}, and the objective is met` : proof;
 }
 
@@ -177,7 +177,7 @@ export function nameFaultsAndPhases(paths: readonly string[], script: Pick<Cause
 }
 
 function entryNoun({ entries }: Replayed): string {
-  return entries.some(isPhase) ? 'fault or phase of traffic' : 'fault';
+  return entries.some(isTrafficPhase) ? 'fault or phase of traffic' : 'fault';
 }
 
 function withoutAny(facts: Replayed): string {
@@ -196,5 +196,5 @@ function describeDependents({ dependents }: OmissionEffect, facts: Replayed): st
 }
 
 function shareOf({ without }: OmissionEffect, { real }: CauseFinding): number {
-  return 1 - excessHarm(without ?? real) / excessHarm(real);
+  return 1 - harmBeyondObjective(without ?? real) / harmBeyondObjective(real);
 }

@@ -21,14 +21,14 @@ export function nameFaultOrPhase(path: string, { entries }: Pick<CauseReplays, '
   return alike.some(({ atMs }) => atMs === entry.atMs) ? `${name} (${path})` : `${name} at ${formatMs(entry.atMs)}`;
 }
 
-export function isPhase({ path }: Pick<ScriptEntry, 'path'>): boolean {
+export function isTrafficPhase({ path }: Pick<ScriptEntry, 'path'>): boolean {
   return path.startsWith('traffic.');
 }
 
 function plainName(entry: ScriptEntry): string {
   const { kind, of } = entry;
   if (kind === 'load') return `the ${shorten(of.join())} traffic`;
-  if (isPhase(entry))
+  if (isTrafficPhase(entry))
     return `the ${nameKindOfPhase(kind)} in ${of[0] === undefined ? 'traffic' : `the ${shorten(of[0])} traffic`}`;
   if (of.length === 0) return `the ${kind} entry`;
   const targets = of.map((target) => GROUPS[target] ?? target.replace(/^(zone|rack|host):/, '$1 '));

@@ -6,7 +6,7 @@ interface ClientResults extends Pick<RunRecord, 'operations' | 'figures'> {
   readonly harmed?: readonly { readonly figure: string; readonly requests: number }[] | undefined;
 }
 
-export function isHarmCount(figure: string): boolean {
+export function isHarmedRequestsFigure(figure: string): boolean {
   return splitFigureName(figure).name === 'harmedRequests';
 }
 
@@ -17,7 +17,7 @@ export function isHarmCount(figure: string): boolean {
 export function harmedRequests(results: ClientResults, figure: string): number {
   const { operations, figures, harmed = [] } = results;
   const [all] = operations;
-  if (isHarmCount(figure))
+  if (isHarmedRequestsFigure(figure))
     return Math.max(0, (figures[figure]?.value ?? 0) - harmedRequests(results, availabilityFigureOf(figure)));
   if (figure === 'availability' && all !== undefined) return all.failed + all.unknown;
   return harmed.find((each) => each.figure === figure)?.requests ?? 0;

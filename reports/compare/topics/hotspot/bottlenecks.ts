@@ -3,7 +3,7 @@ import { groupBy } from '../../../../sim/collections.ts';
 import {
   type BucketSpan,
   type HarmSpan,
-  type HarmSymptom,
+  type HarmSymptomStats,
   HIGH_UTILISATION,
   isOperatorQuery,
   meanUtilisationOver,
@@ -87,7 +87,7 @@ export function findBottlenecks(record: PartialRecord): Bottleneck[] {
 export function findNotableBottlenecks(record: PartialRecord): Bottleneck[] {
   const symptoms = (record.harmed ?? []).flatMap(({ causes }) => causes);
   return findBottlenecks(record).filter(
-    (each) => isLasting(each, record) || symptoms.some((symptom) => explainsSymptom(each, symptom, record)),
+    (each) => isSustainedBottleneck(each, record) || symptoms.some((symptom) => explainsSymptom(each, symptom, record)),
   );
 }
 
@@ -107,20 +107,23 @@ export function findBusiestResources(record: PartialRecord, span?: HarmSpan): Bu
 }
 
 /** Whether a bottleneck limits a run even if no request is known to have suffered, as in a closed loop. */
-export function isLasting({ busyShare, fullMs, isMostlySyncing }: Bottleneck, record: PartialRecord): boolean {
+export function isSustainedBottleneck(
+  { busyShare, fullMs, isMostlySyncing }: Bottleneck,
+  record: PartialRecord,
+): boolean {
   return !isMostlySyncing && busyShare > SATURATED_UTILISATION && fullMs >= 1.5 * windowMs(record);
 }
 
 /** Whether the requests of a symptom had to pass a bottleneck while it was full. */
-export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmSymptom, record: PartialRecord): boolean {
+export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmSymptomStats, record: PartialRecord): boolean {
   // A concurrent fault is the likelier cause, unless the resource had no headroom at all.
   const hasRoom = bottleneck.isMostlySyncing || bottleneck.busyShare <= SATURATED_UTILISATION;
   if (hasRoom && faultsDuring(symptom, record).length > 0) return false;
-  return isFullDuring(bottleneck, symptom) && isOnRequestPath(bottleneck, symptom, record);
+  return isFullDuring(bottleneck, symptom) && canExplainSymptom(bottleneck, symptom, record);
 }
 
 /** Whether these resources can have held up the requests of a symptom. */
-export function isOnRequestPath(busy: BusyResources, symptom: HarmSymptom, record: PartialRecord): boolean {
+export function canExplainSymptom(busy: BusyResources, symptom: HarmSymptomStats, record: PartialRecord): boolean {
   if (symptom.how === 'down' || symptom.how === 'no-space') return false;
   // Data nodes whose heartbeats metadata cannot answer go out of service.
   if (busy.role === 'metadata') return symptom.role === 'metadata' || symptom.how === 'no-replica';

@@ -2,7 +2,7 @@ import type { SloOutcome } from '../../statistics/failures.ts';
 import { failsMoreRequests } from '../../statistics/margins.ts';
 import { meanOfFigure } from '../../statistics/scorecard.ts';
 import type { DecidedComparison } from '../topic.ts';
-import { type HotspotFinding, isClientFacingFigure } from './hotspot.ts';
+import { type HotspotAnalysis, isClientFacingFigure } from './hotspot.ts';
 
 /** A hotspot's effect on clients under the variant without a remedy, and the variants that avoid that effect. */
 export type HotspotClientImpact = {
@@ -15,8 +15,8 @@ export type HotspotClientImpact = {
 );
 
 /** Finds a hotspot's harm to clients: lost requests, or else a missed objective. Undefined if there is neither. */
-export function findClientHarm(
-  { variant, untreated, remedies }: HotspotFinding,
+export function findHotspotClientImpact(
+  { variant, untreated, remedies }: HotspotAnalysis,
   { scorecard, decision }: DecidedComparison,
 ): HotspotClientImpact | undefined {
   const { split } = decision;

@@ -57,7 +57,7 @@ export function groupHotspots({ hotspots, nodes, scenario }: RunRecord): Hotspot
 }
 
 /** The load of a group's hot nodes. Null if no node was hot, or if the record is too old to have their utilisation. */
-export function loadOfGroup({ names, busyShare, span, resource }: HotspotGroup): HotNodeLoad | null {
+export function hotNodeLoadOf({ names, busyShare, span, resource }: HotspotGroup): HotNodeLoad | null {
   return busyShare === null ? null : { names, busyShare, span, resource };
 }
 

@@ -4,12 +4,12 @@ import {
   type HeatWindow,
   NODE_STATES,
   type NodeRecord,
-  NodeResources,
+  ResourcesByNode,
   type RunRecord,
 } from '../../../../sim/record/schema.ts';
 import type { HotNodeLoad } from '../../../answer/messages/hotspot.ts';
 import { timeBucketRange } from './bottlenecks.ts';
-import { groupHotspots, loadOfGroup } from './groups.ts';
+import { groupHotspots, hotNodeLoadOf } from './groups.ts';
 
 export interface Span {
   readonly startMs: number;
@@ -59,7 +59,7 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
   const group = groupHotspots(record).find(
     ({ cause, endsInWarmUp }) => cause?.kind === 'key' && cause.firstKey === key && !endsInWarmUp,
   );
-  const load = group === undefined ? null : loadOfGroup(group);
+  const load = group === undefined ? null : hotNodeLoadOf(group);
   // The windows are coarse, so a key that comes or goes takes the times of its hotspot.
   const span = group !== undefined && load === null && windows.length < measured.length ? group.span : counted;
   const counts = keyCountsIn(windows, key);
@@ -68,7 +68,7 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
   const byNode = sumRequestsBy(counts, ({ id }) => id);
   const serving = new Map(byNode.filter(([, own]) => own >= MIN_SERVING_SHARE * (byNode[0]?.[1] ?? 0)));
   const resource =
-    load?.resource ?? new NodeResources(record.resources).busiest([...serving.keys()], bucketsIn(record, span));
+    load?.resource ?? new ResourcesByNode(record.resources).busiest([...serving.keys()], bucketsIn(record, span));
   const running = nodesByUtilisation(record, span, resource);
   const heatsNode = sumRequestsBy(cells, ({ id }) => id).some(
     ([id, all]) =>
@@ -102,7 +102,7 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
 
 /** The data nodes that ran in this span, the busiest first: by disk or CPU, or by link if `resource` is `link`. */
 export function nodesByUtilisation(record: RunRecord, span: Span, resource?: HotNodeLoad['resource']) {
-  const links = resource === 'link' ? new NodeResources(record.resources) : undefined;
+  const links = resource === 'link' ? new ResourcesByNode(record.resources) : undefined;
   return record.nodes
     .flatMap((node) => {
       const own = node.role === 'data' ? meanUtilisation(node, record, span) : null;

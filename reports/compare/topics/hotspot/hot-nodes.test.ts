@@ -5,7 +5,7 @@ import { comparing } from '../../../testdata/comparing.ts';
 import { answerComparison } from '../../answer.ts';
 import { withDecision } from '../../decision/compared.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
-import { findHotspot } from './hotspot.ts';
+import { analyseHotspot } from './hotspot.ts';
 import { summariseHotspot } from './topic.ts';
 
 const SETTINGS: Record<string, Record<string, string>> = {
@@ -51,7 +51,7 @@ function compared(baseline: Partial<RunRecord>) {
 
 it('groups the nodes of one range, and tells remedies from luck and from other traffic', () => {
   const hotspots = [hot('n1', 0.5, 'a1', 'a8'), hot('n2', 0.25, 'a2', 'a9'), hot('n3', 0.2, 'b1', 'b9')];
-  const found = findHotspot(compared({ hotspots }));
+  const found = analyseHotspot(compared({ hotspots }));
   expect(found?.hot).toMatchObject({ names: ['n1', 'n2'], harmShare: 0.75 });
   expect(found?.remedies?.tried).toMatchObject([
     { variant: 'salted', effect: 'helps', salt: 8 },
@@ -96,7 +96,7 @@ it.each([
 });
 
 it('says nothing of a hotspot that hurts nobody', () => {
-  expect(findHotspot(compared({ hotspots: [hot('n1', 0, 'a', 'b')] }))).toBeUndefined();
+  expect(analyseHotspot(compared({ hotspots: [hot('n1', 0, 'a', 'b')] }))).toBeUndefined();
 });
 
 it('gives no all-clear for a range that may be hotter than in the log', () => {

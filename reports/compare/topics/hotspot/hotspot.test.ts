@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import type { RunRecord } from '../../../../sim/record/schema.ts';
-import { describeHeatCell } from '../../../charts/data/heat-cell.ts';
-import { heatGrids } from '../../../charts/data/heat-grid.ts';
+import { describeHotKeyCell } from '../../../charts/data/heat-cell.ts';
+import { hotKeyGrids } from '../../../charts/data/heat-grid.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { answerComparison } from '../../answer.ts';
 import { withDecision } from '../../decision/compared.ts';
 import { decide } from '../../decision/decide.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
-import { findHotspot } from './hotspot.ts';
+import { analyseHotspot } from './hotspot.ts';
 import { summariseHotspot } from './topic.ts';
 
 interface Played {
@@ -104,28 +104,30 @@ it('does not blame a remedy for failing more requests than fail under less load'
 it('names no remedy that is no better, and doubts one from a single seed', () => {
   const { comparison, records } = compared({ none: HOT, other: { ...HOT, p99Ms: 30, settings: { a: 'b' } } });
   const one = { comparison: { ...comparison, seeds: [1] }, records: records.filter(({ seed }) => seed === 1) };
-  expect(findHotspot(withDecision({ ...one, scorecard: buildScorecard(one.comparison, one.records) }))).toMatchObject({
+  expect(
+    analyseHotspot(withDecision({ ...one, scorecard: buildScorecard(one.comparison, one.records) })),
+  ).toMatchObject({
     remedy: { variant: 'other' },
     isRemedySignificant: false,
   });
-  expect(findHotspot(compared({ none: HOT, other: { ...HOT, settings: { a: 'b' } } }))?.remedy).toBeNull();
+  expect(analyseHotspot(compared({ none: HOT, other: { ...HOT, settings: { a: 'b' } } }))?.remedy).toBeNull();
 });
 
 it('measures a crowd while it lasts', () => {
-  expect(findHotspot(compared({ none: { ...HOT, hot: [10, 600] } }))).toMatchObject({
+  expect(analyseHotspot(compared({ none: { ...HOT, hot: [10, 600] } }))).toMatchObject({
     isSteady: false,
     hotKey: { share: 0.5, nodes: [{ busyShare: 0.8 }] },
   });
 });
 
 it('finds nothing in a popular key that makes no node hot, or in an older record', () => {
-  expect(findHotspot(compared({ none: { ...HOT, hot: [80, 80] } }))).toBeUndefined();
+  expect(analyseHotspot(compared({ none: { ...HOT, hot: [80, 80] } }))).toBeUndefined();
   const { records, ...rest } = compared({ none: HOT });
-  expect(findHotspot({ ...rest, records: records.map(({ heat, ...older }) => older) })).toBeUndefined();
+  expect(analyseHotspot({ ...rest, records: records.map(({ heat, ...older }) => older) })).toBeUndefined();
 });
 
 it('says what is in a cell of the heatmap', () => {
-  const [text] = heatGrids(compared({ none: HOT }).records).map((grid) => describeHeatCell(grid, 0, 1));
+  const [text] = hotKeyGrids(compared({ none: HOT }).records).map((grid) => describeHotKeyCell(grid, 0, 1));
   expect(text).toMatch(/^osd.0 under none, .*: 800 requests\nPartitions: 7 \(75 %\)\nKeys: logo.png \(75 %/);
 });
 
@@ -134,7 +136,7 @@ it('opens with the key if no variant wins', () => {
 });
 
 it('takes a gain within a tie for no remedy', () => {
-  expect(findHotspot(compared({ none: HOT, other: at(87, { a: 'b' }) }))?.remedy).toBeNull();
+  expect(analyseHotspot(compared({ none: HOT, other: at(87, { a: 'b' }) }))?.remedy).toBeNull();
 });
 
 it('leaves the headline to the decision if the nodes of the key are idle, or a ranking is asked for', () => {

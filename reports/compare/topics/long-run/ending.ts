@@ -52,7 +52,7 @@ export function findPeakDiskFill(
 ): PeakDiskFill | undefined {
   const { endState, assumed, obstacle } = longRun;
   const runs = seeds.map((each) => each.longRun);
-  const worstOf = fillsDiffer(seeds) ? seeds.length : null;
+  const worstOf = diskFillVariesBySeed(seeds) ? seeds.length : null;
   const over = {
     limit: endState?.limit ?? assumed.capacity.noBackfill,
     name: assumed.listing?.limitName ?? 'the limit',
@@ -71,7 +71,7 @@ export function findPeakDiskFill(
 }
 
 /** Whether the disk fills differ by seed. A computed end state is the same on all seeds that fail the same disks. */
-export function fillsDiffer(seeds: readonly RecordWithLongRun[]): boolean {
+export function diskFillVariesBySeed(seeds: readonly RecordWithLongRun[]): boolean {
   const fills = seeds.map(({ longRun }) => longRun.endState?.fill);
   return fills.length > 1 && fills.some((fill) => fill === undefined || fill !== fills[0]);
 }

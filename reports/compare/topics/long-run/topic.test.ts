@@ -15,7 +15,7 @@ import {
   describeBottlenecks,
   describeDiskFill,
   describeOutcome,
-  describeSaturation,
+  explainLatencyRise,
 } from './sentences.ts';
 
 const onSubstitute = await longRecord('heal-a-terabyte.yaml', 'a', 1);
@@ -210,7 +210,7 @@ describe('the answer of a long run', () => {
     }));
     const p99 = (value: number) => ({ label: 'p99', unit: 'ms', better: 'lower', value }) as const;
     const at = (ms: number) =>
-      describeSaturation({
+      explainLatencyRise({
         ...healed,
         nodes,
         figures: { ...healed.figures, getP99BeforeMs: p99(10), getP99Ms: p99(ms) },

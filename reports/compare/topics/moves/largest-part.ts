@@ -1,4 +1,4 @@
-import { isThrottled, type MoveTimePart, meanMoveTime } from '../../statistics/move-time.ts';
+import { isThrottledByLatency, type MoveTimePart, meanMoveTimeBreakdown } from '../../statistics/move-time.ts';
 import type { DecidedComparison } from '../topic.ts';
 import type { LargestMoveTimePart } from './time-labels.ts';
 
@@ -8,8 +8,8 @@ export function findLargestMoveTimePart(
   { records, scorecard }: DecidedComparison,
   parts?: readonly MoveTimePart[],
 ): LargestMoveTimePart | undefined {
-  const timeOf = (name: string) => meanMoveTime(records.filter((record) => record.variant.name === name));
+  const timeOf = (name: string) => meanMoveTimeBreakdown(records.filter((record) => record.variant.name === name));
   const part = (parts ?? timeOf(variant)?.parts)?.[0];
-  const throttled = scorecard.variants.filter((name) => isThrottled(timeOf(name)));
+  const throttled = scorecard.variants.filter((name) => isThrottledByLatency(timeOf(name)));
   return part && { part, throttled: scorecard.variants.length === 1 && throttled.length === 1 ? null : throttled };
 }

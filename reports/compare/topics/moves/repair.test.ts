@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunMoveTimeBreakdown, TransferRecord } from '../../../../sim/record/schema.ts';
 import { comparing } from '../../../testdata/comparing.ts';
-import { findRepair } from './repair.ts';
+import { measureCrashRepair } from './repair.ts';
 
 const crash = { kind: 'crash', line: '', targets: ['data-3'], startMs: 1_000, endMs: null, effects: 1 };
 const wipe = { ...crash, kind: 'wipe-disk', targets: ['data-1'], startMs: 2_000, endMs: 2_500 };
@@ -30,7 +30,7 @@ function repairWith(moveTime: RunMoveTimeBreakdown, { faults = [crash, wipe], om
     ledger: { ...record.ledger, flows: [], entries, omitted },
     durability: { ...record.durability, spans },
   }));
-  return findRepair('a', runs);
+  return measureCrashRepair('a', runs);
 }
 
 it('gives a loss only its own bytes, time and parts', () => {

@@ -28,7 +28,7 @@ export function hasOnlyRepairs({ ledger }: RunRecord): boolean {
 }
 
 /** Finds the repair after a run's only permanent crash, without the bytes and time that other faults caused. */
-export function findRepair(
+export function measureCrashRepair(
   variant: string,
   runs: readonly RunRecord[],
 ): { facts: RepairSummary; parts: MoveTimePart[] } | undefined {

@@ -112,9 +112,9 @@ export function describeRejection(rejection: RemedyRejection, terms: Terms): str
   const onSeed = `on seed ${rejection.seed}`;
   switch (rejection.kind) {
     case 'misses':
-      return `${labelOf(rejection, terms)} is ${formatBeforeOrAfter(rejection, 'after', terms)} ${onSeed}`;
+      return `${labelOf(rejection, terms)} is ${formatChangeValue(rejection, 'after', terms)} ${onSeed}`;
     case 'loses-requests':
-      return `${labelOf(rejection, terms)} is only ${formatBeforeOrAfter(rejection, 'after', terms)} ${onSeed}`;
+      return `${labelOf(rejection, terms)} is only ${formatChangeValue(rejection, 'after', terms)} ${onSeed}`;
     case 'postpones':
       return `copying is put off until the traffic has ended ${onSeed}`;
     case 'unfit':
@@ -124,18 +124,18 @@ export function describeRejection(rejection: RemedyRejection, terms: Terms): str
   }
 }
 
-export function formatBeforeOrAfter(change: FigureChange, side: 'before' | 'after', terms: Terms): string {
+export function formatChangeValue(change: FigureChange, side: 'before' | 'after', terms: Terms): string {
   return formatValue(change[side], terms[change.figure]?.unit ?? 'count', change.lowerBounds?.includes(side));
 }
 
 function describeFigure(change: FigureChange, terms: Terms): string {
   const label = labelOf(change, terms);
-  const after = formatBeforeOrAfter(change, 'after', terms);
+  const after = formatChangeValue(change, 'after', terms);
   if (change.before === null || change.after === null) return `${label} is ${after}`;
   if (change.after <= change.before && change.lowerBounds?.includes('after'))
-    return `${label} is unfinished at ${after}, against ${formatBeforeOrAfter(change, 'before', terms)}`;
+    return `${label} is unfinished at ${after}, against ${formatChangeValue(change, 'before', terms)}`;
   const verb = change.after > change.before ? 'rises' : 'falls';
-  return `${label} ${verb} from ${formatBeforeOrAfter(change, 'before', terms)} to ${after}`;
+  return `${label} ${verb} from ${formatChangeValue(change, 'before', terms)} to ${after}`;
 }
 
 function labelOf({ figure }: FigureChange, terms: Terms): string {

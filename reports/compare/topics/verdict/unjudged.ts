@@ -2,7 +2,7 @@ import { groupBy } from '../../../../sim/collections.ts';
 import { type Notice, notice } from '../../../../sim/notices/notice.ts';
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
 import { formatNotice } from '../../../answer/notices.ts';
-import { isSloInconclusive, sloKey } from '../../statistics/failures.ts';
+import { isSloMissingSamples, sloKey } from '../../statistics/failures.ts';
 import type { DecidedComparison } from '../topic.ts';
 
 const finding = defineFindings({
@@ -20,8 +20,8 @@ interface Unjudged {
  * The objectives that are neither met nor missed, each with the run's reason. Those of the leading variants share one
  * line, since notes can be crowded out.
  */
-export function findUnjudgedObjectives({ scorecard, decision, shortlist }: DecidedComparison): Unjudged {
-  const groups = groupBy(scorecard.slos.filter(isSloInconclusive), sloKey).values();
+export function summariseUnjudgedObjectives({ scorecard, decision, shortlist }: DecidedComparison): Unjudged {
+  const groups = groupBy(scorecard.slos.filter(isSloMissingSamples), sloKey).values();
   const notices = [...groups].flatMap((same) => {
     if (!same[0]?.whyUnjudged) return [];
     const variants = same.map(({ variant }) => variant);

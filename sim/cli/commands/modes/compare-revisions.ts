@@ -3,7 +3,7 @@ import { UserError } from '../../../errors.ts';
 import { reproductionCommand } from '../../../experiment/runner/command.ts';
 import { StagedFolder } from '../../../experiment/runner/staged-folder.ts';
 import { resolveVariant } from '../../../experiment/scenario/load.ts';
-import { readComparison } from '../../../record/comparison-file.ts';
+import { readComparisonWithRecords } from '../../../record/comparison-file.ts';
 import { checkRecord, RecordError } from '../../../record/read.ts';
 import type { Comparison, RunRecord } from '../../../record/schema.ts';
 import { recordFileName } from '../../../record/write.ts';
@@ -90,7 +90,7 @@ async function baseRecords(
 ): Promise<readonly RunRecord[]> {
   const folder = await runBase(root, tree, planned, jobs, planned.variants[0]);
   try {
-    return (await readComparison(folder)).records;
+    return (await readComparisonWithRecords(folder)).records;
   } catch (error) {
     if (!(error instanceof RecordError)) throw error;
     const [first = ''] = error.message.replaceAll(`${folder}/`, '').split('\n');

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { withScratchFolder, writeAtomically } from '../../../files.ts';
 import { HOME, TYPESCRIPT_LOADERS } from '../../../installation.ts';
-import { loadedCode } from './loaded-code.ts';
+import { digestLoadedCode } from './loaded-code.ts';
 
 async function write(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
   for (const [file, text] of Object.entries(files)) await writeAtomically(join(folder, file), text, { sync: false });
@@ -22,7 +22,7 @@ it.each(['module', 'commonjs'])('hashes the files that really run in a %s projec
       'node_modules/dual/inner.cjs': "module.exports = require(['.', 'value.json'].join('/'));",
       'node_modules/dual/value.json': '1',
     });
-    const code = () => loadedCode([join(folder, 'mine.ts')]);
+    const code = () => digestLoadedCode([join(folder, 'mine.ts')]);
     const { modules, digest } = await code();
     expect([...modules].map((file) => basename(file).replace(/^(module|commonjs)\..*/, '$1')).sort()).toEqual(
       [type, 'inner.cjs', 'mine.ts', 'sign.ts', 'value.json'].sort(),

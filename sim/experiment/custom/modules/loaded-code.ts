@@ -8,10 +8,10 @@ import { build } from '../../../bundler.ts';
 import { groupBy } from '../../../collections.ts';
 import { HOME } from '../../../installation.ts';
 import { isInNodeModules } from './call-stack.ts';
-import { importsOf } from './import-module.ts';
+import { transitiveImportsOf } from './import-module.ts';
 
 /** Custom code as Node really loads it, with its packages but without evenkeel. */
-export interface LoadedCode {
+export interface CodeDigest {
   /** A hash of the code. It ignores where the project lies, and comments and types in the project's own files. */
   readonly digest: string;
   /** All modules that the code asks for; files by their real paths. */
@@ -23,7 +23,7 @@ export interface LoadedCode {
 }
 
 /** @throws Error if a file never finishes loading, or can't be read or compiled */
-export async function loadedCode(files: readonly string[]): Promise<LoadedCode> {
+export async function digestLoadedCode(files: readonly string[]): Promise<CodeDigest> {
   const graph = await importGraph(files);
   const all = [...graph.keys()];
   const texts = await codeOf(all.filter(isAbsolute));
@@ -47,26 +47,28 @@ export async function loadedCode(files: readonly string[]): Promise<LoadedCode> 
  */
 export function stateSharingCodeFinder(
   entries: readonly string[],
-): (files: readonly string[]) => Promise<LoadedCode | undefined> {
-  let loading: Promise<({ readonly file: string } & LoadedCode)[]> | undefined;
+): (files: readonly string[]) => Promise<CodeDigest | undefined> {
+  let loading: Promise<({ readonly file: string } & CodeDigest)[]> | undefined;
   return async (files) => {
     if (entries.every((file) => files.includes(file))) return undefined;
-    loading ??= Promise.all(entries.map(async (file) => ({ file, ...(await loadedCode([file])) })));
+    loading ??= Promise.all(entries.map(async (file) => ({ file, ...(await digestLoadedCode([file])) })));
     const all = await loading;
     const linked = new Set(all.filter(({ file }) => files.includes(file)));
     const own = linked.size;
     for (const one of linked) for (const other of all) if (mayShareState(one, other)) linked.add(other);
     // The entries keep their order, since the last one to configure a module wins.
-    return linked.size === own ? undefined : loadedCode(all.flatMap((each) => (linked.has(each) ? each.file : [])));
+    return linked.size === own
+      ? undefined
+      : digestLoadedCode(all.flatMap((each) => (linked.has(each) ? each.file : [])));
   };
 }
 
-function mayShareState(one: LoadedCode, other: LoadedCode): boolean {
+function mayShareState(one: CodeDigest, other: CodeDigest): boolean {
   return one.usesGlobals || other.usesGlobals || [...one.modules].some((module) => other.modules.has(module));
 }
 
 /** The files that Node loads for these modules. @throws Error if one never finishes loading */
-export async function loadedFiles(files: readonly string[]): Promise<readonly string[]> {
+export async function filesInImportGraph(files: readonly string[]): Promise<readonly string[]> {
   return [...(await importGraph(files)).keys()].filter(isAbsolute);
 }
 
@@ -74,7 +76,7 @@ export async function loadedFiles(files: readonly string[]): Promise<readonly st
 async function importGraph(files: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
   const graph = new Map<string, string[]>();
   for (const file of files) {
-    const imports = (await importsOf(file)).toSorted((a, b) => (a.specifier < b.specifier ? -1 : 1));
+    const imports = (await transitiveImportsOf(file)).toSorted((a, b) => (a.specifier < b.specifier ? -1 : 1));
     const byParent = groupBy(imports, ({ parent }) => parent);
     const entry = imports.find(({ specifier }) => specifier === pathToFileURL(file).href);
     const reached = new Set([entry?.module ?? (await realpath(file))]);

@@ -2,18 +2,18 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { withScratchFolder, writeAtomically } from '../../../files.ts';
-import type { ObservedRead } from './observed-reads.ts';
+import type { ExternalRead } from './observed-reads.ts';
 
 /** The observer cannot be removed, so it gets a process of its own. */
 const OBSERVE = `
-  const { observeReads, observedReads } = await import(${JSON.stringify(new URL('observed-reads.ts', import.meta.url))});
+  const { observeExternalReads, recordedExternalReads } = await import(${JSON.stringify(new URL('observed-reads.ts', import.meta.url))});
   const read = (await import('node:module')).createRequire(process.argv[1])(process.argv[1]);
-  observeReads();
+  observeExternalReads();
   setImmediate(read);
   await new Promise((done) => setImmediate(done));
-  process.stdout.write(JSON.stringify(observedReads()));`;
+  process.stdout.write(JSON.stringify(recordedExternalReads()));`;
 
-function readsOf(name: string, code: string): Promise<ObservedRead[]> {
+function readsOf(name: string, code: string): Promise<ExternalRead[]> {
   return withScratchFolder('reads', async (folder) => {
     const file = join(folder, name);
     await writeAtomically(file, `module.exports = () => { ${code} };`);

@@ -9,7 +9,7 @@ import { callerFilesOf, isEvenkeelFile, isInNodeModules, isUserCodeFile } from '
  * when they change.
  */
 
-export interface ObservedRead {
+export interface ExternalRead {
   /** The read as text, such as `process.env.DEBUG` or `fs.readFileSync('tuning.json')`. */
   readonly what: string;
   /** The custom files on the call stack, up to the nearest call from evenkeel. Empty if the callers are unknown. */
@@ -20,17 +20,17 @@ export interface ObservedRead {
 const MAX_READS = 1_000;
 
 /** The first read of each list of callers. */
-const reads = new Map<string, ObservedRead>();
+const reads = new Map<string, ExternalRead>();
 let customReads = 0;
 let isObserving = false;
 
 /** The reads since the thread started, because a module may keep a value that it read during an earlier trial. */
-export function observedReads(): readonly ObservedRead[] {
+export function recordedExternalReads(): readonly ExternalRead[] {
   return [...reads.values()];
 }
 
 /** Starts recording reads of files and environment variables. Worker threads call this before they load custom code. */
-export function observeReads(): void {
+export function observeExternalReads(): void {
   if (isObserving) return;
   isObserving = true;
   for (const [name, holder] of Object.entries({ fs, 'fs.promises': fs.promises, os }))

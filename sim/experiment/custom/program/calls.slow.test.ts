@@ -7,7 +7,7 @@ import { timeLimit } from '../../watchdog/time-budget.ts';
 import { withPluginsLoaded } from '../load-plugins.ts';
 import { programAsDefinition } from './definitions.ts';
 import { Program } from './program.ts';
-import { isProgram, readProgramAndSource } from './program-file.ts';
+import { isProgramPath, readProgramAndSource } from './program-file.ts';
 
 const { write } = programFolder();
 const BACKENDS = ['a', 'ü'].map((id, index) => ({ id, index, zone: 'z', weight: 1, inFlight: 0 }));
@@ -135,6 +135,6 @@ describe('the file of a program', () => {
   });
 
   it('is never TypeScript or JavaScript', () => {
-    expect(['a.ts', 'a.mjs', 'a.cts', 'a.tsx', 'a.py', 'a.js/b'].filter(isProgram)).toEqual(['a.py', 'a.js/b']);
+    expect(['a.ts', 'a.mjs', 'a.cts', 'a.tsx', 'a.py', 'a.js/b'].filter(isProgramPath)).toEqual(['a.py', 'a.js/b']);
   });
 });

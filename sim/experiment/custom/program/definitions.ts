@@ -67,7 +67,7 @@ type Options = Record<string, unknown>;
  * The schema of a program's options: each option has the JSON type of its default. The names are sorted, because the
  * order of a program's map may vary.
  */
-export function optionSchema({ options = {}, equalWeights }: ProgramDescription): z.ZodType<Options> {
+export function programOptionsSchema({ options = {}, equalWeights }: ProgramDescription): z.ZodType<Options> {
   const types: z.ZodType[] = [z.number(), z.string(), z.boolean(), z.array(z.json()), z.record(z.string(), z.json())];
   const inferSchemaFromDefault = (value: unknown) =>
     (types.find((type) => type.safeParse(value).success) ?? z.json()).default(value);
@@ -91,7 +91,7 @@ function parseProgramOptions(program: Program, options: unknown): Options {
       `the program describes itself as a ${description.family}; accepted: a ${family}`,
     );
   try {
-    return parseOptions(family, { name, options: optionSchema(description) }, options);
+    return parseOptions(family, { name, options: programOptionsSchema(description) }, options);
   } catch (error) {
     throw error instanceof AlgorithmError ? new PluginError(family, name, error.problem) : error;
   }

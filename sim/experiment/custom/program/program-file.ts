@@ -11,7 +11,7 @@ const SOURCE_ENDINGS = ['.py', '.go', '.rs', '.java', '.c', '.cc', '.cpp'];
 const MAGIC_BYTES = ['#!', '\x7fELF', '\xcf\xfa\xed\xfe', '\xca\xfe\xba\xbe'];
 
 /** Whether the path of an algorithm names a program. TypeScript and JavaScript are modules, even if executable. */
-export function isProgram(path: string): boolean {
+export function isProgramPath(path: string): boolean {
   return !/\.([cm]?[jt]s|[jt]sx)$/.test(path);
 }
 

@@ -5,9 +5,9 @@ import type { CustomBalancer } from '../../../algorithms/balancers/balancer.ts';
 import type { CustomPlacement } from '../../../algorithms/placements/placement.ts';
 import type { CustomRebalancer } from '../../../algorithms/rebalancers/rebalancer.ts';
 import { UserError } from '../../../errors.ts';
-import { optionSchema, programAsDefinition } from './definitions.ts';
+import { programAsDefinition, programOptionsSchema } from './definitions.ts';
 import { Program } from './program.ts';
-import { isProgram, readProgramAndSource } from './program-file.ts';
+import { isProgramPath, readProgramAndSource } from './program-file.ts';
 
 interface Algorithms {
   readonly balancer: CustomBalancer;
@@ -24,7 +24,7 @@ interface Algorithms {
  */
 export function programAlgorithm<Family extends keyof Algorithms>(family: Family, path: string): Algorithms[Family] {
   const where = `${family}: '${path}'`;
-  if (!isProgram(path)) throw new UserError(`${where}: found the path of a module; accepted: what it exports`);
+  if (!isProgramPath(path)) throw new UserError(`${where}: found the path of a module; accepted: what it exports`);
   const beside = resolve(dirname(expect.getState().testPath ?? ''), path);
   const file = [beside, resolve(path)].find(existsSync) ?? beside;
   readProgramAndSource(file, where);
@@ -34,6 +34,6 @@ export function programAlgorithm<Family extends keyof Algorithms>(family: Family
   return {
     ...programAsDefinition(family, program, name),
     ...program.disruption(),
-    options: optionSchema(program.describe()),
+    options: programOptionsSchema(program.describe()),
   };
 }

@@ -5,7 +5,7 @@ import { readableIssues } from '../../../input/readable-issues.ts';
 import type { Family } from '../../schema/scenario-schema.ts';
 import { timeLimit } from '../../watchdog/time-budget.ts';
 import type { ProgramHandle } from '../fresh-programs.ts';
-import { CALL_LIMIT_MS } from '../hang-watch.ts';
+import { CALL_CPU_LIMIT_MS } from '../hang-watch.ts';
 import { isDebugged } from '../inspector.ts';
 import { PluginError } from '../plugin-error.ts';
 import { ProgramDeterminismCheck } from './determinism-check.ts';
@@ -22,7 +22,7 @@ import {
 import { describeProtocolViolation, type ProtocolViolation } from './protocol-violation.ts';
 
 /** Time limits for a program's answers. The first may compute for longer, since the program may have to be compiled. */
-const LIMITS = { start: { ...timeLimit(CALL_LIMIT_MS), processorMs: 30_000 }, call: timeLimit(CALL_LIMIT_MS) };
+const LIMITS = { start: { ...timeLimit(CALL_CPU_LIMIT_MS), processorMs: 30_000 }, call: timeLimit(CALL_CPU_LIMIT_MS) };
 /** How long a program may take to exit after its input has closed. */
 const GRACE_MS = 500;
 const KEPT_ERROR_CHARS = 4_000;

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
-import { formatOverrun } from '../../watchdog/time-budget.ts';
+import { formatTimeLimit } from '../../watchdog/time-budget.ts';
 import { MAX_LINE_BYTES, type PipeReadResult } from './pipe.ts';
 
 /** How a program has broken the protocol. */
@@ -36,7 +36,7 @@ function describeViolation(fault: ProtocolViolation, ending: string): string {
       return ending || 'was killed, or printed bytes that are not UTF-8';
     case 'late': {
       const found = fault.unfinished === '' ? 'did not answer' : `did not end the line ${quoted(fault.unfinished)}`;
-      return `${found} within ${formatOverrun(fault.overrun)}; accepted: one line, and then a flush of the output`;
+      return `${found} within ${formatTimeLimit(fault.overrun)}; accepted: one line, and then a flush of the output`;
     }
     case 'too-long':
       return `printed ${quoted(fault.unfinished)}; accepted: a line of at most ${MAX_LINE_BYTES / 1e6} MB`;

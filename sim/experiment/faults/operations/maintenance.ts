@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { defineFault } from '../../../simulator/faults/fault.ts';
-import { NODE_COMMAND_FIELDS, sendCommandPerNode } from './node-orders.ts';
+import { NODE_COMMAND_DEFAULTS, sendCommandPerNode } from './node-orders.ts';
 import type { ClusterGetter } from './operated-cluster.ts';
 import { AdminCommandSender } from './operator-orders.ts';
 
@@ -10,7 +10,7 @@ export function defineScrub(cluster: ClusterGetter) {
   return defineFault({
     kind: 'scrub',
     summary: 'has nodes verify every block on their disks now',
-    ...NODE_COMMAND_FIELDS,
+    ...NODE_COMMAND_DEFAULTS,
     describe: ({ target }) => `scrub ${target}`,
     start: ({ targets }) =>
       sendCommandPerNode(cluster, targets, (orders, node) => orders.give({ kind: 'admin.scrub', node, epoch: 'any' })),

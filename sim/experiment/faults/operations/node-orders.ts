@@ -4,7 +4,7 @@ import type { ClusterGetter } from './operated-cluster.ts';
 import { AdminCommandSender } from './operator-orders.ts';
 
 /** The common fields of operations that send metadata one order for each target node. */
-export const NODE_COMMAND_FIELDS = {
+export const NODE_COMMAND_DEFAULTS = {
   counts: 'orders accepted',
   target: 'nodes',
   duration: 'none',

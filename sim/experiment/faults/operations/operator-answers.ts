@@ -1,4 +1,4 @@
-import { OPERATOR_QUERY_MARKER } from '../../../record/schema.ts';
+import { DECISION_BY_OPERATOR } from '../../../record/schema.ts';
 import type { StoreEvent } from '../../../store/events.ts';
 import type { AdminPlanned, AdminState, AdminTraced, BlockTrace, NodeStatus } from '../../../store/messages/admin.ts';
 import type { MetadataReply } from '../../../store/messages/metadata.ts';
@@ -28,7 +28,7 @@ export function formatAnswer(reply: MetadataReply): AnswerLine[] {
 }
 
 function answerLine(subject: string, chose: string, why: string, rejected: AnswerLine['rejected'] = []): AnswerLine {
-  return { kind: 'decision', by: OPERATOR_QUERY_MARKER, subject, chose, why, rejected };
+  return { kind: 'decision', by: DECISION_BY_OPERATOR, subject, chose, why, rejected };
 }
 
 function truncateLines(all: readonly AnswerLine[], what: string): readonly AnswerLine[] {

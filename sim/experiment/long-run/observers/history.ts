@@ -1,5 +1,5 @@
 import { lastOf } from '../../../collections.ts';
-import type { Span } from '../../../record/moves/spans.ts';
+import type { TimeInterval } from '../../../record/moves/spans.ts';
 import { roundTime } from '../../../record/round.ts';
 import type { LongRunRecord } from '../../../record/schema.ts';
 
@@ -47,7 +47,7 @@ export class RepairProgressHistory {
    * copy, plus the bytes that were never copied.
    */
   course(
-    steps: readonly Span[],
+    steps: readonly TimeInterval[],
     endMs: number,
     undone: { readonly bytes: number; readonly sinceMs: number },
   ): LongRunRecord['course'] {

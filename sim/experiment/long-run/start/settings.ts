@@ -1,13 +1,13 @@
 import { clientConfigSchema } from '../../../store/client/config.ts';
 import type { MetadataSettings } from '../../../store/metadata/config.ts';
-import { componentConfigOf, layOutClusterNodes } from '../../cluster/components.ts';
+import { layOutClusterNodes, roleAndConfigOf } from '../../cluster/components.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 
 /** The settings that the real store would give its metadata service. */
 export function metadataSettingsOf(cluster: ClusterSpec): MetadataSettings {
   const nodes = layOutClusterNodes(cluster);
   for (const node of nodes) {
-    const { role, config } = componentConfigOf(node, nodes, cluster);
+    const { role, config } = roleAndConfigOf(node, nodes, cluster);
     if (role === 'metadata') return config;
   }
   throw new Error('the cluster has no metadata node');

@@ -6,7 +6,7 @@ import { trafficOf } from '../../trial.ts';
 import type { Trial } from '../../trial-input.ts';
 import { LongRun } from '../long-run.ts';
 import { longRunInput } from '../long-trial.ts';
-import { longRunValues } from '../results/figures.ts';
+import { longRunFigures } from '../results/figures.ts';
 import { buildLongRunRecord } from '../results/summary.ts';
 
 export const TB = 1e12;
@@ -31,5 +31,5 @@ export async function longRun(...choice: Parameters<typeof trialOf>) {
   const run = new LongRun(input).play();
   const summary = longRunSchema.parse(buildLongRunRecord(run, input));
   const held = (id: string) => input.start.owners.filter((ids) => ids.includes(id)).length * input.start.replicaBytes;
-  return { run, held, ...summary, ...longRunValues(run, summary) };
+  return { run, held, ...summary, ...longRunFigures(run, summary) };
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { ScenarioText } from './scenario-text.ts';
+import { ScenarioDocument } from './scenario-text.ts';
 
-const read = (...lines: string[]) => new ScenarioText(lines.join('\n'), 'a.yaml');
+const read = (...lines: string[]) => new ScenarioDocument(lines.join('\n'), 'a.yaml');
 
 it('lets hundreds of entries share an anchor', () => {
   const times = Array.from({ length: 300 }, (_, i) => i);

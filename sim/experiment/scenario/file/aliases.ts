@@ -7,7 +7,7 @@ const MAX_REPEATED_VALUES = 500_000;
  * Finds the value of each alias in a YAML document, and checks its merge keys. The YAML library's own checks name no
  * place, and refuse a hundred uses of one anchor however small it is.
  */
-export function resolveAliases(contents: unknown, refuse: (at: Node, problem: string) => never): Map<Alias, Node> {
+export function resolveYamlAliases(contents: unknown, refuse: (at: Node, problem: string) => never): Map<Alias, Node> {
   const anchors = new Map<string, Node>();
   const sizes = new Map<Node, number>();
   const targets = new Map<Alias, Node>();

@@ -5,7 +5,7 @@ import { messageOf, UserError } from '../../../errors.ts';
 import { accepted, strict, text, wholeFromOne } from '../../../input/fields.ts';
 import { issueText } from '../../../input/readable-issues.ts';
 import { importDataModule, inputFileChannel } from '../../custom/modules/import-module.ts';
-import { ScenarioText } from './scenario-text.ts';
+import { ScenarioDocument } from './scenario-text.ts';
 
 export const CONFIG_FILES = ['evenkeel.config.ts', 'evenkeel.config.json'];
 
@@ -60,7 +60,7 @@ export async function readConfig(root: string): Promise<Config> {
 
 async function contentOf(path: string, file: string): Promise<unknown> {
   inputFileChannel.publish(path);
-  if (file.endsWith('.json')) return (await ScenarioText.read(path, file)).raw;
+  if (file.endsWith('.json')) return (await ScenarioDocument.read(path, file)).raw;
   const module = await importDataModule(path).catch((error: unknown) => {
     throw new UserError(`${file}: can't be loaded: ${messageOf(error)}`);
   });

@@ -4,7 +4,7 @@ import { DEFAULT_DURATION_MS, DEFAULT_QUESTION, DEFAULT_VARIANTS } from '../../s
 /**
  * Fills in the fields that a short scenario leaves out. This runs first, so that options and studies can refer to them.
  */
-export function withDefaults(raw: unknown, file: string): unknown {
+export function withTopLevelDefaults(raw: unknown, file: string): unknown {
   if (!isObject(raw)) return raw;
   const stem = /([^/\\]*?)(\.\w+)?(\.gz)?$/.exec(file)?.[1] ?? '';
   const name = stem

@@ -1,7 +1,7 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { UserError } from '../../../errors.ts';
 import { show } from '../../../input/fields.ts';
-import { MAX_CORES, MAX_QUEUE_DEPTH } from '../../../simulator/spec.ts';
+import { MAX_CORES, MAX_DISK_QUEUE_DEPTH } from '../../../simulator/spec.ts';
 import { MAX_OBJECT_BYTES } from '../../../store/client/validate.ts';
 import { MAX_DISKS } from '../../../topology/too-large.ts';
 import { parseByteSize, parseDuration } from '../../../units.ts';
@@ -25,7 +25,7 @@ const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
   [100_000, 'cluster.clients.count'],
   [1_000, 'cluster.metadata.standby'],
   [MAX_CORES, ...inEachNode('cpu.cores')],
-  [MAX_QUEUE_DEPTH, ...inEachNode('disk.queueDepth')],
+  [MAX_DISK_QUEUE_DEPTH, ...inEachNode('disk.queueDepth')],
   [MAX_SCENARIO_SEEDS, 'seeds'],
   [MAX_VARIANTS, 'variants'],
   [10_000, 'traffic.loads', ...inEachLoad('phases')],

@@ -1,8 +1,8 @@
 import {
-  keepTextForReparse,
   parseSetting,
   type ReparsableArgument,
   type SettingAssignment,
+  toReparsableArgument,
   userDefinedNamesIn,
 } from './set-path.ts';
 
@@ -24,7 +24,7 @@ export function overrides(origin: Origin, values: object): Override[] {
 
 /** Reads the argument of `--set`. */
 export function parseOverride(text: string): Override {
-  return { ...parseSetting(text), ...keepTextForReparse(text), origin: '--set' };
+  return { ...parseSetting(text), ...toReparsableArgument(text), origin: '--set' };
 }
 
 /**

@@ -5,7 +5,7 @@ import { messageOf, UserError } from '../../../errors.ts';
 import { isLogFormatFile } from '../../custom/load-plugins.ts';
 import { importDataModule, inputFileChannel, mayExportDefault } from '../../custom/modules/import-module.ts';
 import { displayPath, isYamlOrJson } from './find.ts';
-import { ScenarioText } from './scenario-text.ts';
+import { ScenarioDocument } from './scenario-text.ts';
 import type { SettingAssignment } from './set-path.ts';
 
 /** The content of a scenario file, not yet validated. */
@@ -14,17 +14,17 @@ export interface RawScenarioFile {
   readonly file: string;
   readonly raw: unknown;
   /** The source of a YAML or JSON scenario, for line numbers. */
-  readonly text?: ScenarioText;
+  readonly text?: ScenarioDocument;
 }
 
 /** Thrown for a module that exports no scenario, such as a custom algorithm in the folder of scenarios. */
-export class NoScenarioError extends UserError {}
+export class NoScenarioExportError extends UserError {}
 
 /**
  * A `catch` handler for loading all files of a folder: ignores files that hold no scenario, and rethrows other errors.
  */
-export function ignoreNoScenarioError(error: unknown): undefined {
-  if (!(error instanceof NoScenarioError)) throw error;
+export function ignoreNoScenarioExport(error: unknown): undefined {
+  if (!(error instanceof NoScenarioExportError)) throw error;
 }
 
 /**
@@ -35,7 +35,7 @@ export function ignoreNoScenarioError(error: unknown): undefined {
 export async function readScenario(path: string, file: string, load = importDataModule): Promise<RawScenarioFile> {
   inputFileChannel.publish(path);
   if (isYamlOrJson(path)) {
-    const text = await ScenarioText.read(path, file);
+    const text = await ScenarioDocument.read(path, file);
     return { file, text, raw: text.raw };
   }
   // A file without a default export is not imported, because it may be a script with side effects.
@@ -44,7 +44,7 @@ export async function readScenario(path: string, file: string, load = importData
     throw new UserError(`${file}: can't be loaded: ${messageOf(error)}`);
   });
   if ('default' in module && !isDefinition(module['default'])) return { file, raw: module['default'] };
-  throw new NoScenarioError(`${file}: no scenario; accepted: export default defineScenario({ … })`);
+  throw new NoScenarioExportError(`${file}: no scenario; accepted: export default defineScenario({ … })`);
 }
 
 /** Runs `work`, and adds line numbers to its errors, except for values that the command line set. */
@@ -79,7 +79,7 @@ const ALGORITHM_FIELDS: readonly (string | undefined)[] = ['balancer', 'placemen
  * Rewrites the paths of files that lie beside the scenario, so that they are relative to the working directory, from
  * which all files are opened.
  */
-export function resolveRelativeFiles(raw: unknown, file: string, workingDir: string): unknown {
+export function rebaseFilePaths(raw: unknown, file: string, workingDir: string): unknown {
   const locate = (name: string) => {
     const path = resolve(dirname(file), name);
     const place = existsSync(path) ? displayPath(workingDir, path) : name;

@@ -16,22 +16,22 @@ import { messageOf, UserError } from '../../../errors.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { readText } from '../../../input/text.ts';
 import { firstToken } from '../../../names.ts';
-import { resolveAliases } from './aliases.ts';
+import { resolveYamlAliases } from './aliases.ts';
 import { checkNesting, MAX_NESTING, nestingDepthError } from './limits.ts';
 
 /** A YAML or JSON scenario, with the source position of each value. */
-export class ScenarioText {
+export class ScenarioDocument {
   readonly raw: unknown;
   readonly #document: Document;
   readonly #aliases: ReadonlyMap<Alias, Node>;
   readonly #lines = new LineCounter();
 
   /** Reads a file in any encoding. @throws UserError if it is unreadable, no text, or malformed. */
-  static async read(path: string, file: string): Promise<ScenarioText> {
+  static async read(path: string, file: string): Promise<ScenarioDocument> {
     const text = await readText(path).catch((error: unknown) => {
       throw error instanceof InputError ? new UserError(`${file}: ${error.message}`) : error;
     });
-    return new ScenarioText(text, file);
+    return new ScenarioDocument(text, file);
   }
 
   /** Parses YAML or JSON. @throws UserError with line and column on a syntax error. */
@@ -44,7 +44,7 @@ export class ScenarioText {
       throw new UserError(errors.map(({ message, pos: [at] }) => `${file}${this.placeAt(at)}: ${message}`).join('\n'));
     // `$schema` is only for editors.
     if (isMap(this.#document.contents)) this.#document.delete('$schema');
-    this.#aliases = resolveAliases(this.#document.contents, ({ range }, problem) => {
+    this.#aliases = resolveYamlAliases(this.#document.contents, ({ range }, problem) => {
       throw new UserError(`${file}${this.placeAt(range?.[0] ?? 0)}: ${problem}`);
     });
     try {

@@ -19,7 +19,7 @@ export function parseSetting(text: string, names?: readonly string[]): SettingAs
   const [path, value] = splitAtEquals(text, names) ?? [];
   if (path === undefined || value === undefined)
     throw new UserError(`--set: found '${text}'; accepted: path=value, such as traffic.rate=2000`);
-  return { path, value: parseValue(value) };
+  return { path, value: parseJsonOrText(value) };
 }
 
 /** Matches the beginning of an argument whose path may go through the name of a variant or a load. */
@@ -34,7 +34,7 @@ export interface ReparsableArgument {
   readonly text?: string;
 }
 
-export function keepTextForReparse(text: string): ReparsableArgument {
+export function toReparsableArgument(text: string): ReparsableArgument {
   return NAMED_PATH.test(text) ? { text } : {};
 }
 
@@ -81,7 +81,7 @@ export function userDefinedNamesIn(value: unknown, path = '', depth = 0): string
 
 /** The text that {@link parseSetting} reads as this setting. */
 export function settingText({ path, value }: SettingAssignment): string {
-  return `${path}=${typeof value === 'string' && parseValue(value) === value ? value : JSON.stringify(value)}`;
+  return `${path}=${typeof value === 'string' && parseJsonOrText(value) === value ? value : JSON.stringify(value)}`;
 }
 
 export interface Sweep extends ReparsableArgument {
@@ -96,12 +96,12 @@ export interface Sweep extends ReparsableArgument {
  */
 export function parseSweep(text: string, names?: readonly string[]): Sweep {
   const [path, list = ''] = splitAtEquals(text, names) ?? [];
-  const json = parseValue(`[${list}]`);
-  const items: unknown[] = Array.isArray(json) ? json : list.split(',').map((item) => parseValue(item.trim()));
+  const json = parseJsonOrText(`[${list}]`);
+  const items: unknown[] = Array.isArray(json) ? json : list.split(',').map((item) => parseJsonOrText(item.trim()));
   const values = items.length === 1 ? items.flat() : items;
   if (path === undefined || values.length < 2 || values.includes(''))
     throw new UserError(`--sweep: found '${text}'; accepted: two or more values, such as cluster.partitions=16,64`);
-  return { path, values, ...keepTextForReparse(text) };
+  return { path, values, ...toReparsableArgument(text) };
 }
 
 export function valueAt(root: unknown, path: string): unknown {
@@ -126,7 +126,7 @@ function firstField(node: unknown, parents: readonly string[], path: string): st
 }
 
 /** Parses the text as JSON, or returns it unchanged if it is not valid JSON. */
-export function parseValue(text: string): unknown {
+export function parseJsonOrText(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

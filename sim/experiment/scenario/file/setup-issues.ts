@@ -2,7 +2,7 @@ import { messageOf, UserError } from '../../../errors.ts';
 import { TargetResolver } from '../../../simulator/faults/targets.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { World } from '../../../simulator/world.ts';
-import { type ClusterNode, componentConfigOf, layOutClusterNodes } from '../../cluster/components.ts';
+import { type ClusterNode, layOutClusterNodes, roleAndConfigOf } from '../../cluster/components.ts';
 import { DynamicTargetResolver } from '../../cluster/live-roles.ts';
 import { mergeMachineSpec } from '../../cluster/machines.ts';
 import { toFaultSpecs, validationOnlyFaultRegistry } from '../../faults/faults.ts';
@@ -18,7 +18,7 @@ export function settingAndFaultTargetIssues(scenario: TrialScenario): string[] {
     const oneOfEachRole = new Map(nodes.map((node) => [node.role, node])).values();
     const ofSettings = [...oneOfEachRole].flatMap((node) =>
       orRefusal(() => {
-        componentConfigOf(node, nodes, scenario.cluster);
+        roleAndConfigOf(node, nodes, scenario.cluster);
         return [];
       }),
     );

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { smallScenario } from '../../../testdata/trials.ts';
 import { type ScenarioInput, scenarioSchema } from '../../schema/scenario-schema.ts';
 import { withSetting } from './set-path.ts';
-import { checkScenario } from './validate.ts';
+import { checkCrossFieldRules } from './validate.ts';
 
 /** The error for the small scenario with one value changed. */
 function complaint(path: string, value: unknown, base: ScenarioInput = smallScenario()): string {
   const scenario = scenarioSchema.parse(withSetting(base, { path, value }));
   try {
-    checkScenario('here.ts', scenario);
+    checkCrossFieldRules('here.ts', scenario);
   } catch (error) {
     return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   }

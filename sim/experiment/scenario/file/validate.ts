@@ -23,7 +23,7 @@ import { clientConfigSchema } from '../../../store/client/config.ts';
 import { MAX_PARTITIONS, metadataConfigSchema } from '../../../store/metadata/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
 import { toFaultSpecs } from '../../faults/faults.ts';
-import { isLongRun, storedSizeIssues } from '../../real-size.ts';
+import { isLongRun, longRunIssues } from '../../real-size.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
 import { hasNewDataPolicy } from '../../schema/new-data.ts';
@@ -36,7 +36,7 @@ import { unknownFigureErrors } from './figure-names.ts';
  *
  * @throws UserError with one line for each error: place, path, found, accepted.
  */
-export function checkScenario(place: string, scenario: Scenario): void {
+export function checkCrossFieldRules(place: string, scenario: Scenario): void {
   const issues = [
     ...clusterIssues(scenario),
     ...uploadIssues(scenario),
@@ -48,7 +48,7 @@ export function checkScenario(place: string, scenario: Scenario): void {
     ...customIssues('check', 'checks.custom', scenario.checks.custom, allCheckIds),
     ...timeIssues(scenario),
     ...lateLoadIssues(scenario),
-    ...storedSizeIssues(scenario),
+    ...longRunIssues(scenario),
     ...faultIssues(scenario),
     ...variantIssues(scenario),
     ...unknownMeasures(scenario),

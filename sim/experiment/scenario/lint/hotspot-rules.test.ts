@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { toStoredWarnings } from '../../../../reports/answer/warnings.ts';
 import { ROOT, smallScenario } from '../../../testdata/trials.ts';
 import { type ScenarioInput, scenarioSchema } from '../../schema/scenario-schema.ts';
-import { checkScenario } from '../file/validate.ts';
+import { checkCrossFieldRules } from '../file/validate.ts';
 import { lint } from './lint.ts';
 
 const hashed = { data: { count: 12 } };
@@ -59,5 +59,5 @@ it.each<Case>([
   ['cluster.clients.count', { cluster: { ...hashed, clients: { count: 1, byLoad: true } }, traffic: tenants }],
   ['cluster.settings.metadata.primaries', { cluster: { ...stay, code: '4+2' } }],
 ])('refuses %s', (path, changes) => {
-  expect(() => checkScenario('a test', scenarioSchema.parse(smallScenario(changes)))).toThrow(`${path}: found`);
+  expect(() => checkCrossFieldRules('a test', scenarioSchema.parse(smallScenario(changes)))).toThrow(`${path}: found`);
 });

@@ -7,7 +7,7 @@ import { partitionsPerRangeOf } from '../../cluster/key-ranges.ts';
 import { metadataSettings } from '../../cluster/settings.ts';
 import { toFaultSpecs } from '../../faults/faults.ts';
 import { warning } from '../../warning.ts';
-import type { LintedVariant, Rule } from './rule.ts';
+import type { Rule, VariantWithLoadEstimate } from './rule.ts';
 
 /** The imbalance below which the `heat-split` rebalancer stops by default. */
 const HEAT_SPLIT_TOLERANCE = 1.2;
@@ -16,7 +16,7 @@ const HEAT_SPLIT_TOLERANCE = 1.2;
 function warnOfFirstVariant<Kind extends NoticeKind>(
   path: string,
   kind: Kind,
-  factsOf: (variant: LintedVariant) => NoticeFacts[Kind] | undefined,
+  factsOf: (variant: VariantWithLoadEstimate) => NoticeFacts[Kind] | undefined,
 ): Rule {
   return (_scenario, variants) => {
     const facts = variants.map(factsOf).find((each) => each !== undefined);
@@ -24,7 +24,7 @@ function warnOfFirstVariant<Kind extends NoticeKind>(
   };
 }
 
-function splitsRanges({ ranges, scenario }: LintedVariant): boolean {
+function splitsRanges({ ranges, scenario }: VariantWithLoadEstimate): boolean {
   return ranges !== undefined && scenario.cluster.rebalancer.name === 'heat-split';
 }
 

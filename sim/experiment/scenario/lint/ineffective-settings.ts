@@ -6,7 +6,7 @@ import { type Warning, warning } from '../../warning.ts';
 import { isAtOrBelow } from '../file/override.ts';
 import { valueAt } from '../file/set-path.ts';
 import type { LoadedScenario } from '../loaded-scenario.ts';
-import type { LintedVariant } from './rule.ts';
+import type { VariantWithLoadEstimate } from './rule.ts';
 
 type Needs = Readonly<Record<string, readonly SettingNeed[]>>;
 
@@ -42,7 +42,7 @@ const TUNINGS: Needs = {
   'cluster.settings.gateway.slowStart': ['gets'],
 };
 
-const IS_MET: Record<SettingNeed, (variant: LintedVariant) => boolean> = {
+const IS_MET: Record<SettingNeed, (variant: VariantWithLoadEstimate) => boolean> = {
   gets: ({ sends }) => sends('get'),
   reads: ({ sends }) => sends('get') || sends('head'),
   puts: ({ sends }) => sends('put'),
@@ -62,21 +62,21 @@ const IS_MET: Record<SettingNeed, (variant: LintedVariant) => boolean> = {
   'erasure-code': ({ scenario }) => redundancySchemeOf(scenario.cluster).striped,
 };
 
-export function comparesBalancers(variants: readonly LintedVariant[]): boolean {
+export function comparesBalancers(variants: readonly VariantWithLoadEstimate[]): boolean {
   return new Set(variants.map(({ scenario }) => JSON.stringify(scenario.cluster.balancer))).size > 1;
 }
 
 /** Warns of settings that can have no effect in any of the variants that have them. */
 export function ineffectiveSettingWarnings(
   { overrides }: LoadedScenario,
-  variants: readonly LintedVariant[],
+  variants: readonly VariantWithLoadEstimate[],
 ): Warning[] {
-  const isChosen = ({ settings }: LintedVariant, setting: string) =>
+  const isChosen = ({ settings }: VariantWithLoadEstimate, setting: string) =>
     [...Object.keys(settings), ...overrides.flatMap(({ path, origin }) => (origin === '--set' ? path : []))].some(
       (path) => isAtOrBelow({ path }, setting) || isAtOrBelow({ path: setting }, path),
     );
   // A change of replication or code forces a change of the write quorum, even if the traffic has no puts.
-  const isForced = (variant: LintedVariant, setting: string) =>
+  const isForced = (variant: VariantWithLoadEstimate, setting: string) =>
     setting === 'cluster.writeQuorum' &&
     ['cluster.replication', 'cluster.code'].some((path) => isChosen(variant, path));
   return Object.entries({ ...FEATURES, ...TUNINGS }).flatMap(([setting, needs]) => {

@@ -3,7 +3,7 @@ import { definitionOf } from '../../../record/schema.ts';
 import { mergeMachineSpec } from '../../cluster/machines.ts';
 import { type Warning, warning } from '../../warning.ts';
 import { hasClientCache } from '../../workload/fill.ts';
-import type { LintedVariant, Rule } from './rule.ts';
+import type { Rule, VariantWithLoadEstimate } from './rule.ts';
 
 /** Warns of objectives that even an idle cluster would miss. */
 export const unreachableObjectives: Rule = ({ slo }, variants) =>
@@ -26,7 +26,7 @@ export const unreachableObjectives: Rule = ({ slo }, variants) =>
   });
 
 /** The access time of a variant's fastest disk, as a lower bound on latency; 0 for gets if clients have a cache. */
-function diskMs({ scenario }: LintedVariant, op: 'get' | 'put'): number {
+function diskMs({ scenario }: VariantWithLoadEstimate, op: 'get' | 'put'): number {
   if (op === 'get' && hasClientCache(scenario)) return 0;
   const { cluster } = scenario;
   const disks = [{}, ...Object.values(cluster.data.overrides)].map(

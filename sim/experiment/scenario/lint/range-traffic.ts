@@ -14,7 +14,7 @@ const MIN_SCAN_EXCESS = 0.5;
 const MIN_REQUESTS = 100;
 
 /** How the traffic is distributed over the ranges of ordered keys. */
-export interface RangeTraffic {
+export interface KeyRangeTrafficSummary {
   /** The share of all requests that goes to the busiest partition among those that could be split further. */
   readonly divisibleShare: number;
   /** Whether the gets or puts of a load visit one range after the other. */
@@ -23,7 +23,7 @@ export interface RangeTraffic {
 }
 
 /** Measures how the traffic is distributed over key ranges; undefined for hashed keys. */
-export function measureRangeTraffic(cluster: ClusterSpec, plan: TrafficPlan): RangeTraffic | undefined {
+export function summariseKeyRangeTraffic(cluster: ClusterSpec, plan: TrafficPlan): KeyRangeTrafficSummary | undefined {
   if (cluster.keyLayout !== 'ordered') return undefined;
   const partitions = cutKeySpace(cluster, plan);
   const layout = orderedLayout(partitions);

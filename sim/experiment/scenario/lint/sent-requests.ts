@@ -4,13 +4,13 @@ import type { TrafficPlan } from '../../../traffic/plan.ts';
 import type { Operation } from '../../../traffic/request.ts';
 
 /** Whether the traffic has a request of this kind, and of at most this size. */
-export type TrafficMatcher = (op: Operation, maxBytes?: number) => boolean;
+export type HasRequestPredicate = (op: Operation, maxBytes?: number) => boolean;
 
 /**
  * Builds a memoised test of whether the traffic has a kind of request. It may scan all traffic: a sample cannot prove
  * absence, since a log may write first and read later.
  */
-export function createTrafficMatcher(plan: TrafficPlan): TrafficMatcher {
+export function createHasRequestPredicate(plan: TrafficPlan): HasRequestPredicate {
   const answers = new Map<string, boolean>();
   return (op, maxBytes = Infinity) => {
     const question = `${op} ${maxBytes}`;

@@ -4,13 +4,13 @@ import { valueAt } from '../file/set-path.ts';
 import type { LoadedScenario } from '../loaded-scenario.ts';
 import { CONSTRAINED_TIMER_PATHS } from '../timers.ts';
 import { rawVariantScenario } from '../variant.ts';
-import type { LintedVariant } from './rule.ts';
+import type { VariantWithLoadEstimate } from './rule.ts';
 
 /**
  * Reports the default timers that were adjusted to fit timers that the user set. If the adjustments differ between
  * variants, they may decide the comparison.
  */
-export function adjustedTimerWarnings(loaded: LoadedScenario, variants: readonly LintedVariant[]): Warning[] {
+export function adjustedTimerWarnings(loaded: LoadedScenario, variants: readonly VariantWithLoadEstimate[]): Warning[] {
   const all = variants.map((variant) => ({ name: variant.name, timers: followedIn(loaded, variant) }));
   const first = all.find(({ timers }) => timers.length > 0);
   if (first === undefined) return [];
@@ -20,7 +20,7 @@ export function adjustedTimerWarnings(loaded: LoadedScenario, variants: readonly
   return [{ path: 'cluster.settings', notice: notice('timers-follow', areShared ? 'detail' : 'decisive', facts) }];
 }
 
-function followedIn(loaded: LoadedScenario, { name, scenario, settings }: LintedVariant) {
+function followedIn(loaded: LoadedScenario, { name, scenario, settings }: VariantWithLoadEstimate) {
   const written = rawVariantScenario(loaded, name);
   return CONSTRAINED_TIMER_PATHS.flatMap((timer) => {
     const path = `cluster.settings.${timer}`;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { smallScenario } from '../../../testdata/trials.ts';
-import { componentConfigOf, layOutClusterNodes } from '../../cluster/components.ts';
+import { layOutClusterNodes, roleAndConfigOf } from '../../cluster/components.ts';
 import { scenarioSchema } from '../../schema/scenario-schema.ts';
 import { generateSettingHintTypes } from './editor-types.ts';
 import { settingsPage } from './page.ts';
@@ -37,7 +37,7 @@ describe('the reference of settings', () => {
     const nodes = layOutClusterNodes(cluster);
     const listed = settings.flatMap(({ path }) => path.split(`cluster.settings.${component}.`)[1]?.split('.')[0] ?? []);
     const accepted = new RegExp(`accepted: ${[...new Set(listed)].join(', ')}$`);
-    expect(() => nodes.map((node) => componentConfigOf(node, nodes, cluster))).toThrow(accepted);
+    expect(() => nodes.map((node) => roleAndConfigOf(node, nodes, cluster))).toThrow(accepted);
   });
 
   it('is searched by all words, in any case', () => {

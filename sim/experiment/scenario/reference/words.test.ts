@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findNearSpellings, rankedByWords } from './words.ts';
+import { bestMatchesByWords, findNearSpellings } from './words.ts';
 
 it('offers all names that are equally near to a misspelt one', () => {
   expect(findNearSpellings('pet', ['get', 'list', 'put'], String)).toEqual(['get', 'put']);
@@ -12,5 +12,5 @@ it.each([
   [6, 1],
 ])('offers all or none of %i names that tie for second place', (tied, offered) => {
   const items = [['cache size'], ...Array.from({ length: tied }, () => ['cache']), ['other', 'cache']];
-  expect(rankedByWords('cacheSize', items, (texts) => texts)).toEqual(items.slice(0, offered));
+  expect(bestMatchesByWords('cacheSize', items, (texts) => texts)).toEqual(items.slice(0, offered));
 });

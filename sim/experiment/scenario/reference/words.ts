@@ -21,7 +21,7 @@ const STEM_LETTERS = 6;
 const USUAL_OFFERS = 3;
 const MAX_OFFERS = 6;
 
-export function wordsOf(name: string): string[] {
+export function normalisedWordsOf(name: string): string[] {
   const spaced = name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase();
   return (spaced.match(/[a-z\d]+/g) ?? [])
     .map((word) => word.replace(/(?<=\w{2}[^s])s$/, ''))
@@ -40,7 +40,7 @@ export function equalsIgnoringCaseAndSeparators(a: string, b: string): boolean {
 }
 
 export function hasSameWords(a: string, b: string): boolean {
-  const spellings = (name: string) => [wordsOf(name).join(''), wordsOf(name).sort().join('')];
+  const spellings = (name: string) => [normalisedWordsOf(name).join(''), normalisedWordsOf(name).sort().join('')];
   return a === b || spellings(a).some((spelling) => spelling !== '' && spellings(b).includes(spelling));
 }
 
@@ -62,8 +62,8 @@ export function findNearSpellings<T>(found: string, items: readonly T[], nameOf:
  *
  * @param textsOf - An item's texts. Words in earlier texts count more.
  */
-export function rankedByWords<T>(name: string, items: readonly T[], textsOf: (item: T) => readonly string[]): T[] {
-  const stemsOf = (text: string) => wordsOf(text).map((word) => word.slice(0, STEM_LETTERS));
+export function bestMatchesByWords<T>(name: string, items: readonly T[], textsOf: (item: T) => readonly string[]): T[] {
+  const stemsOf = (text: string) => normalisedWordsOf(text).map((word) => word.slice(0, STEM_LETTERS));
   const wanted = stemsOf(name);
   const ranked = items
     .map((item) => {

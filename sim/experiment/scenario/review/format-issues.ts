@@ -6,9 +6,9 @@ import { isAtOrBelow, type Override } from '../file/override.ts';
 import type { RawScenarioFile } from '../file/read.ts';
 import { settingText } from '../file/set-path.ts';
 import { isVariantRootPath, pathAfterVariantApplied } from './draft.ts';
-import { type Correction, isUncertainCorrection, type NameOrShapeIssue, type NameSuggestion } from './issue.ts';
+import { type Correction, hasUncertainCorrections, type NameOrShapeIssue, type NameSuggestion } from './issue.ts';
 import { mergeDuplicateIssues } from './repeats.ts';
-import type { LocatedIssue } from './review.ts';
+import type { IssueWithOriginalPath } from './review.ts';
 import { commonPrefixLength, type Path, toDottedPath } from './schema-nodes.ts';
 import { splitLoaderError } from './value-issues.ts';
 
@@ -21,7 +21,7 @@ const HOMES: Readonly<Record<string, string>> = { phases: 'phase of traffic', fa
 
 /** Formats one line for each error, in the order of the file. */
 export function formatScenarioIssues(
-  findings: readonly LocatedIssue[],
+  findings: readonly IssueWithOriginalPath[],
   { file, raw, text }: RawScenarioFile,
   overrides: readonly Override[],
 ): string {
@@ -67,7 +67,7 @@ function problemAndPlaces(nameIssue: NameOrShapeIssue): string {
 
 function formatNameIssue(nameIssue: NameOrShapeIssue, override: Override | undefined): string {
   const { corrections, remark } = nameIssue;
-  const isSure = !isUncertainCorrection(nameIssue);
+  const isSure = !hasUncertainCorrections(nameIssue);
   const offers = corrections.map((each) =>
     withMeaning({
       name: (override?.origin === '--set' && asOption(each)) || asYaml(each, groupOf(nameIssue)),

@@ -1,5 +1,5 @@
 import { isObject } from '../../../input/fields.ts';
-import { UNLIMITED } from '../../schema/backfill-rate.ts';
+import { EFFECTIVELY_UNLIMITED } from '../../schema/backfill-rate.ts';
 import { numericUnitAt } from '../file/quantities.ts';
 import type { Schema } from '../reference/schema-parts.ts';
 import { isVariantRootPath } from './draft.ts';
@@ -8,7 +8,7 @@ import {
   expandAlternatives,
   nameOf,
   objectSchemaAt,
-  type SchemaNode,
+  type SettingNode,
   taggedUnionMembers,
   toDottedPath,
 } from './schema-nodes.ts';
@@ -17,7 +17,7 @@ import {
  * Converts a value to the form that its schema expects, such as `{ count: 9 }` for `9`. Returns the value unchanged if
  * no conversion is known.
  */
-export function coerceToSchema(place: SchemaNode): unknown {
+export function coerceToSchema(place: SettingNode): unknown {
   const { schema, value } = place;
   if (Array.isArray(value)) return acceptsType(schema, 'array') ? value : (byName(place, value) ?? value);
   if (typeof value === 'string' && acceptsType(schema, 'number')) return numberIn(place, value) ?? value;
@@ -39,7 +39,7 @@ export function coerceToSchema(place: SchemaNode): unknown {
  * Whether the schema accepts the value after conversion. The contents of groups and lists, and the names of algorithms
  * and kinds, are checked later.
  */
-export function fitsSchema(place: SchemaNode): boolean {
+export function fitsSchemaAfterCoercion(place: SettingNode): boolean {
   const value = coerceToSchema(place);
   if (Array.isArray(value)) return acceptsType(place.schema, 'array');
   if (value === null || !acceptsType(place.schema, typeof value)) return false;
@@ -59,7 +59,7 @@ function allows(form: Schema, value: unknown): boolean {
 }
 
 /** Converts a list of named items, as other tools write them, to the group by name that variants and loads need. */
-function byName({ path }: SchemaNode, items: readonly unknown[]): object | undefined {
+function byName({ path }: SettingNode, items: readonly unknown[]): object | undefined {
   const named = items.filter(isObject).filter(({ name }) => typeof name === 'string');
   if (named.length === 0 || named.length < items.length) return undefined;
   const group = Object.fromEntries(named.map(({ name, ...fields }) => [name, fields]));
@@ -72,8 +72,9 @@ function areLoads(value: unknown): boolean {
   return isObject(value) && !('loads' in value) && Object.keys(value).length > 0 && Object.values(value).every(isLoad);
 }
 
-function numberIn(place: SchemaNode, text: string): number | undefined {
-  if (/^(unlimited|infinite|never)$/.test(text) && /(Ms|PerS(econd)?)$/.test(nameOf(place))) return UNLIMITED;
+function numberIn(place: SettingNode, text: string): number | undefined {
+  if (/^(unlimited|infinite|never)$/.test(text) && /(Ms|PerS(econd)?)$/.test(nameOf(place)))
+    return EFFECTIVELY_UNLIMITED;
   const [, digits] = /^(\d+(?:\.\d+)?) ?(?:x|×|[rq]ps|(?:req|ops)?\/s)?$/.exec(text) ?? [];
   return digits === undefined || acceptsType(place.schema, 'string') ? undefined : Number(digits);
 }

@@ -64,6 +64,6 @@ export interface ValueIssue {
 export type ValidationIssue = NameOrShapeIssue | ValueIssue;
 
 /** Whether the corrections are only candidates, among which the user must choose. */
-export function isUncertainCorrection({ corrections }: UnknownNameAdvice): boolean {
+export function hasUncertainCorrections({ corrections }: UnknownNameAdvice): boolean {
   return corrections.length > 1 || corrections[0]?.match === 'similar';
 }

@@ -14,7 +14,7 @@ import {
   nameOf,
   objectSchemaAt,
   rootNodeOf,
-  type SchemaNode,
+  type SettingNode,
   selectedUnionMember,
   splitPath,
   taggedUnionMembers,
@@ -46,8 +46,8 @@ export function findNextNameOrShapeIssues(
 
 function* nameIssuesAt(
   top: ValidationRootNode,
-  place: SchemaNode,
-  parent: SchemaNode = top,
+  place: SettingNode,
+  parent: SettingNode = top,
 ): Generator<NameOrShapeIssue[]> {
   const { path, value } = place;
   if (value === undefined || isDefinition(value)) return;
@@ -77,7 +77,7 @@ function* nameIssuesAt(
  */
 function* entryNameIssues(
   top: ValidationRootNode,
-  list: SchemaNode,
+  list: SettingNode,
   entries: readonly unknown[],
 ): Generator<NameOrShapeIssue[]> {
   top.budget.spend('pass an entry', entries.length);
@@ -91,8 +91,8 @@ function* entryNameIssues(
 
 function* choiceNameIssues(
   top: ValidationRootNode,
-  place: SchemaNode,
-  parent: SchemaNode,
+  place: SettingNode,
+  parent: SettingNode,
 ): Generator<NameOrShapeIssue[]> {
   const { path, value } = place;
   const choices = taggedUnionMembers(place.schema);
@@ -150,7 +150,7 @@ function* misspeltFigures({ value: scenario, budget }: ValidationRootNode, slo: 
 /** Finds issues under `set` or `sweep`, whose keys are paths from the root of the scenario. */
 function* pathNameIssues(
   top: ValidationRootNode,
-  group: SchemaNode,
+  group: SettingNode,
   values: Readonly<Record<string, unknown>>,
 ): Generator<NameOrShapeIssue[]> {
   const isSweep = nameOf(group) === 'sweep';
@@ -170,7 +170,7 @@ function* pathNameIssues(
  * Follows a path through the schema. Anything below an algorithm or a kind is accepted and left to the loader, since
  * variants may change those.
  */
-function follow(place: SchemaNode, [step, ...rest]: readonly string[]): SchemaNode | undefined {
+function follow(place: SettingNode, [step, ...rest]: readonly string[]): SettingNode | undefined {
   if (step === undefined) return place;
   if (
     taggedUnionMembers(place.schema).length > 0 ||

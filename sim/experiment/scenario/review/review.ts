@@ -5,7 +5,7 @@ import { isObject } from '../../../input/fields.ts';
 import { isArrayOrPlainObject } from '../../custom/load-plugins.ts';
 import { ValidationStepBudget } from './budget.ts';
 import { ScenarioWorkingCopy, withValue } from './draft.ts';
-import { isUncertainCorrection, type NameOrShapeIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
+import { hasUncertainCorrections, type NameOrShapeIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
 import { findNextNameOrShapeIssues } from './name-issues.ts';
 import { isWithin, type Path, toDottedPath } from './schema-nodes.ts';
 import { isFollowOnError, splitLoaderError, valueIssueOf } from './value-issues.ts';
@@ -23,14 +23,14 @@ export interface RejectedScenario {
 }
 
 /** An issue, with the path at which the user wrote it. The issue's own `path` reflects the earlier corrections. */
-export type LocatedIssue = ValidationIssue & { readonly written: Path };
+export type IssueWithOriginalPath = ValidationIssue & { readonly written: Path };
 
 /** @throws Error if the scenario needs more work than the budget allows */
-export async function findAllIssues(refused: RejectedScenario): Promise<LocatedIssue[]> {
+export async function findAllIssues(refused: RejectedScenario): Promise<IssueWithOriginalPath[]> {
   const draft = new ScenarioWorkingCopy(refused.scenario);
   const budget = new ValidationStepBudget();
   const nameIssues = correctNames(draft, budget);
-  const findings: LocatedIssue[] = [...nameIssues];
+  const findings: IssueWithOriginalPath[] = [...nameIssues];
   // The draft adopts the first of several candidates. A field that it then lacks is not reported, since the other
   // candidates may not need it.
   const guessed = nameIssues.flatMap(({ corrections: [first, second] }) => (first && second ? [first.path] : []));
@@ -49,8 +49,11 @@ export async function findAllIssues(refused: RejectedScenario): Promise<LocatedI
   }
 }
 
-function correctNames(draft: ScenarioWorkingCopy, budget: ValidationStepBudget): (LocatedIssue & NameOrShapeIssue)[] {
-  const findings: (LocatedIssue & NameOrShapeIssue)[] = [];
+function correctNames(
+  draft: ScenarioWorkingCopy,
+  budget: ValidationStepBudget,
+): (IssueWithOriginalPath & NameOrShapeIssue)[] {
+  const findings: (IssueWithOriginalPath & NameOrShapeIssue)[] = [];
   const cleared = new Set<unknown>();
   for (;;) {
     const nameIssues = findNextNameOrShapeIssues(draft.value, budget, cleared);
@@ -62,7 +65,7 @@ function correctNames(draft: ScenarioWorkingCopy, budget: ValidationStepBudget):
       } = nameIssue;
       budget.spend('pass an entry', findings.length);
       const finding = { ...nameIssue, written: draft.originOf(path) };
-      if (isUncertainCorrection(finding) || !findings.some((earlier) => isSameAdvice(earlier, finding)))
+      if (hasUncertainCorrections(finding) || !findings.some((earlier) => isSameAdvice(earlier, finding)))
         findings.push(finding);
       if (correction === undefined) draft.setAside(path);
       else draft.correct(path, correction.path, correction.value);
@@ -92,7 +95,10 @@ function isSuperseded(
  * Whether two findings correct the same value to the same paths. One line then suffices, since it shows the final
  * result.
  */
-function isSameAdvice(a: LocatedIssue & NameOrShapeIssue, b: LocatedIssue & NameOrShapeIssue): boolean {
+function isSameAdvice(
+  a: IssueWithOriginalPath & NameOrShapeIssue,
+  b: IssueWithOriginalPath & NameOrShapeIssue,
+): boolean {
   const placesOf = ({ corrections }: NameOrShapeIssue) => JSON.stringify(corrections.map(({ path }) => path));
   return isWithin(a.written, b.written) && isWithin(b.written, a.written) && placesOf(a) === placesOf(b);
 }
@@ -102,14 +108,14 @@ function isSameAdvice(a: LocatedIssue & NameOrShapeIssue, b: LocatedIssue & Name
  * is a guess. In a list of variants, those with errors of their own are elided.
  */
 function withLaterCorrections(
-  finding: LocatedIssue & NameOrShapeIssue,
+  finding: IssueWithOriginalPath & NameOrShapeIssue,
   later: readonly NameOrShapeIssue[],
   draft: ScenarioWorkingCopy,
-): LocatedIssue & NameOrShapeIssue {
+): IssueWithOriginalPath & NameOrShapeIssue {
   const [first, ...others] = finding.corrections;
   if (first === undefined || draft.gaps.some((gap) => isWithin(first.path, gap))) return finding;
   const hasGuess = later.some(
-    (each) => isUncertainCorrection(each) && (isWithin(each.path, first.path) || isWithin(first.path, each.path)),
+    (each) => hasUncertainCorrections(each) && (isWithin(each.path, first.path) || isWithin(first.path, each.path)),
   );
   const whole = hasGuess ? first.value : (draft.at(first.path) ?? first.value);
   const hasLine = (name: string) => later.some(({ path }) => isWithin(path, [...first.path, name]));

@@ -20,7 +20,7 @@ export type Path = readonly string[];
 /** The groups whose entries the user names. */
 export const USER_KEYED_PATHS = ['variants', 'traffic.loads'];
 
-export interface SchemaNode {
+export interface SettingNode {
   readonly path: Path;
   readonly schema: Schema;
   /** The scenario's value at this path, if any. */
@@ -28,7 +28,7 @@ export interface SchemaNode {
 }
 
 /** The whole scenario under review. */
-export interface ValidationRootNode extends SchemaNode {
+export interface ValidationRootNode extends SettingNode {
   readonly budget: ValidationStepBudget;
   /** The list entries in which earlier searches found no issue. */
   readonly cleared: Set<unknown>;
@@ -44,7 +44,7 @@ export interface TaggedUnionMember {
 
 let root: Schema | undefined;
 
-export function rootNodeOf(scenario: unknown): SchemaNode {
+export function rootNodeOf(scenario: unknown): SettingNode {
   root ??= scenarioJsonSchema();
   return { path: [], schema: root, value: scenario };
 }
@@ -68,12 +68,12 @@ export function acceptsType(schema: Schema, type: string): boolean {
   );
 }
 
-export function descriptionOf({ schema }: SchemaNode): string {
+export function descriptionOf({ schema }: SettingNode): string {
   return expandAlternatives(schema).find(({ description }) => description)?.description ?? '';
 }
 
 /** The enum values of a setting that match a word, ignoring case and separators. */
-export function matchingEnumValues({ schema }: SchemaNode, word: string): unknown[] {
+export function matchingEnumValues({ schema }: SettingNode, word: string): unknown[] {
   return expandAlternatives(schema)
     .flatMap((form) => form.enum ?? [])
     .filter((value) => hasSameWords(word, String(value)));
@@ -97,7 +97,7 @@ function choicesAmong(forms: readonly Schema[]): TaggedUnionMember[] {
 }
 
 /** The algorithm or kind that a value selects, or the default one if it selects none. */
-export function selectedUnionMember({ schema, value }: SchemaNode): TaggedUnionMember | undefined {
+export function selectedUnionMember({ schema, value }: SettingNode): TaggedUnionMember | undefined {
   return taggedUnionMembers(schema).find(({ tag, name, form }) => {
     const written = isObject(value) ? value[tag] : value;
     return written === undefined ? !form.required?.includes(tag) : written === name;
@@ -107,7 +107,7 @@ export function selectedUnionMember({ schema, value }: SchemaNode): TaggedUnionM
 /**
  * The object schema that applies to a value: that of the selected kind, or the one that has most of the value's fields.
  */
-export function objectSchemaAt(place: SchemaNode): Schema | undefined {
+export function objectSchemaAt(place: SettingNode): Schema | undefined {
   if (taggedUnionMembers(place.schema).length > 0) return selectedUnionMember(place)?.form;
   const written = isObject(place.value) ? Object.keys(place.value) : [];
   const known = ({ properties = {} }: Schema) => written.filter((name) => Object.hasOwn(properties, name)).length;
@@ -117,7 +117,7 @@ export function objectSchemaAt(place: SchemaNode): Schema | undefined {
 }
 
 /** The field or list item of that name; undefined if the schema allows none. */
-export function childOf(place: SchemaNode, name: string): SchemaNode | undefined {
+export function childOf(place: SettingNode, name: string): SettingNode | undefined {
   const { properties = {}, additionalProperties } = objectSchemaAt(place) ?? {};
   const items = /^\d+$/.test(name) ? expandAlternatives(place.schema).find((form) => form.items)?.items : undefined;
   const schema = items ?? (Object.hasOwn(properties, name) ? properties[name] : additionalProperties);
@@ -127,7 +127,7 @@ export function childOf(place: SchemaNode, name: string): SchemaNode | undefined
 }
 
 /** The named fields that a group may have. */
-export function fieldsOf(place: SchemaNode): SchemaNode[] {
+export function fieldsOf(place: SettingNode): SettingNode[] {
   return Object.keys(objectSchemaAt(place)?.properties ?? {}).flatMap((name) => childOf(place, name) ?? []);
 }
 
@@ -135,7 +135,7 @@ export function fieldsOf(place: SchemaNode): SchemaNode[] {
 const UNSEARCHED = ['$schema', 'outages', 'listing', 'incident'];
 
 /** All settings below a path, for the algorithms, kinds and loads that the scenario has. */
-export function settingsBelow(place: SchemaNode): SchemaNode[] {
+export function settingsBelow(place: SettingNode): SettingNode[] {
   const loads = place.path.at(-1) === 'loads' && isObject(place.value) ? Object.keys(place.value) : [];
   // An algorithm that is given as a bare name gets no suggestions of options, since they would overwrite the name.
   const fields = typeof place.value === 'string' ? [] : fieldsOf(place);
@@ -144,7 +144,7 @@ export function settingsBelow(place: SchemaNode): SchemaNode[] {
     .flatMap((field) => [field, ...settingsBelow(field)]);
 }
 
-export function nameOf({ path }: Pick<SchemaNode, 'path'>): string {
+export function nameOf({ path }: Pick<SettingNode, 'path'>): string {
   return path.at(-1) ?? '';
 }
 

@@ -1,10 +1,16 @@
 import { isObject } from '../../../input/fields.ts';
 import { families } from '../../schema/scenario-schema.ts';
-import { ALGORITHM_AND_KIND_SYNONYMS, synonymsWithin } from '../reference/synonyms.ts';
-import { containsAllWords, findNearSpellings, hasSameWords, rankedByWords, wordsOf } from '../reference/words.ts';
+import { ALGORITHM_AND_KIND_SYNONYMS, synonymsInName } from '../reference/synonyms.ts';
+import {
+  bestMatchesByWords,
+  containsAllWords,
+  findNearSpellings,
+  hasSameWords,
+  normalisedWordsOf,
+} from '../reference/words.ts';
 import { pathAfterVariantApplied } from './draft.ts';
 import { classifySynonymMatch, type SettingMatch, type UnknownFieldQuery } from './field-search.ts';
-import { fitsSchema } from './forms.ts';
+import { fitsSchemaAfterCoercion } from './forms.ts';
 import type { Correction, MatchKind, NameOrShapeIssue } from './issue.ts';
 import {
   childOf,
@@ -14,7 +20,7 @@ import {
   matchingEnumValues,
   nameOf,
   rootNodeOf,
-  type SchemaNode,
+  type SettingNode,
   settingsBelow,
   type TaggedUnionMember,
   taggedUnionMembers,
@@ -23,7 +29,7 @@ import {
 } from './schema-nodes.ts';
 
 /** Words that only name what a fault hits, as in `zone-outage`. They are ignored, since `target` expresses that. */
-const SUBJECTS = wordsOf(
+const SUBJECTS = normalisedWordsOf(
   'node server machine host rack zone az osd data gateway metadata leader cluster traffic load key',
 );
 /** The word "network" is not simply ignored, because it may change the meaning: `network-down` is not a crash. */
@@ -37,12 +43,12 @@ type Meant = TaggedUnionMember & {
 };
 
 /** Explains the name of an algorithm or a kind that the setting does not accept. */
-export function explainUnknownChoice(top: ValidationRootNode, place: SchemaNode, found: string): NameOrShapeIssue {
+export function explainUnknownChoice(top: ValidationRootNode, place: SettingNode, found: string): NameOrShapeIssue {
   const { path, value } = place;
   const choices = taggedUnionMembers(place.schema);
   const settings = settingsBelow(top);
   top.budget.spend('visit a value', settings.length);
-  const correctionsAt = (to: SchemaNode, meant = suggestChoices(found, taggedUnionMembers(to.schema))) =>
+  const correctionsAt = (to: SettingNode, meant = suggestChoices(found, taggedUnionMembers(to.schema))) =>
     meant.map(({ tag, name, summary, fields, match, remark }) => {
       const about = { path: to.path, meaning: summary, match, remark };
       if (!isObject(value)) return { ...about, value: name };
@@ -56,7 +62,7 @@ export function explainUnknownChoice(top: ValidationRootNode, place: SchemaNode,
   if (here.length === 0 && elsewhere !== undefined) {
     // `ring` is a placement, but as a balancer it may well mean `ring-hash`.
     const longer = choices
-      .filter(({ name }) => containsAllWords(wordsOf(name), wordsOf(found)))
+      .filter(({ name }) => containsAllWords(normalisedWordsOf(name), normalisedWordsOf(found)))
       .map((choice): Meant => ({ ...choice, match: 'similar' }));
     const corrections = [...elsewhere.corrections, ...correctionsAt(place, longer)];
     return { kind: 'misplaced-choice', path, found, home: elsewhere.home, corrections };
@@ -71,10 +77,10 @@ export function explainUnknownChoice(top: ValidationRootNode, place: SchemaNode,
       ? here
       : [...namesakes, ...here.map((each) => ({ ...each, changes: undefined }))];
   if (corrections.length > 0) return { ...about, corrections, remark: here[0]?.remark };
-  const usual = synonymsWithin(found, ALGORITHM_AND_KIND_SYNONYMS).flatMap(({ means }) =>
+  const usual = synonymsInName(found, ALGORITHM_AND_KIND_SYNONYMS).flatMap(({ means }) =>
     choices.filter(({ name }) => means.includes(name)),
   );
-  const ranked = new Set([...rankedByWords(found, choices, ({ name, summary }) => [name, summary]), ...usual]);
+  const ranked = new Set([...bestMatchesByWords(found, choices, ({ name, summary }) => [name, summary]), ...usual]);
   const nearest = [...ranked].map(({ name, summary }) => ({ name, meaning: summary }));
   return { ...about, corrections: [], nearest };
 }
@@ -84,7 +90,7 @@ function unwritten(fields: object = {}, written: object = {}): object {
 }
 
 /** The settings of the same group that take this word as their value. */
-function valuesBeside(settings: readonly SchemaNode[], { path }: SchemaNode, found: string): Correction[] {
+function valuesBeside(settings: readonly SettingNode[], { path }: SettingNode, found: string): Correction[] {
   const groupOf = (setting: string) => setting.replace(/[^.]*$/, '');
   return settings
     .filter((setting) => groupOf(toDottedPath(setting.path)) === groupOf(pathAfterVariantApplied(path)))
@@ -102,12 +108,12 @@ function valuesBeside(settings: readonly SchemaNode[], { path }: SchemaNode, fou
 
 /** The algorithms or kinds that an unknown name may mean. */
 export function suggestChoices(found: string, choices: readonly TaggedUnionMember[]): Meant[] {
-  const bare = wordsOf(found)
+  const bare = normalisedWordsOf(found)
     .filter((word) => ![...SUBJECTS, NETWORK].includes(word))
     .join(' ');
   const named = (some: readonly TaggedUnionMember[], match: MatchKind = 'name') =>
     some.map((choice): Meant => ({ ...choice, match }));
-  const usual = synonymsWithin(found, ALGORITHM_AND_KIND_SYNONYMS)
+  const usual = synonymsInName(found, ALGORITHM_AND_KIND_SYNONYMS)
     .filter(({ rest }) => rest.every((word) => SUBJECTS.includes(word)))
     .map((entry) =>
       entry.means
@@ -126,7 +132,7 @@ export function suggestChoices(found: string, choices: readonly TaggedUnionMembe
     ...usual,
     named(
       choices.filter(({ name }) => hasSameWords(bare, name)),
-      wordsOf(found).includes(NETWORK) ? 'similar' : 'name',
+      normalisedWordsOf(found).includes(NETWORK) ? 'similar' : 'name',
     ),
     named(findNearSpellings(found, choices, ({ name }) => name)),
   ];
@@ -154,16 +160,18 @@ export function interpretFieldAsChoice({ name, value, group, settings }: Unknown
 }
 
 /** Converts a value to the fields of a kind or an algorithm. A scalar is converted only if there is a single field. */
-function asFields(value: unknown, [only, ...others]: readonly SchemaNode[]): object {
+function asFields(value: unknown, [only, ...others]: readonly SettingNode[]): object {
   if (isObject(value)) return value;
-  return only !== undefined && others.length === 0 && fitsSchema({ ...only, value }) ? { [nameOf(only)]: value } : {};
+  return only !== undefined && others.length === 0 && fitsSchemaAfterCoercion({ ...only, value })
+    ? { [nameOf(only)]: value }
+    : {};
 }
 
 /** The other settings where a misplaced name may belong: the faults or the phases, or another family of algorithms. */
 function otherHomes(
-  settings: readonly SchemaNode[],
-  { path }: SchemaNode,
-): (readonly [home: string, place: SchemaNode])[] {
+  settings: readonly SettingNode[],
+  { path }: SettingNode,
+): (readonly [home: string, place: SettingNode])[] {
   const isFamily = (name: string) => families.some((family) => family === name);
   return settings.flatMap((setting) => {
     const home = nameOf(setting);

@@ -11,7 +11,7 @@ import {
   isWithin,
   nameOf,
   type Path,
-  type SchemaNode,
+  type SettingNode,
   selectedUnionMember,
   settingsBelow,
   taggedUnionMembers,
@@ -26,7 +26,7 @@ const OF_VARIANT = [...families, 'code'].map((name) => `cluster.${name}`);
 /** Explains a field that its group does not have. An unknown group is explained field by field, if any is known. */
 export function explainUnknownField(
   top: ValidationRootNode,
-  group: SchemaNode,
+  group: SettingNode,
   name: string,
   value: unknown,
 ): NameOrShapeIssue[] {
@@ -81,7 +81,7 @@ export function explainUnknownField(
  * The settings among which to search for an unknown field. Within a fault, a phase or a limit, only that entry's own
  * fields are searched.
  */
-function searchedSettings(top: ValidationRootNode, group: SchemaNode): SchemaNode[] {
+function searchedSettings(top: ValidationRootNode, group: SettingNode): SettingNode[] {
   const [first = ''] = group.path;
   const isEntry = group.path.some((step) => /^\d+$/.test(step)) || ['slo', 'gate'].includes(first);
   if (
@@ -98,7 +98,7 @@ function searchedSettings(top: ValidationRootNode, group: SchemaNode): SchemaNod
  * Whether a value can move to a setting without overwriting anything else that the user wrote. Under `set`, a group
  * would replace the scenario's whole group.
  */
-function canTake(place: SchemaNode, group: SchemaNode, value: unknown): boolean {
+function canTake(place: SettingNode, group: SettingNode, value: unknown): boolean {
   const isGroup = isObject(value) && taggedUnionMembers(place.schema).length === 0;
   if (group.path[0] === 'sweep') return true;
   if (group.path[0] === 'variants' && !isWithin(place.path, group.path)) return !isGroup || place.value === undefined;
@@ -109,7 +109,7 @@ function canTake(place: SchemaNode, group: SchemaNode, value: unknown): boolean 
  * The value to suggest for a setting. A per-node size is multiplied by the node count for `cluster.stored`, which is a
  * total.
  */
-function valueFor(place: SchemaNode, top: ValidationRootNode, from: Path, written: unknown): unknown {
+function valueFor(place: SettingNode, top: ValidationRootNode, from: Path, written: unknown): unknown {
   const nodes = valueAt(top.value, 'cluster.data.count');
   const isOfEachNode = toDottedPath(place.path) === 'cluster.stored' && /\b(data|disk)\./.test(toDottedPath(from));
   if (!isOfEachNode || typeof nodes !== 'number' || parseByteSize(String(written)) === undefined) return written;

@@ -4,9 +4,9 @@ import type { Kernel } from '../../kernel/kernel.ts';
 export const MAX_SLOWDOWN_OVERRUN_MS = 1_000;
 
 /** Gives the factor on work of `healthyMs` that begins now. */
-export type Slowdown = (healthyMs: number) => number;
+export type SlowdownFunction = (healthyMs: number) => number;
 
 /** Returns a slowdown whose factor is capped, so that slowed work ends soon after the fault does. */
-export function slowdownUntil(kernel: Kernel, factor: number, endMs: number): Slowdown {
+export function slowdownUntil(kernel: Kernel, factor: number, endMs: number): SlowdownFunction {
   return (healthyMs) => Math.min(factor, 1 + (endMs + MAX_SLOWDOWN_OVERRUN_MS - kernel.nowMs) / healthyMs);
 }

@@ -3,12 +3,12 @@ import { sum } from 'simple-statistics';
 import { countWithNoun, formatMs, shorten } from '../../../../reports/answer/format.ts';
 import { fittedTable, wrapText } from '../../../../reports/export/terminal.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
-import type { PickCall, RequestStep, SlowestRequest } from '../../../experiment/replay/result.ts';
+import type { CriticalPathStep, PickCall, SlowestRequest } from '../../../experiment/replay/result.ts';
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import type { ReplayedTrial } from '../explain.ts';
 import { firstLinesIndented, fitToLine, formatMoment, nodeName, trialHeading } from './screen.ts';
 
-const PHASES: Readonly<Record<RequestStep['phase'], string>> = {
+const PHASES: Readonly<Record<CriticalPathStep['phase'], string>> = {
   'link-queue': 'queue of a link',
   network: 'network',
   lost: 'message lost, or node down',
@@ -23,7 +23,7 @@ const PHASES: Readonly<Record<RequestStep['phase'], string>> = {
 };
 
 /** Describes a step of a request. Work shared between requests is not traced, so it is named by the kind of node. */
-function describePhase({ phase, node, work }: RequestStep): string {
+function describePhase({ phase, node, work }: CriticalPathStep): string {
   if (phase === 'shared' && node.startsWith('metadata')) return 'the Raft log and its quorum';
   if (phase === 'shared' && node.startsWith('gateway')) return 'queue of the gateway, or a new map';
   return phase === 'shared' && work === 'block.add' ? 'a sync that writes share' : PHASES[phase];
@@ -62,10 +62,10 @@ export function describeSlowestRequest(subject: ReplayedTrial, request: SlowestR
 }
 
 /** Gives each of the longest steps a row of its own, and merges the shorter steps between them into one row. */
-function groupShortSteps(steps: readonly RequestStep[], latencyMs: number): RequestStep[][] {
+function groupShortSteps(steps: readonly CriticalPathStep[], latencyMs: number): CriticalPathStep[][] {
   const longest = steps.filter(({ ms }) => ms >= MIN_SHARE * latencyMs).sort((a, b) => b.ms - a.ms);
-  const alone = new Set<RequestStep | undefined>(longest.slice(0, MAX_STEPS));
-  const groups: RequestStep[][] = [];
+  const alone = new Set<CriticalPathStep | undefined>(longest.slice(0, MAX_STEPS));
+  const groups: CriticalPathStep[][] = [];
   for (const [i, step] of steps.entries()) {
     if (i === 0 || alone.has(step) || alone.has(steps[i - 1])) groups.push([]);
     groups.at(-1)?.push(step);
@@ -73,7 +73,7 @@ function groupShortSteps(steps: readonly RequestStep[], latencyMs: number): Requ
   return groups;
 }
 
-function stepRow(group: readonly RequestStep[], cluster: ClusterSpec): string[] {
+function stepRow(group: readonly CriticalPathStep[], cluster: ClusterSpec): string[] {
   const only = group.length === 1 ? group[0] : undefined;
   const error = group.findLast((step) => step.error !== undefined)?.error;
   const what = only ? `${only.work}: ${describePhase(only)}` : `${group.length} shorter steps`;
@@ -86,7 +86,7 @@ function stepRow(group: readonly RequestStep[], cluster: ClusterSpec): string[] 
   ];
 }
 
-function formatWaitAndService(steps: readonly RequestStep[]): string[] {
+function formatWaitAndService(steps: readonly CriticalPathStep[]): string[] {
   return ['wait', 'service'].map((wanted) => {
     const total = sum(steps.filter(({ kind }) => kind === wanted).map(({ ms }) => ms));
     return total === 0 ? '' : formatMs(total);

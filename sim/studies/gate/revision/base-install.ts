@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { promisify } from 'node:util';
 import { formatList } from '../../../../reports/answer/format.ts';
 import { messageOf, UserError } from '../../../errors.ts';
-import { loadedFiles } from '../../../experiment/custom/modules/loaded-code.ts';
+import { filesInImportGraph } from '../../../experiment/custom/modules/loaded-code.ts';
 import { tryImportInWorker } from '../../../experiment/custom/modules/test-load.ts';
 import { pluginsOf } from '../../../experiment/custom/plugins.ts';
 import { resolveVariant } from '../../../experiment/scenario/load.ts';
@@ -37,7 +37,7 @@ export async function customFilesOf(played: readonly PlayedComparison[]) {
     variants.flatMap((variant) => pluginsOf(resolveVariant(loaded, variant).scenario)),
   );
   const entries = [...new Set(parts.flatMap(({ file, program }) => (program ? [] : file)))];
-  const modules = new Set([...(await loadedFiles(entries)), ...parts.map(({ file }) => file)]);
+  const modules = new Set([...(await filesInImportGraph(entries)), ...parts.map(({ file }) => file)]);
   // A module may require another one only during a trial.
   const imports = played.flatMap(({ trials }) => trials.imports ?? []);
   for (let size = 0; size < modules.size; ) {

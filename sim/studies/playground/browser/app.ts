@@ -4,8 +4,8 @@ import { withUserNodeNames } from '../../../../reports/page/node-names.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import './without-eval.ts';
 import { readCompressedPayload } from '../../../../reports/page/browser/payload.ts';
-import { type NodeSelection, Player } from '../../../../reports/page/browser/player.ts';
-import { BLUE, SIDE_BY_SIDE_COLOURS } from '../../../../reports/page/colours.ts';
+import { type NodeSelectEvent, Player } from '../../../../reports/page/browser/player.ts';
+import { BLUE_INDEX, SIDE_BY_SIDE_COLOUR_INDEXES } from '../../../../reports/page/colours.ts';
 import { html } from '../../../../reports/page/html.ts';
 import { animationOf, type RunAnimation } from '../../../../reports/page/motion/run-animation.ts';
 import type { AnimationPanel } from '../../../../reports/page/motion/scene.ts';
@@ -120,7 +120,7 @@ class Playground {
   }
 
   #colourOf(side: string): number {
-    return SIDE_BY_SIDE_COLOURS[[...this.#trials.keys()].indexOf(side)] ?? BLUE;
+    return SIDE_BY_SIDE_COLOUR_INDEXES[[...this.#trials.keys()].indexOf(side)] ?? BLUE_INDEX;
   }
 
   #showTrials(): void {
@@ -178,7 +178,7 @@ class Playground {
     this.#isStale = false;
   }
 
-  #actionButtons({ side, id, name, atMs }: NodeSelection): Node {
+  #actionButtons({ side, id, name, atMs }: NodeSelectEvent): Node {
     const buttons = document.createDocumentFragment();
     const animation = this.#animations[side];
     // The picture identifies a node by the user's name for it, but a fault needs the node's id.

@@ -4,7 +4,7 @@ import { messageOf } from '../../../errors.ts';
 import { guardedPlugin } from '../../../experiment/custom/plugins.ts';
 import type { TrialProgressLabel } from '../../../experiment/observation/activity.ts';
 import type { TrialWatcher } from '../../../experiment/observation/watcher.ts';
-import { runTrialWithRecordings } from '../../../experiment/play.ts';
+import { runTrialUsingRecordings } from '../../../experiment/play.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import type { Recordings } from '../../../traffic/plan-traffic.ts';
 import { type Edits, findProfile, type PlaygroundConfig, type PluginInfo } from './config.ts';
@@ -61,7 +61,7 @@ export async function runSide(
     const trial = { root: '', variant, seed, command: editedScenarioOf(config, { ...edits, sides: [side] }).command };
     const record =
       recordCache.get(key) ??
-      (await runTrialWithRecordings(recordingsOf(config), trial, progressWatcher(request, send)));
+      (await runTrialUsingRecordings(recordingsOf(config), trial, progressWatcher(request, send)));
     recordCache.set(key, record);
     send({ kind: 'done', record });
   } catch (error) {

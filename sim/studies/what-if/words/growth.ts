@@ -1,7 +1,7 @@
 import { formatBytes, formatDays, formatNumber, formatPercent, shorten } from '../../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
-import type { StudyPicture, StudyReport } from '../../../../reports/answer/study.ts';
+import type { StudyChart, StudyReport } from '../../../../reports/answer/study.ts';
 import { isUnderWay } from '../../../topology/state.ts';
 import { type GrowthRate, PERIOD_DAYS, type WhatIfQuestion } from '../question.ts';
 import type { Growth, Stage, WhatIf } from '../result.ts';
@@ -86,7 +86,7 @@ export function growthTable({ stages }: Growth, result: WhatIf): StudyReport['ta
   };
 }
 
-export function growthPicture({ stages, limitPercent }: Growth): StudyPicture {
+export function growthPicture({ stages, limitPercent }: Growth): StudyChart {
   const longest = Math.max(...stages.map(({ daysToLimit }) => daysToLimit));
   const unit = longest < 60 ? 'day' : longest < 730 ? 'month' : 'year';
   const pointsOf = (of: (stage: Stage) => Stage['curve']) =>

@@ -1,11 +1,11 @@
-import type { StudyPicture } from '../../../../reports/answer/study.ts';
+import type { StudyChart } from '../../../../reports/answer/study.ts';
 import { type EachLoss, type Plan, verdictOf } from '../result.ts';
 
 const ROW_PX = 26;
 const MAX_LOSS_ROWS = 40;
 const DASHED = { type: 'rule' as const, strokeDash: [4, 4] };
 
-export function planPicture({ curve, goalPercent }: Plan): StudyPicture {
+export function planPicture({ curve, goalPercent }: Plan): StudyChart {
   const y = { field: 'percent', type: 'quantitative', title: 'fullest disk, %', scale: { zero: false } } as const;
   return {
     title: 'The fullest disk as the plan proceeds',
@@ -31,7 +31,7 @@ export function planPicture({ curve, goalPercent }: Plan): StudyPicture {
   };
 }
 
-export function lossPicture({ losses, limitPercent }: EachLoss): StudyPicture {
+export function lossPicture({ losses, limitPercent }: EachLoss): StudyChart {
   const values = losses.slice(0, MAX_LOSS_ROWS).map((loss) => ({
     name: loss.name,
     percent: loss.fullest.percent,
