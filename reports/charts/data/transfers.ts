@@ -15,7 +15,10 @@ export interface TransferMatrixCell {
  */
 const MAX_LINES = 24;
 const MAX_SINGLE_NODES = 16;
-/** A node that moved less than this share of the busiest node's bytes gets no row or column of its own. */
+/**
+ * In a large cluster, a node that moved less than this share of the busiest node's bytes gets no row or column of its
+ * own.
+ */
 const MIN_SHARE = 0.1;
 
 /** The rows or the columns of the transfer matrix, and the index of each node among them. */

@@ -72,7 +72,7 @@ export class LeaseCheck extends Check {
   }
 
   onRevoked({ node, incarnation, term }: LeaseRevokedEvent, leader: NodeId, nowMs: number): void {
-    // A paused leader applies its committed entries late. Such a revocation took effect before its successor led.
+    // Skips a revocation that a paused leader applies late: it was committed before the next leader took over.
     const late = this.#appliedLate;
     if (late?.member === leader && late.term === term && late.atMs === nowMs) return;
     const witness = { timeMs: nowMs, node, event: 'lease-revoked' };

@@ -38,7 +38,7 @@ export interface TraceSpan extends SpanAttributes {
   owner?: object;
 }
 
-/** The most spans in one request's trace; a longer trace would be unreadable. */
+/** The default limit on spans in one request's trace; a longer trace would be unreadable. */
 const MAX_SPANS = 60;
 
 /**

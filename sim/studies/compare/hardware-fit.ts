@@ -38,7 +38,7 @@ const MAX_MATCHING_ERROR = ln(MAX_LATENCY_RATIO) / 2;
 
 const MAX_TRIES = 4;
 
-/** Grid points in the search for the best value. */
+/** Steps of the logarithmic grid on which latencies are interpolated to find the best value. */
 const GRID_STEPS = 200;
 
 /** Two settings fit the log equally well if their errors differ by less than 10 %. */

@@ -6,7 +6,8 @@ import type { ExternalRead } from './observed-reads.ts';
 
 /** The observer cannot be removed, so it gets a process of its own. */
 const OBSERVE = `
-  const { observeExternalReads, recordedExternalReads } = await import(${JSON.stringify(new URL('observed-reads.ts', import.meta.url))});
+  const { observeExternalReads, recordedExternalReads } =
+    await import(${JSON.stringify(new URL('observed-reads.ts', import.meta.url))});
   const read = (await import('node:module')).createRequire(process.argv[1])(process.argv[1]);
   observeExternalReads();
   setImmediate(read);

@@ -145,7 +145,7 @@ function withMeaning({ name, meaning, fields = [] }: NameSuggestion): string {
 
 /** Formats a correction as `--set` options; undefined if a value would need shell quoting. */
 function asOption({ path, value, changes }: Correction): string | undefined {
-  // A group would replace the scenario's own, so its fields are set one by one, unless it names a new kind.
+  // `--set` replaces a whole object, so each field gets its own option, unless the object names a new `kind`.
   const group = changes ?? (isObject(value) && !('kind' in value) ? value : {});
   const fields = Object.entries(group).map(([name, inner]) => ({ path: toDottedPath([...path, name]), value: inner }));
   const settings = fields.length > 0 ? fields : [{ path: toDottedPath(path), value }];
