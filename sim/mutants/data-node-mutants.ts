@@ -39,6 +39,11 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
         find: "if (!result.ok && result.error !== 'not-found') {",
         replace: "if (!result.ok && result.error === 'out-of-range') {",
       },
+      {
+        file: 'sim/store/datanode/disk/served-mark.ts',
+        find: "if (!result.ok && result.error === 'io-error')",
+        replace: "if (!result.ok && result.error === 'out-of-range')",
+      },
     ],
     expects: ['I1'],
     because: 'data that never reached the disk is acknowledged',
