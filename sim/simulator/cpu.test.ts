@@ -61,3 +61,33 @@ describe('a CPU under several faults', () => {
     expect(cpu.gauge.read(50)).toMatchObject({ completed: 1 });
   });
 });
+
+describe("a CPU's overloads", () => {
+  it('last while work is queued, until the queue empties or the process ends', () => {
+    const { kernel, cpu, submit } = pausableCpu();
+    const burst = (atMs: number, jobs: number) => {
+      kernel.run(atMs);
+      for (let job = 0; job < jobs; job++) submit(1_000);
+    };
+    burst(1_000, 4);
+    burst(3_000, 4);
+    kernel.run(6_500);
+    expect(cpu.overloads()).toEqual([{ startMs: 1_000, endMs: 6_500 }]);
+    burst(20_000, 20);
+    kernel.run(25_500);
+    cpu.reset();
+    kernel.run(60_000);
+    expect(cpu.overloads()).toEqual([
+      { startMs: 1_000, endMs: 8_000 },
+      { startMs: 20_000, endMs: 25_500 },
+    ]);
+  });
+
+  it('include neither a short queue nor long work for which nothing waits', () => {
+    const { kernel, cpu, submit } = pausableCpu();
+    submit(4_000);
+    submit(20_000);
+    kernel.run(60_000);
+    expect(cpu.overloads()).toEqual([]);
+  });
+});

@@ -8,6 +8,9 @@ import type { ServiceSampler } from './queueing/sampler.ts';
 import type { Stopwatch } from './queueing/stopwatch.ts';
 import type { SharedHost } from './shared-host.ts';
 
+/** A CPU counts as overloaded if its queue does not empty for this long. */
+const MIN_OVERLOAD_MS = 5_000;
+
 /** A fault's effect on CPU time. Of several the worst counts, as for disks: multiplied, they would stall the CPU. */
 export interface CpuOverlay {
   /** Returns how long work takes under the fault, if it takes `serviceMs` on a healthy CPU. */
@@ -94,6 +97,9 @@ export class Cpu {
   readonly #cores: number;
   readonly #host: SharedHost | undefined;
   readonly #queue = new Fifo<CpuJob>();
+  readonly #overloads: { readonly startMs: number; endMs: number }[] = [];
+  /** The time at which the queue was last empty. */
+  #queuedSinceMs = 0;
   #running = 0;
   /** Rises when the process ends, so that its leftover work can be told from its successor's. */
   #round = 0;
@@ -114,6 +120,12 @@ export class Cpu {
     return this.#running >= this.#cores;
   }
 
+  /** The periods of overload so far, oldest first. */
+  overloads(): { readonly startMs: number; readonly endMs: number }[] {
+    this.#noteOverload();
+    return this.#overloads.map((period) => ({ ...period }));
+  }
+
   /** Time since work last ended. */
   get idleMs(): number {
     return this.#kernel.nowMs - this.#lastEndMs;
@@ -128,8 +140,9 @@ export class Cpu {
     work.op = op;
     work.round = this.#round;
     this.gauge.arrive(this.#kernel.nowMs);
-    if (this.#running < this.#cores) this.#begin(work);
-    else this.#queue.push(work);
+    if (this.#running < this.#cores) return this.#begin(work);
+    if (this.#queue.length === 0) this.#queuedSinceMs = this.#kernel.nowMs;
+    this.#queue.push(work);
   }
 
   /** Like {@link submit}, for a message whose time is drawn. */
@@ -159,6 +172,7 @@ export class Cpu {
     this.#running--;
     this.#lastEndMs = nowMs;
     this.gauge.complete(nowMs);
+    this.#noteOverload();
     const next = this.#queue.shift();
     if (next !== undefined) this.#begin(next);
     return true;
@@ -168,8 +182,18 @@ export class Cpu {
   reset(): void {
     this.#round++;
     this.#running = 0;
+    this.#noteOverload();
     this.#queue.clear();
     this.gauge.empty(this.#kernel.nowMs);
+  }
+
+  /** Extends the current period of overload to now, if there is one. Call it before work leaves the queue. */
+  #noteOverload(): void {
+    const { nowMs } = this.#kernel;
+    if (this.#queue.length === 0 || nowMs - this.#queuedSinceMs < MIN_OVERLOAD_MS) return;
+    const last = this.#overloads.at(-1);
+    if (last?.startMs === this.#queuedSinceMs) last.endMs = nowMs;
+    else this.#overloads.push({ startMs: this.#queuedSinceMs, endMs: nowMs });
   }
 
   #begin(work: CpuJob): void {

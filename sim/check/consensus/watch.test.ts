@@ -10,7 +10,7 @@ function stage() {
   const check = new MapWatchCheck(10_000);
   for (let epoch = 1; epoch <= 4; epoch++) check.onInstalled(epoch, 1_000 * epoch);
   const verdict = (faults: readonly FaultRecord[] = [], nowMs = 60_000) => {
-    check.close(faults, nowMs);
+    check.close(faults, nowMs, () => []);
     return verdictLine(check);
   };
   return { check, verdict };
@@ -56,6 +56,25 @@ describe('I14 watches', () => {
     const never = stage();
     never.check.onSeen('g', 3, 3_100);
     expect(never.verdict()).toBe('violated: 4 s: g received epoch 4 never; 10 s are accepted');
+  });
+
+  it.each([
+    ['throughout', { 0: 60 }, true],
+    ['on two nodes in turn', { 20: 30, 14: 22 }, true],
+    ['on two nodes at once', { 4: 30, 10: 15 }, true],
+    ['too late', { 15: 60 }, false],
+    ['not long enough', { 0: 29 }, false],
+    ['with a long break', { 0: 10, 21: 60 }, false],
+    ['only at other times', { 0: 3, 50: 60 }, false],
+  ])('restarts the deadline after an overload: %s', (_, endsByStart, isExcused) => {
+    const overloads = Object.entries(endsByStart).map(([start, end]) => ({ startMs: +start * 1e3, endMs: end * 1e3 }));
+    for (const arrives of [true, false]) {
+      const { check } = stage();
+      check.onSeen('g', 3, 3_100);
+      if (arrives) check.onSeen('g', 4, 40_000);
+      check.close([], arrives ? 90_000 : 40_000, () => overloads);
+      expect(verdictLine(check)).toMatch(isExcused ? /^held.*an overloaded CPU delayed 1 past/ : /^violated/);
+    }
   });
 
   it('excuses processes under a fault, stopped ones, and those that had no time', () => {

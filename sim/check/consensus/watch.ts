@@ -1,4 +1,5 @@
 import type { NodeId } from '../../host.ts';
+import { IntervalUnion, type TimeInterval } from '../../record/moves/spans.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
@@ -54,6 +55,7 @@ export class MapWatchCheck extends Check {
   readonly #installed = new Map<number, number>();
   readonly #delays: Delay[] = [];
   #newest = 0;
+  #lateByOverload = 0;
 
   /** @param withinMs - How long a running, reachable process may take to receive a new map. */
   constructor(withinMs: number) {
@@ -98,8 +100,13 @@ export class MapWatchCheck extends Check {
     if (state === 'down' || state === 'absent') watcher.epoch = 0;
   }
 
-  /** Judges the late map deliveries. A delay is excused if any fault was active during it or shortly before. */
-  close(faults: readonly FaultRecord[], nowMs: number): void {
+  /**
+   * Judges the late map deliveries. A delay is excused if any fault was active during it or shortly before.
+   * The deadline starts anew after an overload, in which requests for the map may time out while they are queued.
+   *
+   * @param overloadsFor - Returns the periods in which the CPU of a process or of a metadata node was overloaded.
+   */
+  close(faults: readonly FaultRecord[], nowMs: number, overloadsFor: (node: NodeId) => readonly TimeInterval[]): void {
     for (const [node, watcher] of this.#watchers) {
       if (watcher.running && watcher.epoch > 0 && watcher.epoch < this.#newest)
         this.#noteDelay(node, watcher, nowMs, true);
@@ -112,6 +119,10 @@ export class MapWatchCheck extends Check {
           (endMs ?? Number.POSITIVE_INFINITY) + this.#withinMs >= installedMs,
       );
       if (isExcused) continue;
+      if (!this.#hadTime({ startMs: installedMs, endMs: Math.min(seenMs, nowMs) }, overloadsFor(node))) {
+        this.#lateByOverload++;
+        continue;
+      }
       const seen = seenMs === Number.POSITIVE_INFINITY ? 'never' : `only ${seconds(seenMs - installedMs)} later`;
       this.tally.failAt(
         { timeMs: installedMs, node, event: 'epoch' },
@@ -121,7 +132,16 @@ export class MapWatchCheck extends Check {
   }
 
   protected details(): [string, string] {
-    return [`${this.tally.evaluated} maps at ${this.#watchers.size} processes`, 'no process reported its maps'];
+    const late =
+      this.#lateByOverload > 0 ? `; an overloaded CPU delayed ${this.#lateByOverload} past the deadline` : '';
+    return [`${this.tally.evaluated} maps at ${this.#watchers.size} processes${late}`, 'no process reported its maps'];
+  }
+
+  /** Whether a delay includes a stretch without overload that is longer than the deadline. */
+  #hadTime(delay: TimeInterval, overloads: readonly TimeInterval[]): boolean {
+    const union = new IntervalUnion();
+    for (const { startMs, endMs } of overloads.toSorted((a, b) => a.endMs - b.endMs)) union.add(startMs, endMs);
+    return union.gapsIn(delay).some(({ startMs, endMs }) => endMs - startMs > this.#withinMs);
   }
 
   #watcherOf(node: NodeId): Watcher {
