@@ -15,6 +15,8 @@ export type ProcessLifecycleEvent = TraceEvent &
         /** `crash` comes from outside, `abort` from the process itself. */
         readonly cause: 'crash' | 'abort';
         readonly reason: string;
+        /** Set if the fault that crashed the process will not restart it. */
+        readonly forGood?: true;
       }
     | { readonly kind: 'process-paused' }
     | { readonly kind: 'process-resumed' }

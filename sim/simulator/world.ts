@@ -84,14 +84,14 @@ export class World {
    * aborted, as far as the network delivers the notice. In mode `machine` peers get no notice. False if no process
    * runs.
    */
-  crash(id: NodeId, how: { readonly mode: CrashMode }): boolean {
+  crash(id: NodeId, how: { readonly mode: CrashMode; readonly forGood?: boolean }): boolean {
     const node = this.node(id);
     if (!node.running) {
       // Losing the machine after the process still silences the refusals.
       if (how.mode === 'machine') node.machineUp = false;
       return false;
     }
-    this.#end(node, how.mode, 'crash', 'crashed');
+    this.#end(node, how.mode, 'crash', 'crashed', how.forGood);
     return true;
   }
 
@@ -187,7 +187,7 @@ export class World {
     return this.fabric.counts();
   }
 
-  #end(node: SimulatedNode, mode: CrashMode, cause: 'crash' | 'abort', reason: string): void {
+  #end(node: SimulatedNode, mode: CrashMode, cause: 'crash' | 'abort', reason: string, forGood = false): void {
     const machineUp = mode === 'process';
     const { incarnation } = node;
     node.life++;
@@ -204,7 +204,7 @@ export class World {
     }
     // Messages that waited for a stopped process count as dropped, and callers are refused.
     node.gate.open(this.kernel.nowMs);
-    this.#report(node, { kind: 'process-ended', incarnation, mode, cause, reason });
+    this.#report(node, { kind: 'process-ended', incarnation, mode, cause, reason, ...(forGood && { forGood }) });
   }
 
   reportRefusal(node: SimulatedNode, request: Message): void {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { NO_DAMAGE } from '../../record/cluster/injected-damage.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { ABC, checkerFixture, crash } from '../testdata/checker-fixture.ts';
 
@@ -107,7 +108,7 @@ describe('I1 durability', () => {
   ])('judges an unreadable key after rot in %s, whatever the store reports', (_, { id, damaged, spared }, expected) => {
     const block = { partition: 1, id, damaged: new Set(damaged), spared: new Set(spared) };
     const { checker, put, map, finish } = checkerFixture({
-      damage: { failingDisks: new Map(), blocksIn: () => [block] },
+      damage: { ...NO_DAMAGE, blocksIn: () => [block] },
     });
     map(0, 1, [ABC, ABC]);
     put(100, 1, 11);
@@ -124,7 +125,7 @@ describe('I1 durability', () => {
     ['always', false, 'violated'],
   ] as const)('counts replaced disks only if they never read again: %s, mended: %s', (failure, readAgain, expected) => {
     const failingDisks = new Map(['a', 'b'].map((id) => [id, failure]));
-    const { checker, put, map, finish } = checkerFixture({ damage: { failingDisks, blocksIn: () => [] } });
+    const { checker, put, map, finish } = checkerFixture({ damage: { ...NO_DAMAGE, failingDisks } });
     map(0, 1, [ABC, ABC]);
     put(100, 1, 11);
     map(200, 2, [ABC, ['b', 'c', 'd']]);
@@ -138,7 +139,7 @@ describe('I1 durability', () => {
     [true, 'violated'],
   ])('puts a failed read down to failing disks, unless the store has given the block up: %s', (isGivenUp, expected) => {
     const failingDisks = new Map(ABC.map((id) => [id, 'always'] as const));
-    const { checker, put, map, finish } = checkerFixture({ damage: { failingDisks, blocksIn: () => [] } });
+    const { checker, put, map, finish } = checkerFixture({ damage: { ...NO_DAMAGE, failingDisks } });
     map(0, 1, [ABC, ABC]);
     put(100, 1, 11);
     if (isGivenUp) checker.onEvent('metadata-0', { kind: 'lost', id: 'k', partition: 1 }, 300);

@@ -42,6 +42,10 @@ export class DiskDamageTracker implements InjectedDamage {
     return [...(this.#blocks.get(partition)?.values() ?? [])].filter(({ isLive }) => isLive);
   }
 
+  blockAt(partition: number, id: string): WatchedBlock | undefined {
+    return this.#blocks.get(partition)?.get(id);
+  }
+
   onCorrupted(node: NodeId, { file, offset, lengthBytes }: FileRange): void {
     for (const place of this.#placesOn(node)) {
       const overlaps = place.offset < offset + lengthBytes && offset < place.offset + place.lengthBytes;
@@ -70,7 +74,7 @@ export class DiskDamageTracker implements InjectedDamage {
   onEvent(node: NodeId, event: StoreEvent): void {
     if (this.#blocks.size === 0) return;
     if (event.kind === 'block-accepted' || event.kind === 'block-removed') {
-      const block = this.#blocks.get(event.partition)?.get(event.id);
+      const block = this.blockAt(event.partition, event.id);
       if (block === undefined) return;
       if (block.damaged.has(node)) return this.#inspect(node, block);
       if (event.kind === 'block-accepted') block.spared.add(node);

@@ -46,7 +46,7 @@ export class LeaderEventMerger {
       case 'move-started':
       case 'move-ended':
         if (this.#isDeposed(node)) return;
-        if (event.kind === 'lost') this.#losses.report(event.partition, event.id, event.heldBy ?? []);
+        if (event.kind === 'lost') this.#losses.report(event);
         if (event.kind === 'node-state' && event.disk !== undefined) this.#losses.onRegistered(event.node, event.disk);
         if (event.kind === 'move-started') this.#open.set(event.transferId, { move: event, bytes: 0, blocks: 0 });
         if (event.kind === 'move-ended') this.#open.delete(event.transferId);

@@ -167,3 +167,29 @@ describe('the order of repairs', () => {
     );
   });
 });
+
+describe.each([
+  ['two copies', { replication: 2, data: { count: 8 }, partitions: 64 }, 2],
+  ['4+2 on flash', { code: '4+2', data: { count: 12, disk: { kind: 'nvme' } }, partitions: 32 }, 3],
+])('data that metadata gives up with replaced nodes, under %s', (_, cluster, count) => {
+  const away = (kind: string, more = {}) => ({ kind, target: nodes(count), at: 1_000, ...more });
+  const HOUR = { duration: 3_600_000 };
+
+  it.each([
+    ['is only unavailable if they restart after the run', [away('crash', { ...HOUR, mode: 'machine' })], false],
+    ['is only unavailable if they are cut off', [away('isolate')], false],
+    ['is lost if they have crashed for good', [away('crash')], true],
+    ['is lost if a power loss keeps them down', [away('crash', { ...HOUR, lost: 1 })], true],
+    ['is lost if their disks are wiped later', [away('isolate'), away('wipe-disk', { at: 35_000, duration: 1 })], true],
+  ])('%s', async (_, faults, isLost) => {
+    const settings = { metadata: { replaceAfterMs: 10_000 } };
+    const traffic = { keys: { count: 300 }, mix: { get: 1, put: 1 } };
+    const more = { traffic, convergeWithin: 5_000 };
+    const { figures, durability, notices } = await play(40_000, { ...cluster, settings }, faults, more);
+    const unavailable = durability.unavailable.at(-1);
+    const lost = isLost ? unavailable : 0;
+    expect(notices?.map(({ kind }) => kind)).toContain('blocks-lost');
+    expect(unavailable).toBeGreaterThan(0);
+    expect([figures['lostPartitions']?.value, Math.max(...durability.lost)]).toEqual([lost, lost]);
+  });
+});

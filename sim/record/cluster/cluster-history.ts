@@ -13,9 +13,9 @@ import { findDomainCrowding } from './crowding.ts';
 import { RedundancyTracker } from './durability.ts';
 import type { InjectedDamage } from './injected-damage.ts';
 import type { TransferLedger } from './ledger.ts';
+import { ReportedLossVerifier } from './loss-verifier.ts';
 import type { NodeChange, TrackedNodes, TrackedProcessState } from './node-table.ts';
 import { ActualReplicaState } from './replica-truth.ts';
-import { ReportedLostBlocks } from './reported-losses.ts';
 
 /** All events except the three kinds that occur for every request. */
 export type NonRequestStoreEvent = Exclude<StoreEvent, { kind: 'served' | 'attempt' | 'operation' }>;
@@ -37,7 +37,7 @@ export class ClusterHistory {
   readonly changes = new CappedList<NodeChange>(1_000);
   readonly #corruptions = new Map<string, number>();
   readonly #run: { readonly warmupMs: number; readonly durationMs: number };
-  readonly #losses = new ReportedLostBlocks();
+  readonly #losses = new ReportedLossVerifier(this.truth);
   #elections = 0;
   #epoch = -1;
   #map: ClusterMap | undefined;
@@ -95,16 +95,14 @@ export class ClusterHistory {
         break;
       case 'node-state':
         this.#setMembership(event.node, event.membership, nowMs);
-        if (event.disk !== undefined)
-          for (const partition of this.#losses.onRegistered(event.node, event.disk)) this.truth.retractLost(partition);
+        if (event.disk !== undefined) this.#losses.onRegistered(event.node, event.disk);
         break;
       case 'replica':
         this.truth.setComplete(event.partition, event.node, event.complete);
         this.#timeline.setComplete(event.partition, event.node, event.complete, nowMs);
         break;
       case 'lost':
-        this.#losses.report(event.partition, event.id, event.heldBy ?? []);
-        this.truth.reportLost(event.partition);
+        this.#losses.onReport(event);
         break;
       case 'corruption':
         this.#corruptions.set(event.found, (this.#corruptions.get(event.found) ?? 0) + 1);
@@ -130,13 +128,14 @@ export class ClusterHistory {
     this.#durability.update(nowMs);
   }
 
-  nodeState(id: NodeId, state: TrackedProcessState, nowMs: number): void {
+  nodeState(id: NodeId, state: TrackedProcessState, nowMs: number, mayRestart: boolean): void {
     const node = this.#table.get(id);
     const before = node.process;
     if (before === state) return;
     node.setProcess(state, nowMs);
     if (state === 'down') this.#endLeadership(id, nowMs);
     this.truth.setRunning(id, state === 'up');
+    this.#losses.setDead(id, state === 'down' && !mayRestart);
     this.#timeline.setRunning(id, state === 'up', nowMs);
     this.#durability.update(nowMs);
     const came = before === 'absent' ? 'joined' : 'came back';
@@ -151,11 +150,13 @@ export class ClusterHistory {
 
   setDamage(damage: InjectedDamage, partition: number | undefined, nowMs: number): void {
     this.truth.setDamage(damage, partition);
+    this.#losses.setDamage(damage, partition);
     this.#durability.update(nowMs);
   }
 
   diskDestroyed(id: NodeId, nowMs: number): void {
     this.truth.destroy(id);
+    this.#losses.onDiskDestroyed(id);
     this.#durability.update(nowMs);
   }
 
@@ -177,13 +178,11 @@ export class ClusterHistory {
 
   notices(): Notice[] {
     const { omitted } = this.#durability.spans;
-    const { blocks, retracted } = this.#losses;
     const exposure = this.#map === undefined ? undefined : exposureIn(this.#map);
     return [
       omitted > 0 && notice('not-kept', 'detail', { what: 'spans', count: omitted }),
       this.#epochs.omitted > 0 && notice('not-kept', 'detail', { what: 'epochs', count: this.#epochs.omitted }),
-      blocks > 0 && notice('blocks-lost', 'detail', { blocks, isRetracted: false }),
-      retracted > 0 && notice('blocks-lost', 'detail', { blocks: retracted, isRetracted: true }),
+      ...this.#losses.notices(),
       ...Array.from(this.#corruptions, ([foundBy, blocks]) => notice('blocks-corrupt', 'detail', { blocks, foundBy })),
       exposure !== undefined && notice('exposed', 'detail', exposureFacts(exposure)),
     ].filter((each) => each !== false);

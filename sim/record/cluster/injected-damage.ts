@@ -17,9 +17,10 @@ export interface DamagedBlock {
 export interface InjectedDamage {
   readonly failingDisks: ReadonlyMap<NodeId, DiskReadFailureSeverity>;
   blocksIn(partition: number): Iterable<DamagedBlock>;
+  blockAt(partition: number, id: string): DamagedBlock | undefined;
 }
 
-export const NO_DAMAGE: InjectedDamage = { failingDisks: new Map(), blocksIn: () => [] };
+export const NO_DAMAGE: InjectedDamage = { failingDisks: new Map(), blocksIn: () => [], blockAt: () => undefined };
 
 /** Returns the nodes that hold an undamaged copy of the block on a disk that has not failed permanently. */
 export function nodesWithIntactCopy({ spared }: DamagedBlock, { failingDisks }: InjectedDamage): NodeId[] {

@@ -1,25 +1,40 @@
 import type { NodeId } from '../../host.ts';
+import type { StoreEvent } from '../../store/events.ts';
+
+export type LossReport = Extract<StoreEvent, { kind: 'lost' }>;
 
 /** The blocks that metadata reported as lost. A report is retracted when a replaced node returns with the block. */
 export class ReportedLostBlocks {
-  /** For each lost block, by partition: the replaced nodes that may still hold it. */
-  readonly #partitions = new Map<number, Map<string, Set<NodeId>>>();
+  /** The reports that are not retracted, by partition and block id. */
+  readonly #partitions = new Map<number, Map<string, LossReport>>();
   #retracted = 0;
 
-  get blocks(): number {
-    return [...this.#partitions.values()].reduce((sum, { size }) => sum + size, 0);
+  get partitions(): number[] {
+    return [...this.#partitions.keys()];
   }
 
   get retracted(): number {
     return this.#retracted;
   }
 
+  in(partition: number): LossReport[] {
+    return [...(this.#partitions.get(partition)?.values() ?? [])];
+  }
+
   has(partition: number, id: string): boolean {
     return this.#partitions.get(partition)?.has(id) === true;
   }
 
-  report(partition: number, id: string, heldBy: readonly NodeId[]): void {
-    this.#partitions.set(partition, (this.#partitions.get(partition) ?? new Map()).set(id, new Set(heldBy)));
+  report(report: LossReport): void {
+    const { partition, id } = report;
+    this.#partitions.set(partition, (this.#partitions.get(partition) ?? new Map()).set(id, report));
+  }
+
+  /** Removes a node that has lost its disk from the holders of all blocks. */
+  removeHolder(wiped: NodeId): void {
+    for (const blocks of this.#partitions.values())
+      for (const [id, report] of blocks)
+        blocks.set(id, { ...report, holders: (report.holders ?? []).filter(({ node }) => node !== wiped) });
   }
 
   /**
@@ -29,10 +44,13 @@ export class ReportedLostBlocks {
   onRegistered(node: NodeId, disk: 'same' | 'new'): number[] {
     const recovered: number[] = [];
     for (const [partition, blocks] of this.#partitions) {
-      for (const [id, holders] of blocks) {
-        if (!holders.delete(node) || disk === 'new') continue;
-        blocks.delete(id);
-        this.#retracted++;
+      for (const [id, report] of blocks) {
+        if (!report.heldBy?.includes(node)) continue;
+        if (disk === 'new') blocks.set(id, { ...report, heldBy: report.heldBy.filter((other) => other !== node) });
+        else {
+          blocks.delete(id);
+          this.#retracted++;
+        }
       }
       if (blocks.size === 0) recovered.push(partition);
     }

@@ -30,8 +30,8 @@ export const crash = defineFault({
   start: ({ world, targets, params: { mode, lost }, endMs, random }) => {
     const ended: { readonly id: string; readonly life: number }[] = [];
     for (const node of targets) {
-      if (!world.crash(node.id, { mode })) continue;
-      const forGood = (lost > 0 && random.next() < lost) || endMs === Number.POSITIVE_INFINITY;
+      const forGood = (node.running && lost > 0 && random.next() < lost) || endMs === Number.POSITIVE_INFINITY;
+      if (!world.crash(node.id, { mode, forGood })) continue;
       // A machine that never comes back is gone with its data: as much is lost as with a disk that is destroyed.
       if (forGood && mode === 'machine') world.wipeDisk(node.id);
       ended.push({ id: node.id, life: forGood ? NEVER : node.life });

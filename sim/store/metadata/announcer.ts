@@ -99,6 +99,8 @@ export class Announcer {
 }
 
 function lossOf({ nodes }: MetadataState, partition: Partition, id: string) {
-  const heldBy = partition.holders().filter((node) => !partition.lacks(node, id) && nodes.get(node)?.replaced);
-  return { kind: 'lost' as const, id, partition: partition.number, heldBy };
+  const having = partition.holders().filter((node) => !partition.lacks(node, id));
+  const holders = having.map((node) => ({ node, position: partition.positionOf(node) }));
+  const heldBy = having.filter((node) => nodes.get(node)?.replaced);
+  return { kind: 'lost' as const, id, partition: partition.number, holders, heldBy };
 }

@@ -138,7 +138,7 @@ describe('repair', () => {
     made.run(6_000);
     for (const id of owners) made.world.restart(id);
     made.run(30_000);
-    expect(made.eventsOf('lost')).toEqual([{ kind: 'lost', id: block.id, partition: 0, heldBy: [] }]);
+    expect(made.eventsOf('lost')).toEqual([{ kind: 'lost', id: block.id, partition: 0, holders: [], heldBy: [] }]);
     expect(made.eventsOf('move-started')).toEqual([]);
   });
 });
