@@ -63,7 +63,7 @@ describe('a CPU under several faults', () => {
 });
 
 describe("a CPU's overloads", () => {
-  it('last while work is queued, until the queue empties or the process ends', () => {
+  it('last while work waits long, until the queue empties or the process ends', () => {
     const { kernel, cpu, submit } = pausableCpu();
     const burst = (atMs: number, jobs: number) => {
       kernel.run(atMs);
@@ -83,9 +83,13 @@ describe("a CPU's overloads", () => {
     ]);
   });
 
-  it('include neither a short queue nor long work for which nothing waits', () => {
+  it('include neither a lasting queue with short waits nor long work for which nothing waits', () => {
     const { kernel, cpu, submit } = pausableCpu();
-    submit(4_000);
+    submit(500);
+    for (let atMs = 0; atMs < 10_000; atMs += 100) {
+      kernel.run(atMs);
+      submit(100);
+    }
     submit(20_000);
     kernel.run(60_000);
     expect(cpu.overloads()).toEqual([]);

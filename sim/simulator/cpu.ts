@@ -8,8 +8,8 @@ import type { ServiceSampler } from './queueing/sampler.ts';
 import type { Stopwatch } from './queueing/stopwatch.ts';
 import type { SharedHost } from './shared-host.ts';
 
-/** A CPU counts as overloaded if its queue does not empty for this long. */
-const MIN_OVERLOAD_MS = 5_000;
+/** A CPU is overloaded while work waits this long for it, which is the default timeout of a metadata call. */
+const OVERLOAD_WAIT_MS = 1_000;
 
 /** A fault's effect on CPU time. Of several the worst counts, as for disks: multiplied, they would stall the CPU. */
 export interface CpuOverlay {
@@ -25,6 +25,7 @@ export abstract class CpuJob implements EventHandler {
   op = 0;
   endMs = 0;
   pausedMs = 0;
+  submittedMs = 0;
   round = 0;
   declare readonly stopwatch: Stopwatch | undefined;
 
@@ -98,8 +99,6 @@ export class Cpu {
   readonly #host: SharedHost | undefined;
   readonly #queue = new Fifo<CpuJob>();
   readonly #overloads: { readonly startMs: number; endMs: number }[] = [];
-  /** The time at which the queue was last empty. */
-  #queuedSinceMs = 0;
   #running = 0;
   /** Rises when the process ends, so that its leftover work can be told from its successor's. */
   #round = 0;
@@ -138,11 +137,11 @@ export class Cpu {
   submit(work: CpuJob, serviceMs: number, op: number): void {
     work.serviceMs = serviceMs;
     work.op = op;
+    work.submittedMs = this.#kernel.nowMs;
     work.round = this.#round;
     this.gauge.arrive(this.#kernel.nowMs);
-    if (this.#running < this.#cores) return this.#begin(work);
-    if (this.#queue.length === 0) this.#queuedSinceMs = this.#kernel.nowMs;
-    this.#queue.push(work);
+    if (this.#running < this.#cores) this.#begin(work);
+    else this.#queue.push(work);
   }
 
   /** Like {@link submit}, for a message whose time is drawn. */
@@ -190,10 +189,11 @@ export class Cpu {
   /** Extends the current period of overload to now, if there is one. Call it before work leaves the queue. */
   #noteOverload(): void {
     const { nowMs } = this.#kernel;
-    if (this.#queue.length === 0 || nowMs - this.#queuedSinceMs < MIN_OVERLOAD_MS) return;
+    const startMs = this.#queue.peek()?.submittedMs;
+    if (startMs === undefined || nowMs - startMs < OVERLOAD_WAIT_MS) return;
     const last = this.#overloads.at(-1);
-    if (last?.startMs === this.#queuedSinceMs) last.endMs = nowMs;
-    else this.#overloads.push({ startMs: this.#queuedSinceMs, endMs: nowMs });
+    if (last !== undefined && last.endMs >= startMs) last.endMs = nowMs;
+    else this.#overloads.push({ startMs, endMs: nowMs });
   }
 
   #begin(work: CpuJob): void {

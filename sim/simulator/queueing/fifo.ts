@@ -15,6 +15,11 @@ export class Fifo<T> {
     this.#length++;
   }
 
+  /** The oldest, which stays in the queue. */
+  peek(): T | undefined {
+    return this.#ring[this.#head];
+  }
+
   /** Takes the oldest; `undefined` if there is none. */
   shift(): T | undefined {
     if (this.#length === 0) return undefined;
