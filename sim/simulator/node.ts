@@ -74,6 +74,8 @@ export class SimulatedNode {
   stalled = false;
   /** Whether the last process aborted. */
   aborted = false;
+  /** Whether the machine was destroyed, and no process has started under its name since. */
+  destroyed = false;
   incarnation = 0;
   /** How many machines had this name before. */
   machine = 0;

@@ -67,6 +67,7 @@ export class World {
     node.incarnation++;
     node.running = true;
     node.aborted = false;
+    node.destroyed = false;
     node.machineUp = true;
     this.#report(node, { kind: 'process-started', incarnation: node.incarnation });
     node.boot(new SimulatedHost(this.#surroundings, node));
@@ -92,6 +93,23 @@ export class World {
       return false;
     }
     this.#end(node, how.mode, 'crash', 'crashed', how.forGood);
+    return true;
+  }
+
+  /**
+   * Ends a machine for good and wipes its disk, even if its process is already down. False if the machine has never
+   * run, or is destroyed already.
+   */
+  destroy(id: NodeId): boolean {
+    const node = this.node(id);
+    if (node.life === 0 || node.destroyed) return false;
+    if (!this.crash(id, { mode: 'machine', forGood: true })) {
+      // The fault that stopped the process must not restart it.
+      node.life++;
+      node.aborted = false;
+    }
+    node.destroyed = true;
+    this.wipeDisk(id);
     return true;
   }
 

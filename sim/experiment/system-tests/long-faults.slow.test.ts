@@ -193,3 +193,23 @@ describe.each([
     expect([figures['lostPartitions']?.value, Math.max(...durability.lost)]).toEqual([lost, lost]);
   });
 });
+
+describe('a machine that is destroyed while its process is down', () => {
+  const on = { target: nodes(2), at: 1_000, duration: 10_000 };
+  const destroy = { kind: 'crash', mode: 'machine', target: nodes(2), at: 9_000 };
+
+  it.each([
+    ['crash', 'none'],
+    ['sync-failure', 'none'],
+    ['crash', '2tb'],
+  ])('loses its data and stays down after a %s, with %s stored', async (kind, stored) => {
+    const cluster = { replication: 2, partitions: 32, stored, data: { count: 4, disk: { capacity: '4tb' } } };
+    const outcome = async (faults: object[]) => {
+      const { figures } = await play(20_000, cluster, faults, { traffic: { rate: 10, mix: { get: 1, put: 1 } } });
+      return [figures['lostPartitions']?.value, figures['underReplicatedSeconds']?.atLeast];
+    };
+    const ofRunning = await outcome([destroy]);
+    expect(ofRunning[0]).toBeGreaterThan(0);
+    expect(await outcome([{ ...on, kind }, destroy])).toEqual(ofRunning);
+  });
+});

@@ -17,6 +17,14 @@ describe('crash', () => {
     expect(effects()).toBe(60);
   });
 
+  it('does not restart a machine that was destroyed meanwhile', () => {
+    const { kernel, world } = stage({ kind: 'crash', target: 'data-1', atMs: 100, durationMs: 100 });
+    kernel.run(150);
+    expect([world.destroy('data-1'), world.destroy('data-1')]).toEqual([true, false]);
+    kernel.run(300);
+    expect(world.node('data-1').state).toBe('down');
+  });
+
   it('takes the data with a machine that never comes back, and no other', () => {
     for (const { kept, ...fault } of [
       { mode: 'machine', kept: false },

@@ -31,9 +31,9 @@ export const crash = defineFault({
     const ended: { readonly id: string; readonly life: number }[] = [];
     for (const node of targets) {
       const forGood = (node.running && lost > 0 && random.next() < lost) || endMs === Number.POSITIVE_INFINITY;
-      if (!world.crash(node.id, { mode, forGood })) continue;
       // A machine that never comes back is gone with its data: as much is lost as with a disk that is destroyed.
-      if (forGood && mode === 'machine') world.wipeDisk(node.id);
+      const isDestroyed = forGood && mode === 'machine' && world.destroy(node.id);
+      if (!isDestroyed && !world.crash(node.id, { mode, forGood })) continue;
       ended.push({ id: node.id, life: forGood ? NEVER : node.life });
     }
     return {
