@@ -15,7 +15,7 @@ export type ProcessLifecycleEvent = TraceEvent &
         /** `crash` comes from outside, `abort` from the process itself. */
         readonly cause: 'crash' | 'abort';
         readonly reason: string;
-        /** Set if the fault that crashed the process will not restart it. */
+        /** Set if no restart of the process is planned. */
         readonly forGood?: true;
       }
     | { readonly kind: 'process-paused' }

@@ -74,6 +74,8 @@ export class SimulatedNode {
   stalled = false;
   /** Whether the last process aborted. */
   aborted = false;
+  /** The time until which a process that aborts is going to be restarted. */
+  supervisedUntilMs = Number.NEGATIVE_INFINITY;
   /** Whether the machine was destroyed, and no process has started under its name since. */
   destroyed = false;
   incarnation = 0;

@@ -70,7 +70,7 @@ describe('a world', () => {
       { kind: 'process-started', incarnation: 1 },
       { kind: 'process-ended', incarnation: 1, mode: 'machine', cause: 'crash', reason: 'crashed' },
       { kind: 'process-started', incarnation: 2 },
-      { kind: 'process-ended', incarnation: 2, mode: 'process', cause: 'abort', reason: 'sync failed' },
+      { kind: 'process-ended', incarnation: 2, mode: 'process', cause: 'abort', reason: 'sync failed', forGood: true },
     ]);
   });
 

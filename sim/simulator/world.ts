@@ -37,7 +37,7 @@ export class World {
       fabric: this.fabric,
       find: (id) => this.#byId.get(id) ?? nowhere,
       trace,
-      abort: (node, reason) => this.#end(node, 'process', 'abort', reason),
+      abort: (node, reason) => this.#end(node, 'process', 'abort', reason, this.kernel.nowMs > node.supervisedUntilMs),
     };
   }
 

@@ -46,8 +46,8 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
   'after-last-bucket': ({ operations }) =>
     `Operations that ended after the last time bucket, in the totals but not in the series: ${operations}`,
   'not-kept': ({ what, count }) => `The run had ${count} more ${NOT_KEPT[what]} than the record keeps`,
-  'blocks-lost': ({ blocks, isRetracted, isIntact }) =>
-    isIntact
+  'blocks-lost': ({ blocks, isRetracted, intactIn }) =>
+    intactIn
       ? `Blocks reported as lost that are only unavailable, since replaced nodes still hold them: ${blocks}`
       : `Blocks reported as lost${isRetracted ? ' until a replaced node returned with them' : ''}: ${blocks}`,
   'blocks-corrupt': ({ blocks, foundBy }) => `Corrupt blocks found by ${foundBy}: ${blocks}`,

@@ -150,6 +150,18 @@ describe('lost data', () => {
     expect(headline).toMatch(/^No clear winner/);
   });
 
+  it('is told apart from unreadable data, with which a variant does not win either', () => {
+    const facts = { blocks: 9, isRetracted: false, intactIn: 2 };
+    const { best, line } = answerOf(
+      comparing({ getP99Ms: { a: Array(12).fill(5), b: Array(12).fill(20) } }, { partitions: 64 }),
+      ({ variant }) => (variant.name === 'a' ? { notices: [{ kind: 'blocks-lost', severity: 'detail', facts }] } : {}),
+    );
+    expect(best).toEqual(['b']);
+    expect(line('alarm')).toMatch(
+      'a left data unreadable on 12 of 12 seeds, in up to 2 of 64 partitions; that data is',
+    );
+  });
+
   it('on most seeds puts those that kept it in the headline, without a claim', () => {
     const { headline, decision, line } = judge({ x: [1, 0, 2, 1], b: [0, 0, 0, 0], c: [0, 0, 0, 0] });
     expect([headline, decision.best, decision.claims]).toEqual(['Only b and c kept all data', [], []]);

@@ -3,9 +3,10 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings, type Finding } from '../../answer/findings.ts';
 import { countWithNoun, formatNumber } from '../../answer/format.ts';
 import { markVariantList } from '../../answer/lines.ts';
+import { partitionsLeftUnreadable } from '../statistics/requirements.ts';
 import type { DecidedComparison, TopicFindings } from './topic.ts';
 
-/** The data loss of one variant. */
+/** The data that one variant lost, or left unreadable. */
 interface Loss {
   readonly variant: string;
   /** The number of seeds on which the variant lost data, out of `allSeeds`. */
@@ -16,15 +17,23 @@ interface Loss {
   readonly allPartitions: number;
 }
 
+interface LossFacts {
+  readonly losses: readonly Loss[];
+  readonly isAlone: boolean;
+}
+
 const finding = defineFindings({
   'lost-data': {
     label: 'alarm',
     section: 'happened',
-    format: ({ losses, isAlone }: { losses: readonly Loss[]; isAlone: boolean }) =>
-      Array.from(groupBy(losses, describeAmount), ([amount, same]) => {
-        const names = same.map(({ variant }) => variant);
-        return `${isAlone ? 'the store' : markVariantList(names, 'and', Infinity)} lost data ${amount}`;
-      }).join('; '),
+    format: (facts: LossFacts) => describeLosses('lost data', facts),
+  },
+  'unreadable-data': {
+    label: 'alarm',
+    section: 'happened',
+    format: (facts: LossFacts) =>
+      `${describeLosses('left data unreadable', facts)}; that data is intact, ` +
+      'but needs nodes that were replaced and had not returned when the run ended',
   },
   'kept-data': {
     label: 'remedy',
@@ -32,14 +41,19 @@ const finding = defineFindings({
   },
 });
 
-/** Reports data that any variant lost on any seed. A loss is an observed fact, so it needs no significance test. */
+/** Reports data that any variant lost or left unreadable on any seed. Such a fact needs no significance test. */
 export function summariseLostData(compared: DecidedComparison): TopicFindings | undefined {
   const { scorecard, featuredLongRun } = compared;
   const losses = findLosses(compared);
   // The long run that the answer describes has an alarm of its own.
   const unsaid = losses.filter(({ variant }) => variant !== featuredLongRun?.variant.name);
-  if (unsaid.length === 0) return undefined;
-  const findings = [finding('lost-data', { losses: unsaid, isAlone: scorecard.variants.length === 1 })];
+  const unreadable = findLosses(compared, partitionsLeftUnreadable);
+  const isAlone = scorecard.variants.length === 1;
+  const findings = [
+    ...(unsaid.length > 0 ? [finding('lost-data', { losses: unsaid, isAlone })] : []),
+    ...(unreadable.length > 0 ? [finding('unreadable-data', { losses: unreadable, isAlone })] : []),
+  ];
+  if (findings.length === 0) return undefined;
   return { kind: 'lost-data', findings, facts: { losses } };
 }
 
@@ -53,8 +67,10 @@ export function findDataLossVerdict(compared: DecidedComparison, verdict: Findin
   return isUsual && kept.length > 0 && verdict?.label !== 'remedy' ? finding('kept-data', kept) : undefined;
 }
 
-function findLosses({ records, scorecard }: DecidedComparison): Loss[] {
-  const lostIn = ({ figures }: RunRecord) => figures['lostPartitions']?.value ?? 0;
+function findLosses(
+  { records, scorecard }: DecidedComparison,
+  lostIn = ({ figures }: RunRecord) => figures['lostPartitions']?.value ?? 0,
+): Loss[] {
   return scorecard.variants.flatMap((variant) => {
     const runs = records.filter((record) => record.variant.name === variant);
     const lossy = runs.filter((record) => lostIn(record) > 0);
@@ -73,4 +89,11 @@ function describeAmount({ seeds, allSeeds, partitions, allPartitions }: Loss): s
   const upTo = seeds > 1 && partitions > 1 ? 'up to ' : '';
   const amount = `in ${upTo}${formatNumber(partitions, 9)} of ${countWithNoun(allPartitions, 'partition')}`;
   return allSeeds === 1 ? amount : `on ${seeds} of ${allSeeds} seeds, ${amount}`;
+}
+
+function describeLosses(what: string, { losses, isAlone }: LossFacts): string {
+  return Array.from(groupBy(losses, describeAmount), ([amount, same]) => {
+    const names = same.map(({ variant }) => variant);
+    return `${isAlone ? 'the store' : markVariantList(names, 'and', Infinity)} ${what} ${amount}`;
+  }).join('; ');
 }

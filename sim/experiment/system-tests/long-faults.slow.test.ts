@@ -178,17 +178,20 @@ describe.each([
   it.each([
     ['is only unavailable if they restart after the run', [away('crash', { ...HOUR, mode: 'machine' })], false],
     ['is only unavailable if they are cut off', [away('isolate')], false],
+    ['is only unavailable if they abort under a fault that ends', [away('sync-failure', HOUR)], false],
+    ['is lost if they abort for good', [away('sync-failure')], true],
     ['is lost if they have crashed for good', [away('crash')], true],
     ['is lost if a power loss keeps them down', [away('crash', { ...HOUR, lost: 1 })], true],
     ['is lost if their disks are wiped later', [away('isolate'), away('wipe-disk', { at: 35_000, duration: 1 })], true],
   ])('%s', async (_, faults, isLost) => {
     const settings = { metadata: { replaceAfterMs: 10_000 } };
-    const traffic = { keys: { count: 300 }, mix: { get: 1, put: 1 } };
+    const traffic = { rate: 5, keys: { count: 300 }, mix: { get: 1, put: 1 } };
     const more = { traffic, convergeWithin: 5_000 };
-    const { figures, durability, notices } = await play(40_000, { ...cluster, settings }, faults, more);
+    const { figures, durability, notices, workLeft } = await play(40_000, { ...cluster, settings }, faults, more);
     const unavailable = durability.unavailable.at(-1);
     const lost = isLost ? unavailable : 0;
     expect(notices?.map(({ kind }) => kind)).toContain('blocks-lost');
+    expect(workLeft).toBeDefined();
     expect(unavailable).toBeGreaterThan(0);
     expect([figures['lostPartitions']?.value, Math.max(...durability.lost)]).toEqual([lost, lost]);
   });

@@ -9,7 +9,12 @@ import { type Batch, type ClusterPlan, machineMs, type ProcessCommand } from './
 /** All that the processes reported, and what was done to them. */
 export interface ClusterLog {
   readonly batches: (Batch & { readonly node: NodeId })[];
-  readonly states: { readonly atMs: number; readonly node: NodeId; readonly state: ProcessState | 'lost' }[];
+  readonly states: {
+    readonly atMs: number;
+    readonly node: NodeId;
+    readonly state: ProcessState | 'lost';
+    readonly mayRestart?: true;
+  }[];
 }
 
 /**
@@ -75,7 +80,7 @@ export class LiveCluster {
     const process = this.#current.get(id)?.process;
     if (isSilent) process?.pause();
     else void process?.kill();
-    this.#note(id, 'down');
+    this.#note(id, 'down', !isForGood);
     if (isSilent && isForGood) this.#note(id, 'lost');
   }
 
@@ -143,7 +148,7 @@ export class LiveCluster {
     for (const [, event] of batch.events) this.roles.onEvent(node, event);
   }
 
-  #note(node: NodeId, state: ProcessState | 'lost'): void {
-    this.log.states.push({ atMs: machineMs(), node, state });
+  #note(node: NodeId, state: ProcessState | 'lost', mayRestart = false): void {
+    this.log.states.push({ atMs: machineMs(), node, state, ...(mayRestart && { mayRestart }) });
   }
 }

@@ -63,7 +63,7 @@ export function liveRecord(
     else if (entry.state === 'lost') recorder.diskDestroyed(node, atMs);
     else {
       gauges.states.set(node, entry.state);
-      recorder.nodeState(node, entry.state, atMs);
+      recorder.nodeState(node, entry.state, atMs, entry.mayRestart);
     }
   }
   // The trial has waited for the outcome of every request.

@@ -37,7 +37,8 @@ describe('a block that metadata reports as lost', () => {
     ['unavailable', 'fails reads for a while', (losses) => losses.setDamage(failing('always'))],
     ['unavailable', 'outlives another disk', (losses) => losses.onDiskDestroyed('b')],
   ])('is %s if its holder %s, before or after the report', (expected, _, fault) => {
-    const [before, after] = [stage(), stage()];
+    const before = stage();
+    const after = stage();
     fault(before.losses);
     for (const { report } of [before, after]) report('b1', { a: 0 });
     expect(after.state()).toBe('unavailable');
@@ -74,7 +75,7 @@ describe('a block that metadata reports as lost', () => {
     expect(state()).toBe('lost');
     expect(losses.notices().map(({ facts }) => facts)).toEqual([
       { blocks: 1, isRetracted: false },
-      { blocks: 2, isRetracted: false, isIntact: true },
+      { blocks: 2, isRetracted: false, intactIn: 1 },
     ]);
     losses.onRegistered('a', 'same');
     expect(state()).toBe('unavailable');

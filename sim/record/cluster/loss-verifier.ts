@@ -11,7 +11,7 @@ import { type LossReport, ReportedLostBlocks } from './reported-losses.ts';
 export class ReportedLossVerifier {
   readonly #truth: ActualReplicaState;
   readonly #reports = new ReportedLostBlocks();
-  /** The nodes that have crashed for good. */
+  /** The nodes that are down for good. */
   readonly #dead = new Set<NodeId>();
   /** The nodes that have not registered since losing their disk, so that metadata still names them as holders. */
   readonly #wiped = new Set<NodeId>();
@@ -55,10 +55,11 @@ export class ReportedLossVerifier {
 
   notices(): Notice[] {
     const reports = this.#reports.partitions.flatMap((partition) => this.#reports.in(partition));
-    const intact = reports.filter((report) => this.#isIntact(report)).length;
+    const intact = reports.filter((report) => this.#isIntact(report));
+    const intactIn = new Set(intact.map(({ partition }) => partition)).size;
     return [
-      { blocks: reports.length - intact, isRetracted: false },
-      { blocks: intact, isRetracted: false, isIntact: true },
+      { blocks: reports.length - intact.length, isRetracted: false },
+      { blocks: intact.length, isRetracted: false, intactIn },
       { blocks: this.#reports.retracted, isRetracted: true },
     ].flatMap((facts) => (facts.blocks > 0 ? notice('blocks-lost', 'detail', facts) : []));
   }

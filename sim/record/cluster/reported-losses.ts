@@ -34,7 +34,8 @@ export class ReportedLostBlocks {
   removeHolder(wiped: NodeId): void {
     for (const blocks of this.#partitions.values())
       for (const [id, report] of blocks)
-        blocks.set(id, { ...report, holders: (report.holders ?? []).filter(({ node }) => node !== wiped) });
+        if (report.holders?.some(({ node }) => node === wiped))
+          blocks.set(id, { ...report, holders: report.holders.filter(({ node }) => node !== wiped) });
   }
 
   /**

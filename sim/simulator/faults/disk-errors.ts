@@ -4,7 +4,7 @@ import { percent } from '../../units.ts';
 import { type DiskOperation, type DiskOperationKind, type DiskOverlay, ERROR_RESULTS } from '../disk/disk-operation.ts';
 import { defineFault, type FaultContext } from './fault.ts';
 import { applyOverlays } from './shared/apply-overlays.ts';
-import { AbortedProcessRestarter } from './shared/restarter.ts';
+import { AbortedProcessRestarter, planRestarts } from './shared/restarter.ts';
 
 /**
  * Some reads fail (a weak sector, a bad cable), and a second try may succeed. A process that aborts is restarted when
@@ -46,6 +46,7 @@ function failSome(
     ({ disk }) => disk.overlays,
     () => new FailingOperations(kind, params.rate, random, endMs === Number.POSITIVE_INFINITY),
   );
+  planRestarts(targets, endMs);
   return {
     stop: () => {
       stop();

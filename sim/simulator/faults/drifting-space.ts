@@ -4,7 +4,7 @@ import type { EventHandler } from '../kernel/kernel.ts';
 import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';
 import { defineFault } from './fault.ts';
-import { AbortedProcessRestarter } from './shared/restarter.ts';
+import { AbortedProcessRestarter, planRestarts } from './shared/restarter.ts';
 
 /** Draws overshoot full and empty by this share, so the disk is completely full, or free, about one time in seven. */
 const BEYOND = 0.2;
@@ -25,6 +25,7 @@ export const driftingSpace = defineFault({
   start: ({ world, targets, params, random, endMs }) => {
     const drift = new Drift(world, targets, params.everyMs, random, endMs);
     drift.onEvent();
+    planRestarts(targets, endMs);
     return {
       stop: () => {
         drift.stop();

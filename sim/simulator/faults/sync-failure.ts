@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type DiskOperation, type DiskOverlay, ERROR_RESULTS } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
-import { AbortedProcessRestarter } from './shared/restarter.ts';
+import { AbortedProcessRestarter, planRestarts } from './shared/restarter.ts';
 
 /**
  * The next syncs fail, and what they should have made durable is lost at the next crash even if later ones succeed
@@ -16,12 +16,13 @@ export const syncFailure = defineFault({
   params: { syncs: z.number().int().min(1).default(1).describe('how many, on each target') },
   describe: ({ target, params }) =>
     `${params.syncs === 1 ? 'failing sync' : `${params.syncs} failing syncs`} on ${target}`,
-  start: ({ world, targets, params }) => {
+  start: ({ world, targets, params, endMs }) => {
     const affected = targets.map((node) => {
       const overlay = new FailingSyncs(params.syncs);
       node.disk.overlays.add(overlay);
       return { node, overlay };
     });
+    planRestarts(targets, endMs);
     return {
       stop: () => {
         for (const { node, overlay } of affected) node.disk.overlays.remove(overlay);

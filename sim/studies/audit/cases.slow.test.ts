@@ -178,7 +178,7 @@ it('loses no gateway or metadata with an imported rack, unless they stand there'
 });
 
 it('waits for a node that returns with lost data just after the traffic', async () => {
-  const { values } = await compared('bound-above-truth', {
+  const { values, records } = await compared('bound-above-truth', {
     duration: '3s',
     'cluster.zones': ['a'],
     'cluster.replication': 2,
@@ -188,6 +188,8 @@ it('waits for a node that returns with lost data just after the traffic', async 
     ],
   });
   expect(values('lostPartitions')).toEqual([0, 0]);
+  const reports = records.flatMap(({ notices = [] }) => notices.filter(({ kind }) => kind === 'blocks-lost'));
+  expect(reports).toMatchObject(records.map(() => ({ facts: { isRetracted: true } })));
 });
 
 it.each(['none', '10%'])('forgets a refusal once the drain succeeds, with %s stored', async (stored) => {

@@ -8,6 +8,13 @@ import type { World } from '../../world.ts';
 const LOOK_AGAIN_MS = 1_000;
 const LOOKS = 30;
 
+/** Notes that a fault will restart the processes that it makes abort, unless it has no end. */
+export function planRestarts(nodes: readonly SimulatedNode[], endMs: number): void {
+  if (endMs === Number.POSITIVE_INFINITY) return;
+  const lastLookMs = endMs + (LOOKS - 1) * LOOK_AGAIN_MS;
+  for (const node of nodes) node.supervisedUntilMs = Math.max(node.supervisedUntilMs, lastLookMs);
+}
+
 /** Restarts processes that aborted because of a disk fault, once the fault is over. */
 export class AbortedProcessRestarter implements EventHandler {
   readonly #world: World;
