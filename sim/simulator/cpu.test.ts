@@ -15,6 +15,7 @@ function pausableCpu() {
   const kernel = new Kernel('cpu');
   const gate = new PauseGate();
   const cpu = new Cpu(kernel, gate, 1, 1);
+  cpu.overloadWaitMs = 1_000;
   const submit = (serviceMs: number) => {
     const job = new Job();
     cpuOf.set(job, cpu);

@@ -8,9 +8,6 @@ import type { ServiceSampler } from './queueing/sampler.ts';
 import type { Stopwatch } from './queueing/stopwatch.ts';
 import type { SharedHost } from './shared-host.ts';
 
-/** A CPU is overloaded while work waits this long for it, which is the default timeout of a metadata call. */
-const OVERLOAD_WAIT_MS = 1_000;
-
 /** A fault's effect on CPU time. Of several the worst counts, as for disks: multiplied, they would stall the CPU. */
 export interface CpuOverlay {
   /** Returns how long work takes under the fault, if it takes `serviceMs` on a healthy CPU. */
@@ -93,6 +90,8 @@ export class Cpu {
   readonly overlays = new Overlays<CpuOverlay>();
   /** The CPU's speed factor. A change applies only to work that begins after it. */
   speed: number;
+  /** The CPU counts as overloaded while work waits this long for it. */
+  overloadWaitMs = Number.POSITIVE_INFINITY;
   readonly #kernel: Kernel;
   readonly #gate: PauseGate;
   readonly #cores: number;
@@ -190,7 +189,7 @@ export class Cpu {
   #noteOverload(): void {
     const { nowMs } = this.#kernel;
     const startMs = this.#queue.peek()?.submittedMs;
-    if (startMs === undefined || nowMs - startMs < OVERLOAD_WAIT_MS) return;
+    if (startMs === undefined || nowMs - startMs < this.overloadWaitMs) return;
     const last = this.#overloads.at(-1);
     if (last !== undefined && last.endMs >= startMs) last.endMs = nowMs;
     else this.#overloads.push({ startMs, endMs: nowMs });

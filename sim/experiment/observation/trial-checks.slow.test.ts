@@ -17,6 +17,24 @@ describe('the checks of a trial', () => {
     expect(await idsOf({ determinism: true })).toEqual([...all, 'I17']);
   });
 
+  it('excuse late maps while heartbeats wait in the queue for longer than their timeout', async () => {
+    const costs = { 'node.heartbeat': { kind: 'fixed', meanMs: 100 } } as const;
+    const cluster = {
+      data: { count: 4, standby: 8 },
+      partitions: 8,
+      metadata: { cpu: { cores: 1, costs } },
+      settings: { dataNode: { metadataTimeoutMs: 500 } },
+    };
+    const traffic = { rate: 2, keys: { count: 10 } };
+    const faults = [{ kind: 'add-nodes', target: Array.from({ length: 8 }, (_, i) => `data-${i + 5}`), at: 500 }];
+    const input = smallScenario({ duration: '30s', convergeWithin: '1s', cluster, traffic, faults });
+    const { checks } = await runTrial(trialOf(variantOf(input, 'only'), 1));
+    expect(checks.find(({ id }) => id === 'I14')).toMatchObject({
+      verdict: 'held',
+      detail: expect.stringContaining('an overloaded CPU delayed'),
+    });
+  });
+
   it('blame no needless copies on a placement that moves more by design', async () => {
     const whyOf = async (placement: string) => {
       const cluster = { data: { count: 6 }, partitions: 32, placement };
