@@ -150,7 +150,7 @@ describe('lost data', () => {
     expect(headline).toMatch(/^No clear winner/);
   });
 
-  it('is told apart from unreadable data, with which a variant does not win either', () => {
+  it('differs from unreadable data, which also disqualifies a variant', () => {
     const facts = { blocks: 9, isRetracted: false, intactIn: 2 };
     const { best, line } = answerOf(
       comparing({ getP99Ms: { a: Array(12).fill(5), b: Array(12).fill(20) } }, { partitions: 64 }),

@@ -33,7 +33,8 @@ const finding = defineFindings({
     section: 'happened',
     format: (facts: LossFacts) =>
       `${describeLosses('left data unreadable', facts)}; that data is intact, ` +
-      'but needs nodes that were replaced and had not returned when the run ended',
+      'but needs nodes that were replaced and had not returned when the run ended. ' +
+      'Data that clients have since overwritten or deleted still counts, here and in the time unavailable',
   },
   'kept-data': {
     label: 'remedy',
