@@ -4,6 +4,7 @@ import type { Outcome } from '../../store/client/outcome.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import { syntheticBody } from './body.ts';
 import { ConcurrentRequestRunner } from './bulk.ts';
+import type { FillDeadlineWatch } from './fill-deadline.ts';
 
 /** The most operations that one client has open at once. */
 const WINDOW_PER_CLIENT = 16;
@@ -19,15 +20,17 @@ export function fillStore(
   clients: readonly StoreClient[],
   objects: Iterable<StoredObject>,
   bodyOf = syntheticBody,
+  deadlines?: FillDeadlineWatch,
 ): ConcurrentRequestRunner<StoredObject> {
   let stamp = 0;
   return new ConcurrentRequestRunner(
     clients,
     objects,
     WINDOW_PER_CLIENT * clients.length,
-    (client, { key, sizeBytes }, handler, tag) => {
+    (client, object, handler, tag) => {
       stamp -= 1;
-      client.put(key, bodyOf(sizeBytes, stamp), handler, tag);
+      const watched = deadlines?.watch(client, object, 'stored', handler) ?? handler;
+      client.put(object.key, bodyOf(object.sizeBytes, stamp), watched, tag);
     },
     ({ key }, outcome) => {
       if (outcome.status === 'ok') return;
