@@ -166,6 +166,8 @@ export interface DiskHandler {
   readonly requestBytes?: number | undefined;
   /** A hint for caches: the read is a scrub, which only verifies stored data. */
   readonly isScrub?: boolean;
+  /** A hint for caches: the read tests the device itself. */
+  readonly bypassesCache?: boolean;
   onDisk(tag: number, result: DiskResult): void;
 }
 

@@ -61,8 +61,19 @@ const DISK_FAULTS: readonly FaultSource[] = [
     freeBytes: random.pick([0, 20_000, 300_000]),
   })),
   timedFault('sync-failure', drawNodesWithDisks, drawDurationOrForever),
-  // Always temporary: permanent read errors would destroy data without the checks knowing.
-  timedFault('read-errors', drawNodesWithDisks, drawDuration, (random) => ({ rate: random.pick([0.05, 0.5, 1]) })),
+  {
+    kind: 'read-errors',
+    draw: (context) => {
+      const { random, tolerance } = context;
+      const kind = 'read-errors';
+      if (random.flipCoin(0.25)) {
+        const [victim] = random.sample(tolerance.dataNodes, 1);
+        if (victim !== undefined && tolerance.tryLoseNode(victim)) return { kind, target: victim, rate: 1 };
+      }
+      const target = drawNodesWithDisks(context);
+      return { kind, target, duration: drawDuration(context), rate: random.pick([0.05, 0.5, 0.9, 1]) };
+    },
+  },
   timedFault('write-errors', drawNodesWithDisks, drawDuration, (random) => ({ rate: random.pick([0.001, 0.02, 0.5]) })),
   {
     kind: 'lying-sync',

@@ -137,6 +137,7 @@ function chargeFor(tolerance: Tolerance, kind: string, isPermanent: boolean): ((
   const isMember = (id: string) => tolerance.members.includes(id);
   switch (kind) {
     case 'crash':
+    case 'read-errors':
       return isPermanent ? (id) => isData(id) && tolerance.tryLoseNode(id) : undefined;
     case 'drain':
     case 'leave':

@@ -215,9 +215,10 @@ export type SettingHints = {
     rebalancer?: Rebalancer;
     settings?: {
       client?: {
-        /** how long an operation may take in all @default 5000 */
+        /** how long an operation may take in all; the default grows by 1 s per 10 MB above 50 MB, below
+         * `orphans.graceMs` @default 5000 */
         deadlineMs?: number | string;
-        /** extends the deadline of a get or put by its transfer time at this rate; absent: no extension */
+        /** extends the deadline of a get or put by its transfer time at this rate */
         minBytesPerS?: number | string;
         /** how long one gateway may take @default 2500 */
         gatewayTimeoutMs?: number | string;
@@ -528,7 +529,8 @@ export type SettingHints = {
         failingErrors?: number;
         /** time within which failingErrors are counted @default 60000 */
         failingWindowMs?: number | string;
-        /** a block that stays unreadable for this long is written anew from another replica @default 60000 */
+        /** a block that stays unreadable for this long is written anew, and a disk that reads nothing ends its
+         * process @default 60000 */
         unreadableMs?: number | string;
         /** what is refused once the lease has run out; blocks never change, so reads are safe without one
          * @default "writes" */

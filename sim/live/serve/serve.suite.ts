@@ -99,6 +99,25 @@ describe.concurrent('evenkeel serve', () => {
     expect(second.pids().filter(isRunning)).toEqual([]);
   });
 
+  it('repairs around a dead disk, which gives back its last copies when it recovers', async (context) => {
+    const settings = { dataNode: { unreadableMs: 1_000, scrubPassMs: 500 }, metadata: { replaceAfterMs: 10_000 } };
+    const cluster = { metadata: nodes(1), dataNodes: nodes(2), replication: 1, partitions: 16, settings };
+    const project = new Project(context, cluster);
+    project.allowDeadDisks();
+    const serving = await project.ready();
+    const keys = Array.from({ length: 40 }, (_, key) => key);
+    await project.answers(200, 'PUT', '');
+    for (const key of keys.slice(0, 20)) await project.answers(200, 'PUT', `/${key}`, bodyOf(key));
+
+    writeFileSync(join(project.data, 'data-1.dead'), '');
+    await serving.prints(/data-1 .*the disk has read nothing for 1 s.*rebuild its replicas elsewhere/s);
+    for (const key of keys.slice(20)) await project.answers(200, 'PUT', `/${key}`, bodyOf(key));
+    await serving.prints(/BLOCKS LOST/);
+
+    rmSync(join(project.data, 'data-1.dead'));
+    for (const key of keys) expect((await project.answers(200, 'GET', `/${key}`)) === bodyOf(key), `${key}`).toBe(true);
+  });
+
   it('reads and rebuilds every object of 2+2 as its data folders are deleted two by two', {
     tags: 'full',
   }, async (context) => {
@@ -454,9 +473,18 @@ class Project {
 
   /** Injects ENOSPC into all processes that are served from now on. */
   limitFileSystem(sizeBytes: number): void {
-    const outfile = join(this.folder, 'limit.mjs');
-    const contents = `import { limitFileSystem } from './sim/live/testdata/small-file-system.ts';
-      limitFileSystem(${JSON.stringify(this.data)}, ${sizeBytes});`;
+    this.#preload(`import { limitFileSystem } from './sim/live/testdata/small-file-system.ts';
+      limitFileSystem(${JSON.stringify(this.data)}, ${sizeBytes});`);
+  }
+
+  /** Lets a file `NAME.dead` in the data folder inject EIO into the reads of that node. */
+  allowDeadDisks(): void {
+    this.#preload(`import { failReadsOfMarkedNodes } from './sim/live/testdata/dead-disks.ts';
+      failReadsOfMarkedNodes(${JSON.stringify(this.data)});`);
+  }
+
+  #preload(contents: string): void {
+    const outfile = join(this.folder, 'preload.mjs');
     buildSync({ stdin: { contents, resolveDir: HOME }, bundle: true, platform: 'node', format: 'esm', outfile });
     mkdirSync(this.data);
     this.#env = { NODE_OPTIONS: `--import ${JSON.stringify(outfile)}` };

@@ -110,7 +110,8 @@ export class SimulatedDisk {
       ? { ok: true, bytes: file.read(offset, lengthBytes) }
       : ERROR_RESULTS[file === undefined ? 'not-found' : 'out-of-range'];
     const transferMs = inside ? chargedBytes * this.#msPerByte : 0;
-    if (this.#cachedReads === undefined || !result.ok || (handler.isScrub && this.cache?.isUnderLog)) {
+    const bypassesCache = handler.bypassesCache || (handler.isScrub && this.cache?.isUnderLog);
+    if (this.#cachedReads === undefined || !result.ok || bypassesCache) {
       if (inside) this.work.readBytes += chargedBytes;
       this.#submit('read', name, file, this.#seek, transferMs, result, handler, tag);
       return;

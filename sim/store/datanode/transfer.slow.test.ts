@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeCommand, TransferReport } from '../messages/node.ts';
 import { HEARTBEAT_MS } from './testdata/data-node-metadata.ts';
 import { Rig } from './testdata/data-node-rig.ts';
-import { Rot } from './testdata/disk-overlays.ts';
+import { ReadFailure, Rot } from './testdata/disk-overlays.ts';
 import { isBlock, type TestBlock, testBlock } from './testdata/test-block.ts';
 
 type TransferCommand = Extract<NodeCommand, { kind: 'transfer' }>;
@@ -84,6 +84,34 @@ describe('a transfer', () => {
     if (bad === undefined) throw new Error('no block');
     expect(rig.read(bad)).toMatchObject({ refusal: 'absent' });
     expect(rig.storeEvents('corruption')).toEqual([{ kind: 'corruption', id: 'c.1.3.', partition: 7, found: 'copy' }]);
+  });
+
+  it('waits for a dead source only once', () => {
+    const rig = rigWithSources();
+    rig.world.crash('data-2', { mode: 'machine' });
+    rig.metadata.commands.push(command(BLOCKS, ['data-2', 'data-3']));
+    rig.kernel.runUntil(() => rig.storeEvents('copied').length > 0, 120_000);
+    rig.run(400);
+    expect(rig.storeEvents('copied')).toHaveLength(10);
+  });
+
+  it('ends soon when its only source has died', () => {
+    const rig = rigWithSources();
+    rig.world.crash('data-2', { mode: 'machine' });
+    const many = Array.from({ length: 400 }, (_, n) => testBlock(`c.2.${n}.`));
+    const fromMs = rig.kernel.nowMs;
+    expect(outcome(rig, command(many, ['data-2'])).detail).toMatch(/^400 blocks not copied/);
+    expect(rig.kernel.nowMs - fromMs).toBeLessThan(5_000);
+  });
+
+  it('names the blocks that no source can read, and copies the others', () => {
+    const rig = rigWithSources();
+    const deadDisk = new ReadFailure('c.1.');
+    rig.node('data-2').disk.overlays.add(deadDisk);
+    rig.node('data-3').disk.overlays.add(new ReadFailure('c.1.0.'));
+    const report = outcome(rig, command(BLOCKS, ['data-2', 'data-3']));
+    expect(report).toMatchObject({ state: 'failed', copiedBlocks: 9, unreadable: ['c.1.0.'] });
+    expect(deadDisk.failures).toBeLessThan(BLOCKS.length);
   });
 
   it('takes a block from the next source when the first has a bad copy', () => {

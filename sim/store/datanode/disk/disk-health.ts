@@ -30,6 +30,7 @@ export class DiskHealth {
   readonly #config: Pick<DataNodeConfig, 'failingErrors' | 'failingWindowMs' | 'unreadableMs'>;
   /** Reads that failed or did not verify, and stretches of log that could not be read. */
   errors = 0;
+  onFailure: (() => void) | undefined;
   /** Quarantined since the last acknowledged heartbeat, oldest first. */
   readonly unreported: BlockAt[] = [];
   /** Found unreadable since the last acknowledged heartbeat, oldest first. */
@@ -52,8 +53,11 @@ export class DiskHealth {
     return this.#host.clock.nowMs() - oldest <= failingWindowMs;
   }
 
-  operationFailed(): void {
+  /** @param isKnown - Whether this block has failed before. One bad sector does not make the whole disk suspect. */
+  operationFailed(isKnown = false): void {
     this.errors += 1;
+    this.onFailure?.();
+    if (isKnown) return;
     this.#failedAtMs.push(this.#host.clock.nowMs());
     if (this.#failedAtMs.length > this.#config.failingErrors) this.#failedAtMs.shift();
   }
@@ -69,7 +73,7 @@ export class DiskHealth {
 
   /** Returns whether the block was quarantined. */
   readFailed(log: BlockLog, entry: BlockEntry, error: DiskError, found: CorruptionFound): boolean {
-    this.operationFailed();
+    this.operationFailed(this.#failedReads.has(entry));
     // Only an I/O error may be temporary; a missing file or range is not.
     if (error !== 'io-error') {
       this.#withdraw(log, entry, found);

@@ -18,6 +18,8 @@ export interface OpenTransfer {
   attempts: number;
   /** The blocks ordered in the current round. */
   ordered: readonly BlockRef[];
+  /** The blocks that its sources could not read, by the last report. */
+  unreadable?: readonly string[] | undefined;
   commandId: number;
   /** When the last report on it arrived. */
   reportedMs: number;

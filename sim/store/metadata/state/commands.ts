@@ -28,6 +28,8 @@ export interface MoveEnd {
   readonly transferId: number;
   readonly outcome: 'done' | 'cancelled' | 'failed';
   readonly why: string;
+  /** Blocks that the target takes over without, because no live holder could read them. */
+  readonly unreadable?: readonly string[] | undefined;
   /** Totals of the copy, for the record. */
   readonly blocks: number;
   readonly bytes: number;
