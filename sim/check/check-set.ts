@@ -25,6 +25,7 @@ import { CapacityCheck } from './redundancy/capacity.ts';
 import { ConvergenceCheck } from './redundancy/convergence.ts';
 import { CorruptionDetectionCheck } from './redundancy/corruption.ts';
 import { ConvergenceDeadline } from './redundancy/deadline.ts';
+import { HealingActivity } from './redundancy/healing-activity.ts';
 import { LeftoversCheck } from './redundancy/leftovers.ts';
 import { MinimalMovementCheck } from './redundancy/needless-copies.ts';
 import { PartitionSizeTracker } from './redundancy/partition-bytes.ts';
@@ -66,6 +67,7 @@ export class CheckSet {
   readonly disruption = new LeaderDisruptionCheck();
   readonly capacity = new CapacityCheck();
   readonly zones = new ZoneSpreadCheck();
+  readonly healing = new HealingActivity();
   readonly faultsFired = new FaultsFiredCheck();
   readonly conservation = new ConservationCheck();
   readonly durability: DurabilityCheck;

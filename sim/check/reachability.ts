@@ -32,8 +32,8 @@ export class EndOfRunReachability {
   readonly #services: GatewayAndMetadataNodes;
   /** True if a permanent network partition separates some nodes from each other, beyond isolating single nodes. */
   readonly divided: boolean;
-  /** Kind of a permanent fault that may fail or delay requests; undefined if there is none. */
-  readonly hindrance: string | undefined;
+  /** Whether a fault without an end may fail or delay requests. */
+  readonly hasLastingGrayFault: boolean;
 
   constructor(stopped: ReadonlyMap<NodeId, number>, faults: readonly FaultRecord[], services: GatewayAndMetadataNodes) {
     const forGood = faults.filter(({ kind, endMs }) => endMs === null && CUTS.has(kind));
@@ -44,7 +44,7 @@ export class EndOfRunReachability {
     );
     this.#services = services;
     this.divided = forGood.some(({ kind }) => kind !== 'isolate');
-    this.hindrance = faults.find(({ kind, endMs }) => endMs === null && GRAY_FAULTS.has(kind))?.kind;
+    this.hasLastingGrayFault = faults.some(({ kind, endMs }) => endMs === null && GRAY_FAULTS.has(kind));
   }
 
   has(id: NodeId): boolean {

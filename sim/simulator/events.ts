@@ -18,6 +18,8 @@ export type ProcessLifecycleEvent = TraceEvent &
         /** Set if no restart of the process is planned. */
         readonly forGood?: true;
       }
+    /** A process that was already down now stays down for good. */
+    | { readonly kind: 'restart-cancelled' }
     | { readonly kind: 'process-paused' }
     | { readonly kind: 'process-resumed' }
   );

@@ -2,6 +2,7 @@ import type { Boot, Message, NodeId, RandomStream, Service } from '../host.ts';
 import { Cpu } from './cpu.ts';
 import { SimulatedDisk } from './disk/disk.ts';
 import type { DriftingClock } from './drifting-clock.ts';
+import type { CrashMode } from './events.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { NetworkLocation } from './links.ts';
 import { type HasCallId, OpenCalls } from './open-calls.ts';
@@ -49,6 +50,12 @@ interface OpenCall extends HasCallId {
   serverEnded(server: SimulatedNode, machineUp: boolean): void;
 }
 
+/** One fault's reason to keep a node's process down. */
+export interface Outage {
+  readonly mode: CrashMode;
+  readonly forGood?: boolean;
+}
+
 /** A machine and the process on it. The machine stays; processes come and go. */
 export class SimulatedNode {
   readonly id: NodeId;
@@ -65,6 +72,10 @@ export class SimulatedNode {
   readonly networkStream: RandomStream;
   readonly firewalls = new Overlays<RequestRejector>();
   readonly calls = new OpenCalls<OpenCall>();
+  /** The process restarts when the last of these has ended. */
+  readonly outages = new Set<Outage>();
+  /** The faults that suspend the process, or the next one if none runs. It resumes when the last has ended. */
+  readonly pauses = new Set<symbol>();
   readonly #kernel: Kernel;
 
   /** Changes whenever the process starts or ends. Work that began under another value has no receiver any more. */
@@ -76,8 +87,6 @@ export class SimulatedNode {
   aborted = false;
   /** The time until which a process that aborts is going to be restarted. */
   supervisedUntilMs = Number.NEGATIVE_INFINITY;
-  /** Whether the machine was destroyed, and no process has started under its name since. */
-  destroyed = false;
   incarnation = 0;
   /** How many machines had this name before. */
   machine = 0;

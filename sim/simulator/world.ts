@@ -5,7 +5,7 @@ import type { CrashMode, InjectedRefusalEvent, ProcessLifecycleEvent, SilentDisk
 import { Fabric, type MessageCounts, SEND_COST_OVERLAY } from './fabric.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { NetworkLocation } from './links.ts';
-import { SimulatedNode } from './node.ts';
+import { type Outage, SimulatedNode } from './node.ts';
 import { SharedHost } from './shared-host.ts';
 import { SimulatedHost, type WorldAccess } from './simulated-host.ts';
 import { type NetworkSpec, type NodeSpec, parseNetworkSpec, parseNodeSpec, type SharedHostSpec } from './spec.ts';
@@ -67,10 +67,11 @@ export class World {
     node.incarnation++;
     node.running = true;
     node.aborted = false;
-    node.destroyed = false;
+    node.outages.clear();
     node.machineUp = true;
     this.#report(node, { kind: 'process-started', incarnation: node.incarnation });
     node.boot(new SimulatedHost(this.#surroundings, node));
+    if (node.pauses.size > 0) this.pause(id);
     return true;
   }
 
@@ -85,11 +86,15 @@ export class World {
    * aborted, as far as the network delivers the notice. In mode `machine` peers get no notice. False if no process
    * runs.
    */
-  crash(id: NodeId, how: { readonly mode: CrashMode; readonly forGood?: boolean }): boolean {
+  crash(id: NodeId, how: Outage): boolean {
     const node = this.node(id);
     if (!node.running) {
-      // Losing the machine after the process still silences the refusals.
-      if (how.mode === 'machine') node.machineUp = false;
+      // Losing the machine after the process still silences the refusals, and empties the cache.
+      if (how.mode === 'machine') {
+        node.machineUp = false;
+        node.disk.cache?.lose();
+      }
+      if (how.forGood) this.#report(node, { kind: 'restart-cancelled' });
       return false;
     }
     this.#end(node, how.mode, 'crash', 'crashed', how.forGood);
@@ -97,20 +102,35 @@ export class World {
   }
 
   /**
-   * Ends a machine for good and wipes its disk, even if its process is already down. False if the machine has never
-   * run, or is destroyed already.
+   * Crashes a node and keeps it down, whether it runs or not. Of overlapping outages, the latest end counts.
+   *
+   * @returns The function that ends this outage; undefined for a standby node, which is not in the cluster yet.
    */
-  destroy(id: NodeId): boolean {
+  holdDown(id: NodeId, how: Outage): (() => void) | undefined {
     const node = this.node(id);
-    if (node.life === 0 || node.destroyed) return false;
-    if (!this.crash(id, { mode: 'machine', forGood: true })) {
-      // The fault that stopped the process must not restart it.
-      node.life++;
-      node.aborted = false;
-    }
-    node.destroyed = true;
-    this.wipeDisk(id);
-    return true;
+    if (node.life === 0) return undefined;
+    const outage = { ...how };
+    node.outages.add(outage);
+    // The fault that made the process abort must not restart it.
+    node.aborted = false;
+    this.crash(id, outage);
+    return () => {
+      if (outage.forGood || !node.outages.delete(outage)) return;
+      node.machineUp = [...node.outages].every(({ mode }) => mode === 'process');
+      if (node.outages.size === 0) this.restart(id);
+    };
+  }
+
+  /** Like {@link holdDown}, for a pause. A process that is down is suspended as soon as it restarts. */
+  holdPaused(id: NodeId): (() => void) | undefined {
+    const { life, pauses } = this.node(id);
+    if (life === 0) return undefined;
+    const pause = Symbol();
+    pauses.add(pause);
+    this.pause(id);
+    return () => {
+      if (pauses.delete(pause) && pauses.size === 0) this.resume(id);
+    };
   }
 
   /** Suspends the process; its events wait. False unless it is running. */
@@ -211,6 +231,7 @@ export class World {
     node.life++;
     node.running = false;
     node.stalled = false;
+    node.pauses.clear();
     node.aborted = cause === 'abort';
     node.machineUp = machineUp;
     node.service = undefined;

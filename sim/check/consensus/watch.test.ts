@@ -1,16 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
+import { FaultExcuses } from '../excuses.ts';
+import { EndOfRunReachability } from '../reachability.ts';
 import { verdictLine } from '../testdata/check-events.ts';
 import { MapWatchCheck } from './watch.ts';
 
 const cut: FaultRecord = { kind: 'isolate', line: '', targets: ['g'], startMs: 5_000, endMs: 30_000, effects: 1 };
+
+/** CPUs are always busy, and disks for a twentieth of the time. */
+function excusesOf(faults: readonly FaultRecord[]) {
+  const services = { gateways: ['g'], metadata: ['m'] };
+  return new FaultExcuses(
+    { faults, services, busyMsOf: (_, device, { startMs, endMs }) => (endMs - startMs) / (device === 'cpu' ? 1 : 20) },
+    new EndOfRunReachability(new Map(), faults, services),
+  );
+}
 
 /** Epochs 1 to 4, a second apart; maps must be seen within 10 s. */
 function stage() {
   const check = new MapWatchCheck(10_000);
   for (let epoch = 1; epoch <= 4; epoch++) check.onInstalled(epoch, 1_000 * epoch);
   const verdict = (faults: readonly FaultRecord[] = [], nowMs = 60_000) => {
-    check.close(faults, nowMs, () => []);
+    check.close(excusesOf(faults), nowMs, () => []);
     return verdictLine(check);
   };
   return { check, verdict };
@@ -72,9 +83,27 @@ describe('I14 watches', () => {
       const { check } = stage();
       check.onSeen('g', 3, 3_100);
       if (arrives) check.onSeen('g', 4, 40_000);
-      check.close([], arrives ? 90_000 : 40_000, () => overloads);
+      check.close(excusesOf([]), arrives ? 90_000 : 40_000, () => overloads);
       expect(verdictLine(check)).toMatch(isExcused ? /^held.*an overloaded CPU delayed 1 past/ : /^violated/);
     }
+  });
+
+  it.each([
+    ['held', { targets: ['g'] }],
+    ['held', { targets: ['m'] }],
+    ['held', { targets: ['m'], kind: 'slow-cpu' }],
+    ['held', { targets: ['m'], kind: 'wipe-disk', endMs: 6_000 }],
+    ['held', { endMs: 41_000 }],
+    ['violated', { endMs: 39_000 }],
+    ['violated', { startMs: 15_000 }],
+    ['violated', { effects: 0 }],
+    ['violated', { targets: ['m'], endMs: 6_000 }],
+    ['violated', { targets: ['m'], kind: 'slow-disk' }],
+    ['violated', { targets: ['data-1', 'another-gateway'] }],
+  ])('is %s if a map never comes under the fault %j', (expected, fault) => {
+    const { check, verdict } = stage();
+    check.onSeen('g', 3, 3_100);
+    expect(verdict([{ ...cut, endMs: null, ...fault }])).toContain(expected);
   });
 
   it('excuses processes under a fault, stopped ones, and those that had no time', () => {

@@ -1,26 +1,13 @@
 import type { NodeId } from '../../host.ts';
 import { IntervalUnion, type TimeInterval } from '../../record/moves/spans.ts';
-import type { FaultRecord } from '../../record/schema.ts';
 import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
+import type { FaultExcuses } from '../excuses.ts';
 
 /** The number of recent epochs whose time of installation is remembered. */
 const REMEMBERED = 4_096;
 /** Maximum number of late map deliveries that are kept to be judged at the end, when all faults are known. */
 const MAX_DELAYS = 1_024;
-
-/** The kinds of faults that are planned operator actions, and so do not excuse a late map. */
-const OPERATIONS: ReadonlySet<string> = new Set([
-  'add-nodes',
-  'drain',
-  'leave',
-  'set-weight',
-  'pause-moves',
-  'scrub',
-  'transfer-leader',
-  'add-metadata-member',
-  'remove-metadata-member',
-]);
 
 /** A process received an epoch late, or never. */
 interface Delay {
@@ -101,25 +88,24 @@ export class MapWatchCheck extends Check {
   }
 
   /**
-   * Judges the late map deliveries. A delay is excused if any fault was active during it or shortly before.
-   * The deadline starts anew after an overload, in which requests for the map may time out while they are queued.
+   * Judges the late map deliveries. The deadline starts anew after a fault that can delay the map, and after an
+   * overload, in which requests for the map may time out while they are queued.
    *
    * @param overloadsFor - Returns the periods in which the CPU of a process or of a metadata node was overloaded.
    */
-  close(faults: readonly FaultRecord[], nowMs: number, overloadsFor: (node: NodeId) => readonly TimeInterval[]): void {
+  close(excuses: FaultExcuses, nowMs: number, overloadsFor: (node: NodeId) => readonly TimeInterval[]): void {
     for (const [node, watcher] of this.#watchers) {
       if (watcher.running && watcher.epoch > 0 && watcher.epoch < this.#newest)
         this.#noteDelay(node, watcher, nowMs, true);
     }
     for (const { node, epoch, installedMs, seenMs } of this.#delays) {
-      const isExcused = faults.some(
-        ({ kind, startMs, endMs }) =>
-          !OPERATIONS.has(kind) &&
-          startMs <= seenMs &&
-          (endMs ?? Number.POSITIVE_INFINITY) + this.#withinMs >= installedMs,
-      );
-      if (isExcused) continue;
-      if (!this.#hadTime({ startMs: installedMs, endMs: Math.min(seenMs, nowMs) }, overloadsFor(node))) {
+      const delay = { startMs: installedMs, endMs: Math.min(seenMs, nowMs) };
+      // After a fault, metadata may first have to elect a leader.
+      const faults = excuses
+        .forLateMap(node, delay)
+        .map(({ startMs, endMs }) => ({ startMs, endMs: endMs + this.#withinMs }));
+      if (!this.#hadTime(delay, faults)) continue;
+      if (!this.#hadTime(delay, [...faults, ...overloadsFor(node)])) {
         this.#lateByOverload++;
         continue;
       }
@@ -137,10 +123,10 @@ export class MapWatchCheck extends Check {
     return [`${this.tally.evaluated} maps at ${this.#watchers.size} processes${late}`, 'no process reported its maps'];
   }
 
-  /** Whether a delay includes a stretch without overload that is longer than the deadline. */
-  #hadTime(delay: TimeInterval, overloads: readonly TimeInterval[]): boolean {
+  /** Whether a delay includes a stretch without an excuse that is longer than the deadline. */
+  #hadTime(delay: TimeInterval, excused: readonly TimeInterval[]): boolean {
     const union = new IntervalUnion();
-    for (const { startMs, endMs } of overloads.toSorted((a, b) => a.endMs - b.endMs)) union.add(startMs, endMs);
+    for (const { startMs, endMs } of excused.toSorted((a, b) => a.endMs - b.endMs)) union.add(startMs, endMs);
     return union.gapsIn(delay).some(({ startMs, endMs }) => endMs - startMs > this.#withinMs);
   }
 

@@ -48,7 +48,7 @@ export class ConvergenceCheck extends Check {
     faults: readonly FaultRecord[],
     trafficEndedMs: number,
     dataNodes: number,
-    reach: Pick<EndOfRunReachability, 'decides' | 'divided' | 'hindrance'>,
+    reach: Pick<EndOfRunReachability, 'decides' | 'divided'>,
     nowMs: number,
     excuse?: string,
   ): void {
@@ -72,8 +72,6 @@ export class ConvergenceCheck extends Check {
       this.#notJudged = 'no majority of metadata can be reached to order repairs';
     } else if (reach.divided) {
       this.#notJudged = 'a partition without an end may block repairs';
-    } else if (reach.hindrance !== undefined) {
-      this.#notJudged = `a fault without an end (${reach.hindrance}) may block repairs`;
     } else if (excuse !== undefined) {
       this.#notJudged = excuse;
     } else if (this.#truth.lost > 0 && this.#truth.lost === this.#truth.underReplicated) {

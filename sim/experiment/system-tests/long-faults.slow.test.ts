@@ -4,6 +4,7 @@ import { BlockArrival } from '../../store/datanode/block-arrival.ts';
 import { BlockIndex } from '../../store/datanode/disk/block-index.ts';
 import { DiskHealth } from '../../store/datanode/disk/disk-health.ts';
 import { Transfer } from '../../store/datanode/transfer.ts';
+import { Repairs } from '../../store/metadata/moves/repairs.ts';
 import { Partition } from '../../store/metadata/state/partition.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
@@ -53,6 +54,18 @@ describe('read errors', () => {
     expect(record.workLeft).toBeUndefined();
   });
 
+  it.each([
+    ['two copies', { replication: 2, data: { count: 6 } }],
+    ['2+1 on flash with a cache', { code: '2+1', data: { count: 6, disk: { kind: 'nvme' }, cacheBytes: '20kb' } }],
+  ])('that never pass are repaired around under %s, before another machine is lost', async (_, cluster) => {
+    const faults = [unreadable(1), { kind: 'crash', mode: 'machine', target: 'data-2', at: 180_000 }];
+    const record = await play(200_000, { ...cluster, partitions: 32 }, faults, {
+      traffic: { mix: { get: 3, put: 1 } },
+    });
+    expect([violated(record), verdictOf(record, 'I1'), verdictOf(record, 'I8')]).toEqual([[], 'held', 'held']);
+    expect(record.figures['lostPartitions']?.value).toBe(0);
+  });
+
   it('on one disk lose nothing if the other copy is destroyed before they pass', async () => {
     const faults = [
       unreadable(1, { duration: 200_000 }),
@@ -62,12 +75,15 @@ describe('read errors', () => {
     expect([violated(record), verdictOf(record, 'I1'), verdictOf(record, 'I8')]).toEqual([[], 'held', 'held']);
   });
 
-  it('that never pass hold up a drain, until the operator gives the nodes empty disks', async () => {
-    const faults = [unreadable(2), { kind: 'drain', target: nodes(2), at: 10_000 }];
-    const wipe = { kind: 'wipe-disk', target: nodes(2), at: 70_000, duration: 100 };
-    const isDrained = async (all: object[]) =>
-      !(await play(120_000, { replication: 2 }, all)).figures['timeToDrainMs']?.why;
-    expect([await isDrained(faults), await isDrained([...faults, wipe])]).toEqual([false, true]);
+  it('that never pass end a drain like lost machines, with the same data reported as lost', async () => {
+    const outcome = async (fault: object) => {
+      const record = await play(200_000, { replication: 2 }, [fault, { kind: 'drain', target: nodes(2), at: 10_000 }]);
+      const reported = record.notices?.filter(({ kind }) => kind === 'blocks-lost');
+      return { violated: violated(record), reported, isDrained: !record.figures['timeToDrainMs']?.why };
+    };
+    const ofMachines = await outcome({ kind: 'crash', mode: 'machine', target: nodes(2), at: 1_000 });
+    expect(ofMachines.reported).toHaveLength(1);
+    expect(await outcome(unreadable(2))).toEqual(ofMachines);
   });
 
   it('excuse failed reads while they last, but no block that the store gives up', async () => {
@@ -107,6 +123,29 @@ describe('convergence', () => {
       if (arrivals++ < 10) start.call(this);
     });
     expect(violated(await slowDrain())).toEqual(['I8-leftovers']);
+  });
+
+  it.each([
+    { kind: 'slow-disk', target: 'data-2', factor: 1.1 },
+    { kind: 'slow-disk', target: 'metadata-1', factor: 2 },
+    { kind: 'slow-cpu', target: 'gateway-1', factor: 2 },
+    { kind: 'read-errors', target: 'data-2', rate: 0.01 },
+  ])('is demanded of a store that starts no repair, in spite of %j', async (fault) => {
+    vi.spyOn(Repairs.prototype, 'start').mockReturnValue([]);
+    const wipe = { kind: 'wipe-disk', target: 'data-1', at: 1_000, duration: 100 };
+    expect(violated(await play(5_000, {}, [wipe, { ...fault, at: 500 }]))).toContain('I8');
+  });
+
+  it('is excused by a slow disk only if the repair waits for that disk', async () => {
+    const verdictAt = async (factor: number) => {
+      const faults = [
+        { kind: 'wipe-disk', target: 'data-1', at: 1_000, duration: 100 },
+        { kind: 'slow-disk', target: 'data-1', at: 8_000, factor },
+      ];
+      const cluster = { settings: { metadata: { transfers: { bytesPerSecond: 500 } } } };
+      return verdictOf(await play(9_000, cluster, faults, { convergeWithin: 20_000 }), 'I8');
+    };
+    expect([await verdictAt(1.1), await verdictAt(5_000)]).toEqual(['violated', 'not-judged']);
   });
 
   it('is demanded of a store that throws its copies away', async () => {
@@ -181,6 +220,7 @@ describe.each([
     ['is only unavailable if they abort under a fault that ends', [away('sync-failure', HOUR)], false],
     ['is lost if they abort for good', [away('sync-failure')], true],
     ['is lost if they have crashed for good', [away('crash')], true],
+    ['is lost if they crash for good while down', [away('crash', HOUR), away('crash', { at: 30_000 })], true],
     ['is lost if a power loss keeps them down', [away('crash', { ...HOUR, lost: 1 })], true],
     ['is lost if their disks are wiped later', [away('isolate'), away('wipe-disk', { at: 35_000, duration: 1 })], true],
   ])('%s', async (_, faults, isLost) => {
@@ -214,5 +254,45 @@ describe('a machine that is destroyed while its process is down', () => {
     const ofRunning = await outcome([destroy]);
     expect(ofRunning[0]).toBeGreaterThan(0);
     expect(await outcome([{ ...on, kind }, destroy])).toEqual(ofRunning);
+  });
+});
+
+describe.each(['none', '20gb'])('two faults on the only node, with %s stored,', (stored) => {
+  const FAULTS = {
+    crash: { kind: 'crash', duration: 10_000 },
+    'lasting crash': { kind: 'crash' },
+    wipe: { kind: 'wipe-disk', duration: 10_000 },
+  };
+  const names = Object.keys(FAULTS) as (keyof typeof FAULTS)[];
+
+  it.each(names.flatMap((first) => names.map((second) => [first, second])))('both count: %s, %s', async (...pair) => {
+    const faults = pair.map((name, at) => ({ ...FAULTS[name], target: 'data-1', at: 1_000 + 8_000 * at }));
+    const record = await play(25_000, { replication: 1, writeQuorum: 1, data: { count: 1 }, stored }, faults);
+    const { unavailableSeconds, lostPartitions } = record.figures;
+    expect(violated(record)).toEqual([]);
+    expect(Number(lostPartitions?.value) > 0).toBe(pair.includes('wipe'));
+    if (pair.every((name) => name === 'crash')) expect(unavailableSeconds?.value).toBeCloseTo(18, 0);
+    else expect(unavailableSeconds?.atLeast).toBe(true);
+  });
+});
+
+describe('objects of gigabytes', () => {
+  const playWith = (settings: object, fill = 'clients') => {
+    const traffic = { rate: 1, keys: { count: 1 }, sizes: { kind: 'fixed', bytes: 2e9 }, mix: { get: 1, put: 1 } };
+    return play(2_000, { data: { count: 9 }, partitions: 64, settings }, [], { traffic, fill });
+  };
+
+  it('are stored and read on default settings, and the run waits for them', async () => {
+    const { figures, operations } = await playWith({});
+    expect(operations[0]?.requests).toBeGreaterThan(0);
+    expect(figures['availability']?.value).toBe(1);
+  });
+
+  it.each([
+    [{ client: { deadlineMs: 5_000 } }, 'clients', /stored within 5 s.*client\.deadlineMs$/],
+    [{ client: { deadlineMs: 1_000 } }, 'bulk', /read within 1 s.*client\.deadlineMs$/],
+    [{ metadata: { orphans: { graceMs: 6_000 } } }, 'clients', /stored within 6 s.*orphans\.graceMs$/],
+  ])('are refused by the name of the setting %j', async (settings, fill, message) => {
+    await expect(playWith(settings, fill)).rejects.toThrow(message);
   });
 });

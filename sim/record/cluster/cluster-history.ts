@@ -131,11 +131,11 @@ export class ClusterHistory {
   nodeState(id: NodeId, state: TrackedProcessState, nowMs: number, mayRestart: boolean): void {
     const node = this.#table.get(id);
     const before = node.process;
-    if (before === state) return;
+    this.#losses.setDead(id, state === 'down' && !mayRestart);
+    if (before === state) return this.#durability.update(nowMs);
     node.setProcess(state, nowMs);
     if (state === 'down') this.#endLeadership(id, nowMs);
     this.truth.setRunning(id, state === 'up');
-    this.#losses.setDead(id, state === 'down' && !mayRestart);
     this.#timeline.setRunning(id, state === 'up', nowMs);
     this.#durability.update(nowMs);
     const came = before === 'absent' ? 'joined' : 'came back';

@@ -17,14 +17,6 @@ describe('crash', () => {
     expect(effects()).toBe(60);
   });
 
-  it('does not restart a machine that was destroyed meanwhile', () => {
-    const { kernel, world } = stage({ kind: 'crash', target: 'data-1', atMs: 100, durationMs: 100 });
-    kernel.run(150);
-    expect([world.destroy('data-1'), world.destroy('data-1')]).toEqual([true, false]);
-    kernel.run(300);
-    expect(world.node('data-1').state).toBe('down');
-  });
-
   it('takes the data with a machine that never comes back, and no other', () => {
     for (const { kept, ...fault } of [
       { mode: 'machine', kept: false },
@@ -37,6 +29,52 @@ describe('crash', () => {
       kernel.run(150);
       expect(world.node('data-1').disk.usedBytes, JSON.stringify(fault)).toBe(kept ? 3 : 0);
     }
+  });
+});
+
+describe('a fault on a node that is down', () => {
+  const FAULTS = [
+    { kind: 'crash', durationMs: 200 },
+    { kind: 'crash', durationMs: 500, mode: 'machine' },
+    { kind: 'crash', durationMs: 200, lost: 1 },
+    { kind: 'crash' },
+    { kind: 'crash', mode: 'machine' },
+    { kind: 'wipe-disk', durationMs: 100 },
+    { kind: 'wipe-disk', durationMs: 600 },
+    { kind: 'wipe-disk' },
+    { kind: 'rolling-restart', durationMs: 900, downMs: 400 },
+  ];
+
+  /** Plays faults that start 100 ms apart. */
+  function outcome(...faults: ({ kind: string } | undefined)[]) {
+    const script = faults.flatMap((fault, at) => (fault ? { ...fault, target: 'data-1', atMs: 100 * (at + 1) } : []));
+    const { kernel, world, host } = stage(script);
+    const node = world.node('data-1');
+    new DiskScript(host()).write('log', [1, 2, 3]);
+    kernel.run(201);
+    const upMs = kernel.runUntil(() => node.state === 'up', 5_000) ? kernel.nowMs : Infinity;
+    return { upMs, bytes: node.disk.usedBytes, isSilent: !node.machineUp };
+  }
+
+  it.each(FAULTS)('after %j counts with the latest end and the worst damage', (first) => {
+    for (const second of FAULTS) {
+      const alone = [outcome(first), outcome(undefined, second)];
+      expect(outcome(first, second), JSON.stringify(second)).toEqual({
+        upMs: Math.max(...alone.map(({ upMs }) => upMs)),
+        bytes: Math.min(...alone.map(({ bytes }) => bytes)),
+        isSilent: alone.some(({ isSilent }) => isSilent),
+      });
+    }
+  });
+
+  it.each([
+    [{ kind: 'crash', durationMs: 200 }, { kind: 'pause', durationMs: 500 }, 700],
+    [{ kind: 'crash', durationMs: 500 }, { kind: 'pause', durationMs: 100 }, 600],
+    [{ kind: 'pause', durationMs: 200 }, { kind: 'pause', durationMs: 500 }, 700],
+    [{ kind: 'crash', mode: 'machine' }, { kind: 'replace-machine', durationMs: 100 }, 300],
+    [{ kind: 'crash', durationMs: 500 }, { kind: 'replace-machine', durationMs: 100 }, 600],
+  ])('%j and %j end at %d ms', (first, second, upMs) => {
+    expect(outcome(first, second).upMs).toBe(upMs);
   });
 });
 

@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import { percent } from '../../units.ts';
 import { defineFault } from './fault.ts';
-
-/** Matches no life of a node, so this fault does not restart it. */
-const NEVER = -1;
+import { holdingFault } from './shared/holding.ts';
 
 /** The process ends. After the duration it starts again with what its disk has kept. */
 export const crash = defineFault({
@@ -28,20 +26,13 @@ export const crash = defineFault({
     return `crash ${mode === 'machine' ? 'the machine of ' : ''}${target}${forGood}${why}`;
   },
   start: ({ world, targets, params: { mode, lost }, endMs, random }) => {
-    const ended: { readonly id: string; readonly life: number }[] = [];
-    for (const node of targets) {
-      const forGood = (node.running && lost > 0 && random.next() < lost) || endMs === Number.POSITIVE_INFINITY;
+    const releases = targets.flatMap(({ id, life }) => {
+      const forGood = (life > 0 && lost > 0 && random.next() < lost) || endMs === Number.POSITIVE_INFINITY;
+      const release = world.holdDown(id, { mode, forGood });
       // A machine that never comes back is gone with its data: as much is lost as with a disk that is destroyed.
-      const isDestroyed = forGood && mode === 'machine' && world.destroy(node.id);
-      if (!isDestroyed && !world.crash(node.id, { mode, forGood })) continue;
-      ended.push({ id: node.id, life: forGood ? NEVER : node.life });
-    }
-    return {
-      stop: () => {
-        // If the process was restarted or has crashed again since, this fault must not restart it.
-        for (const { id, life } of ended) if (world.node(id).life === life) world.restart(id);
-      },
-      effects: () => ended.length,
-    };
+      if (release && forGood && mode === 'machine') world.wipeDisk(id);
+      return release ?? [];
+    });
+    return holdingFault(releases);
   },
 });

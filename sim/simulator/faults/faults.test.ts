@@ -37,7 +37,7 @@ describe('faults take effect, say so, and end', () => {
     expect(beats('data-1').failures).not.toContain('refused');
   });
 
-  it('a crash of what is down already has no effect, and its end restarts nothing of others', () => {
+  it('a crash of what is down already counts, but its end restarts nothing of others', () => {
     const { world, kernel, injector } = cluster([
       { kind: 'crash', target: 'data-1', atMs: 100, durationMs: 100 },
       { kind: 'crash', target: 'data-1', atMs: 120, durationMs: 10 },
@@ -45,7 +45,7 @@ describe('faults take effect, say so, and end', () => {
     kernel.run(150);
     expect(world.node('data-1').state).toBe('down');
     kernel.run(300);
-    expect(injector.windows().map(({ effects }) => effects)).toEqual([1, 0]);
+    expect(injector.windows().map(({ effects }) => effects)).toEqual([1, 1]);
     expect(world.node('data-1').incarnation).toBe(2);
   });
 

@@ -16,9 +16,10 @@ export const foreignDisk = defineFault({
   params: { other: targetSchema.describe('the owner of the copied disk; of several, the first') },
   selectors: ['other'],
   describe: ({ target, params }) => `${target} gets the disk of ${targetText(params.other)}`,
-  start: ({ world, targets, group }) => {
+  start: (context) => {
+    const { world, targets, group } = context;
     const donor = group('other').find((node) => !targets.includes(node));
     if (donor === undefined) return { stop: () => {}, effects: () => 0 };
-    return changeWhileStopped(world, targets, (id) => world.replaceDisk(id, donor.id));
+    return changeWhileStopped(context, (id) => world.replaceDisk(id, donor.id));
   },
 });

@@ -1,4 +1,5 @@
 import { defineFault } from './fault.ts';
+import { holdingFault } from './shared/holding.ts';
 
 /** The process stops (SIGSTOP, a long garbage collection, a frozen virtual machine), then goes on. */
 export const pause = defineFault({
@@ -9,13 +10,5 @@ export const pause = defineFault({
   duration: 'optional',
   params: {},
   describe: ({ target }) => `pause ${target}`,
-  start: ({ world, targets }) => {
-    const stopped = targets.filter((node) => world.pause(node.id)).map(({ id, life }) => ({ id, life }));
-    return {
-      stop: () => {
-        for (const { id, life } of stopped) if (world.node(id).life === life) world.resume(id);
-      },
-      effects: () => stopped.length,
-    };
-  },
+  start: ({ world, targets }) => holdingFault(targets.flatMap(({ id }) => world.holdPaused(id) ?? [])),
 });

@@ -41,8 +41,8 @@ class CrashLoop implements EventHandler {
   readonly #node: SimulatedNode;
   readonly #upMs: () => number;
   readonly #downMs: () => number;
-  /** The node's `life` after this loop crashed it; −1 while the node runs. */
-  #ended = -1;
+  /** Ends the current outage; undefined between two. */
+  #release: (() => void) | undefined;
   #next: EventId;
 
   constructor(world: World, node: SimulatedNode, upMs: () => number, downMs: () => number) {
@@ -55,10 +55,8 @@ class CrashLoop implements EventHandler {
 
   onEvent(): void {
     const wasDown = this.#restart();
-    if (!wasDown && this.#world.crash(this.#node.id, { mode: 'process' })) {
-      this.crashes++;
-      this.#ended = this.#node.life;
-    }
+    if (!wasDown) this.#release = this.#world.holdDown(this.#node.id, { mode: 'process' });
+    if (this.#release) this.crashes++;
     const delayMs = wasDown ? this.#upMs() : this.#downMs();
     this.#next = this.#world.kernel.schedule(delayMs, this, 0, undefined);
   }
@@ -68,11 +66,11 @@ class CrashLoop implements EventHandler {
     this.#restart();
   }
 
-  /** Returns whether this loop had crashed the process. Restarts it, unless it was started or ended again since. */
+  /** Ends this loop's outage. Returns whether it had one. */
   #restart(): boolean {
-    if (this.#ended < 0) return false;
-    if (this.#node.life === this.#ended) this.#world.restart(this.#node.id);
-    this.#ended = -1;
+    if (this.#release === undefined) return false;
+    this.#release();
+    this.#release = undefined;
     return true;
   }
 }

@@ -10,7 +10,7 @@ export const wipeDisk = defineFault({
   duration: 'optional',
   params: {},
   describe: ({ target }) => `wipe the disk of ${target}`,
-  start: ({ world, targets }) => changeWhileStopped(world, targets, (id) => world.wipeDisk(id)),
+  start: (context) => changeWhileStopped(context, (id) => context.world.wipeDisk(id)),
 });
 
 /**
@@ -27,5 +27,9 @@ export const replaceMachine = defineFault({
   duration: 'optional',
   params: {},
   describe: ({ target }) => `replace ${target}`,
-  start: ({ world, targets }) => changeWhileStopped(world, targets, (id) => world.replaceMachine(id)),
+  start: (context) => {
+    // The new machine stands in for one that was lost for good, but shares any outage that has an end.
+    for (const { outages } of context.targets) for (const outage of outages) if (outage.forGood) outages.delete(outage);
+    return changeWhileStopped(context, (id) => context.world.replaceMachine(id));
+  },
 });

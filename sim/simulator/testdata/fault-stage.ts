@@ -8,8 +8,8 @@ import { instantNetwork, smallNode } from './simulator.ts';
 
 const registry = new FaultRegistry(WORLD_FAULTS);
 
-/** A world with listening nodes and one fault, which records its events. */
-export function stage(fault: FaultSpec, ids: readonly string[] = ['data-1', 'peer-1']) {
+/** A world with listening nodes and some faults, which records its events. */
+export function stage(faults: FaultSpec | FaultSpec[], ids: readonly string[] = ['data-1', 'peer-1']) {
   const kernel = new Kernel('new-faults');
   const events: TraceEvent[] = [];
   const hosts = new Map<string, Host>();
@@ -32,7 +32,7 @@ export function stage(fault: FaultSpec, ids: readonly string[] = ['data-1', 'pee
     });
     world.start(id);
   }
-  const injector = new FaultInjector(world, registry, [fault]);
+  const injector = new FaultInjector(world, registry, [faults].flat());
   injector.arm();
   return {
     kernel,

@@ -1,22 +1,15 @@
-import type { SimulatedNode } from '../../node.ts';
-import type { World } from '../../world.ts';
-import type { ActiveFault } from '../fault.ts';
+import type { ActiveFault, FaultContext } from '../fault.ts';
+import { holdingFault } from './holding.ts';
 
-/** Stops the processes, changes their disks or machines, and restarts them when the fault ends. */
+/** Stops the processes, changes their disks or machines, and keeps them down until the fault ends. */
 export function changeWhileStopped(
-  world: World,
-  targets: readonly SimulatedNode[],
+  { world, targets, endMs }: FaultContext<unknown>,
   change: (id: string) => void,
 ): ActiveFault {
-  const lives = targets.map(({ id }) => {
-    world.crash(id, { mode: 'machine' });
-    change(id);
-    return { id, life: world.node(id).life };
+  const releases = targets.flatMap(({ id }) => {
+    const release = world.holdDown(id, { mode: 'machine', forGood: endMs === Number.POSITIVE_INFINITY });
+    if (release) change(id);
+    return release ?? [];
   });
-  return {
-    stop: () => {
-      for (const { id, life } of lives) if (world.node(id).life === life) world.restart(id);
-    },
-    effects: () => lives.length,
-  };
+  return holdingFault(releases);
 }

@@ -1,0 +1,104 @@
+import type { NodeId } from '../host.ts';
+import type { TimeInterval } from '../record/moves/spans.ts';
+import { type FaultRecord, GRAY_FAULTS } from '../record/schema.ts';
+import type { EndOfRunReachability, GatewayAndMetadataNodes } from './reachability.ts';
+
+export type Device = 'disk' | 'cpu';
+
+/** The faults of a finished run, and what is known of their effects. */
+export interface FaultEvidence {
+  readonly faults: readonly FaultRecord[];
+  readonly services: GatewayAndMetadataNodes;
+  /** Returns an upper bound of the time for which a device had work in a period; by default it always had. */
+  readonly busyMsOf?: (node: NodeId, device: Device, period: TimeInterval) => number;
+}
+
+/** What the store did and believed while it should have healed. */
+export interface HealingEvidence {
+  readonly period: TimeInterval;
+  readonly dataNodes: readonly NodeId[];
+  /** The reachable data nodes that metadata did not count as healthy at some time in the period's second half. */
+  readonly distrusted: readonly NodeId[];
+  /** Whether the store has tried the work that is late. No fault of a data node delays what was never ordered. */
+  readonly wasTried: boolean;
+}
+
+/** The faults that only make a device slower. */
+const SLOWED_DEVICES: Readonly<Record<string, Device>> = {
+  'slow-cpu': 'cpu',
+  'slow-disk': 'disk',
+  'disk-stalls': 'disk',
+  'iops-limit': 'disk',
+  'disk-bandwidth-limit': 'disk',
+};
+
+/** A slowed device that had work for less than this share of a delay is not what the store waited for. */
+const MIN_BUSY_SHARE = 0.1;
+
+/** Planned operator actions, which excuse no late map. */
+const OPERATIONS: ReadonlySet<string> = new Set([
+  'add-nodes',
+  'drain',
+  'leave',
+  'set-weight',
+  'pause-moves',
+  'scrub',
+  'transfer-leader',
+  'add-metadata-member',
+  'remove-metadata-member',
+]);
+
+/** The faults that cost a metadata member its log, so that the group may never answer again. */
+const LOG_LOSSES: ReadonlySet<string> = new Set([
+  'wipe-disk',
+  'replace-machine',
+  'foreign-disk',
+  'roll-back-disk',
+  'lying-sync',
+]);
+
+/** Decides which faults can have made the store late. A fault excuses only what it can cause. */
+export class FaultExcuses {
+  readonly #evidence: FaultEvidence;
+  readonly #reach: EndOfRunReachability;
+
+  constructor(evidence: FaultEvidence, reach: EndOfRunReachability) {
+    this.#evidence = evidence;
+    this.#reach = reach;
+  }
+
+  /** The periods in which faults on a process or on metadata may have kept a map from that process. */
+  forLateMap(node: NodeId, delay: TimeInterval): TimeInterval[] {
+    const { faults, services } = this.#evidence;
+    return faults.flatMap((fault) => {
+      if (OPERATIONS.has(fault.kind)) return [];
+      const members = services.metadata.filter((id) => this.#impairs(fault, id, delay));
+      if (members.length === 0 && !this.#impairs(fault, node, delay)) return [];
+      const isLasting = members.some((id) => LOG_LOSSES.has(fault.kind) || !this.#reach.has(id));
+      return { startMs: fault.startMs, endMs: isLasting ? Infinity : (fault.endMs ?? Infinity) };
+    });
+  }
+
+  /** The kind of a fault without an end that may have held up repairs, moves or deletions; undefined if none can. */
+  forLateWork({ period, dataNodes, distrusted, wasTried }: HealingEvidence): string | undefined {
+    const { faults, services } = this.#evidence;
+    const hinders = (fault: FaultRecord, id: NodeId): boolean => {
+      if (services.metadata.includes(id)) return this.#impairs(fault, id, period);
+      // Gateways move no data, but their reports can make metadata avoid a node.
+      if (services.gateways.includes(id)) return distrusted.length > 0;
+      if (!dataNodes.includes(id)) return false;
+      if (distrusted.includes(id) || fault.kind === 'full-disk') return true;
+      return wasTried && this.#impairs(fault, id, period);
+    };
+    return faults
+      .filter(({ kind, endMs }) => endMs === null && GRAY_FAULTS.has(kind))
+      .find((fault) => fault.targets.some((id) => this.#reach.has(id) && hinders(fault, id)))?.kind;
+  }
+
+  #impairs({ kind, targets, effects }: FaultRecord, node: NodeId, period: TimeInterval): boolean {
+    if (effects === 0 || !targets.includes(node)) return false;
+    const device = SLOWED_DEVICES[kind];
+    const busyMs = (device && this.#evidence.busyMsOf?.(node, device, period)) ?? Infinity;
+    return busyMs >= MIN_BUSY_SHARE * (period.endMs - period.startMs);
+  }
+}
