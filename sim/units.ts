@@ -124,25 +124,29 @@ export function formatNumber(value: number, digits = 3): string {
 }
 
 /** Formats a size in decimal units, `12.3 MB`, as figures are printed, or in binary ones, `64 KiB`, as settings are. */
-export function formatBytes(bytes: number, kilo: 1000 | 1024 = 1000): string {
+export function formatBytes(bytes: number, kilo: 1000 | 1024 = 1000, digits = 3): string {
   if (!Number.isFinite(bytes)) return NO_SAMPLE;
   const units = kilo === 1000 ? ['B', 'kB', 'MB', 'GB', 'TB', 'PB'] : ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
   let step = 0;
   let scaled = bytes;
   for (; Math.abs(scaled) >= kilo - 0.5 && step < units.length - 1; step++) scaled /= kilo;
-  return `${formatNumber(scaled)} ${units[step]}`;
+  return `${formatNumber(scaled, digits)} ${units[step]}`;
 }
 
 /** Formats a duration or a point in time in a natural unit: `340 ms`, `63.2 s`, `14 min`, `3.1 h`. */
 export function formatMs(ms: number): string {
+  return formatMsWithDigits(ms, 3);
+}
+
+export function formatMsWithDigits(ms: number, digits: number): string {
   if (!Number.isFinite(ms)) return NO_SAMPLE;
   const size = Math.abs(ms);
   // A value that rounds to 1,000 ms is printed as 1 s.
-  if (Math.round(size) < SECOND_MS) return `${formatNumber(ms)} ms`;
-  if (size < 5 * MINUTE_MS) return `${formatNumber(ms / SECOND_MS)} s`;
-  if (size < 2 * HOUR_MS) return `${formatNumber(ms / MINUTE_MS)} min`;
-  if (size < 2 * DAY_MS) return `${formatNumber(ms / HOUR_MS)} h`;
-  return `${formatNumber(ms / DAY_MS)} days`;
+  if (Math.round(size) < SECOND_MS) return `${formatNumber(ms, digits)} ms`;
+  if (size < 5 * MINUTE_MS) return `${formatNumber(ms / SECOND_MS, digits)} s`;
+  if (size < 2 * HOUR_MS) return `${formatNumber(ms / MINUTE_MS, digits)} min`;
+  if (size < 2 * DAY_MS) return `${formatNumber(ms / HOUR_MS, digits)} h`;
+  return `${formatNumber(ms / DAY_MS, digits)} days`;
 }
 
 /** Formats a configured time without visible rounding: `250 ms`, `61.25 s`, `5 min`. */

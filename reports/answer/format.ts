@@ -1,5 +1,5 @@
 import type { Figure } from '../../sim/record/schema.ts';
-import { formatBytes, formatMs, formatNumber, NO_SAMPLE } from '../../sim/units.ts';
+import { formatBytes, formatMs, formatMsWithDigits, formatNumber, NO_SAMPLE } from '../../sim/units.ts';
 
 type Unit = Figure['unit'];
 
@@ -11,30 +11,36 @@ export function formatPercent(share: number, digits = 2): string {
 }
 
 /** Formats a figure's value with its unit. A lower bound gets a sign: `≥ 12 s`. */
-export function formatValue(value: number | null, unit: Unit, atLeast = false): string {
+export function formatValue(value: number | null, unit: Unit, atLeast = false, digits = 3): string {
   if (value === null || !Number.isFinite(value)) return NO_SAMPLE;
-  return `${atLeast ? '≥\u202f' : ''}${formatPlain(value, unit)}`;
+  return `${atLeast ? '≥\u202f' : ''}${formatPlain(value, unit, digits)}`;
 }
 
-function formatPlain(value: number, unit: Unit): string {
+/** The significant digits with which two different values do not print alike, as a near miss and its limit would. */
+export function digitsToTellApart(one: number | null, other: number | null, unit: Unit): number {
+  const differ = (digits: number) => formatValue(one, unit, false, digits) !== formatValue(other, unit, false, digits);
+  return [3, 4, 5, 6, 7, 8].find(differ) ?? 3;
+}
+
+function formatPlain(value: number, unit: Unit, digits: number): string {
   switch (unit) {
     case 'ms':
-      return formatMs(value);
+      return formatMsWithDigits(value, digits);
     case 's':
-      return formatMs(value * 1000);
+      return formatMsWithDigits(value * 1000, digits);
     case 'bytes':
-      return formatBytes(value);
+      return formatBytes(value, 1000, digits);
     case 'fraction':
       // Near 100 % the remainder matters: 99.97 % must not round to 100 %.
       return formatPercent(
         value,
-        value > 0.9 && value < 1 ? Math.min(9, Math.max(3, 1 - Math.floor(Math.log10(1 - value)))) : 3,
+        value > 0.9 && value < 1 ? Math.min(9, Math.max(digits, 1 - Math.floor(Math.log10(1 - value)))) : digits,
       );
     case 'per-second':
-      return `${formatNumber(value)}/s`;
+      return `${formatNumber(value, digits)}/s`;
     case 'ratio':
     case 'count':
-      return formatNumber(value);
+      return formatNumber(value, digits);
   }
 }
 

@@ -27,7 +27,7 @@ export const requestOutcomesChart: Chart = {
     `Look for dips and failures where faults begin and end. Drag across any time chart to zoom all of them.${page.seeds > 1 ? ` They show seed ${page.seed}, the ${page.isWorstSeed ? 'worst' : 'median'} of ${page.sharedSeeds < page.seeds ? `the ${page.sharedSeeds} that all these variants ran` : page.seeds}.` : ''}`,
   legend: (page) => [
     ['area', 'quiet', `answered, ${sendOrResponseTimeLabel(false)}`],
-    ['area', 'bad', `lost, ${sendOrResponseTimeLabel(page.isBySending)}`],
+    ['area', 'bad', `failed, ${sendOrResponseTimeLabel(page.isBySending)}`],
     ...legendEntryIf(page.time.warmup > 0, 'area', 'warmup', 'warm-up, not counted'),
     ...objectiveLines(page, ['goodputPerS']).legend,
     ...page.objectives.flatMap(({ figure, says }) =>
@@ -37,7 +37,7 @@ export const requestOutcomesChart: Chart = {
   variants: (_page, { variant }) => [variant],
   switches: () => [],
   drawable: (page) => page.variants.some((variant) => variant.operations['all'] !== undefined),
-  table: { from: 'rate', columns: { t: 'time', answered: 'answered/s', failed: 'lost/s' } },
+  table: { from: 'rate', columns: { t: 'time', answered: 'answered/s', failed: 'failed/s' } },
   spec: (page) => ({
     config: CHART_CONFIG,
     width: 600,

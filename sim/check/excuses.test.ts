@@ -28,3 +28,15 @@ describe('the excuse for late work', () => {
     expect(excuses.forLateWork({ period, dataNodes: ['data', 'dead'], ...healing })).toBe(isExcused ? kind : undefined);
   });
 });
+
+it.each([
+  ['crash', ['m3'], 100],
+  ['crash', ['m2', 'm3'], Infinity],
+  ['crash', ['m3', 'gateway'], Infinity],
+  ['packet-loss', ['m3'], Infinity],
+])('a lasting %s of %j excuses a late map until %d ms', (kind, targets, endMs) => {
+  const faults = [{ kind, line: '', targets, startMs: 100, endMs: null, effects: 1 }];
+  const services = { gateways: ['gateway'], metadata: ['m1', 'm2', 'm3'] };
+  const excuses = new FaultExcuses({ faults, services }, new EndOfRunReachability(new Map(), faults, services));
+  expect(excuses.forLateMap('gateway', { startMs: 0, endMs: 9_000 })).toEqual([{ startMs: 100, endMs }]);
+});

@@ -48,6 +48,9 @@ const OPERATIONS: ReadonlySet<string> = new Set([
   'remove-metadata-member',
 ]);
 
+/** The faults that take a node out altogether. */
+const STOPS: ReadonlySet<string> = new Set(['crash', 'pause', 'isolate', 'wipe-disk']);
+
 /** The faults that cost a metadata member its log, so that the group may never answer again. */
 const LOG_LOSSES: ReadonlySet<string> = new Set([
   'wipe-disk',
@@ -70,12 +73,18 @@ export class FaultExcuses {
   /** The periods in which faults on a process or on metadata may have kept a map from that process. */
   forLateMap(node: NodeId, delay: TimeInterval): TimeInterval[] {
     const { faults, services } = this.#evidence;
+    const struck = services.metadata.filter((id) => faults.some(({ targets }) => targets.includes(id)));
+    const hasOtherMembers = faults.some(({ kind }) => kind.endsWith('-metadata-member'));
+    const keepsMajority = 2 * struck.length < services.metadata.length && !hasOtherMembers;
     return faults.flatMap((fault) => {
-      if (OPERATIONS.has(fault.kind)) return [];
+      const { kind, startMs } = fault;
+      const isOnProcess = this.#impairs(fault, node, delay);
       const members = services.metadata.filter((id) => this.#impairs(fault, id, delay));
-      if (members.length === 0 && !this.#impairs(fault, node, delay)) return [];
-      const isLasting = members.some((id) => LOG_LOSSES.has(fault.kind) || !this.#reach.has(id));
-      return { startMs: fault.startMs, endMs: isLasting ? Infinity : (fault.endMs ?? Infinity) };
+      if (OPERATIONS.has(kind) || (members.length === 0 && !isOnProcess)) return [];
+      // The other members carry on after one election.
+      if (keepsMajority && !isOnProcess && STOPS.has(kind)) return { startMs, endMs: startMs };
+      const isLasting = !keepsMajority && members.some((id) => LOG_LOSSES.has(kind) || !this.#reach.has(id));
+      return { startMs, endMs: isLasting ? Infinity : (fault.endMs ?? Infinity) };
     });
   }
 

@@ -55,6 +55,8 @@ export type ComparisonFacts = {
   };
   'evenness-not-compared': Variants & { hasObjective: boolean };
   /** `ratio` is the highest fair share of a data node over the lowest. */
+  /** `share` is the hottest key's share of the requests to data nodes. */
+  'default-hot-key': { share: number; busyShare: number };
   'shares-follow-speed': { ratio: number };
   'chance-favours': { low: ChanceLevel; high: ChanceLevel };
   'chance-is-high': { level: number; variant: string | null };

@@ -11,7 +11,7 @@ import { WorstP99Tracker } from './worst-p99.ts';
 export type OperationEndEvent = Extract<StoreEvent, { kind: 'operation' }>;
 
 /** The fields of a finished operation that go into the statistics. */
-export type EndedOperation = Pick<OperationEndEvent, 'op' | 'status' | 'latencyMs'>;
+export type EndedOperation = Pick<OperationEndEvent, 'op' | 'status' | 'latencyMs'> & { readonly error?: string };
 
 const OPS = ['get', 'put', 'head', 'delete', 'list', 'copy'] as const;
 const COUNTS = ['requests', 'failed', 'unknown'] as const;

@@ -13,6 +13,8 @@ export interface MetastabilityInput extends Pick<FigureInputs, 'faults' | 'bucke
   readonly all: OperationStatsRecord | undefined;
   /** How long an operation may take. */
   readonly deadlineMs: number;
+  /** Whether data was lost, so that its reads go on failing. */
+  readonly lacksData?: boolean;
 }
 
 /**
@@ -31,7 +33,7 @@ export interface MetastabilityInput extends Pick<FigureInputs, 'faults' | 'bucke
  *   down.
  *
  * @returns null without faults, with too little time or too few operations before or after them, and if goodput is low
- * for a known reason: a fault that lasts, or a higher load.
+ * for a known reason: lost data, a fault that lasts, or a higher load.
  */
 export function classifyMetastability(run: MetastabilityInput): StabilityState | null {
   const { faults, durationMs, warmupMs, deadlineMs } = run;
@@ -49,7 +51,9 @@ export function classifyMetastability(run: MetastabilityInput): StabilityState |
   if ([before, after, last].some(({ count }) => count < MIN_OPERATIONS)) return null;
   const low = [after, last].filter(({ okShare }) => okShare < MIN_GOODPUT_RATIO * before.okShare);
   const hasReason =
-    faults.some(({ endMs }) => endMs === null) || low.some(({ perMs }) => perMs > MAX_LOAD_RATIO * before.perMs);
+    run.lacksData ||
+    faults.some(({ endMs }) => endMs === null) ||
+    low.some(({ perMs }) => perMs > MAX_LOAD_RATIO * before.perMs);
   if (low.length === 0) return 'stable';
   if (hasReason) return null;
   return low.includes(last) ? 'metastable' : 'vulnerable';

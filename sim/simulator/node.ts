@@ -40,6 +40,7 @@ export interface NodeReading {
 export interface RequestRejector {
   /** How long a refusal takes. */
   readonly afterMs?: number | undefined;
+  readonly refusesAll?: boolean;
   refuses(request: Message): boolean;
 }
 

@@ -121,6 +121,12 @@ export class World {
     };
   }
 
+  /** Ends a node's outages that have no end of their own, as a new machine in its place does. */
+  endLastingOutages(id: NodeId): void {
+    const { outages } = this.node(id);
+    for (const outage of outages) if (outage.forGood) outages.delete(outage);
+  }
+
   /** Like {@link holdDown}, for a pause. A process that is down is suspended as soon as it restarts. */
   holdPaused(id: NodeId): (() => void) | undefined {
     const { life, pauses } = this.node(id);
@@ -191,6 +197,7 @@ export class World {
   replaceMachine(id: NodeId): void {
     this.wipeDisk(id);
     const node = this.node(id);
+    node.pauses.clear();
     node.incarnation = 0;
     node.machine++;
   }
@@ -231,7 +238,6 @@ export class World {
     node.life++;
     node.running = false;
     node.stalled = false;
-    node.pauses.clear();
     node.aborted = cause === 'abort';
     node.machineUp = machineUp;
     node.service = undefined;

@@ -33,5 +33,10 @@ export interface Compacted {
   readonly writtenBytes: number;
 }
 
+/** A data node has scanned its disk, and serves from now on. */
+export interface DiskOpened {
+  readonly kind: 'disk-opened';
+}
+
 /** Events that explain the time of work beside the clients' requests. Only the recorder reads them. */
-export type BackgroundEvent = PlannerState | Compacted;
+export type BackgroundEvent = PlannerState | Compacted | DiskOpened;

@@ -20,6 +20,9 @@ import { describeValidityWarning } from './validity-warning.ts';
 const BY_CHANCE = 'Chance alone gives a request imbalance of';
 
 export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
+  'default-hot-key': ({ share, busyShare }) =>
+    `One key gets ${formatPercent(share)} of the requests, and its nodes are up to ${formatPercent(busyShare)} busy. ` +
+    'That skew is only the default. If your keys are used evenly, write popularity: { kind: uniform } under keys',
   'unlike-log': ({ isSure, times, options }) => {
     const apart = times.map(
       ({ op, quantile, loggedMs, simulatedMs }) =>

@@ -1,7 +1,7 @@
 import { settingOf } from '../../../sim/notices/resources.ts';
 import type { ExposureFacts, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
 import { formatSettingValue, percent } from '../../../sim/units.ts';
-import { formatList, formatNumber } from '../format.ts';
+import { formatList, formatNumber, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeDefaultHardware, nameResourcePool } from './resources.ts';
 
@@ -86,6 +86,10 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `it can't be judged; run longer, or ask for more`,
   'equal-variants': ({ other }) =>
     `a variant is identical to ${other}: its settings change nothing; set something else, or leave one out`,
+  'equal-weights': ({ weights }) =>
+    'the disks differ in capacity, but by default all nodes have equal weights and get equal data; to fill them by ' +
+    'capacity, as serve does, write in cluster.data.overrides ' +
+    weights.map(({ weight, nodes }) => `weight: ${weight} for ${formatShortList(nodes)}`).join('; '),
   'slow-start-without-weight': ({ balancer }) =>
     `${balancer} ignores weight, which is all that slow start changes: a node that comes back gets its full load ` +
     'at once; smooth-weighted-round-robin goes by weight',

@@ -15,7 +15,7 @@ export interface PlottedMetric {
 }
 
 const MEASURES = {
-  lost: 'requests lost each second',
+  lost: 'failed requests each second',
   'under-replicated': 'under-replicated partitions',
   copied: 'bytes copied a second',
   imbalance: 'requests of the busiest data node over the mean',

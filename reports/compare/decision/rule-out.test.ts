@@ -73,7 +73,7 @@ describe('an objective that only calm time meets', () => {
 
 it('says what time lost is, and keeps a latency beside it', () => {
   const { result, figures } = answered({ rough: { slow: 100, lost: 2 }, gentle: {} });
-  expect(result).toContain('all waiting beyond 40 ms, plus 10 s for each lost request');
+  expect(result).toContain('all waiting beyond 40 ms, plus 10 s for each failed request');
   expect(figures.shown.map(({ figure }) => figure)).toEqual(expect.arrayContaining(['getP99Ms', 'timeLostMs']));
 });
 

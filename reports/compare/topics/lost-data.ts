@@ -33,8 +33,7 @@ const finding = defineFindings({
     section: 'happened',
     format: (facts: LossFacts) =>
       `${describeLosses('left data unreadable', facts)}; that data is intact, ` +
-      'but needs nodes that were replaced and had not returned when the run ended. ' +
-      'Data that clients have since overwritten or deleted still counts, here and in the time unavailable',
+      'but needs nodes that were replaced and had not returned when the run ended',
   },
   'kept-data': {
     label: 'remedy',
@@ -46,10 +45,10 @@ const finding = defineFindings({
 export function summariseLostData(compared: DecidedComparison): TopicFindings | undefined {
   const { scorecard, featuredLongRun } = compared;
   const losses = findLosses(compared);
-  // The long run that the answer describes has an alarm of its own.
-  const unsaid = losses.filter(({ variant }) => variant !== featuredLongRun?.variant.name);
-  const unreadable = findLosses(compared, partitionsLeftUnreadable);
   const isAlone = scorecard.variants.length === 1;
+  // The long run that a comparison describes has an alarm of its own.
+  const unsaid = losses.filter(({ variant }) => isAlone || variant !== featuredLongRun?.variant.name);
+  const unreadable = findLosses(compared, partitionsLeftUnreadable);
   const findings = [
     ...(unsaid.length > 0 ? [finding('lost-data', { losses: unsaid, isAlone })] : []),
     ...(unreadable.length > 0 ? [finding('unreadable-data', { losses: unreadable, isAlone })] : []),

@@ -34,7 +34,7 @@ function requestMarks(clips: readonly AnimationClip[]): Marks {
   return {
     good: clips.every(({ clients }) => clients.answered?.haveAllLimits) ? 'good' : 'good, or without a limit',
     slow: limits.length > 0 && `slow: ${describeSlowLimits(limits)}`,
-    lost: hasLost && 'lost',
+    lost: hasLost && 'failed',
   };
 }
 

@@ -36,7 +36,7 @@ export function loadPanelHtml(animation: RunAnimation, options: PanelOptions): H
 function formatClientImpact({ p99Ms, failed, slow, nodes }: ClusterFrame): Html {
   const queue = Math.max(0, ...nodes.filter(isRunning).map((node) => node.queue));
   return html`<span>p99 now <b>${p99Ms === null ? '–' : formatMs(p99Ms)}</b></span>
-${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} lost</span>`}
+${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} failed</span>`}
 ${slow > 0 && html`<span class="slow">${formatNumber(slow, 9)} slow</span>`}
 <span>longest queue${nodes.some(isLink) && ' at a node'} <b>${queue}</b></span>`;
 }

@@ -77,7 +77,7 @@ ${label !== '' && html`<text x="${x(labelMs)}" y="12">${label}</text>`}</g>`;
     return html`<g class="${panelColourClass(panel, side)}">${failed}</g>
 ${subject === 'load' && bars('moves', clip, clip.movedBytesPerS, movesTop, axis)}`;
   });
-  const titles = [...(isIncident ? ['good, slow and lost requests'] : []), ...lanes.map(({ title }) => title)];
+  const titles = [...(isIncident ? ['good, slow and failed requests'] : []), ...lanes.map(({ title }) => title)];
   return html`<svg width="100%" height="${bottom + 26}" role="img"
  aria-label="Over time: ${titles.join('; ')}">${bands}${times}${below}
 ${isIncident && requestOutcomeCharts(panels, { top: TOP_PX, heightPx: stackPx, endMs })}

@@ -76,9 +76,9 @@ it('adds reads, writes and lost requests, each once', () => {
 });
 
 it.each([
-  [{}, '>Lost there'],
-  [{ slo: [{ figure: 'getP50Ms', max: 9 }] }, '>Lost there'],
-  [{ slo: [{ figure: 'getP99Ms', max: 90 }] }, '>Slow or lost there'],
+  [{}, '>Failed there'],
+  [{ slo: [{ figure: 'getP50Ms', max: 9 }] }, '>Failed there'],
+  [{ slo: [{ figure: 'getP99Ms', max: 90 }] }, '>Slow or failed there'],
 ])('heads the count by what is known, and shows no count of attempts: %j', (limits, heading) => {
   const section = hotspotsSection({ shown: [run({ hotspots: [hot('a', 0, null)] }, limits)] })?.text;
   expect(section).toContain(heading);

@@ -25,6 +25,8 @@ export class DiskDamageTracker implements InjectedDamage {
   readonly #blocks = new Map<number, Map<string, WatchedBlock>>();
   /** Each node's ended process, until its successor has a lease. Meanwhile its index locates the node's blocks. */
   readonly #ended = new Map<NodeId, DataNode>();
+  /** The nodes whose disks a fault has changed, so that their indexes may be wrong. */
+  readonly #touched = new Set<NodeId>();
   /**
    * Caches the locations of one node's blocks for one kernel event, since a fault may flip thousands of bits at once.
    */
@@ -46,7 +48,13 @@ export class DiskDamageTracker implements InjectedDamage {
     return this.#blocks.get(partition)?.get(id);
   }
 
+  /** Whether a node's disk has an undamaged copy of a block, whether the node runs or not. */
+  holds(node: NodeId, block: BlockAt): boolean {
+    return this.#touched.has(node) ? this.#isIntact(node, block) : this.#processOf(node)?.locate(block) !== undefined;
+  }
+
   onCorrupted(node: NodeId, { file, offset, lengthBytes }: FileRange): void {
+    this.#touched.add(node);
     for (const place of this.#placesOn(node)) {
       const overlaps = place.offset < offset + lengthBytes && offset < place.offset + place.lengthBytes;
       if (overlaps && place.file === file) this.#inspect(node, place);
@@ -62,11 +70,13 @@ export class DiskDamageTracker implements InjectedDamage {
     const process = this.#cluster.dataNodes.get(node);
     if (!process?.hasOpenedDisk) return;
     this.#ended.set(node, process);
+    if (hasLied) this.#touched.add(node);
     if (hasLied) for (const block of process.inventory()) if (block.durable) this.#inspect(node, block);
   }
 
   /** Notes that a node's disk was replaced by an empty, an older or a foreign disk. */
   onDiskReplaced(node: NodeId): void {
+    this.#touched.add(node);
     for (const block of this.#all())
       if (!this.#isIntact(node, block) && block.spared.delete(node)) this.#onChange(block.partition);
   }

@@ -16,6 +16,7 @@ export class FullRedundancyTracker {
   readonly #restartedCorrupted = new Set<NodeId>();
   /** Replicas that lack blocks, by partition. */
   readonly #incomplete = new Map<number, Set<NodeId>>();
+  #deadDisks: readonly NodeId[] = [];
   #cutOff: ReadonlySet<NodeId> = new Set();
   #map: ClusterMap | undefined;
   #verdict: boolean | undefined;
@@ -38,6 +39,11 @@ export class FullRedundancyTracker {
 
   setCutOff(nodes: ReadonlySet<NodeId>): void {
     this.#cutOff = nodes;
+    this.changed();
+  }
+
+  setDeadDisks(nodes: readonly NodeId[]): void {
+    this.#deadDisks = nodes;
     this.changed();
   }
 
@@ -79,7 +85,9 @@ export class FullRedundancyTracker {
         replicas.every(
           (id) =>
             this.#world.node(id).state === 'up' &&
+            this.#world.node(id).service !== undefined &&
             !this.#cutOff.has(id) &&
+            !this.#deadDisks.includes(id) &&
             this.#incomplete.get(partition)?.has(id) !== true,
         ),
     );

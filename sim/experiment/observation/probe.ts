@@ -16,6 +16,7 @@ import type { Trial } from '../trial-input.ts';
 import type { TrafficDriver } from '../workload/driver.ts';
 import { sloLimitsOf } from './describe-trial.ts';
 import { CrashedClientLossCounter } from './down-clients.ts';
+import { isStoreDown, mayStopOrResumeStore } from './store-down.ts';
 import { withTrueLatency } from './true-time.ts';
 
 /** The reduced record of a probe, which is a trial that measures only the clients' figures and runs no checks. */
@@ -93,6 +94,7 @@ export class ClientMetricsObserver implements TickObserver {
     this.#cluster = cluster;
     cluster.world.kernel.originMs = originMs;
     cluster.world.kernel.observe(this);
+    cluster.world.fabric.overlays.onChange = () => this.#noteOutage();
   }
 
   watched(loads: readonly Load[]): readonly Load[] {
@@ -109,6 +111,7 @@ export class ClientMetricsObserver implements TickObserver {
 
   onTick(): void {
     this.#downClients.report();
+    this.#noteOutage();
     this.#closeBuckets(this.#nowMs());
   }
 
@@ -116,6 +119,7 @@ export class ClientMetricsObserver implements TickObserver {
     const event = traced as StoreEvent | ProcessLifecycleEvent;
     const cluster = this.#cluster;
     if (cluster === undefined) return;
+    if (mayStopOrResumeStore(event)) this.#noteOutage();
     if (event.kind === 'operation')
       this.#onOperation(withTrueLatency(event, cluster.world.node(node).drift, cluster.world.kernel.nowMs));
     else if (event.kind === 'process-started' || event.kind === 'process-ended')
@@ -168,6 +172,10 @@ export class ClientMetricsObserver implements TickObserver {
       checks: [],
       stoppedBy: this.#stoppedBy,
     };
+  }
+
+  #noteOutage(): void {
+    if (this.#cluster) this.#harm.setStoreDown(isStoreDown(this.#cluster), this.#nowMs());
   }
 
   #onOperation(operation: OperationEndEvent): void {

@@ -66,6 +66,22 @@ describe('read errors', () => {
     expect(record.figures['lostPartitions']?.value).toBe(0);
   });
 
+  it.each([
+    ['read-errors', 10_000],
+    ['read-errors', 75_000],
+    ['write-errors', 20_000],
+  ])('or other %s that end a node for good are repaired, also after %d ms of traffic', async (kind, duration) => {
+    const record = await play(duration, {}, [unreadable(1, { kind })], { traffic: { mix: { get: 1, put: 1 } } });
+    expect([violated(record), verdictOf(record, 'I8')]).toEqual([[], 'held']);
+    expect(record.figures['timeToFullRedundancyMs']?.atLeast).toBeUndefined();
+  });
+
+  it('that nothing detects leave I8 without a verdict', async () => {
+    const cluster = { settings: { dataNode: { scrub: 'off' } } };
+    const record = await play(5_000, cluster, [unreadable(1)], { traffic: { mix: { head: 1 } } });
+    expect(verdictOf(record, 'I8')).toBe('not-judged');
+  });
+
   it('on one disk lose nothing if the other copy is destroyed before they pass', async () => {
     const faults = [
       unreadable(1, { duration: 200_000 }),

@@ -13,6 +13,7 @@ import { findDomainCrowding } from './crowding.ts';
 import { RedundancyTracker } from './durability.ts';
 import type { InjectedDamage } from './injected-damage.ts';
 import type { TransferLedger } from './ledger.ts';
+import type { LiveBlocks } from './live-blocks.ts';
 import { ReportedLossVerifier } from './loss-verifier.ts';
 import type { NodeChange, TrackedNodes, TrackedProcessState } from './node-table.ts';
 import { ActualReplicaState } from './replica-truth.ts';
@@ -21,13 +22,16 @@ import { ActualReplicaState } from './replica-truth.ts';
 export type NonRequestStoreEvent = Exclude<StoreEvent, { kind: 'served' | 'attempt' | 'operation' }>;
 type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
 
+/** Unavailable partitions are looked at no more often than this, or each write would cost a pass over them. */
+const RECHECK_MS = 50;
+
 /**
  * Records the rare events that concern the cluster and not single requests: nodes, maps, replicas, moves and decisions.
  */
 export class ClusterHistory {
   readonly #table: TrackedNodes;
   readonly #ledger: TransferLedger;
-  readonly truth = new ActualReplicaState();
+  readonly truth: ActualReplicaState;
   readonly lateRace: PostTrafficRaceDetector;
   readonly #durability: RedundancyTracker;
   readonly #decisions = new CappedList<DecisionRecord>(2_000);
@@ -37,7 +41,8 @@ export class ClusterHistory {
   readonly changes = new CappedList<NodeChange>(1_000);
   readonly #corruptions = new Map<string, number>();
   readonly #run: { readonly warmupMs: number; readonly durationMs: number };
-  readonly #losses = new ReportedLossVerifier(this.truth);
+  readonly #losses: ReportedLossVerifier;
+  #nextRecheckMs = 0;
   #elections = 0;
   #epoch = -1;
   #map: ClusterMap | undefined;
@@ -53,7 +58,10 @@ export class ClusterHistory {
     timeline: MoveTimeline,
     buckets: TimeBuckets,
     run: { readonly warmupMs: number; readonly durationMs: number },
+    blocks?: LiveBlocks,
   ) {
+    this.truth = new ActualReplicaState(blocks);
+    this.#losses = new ReportedLossVerifier(this.truth, blocks);
     this.#table = table;
     this.#ledger = ledger;
     this.#timeline = timeline;
@@ -104,6 +112,8 @@ export class ClusterHistory {
       case 'lost':
         this.#losses.onReport(event);
         break;
+      case 'block-accepted':
+        return this.onBlocksChanged(nowMs);
       case 'corruption':
         this.#corruptions.set(event.found, (this.#corruptions.get(event.found) ?? 0) + 1);
         break;
@@ -141,6 +151,20 @@ export class ClusterHistory {
     const came = before === 'absent' ? 'joined' : 'came back';
     const verbs = { absent: 'went away', up: came, paused: 'was paused', down: 'went down' };
     this.changes.add({ node: id, atMs: nowMs, text: `${id} ${verbs[state]}` });
+  }
+
+  setStarting(id: NodeId, isStarting: boolean, nowMs: number): void {
+    this.truth.setStarting(id, isStarting);
+    this.#durability.update(nowMs);
+  }
+
+  /** Call this when blocks may have been copied, overwritten or deleted. */
+  onBlocksChanged(nowMs: number): void {
+    if (this.truth.unavailable === 0 || nowMs < this.#nextRecheckMs) return;
+    this.#nextRecheckMs = nowMs + RECHECK_MS;
+    this.#losses.dropObsoleteReports();
+    this.truth.recheckUnavailable();
+    this.#durability.update(nowMs);
   }
 
   setCutOff(nodes: ReadonlySet<NodeId>, nowMs: number): void {

@@ -26,3 +26,8 @@ export const NO_DAMAGE: InjectedDamage = { failingDisks: new Map(), blocksIn: ()
 export function nodesWithIntactCopy({ spared }: DamagedBlock, { failingDisks }: InjectedDamage): NodeId[] {
   return [...spared].filter((node) => failingDisks.get(node) !== 'for-good');
 }
+
+/** The nodes whose disks never read again. */
+export function nodesWithDeadDisk({ failingDisks }: InjectedDamage): NodeId[] {
+  return [...failingDisks].flatMap(([node, failure]) => (failure === 'for-good' ? node : []));
+}

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import { type InjectedDamage, NO_DAMAGE } from './injected-damage.ts';
+import type { LiveBlocks } from './live-blocks.ts';
 import type { ActualReplicaState } from './replica-truth.ts';
 import { type LossReport, ReportedLostBlocks } from './reported-losses.ts';
 
@@ -16,9 +17,24 @@ export class ReportedLossVerifier {
   /** The nodes that have not registered since losing their disk, so that metadata still names them as holders. */
   readonly #wiped = new Set<NodeId>();
   #damage = NO_DAMAGE;
+  readonly #isLive: (report: LossReport) => boolean;
+  /** Blocks that were lost, and whose objects have since been overwritten or deleted. */
+  #lostAndObsolete = 0;
 
-  constructor(truth: ActualReplicaState) {
+  constructor(truth: ActualReplicaState, blocks?: LiveBlocks) {
     this.#truth = truth;
+    this.#isLive = (report) => blocks?.has(report) ?? true;
+  }
+
+  /** A block whose object was overwritten or deleted keeps its partition unavailable no longer. */
+  dropObsoleteReports(): void {
+    for (const partition of this.#reports.partitions) {
+      const obsolete = this.#reports.takeObsolete(partition, this.#isLive);
+      const lost = this.#truth.isLost(partition) ? obsolete.filter((report) => !this.#isIntact(report)).length : 0;
+      this.#lostAndObsolete += lost;
+      if (lost > 0) this.#truth.confirmLost(partition);
+      if (!this.#reports.hasAnyIn(partition)) this.#truth.retractLost(partition);
+    }
   }
 
   onReport(event: LossReport): void {
@@ -56,10 +72,11 @@ export class ReportedLossVerifier {
   notices(): Notice[] {
     const reports = this.#reports.partitions.flatMap((partition) => this.#reports.in(partition));
     const intact = reports.filter((report) => this.#isIntact(report));
-    const intactIn = new Set(intact.map(({ partition }) => partition)).size;
+    const needed = intact.filter(this.#isLive);
+    const intactIn = new Set(needed.map(({ partition }) => partition)).size;
     return [
-      { blocks: reports.length - intact.length, isRetracted: false },
-      { blocks: intact.length, isRetracted: false, intactIn },
+      { blocks: reports.length - intact.length + this.#lostAndObsolete, isRetracted: false },
+      { blocks: needed.length, isRetracted: false, intactIn },
       { blocks: this.#reports.retracted, isRetracted: true },
     ].flatMap((facts) => (facts.blocks > 0 ? notice('blocks-lost', 'detail', facts) : []));
   }

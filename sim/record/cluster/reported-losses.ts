@@ -30,6 +30,23 @@ export class ReportedLostBlocks {
     this.#partitions.set(partition, (this.#partitions.get(partition) ?? new Map()).set(id, report));
   }
 
+  /** Removes and returns a partition's oldest reports, up to the first whose block an object still refers to. */
+  takeObsolete(partition: number, isLive: (block: LossReport) => boolean): LossReport[] {
+    const blocks = this.#partitions.get(partition);
+    const taken: LossReport[] = [];
+    for (const report of blocks?.values() ?? []) {
+      if (isLive(report)) return taken;
+      blocks?.delete(report.id);
+      taken.push(report);
+    }
+    this.#partitions.delete(partition);
+    return taken;
+  }
+
+  hasAnyIn(partition: number): boolean {
+    return this.#partitions.has(partition);
+  }
+
   /** Removes a node that has lost its disk from the holders of all blocks. */
   removeHolder(wiped: NodeId): void {
     for (const blocks of this.#partitions.values())

@@ -83,7 +83,14 @@ describe('an outage', () => {
       (ms) => (isDuringFault(ms) || isDuringFault(ms - 2_080) ? FAILED : {}),
       2_000,
     ],
-    ['errors in thin traffic', thin((ms) => (isDuringFault(ms) ? FAILED : {})), 1_510],
+    ['a few errors in thin traffic', thin((ms) => (isDuringFault(ms) ? FAILED : {})), 0],
+    [
+      'reads that find no metadata',
+      thin((ms) => (isDuringFault(ms) ? { ...FAILED, error: 'metadata-unavailable' } : {})),
+      1_510,
+    ],
+    ['failed writes, while no read is sent', (ms) => (isDuringFault(ms) ? { ...FAILED, op: 'put' } : {}), 0],
+    ['failed writes in traffic without reads', (ms) => ({ op: 'put', ...(isDuringFault(ms) && FAILED) }), 2_000],
     ['a third of the requests succeeding', (ms) => (ms % 30 ? FAILED : {}), 0],
     ['a pause of the traffic', (ms) => (isDuringFault(ms) ? null : {}), 0],
     ['a long queue that is served', (ms) => ({ latencyMs: 5 + ms }), 0],
@@ -93,8 +100,24 @@ describe('an outage', () => {
     expect(play(outcome).figureValues(0).outageMs).toEqual({ value });
   });
 
+  it.each([
+    ['lasts as long as the store is down', isDuringFault, [2_700, 4_900], 2_200],
+    ['does not include the errors long before or after', () => true, [3_400, 3_600], 200],
+    ['needs a request that notices', () => false, [3_000, 5_000], 0],
+  ])('in thin traffic %s', (_, fails, [fromMs = 0, toMs = 0], value) => {
+    const harm = play(
+      thin((ms) => (fails(ms) ? FAILED : {})),
+      { durationMs: 7_000 },
+    );
+    harm.setStoreDown(true, fromMs);
+    harm.setStoreDown(false, toMs);
+    expect(harm.figureValues(0).outageMs).toEqual({ value });
+  });
+
   it('shows in a closed loop, which sends nothing meanwhile', () => {
     const harm = play((ms) => (ms > 3_000 && ms < 5_000 ? null : stalled(ms)), { isClosedLoop: true });
+    harm.setStoreDown(true, 3_000);
+    harm.setStoreDown(false, 5_000);
     expect(harm.finish().outage).toEqual({ fromMs: 3_000, toMs: 5_000, ok: 0 });
   });
 

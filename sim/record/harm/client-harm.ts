@@ -51,11 +51,16 @@ export class ClientHarmTracker {
     this.#record(load, this.#outagesByLoad.get(load), ended, nowMs);
   }
 
+  /** Notes whether the store is in a state in which it can serve nobody. */
+  setStoreDown(isDown: boolean, nowMs: number): void {
+    for (const outages of [this.#outages, ...this.#outagesByLoad.values()]) outages.setStoreDown(isDown, nowMs);
+  }
+
   /** Counts the requests that a stopped client has lost since the last tick. */
   onLostByClient(requests: number, nowMs: number): void {
     const bucket = this.#buckets.at(Math.ceil(nowMs) - 1);
     this.#unanswered[bucket] = itemAt(this.#unanswered, bucket) + requests;
-    this.#outages.record(false, 0, nowMs, requests);
+    this.#outages.record({ op: 'get', status: 'unknown', latencyMs: 0 }, nowMs, requests);
   }
 
   /**
@@ -85,9 +90,9 @@ export class ClientHarmTracker {
   }
 
   #record(load: string, outages: LongestOutageFinder | undefined, ended: EndedOperation, nowMs: number): void {
-    const { op, status, latencyMs } = ended;
+    const { op, latencyMs } = ended;
     if (nowMs - latencyMs >= this.#run.durationMs) return;
-    outages?.record(status === 'ok', latencyMs, nowMs);
+    outages?.record(ended, nowMs);
     const byOp = this.#groups.get(load);
     if (byOp === undefined) return;
     let group = byOp.get(op);

@@ -1,3 +1,4 @@
+import type { EndedOperation } from '../operations.ts';
 import type { Outage } from '../schema.ts';
 
 /**
@@ -20,39 +21,55 @@ const MIN_OUTAGE_MS = 100;
  */
 const MIN_WAIT_RATIO = 10;
 /**
- * An outage needs this many requests, so that one slow request in sparse traffic is not one. Closed-loop traffic is
- * exempt, because its users send nothing while they wait.
+ * This many reads show by themselves that the whole store is down. Fewer may all have wanted the same dead nodes.
+ * Writes count only in traffic without reads, since they fail as soon as a quorum is missing.
  */
-const MIN_REQUESTS = 3;
+const MIN_READS = 15;
+/** A read that metadata never answered counts this often, because every key depends on metadata. */
+const METADATA_FAILURE_WEIGHT = 5;
+/** An outage with fewer reads needs the store to be down for this share of it. The rest is the clients' backoff. */
+const MIN_DOWN_SHARE = 0.5;
+const READS: ReadonlySet<string> = new Set(['get', 'head', 'list']);
 
 interface Run {
   readonly warmupMs: number;
   readonly durationMs: number;
-  readonly isClosedLoop: boolean;
 }
 
 /** A stretch of time that may turn out to be an outage. */
 interface CandidatePeriod {
   readonly fromMs: number;
   requests: number;
+  reads: number;
+  /** The time in which some request was waiting. */
+  waitedMs: number;
+  /** The latest stretch in which the store was mostly down, and for how long it was. */
+  down: { readonly fromMs: number; ms: number } | undefined;
   ok: number;
   failed: number;
   /** Requests that were sent, less {@link SENT_PER_SUCCESS} for each success. The outage ends where this peaks. */
   score: number;
   peakScore: number;
-  /** Whether the period has become long enough to count as an outage. */
+  /** Whether the period, up to its peak, ends in an outage. */
   isOutage: boolean;
 }
 
 /**
- * Finds the longest period in which requests were waiting or failing and almost none succeeded. It uses Kadane's
- * maximum-subarray scan, in constant memory.
+ * Finds the longest period in which requests were waiting or failing and almost none succeeded, and that either
+ * many reads or the store's true state show to be an outage. It uses Kadane's maximum-subarray scan.
  */
 export class LongestOutageFinder {
   readonly #run: Run;
   readonly #sent = new Uint32Array(KEPT_SLOTS);
   readonly #ok = new Uint32Array(KEPT_SLOTS);
   readonly #failed = new Uint32Array(KEPT_SLOTS);
+  readonly #readsSent = new Uint32Array(KEPT_SLOTS);
+  readonly #readsEnded = new Uint32Array(KEPT_SLOTS);
+  /** The times at which the store went down and came back, in turn, and how many of them the scan has passed. */
+  readonly #turnsMs: number[] = [];
+  #turnsPassed = 0;
+  #hasReads = false;
+  #waitingReads = 0;
   /** The first time slot that has not been evaluated yet. */
   #slot = 0;
   #waiting = 0;
@@ -65,12 +82,23 @@ export class LongestOutageFinder {
   }
 
   /** Counts requests that have just ended. Calls must come in order of time. */
-  record(isOk: boolean, latencyMs: number, nowMs: number, requests = 1): void {
+  record({ op, status, latencyMs, error }: EndedOperation, nowMs: number, requests = 1): void {
+    const isOk = status === 'ok';
     const ended = Math.floor(nowMs / SLOT_MS);
     while (this.#slot <= ended - KEPT_SLOTS) this.#judgeSlot();
-    addToSlot(this.#sent, Math.max(this.#slot, Math.floor((nowMs - latencyMs) / SLOT_MS)), requests);
+    const sent = Math.max(this.#slot, Math.floor((nowMs - latencyMs) / SLOT_MS));
+    addToSlot(this.#sent, sent, requests);
     addToSlot(isOk ? this.#ok : this.#failed, ended, requests);
     if (isOk && latencyMs < this.#fastestMs) this.#fastestMs = latencyMs;
+    if (!READS.has(op)) return;
+    const reads = error === 'metadata-unavailable' ? METADATA_FAILURE_WEIGHT : requests;
+    this.#hasReads = true;
+    addToSlot(this.#readsSent, sent, reads);
+    addToSlot(this.#readsEnded, ended, reads);
+  }
+
+  setStoreDown(isDown: boolean, nowMs: number): void {
+    if (isDown !== (this.#turnsMs.length % 2 === 1)) this.#turnsMs.push(nowMs);
   }
 
   /** The longest outage, and whether any outage went on when the traffic ended. */
@@ -86,10 +114,17 @@ export class LongestOutageFinder {
     const failed = takeSlot(this.#failed, slot);
     const waiting = this.#waiting;
     this.#waiting += sent - ok - failed;
+    const reads = takeSlot(this.#readsSent, slot);
+    const waitingReads = this.#waitingReads;
+    this.#waitingReads += reads - takeSlot(this.#readsEnded, slot);
     const fromMs = slot * SLOT_MS;
-    if (waiting + sent === 0 || fromMs < this.#run.warmupMs || fromMs >= this.#run.durationMs) return;
-    this.#period ??= { fromMs, requests: waiting, ok: 0, failed: 0, score: 0, peakScore: 0, isOutage: false };
+    const isDown = this.#isStoreDownAt(fromMs);
+    if ((waiting + sent === 0 && !isDown) || fromMs < this.#run.warmupMs || fromMs >= this.#run.durationMs) return;
+    this.#period ??= newPeriod(fromMs, waiting, waitingReads);
     const period = this.#period;
+    period.down = withSlot(period.down, fromMs, isDown);
+    if (waiting + sent > 0) period.waitedMs += SLOT_MS;
+    period.reads += reads;
     period.requests += sent;
     period.ok += ok;
     period.failed += failed;
@@ -99,17 +134,42 @@ export class LongestOutageFinder {
       this.#period = undefined;
   }
 
-  #extend(period: CandidatePeriod, toMs: number): void {
-    const { fromMs, requests, ok, failed } = period;
-    const lengthMs = toMs - fromMs;
-    const hasAnySuccess = Number.isFinite(this.#fastestMs);
-    period.peakScore = period.score;
-    period.isOutage ||=
-      lengthMs >= MIN_OUTAGE_MS &&
-      (failed > 0 || !hasAnySuccess || lengthMs >= MIN_WAIT_RATIO * this.#fastestMs) &&
-      (requests >= MIN_REQUESTS || this.#run.isClosedLoop);
-    if (period.isOutage && lengthMs > outageLengthMs(this.#longest)) this.#longest = { fromMs, toMs, ok };
+  #isStoreDownAt(timeMs: number): boolean {
+    while ((this.#turnsMs[this.#turnsPassed] ?? Infinity) <= timeMs) this.#turnsPassed += 1;
+    return this.#turnsPassed % 2 === 1;
   }
+
+  #extend(period: CandidatePeriod, toMs: number): void {
+    const { requests, reads, waitedMs, down, ok, failed } = period;
+    const isShownByRequests = (this.#hasReads ? reads : requests) >= MIN_READS;
+    const fromMs = isShownByRequests ? period.fromMs : (down?.fromMs ?? toMs);
+    const usualMs = Number.isFinite(this.#fastestMs) ? MIN_WAIT_RATIO * this.#fastestMs : 0;
+    const isFelt = failed > 0 || waitedMs >= Math.max(MIN_OUTAGE_MS, usualMs);
+    period.peakScore = period.score;
+    period.isOutage = isFelt && toMs - fromMs >= MIN_OUTAGE_MS;
+    if (period.isOutage && toMs - fromMs > outageLengthMs(this.#longest)) this.#longest = { fromMs, toMs, ok };
+  }
+}
+
+function newPeriod(fromMs: number, requests: number, reads: number): CandidatePeriod {
+  return {
+    fromMs,
+    requests,
+    reads,
+    waitedMs: 0,
+    down: undefined,
+    ok: 0,
+    failed: 0,
+    score: 0,
+    peakScore: 0,
+    isOutage: false,
+  };
+}
+
+/** Adds a slot to a stretch in which the store was mostly down, or ends the stretch if that is no longer so. */
+function withSlot(down: CandidatePeriod['down'], slotMs: number, isDown: boolean): CandidatePeriod['down'] {
+  const current = down && down.ms >= MIN_DOWN_SHARE * (slotMs - down.fromMs) ? down : undefined;
+  return isDown ? { fromMs: current?.fromMs ?? slotMs, ms: (current?.ms ?? 0) + SLOT_MS } : current;
 }
 
 export function outageLengthMs(outage: Outage | undefined): number {

@@ -65,6 +65,28 @@ export function drawSilentDamage(random: RandomChoices, { cluster, duration }: T
   return { faults, 'cluster.settings.dataNode': random.pick([{ scrub: 'off' }, { scrubPassMs: 2_000 }]) };
 }
 
+/** Settings that make an incident of a drawn scenario: writes, thin traffic, objectives, and often one more fault. */
+export function drawIncident(random: RandomChoices, { faults, duration }: TrialScenario) {
+  const put = random.pick([0, 0.3, 0.8]);
+  const more = random.pick([
+    { kind: 'crash', target: ['data-1', 'data-2'], duration: duration / 2 },
+    { kind: 'crash', target: ['data-1', 'data-2'], mode: 'machine' },
+    { kind: 'crash', target: 'role:metadata' },
+    { kind: 'crash', target: 'role:gateway', duration: duration / 3 },
+    { kind: 'full-disk', target: 'data-1' },
+    { kind: 'delay', target: 'data-1', byMs: 300 },
+  ]);
+  return {
+    // The census learns the keys from their puts.
+    fill: 'clients',
+    warmup: 0,
+    faults: random.flipCoin(0.7) ? [...faults, { ...more, at: duration / 4 + 7 }] : faults,
+    slo: random.pick([{}, { getP99Ms: { max: 100 } }, { availability: { min: 0.9 } }]),
+    'traffic.rate': random.pick([3, 30, 60]),
+    'traffic.mix': { get: 1 - put, put },
+  };
+}
+
 /** A CSV table of disks, as a user would import it. Disks are assigned to racks round-robin. */
 export function diskTableCsv(racks: readonly string[], terabytes: readonly number[]): string {
   const rows = terabytes.map((size, i) => `d${i + 1},h${i + 1},${racks[i % racks.length]},${size} TB,${size / 4} TB`);

@@ -9,7 +9,9 @@ import type { NodeId, TraceEvent } from '../../host.ts';
 import type { ProcessLifecycleEvent, SilentDiskFaultEvent } from '../../simulator/events.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { BlockAt } from '../../store/model.ts';
+import { ObjectCensus, type ObjectCounts } from './object-census.ts';
 
+const CENSUS_EVERY_MS = 200;
 const NO_MAP: ClusterMap = { epoch: 0, replication: 0, nodes: [], partitions: [] };
 
 /** What happened in a run, read from the simulated world. It shares no code with the recorder that it judges. */
@@ -20,12 +22,15 @@ export class Truth {
   /** Data nodes whose process ended, as `data-3 at 4000`. */
   readonly stops: string[] = [];
   /** Every client request, and every read that a data node served. Both are empty in a long run, which models flows. */
-  readonly requests: { key: string; calledMs: number; latencyMs: number; isOk: boolean }[] = [];
+  readonly requests: { key: string; op: string; calledMs: number; latencyMs: number; isOk: boolean }[] = [];
   readonly reads: { readonly node: NodeId; readonly atMs: number }[] = [];
   /** Each running data node's cumulative disk busy time, sampled at every hundredth of an ordinary run's traffic. */
   readonly busy: { readonly atMs: number; readonly diskMs: ReadonlyMap<NodeId, number> }[] = [];
   /** At the same times, the partitions with an owner whose disk is unreadable, or no longer has the bytes of time 0. */
   readonly damaged: { readonly atMs: number; readonly partitions: number }[] = [];
+  /** The state of the objects that clients have stored, several times a second of an ordinary run, and at its end. */
+  readonly objects: ObjectCounts[] = [];
+  unreadKeys = 0;
   /** For each partition, the time for which it had too few replicas to be read. Only long runs have it. */
   readonly outageMs = new Map<number, number>();
   /** The periods in which some owner of a partition was stopped or held none of its data. */
@@ -76,6 +81,8 @@ export class TruthWatcher implements LongRunWatcher {
   /** For each node whose disk was wiped, the partitions of which it has received a block since. */
   readonly #refilled = new Map<NodeId, Set<number>>();
   #cluster: Cluster | undefined;
+  #census: ObjectCensus | undefined;
+  readonly #keys = new Set<string>();
   /** The copies at time 0, with the checksums of their bytes on the disk. */
   #copies: readonly (BlockAt & { readonly node: NodeId; readonly checksum: number | undefined })[] = [];
   #long: { readonly run: LongRun; readonly atMs: number; readonly writtenBytes: number } | undefined;
@@ -89,15 +96,22 @@ export class TruthWatcher implements LongRunWatcher {
       maps.last = event.map;
       if (!maps.first.partitions[0]?.replicas.length) maps.first = event.map;
     }
+    if (event.kind === 'operation' && event.op === 'put') this.#keys.add(event.key);
     if (atMs < 0) return;
+    if (atMs >= (this.truth.objects.at(-1)?.atMs ?? 0) + CENSUS_EVERY_MS) this.#countObjects(atMs);
     this.#trackOwners(node, event, atMs);
     if (event.kind === 'copied') copies.push({ atMs, bytes: event.sizeBytes });
     if (event.kind === 'process-ended' && node.startsWith('data')) stops.push(`${node} at ${Math.round(atMs)}`);
     if (event.kind === 'served' && event.op === 'read' && event.ok) reads.push({ node, atMs });
     if (event.kind === 'operation') {
-      const { key, latencyMs, status } = event;
-      requests.push({ key, latencyMs, calledMs: atMs - latencyMs, isOk: status === 'ok' });
+      const { key, op, latencyMs, status } = event;
+      requests.push({ key, op, latencyMs, calledMs: atMs - latencyMs, isOk: status === 'ok' });
     }
+  }
+
+  #countObjects(atMs: number): void {
+    const { objects, maps } = this.truth;
+    if (this.#census) objects.push(this.#census.count(this.#keys, maps.last.replication, atMs));
   }
 
   #trackOwners(node: NodeId, event: StoreEvent | ProcessLifecycleEvent | SilentDiskFaultEvent, atMs: number): void {
@@ -114,6 +128,7 @@ export class TruthWatcher implements LongRunWatcher {
     if (activity !== 'playing the traffic' || cluster === undefined) return;
     const { world } = cluster;
     const atMs = world.kernel.nowMs - this.#originMs;
+    this.#countObjects(atMs);
     const running = world.nodes().filter(({ spec, state }) => spec.role === 'data' && state === 'up');
     this.truth.busy.push({ atMs, diskMs: new Map(running.map((node) => [node.id, node.gauges().disk.busyMs])) });
     const isUnreadable = (id: NodeId) =>
@@ -124,18 +139,21 @@ export class TruthWatcher implements LongRunWatcher {
     this.truth.damaged.push({ atMs, partitions: new Set(damaged.map(({ partition }) => partition)).size });
   }
 
-  onStage(stage: TrialMilestone, { kernel, cluster }: RunningTrialContext): void {
+  onStage(stage: TrialMilestone, { kernel, cluster, readBack = [] }: RunningTrialContext): void {
     const { truth } = this;
     if (stage === 'filled') {
       this.#originMs = kernel.nowMs;
       this.#cluster = cluster;
+      this.#census = new ObjectCensus(cluster);
       this.#copies = [...cluster.dataNodes].flatMap(([node, process]) =>
         Array.from(process.inventory(), (block) => ({ ...block, node, checksum: checksumOn(cluster, node, block) })),
       );
       truth.maps.start = truth.maps.last;
       truth.partitionBytes = [...cluster.metadataViews.values()][0]?.partitionBytes() ?? [];
     }
+    if (stage === 'read-back') truth.unreadKeys = readBack.filter(({ found }) => found === undefined).length;
     if (stage !== 'settled') return;
+    this.#countObjects(kernel.nowMs - this.#originMs);
     this.#isOver = true;
     const { world } = cluster;
     const isIsolated = (id: NodeId) =>

@@ -1,3 +1,4 @@
+import type { Delivery } from '../fabric.ts';
 import type { SimulatedNode } from '../node.ts';
 import { type ActiveFault, defineFault, type FaultContext } from './fault.ts';
 import { interceptMessages } from './shared/intercept-messages.ts';
@@ -49,10 +50,11 @@ function hold(context: FaultContext<Record<string, never>>, clogs: ReadonlyMap<S
     const clogged = clogs.get(node);
     return clogged === undefined || kernel.nowMs < clogged.fromMs ? 0 : clogged.toMs - kernel.nowMs;
   };
-  return interceptMessages(context, (delivery) => {
+  const delay = (delivery: Delivery) => {
     const heldMs = Math.max(leftMs(delivery.from), leftMs(delivery.to));
     if (heldMs <= 0) return false;
     delivery.delayMs += heldMs;
     return true;
-  });
+  };
+  return interceptMessages(context, delay, false, (node) => leftMs(node) > 0);
 }

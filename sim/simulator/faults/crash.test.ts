@@ -70,6 +70,8 @@ describe('a fault on a node that is down', () => {
   it.each([
     [{ kind: 'crash', durationMs: 200 }, { kind: 'pause', durationMs: 500 }, 700],
     [{ kind: 'crash', durationMs: 500 }, { kind: 'pause', durationMs: 100 }, 600],
+    [{ kind: 'pause', durationMs: 500 }, { kind: 'crash', durationMs: 100 }, 600],
+    [{ kind: 'pause' }, { kind: 'replace-machine', durationMs: 100 }, 300],
     [{ kind: 'pause', durationMs: 200 }, { kind: 'pause', durationMs: 500 }, 700],
     [{ kind: 'crash', mode: 'machine' }, { kind: 'replace-machine', durationMs: 100 }, 300],
     [{ kind: 'crash', durationMs: 500 }, { kind: 'replace-machine', durationMs: 100 }, 600],

@@ -56,6 +56,10 @@ class Refusals implements RequestRejector {
     this.#random = random;
   }
 
+  get refusesAll(): boolean {
+    return this.#rate === 1 && this.#prefix === '';
+  }
+
   refuses(request: Message): boolean {
     if (!request.kind.startsWith(this.#prefix) || this.#random.next() >= this.#rate) return false;
     this.touched++;

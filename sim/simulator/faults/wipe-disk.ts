@@ -28,8 +28,7 @@ export const replaceMachine = defineFault({
   params: {},
   describe: ({ target }) => `replace ${target}`,
   start: (context) => {
-    // The new machine stands in for one that was lost for good, but shares any outage that has an end.
-    for (const { outages } of context.targets) for (const outage of outages) if (outage.forGood) outages.delete(outage);
+    for (const { id } of context.targets) context.world.endLastingOutages(id);
     return changeWhileStopped(context, (id) => context.world.replaceMachine(id));
   },
 });

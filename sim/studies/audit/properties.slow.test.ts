@@ -105,6 +105,10 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
     returning(MoveTimeline.prototype, 'setAtRest', undefined),
   ],
   answers: [{}, alwaysWins],
+  'worst-first': [
+    { faults: [{ ...crash(['data-1', 'data-2', 'data-3', 'data-4', 'data-5']), mode: 'machine' }] },
+    changing(lead, 'answerComparison', (answer: lead.Answer) => ({ ...answer, problems: answer.problems.slice(1) })),
+  ],
   sweeps: [{}, alwaysWins],
   'equal-racks-capacity': [{}, inFirstRack],
   'equal-racks-durability': [{}, changing(designs, 'repairMsOf', (ms) => 1e15 / ms)],

@@ -7,8 +7,9 @@ import { PROPERTIES_OF_ONE_RUN } from '../../search/properties/of-one-run.ts';
 import { playWithTruth } from '../../search/properties/property.ts';
 import type { FuzzTask, Unrunnable } from '../../search/worker.ts';
 import { PROPERTIES_OF_ANSWERS } from './of-answers.ts';
+import { WORST_FIRST } from './of-headlines.ts';
 
-export const PROPERTIES = [...PROPERTIES_OF_ONE_RUN, ...METAMORPHIC_PROPERTIES, ...PROPERTIES_OF_ANSWERS];
+export const PROPERTIES = [...PROPERTIES_OF_ONE_RUN, ...METAMORPHIC_PROPERTIES, ...PROPERTIES_OF_ANSWERS, WORST_FIRST];
 
 /** Entry point of a thread that audits figures. It is in sim/studies because some properties check studies' answers. */
 export default async function auditTask({ root, trial }: FuzzTask): Promise<TrialVerdict | Unrunnable> {

@@ -21,5 +21,5 @@ export function explainTimeLost({ limits }: TimeLostWindow): string {
           limits.map(({ load, op, ms }) => `${formatMs(ms)} for ${`${shorten(load, 20)} ${op}s`.trim()}`),
         );
   const waits = first ? `all waiting beyond ${beyond}, plus ` : '';
-  return `time lost is ${waits}${formatMs(LOST_REQUEST_PENALTY_MS)} for each lost request`;
+  return `time lost is ${waits}${formatMs(LOST_REQUEST_PENALTY_MS)} for each failed request`;
 }

@@ -150,7 +150,7 @@ export function figureLabelAndFormat({ figure, limitMs }: CauseFinding, { rows }
 }
 
 function describeOutcome({ limitMs }: Replayed): string {
-  return limitMs === null ? 'lost' : 'slow or lost';
+  return limitMs === null ? 'failed' : 'slow or failed';
 }
 
 function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed): string {

@@ -116,7 +116,7 @@ describe('a finding', () => {
     it('says which harm it explains', () => {
       expect(wordsOf(replays)).toEqual([
         'no fault or phase of traffic: even without any, 400 reads are slow at 800 requests/s',
-        'the crash of data-1 at 4 s: without it, no request is lost',
+        'the crash of data-1 at 4 s: without it, no request fails',
       ]);
     });
 

@@ -10,7 +10,7 @@ function answered(...made: Parameters<typeof incident>) {
 it('makes an outage the headline of a single variant, and prints the limit that it chose', () => {
   expect(answered({ only: { outageMs: 1_000, lost: 300, slow: 40 } })).toEqual([
     'No request succeeds for 1 s',
-    '300 requests are lost and 40 are slow, from 3 s to 4 s (slow: get over 40 ms, about 4 × the best median)',
+    '300 requests fail and 40 requests are slow, from 3 s to 4 s (slow: get over 40 ms, about 4 × the usual median)',
   ]);
 });
 
@@ -37,7 +37,7 @@ it('gives times that cover the requests that it counts', () => {
     sent: record.sent && { ...record.sent, unanswered: [0, 0, 0, 0, 0, 4] },
   }));
   const harm = answerComparison({ comparison, records: lateLosses }).lines.find(({ label }) => label === 'harm');
-  expect(harm?.text).toMatch(/^4 requests are lost and 2 are slow, from 3\ss to 6\ss/);
+  expect(harm?.text).toMatch(/^4 requests fail, from 5\ss to 6\ss; 2 requests are slow, from 3\ss to 4\ss/);
 });
 
 it.each([

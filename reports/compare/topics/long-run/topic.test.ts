@@ -44,8 +44,8 @@ describe('a long run that stands in for another store', () => {
 
   it('names no disk, and says whose time it gives', () => {
     const { longRun } = onSubstitute;
-    expect(headline({})).toMatch(/2.49 h on evenkeel’s own placement\./);
-    expect(headline({ disks })).toContain('may not fit. The fullest disk would reach about 93 %');
+    expect(headline({})).toMatch(/2.49 h on evenkeel’s own placement;/);
+    expect(headline({ disks })).toContain('may not fit;.*. The fullest disk would reach about 93 %');
     expect([...describeBottlenecks(longRun), ...describeDiskFill(longRun)].join()).not.toContain('osd.');
   });
 
@@ -65,7 +65,7 @@ describe('a long run that stands in for another store', () => {
   it('takes its verdict and its disk from the store’s own end state', () => {
     const endState = { fits: false, isUnplaced: false, disk: 'osd.7', fill: 0.934, limit: 0.9 };
     expect(headline({ disks, endState, events: [] })).toContain(
-      'not fit. The fullest disk, osd.7, would reach 93.4 %, above Ceph’s backfill-full ratio of 90 %',
+      'not fit; your objectives could not be judged. The fullest disk, osd.7, would reach 93.4 %, above Ceph’s backfill-full ratio of 90 %',
     );
     expect(headline({ disks, endState: { ...endState, fits: true, limit: 0.95 } })).toContain('Redundancy is back');
   });
@@ -87,7 +87,7 @@ describe('the answer of a long run', () => {
       longRun: { ...healed.longRun, ...change },
     });
     const full = changed({ disks: [{ id: 'a', name: 'a', host: 'a', before: 0.8, after: 0.93 }] });
-    expect(answerTo(healed)).toMatch(/^Redundancy is back after 2.49 h\./);
+    expect(answerTo(healed)).toMatch(/^Redundancy is back after 2.49 h; your objectives could not be judged/);
     expect(answerTo(full, healed)).toMatch(/^The data may not fit. The fullest disk, a, would reach 93 %/);
     expect(answerTo(stuck)).toMatch(/^The data does not fit.* 4 TB are left/);
   });

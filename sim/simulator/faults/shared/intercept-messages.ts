@@ -16,18 +16,20 @@ export function describeAffectedLinks(target: string, other: TargetSelector | un
 
 /**
  * Applies `touch` to messages between machines that the targets send or receive, or only to those exchanged with the
- * named peers. `touch` returns whether it affected a message. `dropsAll` says that no message passes.
+ * named peers. `touch` returns whether it affected a message. `dropsAll` says that no message passes, and
+ * `isHeld` that a node's messages are held back for now.
  */
 export function interceptMessages(
   { world, targets, group, params }: FaultContext<object>,
   touch: (delivery: Delivery) => boolean,
   dropsAll = false,
+  isHeld: (node: SimulatedNode) => boolean = () => false,
 ): ActiveFault {
   const hasPeers = 'other' in params && params.other !== undefined;
   return applyOverlays(
     [world.fabric],
     ({ overlays }) => overlays,
-    () => new Touch(new Set(targets), hasPeers ? new Set(group('other')) : undefined, touch, dropsAll),
+    () => new Touch(new Set(targets), hasPeers ? new Set(group('other')) : undefined, touch, dropsAll, isHeld),
   );
 }
 
@@ -38,17 +40,20 @@ class Touch implements LinkOverlay {
   readonly #peers: ReadonlySet<SimulatedNode> | undefined;
   readonly #touch: (delivery: Delivery) => boolean;
   readonly #dropsAll: boolean;
+  readonly #isHeld: (node: SimulatedNode) => boolean;
 
   constructor(
     nodes: ReadonlySet<SimulatedNode>,
     peers: ReadonlySet<SimulatedNode> | undefined,
     touch: (delivery: Delivery) => boolean,
     dropsAll: boolean,
+    isHeld: (node: SimulatedNode) => boolean,
   ) {
     this.#nodes = nodes;
     this.#peers = peers;
     this.#touch = touch;
     this.#dropsAll = dropsAll;
+    this.#isHeld = isHeld;
   }
 
   apply(delivery: Delivery): void {
@@ -57,6 +62,10 @@ class Touch implements LinkOverlay {
 
   separates(from: SimulatedNode, to: SimulatedNode): boolean {
     return this.#dropsAll && this.#covers(from, to);
+  }
+
+  holds(from: SimulatedNode, to: SimulatedNode): boolean {
+    return (this.#isHeld(from) || this.#isHeld(to)) && this.#covers(from, to);
   }
 
   #covers(from: SimulatedNode, to: SimulatedNode): boolean {

@@ -1,13 +1,16 @@
 import { mean, sum } from 'simple-statistics';
-import { readBuiltInFigure } from '../../../../sim/record/schema.ts';
+import { type RunRecord, readBuiltInFigure } from '../../../../sim/record/schema.ts';
 import { MIN_LARGE_GAP_BY_KIND } from '../../statistics/harm/gaps.ts';
-import { measureHarm, type TimeSpan } from '../../statistics/harm/incident.ts';
-import { countRequests, doOnlyWritesFail, sumOutcomes } from '../../statistics/harm/outcomes.ts';
+import { bucketsInSpan, measureHarm, type TimeSpan } from '../../statistics/harm/incident.ts';
+import { countRequests, doOnlyWritesFail, outcomesByBucket, sumOutcomes } from '../../statistics/harm/outcomes.ts';
 import type { SlowRequestThreshold } from '../../statistics/harm/slow-limits.ts';
 import { TIE_MARGIN } from '../../statistics/margins.ts';
 import { indexTrials } from '../../statistics/trials.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { findTransientSloMiss, type TransientSloMiss } from './transient-miss.ts';
+
+/** Fewer slow requests of an only variant are not worth a line. */
+export const MIN_SLOW_REQUESTS = 5;
 
 /** The requests that one variant lost or delayed during the incident, as means over the seeds. */
 export interface IncidentImpact extends TimeSpan {
@@ -15,7 +18,13 @@ export interface IncidentImpact extends TimeSpan {
   readonly lost: number;
   /** Present if all lost requests are writes. */
   readonly isOfWrites?: true;
+  /** From the first failed request to the last. Slow requests do not widen it. */
+  readonly failing?: TimeSpan;
+  /** The same for the slow requests, if others failed. */
+  readonly slowing?: TimeSpan;
   readonly slow: number;
+  /** The slow requests of the kinds for which the scenario writes no limit. */
+  readonly slowWithoutLimit: number;
   /** Whether `slow` counts only the excess, because many requests are also slow outside the incident. */
   readonly isBeyondUsual: boolean;
   /** The lost requests as a share of all requests sent in the span. */
@@ -47,7 +56,9 @@ export function findIncidentImpact(
   const isMany = lost + slow >= MIN_LARGE_GAP_BY_KIND.harmed;
   // A few long waits can decide a comparison.
   const isDeciding = slow > 0 && decision.figure === scorecard.harm.names.time && variant === decision.front?.against;
-  if (lost === 0 && !isMany && !isDeciding) return undefined;
+  const isNotable = scorecard.variants.length === 1 && slow >= MIN_SLOW_REQUESTS;
+  if (lost === 0 && !isMany && !isDeciding && !isNotable) return undefined;
+  const unwritten = { ...incident, limits: incident.limits.filter(({ source }) => source !== 'written') };
   const sentIn = (time: TimeSpan) => sumOutcomes(runs.map((run) => measureHarm(run, { ...incident, ...time }).sent));
   // The counts cover the whole incident, so use its span if many slow requests lie outside the variant's own span.
   const isScattered = (lost + slow) * runs.length > (1 + TIE_MARGIN) * (sentIn(ownSpan).lost + sentIn(ownSpan).slow);
@@ -58,13 +69,32 @@ export function findIncidentImpact(
     // A request that is lost on only one of the seeds must not be rounded away.
     lost: Math.round(lost) || lost,
     ...(doOnlyWritesFail(runs) && { isOfWrites: true }),
+    ...(lost > 0 && { failing: spanWith('lost', runs, incident.limits, span) }),
+    ...(lost > 0 && slow > 0 && { slowing: spanWith('slow', runs, incident.limits, span) }),
     slow,
+    slowWithoutLimit: mean(runs.map((run) => measureHarm(run, unwritten).slow)),
     isBeyondUsual: sent.slow > (1 + TIE_MARGIN) * sum(harms.map((harm) => harm.slow)),
     lostShare: sent.lost / countRequests(sent),
     slowShare: sent.slow / countRequests(sent),
     limits: incident.limits,
     strain: isMany ? findTransientSloMiss(runs, scorecard, { fromMs: span.fromMs, toMs: span.toMs }) : undefined,
   };
+}
+
+/** Narrows a span to the time from its first request with this outcome to its last. */
+function spanWith(
+  outcome: 'lost' | 'slow',
+  runs: readonly RunRecord[],
+  limits: readonly SlowRequestThreshold[],
+  { fromMs, toMs }: TimeSpan,
+): TimeSpan {
+  const edges = runs.flatMap((run) => {
+    const outcomes = outcomesByBucket(run, limits);
+    const hit = bucketsInSpan(run, { fromMs, toMs }).filter((bucket) => outcomes[bucket]?.[outcome]);
+    return hit.length > 0 ? [Math.min(...hit), Math.max(...hit) + 1].map((edge) => edge * run.buckets.widthMs) : [];
+  });
+  if (edges.length === 0) return { fromMs, toMs };
+  return { fromMs: Math.max(fromMs, Math.min(...edges)), toMs: Math.min(toMs, Math.max(...edges)) };
 }
 
 export function findLongOutage(variant: string, { comparison, records }: DecidedComparison): LongOutage | undefined {
@@ -77,11 +107,4 @@ export function findLongOutage(variant: string, { comparison, records }: Decided
     isTotal: runs.every(({ outage }) => outage?.ok === 0),
     atLeast: figures.some((figure) => figure?.atLeast),
   };
-}
-
-/** The outage to report as the headline, if the scenario has only one variant and no objective or `answeredBy`. */
-export function findHeadlineOutage(compared: DecidedComparison): LongOutage | undefined {
-  const { variants, slos, baseline } = compared.scorecard;
-  const isOpen = variants.length === 1 && slos.length === 0 && compared.records[0]?.scenario.answeredBy === undefined;
-  return isOpen ? findLongOutage(baseline, compared) : undefined;
 }

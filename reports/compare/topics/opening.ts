@@ -1,0 +1,133 @@
+import { groupBy } from '../../../sim/collections.ts';
+import { defineFindings, type Finding, findingAsLine, joinFindings } from '../../answer/findings.ts';
+import { MAX_HEADLINE_LENGTH } from '../../answer/headline.ts';
+import { markVariantList } from '../../answer/lines.ts';
+import type { ValidityAlarm } from './alarm.ts';
+import { findDataLossVerdict } from './lost-data.ts';
+import { findingOfProblem } from './problems/findings.ts';
+import { type Problem, rankProblems, worstOf } from './problems/ranking.ts';
+import type { DecidedComparison } from './topic.ts';
+import { judgeObjectives } from './verdict/topic.ts';
+
+/** What the topics of a comparison propose. */
+interface Proposals {
+  readonly alarm: ValidityAlarm | null;
+  /** The alarm as a headline. */
+  readonly urgent: Finding | undefined;
+  /** The answer to the scenario's question. */
+  readonly usual: Finding | undefined;
+  readonly found: readonly Finding[];
+}
+
+interface Opening {
+  readonly headline: Finding | undefined;
+  /** What must begin a line, because the headline does not say it. */
+  readonly openers: readonly Finding[];
+  readonly findings: readonly Finding[];
+  readonly problems: readonly Problem[];
+}
+
+const finding = defineFindings({
+  'of-recommended': {
+    label: 'harm',
+    format: ({ variants, text }: { variants: readonly string[]; text: string }) =>
+      `even with ${markVariantList(variants)}, ${text}`,
+  },
+});
+
+/** Chooses the headline: the worst thing that happened to an only variant, or the verdict of a comparison. */
+export function openAnswer(compared: DecidedComparison, proposals: Proposals): Opening {
+  const { scorecard, comparison } = compared;
+  const { alarm, urgent, usual, found } = proposals;
+  // In `compare backends` the store only models a proxy's backends.
+  const isOfStore = comparison.backends === undefined && alarm?.kind !== 'interrupted';
+  if (isOfStore && scorecard.variants.length === 1) return openForOneVariant(compared, proposals);
+  const ahead = urgent ?? findDataLossVerdict(compared, usual);
+  const isDisplaced = ahead && usual && alarm?.kind !== 'interrupted' && (urgent || usual.label !== 'doubt');
+  return {
+    headline: ahead ?? usual,
+    openers: isOfStore ? problemsOfRecommended(compared, found) : [],
+    findings: isDisplaced ? [...found, usual] : found,
+    problems: [],
+  };
+}
+
+function openForOneVariant(compared: DecidedComparison, { urgent, usual, found }: Proposals): Opening {
+  const problems = rankProblems(compared.scorecard.baseline, compared);
+  // Unfinished work has its place in the ranking. Any other alarm puts all figures in doubt, and keeps the headline.
+  const isRanked = urgent === undefined || urgent.kind === 'unfinished';
+  const { clauses, rest } = composeHeadline(problems, isRanked ? (urgent ?? usual) : usual, compared);
+  const unsaid = isRanked ? rest : [...clauses, ...rest];
+  const hasAlarmLine = found.some(({ label }) => label === 'alarm');
+  const inFirstLine = (each: Finding): Finding => {
+    const isAlarm = each.label === 'alarm' || (hasAlarmLine && isRanked && each.label === 'harm');
+    return { ...each, label: isAlarm ? 'alarm' : 'result' };
+  };
+  return {
+    headline: isRanked ? joinFindings(clauses) : urgent,
+    // Lost data has an alarm of its own.
+    openers: unsaid.filter(({ kind }) => kind !== 'data-lost').map(inFirstLine),
+    findings: found,
+    problems,
+  };
+}
+
+/**
+ * The headline has the worst problem and the verdict on the objectives. The answer to the scenario's own question
+ * stands between them if it fits.
+ *
+ * @param subject - That answer, such as the time of a repair, or that it never finishes.
+ */
+function composeHeadline(problems: readonly Problem[], subject: Finding | undefined, compared: DecidedComparison) {
+  const worst = worstOf(problems);
+  const objectives = judgeObjectives(compared.scorecard, worst && 'by-name');
+  // An alarm about unfinished work says more than that redundancy is missing.
+  const isToldBySubject = worst?.kind === 'under-replicated' && subject?.label === 'alarm';
+  const first = worst && !isToldBySubject ? findingOfProblem(worst) : undefined;
+  const own = [first?.kind, objectives?.kind].includes(subject?.kind) ? undefined : subject;
+  const isUnasked = own?.kind === 'figures' && compared.records[0]?.scenario.answeredBy === undefined;
+  const choices = [
+    ...(first && isUnasked ? [] : [[first, own, objectives]]),
+    [first ?? own, objectives],
+    [first ?? own, objectives && judgeObjectives(compared.scorecard, 'briefly')],
+    [first ?? own ?? objectives],
+  ].map((clauses) => clauses.filter((clause) => clause !== undefined));
+  const chosen = choices.find(fitsHeadline) ?? choices.at(-1) ?? [];
+  const unsaid = [own, objectives].flatMap((each) =>
+    each && !chosen.some(({ kind }) => kind === each.kind) ? each : [],
+  );
+  return { clauses: chosen, rest: [...passedOver(problems).map(findingOfProblem), ...unsaid] };
+}
+
+function fitsHeadline(clauses: readonly Finding[]): boolean {
+  const joined = joinFindings(clauses);
+  return joined === undefined || findingAsLine(joined).text.length <= MAX_HEADLINE_LENGTH;
+}
+
+/** The problems that are graver in kind than the one that leads. */
+function passedOver(problems: readonly Problem[]): Problem[] {
+  const leading = worstOf(problems)?.kind;
+  if (leading === 'outage') return problems.filter(({ kind }) => kind === 'data-unreadable');
+  if (leading === 'data-lost' || leading === 'data-unreadable') return [];
+  return problems.filter((problem) => problem.kind === 'requests-failed' && problem.isMinor);
+}
+
+/**
+ * Says that the variants which a comparison recommends leave data unreadable or fail requests themselves. Lost data has
+ * an alarm of its own.
+ */
+function problemsOfRecommended(compared: DecidedComparison, found: readonly Finding[]): Finding[] {
+  const described = found.find(({ label }) => label === 'harm')?.countsFailuresOf;
+  const { best, split, front } = compared.decision;
+  const recommended = best.length > 0 ? (front?.leaders ?? best) : (split?.met ?? []);
+  const affected = recommended.flatMap((variant) => {
+    const problem = rankProblems(variant, compared).find(
+      ({ kind }) => kind === 'data-unreadable' || (kind === 'requests-failed' && variant !== described),
+    );
+    return problem ? { variant, text: findingAsLine(findingOfProblem(problem)).text } : [];
+  });
+  return Array.from(
+    groupBy(affected, ({ text }) => text),
+    ([text, same]) => finding('of-recommended', { variants: same.map(({ variant }) => variant), text }),
+  );
+}

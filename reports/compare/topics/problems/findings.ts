@@ -1,0 +1,60 @@
+import { defineFindings, type Finding } from '../../../answer/findings.ts';
+import { countWithNoun, formatMs, formatNumber, formatPercent, formatValue } from '../../../answer/format.ts';
+import type { LongOutage } from './incident-impact.ts';
+import type { Problem, ProblemFacts, SeedCount } from './ranking.ts';
+
+const finding = defineFindings<ProblemFacts>({
+  'data-lost': {
+    label: 'alarm',
+    section: 'happened',
+    format: ({ partitions, allPartitions, ...seeds }) =>
+      `data is lost in ${seeds.seeds > 1 && partitions > 1 ? 'up to ' : ''}${formatNumber(partitions)} ` +
+      `of ${countWithNoun(allPartitions, 'partition')}${onSomeSeeds(seeds)}`,
+  },
+  outage: { label: 'harm', format: describeOutage },
+  'data-unreadable': { label: 'harm', format: describeUnreadableData },
+  'requests-failed': { label: 'harm', format: describeFailedRequests },
+  'requests-slow': {
+    label: 'harm',
+    format: ({ requests }) => `${countWithNoun(requests, 'request')} ${requests === 1 ? 'is' : 'are'} slow`,
+  },
+  'under-replicated': {
+    label: 'moves',
+    format: (seeds) => `some data lacks full redundancy at the end${onSomeSeeds(seeds)}`,
+  },
+});
+
+export function findingOfProblem<Kind extends keyof ProblemFacts>(problem: Problem<Kind>): Finding {
+  return finding<Kind>(problem.kind, problem);
+}
+
+export function describeOutage({ ms, isTotal, atLeast }: LongOutage): string {
+  return `${isTotal ? 'no' : 'almost no'} request succeeds for ${atLeast ? 'at least ' : ''}${formatMs(ms)}`;
+}
+
+/** Requests are said to fail, since "lost" would suggest lost data. */
+export function describeFailures(count: number, isOfWrites = false): string {
+  return `${formatValue(count, 'count')} ${isOfWrites ? 'write' : 'request'}${count === 1 ? ' fails' : 's fail'}`;
+}
+
+function onSomeSeeds({ seeds, allSeeds }: SeedCount): string {
+  return seeds < allSeeds ? `, on ${seeds} of ${allSeeds} seeds` : '';
+}
+
+function describeUnreadableData({ ms, atLeast, readBack, ...seeds }: ProblemFacts['data-unreadable']): string {
+  const when = onSomeSeeds(seeds);
+  if (readBack !== undefined) {
+    const share = `${seeds.seeds > 1 ? 'up to ' : ''}${formatPercent(readBack.unread / readBack.tried, 3)} of the`;
+    return `${readBack.unread === readBack.tried ? 'all' : share} objects are unreadable at the end${when}`;
+  }
+  // A mean over seeds without an outage would be the length of none.
+  if (ms === 0 || when !== '') return `some data cannot be read for a while${when}`;
+  return `some data cannot be read for ${atLeast ? 'at least ' : ''}${formatMs(ms)}`;
+}
+
+function describeFailedRequests(facts: ProblemFacts['requests-failed']): string {
+  const { requests, worstShare, isOfWrites } = facts;
+  if (worstShare !== undefined) return `up to ${formatPercent(worstShare)} of the requests fail`;
+  if (requests < 1) return `a few ${isOfWrites ? 'writes' : 'requests'} fail${onSomeSeeds(facts)}`;
+  return describeFailures(Math.round(requests), isOfWrites);
+}

@@ -1,0 +1,186 @@
+import { mean } from 'simple-statistics';
+import { sumOf } from '../../../../sim/collections.ts';
+import {
+  isAbout,
+  isLatency,
+  type RunRecord,
+  readBuiltInFigure,
+  requestScopeOf,
+} from '../../../../sim/record/schema.ts';
+import { isMetOnEverySeed } from '../../statistics/failures.ts';
+import { harmedRequests, isHarmedRequestsFigure } from '../../statistics/harm/harmed-requests.ts';
+import { doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
+import type { DecidedComparison } from '../topic.ts';
+import { findIncidentImpact, findLongOutage, type LongOutage, MIN_SLOW_REQUESTS } from './incident-impact.ts';
+
+/** Data that is out of reach for less time is a matter of the requests that fail or wait meanwhile. */
+const MIN_UNREADABLE_MS = 1_000;
+/** Slow requests rank above failed ones from this ratio on. */
+const SLOW_PER_FAILURE = 10;
+/** An outage is the reason why data cannot be read if it covers this share of that time. */
+const MIN_OUTAGE_SHARE = 0.5;
+
+/** On how many seeds something happened. */
+export interface SeedCount {
+  readonly seeds: number;
+  readonly allSeeds: number;
+}
+
+/** The facts of each kind of problem. Lost and unread data is that of the worst seed, and the rest are means. */
+export interface ProblemFacts {
+  'data-lost': SeedCount & { readonly partitions: number; readonly allPartitions: number };
+  outage: LongOutage;
+  /** `ms` is 0 if only the read-back failed, as it does without metadata. */
+  'data-unreadable': SeedCount & {
+    readonly ms: number;
+    readonly atLeast: boolean;
+    readonly readBack: RunRecord['failedReadBack'];
+  };
+  /** A long run counts no requests, so it gives `worstShare` instead. */
+  'requests-failed': SeedCount & {
+    readonly requests: number;
+    readonly worstShare?: number;
+    readonly isOfWrites: boolean;
+    /** Whether an objective allows these failures, or slow requests far outnumber them. They then lead no answer. */
+    readonly isMinor: boolean;
+  };
+  'requests-slow': { readonly requests: number };
+  'under-replicated': SeedCount;
+}
+
+/** Something bad that happened under a variant, whatever the scenario asks about. */
+export type Problem<Kind extends keyof ProblemFacts = keyof ProblemFacts> = {
+  [Each in Kind]: { readonly kind: Each } & ProblemFacts[Each];
+}[Kind];
+
+/** Ranks what happened: data lost, data unreadable, failed requests, slow requests, work unfinished. */
+export function rankProblems(variant: string, compared: DecidedComparison): Problem[] {
+  const runs = compared.records.filter((record) => record.variant.name === variant);
+  if (runs.length === 0) return [];
+  const unreadable = findUnreadableData(runs);
+  // The window of a long run is too short to measure an outage.
+  const stop = runs[0]?.longRun ? undefined : findLongOutage(variant, compared);
+  const outage = stop && ({ kind: 'outage', ...stop } as const);
+  const slow = countSlowRequests(variant, runs, compared);
+  const failed = findFailedRequests(runs, slow, compared);
+  return [
+    findLostData(runs),
+    ...(outage && unreadable && !explains(outage, unreadable) ? [unreadable, outage] : [outage, unreadable]),
+    failed?.isMinor ? undefined : failed,
+    slow > 0 && !runs[0]?.longRun ? ({ kind: 'requests-slow', requests: slow } as const) : undefined,
+    findUnfinishedRepair(runs),
+    failed?.isMinor ? failed : undefined,
+  ].filter((problem) => problem !== undefined);
+}
+
+/** The problem that an answer about one variant opens with. */
+export function worstOf([first]: readonly Problem[]): Problem | undefined {
+  return first?.kind === 'requests-failed' && first.isMinor ? undefined : first;
+}
+
+/** The requests by which clients felt the worst problem. The lines on harm, cause and place are about those. */
+export function requestsOfWorst(problems: readonly Problem[]): 'failed' | 'slow' | undefined {
+  const worst = worstOf(problems);
+  if (worst === undefined || worst.kind === 'under-replicated') return undefined;
+  const hasFailures = problems.some(({ kind }) => kind === 'requests-failed');
+  return hasFailures && worst.kind !== 'requests-slow' ? 'failed' : 'slow';
+}
+
+/** The same for an only variant. Undefined in a comparison, whose lines are about its verdict. */
+export function leadingRequests(compared: DecidedComparison): ReturnType<typeof requestsOfWorst> {
+  const { variants, baseline } = compared.scorecard;
+  return variants.length === 1 ? requestsOfWorst(rankProblems(baseline, compared)) : undefined;
+}
+
+function explains(outage: LongOutage, { ms, readBack }: Problem<'data-unreadable'>): boolean {
+  return outage.ms >= MIN_OUTAGE_SHARE * ms && (readBack === undefined || outage.atLeast);
+}
+
+function figureOf(run: RunRecord, name: string): number {
+  return readBuiltInFigure(run, name)?.value ?? 0;
+}
+
+function countSeeds(runs: readonly RunRecord[], isHit: (run: RunRecord) => boolean): SeedCount | undefined {
+  const seeds = runs.filter(isHit).length;
+  return seeds === 0 ? undefined : { seeds, allSeeds: runs.length };
+}
+
+function findLostData(runs: readonly RunRecord[]): Problem | undefined {
+  const seeds = countSeeds(runs, (run) => figureOf(run, 'lostPartitions') > 0);
+  const partitions = Math.max(...runs.map((run) => figureOf(run, 'lostPartitions')));
+  return seeds && { kind: 'data-lost', ...seeds, partitions, allPartitions: runs[0]?.scenario.partitions ?? 0 };
+}
+
+function findUnreadableData(runs: readonly RunRecord[]): Problem<'data-unreadable'> | undefined {
+  const inTrafficMs = (run: RunRecord) => 1_000 * figureOf(run, 'unavailableSeconds');
+  // The figure stops with the traffic, and the spans go on.
+  const observedMs = ({ durability: { spans } }: RunRecord) =>
+    sumOf(spans, ({ level, startMs, endMs }) => (level === 'unavailable' ? (endMs ?? Infinity) - startMs : 0));
+  const seeds = countSeeds(
+    runs,
+    (run) => run.failedReadBack !== undefined || Math.max(inTrafficMs(run), observedMs(run)) >= MIN_UNREADABLE_MS,
+  );
+  return (
+    seeds && {
+      kind: 'data-unreadable',
+      ...seeds,
+      ms: mean(runs.map(inTrafficMs)),
+      atLeast: runs.some((run) => readBuiltInFigure(run, 'unavailableSeconds')?.atLeast),
+      readBack: runs.flatMap((run) => run.failedReadBack ?? []).sort((a, b) => b.unread - a.unread)[0],
+    }
+  );
+}
+
+function findFailedRequests(
+  runs: readonly RunRecord[],
+  slow: number,
+  compared: DecidedComparison,
+): Problem<'requests-failed'> | undefined {
+  const countIn = (run: RunRecord) => harmedRequests(run, 'availability');
+  const shareIn = (run: RunRecord) => 1 - (readBuiltInFigure(run, 'worstAvailability')?.value ?? 1);
+  const seeds = countSeeds(runs, (run) => (run.longRun ? shareIn(run) : countIn(run)) > 0);
+  const requests = mean(runs.map(countIn));
+  const isOutnumbered = requests > 0 && slow >= SLOW_PER_FAILURE * requests;
+  return (
+    seeds && {
+      kind: 'requests-failed',
+      ...seeds,
+      requests,
+      ...(runs[0]?.longRun && { worstShare: mean(runs.map(shareIn)) }),
+      isOfWrites: doOnlyWritesFail(runs),
+      isMinor: isOutnumbered || areFailuresAllowed(runs, compared),
+    }
+  );
+}
+
+/** Whether each load with failures has an objective that limits them, and all such objectives are met. */
+function areFailuresAllowed(runs: readonly RunRecord[], { scorecard }: DecidedComparison): boolean {
+  const limits = scorecard.slos
+    .filter(({ variant }) => variant === runs[0]?.variant.name)
+    .filter(({ figure }) => isAbout(figure, 'losses') || isHarmedRequestsFigure(figure));
+  const loads = limits.map(({ figure }) => requestScopeOf(figure).load);
+  const failing = runs
+    .flatMap(({ sent }) => sent?.groups ?? [])
+    .filter(({ before, after }) => before.lost + after.lost);
+  const isCovered = loads.includes('') || (failing.length > 0 && failing.every(({ load }) => loads.includes(load)));
+  return isCovered && limits.every(isMetOnEverySeed);
+}
+
+/** The slow requests of the incident, or else those that miss an objective. 0 if met objectives allow them all. */
+function countSlowRequests(variant: string, runs: readonly RunRecord[], compared: DecidedComparison): number {
+  const objectives = compared.scorecard.slos.filter(
+    (slo) => slo.variant === variant && (isLatency(slo.figure) || isHarmedRequestsFigure(slo.figure)),
+  );
+  const missed = objectives.filter(({ failedSeeds }) => failedSeeds.length > 0);
+  const overLimit = Math.max(0, ...missed.map(({ figure }) => mean(runs.map((run) => harmedRequests(run, figure)))));
+  const { slow = 0, slowWithoutLimit = 0 } = findIncidentImpact(variant, compared) ?? {};
+  if (missed.length > 0) return 2 * slow >= overLimit ? slow : Math.round(overLimit);
+  return (objectives.length > 0 ? slowWithoutLimit : slow) >= MIN_SLOW_REQUESTS ? slow : 0;
+}
+
+function findUnfinishedRepair(runs: readonly RunRecord[]): Problem | undefined {
+  const seeds = countSeeds(runs, ({ workLeft, durability: { spans } }) =>
+    spans.some(({ level, endMs }) => workLeft !== undefined && level === 'under-replicated' && endMs === null),
+  );
+  return seeds && { kind: 'under-replicated', ...seeds };
+}

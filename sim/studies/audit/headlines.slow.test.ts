@@ -1,0 +1,135 @@
+import { describe, expect, it } from 'vitest';
+import { answerComparison, chooseHarmedTrial } from '../../../reports/compare/answer.ts';
+import { runProbe, runTrial } from '../../experiment/trial.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
+import { comparisonOf } from './in-process.ts';
+
+function trialWith(cluster: object, traffic: object, faults: object[], more = {}) {
+  const input = smallScenario({
+    duration: 12_000,
+    fill: 'bulk',
+    cluster: { data: { count: 6 }, partitions: 16, ...cluster },
+    traffic: { rate: 40, keys: { count: 60, popularity: { kind: 'uniform' } }, ...traffic },
+    faults: faults.map((fault) => ({ at: 2_000, ...fault })) as never,
+    ...more,
+  });
+  return trialOf(variantOf(input, 'only'), 1);
+}
+
+async function answerTo(...setup: Parameters<typeof trialWith>) {
+  const record = await runTrial(trialWith(...setup));
+  const answer = answerComparison({ comparison: comparisonOf([record], 'only'), records: [record] });
+  return { ...answer, record, kinds: answer.problems.map(({ kind }) => kind), values: record.figures };
+}
+
+const WRITES = { mix: { get: 2, put: 3 } };
+const TWO = ['data-1', 'data-2'];
+
+describe('data is unavailable', () => {
+  it('not while shards that lag behind still add up to every block', async () => {
+    const cluster = { data: { count: 9, disk: { kind: 'nvme' } }, code: '4+2' };
+    const faults = [
+      { kind: 'pause', target: ['data-3', 'data-6', 'data-9'], duration: 8_000 },
+      { kind: 'crash', target: 'gateway-1', duration: 200 },
+    ];
+    const { values, record } = await answerTo(cluster, { ...WRITES, rate: 100 }, faults);
+    expect(record.operations.find(({ op }) => op === 'get')?.failed).toBe(0);
+    expect(values['unavailableSeconds']?.value).toBeLessThan(0.5);
+  });
+
+  it.each([
+    [{ kind: 'isolate' }, 'data-unreadable'],
+    [{ kind: 'crash' }, 'data-lost'],
+    [{ kind: 'crash', mode: 'machine' }, 'data-lost'],
+  ])('after %j only until its objects are overwritten', async (fault, worst) => {
+    const cluster = { replication: 2, partitions: 32, settings: { metadata: { replaceAfterMs: 2_000 } } };
+    const { values, kinds, sentence } = await answerTo(cluster, WRITES, [{ ...fault, target: TWO }], {
+      duration: 40_000,
+    });
+    expect(kinds[0]).toBe(worst);
+    expect(values['unavailableSeconds']?.value).toBeLessThan(30);
+    expect(values['unavailableSeconds']?.atLeast).toBeUndefined();
+    expect(sentence).not.toContain('unreadable');
+  });
+
+  it('while restarted nodes scan their disks', async () => {
+    const cluster = { data: { count: 3 }, settings: { dataNode: { segmentBytes: 1e9 } } };
+    const traffic = { rate: 5, sizes: { kind: 'fixed', bytes: 7.5e6 } };
+    const { values } = await answerTo(cluster, traffic, [{ kind: 'crash', target: 'role:data', duration: 1_000 }]);
+    // Each node reads 450 MB at 150 MB/s.
+    expect(values['unavailableSeconds']?.value).toBeCloseTo(4, 0);
+  });
+
+  it('and lost only in partitions that have any', async () => {
+    const { values } = await answerTo({}, { keys: { count: 1 } }, [{ kind: 'wipe-disk', target: 'role:data' }]);
+    expect(values['lostPartitions']?.value).toBe(1);
+  });
+});
+
+describe('an outage in thin traffic', () => {
+  it.each([
+    { kind: 'crash', target: 'metadata-1' },
+    { kind: 'clog', target: 'metadata-1' },
+    { kind: 'isolate', target: 'role:gateway' },
+    { kind: 'fast-errors', target: 'role:gateway' },
+    { kind: 'pause', target: 'role:data' },
+    { kind: 'read-errors', target: 'role:data', rate: 1 },
+  ])('under %j misses its objective, in a replay too', async (fault) => {
+    const setup: Parameters<typeof trialWith> = [
+      {},
+      { rate: 1 },
+      [{ ...fault, duration: 4_000 }],
+      { slo: { outageMs: { max: 3_000 } } },
+    ];
+    const { headline, values } = await answerTo(...setup);
+    expect(headline).toMatch(/^No request succeeds for [34].* s; your objective on longest outage is missed$/);
+    const replay = await runProbe(trialWith(...setup), []);
+    expect(replay.figures['outageMs']).toEqual(values['outageMs']);
+  });
+
+  it('is not claimed for writes that fail in a row', async () => {
+    const faults = [{ kind: 'crash', target: 'zone:c', duration: 55_000 }];
+    const { headline, values } = await answerTo({ replication: 2 }, { ...WRITES, rate: 3 }, faults, {
+      duration: 60_000,
+    });
+    expect(headline).toMatch(/^\d+ writes fail$/);
+    expect(values['outageMs']?.value).toBe(0);
+  });
+});
+
+it('explains the failed writes before the slow reads that miss the objective', async () => {
+  const faults = [
+    { kind: 'full-disk', target: 'data-2' },
+    { kind: 'delay', target: 'data-4', byMs: 150, duration: 4_000 },
+  ];
+  const cluster = { replication: 2, balancer: 'round-robin' };
+  const answer = await answerTo(cluster, WRITES, faults, { slo: { getP99Ms: { max: 100 } } });
+  expect(chooseHarmedTrial(answer)?.figures.map(({ figure }) => figure)).toEqual(['availability', 'getP99Ms']);
+  expect(answer.lines.find(({ label }) => label === 'where')?.text).toContain('no space on data-2');
+});
+
+describe.each(['none', '30gb'])('with %s stored', (stored) => {
+  it.each([
+    [{ target: TWO, mode: 'machine' }, 'data-lost'],
+    [{ target: TWO, duration: 8_000 }, 'data-unreadable'],
+    [{ target: 'data-1', duration: 8_000 }, 'requests-failed'],
+  ])('a crash of %j leads with %s, and judges the objective', async (fault, worst) => {
+    const cluster = { replication: 2, partitions: 32, stored };
+    const slo = { availability: { min: 0.9999 } };
+    const { kinds, headline } = await answerTo(cluster, WRITES, [{ kind: 'crash', ...fault }], { slo });
+    expect(kinds[0]).toBe(worst);
+    expect(headline).toMatch(/; your objective on availability is missed$/);
+  });
+
+  it.each([
+    [{}, true],
+    [{ rate: 200 }, false],
+    [{ keys: { count: 300, popularity: { kind: 'zipf', exponent: 0.99 } } }, false],
+    [{ phases: [{ kind: 'hot-key', share: 0.3, at: 0 }] }, false],
+  ])('the note on the default popularity under %j: %s', async (traffic, hasNote) => {
+    const cluster = { data: { count: 30 }, replication: 2, partitions: 128, stored };
+    const load = { rate: 2_000, keys: { count: 300 }, ...traffic };
+    const { notes } = await answerTo(cluster, load, [], { duration: 2_000 });
+    expect(notes.some(({ kind }) => kind === 'default-hot-key')).toBe(hasNote);
+  });
+});
