@@ -40,13 +40,20 @@ describe('drawn trials', () => {
 
   it('end every fault that a quorum could not survive', () => {
     const lasting = new Set(['crash', 'drain', 'leave', 'add-nodes', 'set-weight', 'transfer-leader']);
-    for (const rot of ['bit-rot', 'misdirected-write', 'roll-back-disk']) lasting.add(rot);
+    for (const rot of ['bit-rot', 'misdirected-write', 'roll-back-disk', 'read-errors']) lasting.add(rot);
     for (const { mode, input, seed } of trials) {
       if (mode !== 'all') continue;
       for (const { kind, duration } of input.faults ?? []) {
         if (duration === undefined) expect(lasting, `seed ${seed}: ${kind}`).toContain(kind);
       }
     }
+  });
+
+  it('let single disks fail for good', () => {
+    const faults = SEEDS.slice(0, 40).flatMap((seed) => drawTrial(seed, 'long-read-errors').input.faults ?? []);
+    const dead = faults.filter(({ kind, duration }) => kind === 'read-errors' && duration === undefined);
+    expect(dead.length).toBeGreaterThan(0);
+    for (const fault of dead) expect(fault).toMatchObject({ rate: 1, target: expect.stringMatching(/^data-/) });
   });
 
   it('of every focus are valid too, with their faults in order of time', () => {

@@ -44,7 +44,8 @@ describe('damage that the store has not noticed', () => {
     [
       'rot in the last running copy',
       [rot(['data-1', 'data-2'], 200), crash('data-3', 3_000, { duration: 1_000 })],
-      [7, 1, 0],
+      // The restarted node scans its disk for 25 ms.
+      [7, expect.closeTo(1.025), 0],
     ],
     ['rot on stopped nodes', [crash(ALL, 1_000, { mode: 'process' }), rot(ALL, 200, 1_200)], [7, 7, 1]],
   ])('counts from its fault: %s', async (_, faults, [reduced, unavailable, lost]) => {

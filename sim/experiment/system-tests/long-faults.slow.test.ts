@@ -73,7 +73,7 @@ describe('read errors', () => {
   ])('or other %s that end a node for good are repaired, also after %d ms of traffic', async (kind, duration) => {
     const record = await play(duration, {}, [unreadable(1, { kind })], { traffic: { mix: { get: 1, put: 1 } } });
     expect([violated(record), verdictOf(record, 'I8')]).toEqual([[], 'held']);
-    expect(record.figures['timeToFullRedundancyMs']?.atLeast).toBeUndefined();
+    expect(record.durability.spans).toMatchObject([{ level: 'under-replicated', endMs: expect.any(Number) }]);
   });
 
   it('that nothing detects leave I8 without a verdict', async () => {

@@ -136,7 +136,7 @@ describe('a bulk fill', () => {
         traffic: { ...keysOf(1), sizes: { kind: 'fixed', bytes: '60mb' }, mix: { get: 0, head: 1 } },
         checks: { determinism: true },
       });
-    await expect(within(50)).rejects.toThrow(/of 62914560 bytes could not be read \(timeout\).*minBytesPerS/);
+    await expect(within(50)).rejects.toThrow(/of 62.9 MB could not be read within 50 ms.*deadlineMs/);
     expect(violations((await within(5_000)).record)).toEqual([]);
   });
 

@@ -105,7 +105,7 @@ it('explains the failed writes before the slow reads that miss the objective', a
   const cluster = { replication: 2, balancer: 'round-robin' };
   const answer = await answerTo(cluster, WRITES, faults, { slo: { getP99Ms: { max: 100 } } });
   expect(chooseHarmedTrial(answer)?.figures.map(({ figure }) => figure)).toEqual(['availability', 'getP99Ms']);
-  expect(answer.lines.find(({ label }) => label === 'where')?.text).toContain('no space on data-2');
+  expect(answer.lines.find(({ label }) => label === 'where')?.text).toContain('failed writes found no space');
 });
 
 describe.each(['none', '30gb'])('with %s stored', (stored) => {
