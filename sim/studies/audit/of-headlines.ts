@@ -97,8 +97,11 @@ function falseClaimsOf(problem: Problem, run: AuditedRun): (string | false)[] {
       ];
     case 'requests-slow':
       return [checkAtLeast('slow requests', slowRequestsOf(run).length, problem.requests)];
-    case 'under-replicated':
-      return [checkAtLeast('blocks that lack a copy at the end', truth.objects.at(-1)?.short ?? 0, 1)];
+    case 'under-replicated': {
+      // A new copy counts only once its node has taken over from the lost owner.
+      const lacksOwner = truth.degraded.at(-1)?.endMs === Infinity;
+      return [!lacksOwner && checkAtLeast('blocks that lack a copy at the end', truth.objects.at(-1)?.short ?? 0, 1)];
+    }
   }
 }
 

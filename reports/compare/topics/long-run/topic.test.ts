@@ -45,7 +45,9 @@ describe('a long run that stands in for another store', () => {
   it('names no disk, and says whose time it gives', () => {
     const { longRun } = onSubstitute;
     expect(headline({})).toMatch(/2.49 h on evenkeel’s own placement;/);
-    expect(headline({ disks })).toContain('may not fit;.*. The fullest disk would reach about 93 %');
+    expect(headline({ disks })).toContain(
+      'may not fit; your objectives could not be judged. The fullest disk would reach about 93 %',
+    );
     expect([...describeBottlenecks(longRun), ...describeDiskFill(longRun)].join()).not.toContain('osd.');
   });
 
@@ -88,7 +90,7 @@ describe('the answer of a long run', () => {
     });
     const full = changed({ disks: [{ id: 'a', name: 'a', host: 'a', before: 0.8, after: 0.93 }] });
     expect(answerTo(healed)).toMatch(/^Redundancy is back after 2.49 h; your objectives could not be judged/);
-    expect(answerTo(full, healed)).toMatch(/^The data may not fit. The fullest disk, a, would reach 93 %/);
+    expect(answerTo(full, healed)).toMatch(/^The data may not fit;.*. The fullest disk, a, would reach 93 %/);
     expect(answerTo(stuck)).toMatch(/^The data does not fit.* 4 TB are left/);
   });
 

@@ -8,8 +8,8 @@ import {
   requestScopeOf,
 } from '../../../../sim/record/schema.ts';
 import { isMetOnEverySeed } from '../../statistics/failures.ts';
-import { harmedRequests, isHarmedRequestsFigure } from '../../statistics/harm/harmed-requests.ts';
 import { doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
+import { harmedRequests, isHarmedRequestsFigure } from '../../statistics/harmed-requests.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { findIncidentImpact, findLongOutage, type LongOutage, MIN_SLOW_REQUESTS } from './incident-impact.ts';
 

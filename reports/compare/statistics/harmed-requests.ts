@@ -1,5 +1,5 @@
-import { type RunRecord, splitFigureName } from '../../../../sim/record/schema.ts';
-import { availabilityFigureOf } from '../survivors.ts';
+import { type RunRecord, splitFigureName } from '../../../sim/record/schema.ts';
+import { availabilityFigureOf } from './survivors.ts';
 
 /** The client results that both a full trial and a probe run record. */
 interface ClientResults extends Pick<RunRecord, 'operations' | 'figures'> {
