@@ -87,7 +87,7 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'equal-variants': ({ other }) =>
     `a variant is identical to ${other}: its settings change nothing; set something else, or leave one out`,
   'equal-weights': ({ weights }) =>
-    'the disks differ in capacity, but by default all nodes have equal weights and get equal data; to fill them by ' +
+    'the disks differ in capacity, but have equal weights by default, so the smaller fill first; to fill them by ' +
     'capacity, as serve does, write in cluster.data.overrides ' +
     weights.map(({ weight, nodes }) => `weight: ${weight} for ${formatShortList(nodes)}`).join('; '),
   'slow-start-without-weight': ({ balancer }) =>

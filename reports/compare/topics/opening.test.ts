@@ -49,9 +49,9 @@ describe('the answer about one variant', () => {
   });
 
   it.each<[Suffering, RegExp]>([
-    [{ lost: 1 }, /^A few requests fail, on 1 of 5 seeds$/],
+    [{ lost: 1 }, /^Some requests fail, on 1 of 5 seeds$/],
     [{ figures: AWAY }, /^Some data cannot be read for a while, on 1 of 5 seeds$/],
-    [{ figures: { lostPartitions: 2 } }, /^Data is lost in 2 of \d+ partitions, on 1 of 5 seeds$/],
+    [{ figures: { lostPartitions: 2 } }, /^Some data is lost, on 1 of 5 seeds$/],
   ])('reports %j on a single seed', (suffering, headline) => {
     expect(answerTo({ only: (seed) => (seed === 2 ? suffering : {}) }).headline).toMatch(headline);
   });

@@ -2,6 +2,7 @@ import { groupBy } from '../../../sim/collections.ts';
 import { defineFindings, type Finding, findingAsLine, joinFindings } from '../../answer/findings.ts';
 import { MAX_HEADLINE_LENGTH } from '../../answer/headline.ts';
 import { markVariantList } from '../../answer/lines.ts';
+import { hasRefusedDrain } from '../statistics/failures.ts';
 import type { ValidityAlarm } from './alarm.ts';
 import { findDataLossVerdict } from './lost-data.ts';
 import { findingOfProblem } from './problems/findings.ts';
@@ -54,13 +55,14 @@ export function openAnswer(compared: DecidedComparison, proposals: Proposals): O
 
 function openForOneVariant(compared: DecidedComparison, { urgent, usual, found }: Proposals): Opening {
   const problems = rankProblems(compared.scorecard.baseline, compared);
-  // Unfinished work has its place in the ranking. Any other alarm puts all figures in doubt, and keeps the headline.
-  const isRanked = urgent === undefined || urgent.kind === 'unfinished';
+  // Unfinished work has its place in the ranking. A refused drain violates a check, and like other alarms keeps the
+  // headline.
+  const isRanked = urgent === undefined || (urgent.kind === 'unfinished' && !compared.records.some(hasRefusedDrain));
   const { clauses, rest } = composeHeadline(problems, isRanked ? (urgent ?? usual) : usual, compared);
   const unsaid = isRanked ? rest : [...clauses, ...rest];
   const hasAlarmLine = found.some(({ label }) => label === 'alarm');
   const inFirstLine = (each: Finding): Finding => {
-    const isAlarm = each.label === 'alarm' || (hasAlarmLine && isRanked && each.label === 'harm');
+    const isAlarm = each.label === 'alarm' || (hasAlarmLine && urgent?.kind !== 'violated' && each.label === 'harm');
     return { ...each, label: isAlarm ? 'alarm' : 'result' };
   };
   return {
@@ -120,9 +122,11 @@ function problemsOfRecommended(compared: DecidedComparison, found: readonly Find
   const described = found.find(({ label }) => label === 'harm')?.countsFailuresOf;
   const { best, split, front } = compared.decision;
   const recommended = best.length > 0 ? (front?.leaders ?? best) : (split?.met ?? []);
-  const affected = recommended.flatMap((variant) => {
+  // Without a winner, nothing else would say that the leaders leave data unreadable.
+  const affected = (recommended.length > 0 ? recommended : (front?.leaders ?? [])).flatMap((variant) => {
     const problem = rankProblems(variant, compared).find(
-      ({ kind }) => kind === 'data-unreadable' || (kind === 'requests-failed' && variant !== described),
+      ({ kind }) =>
+        kind === 'data-unreadable' || (kind === 'requests-failed' && variant !== described && recommended.length > 0),
     );
     return problem ? { variant, text: findingAsLine(findingOfProblem(problem)).text } : [];
   });

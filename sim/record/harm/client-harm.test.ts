@@ -89,6 +89,8 @@ describe('an outage', () => {
       thin((ms) => (isDuringFault(ms) ? { ...FAILED, error: 'metadata-unavailable' } : {})),
       1_510,
     ],
+    ['four timeouts', thin((ms) => (isDuringFault(ms) ? { ...FAILED, error: 'timeout' } : {})), 0],
+    ['five timeouts', thin((ms) => (ms >= 3_000 && ms <= 5_000 ? { ...FAILED, error: 'timeout' } : {})), 2_010],
     ['failed writes, while no read is sent', (ms) => (isDuringFault(ms) ? { ...FAILED, op: 'put' } : {}), 0],
     ['failed writes in traffic without reads', (ms) => ({ op: 'put', ...(isDuringFault(ms) && FAILED) }), 2_000],
     ['a third of the requests succeeding', (ms) => (ms % 30 ? FAILED : {}), 0],

@@ -25,8 +25,11 @@ const MIN_WAIT_RATIO = 10;
  * Writes count only in traffic without reads, since they fail as soon as a quorum is missing.
  */
 const MIN_READS = 15;
-/** A read that metadata never answered counts this often, because every key depends on metadata. */
-const METADATA_FAILURE_WEIGHT = 5;
+/**
+ * How often a read counts, by its error. Every key depends on metadata, and a read times out only after it has tried
+ * other replicas and gateways.
+ */
+const WEIGHT_BY_ERROR: Readonly<Record<string, number>> = { 'metadata-unavailable': 5, timeout: 3 };
 /** An outage with fewer reads needs the store to be down for this share of it. The rest is the clients' backoff. */
 const MIN_DOWN_SHARE = 0.5;
 const READS: ReadonlySet<string> = new Set(['get', 'head', 'list']);
@@ -82,7 +85,7 @@ export class LongestOutageFinder {
   }
 
   /** Counts requests that have just ended. Calls must come in order of time. */
-  record({ op, status, latencyMs, error }: EndedOperation, nowMs: number, requests = 1): void {
+  record({ op, status, latencyMs, error = '' }: EndedOperation, nowMs: number, requests = 1): void {
     const isOk = status === 'ok';
     const ended = Math.floor(nowMs / SLOT_MS);
     while (this.#slot <= ended - KEPT_SLOTS) this.#judgeSlot();
@@ -91,7 +94,7 @@ export class LongestOutageFinder {
     addToSlot(isOk ? this.#ok : this.#failed, ended, requests);
     if (isOk && latencyMs < this.#fastestMs) this.#fastestMs = latencyMs;
     if (!READS.has(op)) return;
-    const reads = error === 'metadata-unavailable' ? METADATA_FAILURE_WEIGHT : requests;
+    const reads = requests * (WEIGHT_BY_ERROR[error] ?? 1);
     this.#hasReads = true;
     addToSlot(this.#readsSent, sent, reads);
     addToSlot(this.#readsEnded, ended, reads);

@@ -44,6 +44,10 @@ const lateLoadSchema = z.strictObject({
 const findingSchema = z.strictObject({
   figure: z.string(),
   limitMs: z.number().nullable().describe('null for lost requests'),
+  readsIn: z
+    .strictObject({ fromMs: ms, toMs: ms })
+    .optional()
+    .describe('if present, only failed reads sent then count as harmed'),
   real: measuredHarmSchema,
   verdict: z
     .enum(['caused', 'together', 'each-alone', 'spread', 'load', 'too-few', 'unproven'])

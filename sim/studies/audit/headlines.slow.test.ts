@@ -108,6 +108,30 @@ it('explains the failed writes before the slow reads that miss the objective', a
   expect(answer.lines.find(({ label }) => label === 'where')?.text).toContain('failed writes found no space');
 });
 
+it('explains unreadable data by its own reads, although far more writes fail later', async () => {
+  const faults = [
+    { kind: 'crash', target: TWO, duration: 2_000 },
+    { kind: 'full-disk', target: 'role:data', at: 6_000 },
+  ];
+  const answer = await answerTo({ replication: 2, partitions: 32 }, { ...WRITES, rate: 100 }, faults);
+  expect(chooseHarmedTrial(answer)?.figures).toMatchObject([
+    { readsIn: { fromMs: 2_000, toMs: expect.closeTo(4_000, -3) } },
+  ]);
+  expect(answer.lines.find(({ label }) => label === 'where')?.text).not.toContain('no space');
+});
+
+it('gives the whole time for which data is unreadable, beyond the end of the traffic', async () => {
+  const { problems } = await answerTo({}, {}, [{ kind: 'pause', target: 'role:data', at: 11_900, duration: 3_000 }]);
+  expect(problems[0]).toMatchObject({ kind: 'data-unreadable', ms: 3_000, atLeast: false });
+});
+
+it('counts a few slow requests that miss an objective, once', async () => {
+  const faults = [{ kind: 'pause', target: 'role:gateway', duration: 350 }];
+  const { headline, lines } = await answerTo({}, {}, faults, { duration: 5_000, slo: { getP99Ms: { max: 100 } } });
+  expect(headline).toMatch(/^[5-9] requests are slow; your objective on get p99 is missed$/);
+  expect(lines.find(({ label }) => label === 'harm')?.text).toMatch(/^\d requests are slow, from .* over 100 ms\)$/);
+});
+
 describe.each(['none', '30gb'])('with %s stored', (stored) => {
   it.each([
     [{ target: TWO, mode: 'machine' }, 'data-lost'],

@@ -81,7 +81,12 @@ function falseClaimsOf(problem: Problem, run: AuditedRun): (string | false)[] {
       return [checkAtLeast('blocks that are gone', Math.max(...truth.objects.map(({ away }) => away)), 1)];
     case 'data-unreadable':
       return [
-        checkEqual('time unreadable', problem.ms, timeAwayMs(run, scenario.duration), SLACK_MS),
+        checkEqual(
+          'time unreadable',
+          problem.ms,
+          timeAwayMs(run, problem.atLeast ? scenario.duration : Infinity),
+          SLACK_MS,
+        ),
         checkEqual('unread keys', problem.readBack?.unread ?? 0, truth.unreadKeys),
         timeAwayMs(run) + truth.unreadKeys === 0 && 'all data always had a reachable copy',
       ];

@@ -2,6 +2,7 @@ import { curveOf, plottedMetricForCause } from '../../../reports/charts/data/cur
 import {
   availabilityFigureOf,
   chooseHarmedTrial,
+  failedReadsIn,
   type HarmedTrial,
   harmedRequests,
 } from '../../../reports/compare/answer.ts';
@@ -124,7 +125,7 @@ async function judgeLateLoads(
 }
 
 async function explainFigure(
-  { figure, limitMs }: HarmedTrial['figures'][number],
+  { figure, limitMs, readsIn }: HarmedTrial['figures'][number],
   record: RunRecord,
   script: readonly OmittableEntry[],
   replay: Replay,
@@ -134,6 +135,7 @@ async function explainFigure(
   const lost = (run: ProbeRecord | RunRecord) => harmedRequests(run, availabilityFigureOf(figure));
   const harmOf = (run: ProbeRecord): MeasuredHarm => {
     const harm = measureHarm(run, figure, limitMs);
+    if (readsIn) return { ...harm, harmed: failedReadsIn({ ...record, sent: run.sent }, readsIn) };
     // Requests that only the replay loses count as harmed, so that turning slow requests into lost ones is no gain.
     return limitMs === null ? harm : { ...harm, harmed: harm.harmed + Math.max(0, lost(run) - lost(record)) };
   };
@@ -142,7 +144,15 @@ async function explainFigure(
     const played = await replay(omitted);
     return 'failure' in played ? played : harmOf(played);
   });
-  const finding = { figure, limitMs, real, verdict, effects, ...(lateLoads.length > 0 && { lateLoads }) };
+  const finding = {
+    figure,
+    limitMs,
+    ...(readsIn && { readsIn }),
+    real,
+    verdict,
+    effects,
+    ...(lateLoads.length > 0 && { lateLoads }),
+  };
   const [first] = effects;
   if (first === undefined) return finding;
   const hasCause = verdict === 'caused' || verdict === 'together';

@@ -11,5 +11,13 @@ export function findLargestMoveTimePart(
   const timeOf = (name: string) => meanMoveTimeBreakdown(records.filter((record) => record.variant.name === name));
   const part = (parts ?? timeOf(variant)?.parts)?.[0];
   const throttled = scorecard.variants.filter((name) => isThrottledByLatency(timeOf(name)));
-  return part && { part, throttled: scorecard.variants.length === 1 && throttled.length === 1 ? null : throttled };
+  const faults = records.flatMap((record) => (record.variant.name === variant ? record.faults : []));
+  const detectsDeadDisk = part?.by === 'downAfterMs' && faults.some(({ kind }) => kind === 'read-errors');
+  return (
+    part && {
+      part,
+      ...(detectsDeadDisk && { detectsDeadDisk }),
+      throttled: scorecard.variants.length === 1 && throttled.length === 1 ? null : throttled,
+    }
+  );
 }

@@ -35,6 +35,8 @@ export const MOVE_TIME_LABELS: Readonly<Record<MoveTimePart['by'], readonly [act
 
 export interface LargestMoveTimePart {
   readonly part: MoveTimePart;
+  /** Whether that part includes the time in which a node finds its disk dead. */
+  readonly detectsDeadDisk?: boolean;
   /** The variants whose transfers the client latency limit throttles; null if the only variant is throttled. */
   readonly throttled: readonly string[] | null;
 }
@@ -52,7 +54,7 @@ export function appendLargestTimePart(
   const isThrottleUnsaid = part.by !== 'latency' && throttled?.length !== 0;
   return [
     `${clause}; ${hasTotal ? `${time} of that is` : `all moves spend ${time} on`} ${activity}`,
-    setting,
+    largest.detectsDeadDisk ? `unreadableMs, then ${setting}` : setting,
     nameTrial(trial),
     isThrottleUnsaid &&
       `transfers.clientP99LimitMs slows the copies${throttled ? ` of ${markVariantList(throttled, 'and', 50)}` : ''}`,

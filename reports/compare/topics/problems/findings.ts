@@ -1,16 +1,11 @@
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
-import { countWithNoun, formatMs, formatNumber, formatPercent, formatValue } from '../../../answer/format.ts';
+import { countWithNoun, formatMs, formatPercent, formatValue } from '../../../answer/format.ts';
 import type { LongOutage } from './incident-impact.ts';
 import type { Problem, ProblemFacts, SeedCount } from './ranking.ts';
 
 const finding = defineFindings<ProblemFacts>({
-  'data-lost': {
-    label: 'alarm',
-    section: 'happened',
-    format: ({ partitions, allPartitions, ...seeds }) =>
-      `data is lost in ${seeds.seeds > 1 && partitions > 1 ? 'up to ' : ''}${formatNumber(partitions)} ` +
-      `of ${countWithNoun(allPartitions, 'partition')}${onSomeSeeds(seeds)}`,
-  },
+  // The alarm below the headline says how much.
+  'data-lost': { label: 'alarm', format: (seeds) => `some data is lost${onSomeSeeds(seeds)}` },
   outage: { label: 'harm', format: describeOutage },
   'data-unreadable': { label: 'harm', format: describeUnreadableData },
   'requests-failed': { label: 'harm', format: describeFailedRequests },
@@ -45,7 +40,7 @@ function describeUnreadableData({ ms, atLeast, readBack, ...seeds }: ProblemFact
   const when = onSomeSeeds(seeds);
   if (readBack !== undefined) {
     const share = `${seeds.seeds > 1 ? 'up to ' : ''}${formatPercent(readBack.unread / readBack.tried, 3)} of the`;
-    return `${readBack.unread === readBack.tried ? 'all' : share} objects are unreadable at the end${when}`;
+    return `${readBack.unread === readBack.tried && seeds.seeds === 1 ? 'all' : share} objects are unreadable at the end${when}`;
   }
   // A mean over seeds without an outage would be the length of none.
   if (ms === 0 || when !== '') return `some data cannot be read for a while${when}`;
@@ -54,7 +49,8 @@ function describeUnreadableData({ ms, atLeast, readBack, ...seeds }: ProblemFact
 
 function describeFailedRequests(facts: ProblemFacts['requests-failed']): string {
   const { requests, worstShare, isOfWrites } = facts;
+  const when = onSomeSeeds(facts);
+  if (when !== '') return `some ${isOfWrites ? 'writes' : 'requests'} fail${when}`;
   if (worstShare !== undefined) return `up to ${formatPercent(worstShare)} of the requests fail`;
-  if (requests < 1) return `a few ${isOfWrites ? 'writes' : 'requests'} fail${onSomeSeeds(facts)}`;
   return describeFailures(Math.round(requests), isOfWrites);
 }

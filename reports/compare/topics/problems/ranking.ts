@@ -8,8 +8,9 @@ import {
   requestScopeOf,
 } from '../../../../sim/record/schema.ts';
 import { isMetOnEverySeed } from '../../statistics/failures.ts';
+import type { TimeSpan } from '../../statistics/harm/incident.ts';
 import { doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
-import { harmedRequests, isHarmedRequestsFigure } from '../../statistics/harmed-requests.ts';
+import { failedReadsIn, harmedRequests, isHarmedRequestsFigure } from '../../statistics/harmed-requests.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { findIncidentImpact, findLongOutage, type LongOutage, MIN_SLOW_REQUESTS } from './incident-impact.ts';
 
@@ -26,9 +27,9 @@ export interface SeedCount {
   readonly allSeeds: number;
 }
 
-/** The facts of each kind of problem. Lost and unread data is that of the worst seed, and the rest are means. */
+/** The facts of each kind of problem. The read-back is that of the worst seed, and the rest are means. */
 export interface ProblemFacts {
-  'data-lost': SeedCount & { readonly partitions: number; readonly allPartitions: number };
+  'data-lost': SeedCount;
   outage: LongOutage;
   /** `ms` is 0 if only the read-back failed, as it does without metadata. */
   'data-unreadable': SeedCount & {
@@ -92,8 +93,31 @@ export function leadingRequests(compared: DecidedComparison): ReturnType<typeof 
   return variants.length === 1 ? requestsOfWorst(rankProblems(baseline, compared)) : undefined;
 }
 
+/**
+ * The time of an only variant's outage or missing data in one trial, if the reads that failed then are a minority of
+ * its failures. The cause and place of all failures would be those of something else.
+ */
+export function spanOfWorst(run: RunRecord, compared: DecidedComparison): TimeSpan | undefined {
+  if (compared.scorecard.variants.length > 1) return undefined;
+  const span = spanOfProblem(rankProblems(run.variant.name, compared)[0], run);
+  const reads = span ? failedReadsIn(run, span) : 0;
+  return reads > 0 && 2 * reads < harmedRequests(run, 'availability') ? span : undefined;
+}
+
+function spanOfProblem(
+  problem: Problem | undefined,
+  { outage, durability, scenario }: RunRecord,
+): TimeSpan | undefined {
+  if (problem?.kind === 'outage') return outage && { fromMs: outage.fromMs, toMs: outage.toMs };
+  if (problem?.kind !== 'data-lost' && problem?.kind !== 'data-unreadable') return undefined;
+  const spans = durability.spans.filter(
+    ({ level }) => level === (problem.kind === 'data-lost' ? 'lost' : 'unavailable'),
+  );
+  return spans[0] && { fromMs: spans[0].startMs, toMs: Math.min(scenario.durationMs, spans.at(-1)?.endMs ?? Infinity) };
+}
+
 function explains(outage: LongOutage, { ms, readBack }: Problem<'data-unreadable'>): boolean {
-  return outage.ms >= MIN_OUTAGE_SHARE * ms && (readBack === undefined || outage.atLeast);
+  return outage.atLeast || (outage.ms >= MIN_OUTAGE_SHARE * ms && readBack === undefined);
 }
 
 function figureOf(run: RunRecord, name: string): number {
@@ -107,28 +131,33 @@ function countSeeds(runs: readonly RunRecord[], isHit: (run: RunRecord) => boole
 
 function findLostData(runs: readonly RunRecord[]): Problem | undefined {
   const seeds = countSeeds(runs, (run) => figureOf(run, 'lostPartitions') > 0);
-  const partitions = Math.max(...runs.map((run) => figureOf(run, 'lostPartitions')));
-  return seeds && { kind: 'data-lost', ...seeds, partitions, allPartitions: runs[0]?.scenario.partitions ?? 0 };
+  return seeds && { kind: 'data-lost', ...seeds };
 }
 
 function findUnreadableData(runs: readonly RunRecord[]): Problem<'data-unreadable'> | undefined {
-  const inTrafficMs = (run: RunRecord) => 1_000 * figureOf(run, 'unavailableSeconds');
-  // The figure stops with the traffic, and the spans go on.
-  const observedMs = ({ durability: { spans } }: RunRecord) =>
-    sumOf(spans, ({ level, startMs, endMs }) => (level === 'unavailable' ? (endMs ?? Infinity) - startMs : 0));
-  const seeds = countSeeds(
-    runs,
-    (run) => run.failedReadBack !== undefined || Math.max(inTrafficMs(run), observedMs(run)) >= MIN_UNREADABLE_MS,
-  );
+  const times = runs.map(timeUnavailable);
+  const seeds = countSeeds(runs, (run) => {
+    const { ms, atLeast } = timeUnavailable(run);
+    return run.failedReadBack !== undefined || ms >= MIN_UNREADABLE_MS || (atLeast && ms > 0);
+  });
   return (
     seeds && {
       kind: 'data-unreadable',
       ...seeds,
-      ms: mean(runs.map(inTrafficMs)),
-      atLeast: runs.some((run) => readBuiltInFigure(run, 'unavailableSeconds')?.atLeast),
+      ms: mean(times.map(({ ms }) => ms)),
+      atLeast: times.some(({ atLeast }) => atLeast),
       readBack: runs.flatMap((run) => run.failedReadBack ?? []).sort((a, b) => b.unread - a.unread)[0],
     }
   );
+}
+
+/** The figure stops counting with the traffic. If the data returned later, the spans have the whole time. */
+function timeUnavailable(run: RunRecord): { readonly ms: number; readonly atLeast: boolean } {
+  const inTrafficMs = 1_000 * figureOf(run, 'unavailableSeconds');
+  if (!readBuiltInFigure(run, 'unavailableSeconds')?.atLeast) return { ms: inTrafficMs, atLeast: false };
+  const spans = run.durability.spans.filter(({ level }) => level === 'unavailable');
+  const ms = sumOf(spans, ({ startMs, endMs }) => (endMs ?? Infinity) - startMs);
+  return ms >= inTrafficMs && ms < Infinity ? { ms, atLeast: false } : { ms: inTrafficMs, atLeast: true };
 }
 
 function findFailedRequests(
