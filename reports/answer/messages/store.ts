@@ -105,7 +105,8 @@ export function nameSafeguards(kinds: readonly Safeguard[]): string {
 
 function withProof(action: string, { lifted, lost, lostWithout, ...under }: Lifted): [string, string] {
   const others = lifted.length > 1 ? ` and ${nameSafeguards(lifted.slice(1))}` : '';
-  const proof = `without it${others}, failed requests fall from ${formatNumber(lost, 12)} to ${formatNumber(lostWithout, 12)}`;
+  const change = `from ${formatNumber(lost, 12)} to ${formatNumber(lostWithout, 12)}`;
+  const proof = `without it${others}, failed requests fall ${change}`;
   const settings = formatList(lifted.map((kind) => SAFEGUARDS[kind].setting));
   return [withVariantsAndSeed(under, `${action}; ${proof}`), `${settings} ${others ? 'govern' : 'governs'} that`];
 }

@@ -116,6 +116,7 @@ it('explains unreadable data by its own reads, although far more writes fail lat
   const answer = await answerTo({ replication: 2, partitions: 32 }, { ...WRITES, rate: 100 }, faults);
   expect(chooseHarmedTrial(answer)?.figures).toMatchObject([
     { readsIn: { fromMs: 2_000, toMs: expect.closeTo(4_000, -3) } },
+    { figure: 'availability' },
   ]);
   expect(answer.lines.find(({ label }) => label === 'where')?.text).not.toContain('no space');
 });

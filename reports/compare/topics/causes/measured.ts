@@ -23,7 +23,7 @@ export interface MeasuredCause {
 export function listCauses({ causes: replays }: Pick<Comparison, 'causes'>): MeasuredCause[] | null {
   if (replays === undefined || replays.findings.every(({ verdict }) => verdict === 'unproven')) return null;
   const { variant, seed, findings } = replays;
-  return findings.flatMap(({ figure, effects }) =>
+  const causes = findings.flatMap(({ figure, effects }) =>
     effects
       .filter(({ role }) => role === 'cause')
       .flatMap((effect) =>
@@ -37,6 +37,10 @@ export function listCauses({ causes: replays }: Pick<Comparison, 'causes'>): Mea
           without: effect.without?.value ?? null,
         })),
       ),
+  );
+  // Availability may be explained twice: for the reads of one time, and for all requests.
+  return causes.filter(
+    (cause) => cause === causes.find(({ entry, figure }) => entry === cause.entry && figure === cause.figure),
   );
 }
 

@@ -40,7 +40,8 @@ function describeUnreadableData({ ms, atLeast, readBack, ...seeds }: ProblemFact
   const when = onSomeSeeds(seeds);
   if (readBack !== undefined) {
     const share = `${seeds.seeds > 1 ? 'up to ' : ''}${formatPercent(readBack.unread / readBack.tried, 3)} of the`;
-    return `${readBack.unread === readBack.tried && seeds.seeds === 1 ? 'all' : share} objects are unreadable at the end${when}`;
+    const isAll = readBack.unread === readBack.tried && seeds.seeds === 1;
+    return `${isAll ? 'all' : share} objects are unreadable at the end${when}`;
   }
   // A mean over seeds without an outage would be the length of none.
   if (ms === 0 || when !== '') return `some data cannot be read for a while${when}`;
