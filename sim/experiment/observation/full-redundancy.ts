@@ -16,6 +16,8 @@ export class FullRedundancyTracker {
   readonly #restartedCorrupted = new Set<NodeId>();
   /** Replicas that lack blocks, by partition. */
   readonly #incomplete = new Map<number, Set<NodeId>>();
+  /** Nodes with a full disk. Metadata reports the last writes that they missed only after `stragglerGraceMs`. */
+  #full: readonly NodeId[] = [];
   #deadDisks: readonly NodeId[] = [];
   #cutOff: ReadonlySet<NodeId> = new Set();
   #map: ClusterMap | undefined;
@@ -39,6 +41,11 @@ export class FullRedundancyTracker {
 
   setCutOff(nodes: ReadonlySet<NodeId>): void {
     this.#cutOff = nodes;
+    this.changed();
+  }
+
+  setFullDisks(nodes: readonly NodeId[]): void {
+    this.#full = nodes;
     this.changed();
   }
 
@@ -93,8 +100,7 @@ export class FullRedundancyTracker {
     );
     // Only current owners count: a replaced machine lacks its blocks permanently, but other nodes own them now.
     const isOwner = (id: NodeId) => map.partitions.some(({ replicas }) => replicas.includes(id));
-    return (
-      complete && ![...this.#unreportedLosses, ...this.#restartedCorrupted].filter(isOwner).some(this.#lacksBlocks)
-    );
+    const doubted = [...this.#unreportedLosses, ...this.#restartedCorrupted, ...this.#full];
+    return complete && !doubted.filter(isOwner).some(this.#lacksBlocks);
   }
 }

@@ -89,6 +89,11 @@ describe('an outage', () => {
       thin((ms) => (isDuringFault(ms) ? { ...FAILED, error: 'metadata-unavailable' } : {})),
       1_510,
     ],
+    [
+      'timeouts that successes overtake',
+      thin((ms) => (ms % 2_000 ? { ...FAILED, error: 'timeout', latencyMs: 5_000 } : {})),
+      0,
+    ],
     ['four timeouts', thin((ms) => (isDuringFault(ms) ? { ...FAILED, error: 'timeout' } : {})), 0],
     ['five timeouts', thin((ms) => (ms >= 3_000 && ms <= 5_000 ? { ...FAILED, error: 'timeout' } : {})), 2_010],
     ['failed writes, while no read is sent', (ms) => (isDuringFault(ms) ? { ...FAILED, op: 'put' } : {}), 0],

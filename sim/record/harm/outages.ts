@@ -37,6 +37,7 @@ const READS: ReadonlySet<string> = new Set(['get', 'head', 'list']);
 interface Run {
   readonly warmupMs: number;
   readonly durationMs: number;
+  readonly isClosedLoop: boolean;
 }
 
 /** A stretch of time that may turn out to be an outage. */
@@ -123,7 +124,8 @@ export class LongestOutageFinder {
     const fromMs = slot * SLOT_MS;
     const isDown = this.#isStoreDownAt(fromMs);
     if ((waiting + sent === 0 && !isDown) || fromMs < this.#run.warmupMs || fromMs >= this.#run.durationMs) return;
-    this.#period ??= newPeriod(fromMs, waiting, waitingReads);
+    // Reads that later ones have overtaken prove nothing, unless they keep the users of a closed loop from sending.
+    this.#period ??= newPeriod(fromMs, waiting, this.#run.isClosedLoop ? waitingReads : 0);
     const period = this.#period;
     period.down = withSlot(period.down, fromMs, isDown);
     if (waiting + sent > 0) period.waitedMs += SLOT_MS;

@@ -133,6 +133,14 @@ it('counts a few slow requests that miss an objective, once', async () => {
   expect(lines.find(({ label }) => label === 'harm')?.text).toMatch(/^\d requests are slow, from .* over 100 ms\)$/);
 });
 
+it.each([
+  ['rot that nobody has found', { kind: 'bit-rot', files: 'seg', flips: 50 }, { mix: { head: 1 } }],
+  ['the last writes, which a full disk has missed', { kind: 'full-disk', at: 11_500 }, WRITES],
+])('reports the redundancy that is missing at the end after %s', async (_, fault, traffic) => {
+  const cluster = { data: { count: 3 }, settings: { dataNode: { scrub: 'off' } } };
+  expect((await answerTo(cluster, traffic, [{ ...fault, target: 'data-1' }])).kinds).toEqual(['under-replicated']);
+});
+
 describe.each(['none', '30gb'])('with %s stored', (stored) => {
   it.each([
     [{ target: TWO, mode: 'machine' }, 'data-lost'],

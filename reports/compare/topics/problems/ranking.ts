@@ -208,8 +208,8 @@ function countSlowRequests(variant: string, runs: readonly RunRecord[], compared
 }
 
 function findUnfinishedRepair(runs: readonly RunRecord[]): Problem | undefined {
-  const seeds = countSeeds(runs, ({ workLeft, durability: { spans } }) =>
-    spans.some(({ level, endMs }) => workLeft !== undefined && level === 'under-replicated' && endMs === null),
+  const seeds = countSeeds(runs, ({ durability: { spans } }) =>
+    spans.some(({ level, endMs }) => level === 'under-replicated' && endMs === null),
   );
   return seeds && { kind: 'under-replicated', ...seeds };
 }
