@@ -62,7 +62,7 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
     ],
     expects: ['I9-restraint'],
     because: 'nodes are judged to be down that are about to return',
-    focus: 'power-cuts',
+    focus: 'late-nodes',
   },
   {
     id: 'metadata-gives-up-a-zone',

@@ -27,6 +27,7 @@ export type FocusName =
   | 'new-machines'
   | 'lone-member'
   | 'power-cuts'
+  | 'late-nodes'
   | 'failing-syncs'
   | 'snapshots'
   | 'torn-snapshots'

@@ -21,6 +21,15 @@ export const POWER_CUT: FaultSource = {
   },
 };
 
+/** Everything loses power, and metadata is back long before the data nodes. */
+export const STAGGERED_RESTART: FaultSource = {
+  kind: 'crash',
+  draw: ({ random, leftMs }) => [
+    { kind: 'crash', target: 'role:data', duration: random.integer(leftMs >> 1, leftMs), mode: 'machine' },
+    { kind: 'crash', target: 'role:metadata', duration: random.integer(500, 1_500), mode: 'machine' },
+  ],
+};
+
 /** All metadata nodes lose power for a moment. */
 export const FLICKERING_POWER: FaultSource = {
   kind: 'crash',
