@@ -39,6 +39,16 @@ describe('I14 watches', () => {
     expect(verdict()).toBe('held: 4 maps at 1 processes');
   });
 
+  it.each([
+    ['data-1', 'held'],
+    ['data-2', 'violated: 5 s: data-1 received epoch 5 never'],
+  ])('sets no deadline for a node that has left, but for all others: %s has left', (departed, expected) => {
+    const { check, verdict } = stage();
+    check.onSeen('data-1', 4, 4_100);
+    check.onInstalled(5, 5_000, [departed]);
+    expect(verdict()).toContain(expected);
+  });
+
   it('catches epochs that come twice or go back', () => {
     const twice = stage();
     twice.check.onSeen('g', 4, 4_100);

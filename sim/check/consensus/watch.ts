@@ -42,6 +42,7 @@ export class MapWatchCheck extends Check {
   readonly #installed = new Map<number, number>();
   readonly #delays: Delay[] = [];
   #newest = 0;
+  #departed: readonly NodeId[] = [];
   #lateByOverload = 0;
 
   /** @param withinMs - How long a running, reachable process may take to receive a new map. */
@@ -51,9 +52,11 @@ export class MapWatchCheck extends Check {
     this.statement = `Each process sees the epochs of the map in order, each once and whole, none older than before a restart, and within ${seconds(withinMs)} one no older than any that was installed.`;
   }
 
-  onInstalled(epoch: number, nowMs: number): void {
+  /** @param departed - The nodes that have left. They do not register again, so no deadline applies to them. */
+  onInstalled(epoch: number, nowMs: number, departed: readonly NodeId[] = []): void {
     if (epoch <= this.#newest) return;
     this.#newest = epoch;
+    this.#departed = departed;
     this.#installed.set(epoch, nowMs);
     // Epochs are consecutive, so this drops the oldest one.
     this.#installed.delete(epoch - REMEMBERED);
@@ -144,7 +147,7 @@ export class MapWatchCheck extends Check {
     const installedMs = this.#installed.get(epoch + 1);
     if (installedMs === undefined || this.#delays.length >= MAX_DELAYS) return;
     const fromMs = Math.max(installedMs, sinceMs);
-    if (nowMs - fromMs <= this.#withinMs) return;
+    if (nowMs - fromMs <= this.#withinMs || this.#departed.includes(node)) return;
     this.#delays.push({
       node,
       epoch: epoch + 1,
