@@ -1,3 +1,4 @@
+import { groupBy } from '../../sim/collections.ts';
 import {
   distinctNotices,
   type Notice,
@@ -23,6 +24,8 @@ import { RECORD_MESSAGES } from './messages/record.ts';
 import { SCENARIO_MESSAGES } from './messages/scenario.ts';
 import { SETTING_MESSAGES } from './messages/settings.ts';
 import { STORE_MESSAGES } from './messages/store.ts';
+
+export { explainNotPlayed } from './messages/omissions.ts';
 
 /** The messages of notices about what was assumed or dropped when the user's input files were read. */
 const ALL_INPUT_MESSAGES = {
@@ -95,7 +98,8 @@ export function isInputNotice({ kind }: Notice): boolean {
 
 /** The notices of these runs, including the plain-text notes that earlier releases stored instead. */
 export function noticesOfRuns(records: readonly Pick<RunRecord, 'notes' | 'notices'>[]): FormattedNotice[] {
-  return formatAndRankNotices(
-    records.flatMap(({ notes, notices = [] }) => [...notices, ...textNotices(notes, 'detail')]),
-  );
+  const all = records.flatMap(({ notes, notices = [] }) => [...notices, ...textNotices(notes, 'detail')]);
+  // The amounts of an omission differ a little from seed to seed, and one note is enough.
+  const same = groupBy(all, (each) => (each.kind === 'not-played' ? each.facts.what : each));
+  return formatAndRankNotices([...same.values()].flatMap((group) => group.slice(0, 1)));
 }

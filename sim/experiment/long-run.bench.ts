@@ -1,6 +1,6 @@
 import { LongRun } from './long-run/long-run.ts';
 import { longRunInput } from './long-run/long-trial.ts';
-import { playTrafficWindow } from './long-run/window.ts';
+import { playTrafficWindow } from './long-run/windows/window.ts';
 import { resolveVariant } from './scenario/load.ts';
 import { type ParsedScenarioFault, scenarioSchema } from './schema/scenario-schema.ts';
 import { trafficOf } from './trial.ts';
@@ -22,9 +22,9 @@ export async function runLongRunBench(): Promise<string> {
     const trial = { root: '.', variant, seed: 1, command: '' };
     const plan = await trafficOf(trial.root, variant, trial.seed);
     const startS = processorSeconds();
-    const { busiest, copies, history } = new LongRun(longRunInput(trial, plan)).play();
+    const { moments, copies, history } = new LongRun(longRunInput(trial, plan)).play();
     const ranS = processorSeconds();
-    if (busiest.moment !== undefined) playTrafficWindow(trial, plan, busiest.moment);
+    if (moments.busiest) playTrafficWindow(trial, plan, moments.busiest.snapshot());
     const days = history.lastChangeMs / 86_400_000;
     lines.push(
       `${event}: ${(copies.writtenBytes / 1e12).toFixed(0)} TB in ${days.toFixed(2)} days`,

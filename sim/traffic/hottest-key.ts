@@ -12,11 +12,13 @@ const REPEAT_AFTER_MS = 370;
 /**
  * Multiplies the gets of a load's most read key by `factor`. All other requests stay as they are.
  *
+ * @param isPart - A part of a load may lack gets, and is then left as it is.
  * @throws TrafficError if the load is a closed loop, or has no gets.
  */
-export function withHotterKey(plan: LoadPlan, factor = 1): LoadPlan {
+export function withHotterKey(plan: LoadPlan, factor = 1, isPart = false): LoadPlan {
   if (factor === 1) return plan;
   const hottest = plan.closedLoop === undefined ? mostReadKey(plan.source(previewStream)) : undefined;
+  if (hottest === undefined && isPart && plan.closedLoop === undefined) return plan;
   if (hottest === undefined)
     throw new TrafficError(
       'traffic.hottestKeyFactor: found a closed loop or no gets; accepted: an open loop with gets',

@@ -35,6 +35,32 @@ export interface SplitLog {
   readonly firstPartRequests: number;
 }
 
+export interface RequestRates {
+  readonly perS: number;
+  /** The requests for the hottest key, where a phase or a log tells. */
+  readonly hotKeyPerS: number;
+  readonly bytesPerS: number;
+}
+
+/** The bounds of the bytes that requests add to the store. They differ if a put may or may not be an overwrite. */
+export interface NetGrowth {
+  readonly least: number;
+  readonly most: number;
+}
+
+/** One pass of a log or a profile, from which a long run plays parts. Times are those of the replay. */
+export interface Recording {
+  readonly passMs: number;
+  readonly binMs: number;
+  readonly bins: readonly RequestRates[];
+  /** Per request. */
+  readonly growth: NetGrowth;
+  /** A part that does not end within the pass goes on into the next. */
+  part(fromMs: number, lengthMs: number): LoadPlan;
+  /** A part with about so many requests, or with all that a log has. */
+  sample(fromMs: number, lengthMs: number, requests: number): LoadPlan;
+}
+
 /** One load: validated, read from its files, and ready to be played any number of times. Immutable. */
 export interface LoadPlan {
   /** No request is issued at or after this time, in ms. */
@@ -62,4 +88,10 @@ export interface LoadPlan {
   source(streams: Streams): TrafficSource;
   /** A one-line summary: operations, rate, number of keys. */
   describe(): string;
+}
+
+/** A log or a profile. With `warmsCaches`, each part of a log brings the requests that precede it. */
+export interface RecordedLoad {
+  readonly plan: LoadPlan;
+  recording(warmsCaches: boolean): Recording;
 }

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { LoadPlan } from './load-plan.ts';
 import type { TrafficPlan } from './plan.ts';
 import { planTraffic, type Recordings, type TrafficContext } from './plan-traffic.ts';
 import { loadProfile, profilePath } from './profile/profile-file.ts';
@@ -10,6 +9,7 @@ import { scanOptionsOf } from './trace/scan-trace.ts';
 import { splitTrace, stretchToRead } from './trace/split-trace.ts';
 import { readTraceOnce, summariseTraceOnce } from './trace/trace-cache.ts';
 import { TracePlan } from './trace/trace-plan.ts';
+import { recordingOf } from './trace/trace-recording.ts';
 
 /**
  * Reads and prepares the traffic of a scenario.
@@ -28,7 +28,10 @@ export function recordingsIn(root: string | undefined): Recordings {
   return {
     profile: (nameOrPath) => loadProfile(nameOrPath, root),
     hasLog: (path) => existsSync(resolve(root ?? '.', path)),
-    replay: (spec, limitMs, warmsCaches) => (warmsCaches ? replayRest : replay)(spec, limitMs, root),
+    async replay(spec, limitMs, isSplit) {
+      const plan = await (isSplit ? replayRest : replay)(spec, limitMs, root);
+      return { plan, recording: (warmsCaches) => recordingOf(plan, warmsCaches) };
+    },
   };
 }
 
@@ -43,7 +46,7 @@ export function trafficFiles(spec: TrafficSpec, root = '.'): readonly string[] {
   return paths.flatMap((path) => (path === undefined ? [] : [resolve(root, path)]));
 }
 
-async function replay(spec: TraceSpec, limitMs: number, root: string | undefined): Promise<LoadPlan> {
+async function replay(spec: TraceSpec, limitMs: number, root: string | undefined): Promise<TracePlan> {
   const pace = await paceOf(spec, limitMs, root);
   // Only the replayed part is kept in memory.
   const untilMs = Math.min(pace.until ?? Infinity, pace.from + limitMs * pace.timeScale);
@@ -52,7 +55,7 @@ async function replay(spec: TraceSpec, limitMs: number, root: string | undefined
 }
 
 /** Like {@link replay}, but with a first part that is set aside to warm caches. */
-async function replayRest(spec: TraceSpec, limitMs: number, root: string | undefined): Promise<LoadPlan> {
+async function replayRest(spec: TraceSpec, limitMs: number, root: string | undefined): Promise<TracePlan> {
   const pace = await paceOf(spec, limitMs, root, true);
   const options = scanOptionsOf(spec, root);
   const summary = pace.from > 0 ? await summariseTraceOnce(spec.trace, options) : undefined;

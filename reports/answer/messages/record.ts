@@ -2,6 +2,7 @@ import type { RecordFacts } from '../../../sim/notices/record.ts';
 import { formatMs } from '../../../sim/units.ts';
 import { formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
+import { describeOmission } from './omissions.ts';
 import { describeDomainShortage } from './scenario.ts';
 
 const NOT_KEPT = { hotspots: 'hotspot episodes', spans: 'spans of reduced redundancy', epochs: 'epochs' };
@@ -16,6 +17,7 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
   'closed-loop': () =>
     'Closed loop: users wait for each answer, and ask for less while the store is slow. ' +
     'Latencies leave out what others would have waited then (coordinated omission)',
+  'not-played': describeOmission,
   'never-struck': ({ fault }) => `This fault never struck: ${fault}`,
   'outages-sped-up': ({ timeScale, replacedMs, loggedRepairMs }) => {
     const both = (ms: number) => `${formatMs(ms)} (${formatMs(ms * timeScale)} of the log)`;

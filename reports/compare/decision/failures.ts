@@ -10,7 +10,15 @@ import {
   shorten,
 } from '../../answer/format.ts';
 import { describeUnmetExpectation } from '../statistics/expectations.ts';
-import { isMetOnEverySeed, isSloMissingSamples, type SloOutcome, sloKey } from '../statistics/failures.ts';
+import {
+  countJudgedSeeds,
+  countSeeds,
+  isMetAfterMoves,
+  isMetOnEverySeed,
+  isSloMissingSamples,
+  type SloOutcome,
+  sloKey,
+} from '../statistics/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
 /** Something that went wrong in a comparison. `broken`: a variant's custom code failed. */
@@ -75,11 +83,12 @@ function describeMissedObjectives(scorecard: Scorecard): string[] {
     const by = same
       .filter((slo) => slo.failedSeeds.length > 0)
       .map((slo) => {
-        const seeds = `on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds`;
+        const seeds = `on ${slo.failedSeeds.length} of ${countJudgedSeeds(slo)} seeds`;
         const unjudged = slo.unjudgedSeeds.length > 0 ? `, ${describeUnjudgedSeeds(slo)}` : '';
         return `${formatName(slo.variant)} (${formatWorstSloValue(slo)} at worst, ${seeds}${unjudged})`;
       });
     const met = same.filter(isMetOnEverySeed).map((slo) => formatName(slo.variant));
+    const later = same.filter(isMetAfterMoves).map((slo) => formatName(slo.variant));
     const open = same
       .filter(isSloMissingSamples)
       .map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
@@ -87,6 +96,7 @@ function describeMissedObjectives(scorecard: Scorecard): string[] {
       `The objective ${labelInSentence(first.label)} ${formatObjectiveLimits(first.max, first.min, first.unit)} ` +
         `is missed by ${formatShortList(by)}` +
         (met.length > 0 ? `; met by ${formatShortList(met)}` : '') +
+        (later.length > 0 ? `; met after the moves by ${formatShortList(later)}` : '') +
         (open.length > 0 ? `; open for ${formatShortList(open)}` : ''),
     ];
   });
@@ -101,6 +111,5 @@ export function formatWorstSloValue({ worst, max, min, unit, atLeast }: SloOutco
 
 /** Counts the seeds on which an objective could not be judged: `not judged on 2 of 3 seeds`. */
 export function describeUnjudgedSeeds(slo: SloOutcome): string {
-  const all = slo.metSeeds + slo.failedSeeds.length + slo.unjudgedSeeds.length;
-  return `not judged on ${slo.unjudgedSeeds.length} of ${all} seeds`;
+  return `not judged on ${slo.unjudgedSeeds.length} of ${countSeeds(slo)} seeds`;
 }

@@ -1,4 +1,4 @@
-import { isMetOnEverySeed } from '../statistics/failures.ts';
+import { isMetAfterMoves, isMetOnEverySeed } from '../statistics/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
 /** The variants that met all objectives on every seed, and those that missed one on every seed, by a plain count. */
@@ -13,7 +13,10 @@ export interface SloPassFailGroups {
  */
 export function groupBySloResult({ fitness, slos, seeds, dropped }: Scorecard): SloPassFailGroups | null {
   const own = (variant: string) => slos.filter((slo) => slo.variant === variant);
-  const met = fitness.fit.filter((variant) => !dropped.includes(variant) && own(variant).every(isMetOnEverySeed));
+  const met = fitness.fit.filter(
+    (variant) =>
+      !dropped.includes(variant) && own(variant).every((slo) => isMetOnEverySeed(slo) || isMetAfterMoves(slo)),
+  );
   const missed = fitness.unfit.flatMap(({ variant, missed: figures }) => {
     const failedSeeds = own(variant).flatMap((slo) => (figures.includes(slo.figure) ? slo.failedSeeds : []));
     return seeds.every((seed) => failedSeeds.includes(seed)) ? variant : [];

@@ -5,6 +5,7 @@ import {
   judgeObjective,
   type RunRecord,
 } from '../../../sim/record/schema.ts';
+import { explainNotPlayed } from '../../answer/notices.ts';
 import type { Trials } from './trials.ts';
 import { describeFirstViolation } from './witness.ts';
 
@@ -21,7 +22,20 @@ export function sloKey({ figure, max, min }: SloOutcome): string {
 
 /** Whether an objective was met on every seed. A seed without a sample might have missed it, so it counts against. */
 export function isMetOnEverySeed(slo: SloOutcome): boolean {
-  return slo.metSeeds > 0 && slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length === 0;
+  return slo.metSeeds > 0 && slo.metSeeds === countSeeds(slo);
+}
+
+/** Whether an objective is missed only until a heat rebalancer has worked, and on no seed for good. */
+export function isMetAfterMoves(slo: SloOutcome): boolean {
+  return slo.metAfterMovesSeeds > 0 && slo.metSeeds + slo.metAfterMovesSeeds === countSeeds(slo);
+}
+
+export function countJudgedSeeds({ metSeeds, metAfterMovesSeeds, failedSeeds }: SloOutcome): number {
+  return metSeeds + metAfterMovesSeeds + failedSeeds.length;
+}
+
+export function countSeeds(slo: SloOutcome): number {
+  return countJudgedSeeds(slo) + slo.unjudgedSeeds.length;
 }
 
 /** Whether an objective is neither met on every seed, nor missed on any. */
@@ -89,7 +103,9 @@ export function sloOutcomes(trials: Trials) {
       const seeds = trials.dropped.includes(variant) ? records.map(({ seed }) => seed) : trials.seeds;
       const samples = seeds.map((seed) => {
         const found = trials.at(variant, seed)?.figures[slo.figure];
-        return { seed, value: found?.value ?? Number.NaN, why: found?.why, verdict: judgeObjective(found, slo) };
+        const verdict = judgeObjective(found, slo);
+        const value = (verdict === 'met-after-moves' ? found?.afterMoves : found?.value) ?? Number.NaN;
+        return { seed, value, verdict, why: found?.why ?? (found?.notPlayed && explainNotPlayed(found.notPlayed)) };
       });
       const judged = samples.filter(({ verdict }) => verdict !== 'not-judged');
       const unjudged = samples.filter(({ verdict }) => verdict === 'not-judged');
@@ -105,7 +121,9 @@ export function sloOutcomes(trials: Trials) {
         max,
         min,
         variant,
-        metSeeds: judged.length - failed.length,
+        metSeeds: samples.filter(({ verdict }) => verdict === 'met').length,
+        /** The seeds of a long run that miss it only until a heat rebalancer has worked. They count with the later value. */
+        metAfterMovesSeeds: samples.filter(({ verdict }) => verdict === 'met-after-moves').length,
         failedSeeds: failed.map(({ seed }) => seed),
         /**
          * The seeds on which the objective is neither met nor missed, for lack of a record, a sample or a conclusive

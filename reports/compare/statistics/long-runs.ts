@@ -49,6 +49,8 @@ export function pickWorstRun(
 ): RecordWithLongRun | undefined {
   const isStuck = ({ longRun }: RecordWithLongRun) => Number(longRun.obstacle !== undefined);
   const lost = ({ figures }: RecordWithLongRun) => figures['lostPartitions']?.value ?? 0;
+  const fullAtMs = ({ longRun }: RecordWithLongRun) =>
+    (longRun.addedBytes ? longRun.firstFull?.atMs : undefined) ?? Number.MAX_SAFE_INTEGER;
   // `closestCall` is absent if no partition ever lacked a shard, so such a run sorts last.
   const shardsLeft = ({ longRun }: RecordWithLongRun) =>
     longRun.outages?.closestCall?.shardsLeft ?? Number.MAX_SAFE_INTEGER;
@@ -57,6 +59,7 @@ export function pickWorstRun(
   const worstFirst = records.toSorted(
     (a, b) =>
       lost(b) - lost(a) ||
+      fullAtMs(a) - fullAtMs(b) ||
       isStuck(b) - isStuck(a) ||
       shardsLeft(a) - shardsLeft(b) ||
       Number(isOverfull(b.longRun)) - Number(isOverfull(a.longRun)) ||

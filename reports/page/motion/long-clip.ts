@@ -15,7 +15,7 @@ export function buildLongRunClip(
   maxMoves: number,
   shown: string,
 ) {
-  const durationMs = OVERRUN * Math.max(SECOND_MS, run.endMs);
+  const durationMs = OVERRUN * Math.max(SECOND_MS, run.endMs, run.windowAtMs);
   const axis = { durationMs, frames, frameMs: durationMs / frames };
   const p99Ms = new Array<number | null>(frames).fill(null);
   const op = shown === 'put' ? shown : 'get';

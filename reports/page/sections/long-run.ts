@@ -3,6 +3,7 @@ import {
   describeBlocker,
   describeBottlenecks,
   describeDiskFill,
+  describeFirstFullDisk,
   describeOutcome,
   describePlacementWarnings,
 } from '../../compare/answer.ts';
@@ -47,6 +48,7 @@ function variantSummary(record: RecordWithLongRun): Html {
     ...stuck,
     ...describeBottlenecks(run),
     ...describeDiskFill(run),
+    ...describeFirstFullDisk(run),
     ...describePlacementWarnings(record),
   ];
   return html`<li><b>${shorten(record.variant.name)}.</b> ${sentences.join('. ')}.</li>`;

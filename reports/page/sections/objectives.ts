@@ -1,6 +1,6 @@
 import { formatObjectiveLimits, formatValue, NO_SAMPLE, shorten } from '../../answer/format.ts';
 import { describeUnjudgedSeeds, formatMeanWithSeedCount, formatWorstSloValue } from '../../compare/answer.ts';
-import { isMetOnEverySeed, type SloOutcome, sloKey } from '../../compare/statistics/failures.ts';
+import { countJudgedSeeds, isMetOnEverySeed, type SloOutcome, sloKey } from '../../compare/statistics/failures.ts';
 import {
   cellOf,
   isBest,
@@ -35,22 +35,22 @@ function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCe
   );
   // The objective on the ranked figure comes first.
   columns.sort((a, b) => Number(b.figure === shown.figure) - Number(a.figure === shown.figure));
-  const shareMissed = ({ failedSeeds, metSeeds }: SloOutcome): string =>
-    `${failedSeeds.length}/${failedSeeds.length + metSeeds}`;
+  const shareMissed = (slo: SloOutcome): string => `${slo.failedSeeds.length}/${countJudgedSeeds(slo)}`;
   const partly = scorecard.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(shareMissed)[0];
   const outcome = (column: SloOutcome, variant: string): Html => {
     const found = scorecard.slos.find((slo) => slo.variant === variant && sloKey(slo) === sloKey(column));
-    const judged = (found?.metSeeds ?? 0) + (found?.failedSeeds.length ?? 0);
     if (found === undefined) return html`<td class="muted">${NO_SAMPLE}</td>`;
+    const judged = countJudgedSeeds(found);
     if (judged === 0) return html`<td class="muted" title="${found.whyUnjudged ?? ''}">not judged</td>`;
     const missed = found.failedSeeds.length;
     const isPartly = missed > 0 && judged > 1;
     const open = found.unjudgedSeeds.length > 0 ? describeUnjudgedSeeds(found) : '';
     const tone = missed > 0 ? 'bad' : isMetOnEverySeed(found) ? 'good' : '';
+    const met = found.metAfterMovesSeeds > 0 ? 'met after the moves' : 'met';
     const text =
       missed > 0
         ? `missed ${formatWorstSloValue(found)}`
-        : `met ${formatValue(found.worst, found.unit, found.atLeast)}`;
+        : `${met} ${formatValue(found.worst, found.unit, found.atLeast)}`;
     const share = isPartly && html` <small>${shareMissed(found)}</small>`;
     return html`<td class="${tone}">${text}${share}${open && html`<br><small>${open}</small>`}</td>`;
   };

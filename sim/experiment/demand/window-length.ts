@@ -1,45 +1,66 @@
+import type { Intensity, TrafficCourse, TrafficPart } from '../../traffic/course/traffic-course.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import type { TrafficSpec } from '../../traffic/schema.ts';
 import { SECOND_MS } from '../../units.ts';
+import { simulatedTrafficSpan } from '../real-size.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { requestRatePerS } from './demand.ts';
 
 /** The number of requests that a window of a long run aims for. It is plenty for a p99, and more would cost time. */
 const WINDOW_REQUESTS = 120_000;
+/** A window goes on past a change of the traffic until it has this many requests. */
+const MIN_REQUESTS = 500;
 /** A queue that keeps growing needs this long to show as an overload. */
 const MIN_WINDOW_MS = 4_000;
-/**
- * A window is extended for a ramp in the request rate only if at least this share of the ramp lies within the limit.
- */
-const MIN_SHARE_OF_RISE = 0.1;
+/** A change of the rates by this share ends a window, so that calm seconds do not dilute a burst. */
+const MAX_RATE_CHANGE = 0.15;
+/** A window reaches only this little into heavier traffic, which is that of another moment. */
+const MAX_RISE = 1.02;
 
 /** The time in which the traffic sends enough requests to measure latency, in whole seconds. */
 export function timeForEnoughRequests(scenario: TrialScenario, plan: TrafficPlan): number {
   return Math.max(MIN_WINDOW_MS, SECOND_MS * Math.ceil(WINDOW_REQUESTS / requestRatePerS(scenario, plan)));
 }
 
-/** The shortest window that covers the traffic's last change, plus enough requests after it to measure latency. */
-export function minTrafficDurationMs(scenario: TrialScenario, plan: TrafficPlan): number {
-  if (plan.expectedRequests <= WINDOW_REQUESTS) return plan.limitMs;
-  const changes = changeTimes(scenario.traffic, plan.limitMs).filter((atMs) => atMs <= plan.limitMs);
-  return Math.min(plan.limitMs, Math.max(0, ...changes) + timeForEnoughRequests(scenario, plan));
+/** The traffic of a window that measures one moment, with its warm-up. */
+export function trafficOfWindow(scenario: TrialScenario, course: TrafficCourse, atMs: number): TrafficPart {
+  const within = (limitMs: number) => {
+    const { duration, warmup } = simulatedTrafficSpan(scenario, limitMs);
+    if (course.isSteady) return course.part(0, duration);
+    const { fromMs, lengthMs } = spanAround(course, atMs, duration - warmup);
+    const leadMs = Math.min(warmup, lengthMs / 3);
+    return course.part(Math.max(0, fromMs - leadMs), leadMs + lengthMs);
+  };
+  const longest = within(scenario.duration);
+  const enoughMs = timeForEnoughRequests(scenario, longest);
+  return enoughMs < longest.durationMs ? within(enoughMs) : longest;
 }
 
-/**
- * The times at which traffic phases begin, peak and end. A ramp that `limitMs` cuts off peaks at `limitMs`, unless it
- * has hardly begun by then.
- */
-function changeTimes(traffic: TrafficSpec, limitMs: number): number[] {
-  const topOf = (fromMs: number, toMs: number) =>
-    limitMs - fromMs >= MIN_SHARE_OF_RISE * (toMs - fromMs) ? Math.min(toMs, limitMs) : toMs;
-  return Object.values('loads' in traffic ? traffic.loads : [traffic]).flatMap((load) => {
-    const phases = 'phases' in load ? load.phases : [];
-    return phases.flatMap((phase) => {
-      if (phase.kind === 'diurnal') return topOf(0, phase.peak ?? phase.period / 2);
-      if (phase.kind === 'ramp') return [phase.at, topOf(phase.at, phase.at + phase.duration)];
-      if (phase.kind === 'flash-crowd' && phase.rise)
-        return [topOf(phase.at, phase.at + phase.rise), phase.at + phase.duration];
-      return [phase.at, phase.at + (phase.duration ?? 0)];
-    });
-  });
+/** The seconds around a moment that have about its traffic. */
+function spanAround(course: TrafficCourse, atMs: number, maxMs: number) {
+  const own = course.intensityAt(atMs);
+  const inSecondFrom = (ms: number) => course.intensityAt(ms + SECOND_MS / 2);
+  let fromMs = atMs;
+  let lengthMs = 0;
+  let requests = 0;
+  const extend = (side: 'end' | 'start', accepts: (intensity: Intensity) => boolean) => {
+    while (lengthMs < maxMs) {
+      const nextMs = side === 'end' ? fromMs + lengthMs : fromMs - SECOND_MS;
+      if (nextMs < 0 || nextMs >= (course.sampleMs ?? Infinity) || !accepts(inSecondFrom(nextMs))) return;
+      fromMs = Math.min(fromMs, nextMs);
+      lengthMs += SECOND_MS;
+      requests += inSecondFrom(nextMs).perS;
+    }
+  };
+  const isAlike = (other: Intensity) =>
+    lengthMs === 0 || (other.perS <= MAX_RISE * own.perS && differenceOf(own, other) <= MAX_RATE_CHANGE * own.perS);
+  const isNeeded = ({ perS }: Intensity) =>
+    lengthMs < MIN_WINDOW_MS || (requests < MIN_REQUESTS && perS <= 2 * own.perS);
+  for (const accepts of [isAlike, isNeeded]) for (const side of ['end', 'start'] as const) extend(side, accepts);
+  return { fromMs, lengthMs: Math.min(lengthMs, maxMs) };
+}
+
+/** The largest difference of two intensities, in requests per second. */
+export function differenceOf(a: Intensity, b: Intensity): number {
+  const ofLoads = a.byLoad.map((perS, load) => Math.abs(perS - (b.byLoad[load] ?? 0)));
+  return Math.max(Math.abs(a.hotKeyPerS - b.hotKeyPerS), ...ofLoads);
 }

@@ -10,6 +10,8 @@ export const figureSchema = z.strictObject({
   atLeast: z.literal(true).optional().describe('the run ended first: the value is a lower bound'),
   isEndless: z.literal(true).optional().describe('the state that it times never ends, so it keeps no maximum'),
   why: z.string().optional().describe('why the value is null or a lower bound'),
+  notPlayed: z.string().optional().describe('what a long run left out that could turn a met objective on this figure'),
+  afterMoves: z.number().optional().describe('in a long run, the value once a heat rebalancer has worked'),
   isCustom: z.literal(true).optional().describe("the scenario's own figure; absent in older records"),
 });
 
@@ -26,13 +28,23 @@ export const limitsSchema = z.strictObject({
   min: z.number().optional(),
 });
 
-/**
- * Checks a figure against an objective's limits. A lower bound can miss a maximum or meet a minimum; otherwise it is
- * not judged.
- */
+type Limits = Omit<z.infer<typeof limitsSchema>, 'figure'>;
+
+/** The verdict on an objective. What a long run did not play is never met, but a miss stays a miss. */
 export function judgeObjective(
+  figure: Pick<Figure, 'value' | 'atLeast' | 'notPlayed' | 'afterMoves'> | undefined,
+  limits: Limits,
+): 'met' | 'met-after-moves' | 'missed' | 'not-judged' {
+  const verdict = judgeValue(figure, limits);
+  if (figure?.notPlayed !== undefined) return verdict === 'missed' ? verdict : 'not-judged';
+  const isCured = verdict === 'missed' && judgeValue({ value: figure?.afterMoves ?? null }, limits) === 'met';
+  return isCured ? 'met-after-moves' : verdict;
+}
+
+/** Checks a value against limits. A lower bound can miss a maximum or meet a minimum; otherwise it is not judged. */
+export function judgeValue(
   figure: Pick<Figure, 'value' | 'atLeast'> | undefined,
-  { max = Infinity, min = -Infinity }: Omit<z.infer<typeof limitsSchema>, 'figure'>,
+  { max = Infinity, min = -Infinity }: Limits,
 ): 'met' | 'missed' | 'not-judged' {
   if (figure?.value == null) return 'not-judged';
   const { value, atLeast } = figure;

@@ -4,7 +4,7 @@ import * as lead from '../../../reports/compare/answer.ts';
 import { Cluster } from '../../experiment/cluster/cluster.ts';
 import * as components from '../../experiment/cluster/components.ts';
 import { HottestNodeChooser } from '../../experiment/cluster/hottest.ts';
-import { UnavailabilityTracker } from '../../experiment/long-run/observers/outages.ts';
+import { PartitionOutages } from '../../experiment/long-run/observers/outages.ts';
 import { UndetectedDiskWipes } from '../../experiment/observation/wiped-disks.ts';
 import * as workLeft from '../../experiment/observation/work-left.ts';
 import { ActualReplicaState } from '../../record/cluster/replica-truth.ts';
@@ -63,7 +63,7 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
   'disk-speed': [long, scaled('balanceCopyingMs', 0.1)],
   'last-byte': [long, scaled('timeToBalanceMs', 0.99)],
   reasons: [{}, { record: ({ record }) => Object.assign(record.figures['timeToBalanceMs'] ?? {}, { value: null }) }],
-  unavailable: [{ ...long, faults: [crash('role:data')] }, returning(UnavailabilityTracker.prototype, 'meanShare', 0)],
+  unavailable: [{ ...long, faults: [crash('role:data')] }, returning(PartitionOutages.prototype, 'set', undefined)],
   'missing-replicas': [
     {
       cluster: { ...cluster, metadata: { count: 3 } },

@@ -3,7 +3,7 @@ import type { EarlyStopRule, ProbeRecord } from '../../experiment/observation/pr
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { didYouMean } from '../../names.ts';
 import { isClientFigure } from '../../record/figures.ts';
-import { judgeObjective, requestScopeOf, splitFigureName, wholeRunQuantileLevelOf } from '../../record/schema.ts';
+import { judgeValue, requestScopeOf, splitFigureName, wholeRunQuantileLevelOf } from '../../record/schema.ts';
 import { type AskedObjectives, type Objective, parseAskedObjectives } from '../compare/objectives.ts';
 import type { ObjectiveResult } from './estimate.ts';
 
@@ -96,7 +96,7 @@ export function objectiveResultsOf(
       value,
       bound,
       limit,
-      isMet: judgeObjective(found, { [bound]: limit }) === 'met',
+      isMet: judgeValue(found, { [bound]: limit }) === 'met',
     };
   });
 }

@@ -25,7 +25,7 @@ export function trafficRateOf({ traffic }: Scenario, plan: TrafficPlan): Traffic
   const rateless = loads.find(([, load]) => load.rate === undefined);
   if (rateless !== undefined)
     throw new UserError(`traffic.loads.${rateless[0]}: found no rate; accepted: a rate for each load`);
-  const expectedRate = (1_000 * plan.expectedRequests) / plan.durationMs;
+  const expectedRate = plan.meanOpenPerS;
   const statedRate =
     'loads' in traffic ? loads.reduce((sum, [, load]) => sum + (load.rate ?? 0), 0) : (traffic.rate ?? expectedRate);
   return { statedRate, meanRate: Math.abs(expectedRate / statedRate - 1) < 0.01 ? statedRate : expectedRate };

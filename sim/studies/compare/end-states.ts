@@ -75,11 +75,12 @@ function studiesPlacement(loaded: LoadedScenario, variant: string): boolean {
   );
 }
 
-/** Turns a run's faults into a `what-if` query; undefined unless all are permanent losses, drains or added nodes. */
+/** Turns a run's faults into a `what-if` query; undefined unless all are permanent losses, drains or added nodes, and the data keeps its size. */
 function questionOf(run: LongRunRecord, { cluster }: TrialScenario, source: ClusterSource): WhatIfQuestion | undefined {
   const { events, outages, assumed } = run;
   const isPlain = events.every(({ fault }) => LASTING_FAULTS.includes(fault?.kind ?? ''));
-  if (outages || events.length === 0 || !isPlain || run.obstacle?.kind === 'refused') return undefined;
+  if (outages || run.addedBytes || events.length === 0 || !isPlain || run.obstacle?.kind === 'refused')
+    return undefined;
   const stored = (cluster.stored ?? 'imported') === 'imported' ? undefined : String(cluster.stored);
   // Ceph dumps fix the pools and the stored bytes, so they cannot predict a run with another code or amount of data.
   if (source.hasPools && (stored !== undefined || assumed.code !== source.code)) return undefined;

@@ -2,7 +2,7 @@ import { meanOf } from '../../collections.ts';
 import { maxObjectBytesForTimeout } from '../../experiment/demand/demand.ts';
 import { readTracePacing } from '../../experiment/demand/trace-pace.ts';
 import type { LongRunSnapshot } from '../../experiment/long-run/moment.ts';
-import { playTrafficWindow } from '../../experiment/long-run/window.ts';
+import { playTrafficWindow } from '../../experiment/long-run/windows/window.ts';
 import { EFFECTIVELY_UNLIMITED } from '../../experiment/schema/backfill-rate.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { traceFields } from '../../traffic/schema.ts';

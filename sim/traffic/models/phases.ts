@@ -112,6 +112,12 @@ const diurnalSchema = strict({
     .describe('amplitude, relative to the mean: at 0.5 the peak has three times the rate of the night'),
 });
 
+export type DiurnalPhase = z.output<typeof diurnalSchema>;
+
+export function diurnalFactor({ period, peak = period / 2, swing }: DiurnalPhase, atMs: number): number {
+  return 1 + swing * cos((2 * Math.PI * (atMs - peak)) / period);
+}
+
 /** The number of linear pieces that approximate one day's cosine. */
 const DAY_PIECES = 24;
 const MAX_DAYS = 100;
@@ -162,7 +168,8 @@ export const phaseKinds = kindsFor<PhaseContext, PhaseEffect>()(
   },
   {
     schema: diurnalSchema,
-    build({ period, peak = period / 2, swing }, { durationMs }) {
+    build(spec, { durationMs }) {
+      const { period } = spec;
       const days = Math.ceil(durationMs / period);
       if (days > MAX_DAYS)
         throw new TrafficError(
@@ -170,7 +177,7 @@ export const phaseKinds = kindsFor<PhaseContext, PhaseEffect>()(
         );
       const factor = Array.from({ length: days * DAY_PIECES + 1 }, (_, i) => {
         const atMs = (i * period) / DAY_PIECES;
-        return { atMs, factor: 1 + swing * cos((2 * Math.PI * (atMs - peak)) / period) };
+        return { atMs, factor: diurnalFactor(spec, atMs) };
       });
       return { factor };
     },

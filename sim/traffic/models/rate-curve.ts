@@ -43,7 +43,7 @@ export class RateCurve {
   /** A base rate, in requests per second, times the product of factors over time. */
   static of(ratePerSecond: number, factors: readonly (readonly FactorKnot[])[], endMs: number): RateCurve {
     const times = new Set([0, endMs]);
-    for (const knots of factors) for (const knot of knots) if (knot.atMs < endMs) times.add(knot.atMs);
+    for (const knots of factors) for (const knot of knots) if (knot.atMs > 0 && knot.atMs < endMs) times.add(knot.atMs);
     const sorted = [...times].sort((a, b) => a - b);
     const pieces: RatePiece[] = [];
     sorted.slice(0, -1).forEach((fromMs, i) => {
@@ -116,7 +116,10 @@ export class RateWalk {
 }
 
 /** The straight line on which a factor runs from `atMs` until the next knot. */
-function lineAt(knots: readonly FactorKnot[], atMs: number): { readonly factor: number; readonly slope: number } {
+export function lineAt(
+  knots: readonly FactorKnot[],
+  atMs: number,
+): { readonly factor: number; readonly slope: number } {
   let index = -1;
   while (index + 1 < knots.length && (knots[index + 1]?.atMs ?? 0) <= atMs) index++;
   const knot = knots[index];

@@ -1,7 +1,8 @@
+import { sumOf } from '../../collections.ts';
 import type { RandomStream } from '../../host.ts';
 import { exp, log1p } from '../../math.ts';
 import { mixPair, toUnit } from '../hash.ts';
-import type { LoadPlan } from '../load-plan.ts';
+import type { LoadPlan, NetGrowth, Recording } from '../load-plan.ts';
 import { folderOf, KeySpace } from '../models/keys.ts';
 import { Mix } from '../models/mix.ts';
 import { RateCurve, type RatePiece } from '../models/rate-curve.ts';
@@ -75,6 +76,13 @@ function classOf(classes: readonly ProfileClass[], count: number): number {
   return index;
 }
 
+/** A part of a profile whose first `passMs` repeat. */
+interface ProfilePart {
+  readonly fromMs: number;
+  readonly passMs: number;
+  readonly rateFactor: number;
+}
+
 /** Traffic drawn from a profile. */
 export class ProfilePlan implements LoadPlan {
   readonly durationMs: number;
@@ -86,22 +94,42 @@ export class ProfilePlan implements LoadPlan {
   readonly #keys: ProfileKeys;
   readonly #names: KeySpace;
   readonly #rateFactor: number;
+  readonly #part: ProfilePart | undefined;
 
-  constructor(profile: Profile, spec: ProfileSpec, limitMs: number, seed: number) {
+  constructor(profile: Profile, spec: ProfileSpec, limitMs: number, seed: number, part?: ProfilePart) {
     const recordedPerSecond = recordedRate(profile, spec);
     this.#profile = profile;
     this.#spec = spec;
     this.#seed = seed;
     this.#keys = new ProfileKeys(profile, seed);
     this.#names = new KeySpace(profile.keys, 'object/', this.#keys, seed);
-    this.#rateFactor = (spec.rate ?? recordedPerSecond) / recordedPerSecond;
-    this.durationMs = Math.min(limitMs, profile.durationMs / spec.timeScale);
+    this.#rateFactor = ((part?.rateFactor ?? 1) * (spec.rate ?? recordedPerSecond)) / recordedPerSecond;
+    this.#part = part;
+    this.durationMs = part ? limitMs : Math.min(limitMs, profile.durationMs / spec.timeScale);
     this.expectedRequests = this.#curve(undefined).total;
     this.keyCount = this.#keys.counts.filter((_, rank) => !this.#keys.isBornByPut(rank)).length;
   }
 
   get keySpace(): Iterable<StoredObject> {
     return storedObjects(this.#names, this.#keys);
+  }
+
+  recording(): Recording {
+    const profile = this.#profile;
+    const passMs = this.durationMs;
+    const part = (fromMs: number, lengthMs: number, rateFactor = 1) =>
+      new ProfilePlan(profile, this.#spec, lengthMs, this.#seed, { fromMs, passMs, rateFactor });
+    return {
+      passMs,
+      binMs: profile.rate.binMs / this.#spec.timeScale,
+      bins: this.#pieces(undefined, passMs).map(({ perMs }) => {
+        return { perS: 1000 * perMs, hotKeyPerS: 0, bytesPerS: 1000 * perMs * profile.check.meanBytes };
+      }),
+      growth: growthOf(profile),
+      part,
+      sample: (fromMs, lengthMs, requests) =>
+        part(fromMs, lengthMs, requests / part(fromMs, lengthMs).expectedRequests),
+    };
   }
 
   source(streams: Streams): TrafficSource {
@@ -143,8 +171,20 @@ export class ProfilePlan implements LoadPlan {
     return `profile ${name}: ${Number(rate.toPrecision(3))} requests/s (recorded: ${requests} requests, ${keys} keys)`;
   }
 
-  /** The recorded rate over time, with random bursts inside its bins if there is a stream to draw them from. */
   #curve(bursts: RandomStream | undefined): RateCurve {
+    const { durationMs } = this;
+    const { fromMs = 0, passMs = durationMs } = this.#part ?? {};
+    const pieces: RatePiece[] = [];
+    for (let originMs = -fromMs; originMs < durationMs; originMs += passMs)
+      for (const piece of this.#pieces(bursts, Math.min(passMs, durationMs - originMs))) {
+        if (originMs + piece.fromMs <= 0) pieces.length = 0;
+        pieces.push({ ...piece, fromMs: Math.max(0, originMs + piece.fromMs) });
+      }
+    return new RateCurve(pieces, durationMs);
+  }
+
+  /** The recorded rate over time, with random bursts inside its bins if there is a stream to draw them from. */
+  #pieces(bursts: RandomStream | undefined, untilMs: number): RatePiece[] {
     const { binMs, requests, windowMs, burstiness } = this.#profile.rate;
     const { timeScale } = this.#spec;
     const pieces: RatePiece[] = [];
@@ -155,11 +195,18 @@ export class ProfilePlan implements LoadPlan {
       const factors = bursts && burstiness > 0 ? burstFactors(bursts, Math.ceil(lengthMs / windowMs), burstiness) : [1];
       factors.forEach((factor, i) => {
         const atMs = (fromMs + (lengthMs * i) / factors.length) / timeScale;
-        if (atMs < this.durationMs) pieces.push({ fromMs: atMs, perMs: perMs * factor, slope: 0 });
+        if (atMs < untilMs) pieces.push({ fromMs: atMs, perMs: perMs * factor, slope: 0 });
       });
     });
-    return new RateCurve(pieces, this.durationMs);
+    return pieces;
   }
+}
+
+/** The first put of a key may have made a new object, or replaced one from before the log began. */
+function growthOf({ classes, requests, check: { mix, meanBytes } }: Profile): NetGrowth {
+  const deletes = (mix.delete ?? 0) / sumOf(Object.values(mix), (weight) => weight ?? 0);
+  const births = sumOf(classes, ({ keys, bornByPut }) => keys * bornByPut) / requests;
+  return { least: -deletes * meanBytes, most: (births - deletes) * meanBytes };
 }
 
 /** Log-normal factors with mean 1 and the given variance, brought to a mean of exactly 1. */

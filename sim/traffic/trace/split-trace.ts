@@ -1,4 +1,3 @@
-import type { LoadPlan } from '../load-plan.ts';
 import { operations } from '../request.ts';
 import type { TraceSpec } from '../schema.ts';
 import { measuredPart, neededUntilMs } from './measured-part.ts';
@@ -13,7 +12,7 @@ import { countBefore, TracePlan } from './trace-plan.ts';
  */
 
 /** About so many earlier requests warm the caches, over all passes. More would cost more than the trial itself. */
-const MAX_WARMING_REQUESTS = 300_000;
+export const MAX_WARMING_REQUESTS = 300_000;
 
 /**
  * The stretch of the log that {@link splitTrace} needs: what precedes the played part, and what follows it in case too
@@ -42,7 +41,7 @@ export function splitTrace(
   traceFromMs: number,
   spec: TraceSpec & Pick<Pace, 'from'>,
   limitMs: number,
-): LoadPlan | undefined {
+): TracePlan | undefined {
   const { timeScale, loops, sample } = spec;
   const askedFromMs = spec.from - traceFromMs;
   const askedMs = Math.min(trace.durationMs - askedFromMs, limitMs * timeScale);

@@ -16,16 +16,16 @@ export class TracePlan implements LoadPlan {
   readonly expectedRequests: number;
   readonly keyCount: number;
   readonly splitLog: SplitLog | undefined;
-  readonly #trace: Trace;
-  readonly #spec: TraceSpec;
+  readonly trace: Trace;
+  readonly spec: TraceSpec;
   readonly #fromMs: number;
 
   /** @param fromMs - When the trace begins, from the first request of its file. */
   constructor(trace: Trace, spec: TraceSpec, limitMs: number, fromMs = 0, splitLog?: SplitLog) {
     this.splitLog = splitLog;
     const loopMs = trace.durationMs / spec.timeScale;
-    this.#trace = capObjectSizes(trace, Math.min(spec.largest ?? MAX_OBJECT_BYTES, MAX_OBJECT_BYTES));
-    this.#spec = spec;
+    this.trace = capObjectSizes(trace, Math.min(spec.largest ?? MAX_OBJECT_BYTES, MAX_OBJECT_BYTES));
+    this.spec = spec;
     this.#fromMs = fromMs;
     this.durationMs = Math.min(limitMs, loopMs * spec.loops);
     const wholeLoops = Math.floor(this.durationMs / loopMs);
@@ -35,9 +35,9 @@ export class TracePlan implements LoadPlan {
   }
 
   get replay(): Replay {
-    const { timeScale, sample, trace } = this.#spec;
+    const { timeScale, sample, trace } = this.spec;
     const recordedMs = this.durationMs * timeScale;
-    const lengthMs = Math.min(this.#trace.durationMs, recordedMs);
+    const lengthMs = Math.min(this.trace.durationMs, recordedMs);
     return {
       trace,
       fromMs: this.#fromMs,
@@ -49,17 +49,17 @@ export class TracePlan implements LoadPlan {
   }
 
   get notices(): readonly Notice[] {
-    return this.#trace.origin.notices;
+    return this.trace.origin.notices;
   }
 
   get keySpace(): Iterable<StoredObject> {
-    return storedObjects(this.#trace);
+    return storedObjects(this.trace);
   }
 
   logged(fromMs: number): LoggedAnswers | undefined {
-    const { tookMs, op, timeMs } = this.#trace;
+    const { tookMs, op, timeMs } = this.trace;
     if (tookMs === undefined) return undefined;
-    const { timeScale } = this.#spec;
+    const { timeScale } = this.spec;
     const byOp = operations.map((each) => ({ op: each, tookMs: [] as number[] }));
     const end = countBefore(timeMs, this.durationMs * timeScale);
     for (let i = countBefore(timeMs, fromMs * timeScale); i < end; i++) {
@@ -69,12 +69,12 @@ export class TracePlan implements LoadPlan {
     const answers = byOp.filter((each) => each.tookMs.length > 0);
     return answers.length === 0
       ? undefined
-      : { timeScale, covers: describeLoggedDurations(this.#trace.origin.format), answers };
+      : { timeScale, covers: describeLoggedDurations(this.trace.origin.format), answers };
   }
 
   source(streams: Streams): TrafficSource {
-    const trace = this.#trace;
-    const { sample, loops, timeScale, clients } = this.#spec;
+    const trace = this.trace;
+    const { sample, loops, timeScale, clients } = this.spec;
     const sampleStream = streams('traffic:sample');
     const clientStream = streams('traffic:clients');
     // Converted to strings once, since the store hashes the key of every request.
@@ -109,8 +109,8 @@ export class TracePlan implements LoadPlan {
   }
 
   describe(): string {
-    const { count, origin } = this.#trace;
-    const { timeScale, sample, loops } = this.#spec;
+    const { count, origin } = this.trace;
+    const { timeScale, sample, loops } = this.spec;
     const changes = [
       this.#fromMs === 0 ? '' : ` from ${Number((this.#fromMs / 1_000).toPrecision(6))} s on`,
       timeScale === 1 ? '' : ` ${timeScale} times as fast`,
@@ -118,7 +118,7 @@ export class TracePlan implements LoadPlan {
       loops === 1 ? '' : ` ${loops} loops`,
       this.splitLog === undefined ? '' : ` after ${this.splitLog.firstPartRequests} requests that only warm the caches`,
     ];
-    return `replay of ${origin.path} (${origin.format}: ${count} requests, ${countObjects(this.#trace)} keys)${changes.filter(Boolean).join(',')}`;
+    return `replay of ${origin.path} (${origin.format}: ${count} requests, ${countObjects(this.trace)} keys)${changes.filter(Boolean).join(',')}`;
   }
 }
 

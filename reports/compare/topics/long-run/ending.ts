@@ -9,7 +9,7 @@ import {
 
 /** The way in which a long run fails. `isSure` means that every seed fails so, and the disk fills are no estimate. */
 export interface LongRunFailure {
-  readonly kind: 'lost' | 'misfit' | 'own-misfit' | 'throttled' | 'stuck';
+  readonly kind: 'lost' | 'misfit' | 'own-misfit' | 'full' | 'throttled' | 'stuck';
   readonly isSure: boolean;
 }
 
@@ -33,6 +33,8 @@ export function findLongRunFailure(
   const { obstacle, endState } = longRun;
   if (figures['lostPartitions']?.value)
     return { kind: 'lost', isSure: seeds.every((each) => each.figures['lostPartitions']?.value) };
+  if (longRun.firstFull && longRun.addedBytes)
+    return { kind: 'full', isSure: seeds.every((each) => each.longRun.firstFull) };
   // A computed end state is certain for this run's faults, whichever disks fail on other seeds.
   if (endState?.isUnplaced || endState?.fits === false) return { kind: 'misfit', isSure: true };
   if (obstacle?.kind === 'space') return { kind: endState ? 'own-misfit' : 'misfit', isSure: seeds.every(lacksRoom) };

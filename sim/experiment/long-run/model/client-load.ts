@@ -1,6 +1,6 @@
 import { blockName, partitionOf } from '../../../algorithms/hashes/hash.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
-import type { TrafficPlan } from '../../../traffic/plan.ts';
+import type { Load, TrafficPlan } from '../../../traffic/plan.ts';
 
 /** The mean client load on a partition or a disk, per second. */
 export interface ClientLoad {
@@ -11,7 +11,7 @@ export interface ClientLoad {
   topKeyReads: number;
 }
 
-const MAX_SAMPLED_REQUESTS = 200_000;
+const MAX_SAMPLED_BLOCKS = 200_000;
 
 export function noLoad(): ClientLoad {
   return { reads: 0, readBytes: 0, writes: 0, writtenBytes: 0, topKeyReads: 0 };
@@ -19,41 +19,44 @@ export function noLoad(): ClientLoad {
 
 /** A request, and the blocks that it reads or writes. */
 export interface RequestWithBlocks {
-  readonly load: string | undefined;
   readonly atMs: number;
   readonly op: string;
   readonly blocks: readonly { readonly name: string; readonly partition: number; readonly bytes: number }[];
 }
 
-export interface TrafficSample {
-  readonly requests: readonly RequestWithBlocks[];
-  readonly sampledMs: number;
+/** How keys map to blocks and partitions, and the seed from which a trial draws its requests. */
+export interface Sampling {
+  readonly seed: number;
+  readonly partitions: number;
+  readonly blockBytes: number;
 }
 
-/** Samples the first requests of the traffic. A long run assumes that their mix stays constant. */
-export function sampleRequests(plan: TrafficPlan, seed: number, partitions: number, blockBytes: number): TrafficSample {
-  const kernel = new Kernel(String(seed));
-  const sampledMs = plan.durationMs * Math.min(1, MAX_SAMPLED_REQUESTS / plan.expectedRequests);
+/** The first requests of each load: the very ones that a window with this plan sends. */
+export function sampleRequests(plan: TrafficPlan, sampling: Sampling): RequestWithBlocks[][] {
+  const kernel = new Kernel(String(sampling.seed));
+  return plan.loads((purpose) => kernel.stream(purpose)).map((load) => requestsOf(load, sampling));
+}
+
+function requestsOf({ source }: Load, { partitions, blockBytes }: Sampling): RequestWithBlocks[] {
   const requests: RequestWithBlocks[] = [];
-  for (const { name: load, source } of plan.loads((purpose) => kernel.stream(purpose))) {
-    for (let next = source.next(); next !== undefined && next.atMs < sampledMs; next = source.next()) {
-      const { atMs, op, key, sizeBytes, detail } = next;
-      const { startBytes = 0, lengthBytes = sizeBytes } = detail?.range ?? {};
-      const length = op === 'get' || op === 'put' ? Math.ceil(lengthBytes / blockBytes) : 0;
-      const blocks = Array.from({ length }, (_, i) => {
-        const name = blockName(key, Math.floor(startBytes / blockBytes) + i);
-        const bytes = Math.min(blockBytes, lengthBytes - i * blockBytes);
-        return { name, partition: partitionOf(name, partitions), bytes };
-      });
-      requests.push({ load, atMs, op, blocks });
-    }
+  let sampled = 0;
+  for (let next = source.next(); next !== undefined && sampled < MAX_SAMPLED_BLOCKS; next = source.next()) {
+    const { atMs, op, key, sizeBytes, detail } = next;
+    const { startBytes = 0, lengthBytes = sizeBytes } = detail?.range ?? {};
+    const length = op === 'get' || op === 'put' ? Math.ceil(lengthBytes / blockBytes) : 0;
+    const blocks = Array.from({ length }, (_, i) => {
+      const name = blockName(key, Math.floor(startBytes / blockBytes) + i);
+      const bytes = Math.min(blockBytes, lengthBytes - i * blockBytes);
+      return { name, partition: partitionOf(name, partitions), bytes };
+    });
+    requests.push({ atMs, op, blocks });
+    sampled += Math.max(1, length);
   }
-  return { requests, sampledMs };
+  return requests;
 }
 
-/** The mean client load of each partition that gets requests. */
-export function loadByPartition({ requests, sampledMs }: TrafficSample): ReadonlyMap<number, ClientLoad> {
-  const perS = 1_000 / sampledMs;
+/** The client load of each partition that gets requests, if each request comes `perS` times a second. */
+export function loadByPartition(requests: readonly RequestWithBlocks[], perS: number): ReadonlyMap<number, ClientLoad> {
   const loads = new Map<number, ClientLoad>();
   const readsByBlock = new Map<string, number>();
   for (const { op, blocks } of requests) {

@@ -23,12 +23,14 @@ export class MoveRecorder {
     this.#state = state;
   }
 
-  begin(order: ModelTransfer['order'], to: NodeId, isInPlace: boolean, nowMs: number): void {
+  /** @param isOfGrowth - Whether only new data made it move, so that no fault is charged for it. */
+  begin(order: ModelTransfer['order'], to: NodeId, isInPlace: boolean, nowMs: number, isOfGrowth: boolean): void {
     const { transferId, cause, partition, sources } = order;
     const from = this.#state.moves.get(transferId)?.from ?? sources[0] ?? '';
     const atMs = roundTime(nowMs);
     const move = { cause, partition, from, to, bytes: 0, startMs: atMs, endMs: atMs, isDone: isInPlace };
-    this.#open.set(order, { move, transfer: this.timeline.begin(move, nowMs) });
+    const transfer = this.timeline.begin(move, nowMs);
+    this.#open.set(order, { move, transfer: isOfGrowth ? { ...transfer, faultMs: null, dueMs: nowMs } : transfer });
     this.list.add(move);
   }
 

@@ -1,7 +1,51 @@
-import type { RequestWithBlocks, TrafficSample } from '../model/client-load.ts';
+import type { RequestWithBlocks } from '../model/client-load.ts';
+import type { KeyPattern, TrafficStep } from '../model/client-traffic.ts';
 
 /** The requests that a partition's running replicas can serve: all, only reads, or none. */
 type Service = 'all' | 'reads' | 'none';
+
+export function serviceOf(running: number, needed: { dataShards: number; writeQuorum: number }): Service {
+  if (running < needed.dataShards) return 'none';
+  return running < needed.writeQuorum ? 'reads' : 'all';
+}
+
+export function refuses(service: Service, isWrite: boolean): boolean {
+  return isWrite ? service !== 'all' : service === 'none';
+}
+
+/** Tracks the partitions that cannot serve all requests, and the share of each load that fails for that reason. */
+export class PartitionOutages {
+  readonly #partitions: number;
+  readonly #impaired = new Map<number, Service>();
+  #trackers = new Map<KeyPattern, UnavailabilityTracker>();
+
+  constructor(partitions: number) {
+    this.#partitions = partitions;
+  }
+
+  set(partition: number, service: Service): void {
+    if (service === 'all') this.#impaired.delete(partition);
+    else this.#impaired.set(partition, service);
+    for (const tracker of this.#trackers.values()) tracker.set(partition, service);
+  }
+
+  takesWrites(partition: number): boolean {
+    return !this.#impaired.has(partition);
+  }
+
+  failingShares({ loads }: TrafficStep): number[] {
+    if (this.#impaired.size === 0) return loads.map(() => 0);
+    const patterns = loads.flatMap(({ pattern }) => pattern ?? []);
+    this.#trackers = new Map(patterns.map((each) => [each, this.#trackers.get(each) ?? this.#track(each)]));
+    return loads.map(({ pattern }) => (pattern && this.#trackers.get(pattern)?.share) ?? 0);
+  }
+
+  #track(pattern: KeyPattern): UnavailabilityTracker {
+    const tracker = new UnavailabilityTracker(pattern.requests(), this.#partitions);
+    for (const [partition, service] of this.#impaired) tracker.set(partition, service);
+    return tracker;
+  }
+}
 
 /**
  * Tracks the share of one load's requests that cannot succeed during a long run.
@@ -10,12 +54,11 @@ type Service = 'all' | 'reads' | 'none';
  * they get the share of the requests that were the only ones for their partition (the Good-Turing estimate), and at
  * least the share of one request.
  */
-export class UnavailabilityTracker {
+class UnavailabilityTracker {
   readonly #requests: number;
   /** The sampled requests that need each partition. A request for several blocks is in several lists. */
   readonly #needs = new Map<number, { readonly isWrite: boolean; lacking: number }[]>();
   readonly #services = new Map<number, Service>();
-  readonly #course = [{ fromMs: 0, share: 0, sampledShare: 0 }];
   readonly #unasked: { readonly partitions: number; readonly share: number };
   #blocked = 0;
   readonly #mix: { readonly reads: number; readonly writes: number };
@@ -41,12 +84,12 @@ export class UnavailabilityTracker {
     this.#unasked = { partitions: Math.max(1, unasked), share };
   }
 
-  set(partition: number, service: Service, nowMs: number): void {
+  set(partition: number, service: Service): void {
     const before = this.#services.get(partition) ?? 'all';
     if (before === service) return;
     this.#services.set(partition, service);
     for (const need of this.#needs.get(partition) ?? []) {
-      const lacks = (level: Service) => Number(need.isWrite ? level !== 'all' : level === 'none');
+      const lacks = (level: Service) => Number(refuses(level, need.isWrite));
       this.#blocked -= Math.sign(need.lacking);
       need.lacking += lacks(service) - lacks(before);
       this.#blocked += Math.sign(need.lacking);
@@ -56,42 +99,13 @@ export class UnavailabilityTracker {
       down.reads += Number(service === 'none') - Number(before === 'none');
       down.writes += Number(service !== 'all') - Number(before !== 'all');
     }
+  }
+
+  get share(): number {
+    const down = this.#unaskedDown;
     const failing = this.#mix.reads * down.reads + this.#mix.writes * down.writes;
     const unasked = this.#unasked;
     const sampledShare = this.#blocked / this.#requests;
-    const share = (1 - unasked.share) * sampledShare + (unasked.share * failing) / unasked.partitions;
-    if (this.#course.at(-1)?.fromMs === nowMs) this.#course.pop();
-    this.#course.push({ fromMs: nowMs, share, sampledShare });
+    return (1 - unasked.share) * sampledShare + (unasked.share * failing) / unasked.partitions;
   }
-
-  /** The share of the sampled requests, which a window also plays, that cannot succeed at this time. */
-  sampledShareAt(atMs: number): number {
-    return this.#course.findLast(({ fromMs }) => fromMs <= atMs)?.sampledShare ?? 0;
-  }
-
-  meanShare(untilMs: number): number {
-    const lengthOf = (fromMs: number, i: number) => (this.#course[i + 1]?.fromMs ?? untilMs) - fromMs;
-    return this.#course.reduce((sum, { fromMs, share }, i) => sum + share * lengthOf(fromMs, i), 0) / untilMs;
-  }
-
-  get lastShare(): number {
-    return this.#course.at(-1)?.share ?? 0;
-  }
-
-  get peakShare(): number {
-    return this.#course.reduce((most, { share }) => Math.max(most, share), 0);
-  }
-}
-
-/** An outage tracker for all requests, under the key `undefined`, and one for each named load. */
-export function unavailabilityTrackersByLoad(
-  { requests, sampledMs }: TrafficSample,
-  loads: readonly string[],
-  warmupMs: number,
-  partitions: number,
-) {
-  // Uses exactly the requests that a window measures, so that the window's other failures can be separated out.
-  const measured = sampledMs > warmupMs ? requests.filter(({ atMs }) => atMs >= warmupMs) : requests;
-  const of = (name: string | undefined) => measured.filter(({ load }) => name === undefined || load === name);
-  return new Map([undefined, ...loads].map((name) => [name, new UnavailabilityTracker(of(name), partitions)]));
 }

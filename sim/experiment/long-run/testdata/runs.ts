@@ -1,8 +1,10 @@
-import { join } from 'node:path';
-import { longRunSchema } from '../../../record/schema.ts';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { longRunSchema, recordSchema } from '../../../record/schema.ts';
 import { overrides } from '../../scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../../scenario/load.ts';
-import { trafficOf } from '../../trial.ts';
+import { runTrial, trafficOf } from '../../trial.ts';
 import type { Trial } from '../../trial-input.ts';
 import { LongRun } from '../long-run.ts';
 import { longRunInput } from '../long-trial.ts';
@@ -18,7 +20,7 @@ export const RATE = 32 * 1024 * 1024;
 export async function trialOf(name: string, settings: object = {}, variant?: string, seed = 1): Promise<Trial> {
   const root = import.meta.dirname;
   const sets = overrides('--set', settings);
-  const loaded = await loadScenario(root, name.endsWith('.yaml') ? join(root, name) : name, sets);
+  const loaded = await loadScenario(root, name.endsWith('.yaml') ? resolve(root, name) : name, sets);
   const { baseline, variants } = loaded.scenario;
   const [first = ''] = Object.keys(variants);
   return { root, variant: resolveVariant(loaded, variant ?? baseline ?? first), seed, command: '' };
@@ -32,4 +34,17 @@ export async function longRun(...choice: Parameters<typeof trialOf>) {
   const summary = longRunSchema.parse(buildLongRunRecord(run, input));
   const held = (id: string) => input.start.owners.filter((ids) => ids.includes(id)).length * input.start.replicaBytes;
   return { run, held, ...summary, ...longRunFigures(run, summary) };
+}
+
+/** Passes a scenario, written as a user would write it, to a function that takes the name of its file. */
+export async function withScenarioFile<T>(scenario: object, use: (file: string) => Promise<T>): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), 'long-run-'));
+  writeFileSync(join(folder, 'written.yaml'), JSON.stringify(scenario));
+  return use(join(folder, 'written.yaml')).finally(() => rmSync(folder, { recursive: true }));
+}
+
+export function playScenario(scenario: object, variant?: string) {
+  return withScenarioFile(scenario, async (file) =>
+    recordSchema.parse(await runTrial(await trialOf(file, {}, variant))),
+  );
 }

@@ -197,9 +197,7 @@ function timeIssues({ warmup, duration }: Scenario): string[] {
 
 function* lateLoadIssues(scenario: Scenario): Generator<string> {
   for (const [path, { at = 0 }] of loadsByPath(scenario.traffic)) {
-    if (at > 0 && isLongRun(scenario)) yield `${path}.at: found in a long run; accepted: 0, or cluster.stored: none`;
-    else if (at >= scenario.duration)
-      yield `${path}.at: found ${at} ms; accepted: before the end, ${scenario.duration} ms`;
+    if (at >= scenario.duration) yield `${path}.at: found ${at} ms; accepted: before the end, ${scenario.duration} ms`;
   }
 }
 

@@ -283,11 +283,10 @@ function movesOf({ start, metadata: { state } }: LongRun): readonly ShardMove[] 
 }
 
 function latencySceneOf(run: LongRun): LatencyScene | undefined {
-  const { busiest, metadata } = run;
+  const { moments, metadata } = run;
+  const during = moments.busiest?.snapshot();
   const { owners, disks } = run.start;
   const hosts = disks.map(({ host }) => host);
   const before = { owners, down: [], transfers: [] };
-  return (
-    busiest.moment && { pool: poolLabel(run), code: metadata.state.code.name, hosts, before, during: busiest.moment }
-  );
+  return during && { pool: poolLabel(run), code: metadata.state.code.name, hosts, before, during };
 }

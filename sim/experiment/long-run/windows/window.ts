@@ -1,40 +1,34 @@
-import { z } from 'zod';
-import { blockName, partitionOf } from '../../algorithms/hashes/hash.ts';
-import type { PlannedMove, Rebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
-import { allCheckIds } from '../../check/check-set.ts';
-import { mapValues } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
-import type { NodeId, TraceEvent } from '../../host.ts';
-import type { RunRecord } from '../../record/schema.ts';
-import type { ProcessLifecycleEvent } from '../../simulator/events.ts';
-import { FaultInjector } from '../../simulator/faults/injector.ts';
-import { Kernel } from '../../simulator/kernel/kernel.ts';
-import type { StoreEvent } from '../../store/events.ts';
-import type { TrafficPlan } from '../../traffic/plan.ts';
-import type { StoredObject } from '../../traffic/request.ts';
-import { Cluster } from '../cluster/cluster.ts';
-import { type ClusterInterceptors, instrumentedClusterSpec } from '../cluster/tap.ts';
-import { timeForEnoughRequests } from '../demand/window-length.ts';
-import { faultRegistry } from '../faults/operations.ts';
-import { TrialObserver } from '../observation/observation.ts';
-import { withCacheSizes } from '../read-cache/cache-sizes.ts';
-import { warmCaches } from '../read-cache/warm-start.ts';
-import { simulatedTrafficSpan } from '../real-size.ts';
-import type { ClusterSpec } from '../schema/scenario-schema.ts';
-import type { Trial } from '../trial-input.ts';
-import { fillInBulk } from '../workload/bulk-fill.ts';
-import { TrafficDriver } from '../workload/driver.ts';
-import { preloadObjects } from '../workload/fill.ts';
-import type { LongRunSnapshot } from './moment.ts';
-import { blockBytesOf, metadataSettingsOf } from './start/settings.ts';
+import { partitionOf } from '../../../algorithms/hashes/hash.ts';
+import { allCheckIds } from '../../../check/check-set.ts';
+import { UserError } from '../../../errors.ts';
+import type { NodeId, TraceEvent } from '../../../host.ts';
+import type { RunRecord } from '../../../record/schema.ts';
+import type { ProcessLifecycleEvent } from '../../../simulator/events.ts';
+import { FaultInjector } from '../../../simulator/faults/injector.ts';
+import { Kernel } from '../../../simulator/kernel/kernel.ts';
+import type { StoreEvent } from '../../../store/events.ts';
+import type { TrafficPlan } from '../../../traffic/plan.ts';
+import { Cluster } from '../../cluster/cluster.ts';
+import { type ClusterInterceptors, instrumentedClusterSpec } from '../../cluster/tap.ts';
+import { timeForEnoughRequests } from '../../demand/window-length.ts';
+import { toFaultSpecs } from '../../faults/faults.ts';
+import { faultRegistry } from '../../faults/operations.ts';
+import { TrialObserver } from '../../observation/observation.ts';
+import { withCacheSizes } from '../../read-cache/cache-sizes.ts';
+import { warmCaches } from '../../read-cache/warm-start.ts';
+import { simulatedTrafficSpan } from '../../real-size.ts';
+import type { TrialScenario } from '../../schema/scenario-schema.ts';
+import type { Trial } from '../../trial-input.ts';
+import { fillInBulk } from '../../workload/bulk-fill.ts';
+import { TrafficDriver } from '../../workload/driver.ts';
+import { preloadObjects } from '../../workload/fill.ts';
+import type { LongRunSnapshot } from '../moment.ts';
+import { metadataSettingsOf } from '../start/settings.ts';
+import { endsSaturated, LatencyTrend } from './growing-queues.ts';
+import { addReadCopies, clusterAtMoment, fillerObjects, recreateMoment } from './staging.ts';
 
 const MAX_SETUP_MS = 3_600_000;
 const MAX_LINGER_MS = 15_000;
-const NEVER_MS = 1e12;
-/**
- * Moving partitions get this many times the blocks that their transfer is expected to copy, so that none ends early.
- */
-const FILLER_RESERVE = 1.25;
 /** The latency limit halves the rate each second, so by this time it has come down and the queues have emptied. */
 const SETTLING_MS = 15_000;
 /** The rate then rises and falls every few seconds. This time covers several such cycles. */
@@ -58,9 +52,11 @@ export interface TrafficWindowResult {
   readonly record: RunRecord;
   /** Whether the latency limit slowed the transfers at any time. */
   readonly isThrottled: boolean;
+  /** Whether requests still took longer and longer when it ended, so that a longer window would be worse. */
+  readonly areQueuesGrowing: boolean;
 }
 
-interface WindowWatcher {
+export interface WindowWatcher {
   readonly tap?: ClusterInterceptors | undefined;
   onKernel?(kernel: Kernel): void;
   onProgress?(share: number): void;
@@ -90,6 +86,20 @@ export function totalThrottledRate(trial: Trial, plan: TrafficPlan, moment: Long
   return run.playUntilSettled(run.setUp(SETTLING_MS + settledMs), settledMs);
 }
 
+export type EndedOperation = Extract<StoreEvent, { kind: 'operation' }>;
+
+/** Repeats the traffic for some time while faults strike, and returns how each request ended. */
+export function playUnderFaults(
+  trial: Trial,
+  plan: TrafficPlan,
+  moment: LongRunSnapshot,
+  faults: TrialScenario['faults'],
+  forMs: number,
+): EndedOperation[] {
+  const run = new WindowRun(trial, plan, moment, {});
+  return run.playFaults(run.setUp(), faults, forMs);
+}
+
 class WindowRun {
   readonly #trial: Trial;
   readonly #plan: TrafficPlan;
@@ -101,6 +111,7 @@ class WindowRun {
   #isObserved = true;
   #copiedBytes = 0;
   #isThrottled = false;
+  #onOperation: ((ended: EndedOperation) => void) | undefined;
 
   constructor({ variant, ...trial }: Trial, plan: TrafficPlan, moment: LongRunSnapshot, watcher: WindowWatcher) {
     const { duration, warmup } = simulatedTrafficSpan(variant.scenario, plan.limitMs);
@@ -138,12 +149,14 @@ class WindowRun {
     cluster.start();
     runUntil(() => cluster.ready);
     preloadObjects(cluster, { ...scenario, fill: scenario.fill ?? 'fastest' }, this.#plan, runUntil, preload);
+    addReadCopies(cluster, spec, this.#moment, runUntil);
     const leadMs = 2 * metadataSettingsOf(spec).heartbeatMs;
     fillInBulk(cluster, fillerObjects(spec, this.#moment, leadMs + copyingMs), runUntil, preload);
-    recreateMoment(cluster, spec, this.#moment, runUntil);
+    const onOrdered = recreateMoment(cluster, spec, this.#moment, runUntil);
     const { everyMs } = this.#observation;
     const originMs = Math.ceil((kernel.nowMs + leadMs) / everyMs) * everyMs;
     kernel.run(originMs);
+    onOrdered();
     warmCaches(cluster, spec, this.#plan, this.#trial.seed);
     return originMs;
   }
@@ -160,19 +173,41 @@ class WindowRun {
     const loads = observation.keys.watched(this.#plan.loads((purpose) => kernel.stream(purpose)));
     const onLoadOperation = observation.onLoadOperation.bind(observation);
     const driver = new TrafficDriver(kernel, cluster.clients, loads, originMs, onLoadOperation);
+    const trend = new LatencyTrend(duration);
+    this.#onOperation = ({ latencyMs }) => trend.add(kernel.nowMs - latencyMs - originMs, latencyMs);
     driver.start();
     for (let percent = 1; percent <= 100; percent++) {
       kernel.run(originMs + duration * (percent / 100));
       this.#watcher.onProgress?.(percent / 100);
     }
     observation.end();
-    return { record: this.#finishRecord(driver, faults), isThrottled: this.#isThrottled };
+    const record = this.#finishRecord(driver, faults);
+    return { record, isThrottled: this.#isThrottled, areQueuesGrowing: trend.isRising && endsSaturated(record) };
+  }
+
+  playFaults(originMs: number, faults: TrialScenario['faults'], forMs: number): EndedOperation[] {
+    const registry = faultRegistry(() => this.#cluster);
+    const ended: EndedOperation[] = [];
+    this.#onOperation = (operation) => ended.push(operation);
+    new FaultInjector(this.#cluster.world, registry, toFaultSpecs(faults, registry)).arm(originMs);
+    this.#repeatTraffic(originMs)(originMs + forMs);
+    return ended;
   }
 
   playUntilSettled(originMs: number, settledMs: number): number | undefined {
+    const playUntil = this.#repeatTraffic(originMs);
+    playUntil(originMs + SETTLING_MS);
+    const earlyBytes = this.#copiedBytes;
+    playUntil(originMs + SETTLING_MS + settledMs);
+    return this.#isThrottled ? (1_000 * (this.#copiedBytes - earlyBytes)) / settledMs : undefined;
+  }
+
+  /** Returns a function that plays the traffic again and again until some time, without the recorder. */
+  #repeatTraffic(originMs: number): (untilMs: number) => void {
     const kernel = this.#kernel;
     let passMs = originMs;
-    const playUntil = (untilMs: number) => {
+    this.#isObserved = false;
+    return (untilMs) => {
       for (; passMs < untilMs; passMs += this.#plan.durationMs) {
         kernel.run(passMs);
         const loads = this.#plan.loads((purpose) => kernel.stream(purpose));
@@ -180,11 +215,6 @@ class WindowRun {
       }
       kernel.run(untilMs);
     };
-    this.#isObserved = false;
-    playUntil(originMs + SETTLING_MS);
-    const earlyBytes = this.#copiedBytes;
-    playUntil(originMs + SETTLING_MS + settledMs);
-    return this.#isThrottled ? (1_000 * (this.#copiedBytes - earlyBytes)) / settledMs : undefined;
   }
 
   /** Waits for the open requests, and builds the record with only those checks that hold in a window. */
@@ -202,94 +232,8 @@ class WindowRun {
   #onEvent(node: NodeId, traced: TraceEvent): void {
     if (this.#isObserved) this.#observation.onEvent(node, traced);
     const event = traced as StoreEvent;
+    if (event.kind === 'operation') this.#onOperation?.(event);
     if (event.kind === 'copied') this.#copiedBytes += event.sizeBytes;
     this.#isThrottled ||= event.kind === 'decision' && event.by === 'throttle';
   }
-}
-
-/** The cluster with the moment's owners, empty disks, and a planner that starts nothing by itself. */
-function clusterAtMoment(cluster: ClusterSpec, { owners, down, transfers }: LongRunSnapshot): ClusterSpec {
-  const { data, settings } = cluster;
-  const owning = new Set(owners.flat());
-  const isAbsent = (id: string) => down.includes(id) && !owning.has(id);
-  let count = data.count + data.standby;
-  while (count > data.count && isAbsent(`data-${count}`)) count--;
-  const empty = <Node extends Pick<typeof data, 'disk'>>(node: Node) => ({
-    ...node,
-    disk: { ...node.disk, used: 0, capacity: Number.MAX_SAFE_INTEGER },
-  });
-  const open = transfers.length + 1;
-  // Under a backfill rate, the moment's transfers all have one pace.
-  const pace = cluster.backfillRate !== undefined && transfers[0] && { bytesPerSecond: transfers[0].bytesPerS };
-  const metadata = {
-    ...settings.metadata,
-    replaceAfterMs: NEVER_MS,
-    replanEveryMs: NEVER_MS,
-    settleMs: 1,
-    transfers: { ...metadataSettingsOf(cluster).transfers, repairs: open, moves: open, perNode: open, ...pace },
-  };
-  return {
-    ...cluster,
-    data: { ...empty(data), count, standby: 0, overrides: mapValues(data.overrides, empty) },
-    placement: fixedAlgorithm({ replicas: (partition: number) => ({ nodes: owners[partition] ?? [] }) }),
-    rebalancer: fixedAlgorithm<Rebalancer>({ plan: () => [], restsAtTarget: true }),
-    settings: { ...settings, metadata },
-  };
-}
-
-/**
- * Recreates a moment in the real store: stops the nodes that are down, waits until metadata knows, and starts the
- * transfers.
- */
-function recreateMoment(
-  cluster: Cluster,
-  spec: ClusterSpec,
-  moment: LongRunSnapshot,
-  runUntil: (isDone: () => boolean) => void,
-): void {
-  const { world, metadataViews } = cluster;
-  const refilled = new Set(moment.transfers.filter(({ from }) => from === undefined).map(({ to }) => to));
-  const stopped = [...moment.down.filter((id) => world.has(id)), ...refilled];
-  for (const id of stopped) world.crash(id, { mode: 'machine' });
-  const settings = metadataSettingsOf(spec);
-  const knownMs = world.kernel.nowMs + settings.heartbeatMs + (stopped.length > 0 ? settings.downAfterMs : 0);
-  runUntil(() => world.kernel.nowMs >= knownMs);
-  for (const id of refilled) {
-    world.wipeDisk(id);
-    world.restart(id);
-  }
-  // The moves are labelled as repair or leave, because metadata applies no balance rules to those causes.
-  const moves = moment.transfers.flatMap(({ partition, from, to }): PlannedMove[] => {
-    if (from === undefined) return [];
-    return [
-      { partition, from, to, cause: moment.down.includes(from) ? 'repair' : 'leave', why: 'open at this moment' },
-    ];
-  });
-  const plan: Rebalancer['plan'] = ({ partitions }) =>
-    moves.filter(({ partition, from }) => partitions[partition]?.replicas.includes(from));
-  const rebalancer = { ...fixedAlgorithm({ plan }), options: { moves: moves.length } };
-  if (moves.length > 0) for (const view of metadataViews.values()) view.reconfigure({ ...settings, rebalancer });
-}
-
-/** Filler objects of one block each for the partitions that move, so that their transfers have data to copy. */
-function* fillerObjects(cluster: ClusterSpec, { transfers }: LongRunSnapshot, forMs: number): Generator<StoredObject> {
-  const sizeBytes = blockBytesOf(cluster);
-  const shardBytes = sizeBytes / metadataSettingsOf(cluster).dataShards;
-  const wanted = new Uint32Array(cluster.partitions);
-  for (const { partition, bytesPerS } of transfers)
-    wanted[partition] = Math.ceil((FILLER_RESERVE * bytesPerS * forMs) / 1_000 / shardBytes);
-  for (let i = 0, left = wanted.reduce((a, b) => a + b, 0); left > 0; i++) {
-    const key = `~${i}`;
-    const partition = partitionOf(blockName(key, 0), cluster.partitions);
-    const count = wanted[partition] ?? 0;
-    if (count === 0) continue;
-    wanted[partition] = count - 1;
-    left--;
-    yield { key, sizeBytes };
-  }
-}
-
-function fixedAlgorithm<Instance>(instance: Instance) {
-  const about = { name: 'moment', summary: 'One moment of a long run.', source: '-', complexity: '-', weakness: '-' };
-  return { name: { ...about, options: z.unknown(), create: () => instance }, options: {} };
 }

@@ -1,0 +1,87 @@
+import type { Omission, OmissionFacts } from '../../../sim/notices/record.ts';
+import { formatBytes, formatList, formatMs, formatShortList } from '../format.ts';
+
+const ORDINARY_RUN = '--set cluster.stored=none';
+
+/** For each thing that a long run leaves out: the reason beside an objective, and the note. */
+const OMISSIONS: {
+  readonly [Kind in keyof OmissionFacts]: { reason: string; note(facts: OmissionFacts[Kind]): string };
+} = {
+  servers: {
+    reason: 'a long run keeps metadata and gateways running when their zone or rack fails',
+    note: ({ nodes, stops, isDefaultMember }) => {
+      const effects = {
+        metadata: isDefaultMember
+          ? 'Metadata has one member by default, so requests would fail; cluster.metadata.count sets more'
+          : 'Metadata would lose its quorum, so requests would fail',
+        gateways: 'Too few gateways would be left for this traffic',
+      };
+      return (
+        `The crash would also hit ${formatShortList(nodes)}, which a long run keeps running. ` +
+        `${stops ? effects[stops] : 'The others would take over within seconds'}. ` +
+        `To see it, play a crash of seconds with ${ORDINARY_RUN}`
+      );
+    },
+  },
+  'first-seconds': {
+    reason: 'a long run skips the seconds until a crash is noticed',
+    note: () =>
+      'A long run skips the seconds until a crash is noticed, and here they harm enough requests to matter. ' +
+      `To see them, use ${ORDINARY_RUN}`,
+  },
+  'cold-caches': {
+    reason: 'a long run keeps all caches warm',
+    note: () =>
+      'A long run keeps all caches warm, but these faults would send reads to cold ones. ' +
+      `For the worst case, use --set cluster.data.cacheBytes=0, or play a restart of seconds with ${ORDINARY_RUN}`,
+  },
+  'missed-writes': {
+    reason: 'a long run does not copy the writes that a returning node missed',
+    note: ({ bytes }) =>
+      `A returning node has missed about ${formatBytes(bytes)} of writes, which a long run does not copy. ` +
+      `For the worst case, write wipe-disk in place of crash, or play an outage of seconds with ${ORDINARY_RUN}`,
+  },
+  'unknown-growth': {
+    reason: 'the traffic does not say which puts add new data',
+    note: ({ bytes }) =>
+      `The traffic does not say which puts add new data, so the disks may hold about ${formatBytes(bytes)} more. ` +
+      'To see that, raise cluster.stored, or write new objects as mix.insert',
+  },
+  'late-phases': {
+    reason: 'a phase of the traffic comes after the scenario’s duration',
+    note: ({ atMs, durationMs }) =>
+      `A phase of the traffic begins or peaks at ${formatMs(atMs)} and is not played, ` +
+      `because duration is ${formatMs(durationMs)}. Raise duration past that time`,
+  },
+  retries: {
+    reason: 'a long run does not send failed requests again after an outage',
+    note: () =>
+      'A long run does not send failed requests again after an outage, as traffic.herd asks. ' +
+      'To play that rush, add a thundering-herd phase',
+  },
+  overload: {
+    reason: 'the cluster is overloaded, and a long run plays only seconds of that',
+    note: () =>
+      'The cluster is overloaded, and a long run plays only seconds of that, so more requests may be slow or fail. ' +
+      `To see how many, play some minutes of that load with ${ORDINARY_RUN}`,
+  },
+  counts: {
+    reason: 'a long run counts it only in a window of seconds',
+    note: ({ figures }) =>
+      `In a long run, the count of ${formatList(figures.map((name) => `“${name}”`))} covers only a window of seconds. ` +
+      `Judge availability or worstAvailability instead, or use ${ORDINARY_RUN}`,
+  },
+  deadline: {
+    reason: 'a long run does not check convergeWithin',
+    note: () => 'A long run does not check convergeWithin. Set an objective on timeToFullRedundancyMs instead',
+  },
+};
+
+export function describeOmission<Kind extends keyof OmissionFacts>(facts: Omission<Kind>): string {
+  return OMISSIONS[facts.what].note(facts);
+}
+
+/** Says why an objective is not judged, given its figure's `notPlayed`. */
+export function explainNotPlayed(what: string): string {
+  return new Map(Object.entries(OMISSIONS)).get(what)?.reason ?? 'a long run does not play all that it depends on';
+}

@@ -1,0 +1,112 @@
+import { LRUCache } from 'lru-cache';
+import { itemAt, sumOf } from '../../../collections.ts';
+import type { TrafficCourse, TrafficSlice } from '../../../traffic/course/traffic-course.ts';
+import type { NetGrowth } from '../../../traffic/load-plan.ts';
+import { TrafficPlan } from '../../../traffic/plan.ts';
+import { SECOND_MS } from '../../../units.ts';
+import {
+  type ClientLoad,
+  loadByPartition,
+  noLoad,
+  type RequestWithBlocks,
+  type Sampling,
+  sampleRequests,
+} from './client-load.ts';
+
+const MIN_SAMPLED_REQUESTS = 30_000;
+const SAMPLED_PER_PARTITION = 5;
+/** Enough for each hour of a day's log. */
+const MAX_KEPT_PATTERNS = 32;
+
+/** How a load spreads over the partitions, at one request a second. */
+export interface KeyPattern {
+  readonly byPartition: ReadonlyMap<number, ClientLoad>;
+  readonly writtenBytes: number;
+  /** The sampled requests. They take much memory and are seldom needed, so they are drawn again. */
+  requests(): readonly RequestWithBlocks[];
+}
+
+/** A period in which flows take the clients' load as constant. */
+export interface TrafficStep {
+  readonly untilMs: number;
+  /** The mean rate and the keys of each load; no pattern while it sends nothing. */
+  readonly loads: readonly { readonly perS: number; readonly pattern: KeyPattern | undefined }[];
+  readonly perS: number;
+  /** The slice whose rate is nearest to the mean. */
+  readonly typical: TrafficSlice;
+  readonly growthPerS: NetGrowth;
+  /** The users' bytes that clients write, overwrites included. */
+  readonly writtenBytesPerS: number;
+}
+
+/** Turns the traffic of a long run into the load on each partition, step by step. */
+export class ClientTraffic {
+  readonly course: TrafficCourse;
+  readonly sampling: Sampling;
+  readonly #patterns = new LRUCache<string, KeyPattern>({ max: MAX_KEPT_PATTERNS });
+
+  constructor(course: TrafficCourse, sampling: Sampling) {
+    this.course = course;
+    this.sampling = sampling;
+  }
+
+  stepFrom(fromMs: number, untilMs = this.course.stepEndMs(fromMs)): TrafficStep {
+    const { course } = this;
+    const part = course.partFor(fromMs, untilMs);
+    const slices = [...course.slices(part.fromMs, part.fromMs + part.lengthMs)];
+    const rates = course.loads.map(
+      (_, load) => (SECOND_MS * sumOf(slices, ({ requests }) => itemAt(requests, load))) / part.lengthMs,
+    );
+    const perS = rates.reduce((sum, rate) => sum + rate, 0);
+    const gap = ({ intensity }: TrafficSlice) => (intensity.perS === 0 ? Infinity : Math.abs(intensity.perS - perS));
+    const loads = rates.map((rate, load) => ({
+      perS: rate,
+      pattern: rate > 0 ? this.#patternOf(load, part.fromMs, part.lengthMs) : undefined,
+    }));
+    return {
+      untilMs,
+      loads,
+      perS,
+      typical: slices.reduce((nearest, slice) => (gap(slice) < gap(nearest) ? slice : nearest)),
+      growthPerS: course.growthBy(rates),
+      writtenBytesPerS: sumOf(loads, (load) => load.perS * (load.pattern?.writtenBytes ?? 0)),
+    };
+  }
+
+  #patternOf(position: number, fromMs: number, lengthMs: number): KeyPattern {
+    const load = itemAt(this.course.loads, position);
+    const name = `${position} ${load.course.keyPatternIn(fromMs, lengthMs)}`;
+    const known = this.#patterns.get(name);
+    if (known !== undefined) return known;
+    const size = Math.max(MIN_SAMPLED_REQUESTS, SAMPLED_PER_PARTITION * this.sampling.partitions);
+    const plain = load.course.sample(fromMs, lengthMs, size);
+    const plan = new TrafficPlan([load.plan({ plan: plain })]);
+    const requests = () => sampleRequests(plan, this.sampling).flat();
+    const sample = requests();
+    // A hotter key and salted lists come on top of the load's rate.
+    const byPartition = loadByPartition(sample, plan.expectedRequests / plain.expectedRequests / sample.length);
+    const pattern = {
+      byPartition,
+      writtenBytes: sumOf([...byPartition.values()], (each) => each.writtenBytes),
+      requests,
+    };
+    this.#patterns.set(name, pattern);
+    return pattern;
+  }
+}
+
+/** The load of all clients on one partition; undefined if it gets no request. */
+export function loadOnPartition({ loads }: TrafficStep, partition: number): ClientLoad | undefined {
+  let total: ClientLoad | undefined;
+  for (const { perS, pattern } of loads) {
+    const load = pattern?.byPartition.get(partition);
+    if (load === undefined) continue;
+    total ??= noLoad();
+    total.reads += perS * load.reads;
+    total.readBytes += perS * load.readBytes;
+    total.writes += perS * load.writes;
+    total.writtenBytes += perS * load.writtenBytes;
+    total.topKeyReads = Math.max(total.topKeyReads, perS * load.topKeyReads);
+  }
+  return total;
+}

@@ -1,0 +1,74 @@
+import { SECOND_MS } from '../../../units.ts';
+import type { InitialClusterState } from '../start/start.ts';
+import type { ModelCluster } from './model-cluster.ts';
+
+/** Sizes are brought up to date whenever the data has changed by this share. */
+const STEP_SHARE = 0.005;
+/** Inserts and deletes that cancel out may leave this much, in bytes per second. */
+const ROUNDING = 1e-3;
+
+/** Lets inserts and deletes change the size of all partitions alike. One that takes no writes does not grow. */
+export class DataGrowth {
+  /** The mean size of a replica. */
+  meanReplicaBytes: number;
+  /** The further bytes on the disks, if every put that may add data did. */
+  unknownBytes = 0;
+  readonly #cluster: ModelCluster;
+  readonly #start: InitialClusterState;
+  readonly #takesWrites: (partition: number) => boolean;
+  #countedMs = 0;
+
+  constructor(cluster: ModelCluster, start: InitialClusterState, takesWrites: (partition: number) => boolean) {
+    this.meanReplicaBytes = start.replicaBytes;
+    this.#cluster = cluster;
+    this.#start = start;
+    this.#takesWrites = takesWrites;
+  }
+
+  /** The net change of the bytes on the disks. */
+  get addedBytes(): number {
+    const { replicaBytes, settings } = this.#start;
+    return Math.round((this.meanReplicaBytes - replicaBytes) * settings.partitions * settings.replication);
+  }
+
+  /** When the sizes are next out of date, or the next disk is full. */
+  nextMs(): number {
+    const perMs = this.#toReplicaPerMs(this.#certainPerS);
+    const isEmpty = perMs < 0 && this.meanReplicaBytes <= 1;
+    const isFull = perMs > 0 && !this.#cluster.replicaBytes.some((_, partition) => this.#takesWrites(partition));
+    if (perMs === 0 || isEmpty || isFull) return Infinity;
+    let bytes = STEP_SHARE * Math.max(this.meanReplicaBytes, this.#start.replicaBytes);
+    for (const node of perMs > 0 ? this.#cluster.nodes.values() : []) {
+      const room = this.#cluster.roomOn(node);
+      if (node.process === 'serving' && room > 0 && room < bytes * node.held.size)
+        bytes = Math.min(bytes, room / [...node.held].filter(this.#takesWrites).length);
+    }
+    return this.#countedMs + Math.max(1, Math.ceil(bytes) / Math.abs(perMs));
+  }
+
+  /** Counts the requests until now. Call it before the traffic changes, or the partitions that take writes do. */
+  advanceTo(nowMs: number): void {
+    const ms = nowMs - this.#countedMs;
+    if (ms <= 0) return;
+    const { partitions, replication } = this.#start.settings;
+    const unknownPerS = this.#cluster.step.growthPerS.most - this.#certainPerS;
+    const bytes = ms * this.#toReplicaPerMs(this.#certainPerS);
+    this.#countedMs = nowMs;
+    this.unknownBytes += ms * this.#toReplicaPerMs(unknownPerS) * partitions * replication;
+    if (bytes === 0) return;
+    this.#cluster.grow(bytes, bytes > 0 ? this.#takesWrites : () => true);
+    this.meanReplicaBytes = this.#cluster.replicaBytes.reduce((sum, each) => sum + each, 0) / partitions;
+  }
+
+  /** The change that happens whether or not puts are overwrites, in users' bytes per second. */
+  get #certainPerS(): number {
+    const { least, most } = this.#cluster.step.growthPerS;
+    if (least > ROUNDING) return least;
+    return most < -ROUNDING ? most : 0;
+  }
+
+  #toReplicaPerMs(usersBytesPerS: number): number {
+    const { partitions, dataShards } = this.#start.settings;
+    return usersBytesPerS / SECOND_MS / partitions / dataShards;
+  }
+}

@@ -1,0 +1,69 @@
+import type { NodeId } from '../../../host.ts';
+import type { OmissionFacts } from '../../../notices/record.ts';
+import { rackSpellings } from '../../../simulator/faults/targets.ts';
+import { type ClusterNode, layOutClusterNodes } from '../../cluster/components.ts';
+import { targetsIn } from '../../cluster/fault-targets.ts';
+import { estimateUtilisation, UTILISATION_TARGETS } from '../../demand/demand.ts';
+import type { ParsedScenarioFault } from '../../schema/scenario-schema.ts';
+import type { PlayedRun } from './played-run.ts';
+
+export interface Crash {
+  readonly fault: ParsedScenarioFault;
+  readonly startMs: number;
+  readonly endMs: number;
+  readonly dataNodes: readonly NodeId[];
+  /** The metadata members and gateways that its target covers too, and that a long run spares. */
+  readonly servers: readonly ClusterNode[];
+}
+
+export function crashesOf({ input: { scenario }, run }: PlayedRun): Crash[] {
+  const all = serversOf(scenario.cluster);
+  const planned = run.script.faults.planned();
+  return run.script.faults.resolvedTargets().flatMap(({ position, groups: { target: dataNodes } }) => {
+    const fault = scenario.faults[position];
+    if (fault?.kind !== 'crash' || dataNodes === undefined) return [];
+    const targets = targetsIn([fault]);
+    const servers = all.filter((node) =>
+      ['servers', `zone:${node.zone}`, ...rackSpellings(node).map((rack) => `rack:${rack}`)].some((name) =>
+        targets.includes(name),
+      ),
+    );
+    const { startMs = 0, endMs } = planned[position] ?? {};
+    return { fault, startMs, endMs: endMs ?? Infinity, dataNodes, servers };
+  });
+}
+
+/** The servers that would have failed with the data nodes, and what that would have stopped; undefined if none. */
+export function describeLostServers(played: PlayedRun): OmissionFacts['servers'] | undefined {
+  const { scenario, plan } = played.input;
+  const crashes = crashesOf(played).filter(({ servers }) => servers.length > 0);
+  if (crashes.length === 0) return undefined;
+  const leastShareLeft = (role: ClusterNode['role']) => {
+    const all = serversOf(scenario.cluster).filter((node) => node.role === role);
+    const isDownAt = (atMs: number, id: NodeId) =>
+      crashes.some(
+        ({ startMs, endMs, servers }) => startMs <= atMs && atMs < endMs && servers.some((each) => each.id === id),
+      );
+    return Math.min(
+      ...crashes.map(({ startMs }) => all.filter(({ id }) => !isDownAt(startMs, id)).length / all.length),
+    );
+  };
+  const gatewaysLeft = leastShareLeft('gateway');
+  const lacksGateways = estimateUtilisation(scenario, plan).pools.some(
+    ({ role, mean }) => role === 'gateway' && gatewaysLeft < 1 && mean >= UTILISATION_TARGETS.most * gatewaysLeft,
+  );
+  const lacksQuorum = leastShareLeft('metadata') <= 1 / 2;
+  const isDefaultMember = lacksQuorum && played.trial.variant.unwritten?.metadataCount === true;
+  const stopsMetadata = lacksQuorum && !(isDefaultMember && lacksGateways);
+  return {
+    nodes: [...new Set(crashes.flatMap(({ servers }) => servers.map(({ id }) => id)))],
+    stops: stopsMetadata ? 'metadata' : lacksGateways ? 'gateways' : null,
+    isDefaultMember,
+  };
+}
+
+function serversOf(cluster: PlayedRun['input']['scenario']['cluster']): ClusterNode[] {
+  return layOutClusterNodes(cluster).filter(
+    ({ role, standby }) => !standby && (role === 'metadata' || role === 'gateway'),
+  );
+}

@@ -1,0 +1,135 @@
+import { sum } from 'simple-statistics';
+import type { Omission } from '../../../notices/record.ts';
+import { definitionOf, type FigureSubject, isAbout, judgeValue } from '../../../record/schema.ts';
+import { loadsByPath } from '../../../traffic/schema.ts';
+import { SECOND_MS } from '../../../units.ts';
+import { hasReadCache } from '../../cluster/machines.ts';
+import { meanSuccess } from '../windows/measurements.ts';
+import { crashesOf, describeLostServers } from './crashes.ts';
+import { objectivesAtRiskInFirstSeconds } from './first-seconds.ts';
+import type { PlayedRun } from './played-run.ts';
+
+/** New data below this share of the capacity changes no answer. */
+const MIN_GROWTH_SHARE = 0.01;
+/** A catch-up that one transfer finishes within this time changes no answer. */
+const MIN_CATCH_UP_MS = 2_000;
+/** Below this availability, the latency of the requests that succeed says little. */
+const COLLAPSED = 0.9;
+/** Figures that add up over time, and that a long run has only from one window. */
+const COUNTS = ['failed', 'unknown', 'hotspotSeconds', 'elections', 'timeToRecoverMs'];
+const OF_CLIENTS: readonly FigureSubject[] = ['latency', 'losses', 'goodput', 'load'];
+
+export interface FoundOmission {
+  readonly facts: Omission;
+  /** Whether it could turn a met objective on this figure into a miss. */
+  turns(figure: string): boolean;
+}
+
+/** Everything that a long run leaves out. Each entry returns nothing unless the scenario depends on it. */
+const OMISSIONS: readonly ((played: PlayedRun) => FoundOmission | false | undefined)[] = [
+  findLostServers,
+  findColdCaches,
+  findMissedWrites,
+  findUnknownGrowth,
+  findLatePhases,
+  findRetries,
+  findOverload,
+  findFirstSeconds,
+  findCounts,
+  findDeadline,
+];
+
+export function findOmissions(played: PlayedRun): FoundOmission[] {
+  return OMISSIONS.flatMap((find) => find(played) || []);
+}
+
+function about(...subjects: readonly FigureSubject[]): FoundOmission['turns'] {
+  return (figure) => isAbout(figure, ...subjects) && definitionOf(figure).span !== 'calm';
+}
+
+/** Nobody who leaves metadata at its default of one member asks what happens when that member fails. */
+function findLostServers(played: PlayedRun): FoundOmission | undefined {
+  const lost = describeLostServers(played);
+  if (lost === undefined) return undefined;
+  const ofMetadata = lost.isDefaultMember ? about() : about(...OF_CLIENTS, 'moves', 'redundancy');
+  const turns = lost.stops === null ? about() : { gateways: about(...OF_CLIENTS), metadata: ofMetadata }[lost.stops];
+  return { facts: { what: 'servers', ...lost }, turns };
+}
+
+function findColdCaches({ input: { scenario }, run }: PlayedRun): FoundOmission | false {
+  const isCold = run.script.faults.windows().some(({ kind, endMs }) => {
+    // Where all reads go to the first replica, the one that takes over has cached none of them.
+    const failsOver = scenario.cluster.balancer.name === 'primary-first';
+    return kind === 'wipe-disk' || (kind === 'crash' && (endMs !== null || failsOver));
+  });
+  const turns = (figure: string) => about(...OF_CLIENTS)(figure) || definitionOf(figure).needs === 'cache';
+  return hasReadCache(scenario.cluster) && isCold && { facts: { what: 'cold-caches' }, turns };
+}
+
+function findMissedWrites({ run, input }: PlayedRun): FoundOmission | false {
+  const bytes = Math.round(run.unwritten.mostMissedBytes);
+  const matters = (SECOND_MS * bytes) / run.start.settings.transfers.bytesPerSecond > MIN_CATCH_UP_MS;
+  const turns = matters ? about('latency', 'moves', 'redundancy') : (figure: string) => isAbout(figure, 'moves');
+  const isAsked = matters || Object.keys(input.scenario.slo).some(turns);
+  return bytes > 0 && isAsked && { facts: { what: 'missed-writes', bytes }, turns };
+}
+
+function findUnknownGrowth({ run, figures }: PlayedRun): FoundOmission | false {
+  const { disks, usedBytes, settings } = run.start;
+  const bytes = Math.round(run.growth.unknownBytes);
+  const growth = 1 + bytes / (sum([...usedBytes.values()]) + run.growth.addedBytes);
+  const mayFill = growth * (figures['fullestDisk']?.value ?? 0) > settings.capacity.readOnly;
+  const turns = about('fill', 'moves', 'redundancy', ...(mayFill ? (['losses'] as const) : []));
+  const matters = bytes > MIN_GROWTH_SHARE * sum(disks.map(({ spec }) => spec.capacityBytes));
+  return matters && { facts: { what: 'unknown-growth', bytes }, turns };
+}
+
+/** Phases that would begin or peak while data still moves, but after the scenario's duration. */
+function findLatePhases({ input: { scenario, traffic }, run }: PlayedRun): FoundOmission | false {
+  const times = loadsByPath(scenario.traffic)
+    .flatMap(([, load]) => ('phases' in load ? load.phases : []))
+    .flatMap((phase) => {
+      if (phase.kind !== 'diurnal') return phase.at;
+      return traffic.course.sampleMs === undefined ? [] : (phase.peak ?? phase.period / 2) % phase.period;
+    });
+  const atMs = Math.min(...times.filter((ms) => ms > scenario.duration));
+  const facts = { what: 'late-phases', atMs, durationMs: scenario.duration } as const;
+  return atMs < run.servedMs && { facts, turns: about(...OF_CLIENTS, 'moves', 'redundancy') };
+}
+
+function findRetries({ input: { scenario }, run }: PlayedRun): FoundOmission | false {
+  const hasHerd = loadsByPath(scenario.traffic).some(([, load]) => load.herd !== undefined);
+  const hasOutage = run.moments.levels.some(({ worst }) => worst.servable < 1);
+  return hasHerd && hasOutage && { facts: { what: 'retries' }, turns: about(...OF_CLIENTS) };
+}
+
+/**
+ * A window shows only a few seconds of an overload. Either queues are still growing, or most of the slow requests fail
+ * and so have no latency.
+ */
+function findOverload({ input: { scenario }, windows, figures }: PlayedRun): FoundOmission | false {
+  const isGrowing = windows.some(({ areQueuesGrowing }) => areQueuesGrowing);
+  const hasCollapsed = windows.some((window) => meanSuccess(window) < COLLAPSED);
+  const turns = isGrowing ? about('latency', 'losses') : hasCollapsed ? about('latency') : about();
+  const isAsked = Object.entries(scenario.slo).some(
+    ([figure, limits]) => turns(figure) && judgeValue(figures[figure], limits) === 'met',
+  );
+  const looksHarmless = isGrowing && figures['worstAvailability']?.value === 1;
+  return (isAsked || looksHarmless) && { facts: { what: 'overload' }, turns };
+}
+
+function findFirstSeconds(played: PlayedRun): FoundOmission | false {
+  const atRisk = describeLostServers(played)?.stops ? [] : objectivesAtRiskInFirstSeconds(played, crashesOf(played));
+  return atRisk.length > 0 && { facts: { what: 'first-seconds' }, turns: (figure) => atRisk.includes(figure) };
+}
+
+function findCounts({ input: { scenario }, figures: all }: PlayedRun): FoundOmission | false {
+  const turns = (figure: string) => (all[figure]?.isCustom ? all[figure].unit === 'count' : COUNTS.includes(figure));
+  const figures = [...new Set([...Object.keys(scenario.slo), ...(scenario.answeredBy ?? [])])].filter(turns);
+  return figures.length > 0 && { facts: { what: 'counts', figures }, turns };
+}
+
+function findDeadline({ trial: { variant } }: PlayedRun): FoundOmission | false {
+  const isWritten = variant.unwritten?.convergeWithin === false && variant.scenario.faults.length > 0;
+  return isWritten && { facts: { what: 'deadline' }, turns: about() };
+}

@@ -1,0 +1,114 @@
+import { FaultsFiredCheck } from '../../../check/faults-fired.ts';
+import { mapValues } from '../../../collections.ts';
+import { notice } from '../../../notices/notice.ts';
+import { findDomainForcedSkew } from '../../../record/causes/forced-spread.ts';
+import { findDomainCrowding } from '../../../record/cluster/crowding.ts';
+import { type FigureValue, toStoredFigure } from '../../../record/figure-value.ts';
+import { breakDownMoveTime } from '../../../record/moves/move-time.ts';
+import {
+  type CheckResult,
+  type Figure,
+  figuresWhere,
+  type LongRunRecord,
+  type RunRecord,
+} from '../../../record/schema.ts';
+import { guardNotices } from '../../../topology/rules.ts';
+import { SYSTEMS } from '../../../topology/systems.ts';
+import { summariseSetup } from '../../observation/setup.ts';
+import type { Trial } from '../../trial-input.ts';
+import type { LongRun } from '../long-run.ts';
+import { findOmissions } from '../omissions/omissions.ts';
+import type { PlayedRun } from '../omissions/played-run.ts';
+import { nodeRenamer } from './events.ts';
+import { longRunFigures } from './figures.ts';
+import { type RunWindows, requestRateIn, summariseRequests } from './request-figures.ts';
+import { blockerToUnfinishedMoves } from './unfinished-work.ts';
+import { withoutWindowArtefacts } from './window-record.ts';
+
+/** Combines the record of the judged window with the results of the moves and of the other windows. */
+export function combineRecord(
+  played: Pick<PlayedRun, 'trial' | 'input' | 'run'>,
+  ofMoves: LongRunRecord,
+  ofWindow: RunRecord,
+  windows: RunWindows,
+): RunRecord {
+  const { trial, input, run } = played;
+  const { judged, measurements } = windows;
+  const record = withoutWindowArtefacts(ofWindow, judged.snapshot, Math.round(judged.moment.replicaBytes));
+  // Mixes the window's fingerprint into the long run's: a stream's name is part of the kernel's fingerprint.
+  run.kernel.stream(record.fingerprint);
+  const requests = summariseRequests(run.moments, windows);
+  const assumed = { ...ofMoves.assumed, requestsPerS: requestRateIn(judged) };
+  const longRun = { ...ofMoves, ...requests.section, assumed };
+  const figures = withValues(record.figures, { ...requests.values, ...longRunFigures(run, longRun) });
+  const omissions = findOmissions({ ...played, figures, windows: measurements.all });
+  const notices = [
+    ...guardNoticesOf(run, trial),
+    ...omissions.map(({ facts }) => notice('not-played', 'decisive', facts)),
+  ];
+  const workLeft = blockerToUnfinishedMoves(run, longRun.obstacle);
+  const crowding = findDomainCrowding(run.firstMap, run.metadata.state.map);
+  const forcedSpread = findDomainForcedSkew(run.metadata.state.map);
+  const violated = measurements.all
+    .flatMap((each) => each.record?.checks ?? [])
+    .filter(({ verdict }) => verdict === 'violated');
+  return {
+    ...record,
+    ...(forcedSpread && { forcedSpread }),
+    ...(notices.length > 0 && { notices: [...(record.notices ?? []), ...notices] }),
+    ...breakDownMoveTime(run.moves.timeline, run.bounds.copying),
+    ...(workLeft && { workLeft }),
+    ...(crowding.length > 0 && { crowding }),
+    scenario: { ...record.scenario, setup: summariseSetup(trial.variant, input.plan) },
+    fingerprint: run.kernel.fingerprint(),
+    figures: mapValues(figures, (figure, name) => {
+      const omission =
+        name in input.scenario.slo && figure.value !== null && omissions.find(({ turns }) => turns(name));
+      return omission ? { ...figure, notPlayed: omission.facts.what } : figure;
+    }),
+    ledger: { ...record.ledger, leastBytes: run.leastBytes },
+    decisions: decisionsOf(run),
+    ...run.refusals.finish(),
+    checks: [...record.checks.map((check) => violated.find(({ id }) => id === check.id) ?? check), faultsFired(run)],
+    longRun,
+  };
+}
+
+/**
+ * A notice about Ceph's rule against repairing large failure domains, if it kept a logged outage from being repaired.
+ */
+function guardNoticesOf({ hasHeldBack, start }: LongRun, { variant }: Trial) {
+  const isCeph = variant.scenario.listing?.system === SYSTEMS.ceph.name && !start.settings.zoneGuard.wholeRack;
+  return isCeph && hasHeldBack ? guardNotices(SYSTEMS.ceph, 'nobody', 'decisive') : [];
+}
+
+function withValues(figures: RunRecord['figures'], values: Record<string, FigureValue>) {
+  const own = Object.fromEntries(figuresWhere(({ needs }) => needs === 'long-run'));
+  const all = { ...figures, ...mapValues(own, (definition) => toStoredFigure(definition, { value: null })) };
+  return mapValues(all, (figure, name): Figure => {
+    const { label, unit, better } = figure;
+    return values[name] === undefined || figure.isCustom ? figure : { label, unit, better, ...values[name] };
+  });
+}
+
+function decisionsOf({ decisions: { entries, omitted }, start }: LongRun): RunRecord['decisions'] {
+  const named = nodeRenamer(start.disks);
+  return {
+    entries: entries.map(({ atMs, by, subject, chose, why, rejected }) => ({
+      atMs,
+      by,
+      subject: named(subject),
+      chose: named(chose),
+      why: named(why),
+      rejected: rejected.map((other) => ({ option: named(other.option), why: named(other.why) })),
+    })),
+    omitted,
+  };
+}
+
+function faultsFired({ script: { faults } }: LongRun): CheckResult {
+  const check = new FaultsFiredCheck();
+  const injected = faults.windows().map((window) => ({ ...window, targets: [...window.targets] }));
+  check.close(faults.planned().length, injected);
+  return check.result();
+}

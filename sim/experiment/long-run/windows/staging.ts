@@ -1,0 +1,165 @@
+import { z } from 'zod';
+import { blockName, partitionOf } from '../../../algorithms/hashes/hash.ts';
+import type { PlannedMove, Rebalancer } from '../../../algorithms/rebalancers/rebalancer.ts';
+import { mapValues } from '../../../collections.ts';
+import type { LinkOverlay } from '../../../simulator/fabric.ts';
+import type { MetadataReply } from '../../../store/messages/metadata.ts';
+import type { NodeCommand } from '../../../store/messages/node.ts';
+import type { StoredObject } from '../../../traffic/request.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { ClusterSpec } from '../../schema/scenario-schema.ts';
+import type { LongRunSnapshot } from '../moment.ts';
+import { blockBytesOf, metadataSettingsOf } from '../start/settings.ts';
+
+/** This module sets the real store up as the cluster was at one moment of a long run. */
+
+const NEVER_MS = 1e12;
+/**
+ * Moving partitions get this many times the blocks that their transfer is expected to copy, so that none ends early.
+ */
+const FILLER_RESERVE = 1.25;
+
+type RunUntil = (isDone: () => boolean) => void;
+
+/** The cluster with the moment's owners, empty disks, and a planner that starts nothing by itself. */
+export function clusterAtMoment(cluster: ClusterSpec, { owners, down, transfers }: LongRunSnapshot): ClusterSpec {
+  const { data, settings } = cluster;
+  const owning = new Set(owners.flat());
+  const isAbsent = (id: string) => down.includes(id) && !owning.has(id);
+  let count = data.count + data.standby;
+  while (count > data.count && isAbsent(`data-${count}`)) count--;
+  const empty = <Node extends Pick<typeof data, 'disk'>>(node: Node) => ({
+    ...node,
+    disk: { ...node.disk, used: 0, capacity: Number.MAX_SAFE_INTEGER },
+  });
+  const open = transfers.length + 1;
+  // Under a backfill rate, the moment's transfers all have one pace.
+  const pace = cluster.backfillRate !== undefined && transfers[0] && { bytesPerSecond: transfers[0].bytesPerS };
+  const metadata = {
+    ...settings.metadata,
+    replaceAfterMs: NEVER_MS,
+    replanEveryMs: NEVER_MS,
+    settleMs: 1,
+    transfers: { ...metadataSettingsOf(cluster).transfers, repairs: open, moves: open, perNode: open, ...pace },
+  };
+  return {
+    ...cluster,
+    data: { ...empty(data), count, standby: 0, overrides: mapValues(data.overrides, empty) },
+    placement: fixedAlgorithm({ replicas: (partition: number) => ({ nodes: owners[partition] ?? [] }) }),
+    rebalancer: fixedAlgorithm<Rebalancer>({ plan: () => [], restsAtTarget: true }),
+    settings: { ...settings, metadata },
+  };
+}
+
+/**
+ * Recreates a moment in the real store: stops the nodes that are down, waits until metadata knows, and starts the
+ * transfers.
+ *
+ * @returns A function to call once the nodes have got their orders.
+ */
+export function recreateMoment(
+  cluster: Cluster,
+  spec: ClusterSpec,
+  moment: LongRunSnapshot,
+  runUntil: RunUntil,
+): () => void {
+  const { world, metadataViews } = cluster;
+  const refilled = new Set(moment.transfers.filter(({ from }) => from === undefined).map(({ to }) => to));
+  const stopped = [...moment.down.filter((id) => world.has(id)), ...refilled];
+  for (const id of stopped) world.crash(id, { mode: 'machine' });
+  const settings = metadataSettingsOf(spec);
+  const knownMs = world.kernel.nowMs + settings.heartbeatMs + (stopped.length > 0 ? settings.downAfterMs : 0);
+  runUntil(() => world.kernel.nowMs >= knownMs);
+  const senders = sendersOf(moment);
+  world.fabric.overlays.add(senders);
+  for (const id of refilled) {
+    world.wipeDisk(id);
+    world.restart(id);
+  }
+  // The moves are labelled as repair or leave, because metadata applies no balance rules to those causes.
+  const moves = moment.transfers.flatMap(({ partition, from, to }): PlannedMove[] => {
+    if (from === undefined) return [];
+    return [
+      { partition, from, to, cause: moment.down.includes(from) ? 'repair' : 'leave', why: 'open at this moment' },
+    ];
+  });
+  const plan: Rebalancer['plan'] = ({ partitions }) =>
+    moves.filter(({ partition, from }) => partitions[partition]?.replicas.includes(from));
+  const rebalancer = { ...fixedAlgorithm({ plan }), options: { moves: moves.length } };
+  if (moves.length > 0) for (const view of metadataViews.values()) view.reconfigure({ ...settings, rebalancer });
+  return () => world.fabric.overlays.remove(senders);
+}
+
+/** Gives the partitions the moment's read copies, one after the other. */
+export function addReadCopies(
+  { metadataViews }: Cluster,
+  spec: ClusterSpec,
+  { owners, readers = [] }: LongRunSnapshot,
+  runUntil: RunUntil,
+): void {
+  let left = readers;
+  if (left.length === 0) return;
+  const plan: Rebalancer['plan'] = ({ partitions }) => {
+    left = left.filter(({ partition, node }) => !partitions[partition]?.readers?.includes(node));
+    return left.slice(0, 1).map(({ partition, node }) => {
+      const from = owners[partition]?.[0] ?? node;
+      return { partition, from, to: node, cause: 'leave', asReader: true, why: 'serves reads at this moment' };
+    });
+  };
+  const settings = metadataSettingsOf(spec);
+  const rebalancer = { ...fixedAlgorithm({ plan }), options: { readers: left.length } };
+  for (const view of metadataViews.values()) view.reconfigure({ ...settings, rebalancer, replanEveryMs: 1 });
+  runUntil(() => left.length === 0);
+  for (const view of metadataViews.values()) view.reconfigure(settings);
+}
+
+/**
+ * Puts the moment's senders first in metadata's orders. Metadata chose them by the transfers that were open when each
+ * began, and would choose others now that all begin at once.
+ */
+function sendersOf({ transfers }: LongRunSnapshot): LinkOverlay {
+  const byPartition = new Map(transfers.map(({ partition, senders }) => [partition, senders]));
+  const withSenders = (order: NodeCommand): NodeCommand => {
+    if (order.kind !== 'transfer') return order;
+    const senders = byPartition.get(order.partition) ?? [];
+    const isSender = (_: unknown, i: number) => senders.includes(order.sources[i] ?? '');
+    const sorted = <T>(items: readonly T[]) => [...items.filter(isSender), ...items.filter((_, i) => !isSender(_, i))];
+    const positions = order.positions && { ...order.positions, sources: sorted(order.positions.sources) };
+    return { ...order, sources: sorted(order.sources), positions };
+  };
+  return {
+    apply(delivery) {
+      const reply = delivery.message as MetadataReply | undefined;
+      if (reply?.kind !== 'node.beat') return;
+      const reordered: MetadataReply = { ...reply, commands: reply.commands.map(withSenders) };
+      delivery.message = reordered;
+    },
+  };
+}
+
+/** Filler objects of one block each for the partitions that move, so that their transfers have data to copy. */
+export function* fillerObjects(
+  cluster: ClusterSpec,
+  { transfers }: LongRunSnapshot,
+  forMs: number,
+): Generator<StoredObject> {
+  const sizeBytes = blockBytesOf(cluster);
+  const shardBytes = sizeBytes / metadataSettingsOf(cluster).dataShards;
+  const wanted = new Uint32Array(cluster.partitions);
+  for (const { partition, bytesPerS } of transfers)
+    wanted[partition] = Math.ceil((FILLER_RESERVE * bytesPerS * forMs) / 1_000 / shardBytes);
+  for (let i = 0, left = wanted.reduce((a, b) => a + b, 0); left > 0; i++) {
+    const key = `~${i}`;
+    const partition = partitionOf(blockName(key, 0), cluster.partitions);
+    const count = wanted[partition] ?? 0;
+    if (count === 0) continue;
+    wanted[partition] = count - 1;
+    left--;
+    yield { key, sizeBytes };
+  }
+}
+
+function fixedAlgorithm<Instance>(instance: Instance) {
+  const about = { name: 'moment', summary: 'One moment of a long run.', source: '-', complexity: '-', weakness: '-' };
+  return { name: { ...about, options: z.unknown(), create: () => instance }, options: {} };
+}

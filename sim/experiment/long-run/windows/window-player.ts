@@ -1,0 +1,94 @@
+import type { RunRecord } from '../../../record/schema.ts';
+import type { TrafficPart } from '../../../traffic/course/traffic-course.ts';
+import { PluginError } from '../../custom/plugin-error.ts';
+import { pluginsOf } from '../../custom/plugins.ts';
+import type { TrialWatcher } from '../../observation/watcher.ts';
+import type { Trial } from '../../trial-input.ts';
+import type { LongRunSnapshot } from '../moment.ts';
+import { playTrafficWindow, type TrafficWindowResult } from './window.ts';
+
+/** The progress of a trial's windows is shown as if it had this many. Most have no more. */
+const USUAL_WINDOWS = 3;
+
+export interface PlayedWindow extends Partial<TrafficWindowResult> {
+  readonly snapshot: LongRunSnapshot;
+  readonly plan: TrafficPart;
+  readonly figures: RunRecord['figures'];
+}
+
+/** Plays the windows of one trial, each at most once. */
+export class WindowPlayer {
+  readonly #trial: Trial;
+  readonly #watcher: TrialWatcher;
+  readonly #played = new Map<string, PlayedWindow>();
+
+  constructor(trial: Trial, watcher: TrialWatcher) {
+    this.#trial = trial;
+    this.#watcher = watcher;
+  }
+
+  play(snapshot: LongRunSnapshot, plan: TrafficPart): PlayedWindow {
+    const key = JSON.stringify([snapshot, plan.fromMs, plan.limitMs]);
+    const window = this.#played.get(key) ?? { snapshot, plan, ...this.#sharedOrPlayed(snapshot, plan, key) };
+    this.#played.set(key, window);
+    return window;
+  }
+
+  /** The record of the window that the report shows. A tap sees only this window, so it is played again for that. */
+  recordOf({ record, snapshot, plan }: PlayedWindow): RunRecord {
+    return record && !this.#watcher.tap ? record : this.#playWatched(snapshot, plan).record;
+  }
+
+  /** Variants that differ only in faults, rebalancer and transfer limits share the windows in which no data moves. */
+  #sharedOrPlayed(snapshot: LongRunSnapshot, plan: TrafficPart, ownKey: string) {
+    const { variant, seed, calmWindows } = this.#trialAt(snapshot);
+    const { scenario } = variant;
+    // Windows with custom code are not shared, so that a failure of that code shows in every trial.
+    const shared = snapshot.transfers.length === 0 && pluginsOf(scenario).length === 0 ? calmWindows : undefined;
+    const alike = { ...scenario, faults: [], cluster: { ...scenario.cluster, rebalancer: null } };
+    const key = shared ? JSON.stringify([seed, alike]) + ownKey : '';
+    const figures = shared?.get(key);
+    if (figures !== undefined) return { figures };
+    const result = this.#watcher.tap ? this.#playUntapped(snapshot, plan) : this.#playWatched(snapshot, plan);
+    // Only figures are shared, so each trial must see a violated check or an overload for itself.
+    if (!result.areQueuesGrowing && result.record.checks.every(({ verdict }) => verdict !== 'violated'))
+      shared?.set(key, result.record.figures);
+    return { ...result, figures: result.record.figures };
+  }
+
+  #playUntapped(snapshot: LongRunSnapshot, plan: TrafficPart): TrafficWindowResult {
+    try {
+      return playTrafficWindow(this.#trialAt(snapshot), plan, snapshot, { onProgress: this.#onProgress });
+    } catch (error) {
+      // The trial ends in this window, so the tap must see the call of custom code that fails.
+      if (error instanceof PluginError) this.#playWatched(snapshot, plan);
+      throw error;
+    }
+  }
+
+  #playWatched(snapshot: LongRunSnapshot, plan: TrafficPart): TrafficWindowResult {
+    const watcher = this.#watcher;
+    const result = playTrafficWindow(this.#trialAt(snapshot), plan, snapshot, {
+      tap: watcher.tap,
+      onKernel: (kernel) => watcher.onSubrun?.({ name: 'window', kernel }),
+      onProgress: this.#onProgress,
+    });
+    watcher.onSubrun?.(undefined);
+    return result;
+  }
+
+  readonly #onProgress = (share: number) => {
+    const { size } = this.#played;
+    this.#watcher.onProgress?.('measuring latency', (size + share) / Math.max(USUAL_WINDOWS, size + 1));
+  };
+
+  /** The trial, without its limits on transfers if the moment has none. */
+  #trialAt({ transfers }: LongRunSnapshot): Trial {
+    if (transfers.length > 0) return this.#trial;
+    const { variant } = this.#trial;
+    const { backfillRate: _rate, ...cluster } = variant.scenario.cluster;
+    const { transfers: _limits, ...metadata } = cluster.settings.metadata;
+    const scenario = { ...variant.scenario, cluster: { ...cluster, settings: { ...cluster.settings, metadata } } };
+    return { ...this.#trial, variant: { ...variant, scenario } };
+  }
+}

@@ -1,0 +1,159 @@
+import { itemAt, sumOf } from '../../collections.ts';
+import { MINUTE_MS, SECOND_MS } from '../../units.ts';
+import type { NetGrowth } from '../load-plan.ts';
+import { type PlannedLoad, TrafficPlan } from '../plan.ts';
+import { type LoadCourse, type LoadPart, ROUNDING_MS, scaleRates } from './load-course.ts';
+
+/** A scenario of up to this duration describes a sample of the traffic, which holds for any time of a long run. */
+export const MAX_SAMPLE_MS = MINUTE_MS;
+
+/** Requests per second: of each load, of the hottest key that a phase or a log has, and the bytes of all. */
+export interface Intensity {
+  readonly byLoad: readonly number[];
+  readonly perS: number;
+  readonly hotKeyPerS: number;
+  readonly bytesPerS: number;
+}
+
+/** A period in which the traffic has about one rate. */
+export interface TrafficSlice {
+  /** When it begins on the traffic's clock, which is that of the run unless the traffic is a sample. */
+  readonly atMs: number;
+  readonly intensity: Intensity;
+  /** Each load's requests, in this slice and in the repetitions that it stands for. */
+  readonly requests: readonly number[];
+}
+
+export interface CoursedLoad {
+  readonly name: string;
+  readonly course: LoadCourse;
+  /** The share of its planned requests that the load sends; below 1 if its users wait for answers. */
+  readonly sentShare: number;
+  readonly isClosed: boolean;
+  plan(part: LoadPart): PlannedLoad;
+}
+
+/** The traffic of a long run, over unlimited time. Immutable. */
+export class TrafficCourse {
+  readonly loads: readonly CoursedLoad[];
+  /** When the last load ends, or the scenario does. */
+  readonly endMs: number;
+  /** The length of the traffic if it is only a sample; otherwise undefined. */
+  readonly sampleMs: number | undefined;
+  /** Once all changes that do not repeat are over, any period this long holds all that the traffic does. */
+  readonly cycleMs: number;
+
+  constructor(loads: readonly CoursedLoad[], endMs: number, isSample: boolean) {
+    this.loads = loads;
+    this.endMs = endMs;
+    this.sampleMs = isSample ? endMs : undefined;
+    this.cycleMs = this.sampleMs ?? (Math.max(...loads.map(({ course }) => course.cycleMs)) || MAX_SAMPLE_MS);
+  }
+
+  /** Whether every moment has the same traffic. */
+  get isSteady(): boolean {
+    return this.sliceEndMs(0) === Infinity;
+  }
+
+  /** The same traffic, with the rate that one of its closed loops achieves. */
+  withSentShare(load: number, sentShare: number): TrafficCourse {
+    const loads = this.loads.with(load, { ...itemAt(this.loads, load), sentShare });
+    return new TrafficCourse(loads, this.endMs, this.sampleMs !== undefined);
+  }
+
+  intensityAt(atMs: number): Intensity {
+    const rates = this.loads.map(({ course, sentShare }) => scaleRates(course.ratesAt(atMs), sentShare));
+    return {
+      byLoad: rates.map(({ perS }) => perS),
+      perS: sumOf(rates, ({ perS }) => perS),
+      hotKeyPerS: Math.max(...rates.map(({ hotKeyPerS }) => hotKeyPerS)),
+      bytesPerS: sumOf(rates, ({ bytesPerS }) => bytesPerS),
+    };
+  }
+
+  sliceEndMs(atMs: number): number {
+    return Math.min(...this.loads.map(({ course }) => course.sliceEndMs(atMs)));
+  }
+
+  /** The time until which flows may take the load's mean. */
+  stepEndMs(atMs: number): number {
+    return this.sampleMs === undefined ? Math.min(...this.loads.map(({ course }) => course.stepEndMs(atMs))) : Infinity;
+  }
+
+  /** The part of the traffic that stands for a period in which it only repeats. */
+  partFor(fromMs: number, toMs: number): { readonly fromMs: number; readonly lengthMs: number } {
+    if (this.sampleMs !== undefined) return { fromMs: 0, lengthMs: this.sampleMs };
+    const isOneSlice = toMs < Infinity && this.sliceEndMs(fromMs) >= toMs;
+    return { fromMs, lengthMs: Math.min(toMs - fromMs, isOneSlice ? Infinity : this.cycleMs) };
+  }
+
+  /** The slices of a period that lies within one step, or in which the traffic only repeats. */
+  *slices(fromMs: number, toMs: number): Generator<TrafficSlice> {
+    const part = this.partFor(fromMs, toMs);
+    const endMs = part.fromMs + part.lengthMs;
+    const times = (toMs - fromMs) / part.lengthMs;
+    for (let atMs = part.fromMs; atMs < endMs - ROUNDING_MS; ) {
+      const nextMs = Math.min(endMs, this.sliceEndMs(atMs));
+      const seconds = (times * (nextMs - atMs)) / SECOND_MS;
+      const requests = this.intensityAt((atMs + nextMs) / 2).byLoad.map((perS) => perS * seconds);
+      yield { atMs, intensity: this.intensityAt(atMs), requests };
+      atMs = nextMs;
+    }
+  }
+
+  /** The slices from time 0 to `endMs`. */
+  *allSlices(): Generator<TrafficSlice> {
+    const { endMs } = this;
+    for (let atMs = 0; atMs < endMs; atMs = this.stepEndMs(atMs))
+      yield* this.slices(atMs, Math.min(endMs, this.stepEndMs(atMs)));
+  }
+
+  /** The users' bytes that these requests of each load add. */
+  growthBy(requests: readonly number[]): NetGrowth {
+    const total = (bound: keyof NetGrowth) =>
+      this.loads.reduce((bytes, { course }, load) => bytes + itemAt(requests, load) * course.growth[bound], 0);
+    return { least: total('least'), most: total('most') };
+  }
+
+  /** A part of the traffic, ready to be played. */
+  part(fromMs: number, lengthMs: number): TrafficPart {
+    return new TrafficPart(this, fromMs, lengthMs);
+  }
+}
+
+/** A part of a long run's traffic, which knows the whole. */
+export class TrafficPart extends TrafficPlan {
+  readonly course: TrafficCourse;
+  readonly fromMs: number;
+
+  constructor(course: TrafficCourse, fromMs: number, lengthMs: number) {
+    const loads = course.loads.map((load) => load.plan(load.course.part(fromMs, lengthMs)));
+    super(loads, lengthMs);
+    this.course = course;
+    this.fromMs = fromMs;
+  }
+
+  override get meanOpenPerS(): number {
+    const { course } = this;
+    if (course.isSteady) return super.meanOpenPerS;
+    let open = 0;
+    for (const { requests } of course.allSlices())
+      for (const [load, { isClosed }] of course.loads.entries()) open += isClosed ? 0 : itemAt(requests, load);
+    return (SECOND_MS * open) / course.endMs;
+  }
+}
+
+/** A load that every window plays whole, so that it has its mean rate at any time. */
+export function playedWhole(whole: LoadPart, growth: NetGrowth, sampleMs: number): LoadCourse {
+  const rates = { perS: (SECOND_MS * whole.plan.expectedRequests) / sampleMs, hotKeyPerS: 0, bytesPerS: 0 };
+  return {
+    cycleMs: 0,
+    growth,
+    ratesAt: () => rates,
+    sliceEndMs: () => Infinity,
+    stepEndMs: () => Infinity,
+    keyPatternIn: () => '',
+    part: () => whole,
+    sample: () => whole.plan,
+  };
+}
