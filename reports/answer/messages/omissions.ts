@@ -68,7 +68,7 @@ const OMISSIONS: {
   counts: {
     reason: 'a long run counts it only in a window of seconds',
     note: ({ figures }) =>
-      `In a long run, the count of ${formatList(figures.map((name) => `“${name}”`))} covers only a window of seconds. ` +
+      `A long run counts ${formatList(figures.map((name) => `“${name}”`))} only in a window of seconds. ` +
       `Judge availability or worstAvailability instead, or use ${ORDINARY_RUN}`,
   },
   deadline: {

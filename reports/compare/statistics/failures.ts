@@ -122,7 +122,10 @@ export function sloOutcomes(trials: Trials) {
         min,
         variant,
         metSeeds: samples.filter(({ verdict }) => verdict === 'met').length,
-        /** The seeds of a long run that miss it only until a heat rebalancer has worked. They count with the later value. */
+        /**
+         * The seeds of a long run that miss it only until a heat rebalancer has worked. They count with the later
+         * value.
+         */
         metAfterMovesSeeds: samples.filter(({ verdict }) => verdict === 'met-after-moves').length,
         failedSeeds: failed.map(({ seed }) => seed),
         /**

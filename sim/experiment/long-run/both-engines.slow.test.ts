@@ -51,9 +51,11 @@ function areClose(figure: string, x: number, y: number): boolean {
 
 function differences(ordinary: RunRecord, long: RunRecord): string[] {
   return Object.keys(TOLERANCE).filter((figure) => {
-    const [a, b] = [ordinary.figures[figure], long.figures[figure]];
+    const a = ordinary.figures[figure];
+    const b = long.figures[figure];
     // The rows with a heat rebalancer have a warm-up, so the ordinary run measures after the moves.
-    const [x, y] = [a?.value ?? 0, b?.afterMoves ?? b?.value ?? 0];
+    const x = a?.value ?? 0;
+    const y = b?.afterMoves ?? b?.value ?? 0;
     // Once many requests fail, it is their number that must agree.
     if (figure === 'availability' && Math.abs(x - y) <= 0.25 * (1 - x)) return false;
     return !areClose(figure, x, y) && !(x < y ? a : b)?.atLeast;

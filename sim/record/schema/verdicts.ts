@@ -35,9 +35,9 @@ export function judgeObjective(
   figure: Pick<Figure, 'value' | 'atLeast' | 'notPlayed' | 'afterMoves'> | undefined,
   limits: Limits,
 ): 'met' | 'met-after-moves' | 'missed' | 'not-judged' {
-  const verdict = judgeValue(figure, limits);
-  if (figure?.notPlayed !== undefined) return verdict === 'missed' ? verdict : 'not-judged';
-  const isCured = verdict === 'missed' && judgeValue({ value: figure?.afterMoves ?? null }, limits) === 'met';
+  const measured = judgeValue(figure, limits);
+  const verdict = measured === 'met' && figure?.notPlayed !== undefined ? 'not-judged' : measured;
+  const isCured = verdict !== 'met' && judgeValue({ value: figure?.afterMoves ?? null }, limits) === 'met';
   return isCured ? 'met-after-moves' : verdict;
 }
 

@@ -75,7 +75,10 @@ function studiesPlacement(loaded: LoadedScenario, variant: string): boolean {
   );
 }
 
-/** Turns a run's faults into a `what-if` query; undefined unless all are permanent losses, drains or added nodes, and the data keeps its size. */
+/**
+ * Turns a run's faults into a `what-if` query; undefined unless all are permanent losses, drains or added nodes, and
+ * the data keeps its size.
+ */
 function questionOf(run: LongRunRecord, { cluster }: TrialScenario, source: ClusterSource): WhatIfQuestion | undefined {
   const { events, outages, assumed } = run;
   const isPlain = events.every(({ fault }) => LASTING_FAULTS.includes(fault?.kind ?? ''));

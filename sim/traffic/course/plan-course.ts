@@ -37,8 +37,8 @@ export async function planCourse(
     const inParts = courseUntil(endMs);
     const whole = context.isPlayedWhole && { plan: await planOf(spec, recordings, context), startMs: spec.at };
     const course = whole ? playedWhole(whole, inParts.growth, endMs) : inParts;
-    const isClosed = 'arrivals' in spec && spec.arrivals.kind === 'closed-loop';
-    return { name, course, isClosed, sentShare: 1, plan: ({ plan, startMs }) => shape(plan, startMs, true) };
+    const users = 'arrivals' in spec && spec.arrivals.kind === 'closed-loop' ? spec.arrivals.users : 0;
+    return { name, course, users, sentShare: 1, plan: ({ plan, startMs }) => shape(plan, startMs, true) };
   });
   return new TrafficCourse(await Promise.all(loads), endMs, context.durationMs <= MAX_SAMPLE_MS);
 }

@@ -29,7 +29,8 @@ export interface CoursedLoad {
   readonly course: LoadCourse;
   /** The share of its planned requests that the load sends; below 1 if its users wait for answers. */
   readonly sentShare: number;
-  readonly isClosed: boolean;
+  /** The users of a closed loop; 0 for an open one. */
+  readonly users: number;
   plan(part: LoadPart): PlannedLoad;
 }
 
@@ -138,7 +139,7 @@ export class TrafficPart extends TrafficPlan {
     if (course.isSteady) return super.meanOpenPerS;
     let open = 0;
     for (const { requests } of course.allSlices())
-      for (const [load, { isClosed }] of course.loads.entries()) open += isClosed ? 0 : itemAt(requests, load);
+      for (const [load, { users }] of course.loads.entries()) open += users > 0 ? 0 : itemAt(requests, load);
     return (SECOND_MS * open) / course.endMs;
   }
 }

@@ -118,7 +118,8 @@ export class TracePlan implements LoadPlan {
       loops === 1 ? '' : ` ${loops} loops`,
       this.splitLog === undefined ? '' : ` after ${this.splitLog.firstPartRequests} requests that only warm the caches`,
     ];
-    return `replay of ${origin.path} (${origin.format}: ${count} requests, ${countObjects(this.trace)} keys)${changes.filter(Boolean).join(',')}`;
+    const contents = `${origin.format}: ${count} requests, ${countObjects(this.trace)} keys`;
+    return `replay of ${origin.path} (${contents})${changes.filter(Boolean).join(',')}`;
   }
 }
 

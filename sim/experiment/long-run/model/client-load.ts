@@ -55,6 +55,11 @@ function requestsOf({ source }: Load, { partitions, blockBytes }: Sampling): Req
   return requests;
 }
 
+/** Whether a sample ended before its load did. */
+export function isCutShort(sample: readonly RequestWithBlocks[]): boolean {
+  return sample.reduce((sum, { blocks }) => sum + Math.max(1, blocks.length), 0) >= MAX_SAMPLED_BLOCKS;
+}
+
 /** The client load of each partition that gets requests, if each request comes `perS` times a second. */
 export function loadByPartition(requests: readonly RequestWithBlocks[], perS: number): ReadonlyMap<number, ClientLoad> {
   const loads = new Map<number, ClientLoad>();

@@ -6,6 +6,7 @@ import { TrafficPlan } from '../../../traffic/plan.ts';
 import { SECOND_MS } from '../../../units.ts';
 import {
   type ClientLoad,
+  isCutShort,
   loadByPartition,
   noLoad,
   type RequestWithBlocks,
@@ -32,6 +33,8 @@ export interface TrafficStep {
   /** The mean rate and the keys of each load; no pattern while it sends nothing. */
   readonly loads: readonly { readonly perS: number; readonly pattern: KeyPattern | undefined }[];
   readonly perS: number;
+  /** The users who wait for their answers, and their share of the requests. */
+  readonly closed: { readonly users: number; readonly share: number };
   /** The slice whose rate is nearest to the mean. */
   readonly typical: TrafficSlice;
   readonly growthPerS: NetGrowth;
@@ -63,10 +66,14 @@ export class ClientTraffic {
       perS: rate,
       pattern: rate > 0 ? this.#patternOf(load, part.fromMs, part.lengthMs) : undefined,
     }));
+    const closed = course.loads
+      .map(({ users }, load) => ({ users, perS: itemAt(rates, load) }))
+      .filter((load) => load.users * load.perS > 0);
     return {
       untilMs,
       loads,
       perS,
+      closed: { users: sumOf(closed, ({ users }) => users), share: sumOf(closed, (load) => load.perS / perS) },
       typical: slices.reduce((nearest, slice) => (gap(slice) < gap(nearest) ? slice : nearest)),
       growthPerS: course.growthBy(rates),
       writtenBytesPerS: sumOf(loads, (load) => load.perS * (load.pattern?.writtenBytes ?? 0)),
@@ -84,7 +91,8 @@ export class ClientTraffic {
     const requests = () => sampleRequests(plan, this.sampling).flat();
     const sample = requests();
     // A hotter key and salted lists come on top of the load's rate.
-    const byPartition = loadByPartition(sample, plan.expectedRequests / plain.expectedRequests / sample.length);
+    const sampledShare = isCutShort(sample) ? sample.length / plan.expectedRequests : 1;
+    const byPartition = loadByPartition(sample, 1 / (sampledShare * plain.expectedRequests));
     const pattern = {
       byPartition,
       writtenBytes: sumOf([...byPartition.values()], (each) => each.writtenBytes),

@@ -4,7 +4,9 @@ import type { TrafficCourse, TrafficSlice } from '../../../traffic/course/traffi
 import type { ModelTransfer } from '../model/model-transfers.ts';
 import { type Moment, ratesOf } from '../moment.ts';
 
-/** A later moment must be this much harder to replace an earlier one; otherwise rounding would decide between equals. */
+/**
+ * A later moment must be this much harder to replace an earlier one; otherwise rounding would decide between equals.
+ */
 const MIN_GAIN = 1.002;
 /** The rates of flows are less exact than those of the traffic. */
 const MIN_COPYING_GAIN = 1.02;
@@ -129,8 +131,8 @@ export class MomentTracker {
   }
 
   /**
-   * Ends the run. The final cluster meets one more cycle of the traffic. If it differs from the first, those moments may
-   * get a window too, so that a lasting overload shows.
+   * Ends the run. The final cluster meets one more cycle of the traffic. If it differs from the first, those moments
+   * may get a window too, so that a lasting overload shows.
    */
   finish(endMs: number, condition: ClusterCondition, hasChanged: boolean): void {
     this.countUntil(endMs);

@@ -8,9 +8,8 @@ import type { PlayedRun } from './played-run.ts';
 
 /** Gateways have noticed a failure by this time, and the requests that met it have ended. */
 const FIRST_MS = 10_000;
-const LEAD_MS = 2_000;
-/** One crash is a small sample, so an objective is at risk once that crash uses this share of what it allows. */
-const MAX_USED_SHARE = 0.8;
+/** The traffic runs for at most this time before the crash. */
+const MAX_LEAD_MS = 5_000;
 
 /**
  * Windows play nodes that are known to be down. The seconds until then vanish in a run of hours, but may decide an
@@ -32,11 +31,12 @@ export function objectivesAtRiskInFirstSeconds(played: PlayedRun, crashes: reado
     ...largest.servers.map(({ id }) => id),
   ];
   if (target.length === 0 || plan.expectedRequests === 0) return [];
-  const ended = playUnderFaults(trial, plan, snapshot, [{ ...largest.fault, at: LEAD_MS, target }], LEAD_MS + FIRST_MS);
+  const at = Math.min(largest.startMs, MAX_LEAD_MS);
+  const ended = playUnderFaults(trial, plan, snapshot, [{ ...largest.fault, at, target }], at + FIRST_MS);
   const requests = sum(run.moments.levels.flatMap(({ inRun }) => inRun.sent));
   const weight = (crashes.length * ended.length) / requests;
   return objectives
-    .filter(({ allowed, harmedShare }) => weight * harmedShare(ended) > MAX_USED_SHARE * allowed)
+    .filter(({ allowed, harmedShare }) => weight * harmedShare(ended) > allowed)
     .map(({ figure }) => figure);
 }
 

@@ -1,10 +1,10 @@
 import { sum } from 'simple-statistics';
 import type { Omission } from '../../../notices/record.ts';
-import { definitionOf, type FigureSubject, isAbout, judgeValue } from '../../../record/schema.ts';
+import { definitionOf, type FigureSubject, isAbout, judgeObjective } from '../../../record/schema.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
 import { SECOND_MS } from '../../../units.ts';
 import { hasReadCache } from '../../cluster/machines.ts';
-import { meanSuccess } from '../windows/measurements.ts';
+import { type Measurement, meanSuccess } from '../windows/measurements.ts';
 import { crashesOf, describeLostServers } from './crashes.ts';
 import { objectivesAtRiskInFirstSeconds } from './first-seconds.ts';
 import type { PlayedRun } from './played-run.ts';
@@ -23,6 +23,8 @@ export interface FoundOmission {
   readonly facts: Omission;
   /** Whether it could turn a met objective on this figure into a miss. */
   turns(figure: string): boolean;
+  /** Set if it no longer matters once a heat rebalancer has worked. */
+  readonly endsWithHeatMoves?: boolean;
 }
 
 /** Everything that a long run leaves out. Each entry returns nothing unless the scenario depends on it. */
@@ -108,14 +110,17 @@ function findRetries({ input: { scenario }, run }: PlayedRun): FoundOmission | f
  * and so have no latency.
  */
 function findOverload({ input: { scenario }, windows, figures }: PlayedRun): FoundOmission | false {
-  const isGrowing = windows.some(({ areQueuesGrowing }) => areQueuesGrowing);
-  const hasCollapsed = windows.some((window) => meanSuccess(window) < COLLAPSED);
-  const turns = isGrowing ? about('latency', 'losses') : hasCollapsed ? about('latency') : about();
+  const { measurements, despiteHeatMoves } = windows;
+  const isOverloaded = (window: Measurement) => window.areQueuesGrowing || meanSuccess(window) < COLLAPSED;
+  if (!measurements.all.some(isOverloaded)) return false;
+  const isGrowing = measurements.all.some(({ areQueuesGrowing }) => areQueuesGrowing);
+  const endsWithHeatMoves = despiteHeatMoves?.some(isOverloaded) === false;
+  const turns = isGrowing ? about('latency', 'losses') : about('latency');
   const isAsked = Object.entries(scenario.slo).some(
-    ([figure, limits]) => turns(figure) && judgeValue(figures[figure], limits) === 'met',
+    ([figure, limits]) => turns(figure) && judgeObjective(figures[figure], limits) !== 'missed',
   );
   const looksHarmless = isGrowing && figures['worstAvailability']?.value === 1;
-  return (isAsked || looksHarmless) && { facts: { what: 'overload' }, turns };
+  return (isAsked || looksHarmless) && { facts: { what: 'overload' }, turns, endsWithHeatMoves };
 }
 
 function findFirstSeconds(played: PlayedRun): FoundOmission | false {

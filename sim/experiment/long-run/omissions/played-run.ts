@@ -1,13 +1,13 @@
 import type { RunRecord } from '../../../record/schema.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRun, LongRunInput } from '../long-run.ts';
-import type { Measurement } from '../windows/measurements.ts';
+import type { RunWindows } from '../windows/measurements.ts';
 
 /** A long run that has ended, with the figures of its record. */
 export interface PlayedRun {
   readonly trial: Trial;
   readonly input: LongRunInput;
   readonly run: LongRun;
-  readonly windows: readonly Measurement[];
+  readonly windows: RunWindows;
   readonly figures: RunRecord['figures'];
 }

@@ -17,11 +17,12 @@ import { SYSTEMS } from '../../../topology/systems.ts';
 import { summariseSetup } from '../../observation/setup.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRun } from '../long-run.ts';
-import { findOmissions } from '../omissions/omissions.ts';
+import { type FoundOmission, findOmissions } from '../omissions/omissions.ts';
 import type { PlayedRun } from '../omissions/played-run.ts';
+import type { RunWindows } from '../windows/measurements.ts';
 import { nodeRenamer } from './events.ts';
 import { longRunFigures } from './figures.ts';
-import { type RunWindows, requestRateIn, summariseRequests } from './request-figures.ts';
+import { requestRateIn, summariseRequests } from './request-figures.ts';
 import { blockerToUnfinishedMoves } from './unfinished-work.ts';
 import { withoutWindowArtefacts } from './window-record.ts';
 
@@ -41,7 +42,7 @@ export function combineRecord(
   const assumed = { ...ofMoves.assumed, requestsPerS: requestRateIn(judged) };
   const longRun = { ...ofMoves, ...requests.section, assumed };
   const figures = withValues(record.figures, { ...requests.values, ...longRunFigures(run, longRun) });
-  const omissions = findOmissions({ ...played, figures, windows: measurements.all });
+  const omissions = findOmissions({ ...played, figures, windows });
   const notices = [
     ...guardNoticesOf(run, trial),
     ...omissions.map(({ facts }) => notice('not-played', 'decisive', facts)),
@@ -61,11 +62,14 @@ export function combineRecord(
     ...(crowding.length > 0 && { crowding }),
     scenario: { ...record.scenario, setup: summariseSetup(trial.variant, input.plan) },
     fingerprint: run.kernel.fingerprint(),
-    figures: mapValues(figures, (figure, name) => {
-      const omission =
-        name in input.scenario.slo && figure.value !== null && omissions.find(({ turns }) => turns(name));
-      return omission ? { ...figure, notPlayed: omission.facts.what } : figure;
-    }),
+    figures: mapValues(figures, (figure, name) =>
+      name in input.scenario.slo
+        ? withOmissions(
+            figure,
+            omissions.filter(({ turns }) => turns(name)),
+          )
+        : figure,
+    ),
     ledger: { ...record.ledger, leastBytes: run.leastBytes },
     decisions: decisionsOf(run),
     ...run.refusals.finish(),
@@ -80,6 +84,13 @@ export function combineRecord(
 function guardNoticesOf({ hasHeldBack, start }: LongRun, { variant }: Trial) {
   const isCeph = variant.scenario.listing?.system === SYSTEMS.ceph.name && !start.settings.zoneGuard.wholeRack;
   return isCeph && hasHeldBack ? guardNotices(SYSTEMS.ceph, 'nobody', 'decisive') : [];
+}
+
+function withOmissions(figure: Figure, omissions: readonly FoundOmission[]): Figure {
+  if (omissions[0] === undefined) return figure;
+  const { afterMoves: _, ...uncured } = figure;
+  const kept = omissions.every(({ endsWithHeatMoves }) => endsWithHeatMoves) ? figure : uncured;
+  return { ...kept, notPlayed: omissions[0].facts.what };
 }
 
 function withValues(figures: RunRecord['figures'], values: Record<string, FigureValue>) {

@@ -3,21 +3,9 @@ import { absent, type FigureValue } from '../../../record/figure-value.ts';
 import { roundTime, roundValue } from '../../../record/round.ts';
 import { type Figure, isAbout, isLatency, type LongRunRecord } from '../../../record/schema.ts';
 import type { MomentTracker } from '../observers/moments.ts';
-import type { Measurement, Measurements } from '../windows/measurements.ts';
+import type { Measurement, RunWindows } from '../windows/measurements.ts';
 import type { PlayedWindow } from '../windows/window-player.ts';
 import { lowestAvailability, meanAvailability, type SuccessAt } from './availability.ts';
-
-/** All windows of a long run. */
-export interface RunWindows {
-  readonly measurements: Measurements;
-  /** The window that the record shows. */
-  readonly judged: Measurement;
-  /** The first and the last layout, both under the traffic of `judged`. */
-  readonly before: PlayedWindow;
-  readonly after: PlayedWindow;
-  /** The hardest windows that the work of a heat rebalancer does not excuse; undefined if none has worked. */
-  readonly despiteHeatMoves: readonly Pick<Measurement, 'figures' | 'success'>[] | undefined;
-}
 
 type Values = Record<string, FigureValue & Pick<Figure, 'afterMoves'>>;
 

@@ -10,8 +10,8 @@ import type { WindowPlayer } from './window-player.ts';
 /** Gives each closed loop the rate that its users achieve on the first layout, at the time when they begin. */
 export function withAchievedRates({ scenario, traffic, start }: LongRunInput, player: WindowPlayer): TrafficCourse {
   return loadsByPath(scenario.traffic).reduce((course, [, { at = 0 }], load) => {
-    const { name, isClosed } = itemAt(course.loads, load);
-    if (!isClosed) return course;
+    const { name, users } = itemAt(course.loads, load);
+    if (users === 0) return course;
     const window = player.play(initialSnapshot(start), trafficOfWindow(scenario, course, at));
     const goodputPerS = readBuiltInFigure(window, qualifiedFigureName(name, 'goodputPerS'));
     const plannedPerS = course.intensityAt(at).byLoad[load];

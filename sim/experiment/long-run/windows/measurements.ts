@@ -31,6 +31,18 @@ export interface Measurement extends PlayedWindow {
   readonly success: readonly number[];
 }
 
+/** All windows of a long run. */
+export interface RunWindows {
+  readonly measurements: Measurements;
+  /** The window that the record shows. */
+  readonly judged: Measurement;
+  /** The first and the last layout, both under the traffic of `judged`. */
+  readonly before: PlayedWindow;
+  readonly after: PlayedWindow;
+  /** The hardest windows that the work of a heat rebalancer does not excuse; undefined if none has worked. */
+  readonly despiteHeatMoves: readonly Measurement[] | undefined;
+}
+
 /** Chooses the moments of a long run that get a window, and says which window stands for any other moment. */
 export class Measurements {
   readonly all: Measurement[] = [];

@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest';
+import { planCourse } from '../../../traffic/course/plan-course.ts';
+import { recordingsIn } from '../../../traffic/open.ts';
+import { trafficSchema } from '../../../traffic/schema.ts';
+import { HOUR_MS } from '../../../units.ts';
+import { SharedResource } from '../model/hardware.ts';
+import { type ClusterCondition, contentionOf, MomentTracker } from './moments.ts';
+
+const CALM: ClusterCondition = {
+  perS: 100,
+  utilisation: 0.3,
+  contention: 0,
+  copiedBytesPerS: 0,
+  underReplicated: 0,
+  isUnderFault: false,
+  failing: [0],
+  replicaBytes: 1,
+  snapshot: () => ({ owners: [], down: [], transfers: [] }),
+};
+
+/** Tracks a run in which each condition lasts an hour. */
+async function tracked(conditions: Partial<ClusterCondition>[], phases: object[] = [], hasChanged = false) {
+  const traffic = trafficSchema.parse({ rate: 100, keys: { count: 10 }, phases });
+  const durationMs = conditions.length * HOUR_MS;
+  const moments = new MomentTracker(await planCourse(traffic, recordingsIn(undefined), { durationMs }));
+  for (const [hour, each] of conditions.entries())
+    moments.add(hour * HOUR_MS, (hour + 1) * HOUR_MS, { ...CALM, ...each });
+  moments.finish(durationMs, CALM, hasChanged);
+  return moments;
+}
+
+/** One transfer, from a disk of 100 bytes a second. */
+function copying(bytesPerS: number, clientShare: number) {
+  const loads = [{ resource: Object.assign(new SharedResource('disk', 'data-1'), { clientShare }), factor: 1 / 100 }];
+  return { copiedBytesPerS: bytesPerS, contention: contentionOf([{ loads, bytesPerS }]) };
+}
+
+it('takes the moment at which the disks that copy serve most clients, although more moves at others', async () => {
+  const { busiest } = await tracked([copying(100, 0), copying(50, 0.5), copying(20, 0.8), copying(100, 0)]);
+  expect(busiest?.atMs).toBe(2 * HOUR_MS);
+});
+
+it.each([0, 0.3])('takes the moment at which most moves, if clients always take %d of the disk', async (share) => {
+  expect((await tracked([10, 50, 20].map((rate) => copying(rate, share)))).busiest?.atMs).toBe(HOUR_MS);
+});
+
+it('finds the clients’ hardest moment apart from the busiest copying', async () => {
+  const { busiest, hardest } = await tracked([copying(50, 0.3), {}, { utilisation: 0.6, underReplicated: 5 }, {}]);
+  expect([busiest?.atMs, hardest[0]?.atMs]).toEqual([0, 2 * HOUR_MS]);
+});
+
+it.each([
+  [true, 12],
+  [false, 1.5],
+])('after a night’s run that changed the cluster: %s, the hardest moment is at %d h', async (hasChanged, hours) => {
+  const { hardest } = await tracked([{}, {}], [{ kind: 'diurnal', period: '24h' }], hasChanged);
+  expect(hardest[0]?.atMs).toBe(hours * HOUR_MS);
+});
+
+it('counts the requests of each level, and those that lack their partition', async () => {
+  const { levels } = await tracked(
+    [{}, { failing: [0.25] }, {}],
+    [{ kind: 'step', at: '1h', duration: '1h', rate: 900 }],
+  );
+  expect(levels).toMatchObject([
+    { inRun: { sent: [720_000], servable: [720_000] } },
+    { inRun: { sent: [3_240_000], servable: [2_430_000] }, worst: { atMs: HOUR_MS, servable: 0.75 } },
+  ]);
+});

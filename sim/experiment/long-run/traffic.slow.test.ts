@@ -1,0 +1,214 @@
+import { describe, expect, it } from 'vitest';
+import { judgeObjective, type RunRecord } from '../../record/schema.ts';
+import { HOUR_MS, longRun, playScenario, TB, withScenarioFile } from './testdata/runs.ts';
+
+const KEYS = { count: 200, popularity: { kind: 'uniform' } };
+const drain = (at: string) => ({ kind: 'drain', target: 'data-2', at });
+
+/** Nine disks that each serve about ten reads a second. */
+function scenario({ cluster, data, traffic, ...rest }: Record<string, unknown>) {
+  const disks = { count: 9, disk: { seek: '100ms', capacity: 4 * TB }, ...Object(data) };
+  return {
+    duration: '24h',
+    cluster: { data: disks, partitions: 64, stored: '25%', ...Object(cluster) },
+    traffic: { rate: 10, sizes: '16kb', keys: KEYS, ...Object(traffic) },
+    ...rest,
+  };
+}
+
+const flows = (changes: Record<string, unknown>) => withScenarioFile(scenario(changes), (file) => longRun(file));
+const play = (changes: Record<string, unknown>) => playScenario(scenario(changes));
+const verdicts = ({ scenario, figures }: RunRecord) =>
+  scenario.slo.map((slo) => judgeObjective(figures[slo.figure], slo));
+const omissions = ({ notices = [] }: RunRecord) =>
+  notices.flatMap(({ kind, facts }) => (kind === 'not-played' ? facts.what : []));
+
+describe('data', () => {
+  const FLASH = { disk: { kind: 'ssd', capacity: 4 * TB } };
+  const writing = (mix: object, rate = 20) => ({ data: FLASH, traffic: { rate, sizes: 1e6, mix } });
+  const DAY_BYTES = 20 * 1e6 * 86_400;
+
+  it.each([
+    [{ insert: 1 }, {}, 3],
+    [{ insert: 1 }, { code: '4+2' }, 1.5],
+    [{ insert: 3, delete: 1 }, {}, 1.5],
+    [{ get: 1, delete: 1 }, {}, -1.5],
+    [{ put: 1 }, {}, 0],
+    [{ put: 1, delete: 1 }, {}, 0],
+  ])('under %j on %j grows by %d times the traffic’s bytes', async (mix, cluster, times) => {
+    const { disks, addedBytes = 0 } = await flows({ ...writing(mix), cluster });
+    expect(addedBytes / DAY_BYTES).toBeCloseTo(times, 4);
+    expect(disks.reduce((sum, { after }) => sum + 4 * Number(after), 0)).toBeCloseTo(9 + (times * DAY_BYTES) / TB, 3);
+  });
+
+  it('fills the first disk when arithmetic says, and the others go on', async () => {
+    const { firstFull, held, run, fullestDisk, disks } = await flows(writing({ insert: 1 }, 100));
+    const bytes = Math.max(...disks.map(({ id }) => held(id)));
+    const perMs = ((bytes / run.start.replicaBytes) * 100 * 1e6) / 64 / 1_000;
+    expect(Number(firstFull?.atMs) / ((0.95 * 4 * TB - bytes) / perMs)).toBeCloseTo(1, 5);
+    expect(fullestDisk.value).toBe(0.95);
+    expect(disks.filter(({ after }) => after === 0.95).length).toBeGreaterThan(1);
+  });
+
+  it('fails the writes that need a full disk, and no read', async () => {
+    const three = { count: 3, disk: { kind: 'ssd', capacity: (0.25 * DAY_BYTES) / 0.7 } };
+    const { figures, longRun: run } = await play({ ...writing({ get: 1, insert: 1 }), data: three });
+    expect(Number(run?.firstFull?.atMs) / HOUR_MS).toBeCloseTo(12, 2);
+    expect(figures['availability']?.value).toBeCloseTo(0.75, 2);
+    expect(figures['worstAvailability']?.value).toBeCloseTo(0.5, 1);
+  });
+
+  it('moves at its size of the hour, and so does the minimum', async () => {
+    const faults = [drain('12h')];
+    const fixed = await flows({ ...writing({ put: 1 }), faults });
+    const grown = await flows({ ...writing({ insert: 1 }), faults });
+    expect(Number(grown.bytesMoved.value) / Number(fixed.bytesMoved.value)).toBeCloseTo(
+      1 + (1.5 * DAY_BYTES) / (9 * TB),
+      1,
+    );
+    expect(grown.bytesMovedOverLeast.value).toBeCloseTo(Number(fixed.bytesMovedOverLeast.value), 3);
+  });
+
+  it.each(['watermarks', 'weighted-move', 'goals'])(
+    'does not prolong the run by what it makes %s move',
+    async (rebalancer) => {
+      const { servedMs, obstacle } = await flows({ ...writing({ insert: 1 }, 75), cluster: { rebalancer } });
+      expect([servedMs, obstacle]).toEqual([24 * HOUR_MS, undefined]);
+    },
+  );
+});
+
+describe('flows', () => {
+  const hoursOf = async (traffic: object, at: string) => {
+    const { timeToBalanceMs } = await flows({ traffic, faults: [drain(at)], cluster: { backfillRate: 150e6 } });
+    return Number(timeToBalanceMs.value) / HOUR_MS;
+  };
+
+  it('meet the load of their hour, also after the duration', async () => {
+    const step = { phases: [{ kind: 'step', at: '12h', rate: 60 }] };
+    expect(await hoursOf(step, '1h')).toBeCloseTo(await hoursOf({}, '1h'), 1);
+    expect(await hoursOf(step, '3d')).toBeCloseTo(await hoursOf({ rate: 60 }, '3d'), 1);
+    const daily = { rate: 40, phases: [{ kind: 'diurnal', period: '24h', swing: 0.9 }] };
+    expect(await hoursOf(daily, '58h')).toBeCloseTo(await hoursOf(daily, '10h'), 1);
+    expect(await hoursOf(daily, '10h')).toBeGreaterThan(1.5 * (await hoursOf(daily, '22h')));
+  });
+
+  it('take the mean of a period of minutes', async () => {
+    const quick = { rate: 40, phases: [{ kind: 'diurnal', period: '2m', swing: 0.9 }] };
+    expect(await hoursOf(quick, '1h')).toBeCloseTo(await hoursOf({ rate: 40 }, '1h'), 1);
+  });
+
+  it('are throttled only under the load that passes the latency limit', async () => {
+    const transfers = { clientP99LimitMs: 900, leastBytesPerSecond: 1e5 };
+    const traffic = { phases: [{ kind: 'step', at: '10m', duration: '1h', rate: 120 }] };
+    const { longRun: run } = await play({
+      traffic,
+      faults: [drain('1m')],
+      cluster: { settings: { metadata: { transfers } } },
+    });
+    const delayMs = Number(run?.endMs) - Number(run?.throttled?.unthrottledEndMs);
+    expect(run?.obstacle).toBeUndefined();
+    expect(delayMs).toBeGreaterThan(0);
+    expect(delayMs).toBeLessThan(HOUR_MS);
+  });
+});
+
+describe('windows', () => {
+  it('judge a late overload, weigh it by its requests, and play its load before and after', async () => {
+    const traffic = { phases: [{ kind: 'step', at: '20h', duration: '1h', rate: 230 }] };
+    const { figures, longRun: run } = await play({ traffic, faults: [drain('1m')] });
+    expect(run).toMatchObject({
+      windowAtMs: 20 * HOUR_MS,
+      leastAvailableAtMs: 20 * HOUR_MS,
+      assumed: { requestsPerS: 230 },
+    });
+    // That hour has half of the day's requests.
+    expect(figures['availability']?.value).toBeCloseTo((1 + Number(figures['worstAvailability']?.value)) / 2, 3);
+    expect(figures['worstAvailability']?.value).toBeLessThan(0.5);
+    expect(figures['getP99BeforeMs']?.value).toBeGreaterThan(800);
+    expect(figures['getP99AfterMs']?.value).toBe(figures['getP99Ms']?.value);
+  });
+
+  it('give put p99 before and after the moves', async () => {
+    const { figures } = await play({
+      data: { disk: { capacity: 4 * TB } },
+      traffic: { mix: { put: 1 } },
+      faults: [drain('1m')],
+    });
+    for (const calm of ['putP99BeforeMs', 'putP99AfterMs'])
+      expect(figures[calm]?.value).toBeLessThan(Number(figures['putP99Ms']?.value) / 2);
+  });
+
+  it('copy from the senders of their moment', async () => {
+    const changes = { traffic: { rate: 1 }, faults: [{ kind: 'crash', target: 'data-2', at: 0 }], data: { count: 24 } };
+    const { transfers = [] } = (await flows(changes)).run.moments.busiest?.snapshot() ?? {};
+    const { nodes } = await play(changes);
+    const busy = nodes.filter(
+      ({ role, series }) =>
+        role === 'data' && series.utilisation.filter((u) => Number(u) > 0.1).length > 0.5 * series.utilisation.length,
+    );
+    expect(new Set(busy.map(({ id }) => id))).toEqual(
+      new Set(transfers.flatMap(({ to, senders = [] }) => [to, ...senders])),
+    );
+  });
+
+  it.each([
+    ['hot-keys', 'met-after-moves'],
+    ['none', 'missed'],
+  ])('find that with %s, an objective under a late hot key is %s', async (rebalancer, verdict) => {
+    const traffic = { rate: 85, phases: [{ kind: 'hot-key', at: '5h', share: 0.9 }] };
+    const data = { disk: { seek: '40ms', capacity: 4 * TB } };
+    const record = await play({ traffic, data, cluster: { rebalancer }, slo: { worstAvailability: 0.99 } });
+    expect(verdicts(record)).toEqual([verdict]);
+  });
+});
+
+describe('what is not played', () => {
+  const down = (target: string, more = {}) => ({
+    faults: [{ kind: 'crash', target, at: '1h', duration: '50s', ...more }],
+  });
+  const members = (count: number, zones: number) => ({ cluster: { zones, metadata: { count } } });
+  const fast = { disk: { kind: 'ssd', capacity: 4 * TB } };
+
+  it.each<[string, string[], string, Record<string, unknown>]>([
+    ['a plain restart', [], 'met', down('data-2')],
+    ['the default member’s zone', ['servers'], 'met', down('zone:a')],
+    ['a written sole member’s zone', ['servers'], 'not-judged', { ...down('zone:a'), ...members(1, 3) }],
+    ['a zone with a minority', ['servers'], 'met', { ...down('zone:a'), ...members(3, 3) }],
+    ['a zone with the quorum', ['servers'], 'not-judged', { ...down('zone:a'), ...members(3, 2) }],
+    ['the only gateway’s zone', ['servers'], 'not-judged', { ...down('zone:a'), cluster: { gateways: { count: 1 } } }],
+    ['a cache', ['cold-caches'], 'not-judged', { ...down('data-2'), data: { ...fast, cacheBytes: '50%' } }],
+    ['a miss', ['cold-caches'], 'missed', { ...down('data-2'), data: { cacheBytes: '5%' }, slo: { getP99Ms: 1 } }],
+    [
+      'writes',
+      ['missed-writes'],
+      'not-judged',
+      { ...down('data-2'), traffic: { sizes: 4e6, mix: { get: 1, put: 1 } } },
+    ],
+    ['a silent crash', ['first-seconds'], 'not-judged', down('zone:c', { mode: 'machine', at: '1s', duration: '9s' })],
+    ['a herd', ['retries'], 'not-judged', { ...down('role:data'), traffic: { herd: '1s' } }],
+    [
+      'a day’s curve',
+      ['late-phases'],
+      'not-judged',
+      { faults: [drain('20h')], traffic: { phases: [{ kind: 'diurnal', period: '1d' }] } },
+    ],
+    [
+      'an overload',
+      ['overload'],
+      'not-judged',
+      { data: {}, traffic: { rate: 97 }, duration: '8s', slo: { availability: 0.9 } },
+    ],
+    ['a count', ['counts'], 'not-judged', { slo: { failed: 0 } }],
+    ['a deadline', ['deadline'], 'met', { ...down('data-2'), convergeWithin: '1s' }],
+    [
+      'puts beside deletes',
+      ['unknown-growth'],
+      'not-judged',
+      { duration: '2d', traffic: { sizes: 1e6, mix: { insert: 1, put: 1, delete: 1 } }, slo: { fullestDisk: 0.9 } },
+    ],
+  ])('%s has the notes %j, and its objective is %s', async (_name, notes, verdict, changes) => {
+    const record = await play({ duration: '30s', data: fast, slo: { getP99Ms: 500 }, ...changes });
+    expect([omissions(record), verdicts(record)]).toEqual([notes, [verdict]]);
+  });
+});

@@ -1,0 +1,135 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { HOUR_MS, MINUTE_MS } from '../../units.ts';
+import { openTraffic, recordingsIn } from '../open.ts';
+import type { TrafficPlan } from '../plan.ts';
+import { previewStream } from '../preview-stream.ts';
+import { trafficSchema } from '../schema.ts';
+import { planCourse } from './plan-course.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'course-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const BASE = {
+  rate: 100,
+  sizes: { kind: 'fixed', bytes: 1_000 },
+  keys: { count: 500, popularity: { kind: 'uniform' } },
+};
+
+function courseOf(traffic: object, durationMs = 24 * HOUR_MS, warmsCaches = false) {
+  return planCourse(trafficSchema.parse(traffic), recordingsIn(undefined), { durationMs, warmsCaches });
+}
+
+function requestsOf(plan: TrafficPlan) {
+  return plan.loads(previewStream).flatMap(({ source }) => {
+    const all = [];
+    for (let next = source.next(); next !== undefined; next = source.next()) all.push({ ...next });
+    return all;
+  });
+}
+
+describe('generated traffic', () => {
+  it.each([
+    [{ phases: [{ kind: 'step', at: '2h', duration: '1h', rateFactor: 3 }] }, [100, 300, 100, 100]],
+    [{ phases: [{ kind: 'step', at: '2h', duration: '22h', rate: 40 }] }, [100, 40, 40, 40]],
+    [{ phases: [{ kind: 'step', at: '30h', rateFactor: 3 }] }, [100, 100, 100, 100]],
+    [{ phases: [{ kind: 'ramp', at: 0, duration: '48h', rateFactor: 49 }] }, [100, 300, 1_300, 2_500]],
+    [{ phases: [{ kind: 'diurnal', period: '24h', swing: 0.8 }] }, [20, 30.7, 180, 180]],
+    [{ at: '1h', duration: '2h' }, [0, 100, 0, 0]],
+    [{ at: '3h' }, [0, 0, 100, 100]],
+  ])('%j has these rates after 0, 2, 12 and 36 h: %j', async (fields, expected) => {
+    const course = await courseOf({ ...BASE, ...fields });
+    for (const [i, hours] of [0, 2, 12, 36].entries()) {
+      expect(course.intensityAt(hours * HOUR_MS).perS).toBeCloseTo(expected[i] ?? -1, 0);
+      expect(course.part(hours * HOUR_MS, 1_000).expectedRequests).toBeCloseTo(expected[i] ?? -1, 0);
+    }
+  });
+
+  it.each(['7m', '5h'])(
+    'has the requests of an ordinary run under several phases and a period of %s',
+    async (period) => {
+      const phases = [
+        { kind: 'diurnal', period },
+        { kind: 'flash-crowd', at: '1h', duration: '2h', rise: '30m', fall: '1h', rateFactor: 6 },
+        { kind: 'thundering-herd', at: '5h', duration: '10m' },
+      ];
+      const ordinary = await openTraffic(trafficSchema.parse({ ...BASE, phases }), { durationMs: 10 * HOUR_MS });
+      const course = await courseOf({ ...BASE, phases }, 10 * HOUR_MS);
+      expect(course.part(0, 1_000).meanOpenPerS / ordinary.meanOpenPerS).toBeCloseTo(1, 2);
+    },
+  );
+
+  it('is followed hour by hour through a day, and not at all through a period of minutes', async () => {
+    const stepUnder = async (period: string) =>
+      (await courseOf({ ...BASE, phases: [{ kind: 'diurnal', period }] })).stepEndMs(0);
+    expect([await stepUnder('24h'), await stepUnder('2m')]).toEqual([HOUR_MS, Infinity]);
+  });
+
+  it('has the hot key of its hour', async () => {
+    const phases = [{ kind: 'hot-key', at: '2h', duration: '2h', share: 1, moveEvery: '1h' }];
+    const course = await courseOf({ ...BASE, phases });
+    const keysAt = (hours: number) => [
+      ...new Set(requestsOf(course.part(hours * HOUR_MS, 1_000)).map(({ key }) => key)),
+    ];
+    expect([1, 2, 3, 4].map((hours) => keysAt(hours).length === 1)).toEqual([false, true, true, false]);
+    expect(keysAt(2)).not.toEqual(keysAt(3));
+    expect(course.stepEndMs(2 * HOUR_MS)).toBe(3 * HOUR_MS);
+  });
+
+  it.each([
+    [{ get: 1, insert: 1 }, 500, 500],
+    [{ put: 1 }, 0, 0],
+    [{ insert: 1, delete: 1 }, 0, 0],
+    [{ get: 3, delete: 1 }, -250, -250],
+    [{ put: 3, delete: 1 }, -250, 0],
+    [{ insert: 2, put: 1, delete: 1 }, 250, 500],
+  ])('with the mix %j, a request adds %d to %d bytes', async (mix, least, most) => {
+    expect((await courseOf({ ...BASE, mix })).growthBy([1])).toEqual({ least, most });
+  });
+});
+
+describe('a log of ten minutes with a burst in its seventh', () => {
+  const trace = join(folder, 'log.csv');
+  const lines = Array.from({ length: 600 }, (_, second) => {
+    const isBurst = second >= 360 && second < 420;
+    const line = second === 10 ? 'PUT,burst' : `GET,${isBurst ? 'burst' : `key-${second}`}`;
+    return `${1_700_000_000 + second},${line},1000\n`.repeat(isBurst ? 20 : 2);
+  });
+  writeFileSync(trace, `time,op,key,size\n${lines.join('')}`);
+
+  it('repeats, and a part stores only the objects that it reads', async () => {
+    const course = await courseOf({ trace });
+    expect([1, 6, 16, 19].map((minutes) => course.intensityAt(minutes * MINUTE_MS).perS)).toEqual([2, 20, 20, 2]);
+    const burst = course.part(26 * MINUTE_MS, 10_000);
+    expect(requestsOf(burst).map(({ key }) => key)).toEqual(new Array(200).fill('burst'));
+    expect([...burst.keySpace]).toEqual([{ key: 'burst', sizeBytes: 1_000 }]);
+    expect(requestsOf(course.part(595_000, 10_000))).toHaveLength(20);
+  });
+
+  it('plays once at its time beside another load, and again when the scenario is over', async () => {
+    const course = await courseOf({ loads: { web: BASE, backup: { trace, at: '2h' } } });
+    const rates = [6, 126, 136, 24 * 60 + 6].map((minutes) => course.intensityAt(minutes * MINUTE_MS).byLoad[1]);
+    expect(rates).toEqual([0, 20, 0, 20]);
+  });
+
+  it('warms caches with what precedes a part', async () => {
+    const part = (await courseOf({ trace }, HOUR_MS, true)).part(6 * MINUTE_MS, 10_000);
+    expect([part.splitLogs[0]?.firstPartRequests, part.expectedRequests]).toEqual([720, 200]);
+  });
+
+  it('may or may not add the object that it puts', async () => {
+    const { least, most } = (await courseOf({ trace })).growthBy([2_280]);
+    expect(least).toBeCloseTo(0);
+    expect(most).toBeCloseTo(1_000);
+  });
+});
+
+it('a profile has its recorded rate in every part, also in a later pass', async () => {
+  const course = await courseOf({ profile: 'nasa-web-day', rate: 200 });
+  const slices = [...course.allSlices()];
+  expect(new Set(slices.map(({ intensity }) => intensity.perS)).size).toBeGreaterThan(5);
+  for (const { atMs, intensity } of slices.filter((_, i) => i % 10 === 0))
+    expect(course.part(course.endMs + atMs, 1_000).expectedRequests / intensity.perS).toBeCloseTo(1, 2);
+});
