@@ -26,15 +26,15 @@ describe('the window of a long run', () => {
     [
       'a hot key that comes late',
       load(10_000, { phases: [{ kind: 'hot-key', at: 10_000, duration: 5_000, share: 0.5 }] }),
-      27,
+      10,
     ],
-    ['a phase after any window', load(10_000, { phases: [{ kind: 'step', at: 600_000, rateFactor: 2 }] }), 12],
+    ['a late step', load(10_000, { phases: [{ kind: 'step', at: 600_000, rateFactor: 2 }] }), 6],
     [
       'a ramp that outlasts it',
       load(10_000, { phases: [{ kind: 'ramp', at: 0, duration: 61_000, rateFactor: 1.2 }] }),
-      60,
+      10,
     ],
-    ['a ramp of hours', load(10_000, { phases: [{ kind: 'ramp', at: 0, duration: '3h', rateFactor: 1.2 }] }), 12],
+    ['a ramp of hours', load(10_000, { phases: [{ kind: 'ramp', at: 0, duration: '3h', rateFactor: 1.2 }] }), 10],
     ['a closed loop', closed, 6],
   ])('under %s', async (_, traffic, seconds) => {
     expect(await secondsOf(traffic)).toBe(seconds);
@@ -44,7 +44,7 @@ describe('the window of a long run', () => {
     expect(await secondsOf(closed, { data: { count: 6 }, stored: '50%' })).toBe(60);
   });
 
-  it('is cut for a log, but not to its quiet beginning', async () => {
+  it('is cut for a log, to its busiest part', async () => {
     const logOf = (timeOf: (i: number) => number) => {
       const file = join(folder, `${timeOf(9)}.log`);
       writeFileSync(
@@ -55,7 +55,8 @@ describe('the window of a long run', () => {
     };
     expect(await secondsOf(logOf((i) => i))).toBe(12);
     const quietAtFirst = { ...logOf((i) => (i < 400 ? 1_000 * i : 400_000 + 2 * i)), loops: 1 };
-    expect(await secondsOf(quietAtFirst)).toBeGreaterThan(40);
+    const busiest = await trafficOf(ROOT, scenario({ duration: '4h', cluster: FLASH, traffic: quietAtFirst }), 1);
+    expect(busiest.expectedRequests / busiest.durationMs).toBeGreaterThan(4.5);
   });
 
   it('shows an overload of a few percent', { tags: 'full' }, async () => {

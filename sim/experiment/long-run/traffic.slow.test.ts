@@ -126,7 +126,7 @@ describe('windows', () => {
     expect(figures['availability']?.value).toBeCloseTo((1 + Number(figures['worstAvailability']?.value)) / 2, 3);
     expect(figures['worstAvailability']?.value).toBeLessThan(0.5);
     expect(figures['getP99BeforeMs']?.value).toBeGreaterThan(800);
-    expect(figures['getP99AfterMs']?.value).toBe(figures['getP99Ms']?.value);
+    expect(figures['getP99AfterMs']?.value).toBeGreaterThan(800);
   });
 
   it('give put p99 before and after the moves', async () => {

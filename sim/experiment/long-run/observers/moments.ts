@@ -162,7 +162,7 @@ export class MomentTracker {
 
   #offer(moment: Moment, { perS, contention, copiedBytesPerS, underReplicated, isUnderFault }: ClusterCondition): void {
     const { utilisation, intensity, isDisturbed } = moment;
-    const hardship = [utilisation, Number(isDisturbed)];
+    const hardship = [utilisation, Number(isDisturbed), contention];
     for (const [i, score] of [hardship, ...ratesOf(intensity).map((rate) => [rate, ...hardship])].entries()) {
       this.#hardest[i] ??= new HighestScore();
       itemAt(this.#hardest, i).offer(moment, score);
