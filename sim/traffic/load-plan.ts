@@ -40,12 +40,16 @@ export interface RequestRates {
   /** The requests for the hottest key, where a phase or a log tells. */
   readonly hotKeyPerS: number;
   readonly bytesPerS: number;
+  /** Only a log changes its mix over time: its gets, its puts, and its gets of keys that were not read lately. */
+  readonly mixPerS?: readonly number[] | undefined;
 }
 
 /** The bounds of the bytes that requests add to the store. They differ if a put may or may not be an overwrite. */
 export interface NetGrowth {
   readonly least: number;
   readonly most: number;
+  /** The most, if generated deletes find their few keys already gone, as they do in an ordinary run. */
+  readonly ifDeletesMiss?: number;
 }
 
 /** One pass of a log or a profile, from which a long run plays parts. Times are those of the replay. */

@@ -42,16 +42,17 @@ const OMISSIONS: {
       `For the worst case, write wipe-disk in place of crash, or play an outage of seconds with ${ORDINARY_RUN}`,
   },
   'unknown-growth': {
-    reason: 'the traffic does not say which puts add new data',
+    reason: 'the traffic does not say how much its puts add and its deletes free',
     note: ({ bytes }) =>
-      `The traffic does not say which puts add new data, so the disks may hold about ${formatBytes(bytes)} more. ` +
-      'To see that, raise cluster.stored, or write new objects as mix.insert',
+      `The traffic does not say how much its puts add and its deletes free, ` +
+      `so the disks may hold about ${formatBytes(bytes)} more. ` +
+      'To see that, raise cluster.stored, or write only the net growth, as mix.insert',
   },
   'late-phases': {
     reason: 'a phase of the traffic comes after the scenario’s duration',
-    note: ({ atMs, durationMs }) =>
-      `A phase of the traffic begins or peaks at ${formatMs(atMs)} and is not played, ` +
-      `because duration is ${formatMs(durationMs)}. Raise duration past that time`,
+    note: ({ durationMs }) =>
+      `The run outlasts the duration of ${formatMs(durationMs)}, and later changes of the traffic are not played. ` +
+      'Raise duration past the last phase, or to a whole period',
   },
   retries: {
     reason: 'a long run does not send failed requests again after an outage',

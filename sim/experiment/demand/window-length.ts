@@ -28,7 +28,10 @@ export function trafficOfWindow(scenario: TrialScenario, course: TrafficCourse, 
     if (course.isSteady) return course.part(0, duration);
     const { fromMs, lengthMs } = spanAround(course, atMs, duration - warmup);
     const leadMs = Math.min(warmup, lengthMs / 3);
-    return course.part(Math.max(0, fromMs - leadMs), leadMs + lengthMs);
+    // A warm-up under heavier traffic would leave its queues to a window that stands for calmer hours.
+    const rateAt = (ms: number) => course.intensityAt(ms).perS;
+    const isLeadHeavier = Math.max(rateAt(fromMs - leadMs), rateAt(fromMs - 1)) > (1 + MAX_RATE_CHANGE) * rateAt(atMs);
+    return isLeadHeavier ? course.part(fromMs, lengthMs) : course.part(Math.max(0, fromMs - leadMs), leadMs + lengthMs);
   };
   const longest = within(scenario.duration);
   const enoughMs = timeForEnoughRequests(scenario, longest);
@@ -61,6 +64,7 @@ function spanAround(course: TrafficCourse, atMs: number, maxMs: number) {
 
 /** The largest difference of two intensities, in requests per second. */
 export function differenceOf(a: Intensity, b: Intensity): number {
-  const ofLoads = a.byLoad.map((perS, load) => Math.abs(perS - (b.byLoad[load] ?? 0)));
-  return Math.max(Math.abs(a.hotKeyPerS - b.hotKeyPerS), ...ofLoads);
+  const partsOf = ({ hotKeyPerS, byLoad, mixPerS }: Intensity) => [hotKeyPerS, ...byLoad, ...mixPerS];
+  const others = partsOf(b);
+  return Math.max(...partsOf(a).map((perS, i) => Math.abs(perS - (others[i] ?? 0))));
 }

@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { judgeObjective, type RunRecord } from '../../record/schema.ts';
 import { HOUR_MS, longRun, playScenario, TB, withScenarioFile } from './testdata/runs.ts';
@@ -129,6 +130,36 @@ describe('windows', () => {
     expect(figures['getP99AfterMs']?.value).toBeGreaterThan(800);
   });
 
+  it('leave out an overload during the warm-up, and give the mean goodput', async () => {
+    const phases = [
+      { kind: 'step', at: 0, duration: '30s', rate: 300 },
+      { kind: 'step', at: '12h', rate: 20 },
+    ];
+    const { figures } = await play({ warmup: '30s', traffic: { phases } });
+    expect(figures['worstAvailability']?.value).toBe(1);
+    expect(figures['goodputPerS']?.value).toBeCloseTo(15, 1);
+  });
+
+  it('find a log’s overload of reads beside a faster burst of cheap requests', async () => {
+    const lineAt = (second: number) => {
+      const [op, count] = ({ 2: ['HEAD', 200], 6: ['GET', 150] } as const)[Math.floor(second / 30)] ?? ['GET', 5];
+      return Array.from({ length: count }, (_, i) => `${1_700_000_000 + second},${op},key-${i},1000\n`).join('');
+    };
+    const { longRun: run } = await withScenarioFile({}, (file) => {
+      writeFileSync(`${file}.csv`, `time,op,key,size\n${Array.from({ length: 300 }, (_, i) => lineAt(i)).join('')}`);
+      return playScenario({ ...scenario({ duration: '5m' }), traffic: { trace: `${file}.csv`, timeScale: 1 } });
+    });
+    expect(Math.floor(Number(run?.leastAvailableAtMs) / 30_000)).toBe(6);
+  });
+
+  it('give a closed loop the rate that it usually achieves', async () => {
+    const users = { arrivals: { kind: 'closed-loop', users: 2, thinkTime: '50ms' }, keys: KEYS, mix: { insert: 1 } };
+    const addedBy = async (loads: object) =>
+      (await playScenario({ ...scenario({}), traffic: { loads } })).longRun?.addedBytes;
+    const beside = await addedBy({ users, burst: { rate: 100, keys: KEYS, duration: '20s' } });
+    expect(Number(beside) / Number(await addedBy({ users }))).toBeCloseTo(1, 1);
+  });
+
   it('give put p99 before and after the moves', async () => {
     const { figures } = await play({
       data: { disk: { capacity: 4 * TB } },
@@ -168,6 +199,7 @@ describe('what is not played', () => {
     faults: [{ kind: 'crash', target, at: '1h', duration: '50s', ...more }],
   });
   const members = (count: number, zones: number) => ({ cluster: { zones, metadata: { count } } });
+  const pastEnd = (phase: object) => ({ duration: '1h', faults: [drain('50m')], traffic: { phases: [phase] } });
   const fast = { disk: { kind: 'ssd', capacity: 4 * TB } };
 
   it.each<[string, string[], string, Record<string, unknown>]>([
@@ -199,13 +231,17 @@ describe('what is not played', () => {
       'not-judged',
       { data: {}, traffic: { rate: 97 }, duration: '8s', slo: { availability: 0.9 } },
     ],
+    ['a step at the end', ['late-phases'], 'not-judged', pastEnd({ kind: 'step', at: '1h', rate: 20 })],
+    ['a ramp past the end', ['late-phases'], 'not-judged', pastEnd({ kind: 'ramp', at: 0, duration: '2h', rate: 20 })],
+    ['a ramp to the end', [], 'met', pastEnd({ kind: 'ramp', at: 0, duration: '1h', rate: 20 })],
+    ['a burst to the end', ['late-phases'], 'met', pastEnd({ kind: 'step', at: '59m', duration: '1m', rate: 20 })],
     ['a count', ['counts'], 'not-judged', { slo: { failed: 0 } }],
     ['a deadline', ['deadline'], 'met', { ...down('data-2'), convergeWithin: '1s' }],
     [
       'puts beside deletes',
       ['unknown-growth'],
       'not-judged',
-      { duration: '2d', traffic: { sizes: 1e6, mix: { insert: 1, put: 1, delete: 1 } }, slo: { fullestDisk: 0.9 } },
+      { duration: '2d', traffic: { sizes: 1e6, mix: { insert: 1, put: 1, delete: 1 } }, slo: { fullestDisk: 0.33 } },
     ],
   ])('%s has the notes %j, and its objective is %s', async (_name, notes, verdict, changes) => {
     const record = await play({ duration: '30s', data: fast, slo: { getP99Ms: 500 }, ...changes });

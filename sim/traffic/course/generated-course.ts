@@ -27,6 +27,7 @@ type Day = DiurnalPhase & { readonly peak: number };
 /** Generated traffic over unlimited time. After the scenario's end, diurnal phases go on and the others stand still. */
 export class GeneratedCourse implements LoadCourse {
   readonly cycleMs: number;
+  readonly quickCycleMs: number;
   readonly growth: NetGrowth;
   readonly #spec: GeneratedSpec;
   readonly #seed: number;
@@ -55,12 +56,13 @@ export class GeneratedCourse implements LoadCourse {
     this.#factors = effects.map(({ factor }) => heldFrom(durationMs, factor));
     this.#redirects = effects
       .flatMap(({ redirect }) => (redirect && redirect.fromMs < durationMs ? redirect : []))
-      .map((redirect) => (redirect.untilMs < durationMs ? redirect : { ...redirect, untilMs: Infinity }));
+      .flatMap((redirect) => this.#heldAtEnd(redirect));
     this.#keyChangesMs = this.#findKeyChanges().sort((a, b) => a - b);
     const rateChangesMs = this.#factors.flatMap(changesOf);
     this.#changesMs = [at, this.#endMs, ...this.#keyChangesMs, ...rateChangesMs].sort((a, b) => a - b);
     this.#meanBytes = meanBytesOfNewKeys(spec, seed);
     this.cycleMs = Math.max(0, ...this.#days.map(({ period }) => period));
+    this.quickCycleMs = Math.max(0, ...this.#days.map(({ period }) => (stepOfCycle(period) < Infinity ? 0 : period)));
     this.growth = growthOf(spec, this.#meanBytes);
   }
 
@@ -123,11 +125,27 @@ export class GeneratedCourse implements LoadCourse {
     );
   }
 
+  #isFollowed(moveEveryMs: number): boolean {
+    return moveEveryMs >= Math.max(MINUTE_MS, this.#durationMs / MAX_KEY_MOVES);
+  }
+
+  /** A key that is hot when the scenario ends stays hot. One that moves quickly goes on moving. */
+  #heldAtEnd(redirect: Redirect): Redirect[] {
+    const { fromMs, untilMs, rank, moveEveryMs } = redirect;
+    if (untilMs < this.#durationMs) return [redirect];
+    const moves = this.#isFollowed(moveEveryMs) ? Math.ceil((this.#durationMs - fromMs) / moveEveryMs) - 1 : -1;
+    if (moves < 0) return [{ ...redirect, untilMs: Infinity }];
+    const lastMs = fromMs + moves * moveEveryMs;
+    const last = { ...redirect, fromMs: lastMs, untilMs: Infinity, rank: rank + moves, moveEveryMs: Infinity };
+    return [{ ...redirect, untilMs: lastMs }, last];
+  }
+
   #findKeyChanges(): number[] {
     const drift = { fromMs: 0, untilMs: Infinity, moveEveryMs: this.#spec.keys.drift ?? Infinity };
     return [drift, ...this.#redirects].flatMap(({ fromMs, untilMs, moveEveryMs }) => {
-      const isFollowed = moveEveryMs >= Math.max(MINUTE_MS, this.#durationMs / MAX_KEY_MOVES);
-      const length = isFollowed ? Math.floor((Math.min(untilMs, this.#durationMs) - fromMs) / moveEveryMs) : 0;
+      const length = this.#isFollowed(moveEveryMs)
+        ? Math.floor((Math.min(untilMs, this.#durationMs) - fromMs) / moveEveryMs)
+        : 0;
       return [fromMs, untilMs, ...Array.from({ length }, (_, i) => fromMs + (i + 1) * moveEveryMs)];
     });
   }
@@ -164,5 +182,9 @@ function growthOf({ mix }: GeneratedSpec, meanBytes: number): NetGrowth {
   const inserts = weightOf(({ fresh }) => fresh);
   const deletes = weightOf(({ op }) => op === 'delete');
   const overwrites = weightOf(({ op, fresh }) => op === 'put' && !fresh);
-  return { least: bytes * (inserts - deletes), most: bytes * (inserts - Math.max(0, deletes - overwrites)) };
+  return {
+    least: bytes * (inserts - deletes),
+    most: bytes * (inserts - Math.max(0, deletes - overwrites)),
+    ifDeletesMiss: bytes * inserts,
+  };
 }

@@ -8,6 +8,8 @@ import type { LoadPlan, NetGrowth, RequestRates } from '../load-plan.ts';
 export interface LoadCourse {
   /** The time after which the load repeats; 0 if it does not. */
   readonly cycleMs: number;
+  /** The same within one step. */
+  readonly quickCycleMs: number;
   readonly growth: NetGrowth;
   ratesAt(atMs: number): RequestRates;
   sliceEndMs(atMs: number): number;
@@ -54,8 +56,4 @@ export function stepOfCycle(cycleMs: number): number {
   if (cycleMs < HOUR_MS) return Infinity;
   const stepMs = Math.min(HOUR_MS, Math.max(10 * MINUTE_MS, cycleMs / 24));
   return cycleMs / Math.round(cycleMs / stepMs);
-}
-
-export function scaleRates({ perS, hotKeyPerS, bytesPerS }: RequestRates, factor: number): RequestRates {
-  return { perS: factor * perS, hotKeyPerS: factor * hotKeyPerS, bytesPerS: factor * bytesPerS };
 }

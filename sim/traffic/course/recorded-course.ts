@@ -29,6 +29,10 @@ export class RecordedCourse implements LoadCourse {
     this.growth = recording.growth;
   }
 
+  get quickCycleMs(): number {
+    return this.cycleMs;
+  }
+
   ratesAt(atMs: number): RequestRates {
     const { bins, binMs } = this.#recording;
     const { fromMs } = this.#passAt(atMs);

@@ -86,7 +86,7 @@ describe('generated traffic', () => {
     [{ put: 3, delete: 1 }, -250, 0],
     [{ insert: 2, put: 1, delete: 1 }, 250, 500],
   ])('with the mix %j, a request adds %d to %d bytes', async (mix, least, most) => {
-    expect((await courseOf({ ...BASE, mix })).growthBy([1])).toEqual({ least, most });
+    expect((await courseOf({ ...BASE, mix })).growthBy([1])).toMatchObject({ least, most });
   });
 });
 

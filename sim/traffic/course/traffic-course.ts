@@ -1,8 +1,8 @@
-import { itemAt, sumOf } from '../../collections.ts';
+import { itemAt } from '../../collections.ts';
 import { MINUTE_MS, SECOND_MS } from '../../units.ts';
 import type { NetGrowth } from '../load-plan.ts';
 import { type PlannedLoad, TrafficPlan } from '../plan.ts';
-import { type LoadCourse, type LoadPart, ROUNDING_MS, scaleRates } from './load-course.ts';
+import { type LoadCourse, type LoadPart, ROUNDING_MS } from './load-course.ts';
 
 /** A scenario of up to this duration describes a sample of the traffic, which holds for any time of a long run. */
 export const MAX_SAMPLE_MS = MINUTE_MS;
@@ -13,6 +13,8 @@ export interface Intensity {
   readonly perS: number;
   readonly hotKeyPerS: number;
   readonly bytesPerS: number;
+  /** As in `RequestRates`, over all logs. */
+  readonly mixPerS: readonly number[];
 }
 
 /** A period in which the traffic has about one rate. */
@@ -63,13 +65,16 @@ export class TrafficCourse {
   }
 
   intensityAt(atMs: number): Intensity {
-    const rates = this.loads.map(({ course, sentShare }) => scaleRates(course.ratesAt(atMs), sentShare));
-    return {
-      byLoad: rates.map(({ perS }) => perS),
-      perS: sumOf(rates, ({ perS }) => perS),
-      hotKeyPerS: Math.max(...rates.map(({ hotKeyPerS }) => hotKeyPerS)),
-      bytesPerS: sumOf(rates, ({ bytesPerS }) => bytesPerS),
-    };
+    const all = { byLoad: [] as number[], perS: 0, hotKeyPerS: 0, bytesPerS: 0, mixPerS: [] as number[] };
+    for (const { course, sentShare } of this.loads) {
+      const { perS, hotKeyPerS, bytesPerS, mixPerS = [] } = course.ratesAt(atMs);
+      all.byLoad.push(sentShare * perS);
+      all.perS += sentShare * perS;
+      all.hotKeyPerS = Math.max(all.hotKeyPerS, sentShare * hotKeyPerS);
+      all.bytesPerS += sentShare * bytesPerS;
+      for (const [i, rate] of mixPerS.entries()) all.mixPerS[i] = (all.mixPerS[i] ?? 0) + rate;
+    }
+    return all;
   }
 
   sliceEndMs(atMs: number): number {
@@ -85,7 +90,8 @@ export class TrafficCourse {
   partFor(fromMs: number, toMs: number): { readonly fromMs: number; readonly lengthMs: number } {
     if (this.sampleMs !== undefined) return { fromMs: 0, lengthMs: this.sampleMs };
     const isOneSlice = toMs < Infinity && this.sliceEndMs(fromMs) >= toMs;
-    return { fromMs, lengthMs: Math.min(toMs - fromMs, isOneSlice ? Infinity : this.cycleMs) };
+    const quickMs = this.stepEndMs(fromMs) >= toMs && Math.max(...this.loads.map(({ course }) => course.quickCycleMs));
+    return { fromMs, lengthMs: Math.min(toMs - fromMs, isOneSlice ? Infinity : quickMs || this.cycleMs) };
   }
 
   /** The slices of a period that lies within one step, or in which the traffic only repeats. */
@@ -110,10 +116,13 @@ export class TrafficCourse {
   }
 
   /** The users' bytes that these requests of each load add. */
-  growthBy(requests: readonly number[]): NetGrowth {
+  growthBy(requests: readonly number[]): Required<NetGrowth> {
     const total = (bound: keyof NetGrowth) =>
-      this.loads.reduce((bytes, { course }, load) => bytes + itemAt(requests, load) * course.growth[bound], 0);
-    return { least: total('least'), most: total('most') };
+      this.loads.reduce(
+        (bytes, { course: { growth } }, load) => bytes + itemAt(requests, load) * (growth[bound] ?? growth.most),
+        0,
+      );
+    return { least: total('least'), most: total('most'), ifDeletesMiss: total('ifDeletesMiss') };
   }
 
   /** A part of the traffic, ready to be played. */
@@ -149,6 +158,7 @@ export function playedWhole(whole: LoadPart, growth: NetGrowth, sampleMs: number
   const rates = { perS: (SECOND_MS * whole.plan.expectedRequests) / sampleMs, hotKeyPerS: 0, bytesPerS: 0 };
   return {
     cycleMs: 0,
+    quickCycleMs: 0,
     growth,
     ratesAt: () => rates,
     sliceEndMs: () => Infinity,

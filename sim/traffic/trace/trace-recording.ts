@@ -11,6 +11,8 @@ import { countBefore, TracePlan } from './trace-plan.ts';
 const REQUESTS_PER_BIN = 500;
 /** A bin is well below a window's length, so that a window which begins with it meets its burst. */
 const MAX_BIN_MS = 15_000;
+/** A key that was not read for this long may have left the caches. */
+const COLD_AFTER_MS = 60_000;
 
 interface Pass extends Trace {
   /** For each key, the position of its first put. */
@@ -56,11 +58,13 @@ function ratesByBin(trace: Trace, length: number, { timeScale, sample }: TraceSp
   const binMs = trace.durationMs / length;
   const perS = (sample * timeScale * SECOND_MS) / binMs;
   const counts = new Uint32Array(trace.keys.length);
+  const readMs = new Float64Array(trace.keys.length).fill(-Infinity);
   return Array.from({ length }, (_, bin) => {
     const first = countBefore(trace.timeMs, bin * binMs);
     const end = countBefore(trace.timeMs, (bin + 1) * binMs);
     let hottest = 0;
     let bytes = 0;
+    const mix = { gets: 0, puts: 0, coldGets: 0 };
     for (let i = first; i < end; i++) {
       const key = trace.key[i] ?? 0;
       const count = (counts[key] ?? 0) + 1;
@@ -68,9 +72,16 @@ function ratesByBin(trace: Trace, length: number, { timeScale, sample }: TraceSp
       counts[key] = count;
       hottest = Math.max(hottest, count);
       bytes += rangeBytes >= 0 ? rangeBytes : objectBytesAt(trace, i);
+      const op = operations[trace.op[i] ?? 0];
+      if (op === 'put') mix.puts++;
+      if (op !== 'get') continue;
+      mix.gets++;
+      if (bin * binMs - (readMs[key] ?? 0) > COLD_AFTER_MS * timeScale) mix.coldGets++;
+      readMs[key] = bin * binMs;
     }
     for (const key of trace.key.subarray(first, end)) counts[key] = 0;
-    return { perS: (end - first) * perS, hotKeyPerS: hottest * perS, bytesPerS: bytes * perS };
+    const mixPerS = Object.values(mix).map((count) => count * perS);
+    return { perS: (end - first) * perS, hotKeyPerS: hottest * perS, bytesPerS: bytes * perS, mixPerS };
   });
 }
 

@@ -4,6 +4,11 @@ import type { TrafficCourse, TrafficSlice } from '../../../traffic/course/traffi
 import type { NetGrowth } from '../../../traffic/load-plan.ts';
 import { TrafficPlan } from '../../../traffic/plan.ts';
 import { SECOND_MS } from '../../../units.ts';
+import { hasReadCache } from '../../cluster/machines.ts';
+import { estimateUtilisation } from '../../demand/demand.ts';
+import { trafficOfWindow } from '../../demand/window-length.ts';
+import type { TrialScenario } from '../../schema/scenario-schema.ts';
+import { blockBytesOf } from '../start/settings.ts';
 import {
   type ClientLoad,
   isCutShort,
@@ -21,6 +26,7 @@ const MAX_KEPT_PATTERNS = 32;
 
 /** How a load spreads over the partitions, at one request a second. */
 export interface KeyPattern {
+  readonly name: string;
   readonly byPartition: ReadonlyMap<number, ClientLoad>;
   readonly writtenBytes: number;
   /** The sampled requests. They take much memory and are seldom needed, so they are drawn again. */
@@ -37,7 +43,9 @@ export interface TrafficStep {
   readonly closed: { readonly users: number; readonly share: number };
   /** The slice whose rate is nearest to the mean. */
   readonly typical: TrafficSlice;
-  readonly growthPerS: NetGrowth;
+  /** Of the clients' reads on a node with a cache. Transfers always read from the disk. */
+  readonly cacheHitRatio: number;
+  readonly growthPerS: Required<NetGrowth>;
   /** The users' bytes that clients write, overwrites included. */
   readonly writtenBytesPerS: number;
 }
@@ -46,11 +54,15 @@ export interface TrafficStep {
 export class ClientTraffic {
   readonly course: TrafficCourse;
   readonly sampling: Sampling;
+  readonly #scenario: TrialScenario;
+  readonly #hitRatios = new Map<string, number>();
   readonly #patterns = new LRUCache<string, KeyPattern>({ max: MAX_KEPT_PATTERNS });
 
-  constructor(course: TrafficCourse, sampling: Sampling) {
+  constructor(course: TrafficCourse, scenario: TrialScenario, seed: number) {
+    const { cluster } = scenario;
     this.course = course;
-    this.sampling = sampling;
+    this.sampling = { seed, partitions: cluster.partitions, blockBytes: blockBytesOf(cluster) };
+    this.#scenario = scenario;
   }
 
   stepFrom(fromMs: number, untilMs = this.course.stepEndMs(fromMs)): TrafficStep {
@@ -62,6 +74,7 @@ export class ClientTraffic {
     );
     const perS = rates.reduce((sum, rate) => sum + rate, 0);
     const gap = ({ intensity }: TrafficSlice) => (intensity.perS === 0 ? Infinity : Math.abs(intensity.perS - perS));
+    const typical = slices.reduce((nearest, slice) => (gap(slice) < gap(nearest) ? slice : nearest));
     const loads = rates.map((rate, load) => ({
       perS: rate,
       pattern: rate > 0 ? this.#patternOf(load, part.fromMs, part.lengthMs) : undefined,
@@ -74,10 +87,22 @@ export class ClientTraffic {
       loads,
       perS,
       closed: { users: sumOf(closed, ({ users }) => users), share: sumOf(closed, (load) => load.perS / perS) },
-      typical: slices.reduce((nearest, slice) => (gap(slice) < gap(nearest) ? slice : nearest)),
+      typical,
+      cacheHitRatio: perS > 0 ? this.#hitRatioOf(loads, typical) : 0,
       growthPerS: course.growthBy(rates),
       writtenBytesPerS: sumOf(loads, (load) => load.perS * (load.pattern?.writtenBytes ?? 0)),
     };
+  }
+
+  #hitRatioOf(loads: TrafficStep['loads'], { atMs }: TrafficSlice): number {
+    const scenario = this.#scenario;
+    if (!hasReadCache(scenario.cluster)) return 0;
+    const key = loads.map(({ pattern }) => pattern?.name).join();
+    const ratio =
+      this.#hitRatios.get(key) ??
+      estimateUtilisation(scenario, trafficOfWindow(scenario, this.course, atMs)).cacheHitRatio;
+    this.#hitRatios.set(key, ratio);
+    return ratio;
   }
 
   #patternOf(position: number, fromMs: number, lengthMs: number): KeyPattern {
@@ -94,6 +119,7 @@ export class ClientTraffic {
     const sampledShare = isCutShort(sample) ? sample.length / plan.expectedRequests : 1;
     const byPartition = loadByPartition(sample, 1 / (sampledShare * plain.expectedRequests));
     const pattern = {
+      name,
       byPartition,
       writtenBytes: sumOf([...byPartition.values()], (each) => each.writtenBytes),
       requests,

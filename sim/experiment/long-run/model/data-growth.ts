@@ -11,7 +11,7 @@ const ROUNDING = 1e-3;
 export class DataGrowth {
   /** The mean size of a replica. */
   meanReplicaBytes: number;
-  /** The further bytes on the disks, if every put that may add data did. */
+  /** The further bytes on the disks, if every put that may add data did, and no generated delete found any. */
   unknownBytes = 0;
   readonly #cluster: ModelCluster;
   readonly #start: InitialClusterState;
@@ -51,7 +51,7 @@ export class DataGrowth {
     const ms = nowMs - this.#countedMs;
     if (ms <= 0) return;
     const { partitions, replication } = this.#start.settings;
-    const unknownPerS = this.#cluster.step.growthPerS.most - this.#certainPerS;
+    const unknownPerS = this.#cluster.step.growthPerS.ifDeletesMiss - this.#certainPerS;
     const bytes = ms * this.#toReplicaPerMs(this.#certainPerS);
     this.#countedMs = nowMs;
     this.unknownBytes += ms * this.#toReplicaPerMs(unknownPerS) * partitions * replication;

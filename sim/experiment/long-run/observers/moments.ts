@@ -69,6 +69,7 @@ class HighestScore {
 /** Finds the moments of a long run that deserve a window, and counts the requests that each kind of moment gets. */
 export class MomentTracker {
   readonly #course: TrafficCourse;
+  readonly fromMs: number;
   readonly #levels = new Map<string, Level>();
   readonly #busiest = new HighestScore(MIN_COPYING_GAIN);
   /** One for the utilisation, and one for each rate. */
@@ -79,7 +80,9 @@ export class MomentTracker {
   /** The run may turn out to have ended before these periods. */
   #pending: { readonly fromMs: number; readonly toMs: number; readonly condition: ClusterCondition }[] = [];
 
-  constructor(course: TrafficCourse) {
+  /** @param warmupMs - Earlier moments do not count. A sample of traffic has its warm-up in each window instead. */
+  constructor(course: TrafficCourse, warmupMs = 0) {
+    this.fromMs = course.sampleMs === undefined ? warmupMs : 0;
     this.#course = course;
   }
 
@@ -111,7 +114,8 @@ export class MomentTracker {
     return [...this.#levels.values()];
   }
 
-  add(fromMs: number, toMs: number, condition: ClusterCondition): void {
+  add(sinceMs: number, toMs: number, condition: ClusterCondition): void {
+    const fromMs = Math.max(sinceMs, this.fromMs);
     if (toMs > fromMs) this.#pending.push({ fromMs, toMs, condition });
   }
 
@@ -175,9 +179,9 @@ export class MomentTracker {
 
   #levelOf(moment: Moment): Level {
     const { utilisation, intensity, isDisturbed } = moment;
-    const { perS, hotKeyPerS, byLoad } = intensity;
+    const { perS, hotKeyPerS, byLoad, mixPerS } = intensity;
     const sizes = [utilisation + ROUNDING, perS].map((value) => Math.round(ln(value) / LEVEL_WIDTH));
-    const quarters = [hotKeyPerS, ...byLoad].map((rate) => Math.ceil((4 * rate) / perS));
+    const quarters = [hotKeyPerS, ...byLoad, ...mixPerS].map((rate) => Math.ceil((4 * rate) / perS));
     const key = `${isDisturbed} ${sizes} ${quarters}`;
     const none = () => ({ sent: byLoad.map(() => 0), servable: byLoad.map(() => 0) });
     const level = this.#levels.get(key) ?? {

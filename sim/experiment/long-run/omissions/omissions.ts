@@ -7,6 +7,7 @@ import { hasReadCache } from '../../cluster/machines.ts';
 import { type Measurement, meanSuccess } from '../windows/measurements.ts';
 import { crashesOf, describeLostServers } from './crashes.ts';
 import { objectivesAtRiskInFirstSeconds } from './first-seconds.ts';
+import { changesAfter } from './late-phases.ts';
 import type { PlayedRun } from './played-run.ts';
 
 /** New data below this share of the capacity changes no answer. */
@@ -76,27 +77,26 @@ function findMissedWrites({ run, input }: PlayedRun): FoundOmission | false {
   return bytes > 0 && isAsked && { facts: { what: 'missed-writes', bytes }, turns };
 }
 
-function findUnknownGrowth({ run, figures }: PlayedRun): FoundOmission | false {
+function findUnknownGrowth({ run, input, figures }: PlayedRun): FoundOmission | false {
   const { disks, usedBytes, settings } = run.start;
   const bytes = Math.round(run.growth.unknownBytes);
   const growth = 1 + bytes / (sum([...usedBytes.values()]) + run.growth.addedBytes);
-  const mayFill = growth * (figures['fullestDisk']?.value ?? 0) > settings.capacity.readOnly;
-  const turns = about('fill', 'moves', 'redundancy', ...(mayFill ? (['losses'] as const) : []));
+  const fill = growth * (figures['fullestDisk']?.value ?? 0);
+  const subjects = about('fill', 'moves', 'redundancy', ...(fill > settings.capacity.readOnly ? OF_CLIENTS : []));
+  const turns = (figure: string) =>
+    figure === 'fullestDisk' ? fill > (input.scenario.slo[figure]?.max ?? Infinity) : subjects(figure);
   const matters = bytes > MIN_GROWTH_SHARE * sum(disks.map(({ spec }) => spec.capacityBytes));
   return matters && { facts: { what: 'unknown-growth', bytes }, turns };
 }
 
-/** Phases that would begin or peak while data still moves, but after the scenario's duration. */
+/** Written changes of the traffic that fall into the run, but not into the scenario's duration. */
 function findLatePhases({ input: { scenario, traffic }, run }: PlayedRun): FoundOmission | false {
-  const times = loadsByPath(scenario.traffic)
-    .flatMap(([, load]) => ('phases' in load ? load.phases : []))
-    .flatMap((phase) => {
-      if (phase.kind !== 'diurnal') return phase.at;
-      return traffic.course.sampleMs === undefined ? [] : (phase.peak ?? phase.period / 2) % phase.period;
-    });
-  const atMs = Math.min(...times.filter((ms) => ms > scenario.duration));
-  const facts = { what: 'late-phases', atMs, durationMs: scenario.duration } as const;
-  return atMs < run.servedMs && { facts, turns: about(...OF_CLIENTS, 'moves', 'redundancy') };
+  const isSample = traffic.course.sampleMs !== undefined;
+  const late = loadsByPath(scenario.traffic)
+    .flatMap(([, load]) => ('phases' in load ? changesAfter(scenario.duration, load, isSample) : []))
+    .filter(({ atMs }) => atMs < run.servedMs);
+  const turns = late.some(({ isRise }) => isRise) ? about(...OF_CLIENTS, 'moves', 'redundancy') : about();
+  return late.length > 0 && { facts: { what: 'late-phases', durationMs: scenario.duration }, turns };
 }
 
 function findRetries({ input: { scenario }, run }: PlayedRun): FoundOmission | false {

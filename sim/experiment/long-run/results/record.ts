@@ -38,7 +38,7 @@ export function combineRecord(
   const record = withoutWindowArtefacts(ofWindow, judged.snapshot, Math.round(judged.moment.replicaBytes));
   // Mixes the window's fingerprint into the long run's: a stream's name is part of the kernel's fingerprint.
   run.kernel.stream(record.fingerprint);
-  const requests = summariseRequests(run.moments, windows);
+  const requests = summariseRequests(run.moments, run.servedMs - run.moments.fromMs, windows);
   const assumed = { ...ofMoves.assumed, requestsPerS: requestRateIn(judged) };
   const longRun = { ...ofMoves, ...requests.section, assumed };
   const figures = withValues(record.figures, { ...requests.values, ...longRunFigures(run, longRun) });

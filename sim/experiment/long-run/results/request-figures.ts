@@ -1,16 +1,16 @@
 import { itemAt, mapValues } from '../../../collections.ts';
 import { absent, type FigureValue } from '../../../record/figure-value.ts';
 import { roundTime, roundValue } from '../../../record/round.ts';
-import { type Figure, isAbout, isLatency, type LongRunRecord } from '../../../record/schema.ts';
+import { type Figure, isAbout, isLatency, type LongRunRecord, qualifiedFigureName } from '../../../record/schema.ts';
 import type { MomentTracker } from '../observers/moments.ts';
 import type { Measurement, RunWindows } from '../windows/measurements.ts';
 import type { PlayedWindow } from '../windows/window-player.ts';
-import { lowestAvailability, meanAvailability, type SuccessAt } from './availability.ts';
+import { countRequests, lowestAvailability, meanAvailability, type SuccessAt } from './availability.ts';
 
 type Values = Record<string, FigureValue & Pick<Figure, 'afterMoves'>>;
 
 /** The figures of requests that differ from those of the judged window, and when they were measured. */
-export function summariseRequests({ levels }: MomentTracker, windows: RunWindows) {
+export function summariseRequests({ levels }: MomentTracker, measuredMs: number, windows: RunWindows) {
   const { measurements, judged, before, after } = windows;
   const loads = judged.plan.course.loads.map(({ name }) => name);
   const successAt: SuccessAt = (moment) => measurements.standingFor(moment).success;
@@ -32,6 +32,10 @@ export function summariseRequests({ levels }: MomentTracker, windows: RunWindows
     putP99AfterMs: readingIn(after, 'putP99Ms'),
     peakToMeanAfter: readingIn(after, 'peakToMean'),
   };
+  // Under changing traffic, a window's goodput would only be the rate of its hour.
+  if (!judged.plan.course.isSteady && !judged.plan.isClosed)
+    for (const { name, served } of countRequests(levels, 'inRun', loads, successAt))
+      values[qualifiedFigureName(name, 'goodputPerS')] = { value: roundValue((1_000 * served) / measuredMs) };
   for (const [name, afterMoves] of Object.entries(valuesAfterHeatMoves(levels, loads, windows)))
     values[name] = { value: null, ...values[name], afterMoves };
   const measured = Object.keys(sources).filter((name) => isLatency(name) && values[name]?.value !== null);

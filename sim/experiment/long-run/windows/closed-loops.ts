@@ -1,20 +1,32 @@
-import { itemAt } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../collections.ts';
 import { qualifiedFigureName, readBuiltInFigure } from '../../../record/schema.ts';
 import type { TrafficCourse } from '../../../traffic/course/traffic-course.ts';
-import { loadsByPath } from '../../../traffic/schema.ts';
 import { trafficOfWindow } from '../../demand/window-length.ts';
 import type { LongRunInput } from '../long-run.ts';
 import { initialSnapshot } from '../observers/snapshots.ts';
 import type { WindowPlayer } from './window-player.ts';
 
-/** Gives each closed loop the rate that its users achieve on the first layout, at the time when they begin. */
+/**
+ * Gives each closed loop the rate that its users achieve on the first layout, beside the other loads' usual traffic.
+ */
 export function withAchievedRates({ scenario, traffic, start }: LongRunInput, player: WindowPlayer): TrafficCourse {
-  return loadsByPath(scenario.traffic).reduce((course, [, { at = 0 }], load) => {
-    const { name, users } = itemAt(course.loads, load);
+  return traffic.course.loads.reduce((course, { name, users }, load) => {
     if (users === 0) return course;
+    const at = usualMomentOf(course, load);
     const window = player.play(initialSnapshot(start), trafficOfWindow(scenario, course, at));
     const goodputPerS = readBuiltInFigure(window, qualifiedFigureName(name, 'goodputPerS'));
     const plannedPerS = course.intensityAt(at).byLoad[load];
     return goodputPerS?.value && plannedPerS ? course.withSentShare(load, goodputPerS.value / plannedPerS) : course;
   }, traffic.course);
+}
+
+/** A moment at which the total rate is at its median, over the time in which a load is active. */
+function usualMomentOf(course: TrafficCourse, load: number): number {
+  const slices = [...course.allSlices()].sort((a, b) => a.intensity.perS - b.intensity.perS);
+  let left = sumOf(slices, ({ requests }) => itemAt(requests, load)) / 2;
+  for (const { atMs, requests } of slices) {
+    left -= itemAt(requests, load);
+    if (left < 0) return atMs;
+  }
+  return 0;
 }
