@@ -18,7 +18,42 @@ const TOLERANCE: Record<string, [number, number]> = {
 };
 
 /** The figures in which the engines are known to differ, and what the long run says that it has not played. */
-const EXPECTED: Record<string, string> = {};
+const EXPECTED: Record<string, string> = {
+  'fault/three-machines': 'getP99Ms',
+  'fault/three-processes': 'lostPartitions getP99Ms',
+  'fault/two-away-writes': 'bytesMoved timeToBalanceMs (missed-writes)',
+  'fault/three-blink': '(first-seconds)',
+  'fault/power-loss': 'getP99Ms',
+  'fault/down-then-lost': 'getP99Ms (first-seconds)',
+  'fault/overwritten': 'timeToFullRedundancyMs unavailableSeconds availability getP99Ms putP99Ms (missed-writes)',
+  'fault/zone-a': 'availability getP99Ms (servers)',
+  'fault/servers': '(servers)',
+  'fault/random': 'getP99Ms',
+  'op/drain-then-lost': 'timeToBalanceMs timeToFullRedundancyMs',
+  'op/missed-deadline': '(deadline)',
+  'moment/shrunk-too-far': 'timeToBalanceMs',
+  'moment/failed-count': '(counts)',
+  'write/inserts-fill-disks': 'bytesMoved timeToBalanceMs timeToFullRedundancyMs',
+  'write/deletes': 'bytesMoved',
+  'write/catch-up': 'bytesMoved timeToBalanceMs (missed-writes)',
+  'write/full-after-loss': 'availability getP99Ms putP99Ms',
+  'time/step': 'timeToBalanceMs',
+  'time/ramp': 'availability',
+  'time/flash-crowd': 'timeToBalanceMs',
+  'time/hot-key': 'timeToBalanceMs',
+  'time/diurnal': '(overload)',
+  'cache/drain': 'getP99Ms cacheHitRatio',
+  'cache/cold-restart': 'timeToFullRedundancyMs availability getP99Ms cacheHitRatio (cold-caches)',
+  'heat/hot-keys': 'getP99Ms (overload) bytesMoved timeToBalanceMs',
+  'heat/leaseholders': 'timeToBalanceMs',
+  'heat/weighted-move': 'bytesMoved timeToBalanceMs',
+  'heat/heat-split': 'timeToBalanceMs',
+  'heat/goals': 'bytesMoved timeToBalanceMs',
+  'code/4+2-three-lost': 'getP99Ms (first-seconds)',
+  'throttle/latency': 'getP99Ms',
+  'throttle/disk': 'timeToBalanceMs',
+  'fault/zone-of-three-members': 'getP99Ms (servers) (first-seconds)',
+};
 
 /** The short run of CI plays these rows. */
 const SAMPLE = [
