@@ -50,13 +50,14 @@ export type ComparisonFacts = {
     isSaturated: boolean;
     startMs: number;
     endMs: number;
+    window?: { atMs: number; runMs?: number | undefined } | undefined;
     tenant: string | null;
     seed: number | null;
   };
   'evenness-not-compared': Variants & { hasObjective: boolean };
-  /** `ratio` is the highest fair share of a data node over the lowest. */
   /** `share` is the hottest key's share of the requests to data nodes. */
   'default-hot-key': { share: number; busyShare: number };
+  /** `ratio` is the highest fair share of a data node over the lowest. */
   'shares-follow-speed': { ratio: number };
   'chance-favours': { low: ChanceLevel; high: ChanceLevel };
   'chance-is-high': { level: number; variant: string | null };

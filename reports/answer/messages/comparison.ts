@@ -14,6 +14,7 @@ import {
   quantileName,
   shorten,
 } from '../format.ts';
+import { formatHotSpan } from './hotspot.ts';
 import type { Messages } from './messages.ts';
 import { describeValidityWarning } from './validity-warning.ts';
 
@@ -67,20 +68,11 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     'so latencies do not show its whole cost',
   'stopped-short': ({ variants }) =>
     `Rebalancing stopped short under ${formatNames(variants)}: it came to rest before every node had its share`,
-  overloaded: ({
-    hasColdCaches,
-    variants: [first, ...others],
-    busyShare,
-    isSaturated,
-    startMs,
-    endMs,
-    tenant,
-    seed,
-  }) => {
+  overloaded: ({ hasColdCaches, variants: [first, ...others], busyShare, isSaturated, tenant, seed, ...span }) => {
     const whose = first === undefined ? '' : ` under ${formatName(first)}`;
     const state = (isSaturated ? 'overloaded' : 'near its limit') + whose;
     const by = tenant === null ? '' : `, mostly by the tenant ${shorten(tenant)}`;
-    const when = `from ${formatMs(startMs)} to ${formatMs(endMs)}${seed === null ? '' : ` (seed ${seed})`}`;
+    const when = `${formatHotSpan(span)}${seed === null ? '' : ` (seed ${seed})`}`;
     const also = others.length === 0 ? '' : `; also under ${formatNames(others, 4)}`;
     const cause = hasColdCaches ? ', from cold caches' : '';
     return `The cluster is ${state}${cause}${by}: data nodes average ${formatPercent(busyShare)} busy ${when}${also}`;

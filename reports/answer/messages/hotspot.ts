@@ -62,6 +62,8 @@ export interface HotSpan {
   readonly startMs: number;
   readonly endMs: number;
   readonly hasPause?: true;
+  /** Where the span's window lies in a long run. */
+  readonly window?: { readonly atMs: number; readonly runMs?: number | undefined } | undefined;
 }
 
 /** The nodes of a hotspot, and their mean utilisation while they were hot. */
@@ -73,7 +75,14 @@ export interface HotNodeLoad {
   readonly resource?: Resource | undefined;
 }
 
-export function formatHotSpan({ startMs, endMs, hasPause }: HotSpan): string {
+/** Names a moment of a long run that lasts `runMs`. */
+export function formatRunMoment(atMs: number, runMs = Infinity): string {
+  if (atMs >= runMs) return 'after the moves';
+  return atMs === 0 ? 'at the start' : `${formatMs(atMs)} into the run`;
+}
+
+export function formatHotSpan({ startMs, endMs, hasPause, window }: HotSpan): string {
+  if (window !== undefined) return formatRunMoment(window.atMs, window.runMs);
   const from = formatMs(startMs);
   const to = formatMs(endMs);
   return hasPause ? `on and off between ${from} and ${to}` : `from ${from} to ${to}`;

@@ -35,6 +35,12 @@ const OMISSIONS: {
       'A long run keeps all caches warm, but these faults would send reads to cold ones. ' +
       `For the worst case, use --set cluster.data.cacheBytes=0, or play a restart of seconds with ${ORDINARY_RUN}`,
   },
+  'gray-nodes': {
+    reason: 'a long run does not repair around a slow disk',
+    note: () =>
+      'If requests time out on the slow disk, metadata repairs around it: redundancy is back sooner, and more moves. ' +
+      'A long run does not play that. To see the effect, also drain that node',
+  },
   'missed-writes': {
     reason: 'a long run does not copy the writes that a returning node missed',
     note: ({ bytes }) =>

@@ -4,7 +4,10 @@ import { type Bins, binAxis } from './bins.ts';
 export type TimeAxis = ReturnType<typeof timeAxis>;
 
 /** The time axis that all charts share. Its times are in `unit`, not in milliseconds. */
-export function timeAxis(record: RunRecord, bins: Bins) {
+export function timeAxis(
+  record: { scenario: Pick<RunRecord['scenario'], 'durationMs' | 'warmupMs'>; buckets: { widthMs: number } },
+  bins: Bins,
+) {
   const { durationMs, warmupMs } = record.scenario;
   const [unit, msPerUnit] =
     durationMs <= 600_000

@@ -91,3 +91,17 @@ export function availabilityOverLongestRun(
 export function longestRunMs(seed: number, records: readonly RunRecord[]): number {
   return Math.max(0, ...records.flatMap((record) => (record.seed === seed ? (record.longRun?.servedMs ?? []) : [])));
 }
+
+/** Places a span of a long run's window in the whole run. The window's own clock would mean nothing to a reader. */
+export function placeInRun<Span extends object>(span: Span, { longRun }: Pick<RunRecord, 'longRun'>): Span {
+  return longRun ? { ...span, window: { atMs: longRun.windowAtMs, runMs: longRun.servedMs } } : span;
+}
+
+/** Whether anything happens to a long run's data: it moves, changes its size, or lacks a copy. */
+export function concernsData({ longRun, figures }: RecordWithLongRun): boolean {
+  const { bounds, obstacle, addedBytes, firstFull, events } = longRun;
+  const hasFault = events.some(({ fault }) => fault !== undefined && fault.kind !== 'slow-disk');
+  return Boolean(
+    hasFault || bounds.length > 0 || obstacle || addedBytes || firstFull || figures['timeToFullRedundancyMs']?.value,
+  );
+}

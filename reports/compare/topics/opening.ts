@@ -83,8 +83,9 @@ function openForOneVariant(compared: DecidedComparison, { urgent, usual, found }
 function composeHeadline(problems: readonly Problem[], subject: Finding | undefined, compared: DecidedComparison) {
   const worst = worstOf(problems);
   const objectives = judgeObjectives(compared.scorecard, worst && 'by-name');
-  // An alarm about unfinished work says more than that redundancy is missing.
-  const isToldBySubject = worst?.kind === 'under-replicated' && subject?.label === 'alarm';
+  // An alarm about unfinished work says as much as that room or redundancy is missing.
+  const isToldBySubject =
+    ['under-replicated', 'last-copy', 'no-room'].includes(worst?.kind ?? '') && subject?.label === 'alarm';
   const first = worst && !isToldBySubject ? findingOfProblem(worst) : undefined;
   const own = [first?.kind, objectives?.kind].includes(subject?.kind) ? undefined : subject;
   const isUnasked = own?.kind === 'figures' && compared.records[0]?.scenario.answeredBy === undefined;
@@ -98,7 +99,9 @@ function composeHeadline(problems: readonly Problem[], subject: Finding | undefi
   const unsaid = [own, objectives].flatMap((each) =>
     each && !chosen.some(({ kind }) => kind === each.kind) ? each : [],
   );
-  return { clauses: chosen, rest: [...passedOver(problems).map(findingOfProblem), ...unsaid] };
+  // No other line would mention a last copy.
+  const atRisk = problems.filter(({ kind }) => kind === 'last-copy' && first?.kind !== kind);
+  return { clauses: chosen, rest: [...[...passedOver(problems), ...atRisk].map(findingOfProblem), ...unsaid] };
 }
 
 function fitsHeadline(clauses: readonly Finding[]): boolean {

@@ -1,4 +1,10 @@
-import { type AnimationMode, clipForMode, longestDurationMs, type PlayerPosition } from '../motion/clip.ts';
+import {
+  ANIMATION_MODES,
+  type AnimationMode,
+  clipForMode,
+  longestDurationMs,
+  type PlayerPosition,
+} from '../motion/clip.ts';
 import { defaultPlayheadMs, eventTimes } from '../motion/moments.ts';
 import { nodeCard } from '../motion/node-card.ts';
 import type { AnimationPanel } from '../motion/scene.ts';
@@ -69,7 +75,7 @@ export class Player {
   show(panels: readonly AnimationPanel[], { subject = this.#subject, atMs }: Partial<PlayerPosition> = {}): void {
     this.stop();
     this.#panels = panels;
-    this.#subject = panels.every(({ film }) => film.data !== null) ? subject : 'load';
+    this.#subject = panels.every(({ film }) => (subject === 'hours' ? film.hours : film.data)) ? subject : 'load';
     if (atMs !== undefined) this.#times[this.#axis] = atMs;
     this.#element.innerHTML = clusterPlayerHtml(panels, this.position).text;
     this.#draw();
@@ -119,7 +125,9 @@ export class Player {
     if (this.#selected === null) return null;
     const { side, id } = this.#selected;
     const animation = this.#panels[side]?.film;
-    const node = (this.#subject === 'data' ? animation?.data : animation)?.nodes.find((each) => each.id === id);
+    const node = (this.#subject === 'load' ? animation : animation?.[this.#subject])?.nodes.find(
+      (each) => each.id === id,
+    );
     return node === undefined ? null : { side, id, name: node.name, atMs: this.position.atMs };
   }
 
@@ -172,9 +180,9 @@ export class Player {
   #onClick(target: Element): void {
     const tile = target.closest('.tile');
     const control = target.getAttribute('data-clock');
-    const subject = target.getAttribute('data-subject');
+    const subject = ANIMATION_MODES.find((mode) => mode === target.getAttribute('data-subject'));
     if (tile !== null) this.#selectTile(tile);
-    else if (subject === 'load' || subject === 'data') this.#onSwitch(subject);
+    else if (subject !== undefined) this.#onSwitch(subject);
     else if (control === 'play' || target.closest('.panels')) this.#togglePlayback();
     else if (control !== null) this.#stepToEvent(control === 'next');
   }

@@ -1,7 +1,11 @@
 import type { SlowRequestThreshold } from '../../compare/statistics/harm/slow-limits.ts';
 
-/** The mode of the cluster animation: how busy the nodes are, or how much data they hold. */
-export type AnimationMode = 'load' | 'data';
+/**
+ * The modes of the cluster animation: how busy the nodes are, or how much data they hold. In a long run, `load` is the
+ * measured window, and `hours` the modelled load of the whole run.
+ */
+export const ANIMATION_MODES = ['hours', 'load', 'data'] as const;
+export type AnimationMode = (typeof ANIMATION_MODES)[number];
 
 /** The player's position: whether it shows load or data, and the time on the matching axis. */
 export interface PlayerPosition {
@@ -53,12 +57,14 @@ export interface AnimationClip {
   readonly lost: readonly number[];
 }
 
-/** The clip that shows this subject: the animation itself, except that a long run's data has a clip of its own. */
+/**
+ * The clip that shows this subject: the animation itself, except that the whole of a long run has a clip of its own.
+ */
 export function clipForMode(
   animation: AnimationClip & { readonly data: { readonly long: AnimationClip | null } | null },
   subject: AnimationMode,
 ): AnimationClip {
-  return (subject === 'data' && animation.data?.long) || animation;
+  return (subject !== 'load' && animation.data?.long) || animation;
 }
 
 /** Whether the timeline should chart good, slow and lost requests: the runs had an incident that harmed requests. */

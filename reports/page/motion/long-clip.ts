@@ -15,13 +15,14 @@ export function buildLongRunClip(
   maxMoves: number,
   shown: string,
 ) {
-  const durationMs = OVERRUN * Math.max(SECOND_MS, run.endMs, run.windowAtMs);
+  const durationMs = OVERRUN * Math.max(SECOND_MS, run.endMs, run.load ? (run.servedMs ?? 0) : 0);
   const axis = { durationMs, frames, frameMs: durationMs / frames };
   const p99Ms = new Array<number | null>(frames).fill(null);
   const op = shown === 'put' ? shown : 'get';
   const measured = { [`${op}P99BeforeMs`]: 0, [`${op}P99AfterMs`]: durationMs, [`${op}P99Ms`]: run.windowAtMs };
   for (const [figure, atMs] of Object.entries(measured))
     p99Ms[frameIndexAt(axis, atMs)] = figures[figure]?.value ?? null;
+  const windowMs = Math.min(run.windowAtMs, durationMs / OVERRUN);
   const course = courseByFrame(run.course, axis);
   const clip: AnimationClip = {
     ...axis,
@@ -31,15 +32,18 @@ export function buildLongRunClip(
       failed: [],
       objectiveMs: scenario.slo.find(({ figure }) => figure === `${op}P99Ms`)?.max ?? null,
     },
-    faults: run.events.map(({ atMs, what }) => ({
-      startMs: atMs,
-      endMs: atMs,
-      kind: '',
-      label: shorten(what, 44),
-      line: shorten(what, 160),
-      nodes: [],
-    })),
-    phases: [],
+    faults: run.events.map(({ atMs, what, fault }) => {
+      const slow = fault?.kind === 'slow-disk' ? fault : undefined;
+      return {
+        startMs: atMs,
+        endMs: slow ? (slow.endMs ?? durationMs) : atMs,
+        kind: slow ? 'slow disk' : '',
+        label: shorten(what, 44),
+        line: shorten(what, 160),
+        nodes: slow?.targets ?? [],
+      };
+    }),
+    phases: run.load ? [{ startMs: windowMs, endMs: windowMs, label: 'worst window' }] : [],
     ...truncateMoves(run.moves ?? { entries: [], omitted: 0 }, maxMoves, durationMs),
     movedBytesPerS: roundSeries(course.map(({ movedBytes }) => (SECOND_MS * movedBytes) / axis.frameMs)),
     degraded: course.map(({ degraded }) => degraded),

@@ -43,8 +43,18 @@ export function animationModeForFigure(figure: string): AnimationMode {
   return ['moves', 'fill', 'redundancy'].includes(likelySubject(figure)) ? 'data' : 'load';
 }
 
-/** The subject and the time that the player shows at first. A long run opens on its data. */
+/**
+ * The subject and the time that the player shows at first. A long run opens on its data if that is all there is to see.
+ */
 export function initialPlayerPosition(animations: readonly RunAnimation[], figure: string): PlayerPosition {
+  const isWorthHours = ({ hours, data }: RunAnimation) =>
+    hours && (hours.hotspots.length > 0 || data?.ending.kind === 'none');
+  if (
+    animationModeForFigure(figure) === 'load' &&
+    animations.every(({ hours }) => hours) &&
+    animations.some(isWorthHours)
+  )
+    return { subject: 'hours', atMs: defaultPlayheadMs(animations, 'hours') };
   const isAboutData = animationModeForFigure(figure) === 'data' || animations.some(({ data }) => data?.long);
   const subject = isAboutData && animations.every(({ data }) => data !== null) ? 'data' : 'load';
   return { subject, atMs: defaultPlayheadMs(animations, subject, figure) };
@@ -55,6 +65,9 @@ export function defaultPlayheadMs(animations: readonly RunAnimation[], subject: 
   if (subject === 'load')
     return worstMomentMs(animations) ?? momentOfLargestDifference(animations, measureForFigure(figure));
   const clips = animations.map((animation) => clipForMode(animation, subject));
+  // The frame that holds the window may begin before the fault that the window follows.
+  if (subject === 'hours')
+    return Math.min(longestDurationMs(clips), (animations[0]?.windowAtMs ?? 0) + (clips[0]?.frameMs ?? 0));
   return peakMoveRateAtMs(clips) ?? longestDurationMs(clips);
 }
 

@@ -25,6 +25,7 @@ import { type MainOperation, mainOperationOf } from '../../compare/statistics/ma
 import { clientSeries } from './client-series.ts';
 import { type AnimationClip, truncateMoves } from './clip.ts';
 import { dataAnimationOf } from './data-animation.ts';
+import { hoursAnimationOf } from './hours-animation.ts';
 import { groupNodesIntoTiles } from './tiles.ts';
 
 const MIN_FRAMES = 25;
@@ -88,6 +89,7 @@ export function animationOf(
     unavailable: fillGapsWithZero(maxPerBin(record.durability?.unavailable ?? [], bins)),
     lost: fillGapsWithZero(maxPerBin(record.durability?.lost ?? [], bins)),
   };
+  const data = dataAnimationOf(record, clip, { frames: maxFrames, moves: most('moves') });
   return {
     ...clip,
     variant: record.variant.name,
@@ -107,7 +109,8 @@ export function animationOf(
     ...groupNodesIntoTiles(nodes, links),
     leaders: leadersOf(record, nodes),
     states: nodeStateSpans(nodes, bins),
-    data: dataAnimationOf(record, clip, { frames: maxFrames, moves: most('moves') }),
+    data,
+    hours: longRun && data?.long ? hoursAnimationOf(longRun, data.long) : null,
     hotspots: hotspots
       .filter(isBusyNodeHotspot)
       .map((spot) => ({ ...spanOf(spot), node: indexOf(spot.id), cause: spot.cause ? describeCause(spot.cause) : '' })),

@@ -1,5 +1,5 @@
 import { BLUE_INDEX, colourClass, SIDE_BY_SIDE_COLOUR_INDEXES } from '../colours.ts';
-import { frameIndexAt, frameOverlapFilter } from './clip.ts';
+import { type AnimationMode, frameIndexAt, frameOverlapFilter } from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
 import type { TileMembers } from './tiles.ts';
 
@@ -17,6 +17,12 @@ export function panelColourClass({ colour }: AnimationPanel, side: number): stri
 
 export type ClusterFrame = ReturnType<typeof clusterFrameAt>;
 export type FrameNode = ClusterFrame['nodes'][number];
+
+/** The animation whose nodes show the load in this mode. Flows have no queues, keys or leaders. */
+export function loadAnimationFor(animation: RunAnimation, subject: AnimationMode): RunAnimation {
+  if (subject !== 'hours') return animation;
+  return { ...animation, ...animation.data?.long, ...animation.hours, warmupMs: 0, leaders: [], keys: [] };
+}
 
 /** The load of the cluster in the frame that contains this time. */
 export function clusterFrameAt(animation: RunAnimation, atMs: number) {
@@ -40,6 +46,7 @@ export function clusterFrameAt(animation: RunAnimation, atMs: number) {
       isLeader: id === leader,
       busyPercent: busyPercent[frame] ?? 0,
       queue: queue[frame] ?? 0,
+      hasQueue: queue.length > 0,
       faults: faults.filter(({ nodes }) => nodes.includes(id)),
       hotspot: hotspots.find(({ node }) => node === index),
     })),
@@ -76,5 +83,6 @@ export function busiestNode(nodes: readonly FrameNode[]): FrameNode | undefined 
 export function describeStateAndLoad(node: FrameNode): string {
   if (isLink(node)) return `${node.role} ${node.busyPercent} % busy`;
   if (!isRunning(node)) return node.state === 'absent' ? 'not joined' : node.state;
-  return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy, queue ${node.queue}`;
+  const queue = node.hasQueue ? `, queue ${node.queue}` : '';
+  return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy${queue}`;
 }

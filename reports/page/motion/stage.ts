@@ -1,6 +1,7 @@
 import { formatBytes, formatMs, formatNumber, formatShortList, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import {
+  ANIMATION_MODES,
   type AnimationClip,
   clipForMode,
   frameIndexAt,
@@ -19,9 +20,13 @@ const STATIC_WIDTH_PX = 830;
 const PANEL_GAP_PX = 28;
 const STACKED_BELOW_PX = 560;
 /** The height available for a panel's nodes, chosen so that the whole picture fits on one screen. */
-const ROOM_PX = { load: { beside: 292, stacked: 240 }, data: { beside: 150, stacked: 120 } };
+const ROOM_PX = {
+  hours: { beside: 220, stacked: 200 },
+  load: { beside: 292, stacked: 240 },
+  data: { beside: 150, stacked: 120 },
+};
 /** The height taken from a panel's nodes when the timeline also shows the stacked charts of requests. */
-const GIVEN_TO_STACKS_PX = { load: 54, data: 40 };
+const GIVEN_TO_STACKS_PX = { hours: 0, load: 54, data: 40 };
 
 /** The selected node's id, and the index of the panel that shows it. */
 export interface SelectedNode {
@@ -34,9 +39,11 @@ export interface SelectedNode {
  */
 export function clusterPlayerHtml(panels: readonly AnimationPanel[], position: PlayerPosition): Html {
   const parts = timeDependentParts(panels, position, STATIC_WIDTH_PX, null);
-  const subjects = (['load', 'data'] as const).map(
+  const hasHours = panels.every(({ film }) => film.hours);
+  const labels = { hours: hasHours && 'Load', load: hasHours ? 'Window' : 'Load', data: 'Data' };
+  const subjects = ANIMATION_MODES.filter((subject) => labels[subject]).map(
     (subject) => html`<button type="button" data-subject="${subject}"
- aria-pressed="${String(subject === position.subject)}">${subject === 'load' ? 'Load' : 'Data'}</button>`,
+ aria-pressed="${String(subject === position.subject)}">${labels[subject]}</button>`,
   );
   const hasData = panels.every(({ film }) => film.data !== null);
   return html`<div class="stage"><div class="clock">
@@ -74,7 +81,7 @@ export function timeDependentParts(
     const body =
       scale && animation.data
         ? dataPanelHtml(animation.data, clip, animation.variant, { ...options, scale })
-        : loadPanelHtml(animation, options);
+        : loadPanelHtml(animation, options, subject);
     const name = shorten(animation.variant, 40);
     return html`<div class="panel ${panelColourClass(panel, side)}" data-side="${side}">
 <p class="who"><b>${name}</b><span>${role}</span>${formatDataMovement(clip, atMs)}</p>${body}</div>`;

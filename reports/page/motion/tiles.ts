@@ -30,7 +30,7 @@ interface Member {
  * the highest level that splits the tiles.
  */
 export function groupNodesIntoTiles(
-  nodes: readonly NodeRecord[],
+  nodes: readonly Pick<NodeRecord, 'role' | 'id' | 'name' | 'zone' | 'rack' | 'host'>[],
   links: readonly { readonly name: string; readonly role: string }[] = [],
 ): { tileOf: (typeof LEVELS)[number]; blocks: TileGroup[] } {
   const ofRole = (wanted: NodeRecord['role']): Member[] =>

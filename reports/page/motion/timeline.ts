@@ -10,7 +10,7 @@ import { type AnimationPanel, panelColourClass } from './scene.ts';
 
 const TOP_PX = 18;
 /** The approximate total height of the timeline's lanes, including their titles. */
-const LANES_PX = { load: 112, data: 216 };
+const LANES_PX = { hours: 184, load: 112, data: 216 };
 /** In an incident, the request charts are `stacks` pixels high, and the other lanes shrink by `given` pixels in all. */
 const INCIDENT_PX = { stacks: 96, given: 36 };
 const MIN_LANE_PX = 38;

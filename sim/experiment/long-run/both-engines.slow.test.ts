@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { judgeObjective, type RunRecord } from '../../record/schema.ts';
-import { BASE, BLOCK, ROWS } from './testdata/both-engines.ts';
+import { BASE, ROWS } from './testdata/both-engines.ts';
 import { playScenario } from './testdata/runs.ts';
 
 /** The relative and the absolute difference that count as agreement. */
@@ -74,8 +74,8 @@ function scenarioOf(row: object, isLong: boolean) {
     part[keys.at(-1) ?? ''] = structuredClone(value);
   }
   const loads = Object.values<typeof BASE.traffic>(scenario.traffic.loads ?? [scenario.traffic]);
-  const objects = loads.reduce((sum, { keys }) => sum + keys.count, 0);
-  scenario.cluster.stored = isLong ? objects * BLOCK * (scenario.cluster.code ? 1.5 : 3) : 'none';
+  const bytes = loads.reduce((sum, { keys, sizes }) => sum + keys.count * sizes, 0);
+  scenario.cluster.stored = isLong ? bytes * (scenario.cluster.code ? 1.5 : 3) : 'none';
   return scenario;
 }
 
@@ -122,7 +122,7 @@ describe('a long run against an ordinary run on the same bytes', () => {
         for (const { kind, facts } of long.notices ?? []) if (kind === 'not-played') found.add(`(${facts.what})`);
         require('node:fs').appendFileSync(
           '/tmp/rows.log',
-          `${name} | ${[...found].join(' ')} | ${differences(ordinary, long).map((f) => `${ordinary.figures[f]?.value}→${long.figures[f]?.afterMoves ?? long.figures[f]?.value}`)} | ${[ordinary, long].map((r) => r.scenario.slo.map((s) => judgeObjective(r.figures[s.figure], s))).join(' → ')} ${falselyMet(ordinary, long).length ? 'FALSE' : ''}\n`,
+          `${[ordinary, long].map((r) => r.figures['timeToBalanceMs']?.value)} ${ordinary.nodes.filter((n) => n.role === 'data').map((n) => Math.round(100 * Number(n.total?.busyShare)))} / ${long.longRun?.load?.disks.map((d) => Math.round([...d.clients, ...d.copying].reduce((a, b) => a + b) / d.clients.length))} ${name} | ${[...found].join(' ')} | ${differences(ordinary, long).map((f) => `${ordinary.figures[f]?.value}→${long.figures[f]?.afterMoves ?? long.figures[f]?.value}`)} | ${[ordinary, long].map((r) => r.scenario.slo.map((s) => judgeObjective(r.figures[s.figure], s))).join(' → ')} ${falselyMet(ordinary, long).length ? 'FALSE' : ''}\n`,
         ); // DEBUG
       }
       expect([...found].join(' ')).toBe(EXPECTED[name] ?? '');

@@ -102,6 +102,9 @@ function falseClaimsOf(problem: Problem, run: AuditedRun): (string | false)[] {
       ];
     case 'requests-slow':
       return [checkAtLeast('slow requests', slowRequestsOf(run).length, problem.requests)];
+    case 'no-room':
+    case 'last-copy':
+      return ['an ordinary run reports what only a long run can know'];
     case 'under-replicated': {
       // A new copy counts only once its node has taken over from the lost owner.
       const lacksOwner = truth.degraded.at(-1)?.endMs === Infinity;

@@ -77,3 +77,21 @@ export function diskFillVariesBySeed(seeds: readonly RecordWithLongRun[]): boole
   const fills = seeds.map(({ longRun }) => longRun.endState?.fill);
   return fills.length > 1 && fills.some((fill) => fill === undefined || fill !== fills[0]);
 }
+
+/** The users' data that one more failure would have lost, on the seed with the most. */
+export interface LastCopy {
+  readonly bytes: number;
+  readonly forMs: number;
+  readonly isCoded: boolean;
+}
+
+/** Finds the data that a second failure left with no copy or shard to spare. */
+export function findLastCopy(seeds: readonly RecordWithLongRun[]): LastCopy | undefined {
+  const found = seeds.flatMap(({ longRun: { closestCall, assumed } }) => {
+    const isCoded = assumed.code.includes('+');
+    const needed = isCoded ? Number.parseInt(assumed.code, 10) : 1;
+    if (closestCall?.shardsLeft !== needed) return [];
+    return { bytes: closestCall.partitions * assumed.replicaBytes * needed, forMs: closestCall.forMs, isCoded };
+  });
+  return found.sort((a, b) => b.bytes - a.bytes)[0];
+}

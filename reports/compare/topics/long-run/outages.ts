@@ -20,16 +20,17 @@ export function describeOutageTotals({ figures, longRun: { repairedBytes } }: Re
 }
 
 export function describeLowestRedundancy({
-  longRun: { outages, assumed, events },
+  longRun: { outages, assumed, events, closestCall = outages?.closestCall },
   scenario,
 }: RecordWithLongRun): string[] {
-  if (outages?.closestCall === undefined) return [];
-  const { atMs, forMs, shardsLeft, partitions, down } = outages.closestCall;
+  if (closestCall === undefined) return [];
+  const { atMs, forMs, shardsLeft, partitions, down } = closestCall;
   const [k = 1, m] = assumed.code.split('+').map(Number);
   const left =
     m === undefined ? `${shardsLeft} of ${k} copies` : `${shardsLeft} of ${k + m} shards (a read needs ${k})`;
   const sinceMs = atMs - (events[0]?.atMs ?? 0);
-  const when = sinceMs < 1 ? 'at the first outage' : `${formatMs(sinceMs)} after the first outage`;
+  const first = `the first ${outages ? 'outage' : 'event'}`;
+  const when = sinceMs < 1 ? `at ${first}` : `${formatMs(sinceMs)} after ${first}`;
   const some = `${formatNumber(partitions, 6)} of ${countWithNoun(scenario.partitions, 'partition')}`;
   const cause = down && `, with ${shorten(down, 120)} away`;
   return [`The closest call is ${when}${cause}: ${some} are down to ${left}, for up to ${formatMs(forMs)}`];

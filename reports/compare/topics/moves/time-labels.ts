@@ -1,5 +1,6 @@
+import type { BottleneckDuration } from '../../../../sim/record/schema.ts';
 import { type FindingText, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
-import { formatMs } from '../../../answer/format.ts';
+import { formatMs, shorten } from '../../../answer/format.ts';
 import { markVariantList } from '../../../answer/lines.ts';
 import type { MoveTimePart } from '../../statistics/move-time.ts';
 
@@ -35,6 +36,8 @@ export const MOVE_TIME_LABELS: Readonly<Record<MoveTimePart['by'], readonly [act
 
 export interface LargestMoveTimePart {
   readonly part: MoveTimePart;
+  /** The disk or link behind that part. It is not named if the user's store would load another. */
+  readonly device?: BottleneckDuration & { readonly isNamed: boolean };
   /** Whether that part includes the time in which a node finds its disk dead. */
   readonly detectsDeadDisk?: boolean;
   /** The variants whose transfers the client latency limit throttles; null if the only variant is throttled. */
@@ -48,15 +51,35 @@ export function appendLargestTimePart(
   { hasTotal, trial }: { readonly hasTotal: boolean; readonly trial: TrialLabel },
 ): FindingText {
   if (largest === undefined) return [clause, nameTrial(trial)];
-  const { part, throttled } = largest;
+  const { part, throttled, device } = largest;
   const [activity, setting = false] = MOVE_TIME_LABELS[part.by];
   const time = formatMs(part.ms);
   const isThrottleUnsaid = part.by !== 'latency' && throttled?.length !== 0;
   return [
-    `${clause}; ${hasTotal ? `${time} of that is` : `all moves spend ${time} on`} ${activity}`,
-    largest.detectsDeadDisk ? `unreadableMs, then ${setting}` : setting,
+    device
+      ? `${clause}; ${describeHoldUp(device, time)}`
+      : `${clause}; ${hasTotal ? `${time} of that is` : `all moves spend ${time} on`} ${activity}`,
+    largest.detectsDeadDisk ? `unreadableMs, then ${setting}` : device?.why !== 'slow' && setting,
     nameTrial(trial),
     isThrottleUnsaid &&
       `transfers.clientP99LimitMs slows the copies${throttled ? ` of ${markVariantList(throttled, 'and', 50)}` : ''}`,
   ];
+}
+
+/** One device stands for a bottleneck if it has this share of its time. */
+const MIN_SOLE_SHARE = 0.8;
+
+function describeHoldUp(
+  { by, where, why = 'receives', ms, whereMs = 0, isNamed }: NonNullable<LargestMoveTimePart['device']>,
+  time: string,
+): string {
+  const reason = {
+    slow: 'is slow',
+    clients: 'is busy with clients',
+    receives: 'has the most to take in',
+    sends: 'has the most to send',
+  }[why];
+  const device = isNamed ? `the ${by} of ${by === 'uplink' ? 'rack ' : ''}${shorten(where, 24)}` : `one ${by}`;
+  if (whereMs >= MIN_SOLE_SHARE * ms) return `${device} holds them up for ${time}, because it ${reason}`;
+  return `${by}s hold them up for ${time}, above all ${device}, which ${reason}`;
 }

@@ -1,5 +1,6 @@
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
-import { countWithNoun, formatMs, formatPercent, formatValue } from '../../../answer/format.ts';
+import { countWithNoun, formatBytes, formatMs, formatPercent, formatValue } from '../../../answer/format.ts';
+import { formatRunTime } from '../long-run/sentences.ts';
 import type { LongOutage } from './incident-impact.ts';
 import type { Problem, ProblemFacts, SeedCount } from './ranking.ts';
 
@@ -8,11 +9,16 @@ const finding = defineFindings<ProblemFacts>({
   'data-lost': { label: 'alarm', format: (seeds) => `some data is lost${onSomeSeeds(seeds)}` },
   outage: { label: 'harm', format: describeOutage },
   'data-unreadable': { label: 'harm', format: describeUnreadableData },
+  'no-room': { label: 'alarm', format: describeLackOfRoom },
   'requests-failed': { label: 'harm', format: describeFailedRequests },
   'requests-slow': {
     label: 'harm',
-    format: ({ requests }) => `${countWithNoun(requests, 'request')} ${requests === 1 ? 'is' : 'are'} slow`,
+    format: ({ requests, worstShare }) =>
+      worstShare !== undefined
+        ? `up to ${formatPercent(worstShare)} of the requests are slow`
+        : `${countWithNoun(requests, 'request')} ${requests === 1 ? 'is' : 'are'} slow`,
   },
+  'last-copy': { label: 'harm', format: describeLastCopy },
   'under-replicated': {
     label: 'moves',
     format: (seeds) => `some data lacks full redundancy at the end${onSomeSeeds(seeds)}`,
@@ -30,6 +36,16 @@ export function describeOutage({ ms, isTotal, atLeast }: LongOutage): string {
 /** Requests are said to fail, since "lost" would suggest lost data. */
 export function describeFailures(count: number, isOfWrites = false): string {
   return `${formatValue(count, 'count')} ${isOfWrites ? 'write' : 'request'}${count === 1 ? ' fails' : 's fail'}`;
+}
+
+export function describeLackOfRoom({ isSure, fullAtMs }: ProblemFacts['no-room']): string {
+  if (fullAtMs === undefined) return `the data ${isSure ? 'does' : 'may'} not fit`;
+  return `a disk ${isSure ? 'is' : 'may be'} full ${formatRunTime(fullAtMs)}`;
+}
+
+export function describeLastCopy({ bytes, forMs, isCoded }: ProblemFacts['last-copy']): string {
+  const state = isCoded ? 'have no shard to spare' : 'are down to their last copy';
+  return `${formatBytes(bytes)} ${state} for up to ${formatMs(forMs)}`;
 }
 
 function onSomeSeeds({ seeds, allSeeds }: SeedCount): string {

@@ -11,6 +11,8 @@ import { isMetOnEverySeed } from '../../statistics/failures.ts';
 import type { TimeSpan } from '../../statistics/harm/incident.ts';
 import { doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
 import { failedReadsIn, harmedRequests, isHarmedRequestsFigure } from '../../statistics/harmed-requests.ts';
+import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
+import { findLastCopy, findLongRunFailure, type LastCopy } from '../long-run/ending.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { findIncidentImpact, findLongOutage, type LongOutage, MIN_SLOW_REQUESTS } from './incident-impact.ts';
 
@@ -37,6 +39,8 @@ export interface ProblemFacts {
     readonly atLeast: boolean;
     readonly readBack: RunRecord['failedReadBack'];
   };
+  /** The data does not fit, or new data fills a disk at `fullAtMs`. */
+  'no-room': { readonly isSure: boolean; readonly fullAtMs: number | undefined };
   /** A long run counts no requests, so it gives `worstShare` instead. */
   'requests-failed': SeedCount & {
     readonly requests: number;
@@ -45,7 +49,8 @@ export interface ProblemFacts {
     /** Whether an objective allows these failures, or slow requests far outnumber them. They then lead no answer. */
     readonly isMinor: boolean;
   };
-  'requests-slow': { readonly requests: number };
+  'requests-slow': { readonly requests: number; readonly worstShare?: number };
+  'last-copy': LastCopy;
   'under-replicated': SeedCount;
 }
 
@@ -54,7 +59,10 @@ export type Problem<Kind extends keyof ProblemFacts = keyof ProblemFacts> = {
   [Each in Kind]: { readonly kind: Each } & ProblemFacts[Each];
 }[Kind];
 
-/** Ranks what happened: data lost, data unreadable, failed requests, slow requests, work unfinished. */
+/**
+ * Ranks what happened: data lost, data unreadable, no room, failed requests, slow requests, last copies, work
+ * unfinished.
+ */
 export function rankProblems(variant: string, compared: DecidedComparison): Problem[] {
   const runs = compared.records.filter((record) => record.variant.name === variant);
   if (runs.length === 0) return [];
@@ -64,11 +72,14 @@ export function rankProblems(variant: string, compared: DecidedComparison): Prob
   const outage = stop && ({ kind: 'outage', ...stop } as const);
   const slow = countSlowRequests(variant, runs, compared);
   const failed = findFailedRequests(runs, slow, compared);
+  const lastCopy = findLastCopy(longRunRecords(runs));
   return [
     findLostData(runs),
     ...(outage && unreadable && !explains(outage, unreadable) ? [unreadable, outage] : [outage, unreadable]),
+    findLackOfRoom(variant, runs),
     failed?.isMinor ? undefined : failed,
-    slow > 0 && !runs[0]?.longRun ? ({ kind: 'requests-slow', requests: slow } as const) : undefined,
+    slow > 0 ? ({ kind: 'requests-slow', requests: slow, ...shareOfWindow(slow, runs) } as const) : undefined,
+    lastCopy && ({ kind: 'last-copy', ...lastCopy } as const),
     findUnfinishedRepair(runs),
     failed?.isMinor ? failed : undefined,
   ].filter((problem) => problem !== undefined);
@@ -82,7 +93,7 @@ export function worstOf([first]: readonly Problem[]): Problem | undefined {
 /** The requests by which clients felt the worst problem. The lines on harm, cause and place are about those. */
 export function requestsOfWorst(problems: readonly Problem[]): 'failed' | 'slow' | undefined {
   const worst = worstOf(problems);
-  if (worst === undefined || worst.kind === 'under-replicated') return undefined;
+  if (worst === undefined || worst.kind === 'under-replicated' || worst.kind === 'last-copy') return undefined;
   const hasFailures = problems.some(({ kind }) => kind === 'requests-failed');
   return hasFailures && worst.kind !== 'requests-slow' ? 'failed' : 'slow';
 }
@@ -127,6 +138,19 @@ function figureOf(run: RunRecord, name: string): number {
 function countSeeds(runs: readonly RunRecord[], isHit: (run: RunRecord) => boolean): SeedCount | undefined {
   const seeds = runs.filter(isHit).length;
   return seeds === 0 ? undefined : { seeds, allSeeds: runs.length };
+}
+
+function findLackOfRoom(variant: string, runs: readonly RunRecord[]): Problem | undefined {
+  const seeds = longRunRecords(runs);
+  const worst = pickWorstRun(seeds, [variant]);
+  const { kind, isSure = false } = (worst && findLongRunFailure(worst, seeds)) ?? {};
+  if (kind !== 'misfit' && kind !== 'full') return undefined;
+  return { kind: 'no-room', isSure, fullAtMs: kind === 'full' ? worst?.longRun.firstFull?.atMs : undefined };
+}
+
+function shareOfWindow(requests: number, runs: readonly RunRecord[]): { worstShare?: number } {
+  const sentIn = ({ operations }: RunRecord) => operations.find(({ op }) => op === 'all')?.requests ?? requests;
+  return runs[0]?.longRun ? { worstShare: Math.min(1, requests / mean(runs.map(sentIn))) } : {};
 }
 
 function findLostData(runs: readonly RunRecord[]): Problem | undefined {

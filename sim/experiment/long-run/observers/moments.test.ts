@@ -9,6 +9,7 @@ import { type ClusterCondition, contentionOf, MomentTracker } from './moments.ts
 const CALM: ClusterCondition = {
   perS: 100,
   utilisation: 0.3,
+  slowdown: 0,
   contention: 0,
   copiedBytesPerS: 0,
   underReplicated: 0,

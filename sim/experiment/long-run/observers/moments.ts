@@ -2,7 +2,7 @@ import { itemAt } from '../../../collections.ts';
 import { ln } from '../../../math.ts';
 import type { TrafficCourse, TrafficSlice } from '../../../traffic/course/traffic-course.ts';
 import type { ModelTransfer } from '../model/model-transfers.ts';
-import { type Moment, ratesOf } from '../moment.ts';
+import { type Moment, strainsOf } from '../moment.ts';
 
 /**
  * A later moment must be this much harder to replace an earlier one; otherwise rounding would decide between equals.
@@ -16,13 +16,13 @@ const ROUNDING = 1e-9;
 const LEVEL_WIDTH = 0.05;
 
 /** The cluster during a period in which it does not change. */
-export interface ClusterCondition extends Pick<Moment, 'utilisation' | 'replicaBytes' | 'snapshot'> {
+export interface ClusterCondition extends Pick<Moment, 'utilisation' | 'slowdown' | 'replicaBytes' | 'snapshot'> {
   /** The mean request rate, at which `utilisation` and `contention` hold. */
   readonly perS: number;
   readonly contention: number;
   readonly copiedBytesPerS: number;
   readonly underReplicated: number;
-  /** Whether replicas are missing, or data moves for another reason than heat. */
+  /** Whether replicas are missing, a disk is slow, or data moves for another reason than heat. */
   readonly isUnderFault: boolean;
   /** The share of each load's requests that need a partition which cannot serve them. */
   readonly failing: readonly number[];
@@ -72,7 +72,7 @@ export class MomentTracker {
   readonly fromMs: number;
   readonly #levels = new Map<string, Level>();
   readonly #busiest = new HighestScore(MIN_COPYING_GAIN);
-  /** One for the utilisation, and one for each rate. */
+  /** One for each strain. */
   readonly #hardest: HighestScore[] = [];
   readonly #underFault = new HighestScore();
   readonly #afterwards = { hardest: new HighestScore(), lightest: new HighestScore() };
@@ -167,7 +167,12 @@ export class MomentTracker {
   #offer(moment: Moment, { perS, contention, copiedBytesPerS, underReplicated, isUnderFault }: ClusterCondition): void {
     const { utilisation, intensity, isDisturbed } = moment;
     const hardship = [utilisation, Number(isDisturbed), contention];
-    for (const [i, score] of [hardship, ...ratesOf(intensity).map((rate) => [rate, ...hardship])].entries()) {
+    for (const [i, score] of [
+      hardship,
+      ...strainsOf(moment)
+        .slice(1)
+        .map((rate) => [rate, ...hardship]),
+    ].entries()) {
       this.#hardest[i] ??= new HighestScore();
       itemAt(this.#hardest, i).offer(moment, score);
     }
@@ -182,7 +187,7 @@ export class MomentTracker {
     const { perS, hotKeyPerS, byLoad, mixPerS } = intensity;
     const sizes = [utilisation + ROUNDING, perS].map((value) => Math.round(ln(value) / LEVEL_WIDTH));
     const quarters = [hotKeyPerS, ...byLoad, ...mixPerS].map((rate) => Math.ceil((4 * rate) / perS));
-    const key = `${isDisturbed} ${sizes} ${quarters}`;
+    const key = `${isDisturbed} ${moment.slowdown} ${sizes} ${quarters}`;
     const none = () => ({ sent: byLoad.map(() => 0), servable: byLoad.map(() => 0) });
     const level = this.#levels.get(key) ?? {
       moment,
@@ -196,13 +201,14 @@ export class MomentTracker {
 }
 
 export function momentOf(condition: ClusterCondition, slice: TrafficSlice, atMs: number): Moment {
-  const { utilisation, perS, copiedBytesPerS, underReplicated, replicaBytes, snapshot } = condition;
+  const { utilisation, slowdown, perS, copiedBytesPerS, underReplicated, replicaBytes, snapshot } = condition;
   return {
     atMs,
     trafficAtMs: slice.atMs,
     intensity: slice.intensity,
     utilisation: (utilisation * slice.intensity.perS) / perS,
     isDisturbed: copiedBytesPerS + underReplicated > 0,
+    slowdown,
     replicaBytes,
     snapshot,
   };

@@ -14,17 +14,20 @@ export function playableTransfers(copies: readonly ModelTransfer[], { moves }: M
 
 export function initialSnapshot({ owners, disks }: InitialClusterState): LongRunSnapshot {
   const down = disks.filter(({ standby }) => standby).map(({ id }) => id);
-  return { owners, readers: [], down: down.sort(), transfers: [] };
+  return { owners, readers: [], down: down.sort(), slowDisks: [], transfers: [] };
 }
 
 /** Notes the cluster as it is now. Few moments get a window, so the snapshot is built only when it is asked for. */
 export function captureSnapshot(
   { map, moves }: MetadataState,
-  nodes: Iterable<ModelNode>,
+  nodes: readonly ModelNode[],
   copies: readonly ModelTransfer[],
   diskRate: number | undefined,
 ): () => LongRunSnapshot {
-  const stopped = [...nodes].filter(({ process }) => process !== 'serving').map(({ disk }) => disk.id);
+  const stopped = nodes.filter(({ process }) => process !== 'serving').map(({ disk }) => disk.id);
+  const slow = nodes
+    .filter(({ slowdown }) => slowdown > 1)
+    .map(({ disk, slowdown }) => ({ node: disk.id, factor: slowdown }));
   const transfers = copies.map(({ order: { partition, transferId }, to, sources, bytesPerS }): StagedTransfer => {
     const senders = sources.map(({ disk }) => disk.id);
     return { partition, from: moves.get(transferId)?.from, to: to.disk.id, senders, bytesPerS };
@@ -43,6 +46,7 @@ export function captureSnapshot(
         readers.filter((node) => !down.includes(node)).map((node) => ({ partition, node })),
       ),
       down,
+      slowDisks: slow.filter(({ node }) => !down.includes(node)),
       transfers: diskRate === undefined ? transfers : withinRate(transfers, diskRate),
     };
   };

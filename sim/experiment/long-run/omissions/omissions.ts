@@ -32,6 +32,7 @@ export interface FoundOmission {
 const OMISSIONS: readonly ((played: PlayedRun) => FoundOmission | false | undefined)[] = [
   findLostServers,
   findColdCaches,
+  findGrayNodes,
   findMissedWrites,
   findUnknownGrowth,
   findLatePhases,
@@ -67,6 +68,12 @@ function findColdCaches({ input: { scenario }, run }: PlayedRun): FoundOmission 
   });
   const turns = (figure: string) => about(...OF_CLIENTS)(figure) || definitionOf(figure).needs === 'cache';
   return hasReadCache(scenario.cluster) && isCold && { facts: { what: 'cold-caches' }, turns };
+}
+
+function findGrayNodes({ run }: PlayedRun): FoundOmission | false {
+  const hasSlowDisk = run.script.faults.windows().some(({ kind }) => kind === 'slow-disk');
+  const holdsUpRepair = run.copies.repairedBytes > 0 && run.bounds.longestFirst(0).some(({ why }) => why === 'slow');
+  return hasSlowDisk && holdsUpRepair && { facts: { what: 'gray-nodes' }, turns: about('moves') };
 }
 
 function findMissedWrites({ run, input }: PlayedRun): FoundOmission | false {

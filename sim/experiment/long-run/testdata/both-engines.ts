@@ -56,6 +56,15 @@ const load = (rate: number, prefix: string, more?: object) => ({
 const each = (group: string, names: string[], row: (name: string) => object) =>
   Object.fromEntries(names.map((name) => [`${group}/${name}`, row(name)]));
 
+const repairBesideSlowDisk = (blockBytes: number, keys: number, disk = 'data-2') => ({
+  duration: '90s',
+  'cluster.data.disk.capacity': 4e9,
+  'cluster.settings.client.blockBytes': blockBytes,
+  'cluster.settings.metadata': { replaceAfterMs: 1_000, transfers: { clientP99LimitMs: 1e6 } },
+  traffic: { ...BASE.traffic, rate: 3, sizes: blockBytes, keys: { ...BASE.traffic.keys, count: keys } },
+  faults: [at(1, 'slow-disk', disk, { factor: 10 }), at(3, 'crash', 'data-5')],
+});
+
 /** Each row changes `BASE`, by the paths of its settings. */
 export const ROWS: Record<string, object> = {
   'fault/none': {},
@@ -236,6 +245,17 @@ export const ROWS: Record<string, object> = {
     'traffic.rate': 3,
     faults: drain,
   },
+  'slow-disk/small-blocks': repairBesideSlowDisk(BLOCK, 4_000),
+  'slow-disk/large-blocks': repairBesideSlowDisk(16 * BLOCK, 600),
+  'slow-disk/busy': { ...repairBesideSlowDisk(BLOCK, 4_000), 'traffic.rate': 130 },
+  'slow-disk/round-robin': {
+    ...repairBesideSlowDisk(BLOCK, 4_000),
+    'traffic.rate': 130,
+    'cluster.balancer': 'round-robin',
+  },
+  'slow-disk/writes': { ...repairBesideSlowDisk(BLOCK, 4_000), ...writes, 'traffic.rate': 60 },
+  'slow-disk/sender': repairBesideSlowDisk(BLOCK, 4_000, 'data-1'),
+  'slow-disk/nothing-moves': { faults: [at(3, 'slow-disk', 'data-2', { factor: 30 })] },
   'time/late-load': {
     ...slow,
     duration: '120s',

@@ -166,9 +166,9 @@ class WindowRun {
     const kernel = this.#kernel;
     const cluster = this.#cluster;
     const observation = this.#observation;
-    const registry = faultRegistry(() => cluster);
-    const faults = new FaultInjector(cluster.world, registry, []);
+    const faults = this.#faultsOfMoment();
     observation.begin(originMs, faults);
+    faults.arm(originMs);
     for (const id of this.#moment.down) if (cluster.world.has(id)) observation.onEvent(id, ALREADY_DOWN);
     const loads = observation.keys.watched(this.#plan.loads((purpose) => kernel.stream(purpose)));
     const onLoadOperation = observation.onLoadOperation.bind(observation);
@@ -186,20 +186,27 @@ class WindowRun {
   }
 
   playFaults(originMs: number, faults: TrialScenario['faults'], forMs: number): EndedOperation[] {
-    const registry = faultRegistry(() => this.#cluster);
     const ended: EndedOperation[] = [];
     this.#onOperation = (operation) => ended.push(operation);
-    new FaultInjector(this.#cluster.world, registry, toFaultSpecs(faults, registry)).arm(originMs);
+    this.#faultsOfMoment(faults).arm(originMs);
     this.#repeatTraffic(originMs)(originMs + forMs);
     return ended;
   }
 
   playUntilSettled(originMs: number, settledMs: number): number | undefined {
+    this.#faultsOfMoment().arm(originMs);
     const playUntil = this.#repeatTraffic(originMs);
     playUntil(originMs + SETTLING_MS);
     const earlyBytes = this.#copiedBytes;
     playUntil(originMs + SETTLING_MS + settledMs);
     return this.#isThrottled ? (1_000 * (this.#copiedBytes - earlyBytes)) / settledMs : undefined;
+  }
+
+  #faultsOfMoment(more: TrialScenario['faults'] = []): FaultInjector {
+    const { slowDisks = [] } = this.#moment;
+    const slow = slowDisks.map(({ node, factor }) => ({ kind: 'slow-disk', target: node, factor, at: 0 }));
+    const registry = faultRegistry(() => this.#cluster);
+    return new FaultInjector(this.#cluster.world, registry, toFaultSpecs([...slow, ...more], registry));
   }
 
   /** Returns a function that plays the traffic again and again until some time, without the recorder. */

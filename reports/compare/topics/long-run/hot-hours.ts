@@ -1,0 +1,127 @@
+import { groupBy, meanOf, sumOf } from '../../../../sim/collections.ts';
+import {
+  HIGH_UTILISATION,
+  type LongRunRecord,
+  type ModelledLoad,
+  nonZeroSpans,
+} from '../../../../sim/record/schema.ts';
+
+/** Clients or copying count as the sole cause from this share of a device's load on. */
+const MIN_SOLE_SHARE = 0.75;
+/** A hot key is the cause if it draws this share of all requests. */
+const MIN_KEY_SHARE = 0.1;
+/** The traffic is at a peak from this multiple of its mean rate on. */
+const MIN_PEAK = 1.2;
+
+/** A disk, or a link in its busier direction, with percentages for each bucket of the run. */
+export interface ModelledDevice {
+  readonly resource: 'disk' | 'link' | 'uplink';
+  readonly id: string;
+  readonly name: string;
+  readonly clients: readonly number[];
+  readonly copying: readonly number[];
+  readonly all: readonly number[];
+}
+
+export interface HotPeriod {
+  readonly startMs: number;
+  readonly endMs: number;
+}
+
+/** The devices of one kind that were hot for one reason, over a whole long run. */
+export interface HotHours {
+  readonly resource: ModelledDevice['resource'];
+  readonly cause: 'slow-disk' | 'hot-key' | 'peak' | 'clients' | 'copying' | 'both';
+  /** The longest hot first. */
+  readonly devices: readonly { readonly id: string; readonly name: string; readonly periods: readonly HotPeriod[] }[];
+  readonly periods: readonly HotPeriod[];
+  /** The mean shares of the hot devices' time, and the highest request rate meanwhile. */
+  readonly clients: number;
+  readonly copying: number;
+  readonly requestsPerS: number;
+}
+
+export function modelledDevices({ disks, links }: ModelledLoad): ModelledDevice[] {
+  const withTotal = <Parts extends Pick<ModelledDevice, 'clients' | 'copying'>>(parts: Parts) => ({
+    ...parts,
+    all: parts.clients.map((percent, i) => Math.min(100, percent + (parts.copying[i] ?? 0))),
+  });
+  const byOwner = groupBy(links.map(withTotal), ({ resource, name }) => `${resource} of ${name}`);
+  const merged = [...byOwner].flatMap(([id, [first, second]]) => {
+    if (first === undefined) return [];
+    const busier = first.all.map((percent, i) => (second && (second.all[i] ?? 0) > percent ? second : first));
+    const partOf = (part: 'clients' | 'copying') => busier.map((each, i) => each[part][i] ?? 0);
+    return withTotal({
+      resource: first.resource,
+      id,
+      name: first.name,
+      clients: partOf('clients'),
+      copying: partOf('copying'),
+    });
+  });
+  return [...disks.map((disk) => withTotal({ ...disk, resource: 'disk' as const })), ...merged];
+}
+
+/** Finds what was hot over a long run, the most device time first. A disk is also hot while a fault slows it. */
+export function findHotHours({ load, events, servedMs = Infinity }: LongRunRecord): HotHours[] {
+  if (load === undefined) return [];
+  const { widthMs, requestsPerS, hotKeyPerS } = load;
+  const meanPerS = meanOf(requestsPerS) ?? 0;
+  const slowdowns = events.flatMap(({ atMs, fault }) => (fault?.kind === 'slow-disk' ? { atMs, ...fault } : []));
+  const causeAt = ({ id, clients, all }: ModelledDevice, i: number): HotHours['cause'] | undefined => {
+    const isSlow = slowdowns.some(
+      ({ atMs, endMs = Infinity, targets }) => targets.includes(id) && atMs < (i + 1) * widthMs && endMs > i * widthMs,
+    );
+    if (isSlow) return 'slow-disk';
+    if ((all[i] ?? 0) < 100 * HIGH_UTILISATION) return undefined;
+    const clientShare = (clients[i] ?? 0) / (all[i] ?? 1);
+    if (clientShare < MIN_SOLE_SHARE) return 1 - clientShare < MIN_SOLE_SHARE ? 'both' : 'copying';
+    if ((hotKeyPerS[i] ?? 0) >= MIN_KEY_SHARE * (requestsPerS[i] ?? 0)) return 'hot-key';
+    return (requestsPerS[i] ?? 0) >= MIN_PEAK * meanPerS ? 'peak' : 'clients';
+  };
+  const cells = modelledDevices(load).flatMap((device) =>
+    device.all.flatMap((_, bucket) => {
+      const cause = causeAt(device, bucket);
+      return cause ? { device, bucket, cause } : [];
+    }),
+  );
+  const periodsOf = (some: typeof cells) => {
+    const marks = requestsPerS.map(() => 0);
+    for (const { bucket } of some) marks[bucket] = 1;
+    return nonZeroSpans(marks).map(({ from, to }) => ({
+      startMs: from * widthMs,
+      endMs: Math.min(servedMs, to * widthMs),
+    }));
+  };
+  return largestGroups(cells, ({ device, cause }) => `${device.resource} ${cause}`).map(({ first, members }) => {
+    const shareOf = (part: 'clients' | 'copying') =>
+      sumOf(members, ({ device, bucket }) => device[part][bucket] ?? 0) / members.length / 100;
+    return {
+      resource: first.device.resource,
+      cause: first.cause,
+      devices: largestGroups(members, ({ device }) => device).map((own) => {
+        return { id: own.first.device.id, name: own.first.device.name, periods: periodsOf(own.members) };
+      }),
+      periods: periodsOf(members),
+      clients: shareOf('clients'),
+      copying: shareOf('copying'),
+      requestsPerS: members.reduce((most, { bucket }) => Math.max(most, requestsPerS[bucket] ?? 0), 0),
+    };
+  });
+}
+
+export function describeHotCause({ cause }: Pick<HotHours, 'cause'>): string {
+  return {
+    'slow-disk': 'a slow disk',
+    'hot-key': 'a hot key',
+    peak: 'a peak of the traffic',
+    clients: 'the clients’ requests',
+    copying: 'copying',
+    both: 'copying on top of requests',
+  }[cause];
+}
+
+function largestGroups<T>(items: readonly T[], keyOf: (item: T) => unknown) {
+  const groups = [...groupBy(items, keyOf).values()].sort((a, b) => b.length - a.length);
+  return groups.flatMap((members) => members.slice(0, 1).map((first) => ({ first, members })));
+}

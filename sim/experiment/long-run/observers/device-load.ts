@@ -1,0 +1,106 @@
+import { roundValue } from '../../../record/round.ts';
+import type { ModelledLoad } from '../../../record/schema.ts';
+import type { SharedResource, TransferCostModel } from '../model/hardware.ts';
+import type { ModelCluster } from '../model/model-cluster.ts';
+import type { ModelTransfer } from '../model/model-transfers.ts';
+
+/** The run's length is not known beforehand, so the buckets double in width whenever they would be more than this. */
+const MAX_BUCKETS = 128;
+/** Doubling this width leads to whole hours. */
+const FIRST_WIDTH_MS = 3_600_000 / 16_384;
+/** A link that never gets this busy is not recorded. */
+const MIN_LINK_PERCENT = 1;
+
+/** Two quantities, each summed over the time of each bucket. */
+type Sums = readonly [Float64Array, Float64Array];
+
+/** Records how busy clients and copying keep each disk, link and uplink over a long run. */
+export class DeviceLoadRecorder {
+  readonly #cluster: ModelCluster;
+  readonly #hardware: TransferCostModel;
+  /** For a device, the clients' and the copying's share. For the traffic, all requests and those of a hot key. */
+  readonly #sums = new Map<SharedResource | 'traffic', Sums>();
+  #widthMs = FIRST_WIDTH_MS;
+  #chargedMs = 0;
+
+  constructor(cluster: ModelCluster, hardware: TransferCostModel) {
+    this.#cluster = cluster;
+    this.#hardware = hardware;
+  }
+
+  /** Counts the time since the last call, in which the cluster was as it is now. */
+  chargeUntil(toMs: number, running: readonly ModelTransfer[]): void {
+    if (toMs <= this.#chargedMs) return;
+    while (toMs > MAX_BUCKETS * this.#widthMs) this.#widen();
+    const copying = new Map<SharedResource, number>();
+    for (const { loads, bytesPerS } of running)
+      for (const { resource, factor, unhurriedFactor = factor } of loads)
+        copying.set(resource, (copying.get(resource) ?? 0) + unhurriedFactor * bytesPerS);
+    const { perS, typical } = this.#cluster.step;
+    this.#add('traffic', perS, typical.intensity.hotKeyPerS, toMs);
+    for (const device of this.#hardware.devices) {
+      if (device.kind === 'backfillRate') continue;
+      const ofCopying = Math.min(device.capacity, copying.get(device) ?? 0);
+      this.#add(device, Math.max(0, Math.min(1 - ofCopying, device.clientShare)), ofCopying, toMs);
+    }
+    this.#chargedMs = toMs;
+  }
+
+  finish(endMs: number): ModelledLoad {
+    this.chargeUntil(endMs, []);
+    const widthMs = this.#widthMs;
+    const meansOf = (sums: Float64Array) =>
+      Array.from(
+        sums.subarray(0, Math.ceil(endMs / widthMs)),
+        (sum, i) => sum / Math.min(widthMs, this.#chargedMs - i * widthMs),
+      );
+    const partsOf = (device: SharedResource) => {
+      const [clients = [], copying = []] = this.#sumsOf(device).map((sums) =>
+        meansOf(sums).map((share) => Math.round(100 * share)),
+      );
+      return { clients, copying };
+    };
+    const [requestsPerS = [], hotKeyPerS = []] = this.#sumsOf('traffic').map((sums) => meansOf(sums).map(roundValue));
+    const links = [...this.#hardware.devices].flatMap((device) => {
+      const { kind: resource, direction, name } = device;
+      return direction && (resource === 'link' || resource === 'uplink')
+        ? { resource, direction, name, ...partsOf(device) }
+        : [];
+    });
+    return {
+      widthMs,
+      requestsPerS,
+      hotKeyPerS,
+      disks: Array.from(this.#cluster.nodes.values(), ({ disk }) => {
+        const { id, name, zone, rack, host } = disk;
+        return { id, name, zone, rack, host, ...partsOf(this.#hardware.diskOf(disk)) };
+      }),
+      links: links.filter(({ clients, copying }) => Math.max(...clients, ...copying) >= MIN_LINK_PERCENT),
+    };
+  }
+
+  #add(key: SharedResource | 'traffic', first: number, second: number, toMs: number): void {
+    if (first + second === 0) return;
+    const sums = this.#sumsOf(key);
+    const widthMs = this.#widthMs;
+    for (let i = Math.floor(this.#chargedMs / widthMs); i * widthMs < toMs; i++) {
+      const ms = Math.min(toMs, (i + 1) * widthMs) - Math.max(this.#chargedMs, i * widthMs);
+      sums[0][i] = (sums[0][i] ?? 0) + first * ms;
+      sums[1][i] = (sums[1][i] ?? 0) + second * ms;
+    }
+  }
+
+  #sumsOf(key: SharedResource | 'traffic'): Sums {
+    const known = this.#sums.get(key);
+    if (known !== undefined) return known;
+    const sums = [new Float64Array(MAX_BUCKETS), new Float64Array(MAX_BUCKETS)] as const;
+    this.#sums.set(key, sums);
+    return sums;
+  }
+
+  #widen(): void {
+    this.#widthMs *= 2;
+    for (const sums of [...this.#sums.values()].flat())
+      for (let i = 0; i < MAX_BUCKETS; i++) sums[i] = (sums[2 * i] ?? 0) + (sums[2 * i + 1] ?? 0);
+  }
+}
