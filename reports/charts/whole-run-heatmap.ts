@@ -19,7 +19,7 @@ export const wholeRunHeatmap: Chart = {
   title: () => 'Which disk or link is hot, and when? (whole run, modelled)',
   look: (_page, { part }) =>
     `Colour: ${COLOURS[part]}. Dashed lines mark the faults, and the windows in which requests were measured. ` +
-    'A link has a row only if it gets half full.',
+    'Of the links, only the busiest have a row.',
   switches: () => [
     { name: 'part', label: 'Load of', options: LOAD_PARTS.map((part) => ({ value: part, label: part })) },
   ],

@@ -82,7 +82,7 @@ export function formatRunMoment(atMs: number, runMs = Infinity): string {
 }
 
 export function formatHotSpan({ startMs, endMs, hasPause, window }: HotSpan): string {
-  if (window !== undefined) return formatRunMoment(window.atMs, window.runMs);
+  if (window !== undefined) return window.atMs === 0 ? 'from the start' : formatRunMoment(window.atMs, window.runMs);
   const from = formatMs(startMs);
   const to = formatMs(endMs);
   return hasPause ? `on and off between ${from} and ${to}` : `from ${from} to ${to}`;

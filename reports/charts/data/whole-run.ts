@@ -16,13 +16,15 @@ import { timeAxis } from './time-axis.ts';
 
 const MAX_DISKS = 40;
 const MAX_LINKS = 8;
+/** Below this utilisation, a row would have the colour of an idle one. */
+const MIN_LINK_PERCENT = 10;
 /** The limit on cells over all variants, for each part of the load. */
 const MAX_CELLS = 14_000;
 /** More marks than this, as a failure log has, would hide the cells. */
 const MAX_EVENTS = 40;
 
 /** The heatmaps of whole long runs, on one time axis; null unless all records have that load. */
-export function wholeRunData(records: readonly RunRecord[]) {
+export function wholeRunData(records: readonly Pick<RunRecord, 'longRun'>[]) {
   const runs = records.flatMap(({ longRun }) => (longRun?.load ? { ...longRun, load: longRun.load } : []));
   if (runs.length < records.length) return null;
   const durationMs = Math.max(...runs.map(({ servedMs = 0 }) => servedMs));
@@ -62,10 +64,12 @@ function windowMarks({ windows = [], windowAtMs, servedMs = Infinity }: LongRunR
   }));
 }
 
-/** The links and uplinks at which requests or copies may queue, the busiest first. */
+/** The links and uplinks that are busier than any disk, or at which requests may queue; the busiest first. */
 export function busyLinks(devices: readonly ModelledDevice[]): ModelledDevice[] {
+  const ofDisks = devices.map(({ resource, all }) => (resource === 'disk' ? Math.max(...all) : 0));
+  const minPercent = Math.min(100 * QUEUEING_UTILISATION, Math.max(MIN_LINK_PERCENT, ...ofDisks));
   return devices
-    .filter(({ resource, all }) => resource !== 'disk' && Math.max(...all) >= 100 * QUEUEING_UTILISATION)
+    .filter(({ resource, all }) => resource !== 'disk' && Math.max(...all) >= minPercent)
     .sort((a, b) => sum([...b.all]) - sum([...a.all]))
     .slice(0, MAX_LINKS);
 }

@@ -1,5 +1,8 @@
 import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
 
+/** A p99 that rises by this factor needs an explanation, even if it misses no objective. */
+const MIN_STEEP_RISE = 5;
+
 export type RecordWithLongRun = RunRecord & { readonly longRun: LongRunRecord };
 
 export function longRunRecords(records: readonly RunRecord[]): readonly RecordWithLongRun[] {
@@ -103,5 +106,11 @@ export function concernsData({ longRun, figures }: RecordWithLongRun): boolean {
   const hasFault = events.some(({ fault }) => fault !== undefined && fault.kind !== 'slow-disk');
   return Boolean(
     hasFault || bounds.length > 0 || obstacle || addedBytes || firstFull || figures['timeToFullRedundancyMs']?.value,
+  );
+}
+
+export function hasSteepLatencyRise({ figures }: Pick<RunRecord, 'figures'>): boolean {
+  return ['get', 'put'].some(
+    (op) => (figures[`${op}P99Ms`]?.value ?? 0) >= MIN_STEEP_RISE * (figures[`${op}P99BeforeMs`]?.value ?? Infinity),
   );
 }

@@ -122,6 +122,16 @@ describe('a planted bottleneck', () => {
       expect([cured.answer.scorecard.fitness.fit, cured.answer.bottlenecks]).toEqual([['only'], []]);
       expect(cured.record.figures['availability']?.value).toBe(1);
     });
+
+  for (const [i, [role, resource, op, plant, , words]] of PLANTED.entries())
+    it(`is the same in a long run: ${role ?? 'rack'}, ${resource}, ${op}`, {
+      tags: i % 4 === 0 ? [] : 'full',
+    }, async () => {
+      const { answer, where } = await play(plant, { 'traffic.mix': { [op]: 1 }, 'cluster.stored': '30%' });
+      expect(where).toMatch(words);
+      expect(answer.bottlenecks).toMatchObject([{ role, resource }]);
+      expect(answer.headline).not.toMatch(/repair/);
+    });
 });
 
 it.each(['get', 'put'])('measures what the estimate of demand foresees, under %ss', async (op) => {

@@ -1,6 +1,5 @@
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
 import { countWithNoun, formatBytes, formatMs, formatPercent, formatValue } from '../../../answer/format.ts';
-import { formatRunTime } from '../long-run/sentences.ts';
 import type { LongOutage } from './incident-impact.ts';
 import type { Problem, ProblemFacts, SeedCount } from './ranking.ts';
 
@@ -36,6 +35,10 @@ export function describeOutage({ ms, isTotal, atLeast }: LongOutage): string {
 /** Requests are said to fail, since "lost" would suggest lost data. */
 export function describeFailures(count: number, isOfWrites = false): string {
   return `${formatValue(count, 'count')} ${isOfWrites ? 'write' : 'request'}${count === 1 ? ' fails' : 's fail'}`;
+}
+
+export function formatRunTime(atMs: number): string {
+  return atMs === 0 ? 'from the start' : `after ${formatMs(atMs)}`;
 }
 
 export function describeLackOfRoom({ isSure, fullAtMs }: ProblemFacts['no-room']): string {

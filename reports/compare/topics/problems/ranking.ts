@@ -11,8 +11,8 @@ import { isMetOnEverySeed } from '../../statistics/failures.ts';
 import type { TimeSpan } from '../../statistics/harm/incident.ts';
 import { doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
 import { failedReadsIn, harmedRequests, isHarmedRequestsFigure } from '../../statistics/harmed-requests.ts';
+import { findLastCopy, findLongRunFailure, type LastCopy } from '../../statistics/long-run-ending.ts';
 import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
-import { findLastCopy, findLongRunFailure, type LastCopy } from '../long-run/ending.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { findIncidentImpact, findLongOutage, type LongOutage, MIN_SLOW_REQUESTS } from './incident-impact.ts';
 

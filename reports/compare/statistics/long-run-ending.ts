@@ -5,7 +5,7 @@ import {
   isOverfull,
   lacksRoom,
   type RecordWithLongRun,
-} from '../../statistics/long-runs.ts';
+} from './long-runs.ts';
 
 /** The way in which a long run fails. `isSure` means that every seed fails so, and the disk fills are no estimate. */
 export interface LongRunFailure {

@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest';
+import { answerComparison, findHotHours } from '../../../reports/compare/answer.ts';
+import { wholeRunHotspotsSection } from '../../../reports/page/sections/hotspot-table.ts';
+import { HOUR_MS, playScenario, TB } from '../../experiment/long-run/testdata/runs.ts';
+import { comparisonOf } from '../audit/in-process.ts';
+
+const DISK = { seek: '10ms', bandwidthPerS: 100e6, capacity: 4 * TB };
+const lose = (target: string, at = '1h') => ({ kind: 'crash', mode: 'machine', target, at });
+const slow = { kind: 'slow-disk', target: 'data-5', factor: 5, at: '1h' };
+
+async function play({ cluster, traffic, ...rest }: Record<string, unknown>) {
+  const record = await playScenario({
+    duration: '4s',
+    cluster: { data: { count: 9, disk: DISK }, partitions: 64, stored: '25%', ...Object(cluster) },
+    traffic: { rate: 9, sizes: 1_000, keys: { count: 500, popularity: { kind: 'uniform' } }, ...Object(traffic) },
+    ...rest,
+  });
+  const run = record.longRun ?? expect.fail('no long run');
+  const { headline, lines } = answerComparison({ comparison: comparisonOf([record], 'default'), records: [record] });
+  const said = Object.fromEntries(lines.map(({ label, text }) => [label, text]));
+  return { record, run, headline, said, hot: findHotHours(run) };
+}
+
+describe('what holds the moves up', () => {
+  it('is a slow disk', async () => {
+    const { said, hot } = await play({ faults: [lose('data-2'), slow] });
+    expect(said['moves']).toMatch(/the disk of data-5 holds them up for .*, because it is slow/);
+    expect(hot[0]).toMatchObject({ cause: 'slow-disk', devices: [{ id: 'data-5' }] });
+  });
+
+  it('is the one disk that joins', async () => {
+    const cluster = { data: { count: 9, standby: 1, disk: DISK } };
+    const { said, headline } = await play({ cluster, faults: [{ kind: 'add-nodes', target: 'data-10', at: '1h' }] });
+    expect(headline).toMatch(/^The moves take/);
+    expect(said['moves']).toMatch(/the disk of data-10 holds them up .* has the most to take in/);
+    expect(said['setup']).toMatch(/^9 data nodes/);
+    expect(said['where'] ?? '').not.toMatch(/full/);
+  });
+
+  it('is a thin uplink, which is busy for as long as its bytes take', async () => {
+    const { said, run, record } = await play({
+      cluster: { network: { rackUplinkPerS: 20e6 } },
+      faults: [lose('data-2')],
+    });
+    expect(said['moves']).toMatch(/the uplink of rack b.* holds them up/);
+    const { links = [], widthMs = 0 } = run.load ?? {};
+    const percents = links.flatMap((link) =>
+      link.resource === 'uplink' && link.direction === 'in' ? link.copying : [],
+    );
+    const bytes = (percents.reduce((a, b) => a + b) / 100) * (widthMs / 1_000) * 20e6;
+    expect(bytes / Number(record.figures['bytesMoved']?.value)).toBeCloseTo(1, 2);
+    expect(wholeRunHotspotsSection({ shown: [record] })?.text).toMatch(/>copying<.*>uplink of b/);
+  });
+
+  it('is the clients at noon', async () => {
+    const { said, hot } = await play({
+      duration: '24h',
+      cluster: { data: { count: 9, disk: { ...DISK, seek: '200ms' } }, stored: '2%' },
+      traffic: { rate: 18, phases: [{ kind: 'diurnal', period: '24h', swing: 0.8 }] },
+      faults: [lose('data-2', '10h')],
+    });
+    expect(said['moves']).toMatch(/is busy with clients/);
+    const periods = hot.find(({ cause }) => cause === 'peak')?.periods ?? [];
+    expect(periods.filter(({ startMs, endMs }) => startMs < 12 * HOUR_MS && endMs > 12 * HOUR_MS)).toHaveLength(1);
+  });
+});
+
+it('plays a slow disk for its written time, although nothing moves', async () => {
+  const { hot, headline, record } = await play({ duration: '4h', faults: [{ ...slow, duration: '2h' }] });
+  const { startMs = 0, endMs = 0 } = hot[0]?.periods[0] ?? {};
+  expect([startMs / HOUR_MS, endMs / HOUR_MS]).toEqual([expect.closeTo(1, 1), expect.closeTo(3, 1)]);
+  expect(record.figures['getP99Ms']?.value).toBeGreaterThan(2 * Number(record.figures['getP99AfterMs']?.value));
+  expect(headline).not.toMatch(/repair/);
+});
+
+it('says how much data a second failure leaves with one copy', async () => {
+  const { headline, run } = await play({ faults: [lose('data-1'), lose('data-2', '70min')] });
+  const gigabytes = Math.round((Number(run.closestCall?.partitions) * 9_000) / 3 / 64);
+  expect(headline).toMatch(
+    new RegExp(`^${gigabytes}\\sGB are down to their last copy for up to .*; redundancy is back`),
+  );
+  expect((await play({ faults: [lose('data-1'), lose('data-2', '2d')] })).headline).toMatch(/^Redundancy is back/);
+});
+
+it('says that the fullest disk got emptier, if an objective asks for it', async () => {
+  const cluster = { data: { count: 3, standby: 3, disk: DISK }, backfillRate: 20e6 };
+  const faults = [{ kind: 'add-nodes', target: ['data-4', 'data-5', 'data-6'], at: '1h' }];
+  const { said, headline } = await play({ cluster, faults, slo: { fullestDisk: '50%' } });
+  expect(said['where']).toMatch(/ends 1[\d.]+\s% full, against 25\s% at the start/);
+  expect(said['moves']).toMatch(/\(backfillRate\)/);
+  expect(headline).toMatch(/objective is met/);
+});
