@@ -16,8 +16,10 @@ it('has a row for each disk and busy link, split into clients and copying', () =
   expect(hotNodes?.[0]).toMatchObject({ id: 'data-1', start: 10, end: 14 });
 });
 
-it('shows a link that is busier than any disk', () => {
-  expect(dataOf([modelledDisk(1, hours(3))])?.heat.all.rows.map(({ id }) => id)).toContain('link of data-2');
+it('shows a link that is busy compared with the rest', () => {
+  const load = { ...MODELLED_DAY.load, disks: [modelledDisk(1, hours(40))], links: MODELLED_DAY.load.links.slice(2) };
+  const rows = wholeRunData([{ longRun: { ...MODELLED_DAY, load } }])?.variants[0]?.heat.all.rows;
+  expect(rows?.map(({ id }) => id)).toEqual(['data-1', 'link of data-2']);
 });
 
 it('keeps the faulty and the busiest of 1,000 disks, and quantiles of all', () => {

@@ -1,11 +1,6 @@
 import { sum } from 'simple-statistics';
 import { recordOf } from '../../../sim/collections.ts';
-import {
-  type LongRunRecord,
-  type ModelledLoad,
-  QUEUEING_UTILISATION,
-  type RunRecord,
-} from '../../../sim/record/schema.ts';
+import type { LongRunRecord, ModelledLoad, RunRecord } from '../../../sim/record/schema.ts';
 import { shorten } from '../../answer/format.ts';
 import { findHotHours, type ModelledDevice, modelledDevices } from '../../compare/answer.ts';
 import { binAxis, chooseBins, meanPerBin } from './bins.ts';
@@ -64,10 +59,9 @@ function windowMarks({ windows = [], windowAtMs, servedMs = Infinity }: LongRunR
   }));
 }
 
-/** The links and uplinks that are busier than any disk, or at which requests may queue; the busiest first. */
+/** The links and uplinks that get at least half as busy as the busiest device; the busiest first. */
 export function busyLinks(devices: readonly ModelledDevice[]): ModelledDevice[] {
-  const ofDisks = devices.map(({ resource, all }) => (resource === 'disk' ? Math.max(...all) : 0));
-  const minPercent = Math.min(100 * QUEUEING_UTILISATION, Math.max(MIN_LINK_PERCENT, ...ofDisks));
+  const minPercent = Math.max(MIN_LINK_PERCENT, ...devices.map(({ all }) => Math.max(...all) / 2));
   return devices
     .filter(({ resource, all }) => resource !== 'disk' && Math.max(...all) >= minPercent)
     .sort((a, b) => sum([...b.all]) - sum([...a.all]))

@@ -51,7 +51,7 @@ export function groupNodesIntoTiles(
     );
   const others = [
     ...(['gateway', 'metadata', 'client'] as const).map((role) => ({ name: role, members: ofRole(role) })),
-    ...['link', 'uplink'].map((role) => ({ name: `busiest ${role}s`, members: ofLinks(role) })),
+    ...['link', 'uplink'].map((role) => ({ name: `${role}s`, members: ofLinks(role) })),
   ].map(({ name, members }) => ({ name, tiles: tiles(members, members.length > MAX_BLOCKS ? 0 : LEVELS.length - 1) }));
   const blocks = domains.map(({ name, members }) => ({
     name: domains.length > 1 ? name : '',

@@ -44,10 +44,10 @@ describe('what holds the moves up', () => {
     });
     expect(said['moves']).toMatch(/the uplink of rack b.* holds them up/);
     const { links = [], widthMs = 0 } = run.load ?? {};
-    const percents = links.flatMap((link) =>
-      link.resource === 'uplink' && link.direction === 'in' ? link.copying : [],
-    );
-    const bytes = (percents.reduce((a, b) => a + b) / 100) * (widthMs / 1_000) * 20e6;
+    const seconds = (percent: number, i: number) =>
+      (percent * Math.min(widthMs, Number(run.servedMs) - i * widthMs)) / 1e5;
+    const incoming = links.filter(({ resource, direction }) => resource === 'uplink' && direction === 'in');
+    const bytes = 20e6 * incoming.flatMap(({ copying }) => copying.map(seconds)).reduce((a, b) => a + b);
     expect(bytes / Number(record.figures['bytesMoved']?.value)).toBeCloseTo(1, 2);
     expect(wholeRunHotspotsSection({ shown: [record] })?.text).toMatch(/>copying<.*>uplink of b/);
   });

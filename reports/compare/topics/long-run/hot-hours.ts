@@ -5,6 +5,7 @@ import {
   type ModelledLoad,
   nonZeroSpans,
 } from '../../../../sim/record/schema.ts';
+import { formatMs, formatShortList } from '../../../answer/format.ts';
 
 /** Clients or copying count as the sole cause from this share of a device's load on. */
 const MIN_SOLE_SHARE = 0.75;
@@ -119,6 +120,10 @@ export function describeHotCause({ cause }: Pick<HotHours, 'cause'>): string {
     copying: 'copying',
     both: 'copying on top of requests',
   }[cause];
+}
+
+export function formatHotPeriods(periods: readonly HotPeriod[]): string {
+  return formatShortList(periods.map(({ startMs, endMs }) => `${startMs && formatMs(startMs)} to ${formatMs(endMs)}`));
 }
 
 function largestGroups<T>(items: readonly T[], keyOf: (item: T) => unknown) {
