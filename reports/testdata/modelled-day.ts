@@ -27,6 +27,7 @@ export const MODELLED_DAY = {
   ],
   load: {
     widthMs: HOUR,
+    endMs: 24 * HOUR,
     requestsPerS: hours(100, 400, 10, 14),
     hotKeyPerS: hours(0),
     disks: [

@@ -38,6 +38,8 @@ export type ComparisonFacts = {
   proviso: FailedAssumption &
     Variants & { variant: string; seed: number; allVariants: number; allSeeds: number; isExample?: true };
   misfit: Variants;
+  /** `ratio` is a variant's user data over the baseline's, and `equalBytes` the raw size at which it would be 1. */
+  'unequal-data': { baseline: string; others: readonly { variant: string; ratio: number; equalBytes: number }[] };
   'switched-off': { variant: string; policy: string; why: string };
   'expected-violation': { variant: string; check: string; seeds: readonly number[]; detail: string };
   'ends-before-moves': Record<never, never>;
@@ -50,7 +52,7 @@ export type ComparisonFacts = {
     isSaturated: boolean;
     startMs: number;
     endMs: number;
-    window?: { atMs: number; runMs?: number | undefined } | undefined;
+    window?: RunMoment | undefined;
     tenant: string | null;
     seed: number | null;
   };
@@ -71,3 +73,6 @@ export type ComparisonFacts = {
   'moves-refused': { variant: string; seed: number; total: number; count: number; rule: string; isLongRun: boolean };
   'stopped-early': Variants & { seeds: number; allSeeds: number };
 };
+
+/** A moment of a long run. One past its end is named by what it comes after. */
+export type RunMoment = { atMs: number; after?: 'moves' | 'last fault' };

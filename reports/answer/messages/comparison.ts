@@ -47,6 +47,16 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     `${countWithNoun(seeds, 'seed')} cannot rule out chance: --seeds ${enoughSeeds}`,
   proviso: describeValidityWarning,
   misfit: ({ variants }) => `The data does not fit under ${formatNames(variants)}`,
+  'unequal-data': ({ baseline, others }) => {
+    const held = others.map(({ variant, ratio }) => `${formatName(variant)} holds ${formatNumber(ratio, 3)} times`);
+    const sizes = others.map(
+      ({ variant, equalBytes }) => `${formatSizeSetting(equalBytes)} for ${formatName(variant)}`,
+    );
+    return (
+      `cluster.stored counts raw bytes, so ${formatList(held)} the users’ data of ${formatName(baseline)}. ` +
+      `For equal data, set it to ${formatList(sizes)}`
+    );
+  },
   'switched-off': ({ variant, policy, why }) =>
     `${variant === policy ? policy : `${variant}: ${policy}`} switched itself off: ${why}`,
   'expected-violation': ({ variant, check, seeds, detail }) =>
@@ -128,4 +138,10 @@ export function describeWhyIdentical(reason: WhyIdentical): string {
 
 function formatChanceLevel({ level, variant }: ChanceLevel): string {
   return `${formatNumber(level)} under ${formatName(variant)}`;
+}
+
+/** A size as a scenario would write it. */
+function formatSizeSetting(bytes: number): string {
+  const [unit, size] = bytes >= 2 ** 40 ? (['TiB', 2 ** 40] as const) : (['GiB', 2 ** 30] as const);
+  return `${Number((bytes / size).toPrecision(4))}${unit}`;
 }

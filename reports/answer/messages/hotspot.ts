@@ -1,3 +1,4 @@
+import type { RunMoment } from '../../../sim/notices/comparison.ts';
 import type { Resource } from '../../../sim/notices/resources.ts';
 import type { HotspotCause, KeyAccessPattern, Overload } from '../../../sim/record/schema.ts';
 import { formatMs, formatPercent, shorten } from '../format.ts';
@@ -63,7 +64,7 @@ export interface HotSpan {
   readonly endMs: number;
   readonly hasPause?: true;
   /** Where the span's window lies in a long run. */
-  readonly window?: { readonly atMs: number; readonly runMs?: number | undefined } | undefined;
+  readonly window?: RunMoment | undefined;
 }
 
 /** The nodes of a hotspot, and their mean utilisation while they were hot. */
@@ -75,14 +76,13 @@ export interface HotNodeLoad {
   readonly resource?: Resource | undefined;
 }
 
-/** Names a moment of a long run that lasts `runMs`. */
-export function formatRunMoment(atMs: number, runMs = Infinity): string {
-  if (atMs >= runMs) return 'after the moves';
+export function formatRunMoment({ atMs, after }: RunMoment): string {
+  if (after !== undefined) return `after the ${after}`;
   return atMs === 0 ? 'at the start' : `${formatMs(atMs)} into the run`;
 }
 
 export function formatHotSpan({ startMs, endMs, hasPause, window }: HotSpan): string {
-  if (window !== undefined) return window.atMs === 0 ? 'from the start' : formatRunMoment(window.atMs, window.runMs);
+  if (window !== undefined) return window.atMs === 0 ? 'from the start' : formatRunMoment(window);
   const from = formatMs(startMs);
   const to = formatMs(endMs);
   return hasPause ? `on and off between ${from} and ${to}` : `from ${from} to ${to}`;

@@ -67,9 +67,9 @@ const OMISSIONS: {
       'To play that rush, add a thundering-herd phase',
   },
   overload: {
-    reason: 'the cluster is overloaded, and a long run plays only seconds of that',
+    reason: 'part of the cluster is overloaded, and a long run plays only seconds of that',
     note: () =>
-      'The cluster is overloaded, and a long run plays only seconds of that, so more requests may be slow or fail. ' +
+      'Part of the cluster is overloaded. A long run plays only seconds of that, so more requests may suffer. ' +
       `To see how many, play some minutes of that load with ${ORDINARY_RUN}`,
   },
   counts: {

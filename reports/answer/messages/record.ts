@@ -1,6 +1,6 @@
 import type { RecordFacts } from '../../../sim/notices/record.ts';
 import { formatMs } from '../../../sim/units.ts';
-import { formatPercent } from '../format.ts';
+import { countWithNoun, formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeOmission } from './omissions.ts';
 import { describeDomainShortage } from './scenario.ts';
@@ -53,5 +53,8 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
       ? `Blocks reported as lost that are only unavailable, since replaced nodes still hold them: ${blocks}`
       : `Blocks reported as lost${isRetracted ? ' until a replaced node returned with them' : ''}: ${blocks}`,
   'blocks-corrupt': ({ blocks, foundBy }) => `Corrupt blocks found by ${foundBy}: ${blocks}`,
+  'copies-together': ({ level, partitions, most, isFatal }) =>
+    `${countWithNoun(partitions, 'partition')} ended with up to ${most} copies sharing a ${level}, although other ` +
+    `${level}s have room${isFatal ? `. The loss of that ${level} would lose data` : ''}`,
   exposed: (exposure) => `As placed at the end, ${describeDomainShortage(exposure)}`,
 };

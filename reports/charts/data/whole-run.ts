@@ -19,16 +19,18 @@ const MAX_CELLS = 14_000;
 const MAX_EVENTS = 40;
 
 /** The heatmaps of whole long runs, on one time axis; null unless all records have that load. */
-export function wholeRunData(records: readonly Pick<RunRecord, 'longRun'>[]) {
+export function wholeRunData(records: readonly Partial<Pick<RunRecord, 'longRun' | 'variant'>>[]) {
   const runs = records.flatMap(({ longRun }) => (longRun?.load ? { ...longRun, load: longRun.load } : []));
   if (runs.length < records.length) return null;
-  const durationMs = Math.max(...runs.map(({ servedMs = 0 }) => servedMs));
+  const durationMs = Math.max(...runs.map(({ load }) => load.endMs));
   const time = timeAxis({ scenario: { durationMs, warmupMs: 0 }, buckets: { widthMs: durationMs } }, chooseBins(1, 1));
   const inUnits = ({ startMs, endMs }: { startMs: number; endMs: number }) => ({
     start: startMs / time.msPerUnit,
     end: endMs / time.msPerUnit,
   });
-  const variants = runs.map((run) => {
+  const variants = runs.map((run, i) => {
+    // The marks of the selected variant cross the rows of all.
+    const whose = runs.length > 1 ? ` of ${shorten(records[i]?.variant?.name ?? '', 24)}` : '';
     const hot = findHotHours(run).flatMap(({ devices }) => devices);
     const heat = heatmapsOf(run, run.load, MAX_CELLS / runs.length, time.msPerUnit);
     const events =
@@ -38,7 +40,7 @@ export function wholeRunData(records: readonly Pick<RunRecord, 'longRun'>[]) {
       hotNodes: hot
         .filter(({ id }) => heat.all.rows.some((row) => row.id === id))
         .flatMap(({ id, periods }) => periods.map((period) => ({ id, ...inUnits(period), factor: 1 }))),
-      bands: [...events, ...windowMarks(run)]
+      bands: [...events, ...windowMarks(run, whose)]
         .sort((a, b) => a.atMs - b.atMs)
         // A mark at either end of the axis would get no label.
         .map(({ atMs, label }) => ({
@@ -51,11 +53,11 @@ export function wholeRunData(records: readonly Pick<RunRecord, 'longRun'>[]) {
 }
 
 /** The moments at which requests were measured. Those after the run stand at its end. */
-function windowMarks({ windows = [], windowAtMs, servedMs = Infinity }: LongRunRecord) {
+function windowMarks({ windows = [], windowAtMs, servedMs = Infinity }: LongRunRecord, whose: string) {
   const times = new Set(windows.map(({ atMs }) => Math.min(atMs, servedMs)));
   return Array.from(times, (atMs) => ({
     atMs,
-    label: atMs === Math.min(windowAtMs, servedMs) ? 'worst window' : 'window',
+    label: `${atMs === Math.min(windowAtMs, servedMs) ? 'worst window' : 'window'}${whose}`,
   }));
 }
 

@@ -1,4 +1,5 @@
-import { MIN_LARGE_RATIO } from '../statistics/margins.ts';
+import { isAbout } from '../../../sim/record/schema.ts';
+import { MIN_LARGE_RATIO, TIE_MARGIN } from '../statistics/margins.ts';
 import {
   beatsSignificantly,
   cellOf,
@@ -8,6 +9,7 @@ import {
   type ScorecardRow,
   variantMeanLookup,
 } from '../statistics/scorecard.ts';
+import { isFarWorseIn } from '../statistics/wide-gaps.ts';
 
 /** This file weighs data balance against data moved after a membership change, unless the scenario has `answeredBy`. */
 
@@ -28,7 +30,8 @@ export function variantsMovingTooMuch(row: ScorecardRow, scorecard: Scorecard) {
   const isWasteful = (variant: string, rival: string) => {
     const gain = Math.max(1, imbalanceOf(rival) / imbalanceOf(variant));
     const needed = Math.max(overLeast(rival), 1 / overLeast(rival));
-    return gain < MAX_IMBALANCE_RATIO && overLeast(variant) > MIN_LARGE_RATIO * gain * needed;
+    const movesFarMore = gain < MAX_IMBALANCE_RATIO && overLeast(variant) > MIN_LARGE_RATIO * gain * needed;
+    return movesFarMore && findUncuredProblem(rival, variant, scorecard) === undefined;
   };
   const frugal = finishers.filter((variant) => !finishers.some((rival) => isWasteful(variant, rival)));
   return scorecard.variants.flatMap((variant) => {
@@ -47,6 +50,36 @@ export function variantsMovingTooLittle(row: ScorecardRow, scorecard: Scorecard)
   const found = measureMovement(scorecard);
   if (found === undefined || row === found.imbalance || found.finishers.length === 0) return [];
   return scorecard.fitness.contenders.filter((variant) => found.overLeast(variant) < MIN_DONE_SHARE);
+}
+
+/** The variants that cannot win by moving less or finishing sooner, since they leave a problem that a rival cures. */
+export function variantsLeavingProblem({ figure }: ScorecardRow, scorecard: Scorecard) {
+  const { isAskedInWriting, contenders } = scorecard.fitness;
+  const moved = rowOf(scorecard, 'bytesMoved');
+  if (isAskedInWriting || moved === undefined || !isAbout(figure, 'moves')) return [];
+  const bytesOf = variantMeanLookup(moved);
+  return contenders.flatMap((variant) =>
+    contenders
+      .filter((rival) => bytesOf(rival) > (1 + TIE_MARGIN) * bytesOf(variant))
+      .flatMap((rival) => {
+        const problem = findUncuredProblem(variant, rival, scorecard);
+        return problem
+          ? { variant, rival, figure: problem.figure, isClear: beatsSignificantly(problem, rival, variant) }
+          : [];
+      })
+      .slice(0, 1),
+  );
+}
+
+/**
+ * The figure that shows failed requests, an overloaded node or a much fuller disk, which the rival does not have. A
+ * missed objective and an unfinished drain already make a variant unfit.
+ */
+function findUncuredProblem(variant: string, rival: string, scorecard: Scorecard): ScorecardRow | undefined {
+  const latencies = ['get', 'put'].map((op) => rowOf(scorecard, `${op}P99AfterMs`) ?? rowOf(scorecard, `${op}P99Ms`));
+  return [rowOf(scorecard, 'availability'), ...latencies, rowOf(scorecard, 'fullestDisk')].find(
+    (row) => row && isFarWorseIn(row.figure, cellOf(row, variant)?.bySeed ?? [], cellOf(row, rival)?.bySeed ?? []),
+  );
 }
 
 function measureMovement(scorecard: Scorecard) {

@@ -18,8 +18,10 @@ interface SweepDecision {
 export function decidingRowOfSweep(scorecard: Scorecard): ScorecardRow | undefined {
   const rows = rankableHeadlineRows(scorecard);
   const asked = scorecard.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
-  const isTie = scorecard.harm.deciding !== null && !asked.some((row) => distinguishesVariants(row, scorecard));
-  return (isTie ? undefined : asked.find(variesByVariant)) ?? findDecidingRow(scorecard);
+  const telling = asked.filter((row) => distinguishesVariants(row, scorecard));
+  const isTie = scorecard.harm.deciding !== null && telling.length === 0;
+  const inOrder = scorecard.fitness.isAskedInWriting ? asked : [...telling, ...asked];
+  return (isTie ? undefined : inOrder.find(variesByVariant)) ?? findDecidingRow(scorecard);
 }
 
 export function decideSweep(ruling: EliminationResult, row: ScorecardRow, scorecard: Scorecard): SweepDecision {

@@ -27,8 +27,9 @@ export function caveatsOfChoice(
   return [...caveatsOnLeaders(choice, ruling, row, scorecard), ...caveatsOnRivals(choice, ruling, row, scorecard)];
 }
 
-function caveatsOnLeaders(
-  { leaders, against }: WinnerChoice,
+/** The price of the leaders, and what may flatter them. */
+export function caveatsOnLeaders(
+  { leaders, against }: Pick<WinnerChoice, 'leaders' | 'against'>,
   ruling: EliminationResult,
   row: ScorecardRow,
   scorecard: Scorecard,

@@ -81,7 +81,8 @@ export function diskFillVariesBySeed(seeds: readonly RecordWithLongRun[]): boole
 /** The users' data that one more failure would have lost, on the seed with the most. */
 export interface LastCopy {
   readonly bytes: number;
-  readonly forMs: number;
+  /** Null if the run ends so. */
+  readonly forMs: number | null;
   readonly isCoded: boolean;
 }
 
@@ -91,7 +92,11 @@ export function findLastCopy(seeds: readonly RecordWithLongRun[]): LastCopy | un
     const isCoded = assumed.code.includes('+');
     const needed = isCoded ? Number.parseInt(assumed.code, 10) : 1;
     if (closestCall?.shardsLeft !== needed) return [];
-    return { bytes: closestCall.partitions * assumed.replicaBytes * needed, forMs: closestCall.forMs, isCoded };
+    return {
+      bytes: closestCall.partitions * assumed.replicaBytes * needed,
+      forMs: closestCall.isLasting ? null : closestCall.forMs,
+      isCoded,
+    };
   });
   return found.sort((a, b) => b.bytes - a.bytes)[0];
 }

@@ -1,3 +1,4 @@
+import type { RunMoment } from '../../../sim/notices/comparison.ts';
 import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
 
 /** A p99 that rises by this factor needs an explanation, even if it misses no objective. */
@@ -95,9 +96,15 @@ export function longestRunMs(seed: number, records: readonly RunRecord[]): numbe
   return Math.max(0, ...records.flatMap((record) => (record.seed === seed ? (record.longRun?.servedMs ?? []) : [])));
 }
 
+export function momentOfRun(atMs: number, { servedMs = Infinity, bounds, events }: LongRunRecord): RunMoment {
+  if (atMs < servedMs) return { atMs };
+  if (bounds.length > 0) return { atMs, after: 'moves' };
+  return events.length > 0 ? { atMs, after: 'last fault' } : { atMs };
+}
+
 /** Places a span of a long run's window in the whole run. The window's own clock would mean nothing to a reader. */
 export function placeInRun<Span extends object>(span: Span, { longRun }: Pick<RunRecord, 'longRun'>): Span {
-  return longRun ? { ...span, window: { atMs: longRun.windowAtMs, runMs: longRun.servedMs } } : span;
+  return longRun ? { ...span, window: momentOfRun(longRun.windowAtMs, longRun) } : span;
 }
 
 /** Whether anything happens to a long run's data: it moves, changes its size, or lacks a copy. */

@@ -2,14 +2,17 @@ import { expect, it } from 'vitest';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { headlineFigures } from './main-figures.ts';
 
+const OF_LAYOUTS = ['ownedPeakToMean', 'bytesMoved', 'timeToBalanceMs'];
+
 it.each([
-  ['cluster.placement', ['ownedPeakToMean', 'bytesMoved']],
-  ['cluster.placement.options.virtualNodes', ['ownedPeakToMean', 'bytesMoved']],
-  ['cluster.rebalancer', ['ownedPeakToMean', 'bytesMoved', 'timeToBalanceMs']],
-  ['cluster.balancer', ['getP99Ms', 'ownedPeakToMean', 'bytesMoved']],
-])('without answeredBy, variants of %s are judged by %j', (path, wanted) => {
+  ['cluster.placement', 1.01, OF_LAYOUTS],
+  ['cluster.placement.options.virtualNodes', 1.01, OF_LAYOUTS],
+  ['cluster.rebalancer', 1.01, OF_LAYOUTS],
+  ['cluster.partitions', 1.4, OF_LAYOUTS],
+  ['cluster.balancer', 1.01, ['getP99Ms', 'ownedPeakToMean', 'bytesMoved']],
+])('after a join, variants of %s that differ %d times are judged by %j', (path, ratio, wanted) => {
   const names = ['getP99Ms', 'ownedPeakToMean', 'bytesMoved', 'bytesMovedOverLeast', 'timeToBalanceMs'];
-  const records = [1, 2].map((value) => {
+  const records = [1, ratio].map((value) => {
     const record = syntheticRecord(`v${value}`, 1, { buckets: 2, calm: true });
     const figure = { label: '', unit: 'ratio', better: 'lower', value } as const;
     const variant = { ...record.variant, settings: { [path]: String(value) } };

@@ -15,6 +15,6 @@ export function storageOverheadSamples(trials: Trials) {
 }
 
 /** A run's storage overhead. Only erasure-coded scenarios record it; otherwise it is the replication factor. */
-function overheadOf(record: RunRecord): number {
+export function overheadOf(record: RunRecord): number {
   return readBuiltInFigure(record, STORAGE_OVERHEAD_FIGURE_NAME)?.value ?? record.scenario.replication;
 }

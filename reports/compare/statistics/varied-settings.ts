@@ -24,6 +24,13 @@ export function variesPlacementOrRebalancing(records: readonly RunRecord[]): boo
 
 /** Whether the variants differ in what is moved, when, or how fast. */
 export function variesRebalancing(records: readonly RunRecord[]): boolean {
-  const paths = records.flatMap(({ variant }) => Object.keys(variant.settings));
-  return paths.some((path) => /rebalancer|metadata\.(transfers|settleMs)/.test(path));
+  return variesPace(records) || setsAny(records, /rebalancer|metadata\.settleMs/);
+}
+
+export function variesPace(records: readonly RunRecord[]): boolean {
+  return setsAny(records, /backfillRate|metadata\.transfers/);
+}
+
+function setsAny(records: readonly RunRecord[], paths: RegExp): boolean {
+  return records.some(({ variant }) => Object.keys(variant.settings).some((path) => paths.test(path)));
 }

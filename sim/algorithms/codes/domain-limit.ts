@@ -31,11 +31,15 @@ export function domainLimitOf(
 /** How many of the nodes each domain of a level has. */
 export function domainSizes(level: DomainLevel, nodes: readonly Place[]): number[] {
   const sizes = new Map<string, number>();
-  for (const { zone, rack, host } of nodes) {
-    const domain = [zone, rack, host].slice(0, DOMAIN_LEVELS.indexOf(level) + 1).join('\n');
+  for (const node of nodes) {
+    const domain = domainNameOf(level, node);
     sizes.set(domain, (sizes.get(domain) ?? 0) + 1);
   }
   return [...sizes.values()];
+}
+
+export function domainNameOf(level: DomainLevel, { zone, rack, host }: Place): string {
+  return [zone, rack, host].slice(0, DOMAIN_LEVELS.indexOf(level) + 1).join('\n');
 }
 
 export function shareDomain(level: DomainLevel, a: Place, b: Place): boolean {

@@ -34,7 +34,7 @@ const EXPECTED: Record<string, string> = {
   'moment/shrunk-too-far': 'timeToBalanceMs',
   'moment/failed-count': '(counts)',
   'write/inserts-fill-disks': 'bytesMoved timeToBalanceMs timeToFullRedundancyMs',
-  'write/deletes': 'bytesMoved',
+  'write/deletes': 'bytesMoved (unknown-growth)',
   'write/catch-up': 'bytesMoved timeToBalanceMs (missed-writes)',
   'write/full-after-loss': 'availability getP99Ms putP99Ms',
   'time/step': 'timeToBalanceMs',
@@ -51,7 +51,12 @@ const EXPECTED: Record<string, string> = {
   'heat/goals': 'bytesMoved timeToBalanceMs',
   'code/4+2-three-lost': 'getP99Ms (first-seconds)',
   'throttle/latency': 'getP99Ms',
-  'throttle/disk': 'timeToBalanceMs',
+  'slow-disk/small-blocks': '(gray-nodes)',
+  'slow-disk/large-blocks': 'bytesMoved timeToFullRedundancyMs (gray-nodes)',
+  'slow-disk/busy': '(gray-nodes)',
+  'slow-disk/round-robin': 'bytesMoved timeToBalanceMs timeToFullRedundancyMs (gray-nodes)',
+  'slow-disk/writes': '(gray-nodes)',
+  'slow-disk/sender': '(gray-nodes)',
   'fault/zone-of-three-members': 'getP99Ms (servers) (first-seconds)',
 };
 
@@ -63,6 +68,7 @@ const SAMPLE = [
   'time/step',
   'traffic/closed-loop',
   'heat/hot-keys',
+  'slow-disk/small-blocks',
 ];
 
 function scenarioOf(row: object, isLong: boolean) {
@@ -120,10 +126,6 @@ describe('a long run against an ordinary run on the same bytes', () => {
         expect.soft(falselyMet(ordinary, long)).toEqual(name === 'fault/zone-a' ? ['getP99Ms', 'availability'] : []);
         for (const figure of differences(ordinary, long)) found.add(figure);
         for (const { kind, facts } of long.notices ?? []) if (kind === 'not-played') found.add(`(${facts.what})`);
-        require('node:fs').appendFileSync(
-          '/tmp/rows.log',
-          `${[ordinary, long].map((r) => r.figures['timeToBalanceMs']?.value)} ${ordinary.nodes.filter((n) => n.role === 'data').map((n) => Math.round(100 * Number(n.total?.busyShare)))} / ${long.longRun?.load?.disks.map((d) => Math.round([...d.clients, ...d.copying].reduce((a, b) => a + b) / d.clients.length))} ${name} | ${[...found].join(' ')} | ${differences(ordinary, long).map((f) => `${ordinary.figures[f]?.value}→${long.figures[f]?.afterMoves ?? long.figures[f]?.value}`)} | ${[ordinary, long].map((r) => r.scenario.slo.map((s) => judgeObjective(r.figures[s.figure], s))).join(' → ')} ${falselyMet(ordinary, long).length ? 'FALSE' : ''}\n`,
-        ); // DEBUG
       }
       expect([...found].join(' ')).toBe(EXPECTED[name] ?? '');
     });

@@ -4,7 +4,7 @@ import { isLongRun } from '../real-size.ts';
 import { checkTrial, runTrial } from '../trial.ts';
 import { TB, trialOf } from './testdata/runs.ts';
 
-const SLOW_DISK = { kind: 'slow-disk', target: 'data-1', factor: 2, at: '1s' };
+const DELAY = { kind: 'delay', target: 'data-1', byMs: 2, at: '1s' };
 const heal = (settings: object) =>
   trialOf('heal-a-terabyte.yaml', { duration: '4s', 'traffic.keys.count': 40, ...settings });
 
@@ -14,7 +14,7 @@ describe('a trial on an import with used bytes', () => {
     [true, { answeredBy: ['getP99Ms'], faults: [{ kind: 'drain', target: 'osd.1', at: '2d' }] }],
     [false, { answeredBy: ['getP99Ms'] }],
     [false, { 'cluster.stored': 'none' }],
-    [false, { faults: [SLOW_DISK] }],
+    [false, { faults: [DELAY] }],
     [false, { faults: [{ kind: 'crash', target: 'leader', at: 0 }] }],
   ])('runs long: %s with %j', async (expected, settings) => {
     expect(isLongRun((await heal(settings)).variant.scenario)).toBe(expected);
@@ -45,9 +45,16 @@ describe('a trial on an import with used bytes', () => {
     expect(calmWindows.size).toBe(2);
   });
 
+  it('stays ordinary under a slow disk, unless cluster.stored is written', async () => {
+    const { standIn } = await runTrial(
+      await heal({ faults: [{ kind: 'slow-disk', target: 'data-1', factor: 2, at: '1s' }] }),
+    );
+    expect(standIn?.why).toBe('cluster.stored is not set to imported');
+  });
+
   it('says how many bytes stood in where it cannot run long', async () => {
-    const { standIn } = await runTrial(await heal({ faults: [SLOW_DISK] }));
-    expect(standIn?.why).toBe('a long run cannot play the fault slow-disk');
+    const { standIn } = await runTrial(await heal({ faults: [DELAY] }));
+    expect(standIn?.why).toBe('a long run cannot play the fault delay');
     expect(Number(standIn?.realBytes) / TB).toBeCloseTo(9.6, 2);
     expect(Number(standIn?.simulatedBytes) / (3 * 40 * 256 * 1024)).toBeCloseTo(1, 0);
   });
@@ -60,7 +67,7 @@ describe('a trial on an import with used bytes', () => {
   });
 
   it.each([
-    [{ 'cluster.stored': 'imported', faults: [SLOW_DISK] }, 'cannot play the fault slow-disk; accepted: crash'],
+    [{ 'cluster.stored': 'imported', faults: [DELAY] }, 'cannot play the fault delay; accepted: crash'],
     [{ 'cluster.stored': '80%', 'cluster.partitions': 2 }, 'larger than osd.0, 4 TB; use --set cluster.partitions=256'],
     [{ 'cluster.stored': '1pb' }, 'at most what the disks hold, 32 TB'],
     [{ 'cluster.stored': 'lots' }, "a percentage such as '70%', imported or none"],

@@ -16,9 +16,12 @@ async function play({ cluster, traffic, ...rest }: Record<string, unknown>) {
     ...rest,
   });
   const run = record.longRun ?? expect.fail('no long run');
-  const { headline, lines } = answerComparison({ comparison: comparisonOf([record], 'default'), records: [record] });
+  const { headline, lines, notices } = answerComparison({
+    comparison: comparisonOf([record], 'default'),
+    records: [record],
+  });
   const said = Object.fromEntries(lines.map(({ label, text }) => [label, text]));
-  return { record, run, headline, said, hot: findHotHours(run) };
+  return { record, run, headline, said, notices, hot: findHotHours(run) };
 }
 
 describe('what holds the moves up', () => {
@@ -89,4 +92,30 @@ it('says that the fullest disk got emptier, if an objective asks for it', async 
   expect(said['where']).toMatch(/ends 1[\d.]+\s% full, against 25\s% at the start/);
   expect(said['moves']).toMatch(/\(backfillRate\)/);
   expect(headline).toMatch(/objective is met/);
+});
+
+it('shows a disk that turns slow for good, and speaks of no moves', async () => {
+  const { record, headline, said } = await play({ traffic: { rate: 50 }, faults: [slow] });
+  expect(wholeRunHotspotsSection({ shown: [record] })?.text).toMatch(/>60\smin to the end</);
+  expect([headline, ...Object.values(said)].join()).not.toMatch(/moves|time to balance/i);
+  expect(said['harm']).toMatch(/after the last fault/);
+});
+
+it('gives no time for a last copy that stays one', async () => {
+  const { headline, said } = await play({
+    cluster: { data: { count: 3, disk: DISK } },
+    faults: [lose('data-1'), lose('data-2')],
+  });
+  expect([headline, ...Object.values(said)].join()).toMatch(/last copy, with no end in sight/);
+});
+
+it('notes a nearly full disk while `where` is about the clients', async () => {
+  const { said, notices } = await play({
+    cluster: { stored: '55%' },
+    traffic: { rate: 50 },
+    slo: { getP99Ms: 20 },
+    faults: [lose('data-2')],
+  });
+  expect(said['where']).not.toMatch(/fullest/);
+  expect(JSON.stringify(notices)).toMatch(/The fullest disk, data-\d, gets [89]/);
 });

@@ -5,7 +5,10 @@ import { ROOT } from '../../testdata/trials.ts';
 import { runTrialsInProcess, statementForRecords } from '../audit/in-process.ts';
 
 /** Each scenario's first line says why theory expects this winner. Two of them are too close for five seeds. */
-describe('a textbook comparison', { tags: 'full' }, () => {
+describe.each([
+  ['as written', []],
+  ['in a long run', [{ path: 'cluster.stored', value: '40%', origin: 'the test' }]],
+])('a textbook comparison %s', { tags: 'full' }, (_, overrides) => {
   it.each([
     ['jump-on-growth', 'jump', 5],
     ['virtual-nodes', 'many-points', 5],
@@ -17,7 +20,7 @@ describe('a textbook comparison', { tags: 'full' }, () => {
     ['rebalancers', 'optimal', 10],
   ])('%s is won by %s on %i seeds', async (name, winner, seeds) => {
     const reference = `sim/studies/compare/testdata/textbook/${name}.yaml`;
-    const loaded = await loadScenario(ROOT, reference, []);
+    const loaded = await loadScenario(ROOT, reference, overrides);
     const variants = Object.keys(loaded.scenario.variants);
     const records = await runTrialsInProcess({ root: ROOT, reference, loaded, variants, seeds: seedsUpTo(seeds) });
     expect(statementForRecords(records, variants[0] ?? '').answer.best).toEqual([winner]);

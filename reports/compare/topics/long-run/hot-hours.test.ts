@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { HOUR, hours, MODELLED_DAY } from '../../../testdata/modelled-day.ts';
+import { HOUR, hours, MODELLED_DAY, modelledDisk } from '../../../testdata/modelled-day.ts';
 import { findHotHours, modelledDevices } from './hot-hours.ts';
 
 const withLoad = (change: object) => ({ ...MODELLED_DAY, load: { ...MODELLED_DAY.load, ...change } });
@@ -26,6 +26,16 @@ it.each([
   ['peak', { hotKeyPerS: hours(0, 39, 10, 14) }],
 ])('tells the cause %s by the traffic', (cause, change) => {
   expect(findHotHours(withLoad(change))[0]?.cause).toBe(cause);
+});
+
+it('blames no key if all disks are equally busy', () => {
+  const disks = [4, 5, 6].map((number) => modelledDisk(number, hours(20, 90, 10, 14)));
+  expect(findHotHours(withLoad({ disks, hotKeyPerS: hours(0, 50, 10, 14) }))[0]?.cause).toBe('peak');
+});
+
+it('does not call a slow disk hot once it is down', () => {
+  const [hot] = findHotHours(withLoad({ disks: [modelledDisk(3, hours(0, 60, 0, 19))], links: [] }));
+  expect(hot).toMatchObject({ clients: 0.6, periods: [{ startMs: 18 * HOUR, endMs: 19 * HOUR }] });
 });
 
 it('shows a link in the direction that is busier at the time', () => {

@@ -1,4 +1,4 @@
-import { groupBy, meanOf, sumOf } from '../../../../sim/collections.ts';
+import { groupBy, mapValues, meanOf, sumOf } from '../../../../sim/collections.ts';
 import {
   HIGH_UTILISATION,
   type LongRunRecord,
@@ -9,8 +9,9 @@ import { formatMs, formatShortList } from '../../../answer/format.ts';
 
 /** Clients or copying count as the sole cause from this share of a device's load on. */
 const MIN_SOLE_SHARE = 0.75;
-/** A hot key is the cause if it draws this share of all requests. */
+/** A hot key is the cause if it draws this share of all requests, and the device is this much busier than its kind. */
 const MIN_KEY_SHARE = 0.1;
+const MIN_KEY_RATIO = 1.25;
 /** The traffic is at a peak from this multiple of its mean rate on. */
 const MIN_PEAK = 1.2;
 
@@ -36,6 +37,7 @@ export interface HotHours {
   /** The longest hot first. */
   readonly devices: readonly { readonly id: string; readonly name: string; readonly periods: readonly HotPeriod[] }[];
   readonly periods: readonly HotPeriod[];
+  readonly lastsToEnd: boolean;
   /** The mean shares of the hot devices' time, and the highest request rate meanwhile. */
   readonly clients: number;
   readonly copying: number;
@@ -64,26 +66,34 @@ export function modelledDevices({ disks, links }: ModelledLoad): ModelledDevice[
 }
 
 /** Finds what was hot over a long run, the most device time first. A disk is also hot while a fault slows it. */
-export function findHotHours({ load, events, servedMs = Infinity }: LongRunRecord): HotHours[] {
+export function findHotHours({ load, events }: LongRunRecord): HotHours[] {
   if (load === undefined) return [];
   const { widthMs, requestsPerS, hotKeyPerS } = load;
   const meanPerS = meanOf(requestsPerS) ?? 0;
   const slowdowns = events.flatMap(({ atMs, fault }) => (fault?.kind === 'slow-disk' ? { atMs, ...fault } : []));
-  const causeAt = ({ id, clients, all }: ModelledDevice, i: number): HotHours['cause'] | undefined => {
-    const isSlow = slowdowns.some(
-      ({ atMs, endMs = Infinity, targets }) => targets.includes(id) && atMs < (i + 1) * widthMs && endMs > i * widthMs,
+  const devices = modelledDevices(load);
+  const meanOfKind = mapValues(Object.fromEntries(groupBy(devices, ({ resource }) => resource)), (kind) =>
+    requestsPerS.map((_, i) => meanOf(kind.map(({ clients }) => clients[i] ?? 0)) ?? 0),
+  );
+  // A disk that is down does no work, and a bucket that a fault hardly touches would dilute its load.
+  const slowdownAt = ({ id, all }: ModelledDevice, i: number) =>
+    slowdowns.findLastIndex(
+      ({ atMs, endMs = Infinity, targets }) =>
+        all[i] && targets.includes(id) && atMs <= (i + 0.5) * widthMs && endMs > (i + 0.5) * widthMs,
     );
-    if (isSlow) return 'slow-disk';
+  const causeAt = ({ resource, clients, all }: ModelledDevice, i: number): HotHours['cause'] | undefined => {
     if ((all[i] ?? 0) < 100 * HIGH_UTILISATION) return undefined;
     const clientShare = (clients[i] ?? 0) / (all[i] ?? 1);
     if (clientShare < MIN_SOLE_SHARE) return 1 - clientShare < MIN_SOLE_SHARE ? 'both' : 'copying';
-    if ((hotKeyPerS[i] ?? 0) >= MIN_KEY_SHARE * (requestsPerS[i] ?? 0)) return 'hot-key';
+    const standsOut = (clients[i] ?? 0) >= MIN_KEY_RATIO * (meanOfKind[resource]?.[i] ?? 0);
+    if (standsOut && (hotKeyPerS[i] ?? 0) >= MIN_KEY_SHARE * (requestsPerS[i] ?? 0)) return 'hot-key';
     return (requestsPerS[i] ?? 0) >= MIN_PEAK * meanPerS ? 'peak' : 'clients';
   };
-  const cells = modelledDevices(load).flatMap((device) =>
+  const cells = devices.flatMap((device) =>
     device.all.flatMap((_, bucket) => {
-      const cause = causeAt(device, bucket);
-      return cause ? { device, bucket, cause } : [];
+      const slowdown = slowdownAt(device, bucket);
+      const cause = slowdown >= 0 ? 'slow-disk' : causeAt(device, bucket);
+      return cause ? { device, bucket, cause, slowdown } : [];
     }),
   );
   const periodsOf = (some: typeof cells) => {
@@ -91,10 +101,11 @@ export function findHotHours({ load, events, servedMs = Infinity }: LongRunRecor
     for (const { bucket } of some) marks[bucket] = 1;
     return nonZeroSpans(marks).map(({ from, to }) => ({
       startMs: from * widthMs,
-      endMs: Math.min(servedMs, to * widthMs),
+      endMs: Math.min(load.endMs, to * widthMs),
     }));
   };
-  return largestGroups(cells, ({ device, cause }) => `${device.resource} ${cause}`).map(({ first, members }) => {
+  const groups = largestGroups(cells, ({ device, cause, slowdown }) => `${device.resource} ${cause} ${slowdown}`);
+  return groups.map(({ first, members }) => {
     const shareOf = (part: 'clients' | 'copying') =>
       sumOf(members, ({ device, bucket }) => device[part][bucket] ?? 0) / members.length / 100;
     return {
@@ -104,6 +115,7 @@ export function findHotHours({ load, events, servedMs = Infinity }: LongRunRecor
         return { id: own.first.device.id, name: own.first.device.name, periods: periodsOf(own.members) };
       }),
       periods: periodsOf(members),
+      lastsToEnd: members.some(({ bucket }) => bucket === requestsPerS.length - 1),
       clients: shareOf('clients'),
       copying: shareOf('copying'),
       requestsPerS: members.reduce((most, { bucket }) => Math.max(most, requestsPerS[bucket] ?? 0), 0),
@@ -122,8 +134,10 @@ export function describeHotCause({ cause }: Pick<HotHours, 'cause'>): string {
   }[cause];
 }
 
-export function formatHotPeriods(periods: readonly HotPeriod[]): string {
-  return formatShortList(periods.map(({ startMs, endMs }) => `${startMs && formatMs(startMs)} to ${formatMs(endMs)}`));
+export function formatHotPeriods({ periods, lastsToEnd, cause }: HotHours): string {
+  const endOf = (period: HotPeriod) =>
+    cause === 'slow-disk' && lastsToEnd && period === periods.at(-1) ? 'the end' : formatMs(period.endMs);
+  return formatShortList(periods.map((period) => `${period.startMs && formatMs(period.startMs)} to ${endOf(period)}`));
 }
 
 function largestGroups<T>(items: readonly T[], keyOf: (item: T) => unknown) {

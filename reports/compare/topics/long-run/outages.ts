@@ -33,7 +33,8 @@ export function describeLowestRedundancy({
   const when = sinceMs < 1 ? `at ${first}` : `${formatMs(sinceMs)} after ${first}`;
   const some = `${formatNumber(partitions, 6)} of ${countWithNoun(scenario.partitions, 'partition')}`;
   const cause = down && `, with ${shorten(down, 120)} away`;
-  return [`The closest call is ${when}${cause}: ${some} are down to ${left}, for up to ${formatMs(forMs)}`];
+  const time = closestCall.isLasting ? 'and some stay so' : `for up to ${formatMs(forMs)}`;
+  return [`The closest call is ${when}${cause}: ${some} are down to ${left}, ${time}`];
 }
 
 export function describeOutageAssumptions({ replaceAfterMs }: Outages): string {

@@ -48,7 +48,7 @@ export function describeLackOfRoom({ isSure, fullAtMs }: ProblemFacts['no-room']
 
 export function describeLastCopy({ bytes, forMs, isCoded }: ProblemFacts['last-copy']): string {
   const state = isCoded ? 'have no shard to spare' : 'are down to their last copy';
-  return `${formatBytes(bytes)} ${state} for up to ${formatMs(forMs)}`;
+  return `${formatBytes(bytes)} ${state}${forMs === null ? ', with no end in sight' : ` for up to ${formatMs(forMs)}`}`;
 }
 
 function onSomeSeeds({ seeds, allSeeds }: SeedCount): string {

@@ -15,9 +15,11 @@ export interface MoveWithView extends PlannedMove {
   readonly view: RebalanceView;
 }
 
-export const MAX_ROUNDS = 40;
+export const USUAL_ROUNDS = 40;
+const MAX_ROUNDS = 1_000;
 const ROUND_MS = 15_000;
 const MAX_MOVES_A_ROUND = 12;
+const MAX_PAUSE_MS = 10 * ROUND_MS;
 const HYSTERESIS_MS = 60_000;
 
 /**
@@ -36,7 +38,7 @@ export class Course {
   constructor(rebalancer: Rebalancer, first: RebalanceView) {
     this.first = first;
     this.last = first;
-    for (let open: readonly MoveWithView[] = []; !this.hasEnded && this.views.length < MAX_ROUNDS; )
+    for (let open: readonly MoveWithView[] = []; !this.hasEnded && this.#mayGoOn(); )
       open = this.#playRound(rebalancer, open);
   }
 
@@ -85,6 +87,16 @@ export class Course {
     const such = one === undefined ? '' : `, such as partition ${one.partition} from ${one.from} to ${one.to}`;
     const value = wrong.length / all.length;
     return this.reading(value, `${wrong.length} of ${all.length} moves ${what}${such}`, wrong);
+  }
+
+  /** A rebalancer that sets itself a slow pace gets more rounds, while it moves replicas for the first time. */
+  #mayGoOn(): boolean {
+    const { views, moves, last } = this;
+    if (views.length < USUAL_ROUNDS) return true;
+    const recent = moves.filter(({ view }) => last.nowMs - view.nowMs <= MAX_PAUSE_MS);
+    const isFirstMove = (move: MoveWithView) =>
+      !moves.some(({ partition, to }) => partition === move.partition && to === move.from);
+    return views.length < MAX_ROUNDS && recent.some(isFirstMove);
   }
 
   /** Returns the moves that it began. */

@@ -1,7 +1,7 @@
 import { sumOf } from '../../../collections.ts';
 import { highest, optional, type Scale, type TraitGroup, type TraitResult } from '../../traits/trait.ts';
 import { type Played, reads, readsWork } from './balance.ts';
-import { type Course, MAX_ROUNDS, partitionOf, type RebalancerSubject } from './course.ts';
+import { type Course, partitionOf, type RebalancerSubject, USUAL_ROUNDS } from './course.ts';
 import { GB } from './scene.ts';
 import * as scenes from './scenes.ts';
 
@@ -19,11 +19,11 @@ const NEEDLESS: Scale = {
 };
 
 const ROUNDS: Scale = {
-  meaning: `rounds of planning, of at most ${MAX_ROUNDS}`,
+  meaning: `rounds of planning, counted up to ${USUAL_ROUNDS}`,
   unit: 'count',
   allowance: 3,
   good: 30,
-  poor: MAX_ROUNDS - 5,
+  poor: USUAL_ROUNDS - 5,
 };
 
 function allBytes({ first }: Course): number {
@@ -55,7 +55,8 @@ function finishes(name: string, scene: Played) {
   return readsWork(name, ROUNDS, scene, (course) => {
     const { hasEnded, views, moves } = course;
     const outcome = hasEnded ? 'was done' : 'was still planning';
-    return course.reading(views.length, `it ${outcome} after ${views.length} rounds and ${moves.length} moves`, moves);
+    const found = `it ${outcome} after ${views.length} rounds and ${moves.length} moves`;
+    return course.reading(Math.min(USUAL_ROUNDS, views.length), found, moves);
   });
 }
 

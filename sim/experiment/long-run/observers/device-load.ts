@@ -1,4 +1,4 @@
-import { roundValue } from '../../../record/round.ts';
+import { roundTime, roundValue } from '../../../record/round.ts';
 import type { ModelledLoad } from '../../../record/schema.ts';
 import type { SharedResource, TransferCostModel } from '../model/hardware.ts';
 import type { ModelCluster } from '../model/model-cluster.ts';
@@ -69,6 +69,7 @@ export class DeviceLoadRecorder {
     });
     return {
       widthMs,
+      endMs: roundTime(endMs),
       requestsPerS,
       hotKeyPerS,
       disks: Array.from(this.#cluster.nodes.values(), ({ disk }) => {

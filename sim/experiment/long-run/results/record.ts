@@ -14,6 +14,7 @@ import {
 } from '../../../record/schema.ts';
 import { guardNotices } from '../../../topology/rules.ts';
 import { SYSTEMS } from '../../../topology/systems.ts';
+import { copiesTogetherNotices } from '../../observation/copies-apart.ts';
 import { summariseSetup } from '../../observation/setup.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRun } from '../long-run.ts';
@@ -43,11 +44,13 @@ export function combineRecord(
   const longRun = { ...ofMoves, ...requests.section, assumed };
   const figures = withValues(record.figures, { ...requests.values, ...longRunFigures(run, longRun) });
   const omissions = findOmissions({ ...played, figures, windows });
+  const workLeft = blockerToUnfinishedMoves(run, longRun.obstacle);
+  const { placement } = input.scenario.cluster;
   const notices = [
+    ...copiesTogetherNotices({ placement, map: run.metadata.state.map, workLeft, roomOf: ({ id }) => roomOn(id, run) }),
     ...guardNoticesOf(run, trial),
     ...omissions.map(({ facts }) => notice('not-played', 'decisive', facts)),
   ];
-  const workLeft = blockerToUnfinishedMoves(run, longRun.obstacle);
   const crowding = findDomainCrowding(run.firstMap, run.metadata.state.map);
   const forcedSpread = findDomainForcedSkew(run.metadata.state.map);
   const violated = measurements.all
@@ -84,6 +87,14 @@ export function combineRecord(
 function guardNoticesOf({ hasHeldBack, start }: LongRun, { variant }: Trial) {
   const isCeph = variant.scenario.listing?.system === SYSTEMS.ceph.name && !start.settings.zoneGuard.wholeRack;
   return isCeph && hasHeldBack ? guardNotices(SYSTEMS.ceph, 'nobody', 'decisive') : [];
+}
+
+/** The replicas that a disk can take before moves to it stop. */
+function roomOn(id: string, { cluster, start, growth }: LongRun): number {
+  const { spec, otherBytes = 0 } = cluster.nodes.get(id)?.disk ?? {};
+  return Math.floor(
+    ((spec?.capacityBytes ?? 0) * start.settings.capacity.noBackfill - otherBytes) / growth.meanReplicaBytes,
+  );
 }
 
 function withOmissions(figure: Figure, omissions: readonly FoundOmission[]): Figure {

@@ -15,6 +15,7 @@ export function withoutWindowArtefacts(
   for (const id of owners.flat()) owned.set(id, (owned.get(id) ?? 0) + replicaBytes);
   return {
     ...rest,
+    ...(rest.notices && { notices: rest.notices.filter(({ kind }) => kind !== 'copies-together') }),
     nodes: nodes.map((node) => ({
       ...node,
       series: { ...node.series, storedBytes: constant(owned.get(node.id) ?? 0) },

@@ -1,6 +1,6 @@
 /** Scenarios that an ordinary run and a long run can both play, with the same bytes, blocks and throttle. */
 
-export const BLOCK = 262_144;
+const BLOCK = 262_144;
 export const BASE = {
   duration: '60s',
   fill: 'bulk',

@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest';
+import { mapValues } from '../../../sim/collections.ts';
+import type { MoveCause, RunRecord } from '../../../sim/record/schema.ts';
+import { comparingLong } from '../../testdata/comparing-long.ts';
+import { answerComparison } from '../answer.ts';
+
+/** Each figure's mean under the variants a, b and c. */
+type Means = Record<string, number[]>;
+const HOUR = 3_600_000;
+const JOIN = { ownedPeakToMean: [1.1, 1.1], bytesMoved: [1e12, 1e12], bytesMovedOverLeast: [1, 1] };
+
+function judge(setting: string, cause: MoveCause, means: Means, own: string[] = [], ofA = (_: RunRecord) => ({})) {
+  const bySeed = (mean: number) => [1, 2, 3, 4, 5, 6, 7, 8, 9].map((seed) => mean * (1 - (seed * mean ** 0.01) / 1e4));
+  const measured = mapValues(means, (each) => Object.fromEntries(each.map((mean, i) => ['abc'[i], bySeed(mean)])));
+  const { comparison, records } = comparingLong(setting, cause, measured, own);
+  const answer = answerComparison({
+    comparison,
+    records: records.map((record) => (record.variant.name === 'a' ? { ...record, ...ofA(record) } : record)),
+  });
+  const said = Object.fromEntries(answer.lines.map(({ label, text }) => [label, text]));
+  return { ...answer, ...answer.decision, said };
+}
+
+describe('the goal follows the events', () => {
+  const LOSS = { ...JOIN, ownedPeakToMean: [1.05, 1.3] };
+
+  it.each<[string, string, MoveCause, Means]>([
+    [
+      'getP99AfterMs',
+      'rebalancer',
+      'heat',
+      { getP99AfterMs: [897, 59], ownedPeakToMean: [1, 1.3], bytesMoved: [0, 1e12] },
+    ],
+    ['getP99AfterMs', 'rebalancer', 'heat', { ...LOSS, getP99AfterMs: [897, 59] }],
+    ['bytesMoved', 'rebalancer', 'heat', { getP99AfterMs: [9, 9], bytesMoved: [1e12, 0] }],
+    ['fullestDisk', 'rebalancer', 'load', { fullestDisk: [0.79, 0.51], ownedPeakToMean: [1, 1.2], bytesMoved: [1, 9] }],
+    ['timeToFullRedundancyMs', 'placement', 'repair', { ...LOSS, timeToFullRedundancyMs: [18 * HOUR, 7 * HOUR] }],
+    ['timeToFullRedundancyMs', 'backfillRate', 'repair', { ...JOIN, timeToFullRedundancyMs: [8 * HOUR, 7 * HOUR] }],
+    [
+      'ownedPeakToMean',
+      'placement',
+      'repair',
+      { ...JOIN, ownedPeakToMean: [1.6, 1.1], timeToFullRedundancyMs: [7, 8] },
+    ],
+    ['ownedPeakToMean', 'partitions', 'join', { ...JOIN, ownedPeakToMean: [1.67, 1.16], timeToBalanceMs: [7, 8] }],
+    ['timeToBalanceMs', 'backfillRate', 'join', { ...JOIN, timeToBalanceMs: [8 * HOUR, 4 * HOUR] }],
+  ])('%s decides among values of %s, if data moves for %s', (figure, setting, cause, means) => {
+    expect(judge(setting, cause, means)).toMatchObject({ figure, best: ['b'] });
+  });
+});
+
+describe('saved bytes', () => {
+  const FRUGAL = { ...JOIN, bytesMoved: [1e12, 4e12], bytesMovedOverLeast: [1, 4] };
+
+  it.each<Means>([
+    { availability: [0.9, 1] },
+    { putP99AfterMs: [90, 20] },
+    { ownedPeakToMean: [1.3, 1.1], fullestDisk: [0.88, 0.75] },
+  ])('do not elect a variant that leaves %j', (problem) => {
+    expect(judge('rebalancer', 'join', { ...FRUGAL, ...problem }).best).not.toContain('a');
+  });
+
+  it('outweigh slightly worse evenness', () => {
+    expect(
+      judge('rebalancer', 'join', { ...FRUGAL, ownedPeakToMean: [1.3, 1.1], fullestDisk: [0.78, 0.66] }).best,
+    ).toEqual(['a']);
+  });
+});
+
+it('shows and prices a main figure that differs widely, but lets it elect nobody', () => {
+  const latencies = { getP99Ms: [8, 7], putP99Ms: [608, 7] };
+  const { figures, said } = judge('placement', 'join', { ...JOIN, ...latencies, ownedPeakToMean: [1.1, 1.4] });
+  expect(figures.shown.map(({ figure }) => figure)).toEqual(['ownedPeakToMean', 'putP99Ms']);
+  expect(said['price']).toMatch(/^put p99 is 608\sms/);
+  expect(judge('placement', 'join', { ...JOIN, ...latencies })).toMatchObject({ best: [], claims: [] });
+});
+
+describe.each([[[]], [['a']]])('with the own algorithms %j, the evenest variant', (own) => {
+  const THREE = {
+    ownedPeakToMean: [1, 1.2, 1.5],
+    bytesMovedOverLeast: [1, 1, 1],
+    timeToBalanceMs: [9 * HOUR, 2 * HOUR, 2 * HOUR],
+  };
+
+  it('pays for its time', () => {
+    const { best, said } = judge('rebalancer', 'join', THREE, own);
+    expect([best, said['price']]).toEqual([['a'], expect.stringMatching(/^time to balance is 8.99\sh/)]);
+  });
+
+  it('loses if it leaves copies together', () => {
+    const facts = { level: 'rack', partitions: 5, most: 3, isFatal: true };
+    const notices = [{ kind: 'copies-together', severity: 'decisive', facts }];
+    const { best, headline } = judge('placement', 'join', THREE, own, () => ({ notices }));
+    expect(best).toEqual(['b']);
+    expect(headline).toMatch(own.length > 0 ? /is ruled out: it left copies together in one rack/ : /^Use b/);
+  });
+
+  it('loses without an alarm if it rests early', () => {
+    const { best, headline, said } = judge('rebalancer', 'join', THREE, own, ({ figures, longRun }) => ({
+      workLeft: { kind: 'stuck', cause: 'planner', why: 'the plan is empty' },
+      longRun: { ...longRun, obstacle: { kind: 'planner', why: 'the plan is empty' } },
+      figures: { ...figures, timeToBalanceMs: { ...figures['timeToBalanceMs'], atLeast: true } },
+    }));
+    expect([best, said['alarm']]).toEqual([['b'], undefined]);
+    expect(headline).toMatch(own.length > 0 ? /is ruled out: it stopped short/ : /^Use b/);
+  });
+});
+
+it('gives the raw size at which a code holds as much data as copies', () => {
+  const { notices } = judge('code', 'repair', { ...JOIN, storageOverhead: [3, 1.5] });
+  expect(JSON.stringify(notices)).toMatch(/holds 2 times the users’ data .* set it to 4.36\dTiB for/);
+});

@@ -1,0 +1,52 @@
+import { groupBy, meanOf } from '../../../sim/collections.ts';
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { FRACTION_TIE_MARGIN, MIN_LARGE_RATIO } from './margins.ts';
+
+/** Near its limit, a disk is much fuller than another even at a small ratio. */
+const NEARLY_FULL = 0.85;
+const MIN_FILL_GAP = 0.1;
+
+type IsFarWorse = (ours: number, theirs: number) => boolean;
+
+const farHigher =
+  (minGap: number): IsFarWorse =>
+  (ours, theirs) =>
+    ours >= MIN_LARGE_RATIO * theirs && ours - theirs >= minGap;
+
+/** The main figures, each with the difference that no reader should miss. */
+const MAIN_FIGURES: Readonly<Record<string, IsFarWorse>> = {
+  availability: (ours, theirs) => farHigher(FRACTION_TIE_MARGIN)(1 - ours, 1 - theirs),
+  getP99Ms: farHigher(1),
+  putP99Ms: farHigher(1),
+  getP99AfterMs: farHigher(1),
+  putP99AfterMs: farHigher(1),
+  fullestDisk: (ours, theirs) =>
+    ours - theirs >= MIN_FILL_GAP && ours >= Math.min(NEARLY_FULL, MIN_LARGE_RATIO * theirs),
+  ownedPeakToMean: farHigher(0),
+  timeToFullRedundancyMs: farHigher(2_000),
+  timeToBalanceMs: farHigher(2_000),
+  bytesMoved: farHigher(10e6),
+};
+
+type BySeed = readonly (number | null | undefined)[];
+
+/** Whether one variant is far worse than another in a main figure's mean, and better on no seed. */
+export function isFarWorseIn(figure: string, ours: BySeed, theirs: BySeed): boolean {
+  const pairs = ours.flatMap((own, i) => (own == null || theirs[i] == null ? [] : { own, other: theirs[i] }));
+  const own = meanOf(pairs.map((pair) => pair.own));
+  const other = meanOf(pairs.map((pair) => pair.other));
+  if (own === null || other === null || !MAIN_FIGURES[figure]?.(own, other)) return false;
+  return pairs.every((pair) => (pair.own - pair.other) * (own - other) >= 0);
+}
+
+/** The main figures in which some variants differ widely. */
+export function figuresWithWideGaps(records: readonly RunRecord[]): string[] {
+  const seeds = [...new Set(records.map(({ seed }) => seed))];
+  const variants = Array.from(groupBy(records, ({ variant }) => variant.name).values(), (own) =>
+    seeds.map((seed) => own.find((record) => record.seed === seed)),
+  );
+  return Object.keys(MAIN_FIGURES).filter((figure) => {
+    const values = variants.map((own) => own.map((record) => record?.figures[figure]?.value));
+    return values.some((ours) => values.some((theirs) => isFarWorseIn(figure, ours, theirs)));
+  });
+}
