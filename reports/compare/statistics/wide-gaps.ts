@@ -5,6 +5,8 @@ import { FRACTION_TIE_MARGIN, MIN_LARGE_RATIO } from './margins.ts';
 /** Near its limit, a disk is much fuller than another even at a small ratio. */
 const NEARLY_FULL = 0.85;
 const MIN_FILL_GAP = 0.1;
+/** A figure that only a seed or two have sampled rests on very few requests. */
+const MIN_SAMPLES = 3;
 
 type IsFarWorse = (ours: number, theirs: number) => boolean;
 
@@ -33,6 +35,7 @@ type BySeed = readonly (number | null | undefined)[];
 /** Whether one variant is far worse than another in a main figure's mean, and better on no seed. */
 export function isFarWorseIn(figure: string, ours: BySeed, theirs: BySeed): boolean {
   const pairs = ours.flatMap((own, i) => (own == null || theirs[i] == null ? [] : { own, other: theirs[i] }));
+  if (pairs.length < Math.min(MIN_SAMPLES, ours.length)) return false;
   const own = meanOf(pairs.map((pair) => pair.own));
   const other = meanOf(pairs.map((pair) => pair.other));
   if (own === null || other === null || !MAIN_FIGURES[figure]?.(own, other)) return false;

@@ -7,7 +7,7 @@ import { runTrialsInProcess, statementForRecords } from '../audit/in-process.ts'
 /** Each scenario's first line says why theory expects this winner. Two of them are too close for five seeds. */
 describe.each([
   ['as written', []],
-  ['in a long run', [{ path: 'cluster.stored', value: '40%', origin: 'the test' }]],
+  ['in a long run', [{ path: 'cluster.stored', value: '40%', origin: 'study' as const }]],
 ])('a textbook comparison %s', { tags: 'full' }, (_, overrides) => {
   it.each([
     ['jump-on-growth', 'jump', 5],
@@ -21,8 +21,10 @@ describe.each([
   ])('%s is won by %s on %i seeds', async (name, winner, seeds) => {
     const reference = `sim/studies/compare/testdata/textbook/${name}.yaml`;
     const loaded = await loadScenario(ROOT, reference, overrides);
+    // In a long run, two copies survive one of the first five seeds.
+    const count = name === 'three-losses' && overrides.length > 0 ? 10 : seeds;
     const variants = Object.keys(loaded.scenario.variants);
-    const records = await runTrialsInProcess({ root: ROOT, reference, loaded, variants, seeds: seedsUpTo(seeds) });
+    const records = await runTrialsInProcess({ root: ROOT, reference, loaded, variants, seeds: seedsUpTo(count) });
     expect(statementForRecords(records, variants[0] ?? '').answer.best).toEqual([winner]);
   });
 });
