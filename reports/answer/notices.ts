@@ -99,7 +99,9 @@ export function isInputNotice({ kind }: Notice): boolean {
 /** The notices of these runs, including the plain-text notes that earlier releases stored instead. */
 export function noticesOfRuns(records: readonly Pick<RunRecord, 'notes' | 'notices'>[]): FormattedNotice[] {
   const all = records.flatMap(({ notes, notices = [] }) => [...notices, ...textNotices(notes, 'detail')]);
+  // A comparison reports copies that are together once, with the names of the variants.
+  const own = all.filter(({ kind }) => kind !== 'copies-together');
   // The amounts of an omission differ a little from seed to seed, and one note is enough.
-  const same = groupBy(all, (each) => (each.kind === 'not-played' ? each.facts.what : each));
+  const same = groupBy(own, (each) => (each.kind === 'not-played' ? each.facts.what : each));
   return formatAndRankNotices([...same.values()].flatMap((group) => group.slice(0, 1)));
 }

@@ -10,7 +10,8 @@ export type FailedAssumption =
   | { kind: 'stuck'; why: string; isRefusal?: true }
   | { kind: 'copying'; why: string }
   | { kind: 'refused'; order: string; why: string }
-  | { kind: 'crowded'; level: string; partitions: number; most: number; before: number; isFatal: boolean }
+  /** `before` is absent if the copies were as crowded at the start. */
+  | { kind: 'crowded'; level: string; partitions: number; most: number; before?: number; isFatal: boolean }
   | { kind: 'steps'; totalMs: number; longestMs: number; copyingMs: number }
   | { kind: 'without-fault'; bytes: number; allBytes: number }
   | { kind: 'bound' | 'absent'; labels: readonly string[]; why: string }

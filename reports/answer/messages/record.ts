@@ -1,9 +1,10 @@
 import type { RecordFacts } from '../../../sim/notices/record.ts';
 import { formatMs } from '../../../sim/units.ts';
-import { countWithNoun, formatPercent } from '../format.ts';
+import { formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeOmission } from './omissions.ts';
 import { describeDomainShortage } from './scenario.ts';
+import { describeCopiesTogether } from './validity-warning.ts';
 
 const NOT_KEPT = { hotspots: 'hotspot episodes', spans: 'spans of reduced redundancy', epochs: 'epochs' };
 
@@ -53,8 +54,6 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
       ? `Blocks reported as lost that are only unavailable, since replaced nodes still hold them: ${blocks}`
       : `Blocks reported as lost${isRetracted ? ' until a replaced node returned with them' : ''}: ${blocks}`,
   'blocks-corrupt': ({ blocks, foundBy }) => `Corrupt blocks found by ${foundBy}: ${blocks}`,
-  'copies-together': ({ level, partitions, most, isFatal }) =>
-    `${countWithNoun(partitions, 'partition')} ended with up to ${most} copies sharing a ${level}, although other ` +
-    `${level}s have room${isFatal ? `. The loss of that ${level} would lose data` : ''}`,
+  'copies-together': describeCopiesTogether,
   exposed: (exposure) => `As placed at the end, ${describeDomainShortage(exposure)}`,
 };

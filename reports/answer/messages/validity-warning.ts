@@ -37,6 +37,7 @@ export function describeValidityWarning(warning: ComparisonFacts['proviso']): st
       const { partitions, most, before, level, isFatal } = warning;
       const where = `${level === 'host' ? 'on' : 'in'} one ${level}`;
       const harm = isFatal ? `, so the loss of that ${level} would lose data` : '';
+      if (before === undefined) return describeCopiesTogether(warning) + example;
       const found = `${countWithNoun(partitions, 'partition')} ended with too many replicas ${where}`;
       return `${found}: up to ${most}, against ${before} at the start${harm}${example}`;
     }
@@ -66,4 +67,21 @@ export function describeValidityWarning(warning: ComparisonFacts['proviso']): st
       return `The table compares availability over the longest run of each seed: ${lengths}`;
     }
   }
+}
+
+export function describeCopiesTogether({
+  level,
+  partitions,
+  most,
+  isFatal,
+}: {
+  level: string;
+  partitions: number;
+  most: number;
+  isFatal: boolean;
+}): string {
+  return (
+    `In ${countWithNoun(partitions, 'partition')}, up to ${most} copies share a ${level}, although other ` +
+    `${level}s have room${isFatal ? `. The loss of that ${level} would lose data` : ''}`
+  );
 }

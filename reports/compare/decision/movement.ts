@@ -49,6 +49,8 @@ export function isClearlyWasteful(variant: string, row: ScorecardRow, scorecard:
 export function variantsMovingTooLittle(row: ScorecardRow, scorecard: Scorecard): string[] {
   const found = measureMovement(scorecard);
   if (found === undefined || row === found.imbalance || found.finishers.length === 0) return [];
+  // A goal ahead of evenness, such as relief from an overload, may need only a few moves.
+  if (row.figure === scorecard.fitness.asked[0] && isAbout(row.figure, 'latency', 'fill')) return [];
   return scorecard.fitness.contenders.filter((variant) => found.overLeast(variant) < MIN_DONE_SHARE);
 }
 

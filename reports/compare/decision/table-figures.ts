@@ -1,9 +1,11 @@
 import { isLatency } from '../../../sim/record/schema.ts';
-import { capitalised, formatList, formatValue, labelInSentence } from '../../answer/format.ts';
+import { capitalised, formatList, formatName, formatValue, labelInSentence } from '../../answer/format.ts';
 import { explainTimeLost } from '../statistics/harm/limit-text.ts';
 import type { TimeLostWindow } from '../statistics/harm/time-lost.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import type { Scorecard, ScorecardRow } from '../statistics/scorecard.ts';
+import { hasWideGap } from '../statistics/wide-gaps.ts';
+import { formatMean } from './cell-text.ts';
 import type { Decision } from './decide.ts';
 import type { Ranking } from './ranking.ts';
 
@@ -56,15 +58,34 @@ export function areMeansTied({ cells, unit }: ScorecardRow): boolean {
   return Math.max(...means) - least <= tieMargin(unit, least);
 }
 
-/** The notes below the table: the figures that it leaves out, and what time lost is. */
-export function tableFootnotes({ alike, waiting }: TableFigures): string[] {
+/**
+ * The notes below the table: the figures that it leaves out, and what time lost is.
+ *
+ * @param cutOff - The figures for whose columns the screen is too narrow.
+ */
+export function tableFootnotes({ alike, waiting }: TableFigures, cutOff: readonly ScorecardRow[] = []): string[] {
+  const wide = cutOff.filter(({ figure, cells }) =>
+    hasWideGap(
+      figure,
+      cells.map(({ bySeed }) => bySeed),
+    ),
+  );
   const figures = alike.map(({ label, unit, cells }) => {
     const means = cells.flatMap(({ mean }) => mean ?? []);
     const ends = new Set([Math.min(...means), Math.max(...means)].map((mean) => formatValue(mean, unit)));
     return `${labelInSentence(label)} ${[...ends].join(' to ')}`;
   });
   return [
+    ...(wide.length === 0 ? [] : [`Also far apart: ${wide.map(describeExtremes).join('; ')}`]),
     ...(figures.length === 0 ? [] : [`Alike under all: ${formatList(figures)}`]),
     ...(waiting ? [capitalised(explainTimeLost(waiting))] : []),
   ];
+}
+
+function describeExtremes({ label, unit, cells }: ScorecardRow): string {
+  const order = cells.filter(({ mean }) => mean !== null).sort((a, b) => Number(a.mean) - Number(b.mean));
+  const ends = [...order.slice(0, 1), ...order.slice(-1)].map(
+    (cell) => `${formatMean(cell, unit)} (${formatName(cell.variant)})`,
+  );
+  return `${labelInSentence(label)} ${ends.join(' to ')}`;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { mapValues } from '../../../sim/collections.ts';
 import type { MoveCause, RunRecord } from '../../../sim/record/schema.ts';
 import { comparingLong } from '../../testdata/comparing-long.ts';
-import { answerComparison } from '../answer.ts';
+import { answerComparison, tableFootnotes } from '../answer.ts';
 
 /** Each figure's mean under the variants a, b and c. */
 type Means = Record<string, number[]>;
@@ -109,4 +109,48 @@ describe.each([[[]], [['a']]])('with the own algorithms %j, the evenest variant'
 it('gives the raw size at which a code holds as much data as copies', () => {
   const { notices } = judge('code', 'repair', { ...JOIN, storageOverhead: [3, 1.5] });
   expect(JSON.stringify(notices)).toMatch(/holds 2 times the users’ data .* set it to 4.36\dTiB for/);
+});
+
+it('lets a rebalancer rest once it has ended an overload', () => {
+  const means = { ...JOIN, getP99AfterMs: [49, 269], bytesMovedOverLeast: [0.4, 1] };
+  const { best } = judge('rebalancer', 'heat', means, [], ({ figures }) => ({
+    workLeft: { kind: 'stuck', cause: 'planner', why: 'the load is even' },
+    figures: { ...figures, bytesMoved: { ...figures['bytesMoved'], atLeast: true } },
+  }));
+  expect(best).toEqual(['a']);
+});
+
+it('keeps the fullest disk as a goal beside moves for heat, and in sight on a narrow screen', () => {
+  const means = { getP99AfterMs: [6, 6], fullestDisk: [0.83, 0.5], ownedPeakToMean: [1, 1.2], bytesMoved: [1, 9] };
+  const { best, figures } = judge('rebalancer', 'heat', means);
+  expect(best).toEqual(['b']);
+  expect(tableFootnotes(figures, figures.shown)[0]).toMatch(
+    /^Also far apart: fullest disk 50\s% \(b\) to 83\s% \("?a"?\)$/,
+  );
+});
+
+it('prefers an objective that is met after the moves to one that is missed for good', () => {
+  const measured = { getP99Ms: { a: [900, 910, 920], b: [900, 910, 920] } };
+  const { comparison, records } = comparingLong('rebalancer', 'heat', measured);
+  const changed = records.map((record) => ({
+    ...record,
+    scenario: { ...record.scenario, slo: [{ figure: 'getP99Ms', max: 100 }] },
+    figures: mapValues(record.figures, (figure) =>
+      record.variant.name === 'b' ? { ...figure, afterMoves: 50 } : figure,
+    ),
+  }));
+  expect(answerComparison({ comparison, records: changed }).headline).toBe(
+    'Only b meets your objective after the moves',
+  );
+});
+
+it('names a winner despite an omission that all variants share', () => {
+  const measured = { getP99Ms: { a: [90, 91, 92, 93], b: [20, 21, 20, 21] } };
+  const { comparison, records } = comparingLong('balancer', 'repair', measured);
+  const changed = records.map((record) => ({
+    ...record,
+    scenario: { ...record.scenario, slo: [{ figure: 'getP99Ms', max: 100 }] },
+    figures: mapValues(record.figures, (figure) => ({ ...figure, notPlayed: 'cold-caches' as const })),
+  }));
+  expect(answerComparison({ comparison, records: changed }).decision.best).toEqual(['b']);
 });

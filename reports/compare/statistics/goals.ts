@@ -28,7 +28,7 @@ export function goalFigures(records: Records): readonly string[] {
   const table: [hasHappened: boolean, goal: string][] = [
     [isRelieved, latencyAfter],
     [isRepaired && spreadOf(records, read('timeToFullRedundancyMs')) >= MIN_LARGE_RATIO, 'timeToFullRedundancyMs'],
-    [hasOwnLayouts && hidesFullDisk(records), 'fullestDisk'],
+    [(hasOwnLayouts || isRelieved) && hidesFullDisk(records), 'fullestDisk'],
     [hasOwnLayouts, 'ownedPeakToMean'],
     [hasOwnLayouts || isRelieved, 'bytesMoved'],
     [isRepaired, 'timeToFullRedundancyMs'],
@@ -43,8 +43,7 @@ function eventsOf(records: Records, latencyAfter: string) {
   const followsHeat = records.some((record) => hasMovedFor('heat', record));
   const hasOwnLayouts = variesAlgorithm(records, 'placement')
     ? !isAboutIncident(records)
-    : (hasNewMembers || (!followsHeat && evensOutData(records))) &&
-      (variesAlgorithm(records, 'rebalancer') || endUnequallyEven(records));
+    : (hasNewMembers || evensOutData(records)) && (variesAlgorithm(records, 'rebalancer') || endUnequallyEven(records));
   // On an ordinary run's few bytes, the time of the moves says little unless the variants are about them.
   const isTimed = isLong || (hasNewMembers ? hasOwnLayouts || variesRebalancing(records) : variesPace(records));
   const isRepaired = isTimed && records.some(hasRebuiltCopies);
@@ -102,13 +101,15 @@ function isAboutIncident(records: Records): boolean {
   );
 }
 
-/** Whether moves aimed at an even spread of data. An ordinary run cannot judge those that relieve a full disk. */
+/** Whether moves aimed at an even spread of data. */
 function evensOutData(records: Records): boolean {
+  const followsHeat = (record: RunRecord) => hasMovedFor('heat', record);
+  if (records.some(({ longRun }) => longRun !== undefined))
+    return records.some((record) => record.figures['bytesMoved']?.value && !followsHeat(record));
+  // An ordinary run has no goal for moves that cool a node or relieve a full disk, so evenness must not outrank them.
   const imbalance = ({ figures }: RunRecord) => figures['ownedPeakToMean']?.value ?? Number.MAX_VALUE;
   const [mostEven] = records.toSorted((a, b) => imbalance(a) - imbalance(b));
-  return records.some((record) =>
-    record.longRun ? record.figures['bytesMoved']?.value : record === mostEven && hasMovedFor('load', record),
-  );
+  return mostEven !== undefined && hasMovedFor('load', mostEven) && !records.some(followsHeat);
 }
 
 /** Whether the same data on as many nodes ends more evenly spread under one variant than under another. */

@@ -42,6 +42,10 @@ export function isFarWorseIn(figure: string, ours: BySeed, theirs: BySeed): bool
   return pairs.every((pair) => (pair.own - pair.other) * (own - other) >= 0);
 }
 
+export function hasWideGap(figure: string, variants: readonly BySeed[]): boolean {
+  return variants.some((ours) => variants.some((theirs) => isFarWorseIn(figure, ours, theirs)));
+}
+
 /** The main figures in which some variants differ widely. */
 export function figuresWithWideGaps(records: readonly RunRecord[]): string[] {
   const seeds = [...new Set(records.map(({ seed }) => seed))];
@@ -50,6 +54,6 @@ export function figuresWithWideGaps(records: readonly RunRecord[]): string[] {
   );
   return Object.keys(MAIN_FIGURES).filter((figure) => {
     const values = variants.map((own) => own.map((record) => record?.figures[figure]?.value));
-    return values.some((ours) => values.some((theirs) => isFarWorseIn(figure, ours, theirs)));
+    return hasWideGap(figure, values);
   });
 }

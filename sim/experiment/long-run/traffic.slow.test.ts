@@ -130,6 +130,16 @@ describe('windows', () => {
     expect(figures['getP99AfterMs']?.value).toBeGreaterThan(800);
   });
 
+  it('look for the load at which requests begin to fail', async () => {
+    const phases = [
+      { kind: 'step', at: '1h', duration: '20h', rate: 70 },
+      { kind: 'step', at: '22h', duration: '1m', rate: 125 },
+    ];
+    const { figures } = await play({ traffic: { rate: 1, phases } });
+    expect(figures['worstAvailability']?.value).toBeLessThan(0.9);
+    expect(figures['availability']?.value).toBeGreaterThan(0.99);
+  });
+
   it('leave out an overload during the warm-up, and give the mean goodput', async () => {
     const phases = [
       { kind: 'step', at: 0, duration: '30s', rate: 300 },

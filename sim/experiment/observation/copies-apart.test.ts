@@ -5,7 +5,10 @@ import { copiesTogetherNotices } from './copies-apart.ts';
 /** A node's name is its rack, its host and its disk. */
 const NODES = ['a11', 'a12', 'a21', 'a31', 'b11', 'b21', 'c11', 'c21'];
 
-function found(replicas: string, { inRackC = {}, code = {}, ...ending }: Record<string, unknown> = {}) {
+function found(
+  replicas: string,
+  { inRackC = {}, code = {}, isRackCNew = false, ...ending }: Record<string, unknown> = {},
+) {
   const healthy = { zone: 'z', weight: 1, liveness: 'up', membership: 'active', gray: false, fullness: 'ok' };
   const nodes = NODES.map((id) => ({
     ...healthy,
@@ -17,7 +20,10 @@ function found(replicas: string, { inRackC = {}, code = {}, ...ending }: Record<
   const partitions = [{ replicas: replicas.split(' ') }];
   const map = { nodes, partitions, replication: replicas.split(' ').length, ...Object(code) };
   const placement = { name: 'crush', options: {} };
-  return copiesTogetherNotices({ placement, map, workLeft: undefined, ...ending }).map(({ facts }) => facts);
+  const first = { ...map, nodes: nodes.filter(({ rack }) => !isRackCNew || rack !== 'c') };
+  return copiesTogetherNotices({ placement, first, last: map, workLeft: undefined, ...ending }).map(
+    ({ facts }) => facts,
+  );
 }
 
 it('names the narrowest domain that copies share without need', () => {
@@ -29,6 +35,7 @@ it('names the narrowest domain that copies share without need', () => {
 
 it.each([
   ['full', { inRackC: { fullness: 'no-backfill' } }],
+  ['new and light', { isRackCNew: true }],
   ['down', { inRackC: { liveness: 'down' } }],
   ['drained', { inRackC: { membership: 'draining' } }],
   ['too small', { roomOf: ({ rack }: { rack: string }) => (rack === 'c' ? 0.4 : 1) }],
@@ -37,9 +44,11 @@ it.each([
   expect(found('a11 a21 a31', ending)).toHaveLength(1);
 });
 
-it('waits for moves that are still to come, and not for a rebalancer at rest', () => {
-  expect(found('a11 a21 b11', { workLeft: { kind: 'due' } })).toEqual([]);
-  expect(found('a11 a21 b11', { workLeft: { kind: 'stuck', cause: 'planner' } })).toHaveLength(1);
+it('judges the first layout while moves are still to come, and the last once the rebalancer rests', () => {
+  const joined = { isRackCNew: true, inRackC: { weight: 2 } };
+  expect(found('a11 a21 b11', { ...joined, workLeft: { kind: 'due' } })).toEqual([]);
+  expect(found('a11 a21 a31', { ...joined, workLeft: { kind: 'due' } })).toHaveLength(1);
+  expect(found('a11 a21 b11', { ...joined, workLeft: { kind: 'stuck', cause: 'planner' } })).toHaveLength(1);
 });
 
 it('leaves a placement its own domains', () => {

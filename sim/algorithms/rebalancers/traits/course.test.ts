@@ -33,6 +33,21 @@ it('lets a slow rebalancer finish', () => {
   expect([hasEnded, moves.length]).toEqual([true, 32]);
 });
 
+it('gives no more rounds to one that has stopped making progress', () => {
+  const plan = ({ partitions }: RebalanceView): PlannedMove[] =>
+    partitions
+      .filter(({ replicas, joining }) => replicas[0] === 'a' && joining.length === 0)
+      .map(({ number }) => ({
+        partition: number,
+        from: 'a',
+        to: 'b',
+        cause: 'drain',
+        why: '',
+        notBeforeMs: number * 1e9,
+      }));
+  expect(new Course({ plan }, VIEW).views).toHaveLength(USUAL_ROUNDS);
+});
+
 it('gives no more rounds to one that moves a replica to and fro', () => {
   const { hasEnded, views } = oneByOne('a', 'b');
   expect([hasEnded, views.length]).toEqual([false, USUAL_ROUNDS]);

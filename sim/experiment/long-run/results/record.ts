@@ -47,7 +47,13 @@ export function combineRecord(
   const workLeft = blockerToUnfinishedMoves(run, longRun.obstacle);
   const { placement } = input.scenario.cluster;
   const notices = [
-    ...copiesTogetherNotices({ placement, map: run.metadata.state.map, workLeft, roomOf: ({ id }) => roomOn(id, run) }),
+    ...copiesTogetherNotices({
+      placement,
+      first: run.firstMap,
+      last: run.metadata.state.map,
+      workLeft,
+      roomOf: ({ id }) => roomOn(id, run),
+    }),
     ...guardNoticesOf(run, trial),
     ...omissions.map(({ facts }) => notice('not-played', 'decisive', facts)),
   ];
