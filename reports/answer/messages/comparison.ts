@@ -47,6 +47,9 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     `${countWithNoun(seeds, 'seed')} cannot rule out chance: --seeds ${enoughSeeds}`,
   proviso: describeValidityWarning,
   misfit: ({ variants }) => `The data does not fit under ${formatNames(variants)}`,
+  'throttle-sampled': () =>
+    'The throttled rate was measured with all copies starting together, so the moves may be several times faster. ' +
+    'For a predictable time, set cluster.backfillRate',
   'unequal-data': ({ baseline, others }) => {
     const held = others.map(({ variant, ratio }) => `${formatName(variant)} holds ${formatNumber(ratio, 3)} times`);
     const sizes = others.map(
