@@ -20,6 +20,7 @@ const CLAIMS = {
   'repair.yaml': { meeting: ['bytesPerSecond=8mb'], lowest: 'bytesPerSecond=64mb' },
   'expansion.yaml': { lowest: 'ring' },
   'terabytes.yaml': { meeting: ['default'] },
+  'busy-day.yaml': { meeting: ['default'] },
   'lost-quorum.yaml': { meeting: ['five'] },
   'backup.yaml': { meeting: ['slow'] },
   'upgrade.yaml': { meeting: ['one-at-a-time'] },
