@@ -28,7 +28,7 @@ import { runCausesBench } from '../../studies/causes/causes.bench.ts';
 import { runWhatIfBench } from '../../studies/what-if/what-if.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../../traffic/trace/read-trace.bench.ts';
 import { runLiveBench } from './live.bench.ts';
-import { timeQuestions } from './questions.bench.ts';
+import { realSizeQuestions, timeQuestions } from './questions.bench.ts';
 
 /** `npm run bench -- [group…]`: runs benchmark groups by name, the usual ones if none is named. */
 
@@ -96,10 +96,10 @@ const GROUPS: readonly BenchmarkGroup[] = [
   },
   {
     name: 'real-size',
-    about: 'a long run and one window on 1,000 disks and 5 PB, with 20,000 gets a second',
+    about: 'three long runs, timed like the questions; then one on 1,000 disks and 5 PB, with 20,000 gets a second',
     alone: true,
     nodeOptions: NURSERY,
-    run: runLongRunBench,
+    run: async () => `${await questionsTable(realSizeQuestions)}\n${await runLongRunBench()}`,
   },
   {
     name: 'programs',
@@ -147,7 +147,7 @@ const GROUPS: readonly BenchmarkGroup[] = [
     name: 'questions',
     about: "processor time of the manual's table of questions; in turns with the checkout that EVENKEEL_AGAINST names",
     alone: true,
-    run: () => questionsTable(process.env['EVENKEEL_AGAINST']),
+    run: () => questionsTable(),
   },
   {
     name: 'live',
@@ -347,8 +347,9 @@ function tracesTable(rows: readonly LargeLogFigures[]): string {
   return table.toString();
 }
 
-async function questionsTable(against: string | undefined): Promise<string> {
-  const rows = await timeQuestions(against);
+async function questionsTable(questionsOf?: typeof realSizeQuestions): Promise<string> {
+  const against = process.env['EVENKEEL_AGAINST'];
+  const rows = await timeQuestions(against, questionsOf);
   const paired = rows.filter(([, , theirs]) => against === undefined || theirs !== undefined);
   const total = (column: 1 | 2) => sum(paired.map((row) => row[column] ?? 0));
   const table = tableOf(['question', 'processor s', ...(against ? ['other checkout', 'ratio'] : [])], 1);

@@ -68,14 +68,20 @@ function withFlags(command: string, out: string): string {
 
 type Timing = readonly [question: string, ours: number, theirs: number | undefined];
 
+/** Long runs on flash with writes, on many hard disks, and with large objects. */
+export function realSizeQuestions(): ReadonlyMap<string, string> {
+  const commandFor = (name: string) => `npm run scenario -- '${join(import.meta.dirname, 'testdata', name)}.yaml'`;
+  return new Map(['writes', 'hdd', 'large'].map((name) => [name, commandFor(name)]));
+}
+
 /** By question: processor seconds in this checkout and, in turns with it, in another one that asks it too. */
-export async function timeQuestions(against: string | undefined): Promise<Timing[]> {
+export async function timeQuestions(against: string | undefined, questionsOf = questionsIn): Promise<Timing[]> {
   // The first report in a checkout builds the program and the pages' scripts.
   for (const checkout of against ? [HOME, against] : [HOME])
     await timeInTurns([[checkout, 'npm run scenario -- web-day --variant random']]);
   const timings: Timing[] = [];
-  for (const [question, command] of questionsIn(HOME)) {
-    const other = against && questionsIn(against).get(question);
+  for (const [question, command] of questionsOf(HOME)) {
+    const other = against && questionsOf(against).get(question);
     const commands: [string, string][] = [[HOME, command]];
     if (against && other) commands.push([against, other]);
     const [ours = Number.NaN, theirs] = await timeInTurns(commands);

@@ -5,8 +5,8 @@ import { simulatedTrafficSpan } from '../real-size.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { requestRatePerS } from './demand.ts';
 
-/** The number of requests that a window of a long run aims for. It is plenty for a p99, and more would cost time. */
-const WINDOW_REQUESTS = 120_000;
+/** The requests that a window of a long run aims for. The p99 of a short one is within some percent of a full one's. */
+const WINDOW_REQUESTS = { short: 30_000, full: 120_000 };
 /** A window goes on past a change of the traffic until it has this many requests. */
 const MIN_REQUESTS = 500;
 /** A queue that keeps growing needs this long to show as an overload. */
@@ -16,13 +16,20 @@ const MAX_RATE_CHANGE = 0.15;
 /** A window reaches only this little into heavier traffic, which is that of another moment. */
 const MAX_RISE = 1.02;
 
+export type WindowSize = keyof typeof WINDOW_REQUESTS;
+
 /** The time in which the traffic sends enough requests to measure latency, in whole seconds. */
-export function timeForEnoughRequests(scenario: TrialScenario, plan: TrafficPlan): number {
-  return Math.max(MIN_WINDOW_MS, SECOND_MS * Math.ceil(WINDOW_REQUESTS / requestRatePerS(scenario, plan)));
+export function timeForEnoughRequests(scenario: TrialScenario, plan: TrafficPlan, size: WindowSize = 'full'): number {
+  return Math.max(MIN_WINDOW_MS, SECOND_MS * Math.ceil(WINDOW_REQUESTS[size] / requestRatePerS(scenario, plan)));
 }
 
 /** The traffic of a window that measures one moment, with its warm-up. */
-export function trafficOfWindow(scenario: TrialScenario, course: TrafficCourse, atMs: number): TrafficPart {
+export function trafficOfWindow(
+  scenario: TrialScenario,
+  course: TrafficCourse,
+  atMs: number,
+  size: WindowSize = 'full',
+): TrafficPart {
   const within = (limitMs: number) => {
     const { duration, warmup } = simulatedTrafficSpan(scenario, limitMs);
     if (course.isSteady) return course.part(0, duration);
@@ -34,7 +41,7 @@ export function trafficOfWindow(scenario: TrialScenario, course: TrafficCourse, 
     return isLeadHeavier ? course.part(fromMs, lengthMs) : course.part(Math.max(0, fromMs - leadMs), leadMs + lengthMs);
   };
   const longest = within(scenario.duration);
-  const enoughMs = timeForEnoughRequests(scenario, longest);
+  const enoughMs = timeForEnoughRequests(scenario, longest, size);
   return enoughMs < longest.durationMs ? within(enoughMs) : longest;
 }
 

@@ -7,5 +7,6 @@ export const TRIAL_PROGRESS_LABELS = [
   'checking the data',
   'moving the data',
   'measuring latency',
+  'measuring the throttle',
 ] as const;
 export type TrialProgressLabel = (typeof TRIAL_PROGRESS_LABELS)[number];

@@ -161,9 +161,26 @@ describe('a bulk fill', () => {
   });
 });
 
+function objects(length: number, sizeBytes = 0) {
+  return { keySpace: Array.from({ length }, (_, i) => ({ key: String(i), sizeBytes })) };
+}
+
+it.each([
+  [20_000, 1_000, '8mb', 'clients'],
+  [20_001, 0, '8mb', 'bulk'],
+  [500, 256 * 2 ** 20, '8mb', 'bulk'],
+  [500, 4 * 2 ** 20, '8mb', 'clients'],
+  [500, 4 * 2 ** 20, '64kb', 'bulk'],
+])('fills %i objects of %i bytes in blocks of %s by %s', (count, bytes, blockBytes, method) => {
+  const scenario = smallScenario({ fill: undefined, cluster: { ...cluster, settings: { client: { blockBytes } } } });
+  expect(choosePreloadMethod(variantOf(scenario, 'only').scenario, objects(count, bytes))).toBe(method);
+});
+
 it('fills through the clients if their settings turn on a cache that cluster.client turns off', () => {
   const cached = { ...cluster, client: { cacheBytes: 0 }, settings: { client: { cacheBytes: 1_000 } } };
-  expect(choosePreloadMethod(variantOf(smallScenario({ cluster: cached }), 'only').scenario, 20_001)).toBe('clients');
+  expect(choosePreloadMethod(variantOf(smallScenario({ cluster: cached }), 'only').scenario, objects(20_001))).toBe(
+    'clients',
+  );
 });
 
 it.each([
@@ -173,5 +190,5 @@ it.each([
   ['bulk', 1_000, 'bulk'],
 ] as const)('takes fill %s of a few keys, with a client cache of %i bytes, for %s', (fill, cacheBytes, method) => {
   const scenario = smallScenario({ fill, cluster: { ...cluster, client: { cacheBytes } } });
-  expect(choosePreloadMethod(variantOf(scenario, 'only').scenario, 100)).toBe(method);
+  expect(choosePreloadMethod(variantOf(scenario, 'only').scenario, objects(100))).toBe(method);
 });

@@ -33,10 +33,11 @@ export async function planCourse(
     namedLoads(traffic, context).map(async (load) => ({ ...load, ...(await open(load.spec, recordings, context)) })),
   );
   const endMs = Math.max(...opened.map((load) => load.endMs));
-  const loads = opened.map(async ({ name, spec, shape, courseUntil }): Promise<CoursedLoad> => {
-    const inParts = courseUntil(endMs);
+  const coursed = opened.map((load) => ({ ...load, inParts: load.courseUntil(endMs) }));
+  const isSteady = coursed.every(({ inParts }) => inParts.sliceEndMs(0) === Infinity);
+  const loads = coursed.map(async ({ name, spec, shape, inParts }): Promise<CoursedLoad> => {
     const whole = context.isPlayedWhole && { plan: await planOf(spec, recordings, context), startMs: spec.at };
-    const course = whole ? playedWhole(whole, inParts.growth, endMs) : inParts;
+    const course = whole ? playedWhole(whole, inParts, endMs, isSteady) : inParts;
     const users = 'arrivals' in spec && spec.arrivals.kind === 'closed-loop' ? spec.arrivals.users : 0;
     return { name, course, users, sentShare: 1, plan: ({ plan, startMs }) => shape(plan, startMs, true) };
   });

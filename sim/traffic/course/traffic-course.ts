@@ -153,18 +153,18 @@ export class TrafficPart extends TrafficPlan {
   }
 }
 
-/** A load that every window plays whole, so that it has its mean rate at any time. */
-export function playedWhole(whole: LoadPart, growth: NetGrowth, sampleMs: number): LoadCourse {
+/** A load that has its mean rate at any time. Every window plays it whole, unless all the traffic is steady. */
+export function playedWhole(whole: LoadPart, inParts: LoadCourse, sampleMs: number, isSteady: boolean): LoadCourse {
   const rates = { perS: (SECOND_MS * whole.plan.expectedRequests) / sampleMs, hotKeyPerS: 0, bytesPerS: 0 };
   return {
     cycleMs: 0,
     quickCycleMs: 0,
-    growth,
+    growth: inParts.growth,
     ratesAt: () => rates,
     sliceEndMs: () => Infinity,
     stepEndMs: () => Infinity,
     keyPatternIn: () => '',
-    part: () => whole,
+    part: (fromMs, lengthMs) => (isSteady && lengthMs < sampleMs ? inParts.part(fromMs, lengthMs) : whole),
     sample: () => whole.plan,
   };
 }

@@ -5,10 +5,10 @@ import type { NetGrowth } from '../../../traffic/load-plan.ts';
 import { TrafficPlan } from '../../../traffic/plan.ts';
 import { SECOND_MS } from '../../../units.ts';
 import { hasReadCache } from '../../cluster/machines.ts';
+import { blockBytesOf } from '../../cluster/settings.ts';
 import { estimateUtilisation } from '../../demand/demand.ts';
 import { trafficOfWindow } from '../../demand/window-length.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
-import { blockBytesOf } from '../start/settings.ts';
 import {
   type ClientLoad,
   isCutShort,

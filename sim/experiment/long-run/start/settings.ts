@@ -1,4 +1,3 @@
-import { clientConfigSchema } from '../../../store/client/config.ts';
 import { dataNodeConfigSchema } from '../../../store/datanode/config.ts';
 import type { MetadataSettings } from '../../../store/metadata/config.ts';
 import { layOutClusterNodes, roleAndConfigOf } from '../../cluster/components.ts';
@@ -12,10 +11,6 @@ export function metadataSettingsOf(cluster: ClusterSpec): MetadataSettings {
     if (role === 'metadata') return config;
   }
   throw new Error('the cluster has no metadata node');
-}
-
-export function blockBytesOf({ settings }: ClusterSpec): number {
-  return clientConfigSchema.shape.blockBytes.parse(settings.client['blockBytes']);
 }
 
 /**

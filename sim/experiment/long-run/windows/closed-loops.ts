@@ -1,7 +1,6 @@
 import { itemAt, sumOf } from '../../../collections.ts';
 import { qualifiedFigureName, readBuiltInFigure } from '../../../record/schema.ts';
 import type { TrafficCourse } from '../../../traffic/course/traffic-course.ts';
-import { trafficOfWindow } from '../../demand/window-length.ts';
 import type { LongRunInput } from '../long-run.ts';
 import { initialSnapshot } from '../observers/snapshots.ts';
 import type { WindowPlayer } from './window-player.ts';
@@ -9,11 +8,11 @@ import type { WindowPlayer } from './window-player.ts';
 /**
  * Gives each closed loop the rate that its users achieve on the first layout, beside the other loads' usual traffic.
  */
-export function withAchievedRates({ scenario, traffic, start }: LongRunInput, player: WindowPlayer): TrafficCourse {
+export function withAchievedRates({ traffic, start }: LongRunInput, player: WindowPlayer): TrafficCourse {
   return traffic.course.loads.reduce((course, { name, users }, load) => {
     if (users === 0) return course;
     const at = usualMomentOf(course, load);
-    const window = player.play(initialSnapshot(start), trafficOfWindow(scenario, course, at));
+    const window = player.play(initialSnapshot(start), course, at);
     const goodputPerS = readBuiltInFigure(window, qualifiedFigureName(name, 'goodputPerS'));
     const plannedPerS = course.intensityAt(at).byLoad[load];
     return goodputPerS?.value && plannedPerS ? course.withSentShare(load, goodputPerS.value / plannedPerS) : course;

@@ -3,11 +3,11 @@ import { meanUtilisationOver, type RunRecord, SATURATED_UTILISATION } from '../.
 /** Under a steady overload, the second half of a window waits three times as long as the first. */
 const MIN_RISE = 1.5;
 
-/** Compares the mean latency of the requests that were sent in the two halves of a window. */
+/** Compares the latency of the requests that were sent in the two halves of a window. */
 export class LatencyTrend {
   readonly #middleMs: number;
-  readonly #early = { requests: 0, ms: 0 };
-  readonly #late = { requests: 0, ms: 0 };
+  readonly #early = { requests: 0, ms: 0, maxMs: 0 };
+  readonly #late = { requests: 0, ms: 0, maxMs: 0 };
 
   constructor(durationMs: number) {
     this.#middleMs = durationMs / 2;
@@ -17,6 +17,12 @@ export class LatencyTrend {
     const half = sentMs < this.#middleMs ? this.#early : this.#late;
     half.requests++;
     half.ms += latencyMs;
+    half.maxMs = Math.max(half.maxMs, latencyMs);
+  }
+
+  /** One growing queue among many hardly moves the mean at first, but it shows in the slowest request. */
+  get mayBeRising(): boolean {
+    return this.isRising || this.#late.maxMs > MIN_RISE * this.#early.maxMs;
   }
 
   get isRising(): boolean {
@@ -24,9 +30,9 @@ export class LatencyTrend {
   }
 }
 
-/** Whether some processor, disk or link is saturated in the last third of a window. */
-export function endsSaturated({ resources = [], buckets, scenario }: RunRecord): boolean {
+/** The processors, disks and links that are saturated in the last third of a window. */
+export function saturatedAtEnd({ resources = [], buckets, scenario }: RunRecord) {
   const to = Math.floor(scenario.durationMs / buckets.widthMs);
   const from = Math.floor((2 * to) / 3);
-  return resources.some((resource) => meanUtilisationOver(resource, { from, to }) >= SATURATED_UTILISATION);
+  return resources.filter((resource) => meanUtilisationOver(resource, { from, to }) >= SATURATED_UTILISATION);
 }

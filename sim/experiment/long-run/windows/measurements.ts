@@ -2,7 +2,7 @@ import { sum } from 'simple-statistics';
 import { itemAt, sumOf } from '../../../collections.ts';
 import { roundValue } from '../../../record/round.ts';
 import { qualifiedFigureName, readBuiltInFigure } from '../../../record/schema.ts';
-import { differenceOf, trafficOfWindow } from '../../demand/window-length.ts';
+import { differenceOf } from '../../demand/window-length.ts';
 import { simulatedTrafficSpan } from '../../real-size.ts';
 import type { LongRunInput } from '../long-run.ts';
 import { sampleRequests } from '../model/client-load.ts';
@@ -55,8 +55,7 @@ export class Measurements {
   }
 
   measure(moment: Moment): Measurement {
-    const { scenario, traffic } = this.#input;
-    const window = this.#player.play(moment.snapshot(), trafficOfWindow(scenario, traffic.course, moment.trafficAtMs));
+    const window = this.#player.play(moment.snapshot(), this.#input.traffic.course, moment.trafficAtMs);
     const known = this.all.find(({ plan }) => plan === window.plan);
     if (known !== undefined) return known;
     const measurement = { ...window, moment, success: successIn(window, this.#input) };

@@ -7,9 +7,10 @@ import type { MetadataReply } from '../../../store/messages/metadata.ts';
 import type { NodeCommand } from '../../../store/messages/node.ts';
 import type { StoredObject } from '../../../traffic/request.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
+import { blockBytesOf } from '../../cluster/settings.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 import type { LongRunSnapshot } from '../moment.ts';
-import { blockBytesOf, metadataSettingsOf } from '../start/settings.ts';
+import { metadataSettingsOf } from '../start/settings.ts';
 
 /** This module sets the real store up as the cluster was at one moment of a long run. */
 

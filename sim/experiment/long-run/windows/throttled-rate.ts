@@ -4,6 +4,7 @@ import { DEFAULT_CLIENT_P99_LIMIT_MS } from '../../../store/metadata/config.ts';
 import type { Intensity } from '../../../traffic/course/traffic-course.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';
 import { differenceOf, trafficOfWindow } from '../../demand/window-length.ts';
+import type { TrialWatcher } from '../../observation/watcher.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { Throttle } from '../long-run.ts';
 import { isAtLeast, type LongRunSnapshot, ratesOf } from '../moment.ts';
@@ -21,14 +22,15 @@ const SIMILAR_LOAD = 0.2;
 const MAX_MEASURED_RATES = 8;
 
 /** How the latency limit slows the transfers under each load; undefined if it does not even at the busiest moment. */
-export function measureThrottle(trial: Trial, busiest: Measurement): Throttle | undefined {
+export function measureThrottle(trial: Trial, busiest: Measurement, watcher: TrialWatcher): Throttle | undefined {
   const { scenario } = trial.variant;
   const { leastBytesPerSecond, clientP99LimitMs = DEFAULT_CLIENT_P99_LIMIT_MS } = metadataSettingsOf(
     scenario.cluster,
   ).transfers;
   const rateOf = (plan: TrafficPlan, moment: LongRunSnapshot) =>
-    Math.max(leastBytesPerSecond, settledRatePerTransfer(trial, plan, moment));
-  const isNear = (busiest.figures['getP99Ms']?.value ?? 0) > NEAR_LIMIT_SHARE * clientP99LimitMs;
+    Math.max(leastBytesPerSecond, settledRatePerTransfer(trial, plan, moment, watcher));
+  const shareOfLimit = busiest.shareOfLimit ?? (busiest.figures['getP99Ms']?.value ?? 0) / clientP99LimitMs;
+  const isNear = shareOfLimit > NEAR_LIMIT_SHARE;
   const bytesPerS = busiest.isThrottled || isNear ? rateOf(busiest.plan, busiest.snapshot) : Infinity;
   if (bytesPerS === Infinity) return undefined;
   const known = [{ intensity: busiest.moment.intensity, bytesPerS }];
@@ -46,10 +48,17 @@ export function measureThrottle(trial: Trial, busiest: Measurement): Throttle | 
 }
 
 /** The rate at which the latency limit settles for each transfer of a moment; Infinity if it does not slow them. */
-function settledRatePerTransfer(trial: Trial, plan: TrafficPlan, moment: LongRunSnapshot): number {
+function settledRatePerTransfer(
+  trial: Trial,
+  plan: TrafficPlan,
+  moment: LongRunSnapshot,
+  watcher: TrialWatcher,
+): number {
   if (moment.transfers.length === 0) return Infinity;
   const rates = moment.transfers.map(({ bytesPerS }) => bytesPerS);
-  const total = totalThrottledRate(trial, plan, moment);
+  const total = totalThrottledRate(trial, plan, moment, {
+    onProgress: (share) => watcher.onProgress?.('measuring the throttle', share),
+  });
   if (total === undefined || total >= MIN_UNTHROTTLED_SHARE * sum(rates)) return Infinity;
   return roundValue(limitForTotal(rates, total));
 }

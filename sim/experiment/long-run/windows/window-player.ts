@@ -1,10 +1,12 @@
 import type { RunRecord } from '../../../record/schema.ts';
-import type { TrafficPart } from '../../../traffic/course/traffic-course.ts';
+import type { TrafficCourse, TrafficPart } from '../../../traffic/course/traffic-course.ts';
 import { PluginError } from '../../custom/plugin-error.ts';
 import { pluginsOf } from '../../custom/plugins.ts';
+import { trafficOfWindow } from '../../demand/window-length.ts';
 import type { TrialWatcher } from '../../observation/watcher.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRunSnapshot } from '../moment.ts';
+import { isConclusive, mayBeShort } from './short-windows.ts';
 import { playTrafficWindow, type TrafficWindowResult } from './window.ts';
 
 /** The progress of a trial's windows is shown as if it had this many. Most have no more. */
@@ -14,6 +16,12 @@ export interface PlayedWindow extends Partial<TrafficWindowResult> {
   readonly snapshot: LongRunSnapshot;
   readonly plan: TrafficPart;
   readonly figures: RunRecord['figures'];
+}
+
+/** The traffic of a window, and a shorter part of it that may do. */
+interface WindowPlans {
+  readonly full: TrafficPart;
+  readonly short?: TrafficPart;
 }
 
 /** Plays the windows of one trial, each at most once. */
@@ -27,9 +35,14 @@ export class WindowPlayer {
     this.#watcher = watcher;
   }
 
-  play(snapshot: LongRunSnapshot, plan: TrafficPart): PlayedWindow {
-    const key = JSON.stringify([snapshot, plan.fromMs, plan.limitMs]);
-    const window = this.#played.get(key) ?? { snapshot, plan, ...this.#sharedOrPlayed(snapshot, plan, key) };
+  /** Plays a layout under the traffic of some time. */
+  play(snapshot: LongRunSnapshot, course: TrafficCourse, atMs: number): PlayedWindow {
+    const { scenario } = this.#trial.variant;
+    const full = trafficOfWindow(scenario, course, atMs);
+    const short = trafficOfWindow(scenario, course, atMs, 'short');
+    const plans = mayBeShort(scenario, snapshot, short, full) ? { short, full } : { full };
+    const key = JSON.stringify([snapshot, Object.values(plans).map(({ fromMs, limitMs }) => [fromMs, limitMs])]);
+    const window = this.#played.get(key) ?? this.#sharedOrPlayed(snapshot, plans, key);
     this.#played.set(key, window);
     return window;
   }
@@ -40,20 +53,31 @@ export class WindowPlayer {
   }
 
   /** Variants that differ only in faults, rebalancer and transfer limits share the windows in which no data moves. */
-  #sharedOrPlayed(snapshot: LongRunSnapshot, plan: TrafficPart, ownKey: string) {
+  #sharedOrPlayed(snapshot: LongRunSnapshot, plans: WindowPlans, ownKey: string): PlayedWindow {
     const { variant, seed, calmWindows } = this.#trialAt(snapshot);
     const { scenario } = variant;
     // Windows with custom code are not shared, so that a failure of that code shows in every trial.
     const shared = snapshot.transfers.length === 0 && pluginsOf(scenario).length === 0 ? calmWindows : undefined;
     const alike = { ...scenario, faults: [], cluster: { ...scenario.cluster, rebalancer: null } };
-    const key = shared ? JSON.stringify([seed, alike]) + ownKey : '';
-    const figures = shared?.get(key);
-    if (figures !== undefined) return { figures };
-    const result = this.#watcher.tap ? this.#playUntapped(snapshot, plan) : this.#playWatched(snapshot, plan);
+    const keyOf = ({ limitMs }: TrafficPart) => JSON.stringify([seed, alike, limitMs]) + ownKey;
+    for (const plan of [plans.short ?? plans.full, plans.full]) {
+      const figures = shared?.get(keyOf(plan));
+      if (figures !== undefined) return { snapshot, plan, figures };
+    }
+    const result = this.#playLongEnough(snapshot, plans);
     // Only figures are shared, so each trial must see a violated check or an overload for itself.
     if (!result.areQueuesGrowing && result.record.checks.every(({ verdict }) => verdict !== 'violated'))
-      shared?.set(key, result.record.figures);
-    return { ...result, figures: result.record.figures };
+      shared?.set(keyOf(result.plan), result.record.figures);
+    return { ...result, snapshot, figures: result.record.figures };
+  }
+
+  #playLongEnough(snapshot: LongRunSnapshot, { short, full }: WindowPlans) {
+    const play = (plan: TrafficPart) => ({
+      plan,
+      ...(this.#watcher.tap ? this.#playUntapped(snapshot, plan) : this.#playWatched(snapshot, plan)),
+    });
+    const first = short && play(short);
+    return first && isConclusive(this.#trial.variant.scenario, first.plan, first) ? first : play(full);
   }
 
   #playUntapped(snapshot: LongRunSnapshot, plan: TrafficPart): TrafficWindowResult {

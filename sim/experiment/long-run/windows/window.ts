@@ -7,7 +7,9 @@ import type { ProcessLifecycleEvent } from '../../../simulator/events.ts';
 import { FaultInjector } from '../../../simulator/faults/injector.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import type { StoreEvent } from '../../../store/events.ts';
+import { DEFAULT_CLIENT_P99_LIMIT_MS } from '../../../store/metadata/config.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';
+import { SECOND_MS } from '../../../units.ts';
 import { Cluster } from '../../cluster/cluster.ts';
 import { type ClusterInterceptors, instrumentedClusterSpec } from '../../cluster/tap.ts';
 import { timeForEnoughRequests } from '../../demand/window-length.ts';
@@ -21,10 +23,11 @@ import type { TrialScenario } from '../../schema/scenario-schema.ts';
 import type { Trial } from '../../trial-input.ts';
 import { fillInBulk } from '../../workload/bulk-fill.ts';
 import { TrafficDriver } from '../../workload/driver.ts';
-import { preloadObjects } from '../../workload/fill.ts';
+import { choosePreloadMethod, preloadObjects } from '../../workload/fill.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { metadataSettingsOf } from '../start/settings.ts';
-import { endsSaturated, LatencyTrend } from './growing-queues.ts';
+import { LatencyTrend, saturatedAtEnd } from './growing-queues.ts';
+import { requestedObjects } from './requested-objects.ts';
 import { addReadCopies, clusterAtMoment, fillerObjects, recreateMoment } from './staging.ts';
 
 const MAX_SETUP_MS = 3_600_000;
@@ -35,6 +38,8 @@ const SETTLING_MS = 15_000;
 const SETTLED_MS = 45_000;
 /** Under heavy traffic that time is cut to the requests of this many windows. */
 const SETTLED_WINDOWS = 3;
+/** If no gateway reports more than this share of the limit in a short window, chance will hardly pass the limit. */
+const SAFE_SHARE_OF_LIMIT = 0.8;
 /** The checks that a window keeps. The others judge moves and redundancy, which are artificial in a window. */
 const CLIENT_CHECKS = ['I2', 'I2-linearizable', 'I3', 'I6', 'I11', 'I15', 'I16'];
 
@@ -52,8 +57,12 @@ export interface TrafficWindowResult {
   readonly record: RunRecord;
   /** Whether the latency limit slowed the transfers at any time. */
   readonly isThrottled: boolean;
+  /** The highest p99 that the latency limit was told of, as a share of that limit; undefined if it was told none. */
+  readonly shareOfLimit: number | undefined;
   /** Whether requests still took longer and longer when it ended, so that a longer window would be worse. */
   readonly areQueuesGrowing: boolean;
+  /** Whether it was too short to rule that out. */
+  readonly mayQueuesGrow: boolean;
 }
 
 export interface WindowWatcher {
@@ -64,7 +73,7 @@ export interface WindowWatcher {
 
 /**
  * Plays the traffic against the real store, set up as the cluster was at one moment of a long run. The store holds only
- * the traffic's objects, and as many blocks as the moment's transfers can copy meanwhile.
+ * the requested objects, and as many blocks as the moment's transfers can copy meanwhile.
  */
 export function playTrafficWindow(
   trial: Trial,
@@ -80,8 +89,13 @@ export function playTrafficWindow(
  * The total rate of a moment's transfers once the latency limit has settled; undefined if it never slows them.
  * The traffic repeats for a fixed time, so the scenario's duration and warm-up do not change how long moves take.
  */
-export function totalThrottledRate(trial: Trial, plan: TrafficPlan, moment: LongRunSnapshot): number | undefined {
-  const run = new WindowRun(trial, plan, moment, {});
+export function totalThrottledRate(
+  trial: Trial,
+  plan: TrafficPlan,
+  moment: LongRunSnapshot,
+  watcher: WindowWatcher,
+): number | undefined {
+  const run = new WindowRun(trial, plan, moment, watcher);
   const settledMs = Math.min(SETTLED_MS, SETTLED_WINDOWS * timeForEnoughRequests(trial.variant.scenario, plan));
   return run.playUntilSettled(run.setUp(SETTLING_MS + settledMs), settledMs);
 }
@@ -97,7 +111,7 @@ export function playUnderFaults(
   forMs: number,
 ): EndedOperation[] {
   const run = new WindowRun(trial, plan, moment, {});
-  return run.playFaults(run.setUp(), faults, forMs);
+  return run.playFaults(run.setUp(forMs), faults, forMs);
 }
 
 class WindowRun {
@@ -135,8 +149,12 @@ class WindowRun {
     this.#observation = new TrialObserver(this.#trial, this.#kernel, this.#cluster, plan);
   }
 
-  /** Starts and fills the store, and recreates the moment in it. Returns the kernel's time at the window's time 0. */
-  setUp(copyingMs = this.#trial.variant.scenario.duration): number {
+  /**
+   * Starts and fills the store, and recreates the moment in it. Returns the kernel's time at the window's time 0.
+   *
+   * @param repeatMs - For how long the traffic will be repeated; by default it plays once.
+   */
+  setUp(repeatMs?: number): number {
     const { name, scenario } = this.#trial.variant;
     const spec = scenario.cluster;
     const kernel = this.#kernel;
@@ -148,10 +166,12 @@ class WindowRun {
     const preload = this.#observation.preload.bind(this.#observation);
     cluster.start();
     runUntil(() => cluster.ready);
-    preloadObjects(cluster, { ...scenario, fill: scenario.fill ?? 'fastest' }, this.#plan, runUntil, preload);
+    const passes = repeatMs === undefined ? 1 : Math.ceil(repeatMs / this.#plan.durationMs);
+    const method = choosePreloadMethod({ ...scenario, fill: scenario.fill ?? 'fastest' }, this.#plan);
+    preloadObjects(cluster, spec, method, requestedObjects(this.#trial, this.#plan, passes), runUntil, preload);
     addReadCopies(cluster, spec, this.#moment, runUntil);
     const leadMs = 2 * metadataSettingsOf(spec).heartbeatMs;
-    fillInBulk(cluster, fillerObjects(spec, this.#moment, leadMs + copyingMs), runUntil, preload);
+    fillInBulk(cluster, fillerObjects(spec, this.#moment, leadMs + (repeatMs ?? scenario.duration)), runUntil, preload);
     const onOrdered = recreateMoment(cluster, spec, this.#moment, runUntil);
     const { everyMs } = this.#observation;
     const originMs = Math.ceil((kernel.nowMs + leadMs) / everyMs) * everyMs;
@@ -182,7 +202,16 @@ class WindowRun {
     }
     observation.end();
     const record = this.#finishRecord(driver, faults);
-    return { record, isThrottled: this.#isThrottled, areQueuesGrowing: trend.isRising && endsSaturated(record) };
+    const saturated = saturatedAtEnd(record);
+    const copying = new Set(this.#moment.transfers.flatMap(({ to, senders = [] }) => [to, ...senders]));
+    return {
+      record,
+      isThrottled: this.#isThrottled,
+      shareOfLimit: this.#shareOfLimit(),
+      areQueuesGrowing: trend.isRising && saturated.length > 0,
+      // Copying saturates its devices too, but keeps their queues short.
+      mayQueuesGrow: saturated.some(({ nodes }) => trend.mayBeRising || !nodes.some((id) => copying.has(id))),
+    };
   }
 
   playFaults(originMs: number, faults: TrialScenario['faults'], forMs: number): EndedOperation[] {
@@ -196,10 +225,24 @@ class WindowRun {
   playUntilSettled(originMs: number, settledMs: number): number | undefined {
     this.#faultsOfMoment().arm(originMs);
     const playUntil = this.#repeatTraffic(originMs);
-    playUntil(originMs + SETTLING_MS);
-    const earlyBytes = this.#copiedBytes;
-    playUntil(originMs + SETTLING_MS + settledMs);
-    return this.#isThrottled ? (1_000 * (this.#copiedBytes - earlyBytes)) / settledMs : undefined;
+    const endMs = SETTLING_MS + settledMs;
+    const enoughMs = timeForEnoughRequests(this.#trial.variant.scenario, this.#plan, 'short');
+    const patienceMs = Math.max(enoughMs, this.#plan.durationMs);
+    let earlyBytes = 0;
+    for (let ms = SECOND_MS; ms <= endMs; ms += SECOND_MS) {
+      playUntil(originMs + ms);
+      this.#watcher.onProgress?.(ms / endMs);
+      if (ms <= SETTLING_MS) earlyBytes = this.#copiedBytes;
+      const isSafe = (this.#shareOfLimit() ?? 0) < SAFE_SHARE_OF_LIMIT;
+      if (!this.#isThrottled && ms >= (isSafe ? patienceMs : patienceMs + SETTLING_MS)) break;
+    }
+    return this.#isThrottled ? (SECOND_MS * (this.#copiedBytes - earlyBytes)) / settledMs : undefined;
+  }
+
+  #shareOfLimit(): number | undefined {
+    const { transfers } = metadataSettingsOf(this.#trial.variant.scenario.cluster);
+    const highestMs = Math.max(...Array.from(this.#cluster.metadataViews.values(), (view) => view.highestClientP99Ms));
+    return highestMs / (transfers.clientP99LimitMs ?? DEFAULT_CLIENT_P99_LIMIT_MS) || undefined;
   }
 
   #faultsOfMoment(more: TrialScenario['faults'] = []): FaultInjector {

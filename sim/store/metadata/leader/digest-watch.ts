@@ -42,6 +42,8 @@ export class DigestWatch {
   compareUnreported(nowMs: number): void {
     if (this.#reported.size === 0) return;
     for (const partition of this.#state.partitions) {
+      // Most partitions of a new cluster are empty. One that has just become empty is compared at the next heartbeat.
+      if (partition.blocks.size + partition.garbage.size === 0) continue;
       for (const node of partition.holders()) {
         const reported = this.#reported.get(node);
         if (reported?.[partition.number] === 0) this.#compare(node, partition.number, 0, nowMs);

@@ -28,6 +28,7 @@ export class TransferPace {
   #steppedMs = Number.NEGATIVE_INFINITY;
   #overLimitMs = Number.NEGATIVE_INFINITY;
   bytesPerSecond: number;
+  highestP99Ms = 0;
   /** Why no move for the sake of balance should begin; undefined if it may. */
   blocker: string | undefined;
 
@@ -45,6 +46,7 @@ export class TransferPace {
     const { clientP99LimitMs = DEFAULT_CLIENT_P99_LIMIT_MS } = this.#settings;
     const { bytesPerSecond, leastBytesPerSecond, increaseBytesPerSecond } = this.#settings;
     const worstMs = this.#worst(nowMs);
+    this.highestP99Ms = Math.max(this.highestP99Ms, worstMs);
     const reason = `p99 of client gets ${worstMs.toFixed(0)} ms, limit ${clientP99LimitMs} ms`;
     const over = worstMs > clientP99LimitMs;
     // Moves may be what relieves the clients, so they wait only for a limit that the user has chosen.

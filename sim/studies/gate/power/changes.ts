@@ -70,7 +70,16 @@ export const HARMLESS: readonly Change[] = [
       },
     ],
   },
-];
+].map(withNewDraws);
+
+/**
+ * Also renames the store's random streams. Most changes leave its choices of replicas, pauses and leaders as they were,
+ * and so would never show a figure that hangs on one lucky draw.
+ */
+function withNewDraws(change: Change): Change {
+  const rename = { file: 'sim/simulator/simulated-host.ts', find: '{purpose}`', replace: `{purpose}/${change.id}\`` };
+  return { ...change, edits: [...change.edits, rename] };
+}
 
 /** Changes that no gate should let pass. Each makes its figure worse by about 5 %: 4 to 6 when it was chosen. */
 export const REGRESSIONS: readonly Regression[] = [

@@ -1,0 +1,64 @@
+import { definitionOf, type RunRecord, splitFigureName } from '../../../record/schema.ts';
+import type { TrafficPart } from '../../../traffic/course/traffic-course.ts';
+import { type LoadSpec, loadsByPath } from '../../../traffic/schema.ts';
+import type { TrialScenario } from '../../schema/scenario-schema.ts';
+import { hasClientCache } from '../../workload/fill.ts';
+import type { LongRunSnapshot } from '../moment.ts';
+import type { TrafficWindowResult } from './window.ts';
+
+/** This module decides whether a short window can stand for a full one. */
+
+/** A percentile that the scenario asks for needs this many requests that are slower. */
+const MIN_TAIL_REQUESTS = 50;
+/** A short window may have to be played again in full, so it must save some time. */
+const MAX_SHORT_SHARE = 0.7;
+
+/** Whether a short window is worth playing. */
+export function mayBeShort(
+  scenario: TrialScenario,
+  { slowDisks = [] }: LongRunSnapshot,
+  short: TrafficPart,
+  full: TrafficPart,
+): boolean {
+  // Clients' caches and what gateways know of a slow disk both build up during the window.
+  const isLearning = hasClientCache(scenario) || slowDisks.length > 0;
+  return (
+    !isLearning &&
+    short.durationMs <= MAX_SHORT_SHARE * full.durationMs &&
+    short.limitMs >= 2 * scenario.hotspot.for &&
+    !loadsByPath(scenario.traffic).some(([, load]) => hasRandomBursts(load)) &&
+    hasEnoughRequests(scenario, short, () => short.expectedRequests)
+  );
+}
+
+/** Whether the store was steady in a window, and each asked percentile had its requests. */
+export function isConclusive(scenario: TrialScenario, plan: TrafficPart, result: TrafficWindowResult): boolean {
+  const { record, isThrottled, mayQueuesGrow } = result;
+  return (
+    !isThrottled &&
+    !mayQueuesGrow &&
+    record.figures['availability']?.value === 1 &&
+    hasEnoughRequests(scenario, plan, (op) => requestsIn(record, op))
+  );
+}
+
+function hasRandomBursts(load: LoadSpec): boolean {
+  return 'profile' in load || ('arrivals' in load && ['mmpp', 'on-off'].includes(load.arrivals.kind));
+}
+
+function hasEnoughRequests(
+  { slo, answeredBy = [] }: TrialScenario,
+  { course, fromMs, limitMs }: TrafficPart,
+  requestsOf: (op: string) => number,
+): boolean {
+  const { byLoad, perS } = course.intensityAt(fromMs + limitMs / 2);
+  return [...Object.keys(slo), ...answeredBy].every((figure) => {
+    const { op = 'all', quantile } = definitionOf(figure);
+    const ownPerS = byLoad[course.loads.findIndex(({ name }) => name === splitFigureName(figure).load)] ?? perS;
+    return quantile === undefined || (1 - quantile) * requestsOf(op) * (ownPerS / perS) >= MIN_TAIL_REQUESTS;
+  });
+}
+
+function requestsIn({ operations }: RunRecord, op: string): number {
+  return operations.find((each) => each.op === op)?.requests ?? 0;
+}

@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest';
+import type { TrafficPart } from '../../../traffic/course/traffic-course.ts';
+import { trafficOfWindow } from '../../demand/window-length.ts';
+import { runTrial, trafficOf } from '../../trial.ts';
+import { longRunInput } from '../long-trial.ts';
+import { initialSnapshot } from '../observers/snapshots.ts';
+import { trialOf, withScenarioFile } from '../testdata/runs.ts';
+import { requestedObjects } from './requested-objects.ts';
+import { isConclusive, mayBeShort } from './short-windows.ts';
+import { playTrafficWindow, playUnderFaults } from './window.ts';
+
+const FLASH = {
+  duration: '4h',
+  cluster: { data: { count: 6, disk: { kind: 'nvme', capacity: '100GiB' } }, partitions: 16, stored: '30%' },
+  traffic: { rate: 8_000, sizes: '4KiB', keys: { count: 5_000, popularity: { kind: 'uniform' } }, mix: { get: 1 } },
+};
+const LIGHT = { duration: '2s', 'traffic.rate': 50 };
+
+async function open(settings: object) {
+  const trial = await withScenarioFile(FLASH, (file) => trialOf(file, settings));
+  const plan = (await trafficOf(trial.root, trial.variant, trial.seed)) as TrafficPart;
+  return { trial, plan, scenario: trial.variant.scenario };
+}
+
+async function openCalm(settings: object) {
+  const opened = await open(settings);
+  return { ...opened, snapshot: initialSnapshot(longRunInput(opened.trial, opened.plan).start) };
+}
+
+describe('a short window', () => {
+  it.each([
+    [true, {}],
+    [true, { slo: { getP99Ms: { max: 9 } } }],
+    [true, { duration: '12s' }],
+    [true, { 'traffic.phases': [{ kind: 'diurnal', period: '4h' }] }],
+    [false, { duration: '5s' }],
+    [false, { duration: '12s', 'traffic.phases': [{ kind: 'hot-key', at: '9s', share: 0.5 }] }],
+    [false, { slo: { getP999Ms: { max: 9 } } }],
+    [false, { answeredBy: ['getP999Ms'] }],
+    [false, { 'traffic.arrivals': { kind: 'mmpp' } }],
+    [false, { 'cluster.client.cacheBytes': '1mb' }],
+    [false, { 'hotspot.for': '5s' }],
+  ])('is tried: %s with %j', async (expected, settings) => {
+    const { scenario, plan } = await open(settings);
+    const short = trafficOfWindow(scenario, plan.course, plan.fromMs, 'short');
+    const calm = { owners: [], down: [], transfers: [] };
+    expect(mayBeShort(scenario, calm, short, plan)).toBe(expected);
+    expect(mayBeShort(scenario, { ...calm, slowDisks: [{ node: 'data-1', factor: 3 }] }, short, plan)).toBe(false);
+  });
+
+  it('is enough for steady reads', async () => {
+    const { scenario } = await runTrial((await open({})).trial);
+    expect(scenario.durationMs).toBe(4_000);
+  });
+
+  it('is played again in full if the queue of one disk grows', async () => {
+    const disk = { seek: '0.41ms', queueDepth: 1 };
+    const { trial } = await open({
+      duration: '6s',
+      // Each node gets a third of the reads, and this one can serve nine tenths of them.
+      'cluster.data.count': 3,
+      'cluster.settings.metadata.gray.windows': 99,
+      'cluster.balancer': 'round-robin',
+      'cluster.data.overrides': { 'data-1': { disk } },
+    });
+    expect((await runTrial(trial)).scenario.durationMs).toBe(6_000);
+  });
+
+  it('settles nothing under a throttle, or about an operation that it has too few of', async () => {
+    const { trial, plan, scenario, snapshot } = await openCalm({
+      ...LIGHT,
+      'traffic.rate': 100,
+      'traffic.mix.put': 0.1,
+    });
+    const result = playTrafficWindow(trial, plan, snapshot);
+    expect(isConclusive({ ...scenario, answeredBy: ['getP50Ms'] }, plan, result)).toBe(true);
+    expect(isConclusive({ ...scenario, answeredBy: ['putP50Ms'] }, plan, result)).toBe(false);
+    expect(isConclusive(scenario, plan, { ...result, isThrottled: true })).toBe(false);
+  });
+});
+
+describe('the objects of a window', () => {
+  it('are few, and yet every request finds its own, also when the traffic repeats', async () => {
+    const mix = { get: 1, getRange: 1, head: 1, copy: 1, readModifyWrite: 1, putRange: 1 };
+    const { trial, plan, snapshot } = await openCalm({ ...LIGHT, 'traffic.mix': mix });
+    expect([...requestedObjects(trial, plan, 1)].length).toBeLessThan(150);
+    const ended = playUnderFaults(trial, plan, snapshot, [], 5_000);
+    expect(ended.length).toBeGreaterThan(200);
+    expect(ended.filter(({ missing, status }) => missing || status !== 'ok')).toEqual([]);
+  });
+
+  it.each([
+    { 'traffic.mix.list': 1 },
+    { 'cluster.data.cacheBytes': '1mb' },
+    { 'cluster.client.cacheBytes': '1mb' },
+    { 'traffic.arrivals': { kind: 'closed-loop', users: 2, thinkTime: 50 } },
+  ])('are all with %j', async (settings) => {
+    const { trial, plan } = await open({ ...LIGHT, ...settings });
+    expect([...requestedObjects(trial, plan, 1)]).toHaveLength(5_000);
+  });
+});
+
+describe("the throttle's window", () => {
+  async function playedShare(limitMs: number) {
+    const { trial } = await open({
+      duration: '3s',
+      'traffic.rate': 1_000,
+      faults: [{ kind: 'crash', target: 'data-1', at: 0 }],
+      'cluster.settings.metadata.transfers.clientP99LimitMs': limitMs,
+    });
+    let played = 0;
+    const { longRun } = await runTrial(trial, {
+      onProgress: (activity, share = 0) => {
+        if (activity === 'measuring the throttle') played = share;
+      },
+    });
+    return [played, longRun?.throttled !== undefined];
+  }
+
+  it.each([
+    [250, 0, false],
+    [7, 0.5, false],
+    [1, 1, true],
+  ])('under a limit of %i ms is played to %f of its length', async (limitMs, share, isThrottled) => {
+    expect(await playedShare(limitMs)).toEqual([share, isThrottled]);
+  });
+});
