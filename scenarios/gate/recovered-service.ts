@@ -38,7 +38,16 @@ export default defineScenario({
       },
     },
     'metadata-back-off': { set: { faults: crashesTwice('metadata-1') } },
-    'gateway-back-off': { set: { faults: crashesTwice('gateway-1'), 'cluster.settings.client': { deadlineMs: '1s', maxAttempts: 8, retryBudget: { kind: 'token-bucket', ratio: 1, burst: 50 } } } },
+    'gateway-back-off': {
+      set: {
+        faults: crashesTwice('gateway-1'),
+        'cluster.settings.client': {
+          deadlineMs: '1s',
+          maxAttempts: 8,
+          retryBudget: { kind: 'token-bucket', ratio: 1, burst: 50 },
+        },
+      },
+    },
     'retry-budget': {
       set: {
         faults: [

@@ -16,13 +16,13 @@ const FLASH = {
 };
 const LIGHT = { duration: '2s', 'traffic.rate': 50 };
 
-async function open(settings: object) {
-  const trial = await withScenarioFile(FLASH, (file) => trialOf(file, settings));
+async function open({ traffic = FLASH.traffic, ...settings }: Record<string, unknown>) {
+  const trial = await withScenarioFile({ ...FLASH, traffic }, (file) => trialOf(file, settings));
   const plan = (await trafficOf(trial.root, trial.variant, trial.seed)) as TrafficPart;
   return { trial, plan, scenario: trial.variant.scenario };
 }
 
-async function openCalm(settings: object) {
+async function openCalm(settings: Record<string, unknown>) {
   const opened = await open(settings);
   return { ...opened, snapshot: initialSnapshot(longRunInput(opened.trial, opened.plan).start) };
 }
@@ -93,9 +93,9 @@ describe('the objects of a window', () => {
     { 'traffic.mix.list': 1 },
     { 'cluster.data.cacheBytes': '1mb' },
     { 'cluster.client.cacheBytes': '1mb' },
-    { 'traffic.arrivals': { kind: 'closed-loop', users: 2, thinkTime: 50 } },
+    { traffic: { keys: FLASH.traffic.keys, arrivals: { kind: 'closed-loop', users: 2, thinkTime: 50 } } },
   ])('are all with %j', async (settings) => {
-    const { trial, plan } = await open({ ...LIGHT, ...settings });
+    const { trial, plan } = await open(settings);
     expect([...requestedObjects(trial, plan, 1)]).toHaveLength(5_000);
   });
 });
@@ -119,9 +119,10 @@ describe("the throttle's window", () => {
 
   it.each([
     [250, 0, false],
-    [7, 0.5, false],
-    [1, 1, true],
-  ])('under a limit of %i ms is played to %f of its length', async (limitMs, share, isThrottled) => {
+    [6, 20 / 60, false],
+    [5, 35 / 60, false],
+    [0.1, 1, true],
+  ])('under a limit of %f ms is played to %f of its length', async (limitMs, share, isThrottled) => {
     expect(await playedShare(limitMs)).toEqual([share, isThrottled]);
   });
 });
