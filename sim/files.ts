@@ -108,7 +108,7 @@ const MARKS = {
   'script of a plan': /^#!\/bin\/sh\n# .*, from epoch \d+ of the OSD map/,
   'scenario of a loss': /^question: What does the store do when these failures fall/m,
   'scenario of a duel': /^question: ['"]?(Does [\s\S]*\slose\s+to\s|What fails on seed \d)/m,
-  'scenario of a search': /^# .* --seeds \d+,\nname: /m,
+  'scenario of a search': /^# .* (--seed \d+|--seeds \d+,)\nname: /m,
 };
 
 export type FileKind = keyof typeof MARKS;

@@ -1,10 +1,9 @@
-import { sentencesAsParagraph } from '../answer/answer.ts';
 import { withNoBreakUnits } from '../answer/format.ts';
 import { answerOfStudy, type StudyChart, type StudyReport } from '../answer/study.ts';
 import { staticDocument } from './document/style.ts';
 import { topBar } from './document/top-bar.ts';
 import { diskFillPicture } from './first-screen/fills.ts';
-import { answerLinesHtml } from './first-screen/lines.ts';
+import { answerLinesHtml, sentenceHtml } from './first-screen/lines.ts';
 import { keyFiguresHtml, studyRankingTable } from './first-screen/study-figures.ts';
 import { type Html, html, rawHtml } from './html.ts';
 import { summaryJsonScript } from './index-page.ts';
@@ -38,7 +37,7 @@ async function firstScreen(study: StudyReport): Promise<Html> {
   const { headline, lines, notes } = answerOfStudy(study);
   const isBeside = table.head.length <= MAX_COLUMNS_BESIDE;
   const figures = html`${keyFiguresHtml(study.keyFigures)}${ranking && studyRankingTable(ranking)}`;
-  const items = notes.map(({ text }) => html`<li>${joinSentences(text)}</li>`);
+  const items = notes.map(({ text }) => html`<li>${sentenceHtml(text)}</li>`);
   const pictures = html`${disks.length > 0 && diskFillPicture(html`<b>How full each disk gets</b>`, disks)}
 ${picture && (await staticChartFigure(picture))}`;
   return html`<header class="page" id="answer"><p class="eyebrow">${subject}</p>
@@ -69,12 +68,8 @@ ${commandBlock('Repeat it', [command])}`,
   };
 }
 
-function joinSentences(...sentences: readonly string[]): string {
-  return withNoBreakUnits(sentencesAsParagraph(sentences));
-}
-
 function sentenceList(kind: string, sentences: readonly string[]): Html {
-  return html`<ul class="${kind}">${sentences.map((sentence) => html`<li>${joinSentences(sentence)}</li>`)}</ul>`;
+  return html`<ul class="${kind}">${sentences.map((sentence) => html`<li>${sentenceHtml(sentence)}</li>`)}</ul>`;
 }
 
 function commandBlock(title: string, lines: readonly string[]): Html {

@@ -69,7 +69,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   },
   'what-if': {
     group: 'Ask',
-    summary: 'say what a drain, a loss or new hosts move, and plan a balance',
+    summary: 'say what a drain, a loss or new hosts move, and plan rebalancing',
     page: 'sim/docs/guides/what-if.md',
     examples: [
       'what-if --cluster dumps --drain host:host06',
@@ -80,7 +80,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   },
   capacity: {
     group: 'Ask',
-    summary: 'find the load that a cluster carries, or the nodes that a load takes',
+    summary: 'find the load that a cluster carries, or the nodes that a load needs',
     page: 'sim/docs/guides/capacity.md',
     examples: [
       'capacity web-day --slo getP99Ms=50',
@@ -91,7 +91,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   },
   durability: {
     group: 'Ask',
-    summary: 'estimate the probability to lose data within a year',
+    summary: 'estimate the probability of losing data within a year',
     page: 'sim/docs/guides/durability.md',
     examples: [
       'durability',
@@ -162,7 +162,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   },
   recover: {
     group: 'Operate',
-    summary: 'go on with a served cluster after a loss of metadata',
+    summary: 'recover a served cluster after a loss of metadata',
     page: 'sim/docs/guides/serve.md',
     examples: ['recover cluster.yaml', 'recover cluster.yaml --accept-loss'],
     load: async () => (await import('./commands/recover.ts')).recoverCommand(),

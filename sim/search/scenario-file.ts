@@ -14,7 +14,7 @@ export function scenarioText({ input }: FuzzTrial, comment: readonly string[]): 
 /** The command that replays a saved trial. A file in the search's default folder is referred to by its name alone. */
 export function replayCommand(root: string, file: string, { seed, input }: FuzzTrial): string {
   const isFound = file === resolve(root, FUZZ_FINDINGS_DIR, `${input.name}.yaml`);
-  return `${commandLine('run', 'scenario')} ${isFound ? input.name : displayPath(root, file)} --seeds ${seed},`;
+  return `${commandLine('run', 'scenario')} ${isFound ? input.name : displayPath(root, file)} --seed ${seed}`;
 }
 
 /**

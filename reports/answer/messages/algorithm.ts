@@ -13,5 +13,5 @@ export const ALGORITHM_MESSAGES: Messages<AlgorithmFacts> = {
   'traits-method': ({ seeds }) =>
     `Each value is the mean of ${seeds} short runs that drive the algorithm without the store, ` +
     'from the start that is worst for it. ' +
-    'They show how it behaves, not what clients of your cluster would feel; the command compare says that',
+    'They show how it behaves, not what clients of your cluster would see; for that, run `compare`',
 };

@@ -47,7 +47,7 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
     return [diagnosisHeadline(facts), ...(evidence ? [line('result', evidence)] : []), line('remedy', remedy)];
   },
   'replay-mismatch': ({ policy, stretch, cause, mismatches }) => {
-    const what = stretch === 'whole' ? 'your log' : `the ${stretch} stretch of your log`;
+    const what = stretch === 'whole' ? 'your log' : `the ${stretch} period of your log`;
     const found = formatList(mismatches.map(describeMismatch));
     return [
       `No reliable forecast: the replay of ${shorten(policy, 18)} does not match ${what}`,
@@ -58,14 +58,15 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
   'other-pools': ({ pool, others }) =>
     `This is the pool of ${pool}; --pool chooses among ${formatShortList(others, 3)}`,
   'policy-assumed': ({ proxy, policy, versions, source }) =>
-    `The log is taken for one of ${policy}, the default of ${proxy}${versions && ` ${versions}`} (${source}); ` +
+    `The policy is assumed to be ${policy}, the default of ${proxy}${versions && ` ${versions}`} (${source}); ` +
     '--current names another policy',
   'sign-beside': ({ isAdvised, ...facts }) => {
     const { found, remedy } = describeDiagnosis(facts);
     return `${found}: ${isAdvised ? 'the forecast holds only if they share their counts' : remedy}`;
   },
   'bad-answers-counted': () => 'The table counts a 4xx, a redirect or an empty page as an answer, not as an error',
-  'replay-lacks-sign': () => 'The table has the log’s own figures; the report’s charts are of a replay that lacks this',
+  'replay-lacks-sign': () =>
+    'The table has the log’s own figures; the report’s charts show a replay without this problem',
   'replay-suspect': ({ suspect }) => {
     if ('count' in suspect) return `Among the errors, ${describeCause(suspect)}`;
     return `${suspect.kind === 'routes' ? 'A hash is not forecast' : 'The forecast may be off'}: ${describeCause(suspect)}`;
@@ -76,7 +77,7 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
   'weights-assumed': ({ weights }) =>
     `The shares suggest the weights ${formatShortList(weights.map(String))}, which all policies keep`,
   'left-out-of-replay': ({ what, count, isStretch }) =>
-    `${LEFT_OUT[what]} are left out${isStretch ? ' of the worst stretch' : ''}: ${count}`,
+    `${LEFT_OUT[what]} are left out${isStretch ? ' of the worst period' : ''}: ${count}`,
   'times-to-header': () => "With `option logasap`, times end at an answer's header",
   'signs-unseen': ({ unseen }) => {
     const parts = Array.from(
@@ -135,14 +136,14 @@ export function describeDiagnosis({ sign, proxy, adaptive, isStretch }: SignFact
     case 'proxy-queue':
       return {
         ...asNoForecast(`${formatPercent(sign.share)} of the requests met ${proxy}'s limit on open requests`),
-        remedy: `add backends, or raise ${proxy === 'HAProxy' ? 'maxconn' : 'the circuit breakers'} if they have room`,
+        remedy: `add backends, or raise ${proxy === 'HAProxy' ? '`maxconn`' : 'circuit breakers'} if they have room`,
       };
     case 'long-connections': {
       const what = countWithNoun(sign.count, sign.route === null ? 'WebSocket' : 'long poll');
       const where = sign.route === null ? '' : ` on ${shorten(sign.route, 32)}`;
       return {
         ...asNoForecast(`${formatPercent(sign.share)} of the open time is in ${what}${where}`),
-        remedy: `give them a pool of their own; ${adaptive} takes them for load`,
+        remedy: `give them a pool of their own; ${adaptive} counts them as load`,
       };
     }
     case 'shared-bottleneck':
@@ -165,11 +166,11 @@ export function describeDiagnosis({ sign, proxy, adaptive, isStretch }: SignFact
       return {
         ...withEvidence(
           'Several workers or proxies balance on their own',
-          `a backend's turns are about ${formatNumber(sign.drift, 2)} off one rotation`,
+          `the order deviates from round robin by about ${formatNumber(sign.drift, 2)} requests per backend`,
         ),
         remedy:
           proxy === 'nginx'
-            ? 'try least-conn with a zone, and watch p99; without one it gains little'
+            ? 'try least-conn with a `zone`, and watch p99; without one it gains little'
             : `try ${adaptive} on part of the traffic, and watch p99`,
       };
   }
@@ -186,7 +187,7 @@ function withEvidence(headline: string, evidence: string): Omit<SignText, 'remed
 type Failing = SignOf<'failing-backend'>;
 
 function describeFailingSign(sign: Failing, adaptive: string, isStretch: boolean): SignText {
-  const what = describeFailingBackend(sign) + (isStretch ? ', as far as its stretch shows' : '');
+  const what = describeFailingBackend(sign) + (isStretch ? ', in the period examined' : '');
   const name = shorten(sign.backend, 40);
   const brief = `${describeFailureMode(sign, true)} ${formatRequestShare(sign.share)}${sign.during ? ' for a time' : ''}`;
   return {
@@ -224,8 +225,8 @@ function describeShedding(sign: SignOf<'shedding'>, adaptive: string): SignText 
         `${formatPercent(sign.othersFill)} full`,
     ),
     remedy: isFull
-      ? 'add backends, or let them queue more; a policy finds little room'
-      : `try ${adaptive}, which finds that room, and add backends if errors remain`,
+      ? 'add backends, or let them queue more; another policy would gain little'
+      : `try ${adaptive}, which uses that headroom, and add backends if errors remain`,
   };
 }
 
@@ -233,7 +234,7 @@ function describeListenQueue(sign: SignOf<'listen-queue'>, adaptive: string): Si
   return {
     ...withEvidence(
       `Listen queues overflow: ${formatPercent(sign.share)} of the requests wait a second or more to connect`,
-      `requests that meet ${formatShortList(
+      `requests that reach ${formatShortList(
         sign.backends.map((name) => shorten(name)),
         4,
       )} when busiest take whole seconds longer`,
@@ -300,7 +301,7 @@ function describeCause(cause: MismatchCause): string {
     case 'few':
       return 'the p99 rests on a few requests; use a longer log';
     case 'unknown':
-      return 'service times depend on something that the log lacks; try another part, by --from and --until';
+      return 'service times depend on something that the log lacks; try another part with --from and --until';
   }
 }
 

@@ -5,7 +5,7 @@ import type { Messages } from './messages.ts';
 export const CACHE_MESSAGES: Messages<CacheFacts> = {
   'all-cached': ({ cacheBytes, storedBytes }) =>
     `a node's cache (${formatBytes(cacheBytes)}) holds all that the traffic stores on it (${formatBytes(storedBytes)}), ` +
-    'so hardly a read reaches a disk; set the share of the data in use that your real caches hold, such as 20%',
+    'so almost no read reaches a disk; set the share of the data in use that your real caches hold, such as 20%',
   'caches-not-filled': ({ cacheBytes, requests }) =>
     `the log is too short for caches of ${formatBytes(cacheBytes)}: ` +
     `its first part (${countWithNoun(requests, 'request')}) ` +

@@ -10,8 +10,8 @@ export const CAPACITY_MESSAGES: Messages<CapacityFacts> = {
   ],
   'capacity-short-run': ({ measuredMs, overlooked }) =>
     `Runs of ${measuredMs / 1_000} s are too short to show a slowly growing queue, ` +
-    `so a lasting load may have to be ${formatPercent(Math.min(1, overlooked))} lower; set a longer duration`,
-  'capacity-fit-unchecked': () => 'The search does not check that your data fits on fewer disks; what-if does',
+    `so a lasting load may have to be ${formatPercent(Math.min(1, overlooked))} lower; set a longer \`duration\``,
+  'capacity-fit-unchecked': () => 'The search does not check that your data fits on fewer disks; `what-if` does',
   'capacity-faults-left-out': () => "The scenario's faults were left out; --with-faults plays them",
   'capacity-moves-only-objects': () =>
     "Only the traffic's objects are moved; --set cluster.stored=imported moves your bytes",
@@ -26,10 +26,11 @@ export const CAPACITY_MESSAGES: Messages<CapacityFacts> = {
   'capacity-failover-skipped': ({ lost, skippedMs }) =>
     `${lost} is down from the start, and the first ${skippedMs / 1_000} s, in which the cluster fails over, ` +
     'are not measured',
-  'capacity-three-metadata': () => 'Metadata runs on three nodes instead of one, which the loss could take with it',
+  'capacity-three-metadata': () =>
+    'Metadata runs on three nodes instead of one, since a single one might be among the lost servers',
   'capacity-mean-rate': ({ factor }) =>
     `The mean rate of this traffic is ${factor.toFixed(2)} × the rate in its scenario file`,
   'capacity-unlike-variants': ({ part, first }) =>
     `The variants have different ${part}; the saturation is that of ${first}`,
-  'capacity-growth-of-requests': () => 'Growth is of requests; the space on the disks is not forecast',
+  'capacity-growth-of-requests': () => 'Growth applies to requests only; disk usage is not forecast',
 };

@@ -23,7 +23,7 @@ const BY_CHANCE = 'Chance alone gives a request imbalance of';
 export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
   'default-hot-key': ({ share, busyShare }) =>
     `One key gets ${formatPercent(share)} of the requests, and its nodes are up to ${formatPercent(busyShare)} busy. ` +
-    'That skew is only the default. If your keys are used evenly, write popularity: { kind: uniform } under keys',
+    'That skew is only the default. If your keys are used evenly, write `popularity: { kind: uniform }` under `keys`',
   'unlike-log': ({ isSure, times, options }) => {
     const apart = times.map(
       ({ op, quantile, loggedMs, simulatedMs }) =>
@@ -34,9 +34,9 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     return `This answer may not hold for your cluster: ${formatList(apart.slice(0, 2))}${chance}${remedy}`;
   },
   'stand-in-data': ({ simulatedBytes, realBytes, why, hasOutages }) =>
-    `${formatBytes(simulatedBytes)} stood in for your ${formatBytes(realBytes)}, because ${why}: ` +
+    `${formatBytes(simulatedBytes)} was simulated instead of your ${formatBytes(realBytes)}, because ${why}: ` +
     'data moved and times to repair or balance are not those of your cluster' +
-    (hasOutages ? '. For those, give the same files to compare outages' : ''),
+    (hasOutages ? '. For those, give the same files to `compare outages`' : ''),
   borrowed: ({ parts, isOfBalancers }) => {
     const what =
       parts.length > 1 ? 'Cluster and faults are' : parts[0] === 'cluster' ? 'The cluster is' : 'The faults are';
@@ -75,12 +75,12 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
   },
   'ends-before-moves': () =>
     'The traffic ended before any repair or move had arrived, so latencies do not show their cost. Try a longer ' +
-    'duration: metadata waits replaceAfterMs before it replaces a node, and settleMs before it rebalances',
+    'duration: metadata waits `replaceAfterMs` before it replaces a node, and `settleMs` before it rebalances',
   'outlasts-traffic': ({ variants }) =>
     `Repair or rebalancing outlasted the traffic under ${formatNames(variants)}, ` +
     'so latencies do not show its whole cost',
   'stopped-short': ({ variants }) =>
-    `Rebalancing stopped short under ${formatNames(variants)}: it came to rest before every node had its share`,
+    `Rebalancing stopped short under ${formatNames(variants)}: it ended before every node had its share`,
   overloaded: ({ hasColdCaches, variants: [first, ...others], busyShare, isSaturated, tenant, seed, ...span }) => {
     const whose = first === undefined ? '' : ` under ${formatName(first)}`;
     const state = (isSaturated ? 'overloaded' : 'near its limit') + whose;
@@ -91,7 +91,7 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     return `The cluster is ${state}${cause}${by}: data nodes average ${formatPercent(busyShare)} busy ${when}${also}`;
   },
   'shares-follow-speed': ({ ratio }) =>
-    'Request imbalance sets each node’s requests against its speed: ' +
+    'Request imbalance is relative to each node’s speed: ' +
     `the fastest node’s fair share is ${formatNumber(ratio, 2)} times the slowest’s, so equal counts are uneven`,
   'evenness-not-compared': ({ variants, hasObjective }) =>
     `The evenness of requests is not compared for ${formatNames(variants)}, where time buckets have too few requests ` +

@@ -26,7 +26,7 @@ export const DUEL_MESSAGES: Messages<DuelFacts> = {
     `The search tried ${cases} cases in ${trials} trials, so worse ones may exist. --cases searches longer, and ` +
     '--figure compares something else',
   'duel-base': ({ family, nodes, rate, seconds }) =>
-    `Both ran as ${family}s. Each case adds ingredients to the base case: ${nodes} healthy data nodes and ${rate} ` +
+    `Both ran as ${family}s. Each case adds conditions to the base case: ${nodes} healthy data nodes and ${rate} ` +
     `evenly spread gets/s for ${seconds} s`,
   'duel-seeds': ({ seeds, first }) =>
     `Figures are means over ${seeds} seeds that the search did not use. A difference is that of the algorithm that ` +

@@ -10,8 +10,8 @@ export const DURABILITY_MESSAGES: Messages<DurabilityFacts> = {
   'code-too-wide': ({ width }) =>
     `The cluster keeps ${width} copies or shards, more than can be estimated, so the base design is not yours`,
   'log-without-ends': () =>
-    'No outage in the log has an end. If the log just omits the returns, the risk is far too high: say by --share ' +
-    'how many outages destroy data',
+    'No outage in the log has an end. If the log just omits the returns, the risk is far overstated: set --share ' +
+    'to the percentage of outages that destroy data',
   'causes-guessed': ({ causes }) =>
     'Some outages shorter than a day count as destroying data only because their cause names a disk: ' +
     `${formatShortList(
@@ -21,7 +21,7 @@ export const DURABILITY_MESSAGES: Messages<DurabilityFacts> = {
     'If the data survived, use --destroys no-end,24h',
   'machines-guessed': ({ machines }) =>
     `This assumes that you have only the ${countWithNoun(machines, 'machine')} named in the log. If others never ` +
-    'failed, the failure rate is too high: set --machines',
+    'failed, the failure rate is overstated: set --machines',
   'failures-cluster': ({ seen, expected, high }) =>
     `The log has ${countWithNoun(seen, 'pair')} of failures within one repair time, and the model expects ` +
     `${formatNumber(expected)}. So plan with the upper end, ${formatChance(high, 'up')}`,
@@ -37,14 +37,14 @@ export const DURABILITY_MESSAGES: Messages<DurabilityFacts> = {
     low === null
       ? 'No outage in the log counts as destroying data (--destroys), so this is an upper bound'
       : `This holds if ${formatNumber(lost, 2)} of the log’s ${countWithNoun(outages, 'outage')} destroyed data ` +
-        `(--destroys). By chance in that count it may be ${formatChance(low, 'down')} to ${formatChance(high, 'up')}`,
+        `(--destroys). With that sample, the risk may be ${formatChance(low, 'down')} to ${formatChance(high, 'up')}`,
   'rates-assumed': ({ afr }) =>
     `This assumes published rates, by which ${formatPercent(afr, 3)} of disks fail a year. Trust the ratios more ` +
-    'than the figure, or give your own by --failures, --afr and --outages',
+    'than the figure, or give your own with --failures, --afr and --outages',
   'repair-misfit': ({ disk }) =>
     `The repair of ${disk} would overfill a disk (what-if --lose ${disk}), so it may take far longer`,
   'repair-untimed': ({ disk }) =>
-    `what-if --lose ${disk} finds no whole repair, so its time is a guess (--repair-time)`,
+    `\`what-if --lose ${disk}\` finds no complete repair, so the repair time is a guess; set --repair-time`,
   'other-classes-outages': ({ names }) => `Outages in other device classes are left out: ${formatShortList(names)}`,
   'design-refused': ({ reason }) => `Left out: ${reason}`,
 };

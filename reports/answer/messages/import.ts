@@ -1,5 +1,5 @@
 import type { ImportFacts } from '../../../sim/notices/scenario.ts';
-import { formatMs, formatShortList } from '../format.ts';
+import { countWithNoun, formatMs, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { IMPORT_ASSUMPTION_MESSAGES } from './rules.ts';
 
@@ -8,14 +8,15 @@ export const IMPORT_MESSAGES: Messages<ImportFacts> = {
   'own-placement': ({ system = 'Ceph', hasEndState }) =>
     hasEndState
       ? `Fills are as ${system} places the data. ` +
-        `Times and losses are on evenkeel’s own placement; what-if gives ${system}’s`
+        `Times and losses are on evenkeel’s own placement; \`what-if\` gives ${system}’s`
       : `This is evenkeel’s own placement. ${system || 'Your store'} picks other disks, ` +
-        `so losses, fills and times differ${system === 'Ceph' ? ': ask what-if' : ''}`,
+        `so losses, fills and times differ${system === 'Ceph' ? ': run `what-if`' : ''}`,
   'binary-option': ({ option, reading }) => `--${option}: ${reading}`,
   'no-used-bytes': () =>
     'the file gives no used bytes, so only the traffic’s objects move; state yours: --set cluster.stored=70%',
   'fewer-nodes-than-replicas': ({ replication, writeQuorum }) =>
-    `the imported cluster has fewer nodes than replicas: ${replication} kept, a write waits for ${writeQuorum}`,
+    `the imported cluster has fewer nodes than replicas: using ${countWithNoun(replication, 'replica')} ` +
+    `and a write quorum of ${writeQuorum}`,
   'mixed-disk-classes': ({ classes }) =>
     `the data is spread over disks of several classes; choose ${classes.join(' or ')} with cluster.import.class`,
   'outages-of-whole-hosts': ({ names }) =>
@@ -23,21 +24,23 @@ export const IMPORT_MESSAGES: Messages<ImportFacts> = {
   'outages-of-unknown-nodes': ({ names }) =>
     `the cluster has no ${formatShortList(names)}: their failures are left out`,
   'outages-in-turns': ({ machines, nodes }) =>
-    `${machines} machines of the log take turns on ${nodes} nodes, so each node fails more often than one of yours; ` +
-    'choose some with only, or import your cluster',
+    `${machines} machines of the log are mapped onto ${nodes} nodes, ` +
+    'so each node fails more often than one of yours; ' +
+    'select machines with `only`, or import your cluster',
   'outages-omitted': ({ played, all }) =>
     `there is time for the first ${played} of ${all} outages only; ` +
-    'choose others with from, until or only, or play them for longer with duration',
+    'select others with `from`, `until` or `only`, or raise `duration`',
   'repair-cannot-scale': ({ repairMs, maxScale }) =>
     `disks can't copy what a machine held in ${formatMs(repairMs)}: redundancy stays reduced for longer than in ` +
-    `your cluster; repairs can be scaled up to ${Number(maxScale.toPrecision(2))}`,
+    `your cluster; repairs keep up with a \`timeScale\` of at most ${Number(maxScale.toPrecision(2))}`,
   'repair-not-scaled': ({ timeScale, replacedMs }) =>
-    `repairs run at their real speed, and the log ${timeScale} × faster: a machine is replaced after ` +
-    `${formatMs(replacedMs)}, which is ${formatMs(replacedMs * timeScale)} of the log; state how long your cluster ` +
-    'takes to copy what a lost machine held (repairTime), so that repairs are scaled too',
-  'backfill-rate-unused': ({ instead }) => `a log that is sped up repairs in ${instead}, whatever the backfill rate`,
+    `the log is sped up ${timeScale} ×, but repairs are not: a machine is replaced after ` +
+    `${formatMs(replacedMs)}, which is ${formatMs(replacedMs * timeScale)} of the log; to speed them up too, ` +
+    'set `repairTime` to the time that your cluster takes to rebuild a lost machine',
+  'backfill-rate-unused': ({ instead }) =>
+    `the backfill rate is ignored: in a sped-up failure log, \`${instead}\` sets how long repairs take`,
   'stand-in-target': ({ target, standIn, disks }) =>
     standIn === 'hottest'
-      ? `among ${disks} disks ${target} may serve too little; hottest stands in for it`
-      : `the imported cluster has no ${target}; ${standIn} stands in for it`,
+      ? `among ${disks} disks, ${target} may get too few requests, so the fault targets the busiest disk`
+      : `the imported cluster has no ${target}, so the fault targets ${standIn}`,
 };

@@ -1,6 +1,6 @@
 import type { InputFacts, RequestDoubt } from '../../../sim/notices/input.ts';
 import { percent } from '../../../sim/units.ts';
-import { formatBytes } from '../format.ts';
+import { countWithNoun, formatBytes } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 const MAX_NAMES = 6;
@@ -10,8 +10,8 @@ const MAX_NAME_LENGTH = 120;
 const REQUESTS: Readonly<Record<RequestDoubt, string>> = {
   probe: 'health probes and admin calls are left out',
   refused: 'refused writes are left out',
-  nameless: 'deletes of many keys that name none are left out',
-  other: 'requests that are no get, put, head, delete or list of objects are left out',
+  nameless: 'bulk deletes that name no key are left out',
+  other: 'requests other than a get, put, head, delete or list of objects are left out',
   cached: 'cache hits are played as if they had reached the store',
   unforwarded: 'requests that the proxy passed to no server are played as if they had reached the store',
   pool: 'all pools behind the proxy are played as one store; requests to further pools',
@@ -34,8 +34,8 @@ const LEFT_OUT: Readonly<Record<InputFacts['nodes-left-out']['why'], string>> = 
  */
 export const INPUT_MESSAGES: Messages<InputFacts> = {
   'listing-cut-short': ({ found, announced, of }) => `the file lists only ${found} of its ${announced} ${of}`,
-  'bucket-lacks-disks': messagesWithNames('disks may be missing, by the weight of their bucket'),
-  'hosts-unnamed': () => 'the file names no hosts, so each disk counts as one; ceph osd df tree names them',
+  'bucket-lacks-disks': messagesWithNames('disks may be missing, judging by the weight of their bucket'),
+  'hosts-unnamed': () => 'the file names no hosts, so each disk counts as a host; `ceph osd df tree` names them',
   'disks-as-healthy': ({ disks }) => `simulated as healthy: ${formatDiskStates(disks)}`,
   'disks-left-out': ({ disks, haveData }) =>
     `left out${haveData ? ' with their data' : ''}: ${formatDiskStates(disks)}`,
@@ -43,7 +43,7 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'disks-shared': ({ groups, isSure }) =>
     (isSure
       ? 'these report the same disk, so each gets a part of it: '
-      : 'these may share one disk, which counts once for each: ') +
+      : 'these may share one disk, whose capacity is then counted more than once: ') +
     formatInputNames(groups.map((names) => names.join(' + '))),
   'classes-at-risk': ({ taken, setting, others }) =>
     `only class ${withoutControlCharacters(taken)} is simulated (${setting}); these may fare worse: ` +
@@ -52,7 +52,7 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
     'the cluster is in stretch mode, which is not modelled: a PG needs disks in several sites, and Ceph lowers ' +
     'min_size when a site is lost, so which PGs serve and what is rebuilt may differ',
   'pools-recoded': ({ code, pools }) =>
-    `all data counts as ${codeName(code)}, also these pools: ` +
+    `all data counts as ${codeName(code)}, even in these pools: ` +
     formatInputNames(
       pools.map(
         ({ name, code, share }) =>
@@ -64,23 +64,24 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'listing-lacks': ({ what, source, defaultCopies = 3 }) =>
     what === 'copies'
       ? `the listing lacks the number of copies${source ? ` (see ${source})` : ''}; ` +
-        `unless it is ${defaultCopies}, give it by --code`
+        `unless it is ${defaultCopies}, set it with --code`
       : 'the listing has no zones. With allocation awareness, shards stay in their zone and may not fit there: save ' +
         `the output of ${source} in the listing’s folder`,
   'zones-from-attribute': ({ file, attribute }) =>
     `zones are the attribute ${withoutControlCharacters(attribute)} in ${withoutControlCharacters(file)}`,
   'no-zone-attribute': ({ file }) =>
     `no attribute in ${withoutControlCharacters(file)} divides the nodes into zones or racks, so allocation ` +
-    'awareness is taken to be off; if yours has another name, rename it there to zone',
+    'awareness is assumed to be off; if yours has another name, rename it there to `zone`',
   'copies-unlisted': () => 'the file gives no number of copies; Elasticsearch keeps two by default, which is --code 2',
   'copies-from-ownership': ({ copies }) =>
-    `the listed ownership adds up to ${codeName(String(copies))}; --code gives that of another keyspace`,
-  'copies-not-whole': () => 'the effective ownership adds up to no whole number of copies; give them by --code',
+    `the listed ownership adds up to ${codeName(String(copies))}; ` +
+    `for another keyspace, pass its replication factor as --code`,
+  'copies-not-whole': () => 'the effective ownership gives no whole number of copies; set --code',
   'copies-by-datacenter': ({ total, datacenters }) =>
     `ownership shows the copies of each datacenter (${formatInputNames(datacenters.map((at) => `${at.copies} in ${at.name}`))}), ` +
-    `but a run spreads all ${total} by itself`,
+    `but a run spreads all ${total} by its own placement`,
   'ring-replicas-unused': ({ replicas }) =>
-    `the ring's ${replicas} replicas are not used; give copies or k+m by --code`,
+    `the ring's ${replicas} replicas are not used; give copies or k+m with --code`,
   'several-datacenters': () => 'a run moves data between datacenters, which Cassandra does not; list one alone',
   'backfill-left-out': () => 'the backfill that is under way is left out',
   'flags-ignored': ({ names }) => `data moves as if ${formatInputNames(names)} were not set`,
@@ -93,10 +94,10 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'zone-redundancy-unused': ({ zones }) =>
     `a run spreads copies over all zones, whatever the zone redundancy: ${zones}`,
   'hosts-without-place': ({ level, names }) => `these have no ${level}, and so share one: ${formatInputNames(names)}`,
-  'hosts-as-one': messagesWithNames('each read as one host'),
+  'hosts-as-one': messagesWithNames('these look like several hosts, but each is read as one host'),
   'hosts-over-capacity': messagesWithNames('these use more than their capacity'),
   'shares-as-percent': ({ title }) =>
-    `no disk is over 1 % full by ${withoutControlCharacters(title)}; if 0.8 means 80 %, write 80`,
+    `column ${withoutControlCharacters(title)} shows no disk over 1 % full; if 0.8 means 80 %, write 80`,
 
   'alerts-as-outages': ({ names }) => `these count as outages, though they may be mere alerts: ${formatQuoted(names)}`,
   'alerts-left-out': ({ names }) => `alerts that are not outages are left out: ${formatQuoted(names)}`,
@@ -109,10 +110,12 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'outages-without-hour': messagesWithNames(
     'without a time of day, outages of one day begin together, or last no time',
   ),
-  'end-against-duration': messagesWithNames('end and duration disagree, and the end counts'),
+  'end-against-duration': messagesWithNames('end and duration disagree, so the end is used'),
   'times-as-utc': ({ bare, shifted }) =>
-    `times without an offset are read as UTC: ${formatQuoted([bare])}, beside ${formatQuoted([shifted])}`,
-  'machines-as-one': ({ names }) => `each read as one machine; commas separate several: ${formatQuoted(names)}`,
+    `the log mixes times with an offset (${formatQuoted([shifted])}) and without; ` +
+    `those without are read as UTC: ${formatQuoted([bare])}`,
+  'machines-as-one': ({ names }) =>
+    `each of these is read as one machine; separate several with commas: ${formatQuoted(names)}`,
   'ends-without-start': messagesWithNames('ends without a start are left out'),
 
   'nodes-left-out': ({ why, names }) => `${LEFT_OUT[why]}: ${formatInputNames(names)}`,
@@ -120,7 +123,8 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'roots-left-out': ({ names }) =>
     `these roots are left out: ${formatInputNames(names.map((name) => name || 'buckets without one'))}`,
   'classes-left-out': ({ taken, disks, setting }) =>
-    `class ${withoutControlCharacters(taken)} is taken; the others are left out, with ${disks} of the disks (${setting})`,
+    `only class ${withoutControlCharacters(taken)} is used; ` +
+    `${countWithNoun(disks, 'other disk')} ${disks === 1 ? 'is' : 'are'} left out (${setting})`,
   'staged-layout': ({ isRead }) => `the staged changes are ${isRead ? 'read as the layout' : 'left out'}`,
   'shards-unequal': ({ leastBytes, mostBytes }) =>
     `the listed shard counts are not used: a node's shards average ${formatBytes(leastBytes)} to ` +
@@ -137,16 +141,17 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
 
   'time-unit-assumed': ({ unit }) => `times are assumed to be ${unit} from the start; --time-unit changes it`,
   'format-by-numbers': () => 'the format was recognised by numbers alone; --format names another',
-  'gets-assumed': () => 'every request is assumed to be a get, because no column is named operation, op or method',
+  'gets-assumed': () =>
+    'every request is assumed to be a get, because no column is named `operation`, `op` or `method`',
   'labels-as-keys': () =>
     'the results have no URL column, so each label counts as one key, which may make it hot; save them with ' +
     '-Jjmeter.save.saveservice.url=true',
   'methods-assumed': ({ gets, puts, bytes }) =>
-    `JMeter logs no method, so requests are taken for gets (${gets}), or for puts (${puts}) if they sent over ` +
+    `JMeter logs no method, so requests are read as gets (${gets}), or as puts (${puts}) if they sent over ` +
     `${bytes} B or got status 201; a label such as "PUT photo" names the method`,
   'urls-grouped': ({ count, example }) =>
     `requests that k6 logged under a name in place of their URL are left out: ${count}, such as ` +
-    `${formatQuoted([example])}; run it without the tag name and without http.url`,
+    `${formatQuoted([example])}; run it without the tag \`name\` and without \`http.url\``,
   'weights-unread': ({ names }) =>
     `each line counts as one request, whatever it has in ${formatInputNames(names, MAX_FIELDS)}`,
   'sizes-assumed': ({ objects, of, bytes, putBytes }) =>
@@ -166,19 +171,19 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'lines-without-request': ({ count, example }) =>
     example === null
       ? `lines without a request for an object are left out: ${count}`
-      : `lines that are no requests are left out: ${count}, such as ${withoutControlCharacters(example)}`,
+      : `lines that are not requests are left out: ${count}, such as ${withoutControlCharacters(example)}`,
   'duration-assumed': () =>
     'the number at the end of a line is assumed to be its duration in µs, as %D; ' +
     "--format with the server's own log format identifies it",
   'duration-unit-assumed': ({ unit }) =>
-    `durations are whole numbers, and are read as ${unit} by their size; duration_format string names the unit`,
+    `durations are whole numbers, and are read as ${unit} by their size; \`duration_format string\` logs the unit`,
   'duration-without-unit': ({ title }) =>
     withoutControlCharacters(`${title} has no unit and is not read; name it ${title}_ms or ${title}_s`),
   'fields-unread': ({ names, samples }) =>
     'these fields are not read: ' +
     formatInputNames([...names, ...samples.map((text) => `one such as ${JSON.stringify(text)}`)], MAX_FIELDS),
   'keys-renamed': ({ count }) =>
-    `requests whose key is empty, no Unicode or over 1,024 bytes get a distinct key that the store takes: ${count}`,
+    `requests whose key is empty, not Unicode or over 1,024 bytes get a distinct valid key: ${count}`,
 };
 
 function messagesWithNames(what: string) {
@@ -206,7 +211,7 @@ function formatDiskStates(disks: InputFacts['disks-as-healthy']['disks']): strin
 function explainMissingEnd(facts: InputFacts['outages-unended']): string {
   if (facts.despite === 'state')
     return `they have no end, though their ${withoutControlCharacters(facts.title)} says otherwise`;
-  if (facts.despite === 'cause') return 'they have no end, though their cause is a passing one';
+  if (facts.despite === 'cause') return 'they have no end, though their cause is temporary';
   return 'an outage has no end, though they fail again later';
 }
 

@@ -38,14 +38,16 @@ const OMISSIONS: {
   'gray-nodes': {
     reason: 'a long run does not repair around a slow disk',
     note: () =>
-      'If requests time out on the slow disk, metadata repairs around it: redundancy is back sooner, and more moves. ' +
+      'If requests time out on the slow disk, metadata repairs around it: ' +
+      'redundancy is back sooner, and more data moves. ' +
       'A long run does not play that. To see the effect, also drain that node',
   },
   'missed-writes': {
     reason: 'a long run does not copy the writes that a returning node missed',
     note: ({ bytes }) =>
       `A returning node has missed about ${formatBytes(bytes)} of writes, which a long run does not copy. ` +
-      `For the worst case, write wipe-disk in place of crash, or play an outage of seconds with ${ORDINARY_RUN}`,
+      `For the worst case, write \`wipe-disk\` in place of \`crash\`, ` +
+      `or play an outage of seconds with ${ORDINARY_RUN}`,
   },
   'unknown-growth': {
     reason: 'the traffic does not say how much its puts add and its deletes free',
@@ -58,13 +60,13 @@ const OMISSIONS: {
     reason: 'a phase of the traffic comes after the scenario’s duration',
     note: ({ durationMs }) =>
       `The run outlasts the duration of ${formatMs(durationMs)}, and later changes of the traffic are not played. ` +
-      'Raise duration past the last phase, or to a whole period',
+      'Raise `duration` past the last phase, or to a whole period',
   },
   retries: {
     reason: 'a long run does not send failed requests again after an outage',
     note: () =>
       'A long run does not send failed requests again after an outage, as traffic.herd asks. ' +
-      'To play that rush, add a thundering-herd phase',
+      'To play that rush, add a `thundering-herd` phase',
   },
   overload: {
     reason: 'part of the cluster is overloaded, and a long run plays only seconds of that',
@@ -76,11 +78,11 @@ const OMISSIONS: {
     reason: 'a long run counts it only in a window of seconds',
     note: ({ figures }) =>
       `A long run counts ${formatList(figures.map((name) => `“${name}”`))} only in a window of seconds. ` +
-      `Judge availability or worstAvailability instead, or use ${ORDINARY_RUN}`,
+      `Judge \`availability\` or \`worstAvailability\` instead, or use ${ORDINARY_RUN}`,
   },
   deadline: {
     reason: 'a long run does not check convergeWithin',
-    note: () => 'A long run does not check convergeWithin. Set an objective on timeToFullRedundancyMs instead',
+    note: () => 'A long run does not check `convergeWithin`. Set an objective on `timeToFullRedundancyMs` instead',
   },
 };
 

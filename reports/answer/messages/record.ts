@@ -16,10 +16,10 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
   'foreign-replays': ({ variant, seed }) =>
     `The replays are left out: they belong to another run of variant ${variant}, seed ${seed}`,
   'closed-loop': () =>
-    'Closed loop: users wait for each answer, and ask for less while the store is slow. ' +
+    'Closed loop: users wait for each answer, and send fewer requests while the store is slow. ' +
     'Latencies leave out what others would have waited then (coordinated omission)',
   'not-played': describeOmission,
-  'never-struck': ({ fault }) => `This fault never struck: ${fault}`,
+  'never-struck': ({ fault }) => `This fault was never injected: ${fault}`,
   'outages-sped-up': ({ timeScale, replacedMs, loggedRepairMs }) => {
     const both = (ms: number) => `${formatMs(ms)} (${formatMs(ms * timeScale)} of the log)`;
     const copied =
@@ -27,7 +27,7 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
         ? 'repairs run at their real speed'
         : loggedRepairMs === 0
           ? 'nothing is copied'
-          : `what it held copied in ${both(loggedRepairMs / timeScale)}, or as fast as disks can`;
+          : `its data is copied in ${both(loggedRepairMs / timeScale)}, or as fast as disks can`;
     return [
       `One second stands for ${formatMs(1_000 * timeScale)} of the failure log: ` +
         `a machine that stays down is replaced after ${both(replacedMs)}, and ${copied}`,

@@ -41,10 +41,10 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'slowed-down': (facts) =>
     `at its recorded pace, ${Math.round(facts.recordedPerS)} requests/s, the trace would keep ${nameBusy(facts)} ` +
     `busy for ${formatRoughPercent(facts.busyShare)} of the time; ` +
-    `it takes ${facts.pool ? `a higher ${settingOf(facts.pool)}` : `more nodes${nodesOption(facts.nodes)}`}`,
+    `that pace needs ${facts.pool ? `a higher ${settingOf(facts.pool)}` : `more nodes${nodesOption(facts.nodes)}`}`,
   overfull: ({ storedShare, nodes }) =>
     `the objects of the trace take ${formatRoughPercent(storedShare)} of the disks, with their redundancy; ` +
-    `it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesOption(nodes)}`,
+    `use larger disks (cluster.data.disk.capacity), or more nodes${nodesOption(nodes)}`,
   'trace-ends-early': ({ playedMs, durationMs, loops }) =>
     `the trace is over after ${Number((playedMs / 1_000).toPrecision(3))} s of ${durationMs / 1_000} s, and the ` +
     `cluster is idle afterwards; play it ${loops} times (--set traffic.loops=${loops}), or slower`,
@@ -55,14 +55,15 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `the store is filled by the clients for ${byClients}, but in bulk for ${inBulk}, ` +
     'so their balancers and rebalancers start differently; use --set fill=clients',
   'fill-as-heat': ({ variant, puts }) =>
-    `the rebalancer of ${variant} takes the ${puts} puts that fill the store for load, and may move data for them; ` +
+    `the rebalancer of ${variant} counts the ${puts} puts that preload the store as traffic, ` +
+    `and may move data for them; ` +
     'use --set fill=bulk',
   'fault-in-warmup': ({ fault, isOver, warmupMs }) =>
-    `${fault} ${isOver ? 'ends' : 'strikes'} within the warm-up: ` +
-    `no figure shows ${isOver ? 'it' : 'the state before it'}; let it strike after ${warmupMs} ms`,
-  'unused-standby': ({ fault }) => `standby nodes are never started; add ${fault} to faults, or leave them out`,
+    `${fault} ${isOver ? 'ends' : 'starts'} within the warm-up: ` +
+    `no figure shows ${isOver ? 'it' : 'the state before it'}; start it after ${warmupMs} ms`,
+  'unused-standby': ({ fault }) => `standby nodes are never started; add ${fault} to \`faults\`, or leave them out`,
   'added-node-runs': ({ node, firstStandby }) =>
-    `${node} runs from the start, so add-nodes can't add it; ` +
+    `${node} runs from the start, so \`add-nodes\` can't add it; ` +
     `set cluster.data.standby, and add ${firstStandby} or later`,
   'many-requests': ({ requests, shorterMs, canRunLong }) =>
     `a trial plays about ${formatNumber(requests / 1e6)} million requests, which takes long to compute; ` +
@@ -73,22 +74,22 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `the load is uneven under any balancer; use --set cluster.partitions=${enough}`,
   'objective-unreachable': ({ cause, limit, bound, op }) => {
     const why = {
-      'above-max': `${limit} is above max, ${bound}`,
+      'above-max': `${limit} is above \`max\`, ${bound}`,
       disk: `${limit} ms is less than the ${bound} ms that the disk alone takes for a ${op}`,
-      peak: `the peak can't be below the mean, which is 1, and ${limit} is`,
-      availability: `${limit} is more than all requests, which is 1`,
+      peak: `${limit} is below 1, but the peak can't be below the mean`,
+      availability: `${limit} is above 1, which means all requests`,
       demand: `${limit}/s is more than clients ask for, about ${Math.round(bound)}/s`,
     }[cause];
     return `${why}; the objective is missed whatever happens`;
   },
   'objective-unsampled': ({ op, needed, expected }) =>
     `the objective takes at least ${needed} ${op}s after warm-up, and about ${Math.round(expected)} are expected: ` +
-    `it can't be judged; run longer, or ask for more`,
+    `it can't be judged; run longer, or raise the request rate`,
   'equal-variants': ({ other }) =>
     `a variant is identical to ${other}: its settings change nothing; set something else, or leave one out`,
   'equal-weights': ({ weights }) =>
     'the disks differ in capacity, but have equal weights by default, so the smaller fill first; to fill them by ' +
-    'capacity, as serve does, write in cluster.data.overrides ' +
+    'capacity, as `serve` does, write in cluster.data.overrides ' +
     weights.map(({ weight, nodes }) => `weight: ${weight} for ${formatShortList(nodes)}`).join('; '),
   'slow-start-without-weight': ({ balancer }) =>
     `${balancer} ignores weight, which is all that slow start changes: a node that comes back gets its full load ` +
@@ -109,15 +110,15 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     'the blocks of a large object lie in the range of its key; a store that spreads them has cooler nodes',
   'too-few-parts': ({ variant, parts, share }) =>
     `a range of ${variant} splits into ${parts} at most, and one part keeps ${percent(share)} ` +
-    'of the requests; use the placement ranges with a greater length, and as many times the partitions',
+    'of the requests; raise the `length` of the placement `ranges`, and `partitions` by the same factor',
   'split-unfinished': ({ variant, splitMs }) =>
-    `a split takes about ${splitMs / 1_000} s, one holdMs for each replica, so ${variant} is measured before ` +
-    'it can finish; use a warmup at least that long',
+    `a split takes about ${splitMs / 1_000} s, one \`holdMs\` for each replica, so ${variant} is measured before ` +
+    'it can finish; use a `warmup` at least that long',
   'shared-processes': ({ variant }) =>
     `max-per-client limits client processes, and the loads of ${variant} share theirs, so one load's excess gets ` +
     'the others refused; use --set cluster.clients.byLoad=true',
   'unnoticed-restart': ({ fault, suspectAfterMs }) =>
-    `a node that is back from its ${fault} within suspectAfterMs, ${suspectAfterMs}, keeps its primaries`,
+    `a node that is back from its ${fault} within \`suspectAfterMs\` (${suspectAfterMs} ms) keeps its primaries`,
   'one-seed': () => 'one seed cannot show a significant difference, so no variant can win; use 5 or more',
   'slow-rebalancers': ({ names, nodes, partitions }) =>
     `"all" leaves out ${names.join(' and ')}: too slow for ${nodes} nodes and ${partitions} partitions; ` +
@@ -144,7 +145,8 @@ function nameBusy({ pool }: Resizing): string {
 }
 
 function suggestLessLoad({ rate, nodes, pool }: Resizing): string {
-  return `ask for less${rateOption(rate)}, or ${pool ? `raise ${settingOf(pool)}` : `add nodes${nodesOption(nodes)}`}`;
+  const grow = pool ? `raise ${settingOf(pool)}` : `add nodes${nodesOption(nodes)}`;
+  return `lower the request rate${rateOption(rate)}, or ${grow}`;
 }
 
 function rateOption(rate: number | null): string {

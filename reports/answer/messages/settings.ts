@@ -8,8 +8,8 @@ const UNMET: Record<SettingNeed, string> = {
   gets: 'acts only on get requests, and this traffic has no gets',
   reads: 'acts only on get and head requests, and this traffic has neither',
   puts: 'acts only on put requests, and this traffic has no puts',
-  'cacheable-gets': 'serves no get request: each is larger than the cache, or than cacheMaxObjectBytes',
-  'figure-of-gets': 'acts only on get requests, and the answer goes by the latency of puts',
+  'cacheable-gets': 'serves no get request: each is larger than the cache, or than `cacheMaxObjectBytes`',
+  'figure-of-gets': 'acts only on get requests, and the answer is decided by the latency of puts',
   'second-replica': 'cannot get past a slow data node, since each block has only one replica',
   'read-cache': 'does nothing without a read cache: set cluster.data.cacheBytes',
   'erasure-code': 'does nothing without an erasure code: set cluster.code',
@@ -26,8 +26,8 @@ export const SETTING_MESSAGES: Messages<SettingFacts> = {
   'replaced-by-variant': ({ setting, option, by, variants }) => {
     const names = `the ${variants.length === 1 ? 'variant' : 'variants'} ${formatShortList(variants, 3)}`;
     const given = option === '--set' ? `--set ${setting}` : (option ?? `the scenario's ${setting}`);
-    if (by === setting) return `${given} is replaced by ${names}, whose own ${by} counts`;
-    return `${given} is replaced by ${names}, whose ${by} counts as a whole; to keep it, set single fields there`;
+    if (by === setting) return `${given} is replaced by ${names}, whose own \`${by}\` takes precedence`;
+    return `${given} is replaced by ${names}, whose \`${by}\` replaces all fields; to keep it, set single fields there`;
   },
   'replaced-by-option': ({ setting, option, by }) =>
     `--set ${setting} is replaced by ${option === 'sweep' ? 'the sweep of' : 'the later --set'} ${by}`,
@@ -39,7 +39,7 @@ export const SETTING_MESSAGES: Messages<SettingFacts> = {
     `the kinds of request are ${kinds.join(', ')}${formatSuggestion(nearest ?? undefined, ';')}`,
   'timers-follow': ({ timers, variant }) => {
     const values = timers.map(({ name, ms }) => `${name} ${formatExactMs(ms)}`).join(', ');
-    if (variant === null) return `unwritten timers follow the written ones: ${values}`;
-    return `the variants also differ in unwritten timers, which follow the written ones: ${variant} has ${values}`;
+    if (variant === null) return `timers that you did not set are derived from those that you did: ${values}`;
+    return `the variants also differ in timers that are derived from those you set: ${variant} has ${values}`;
   },
 };

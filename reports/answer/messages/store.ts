@@ -15,11 +15,11 @@ const GATEWAY = 'cluster.settings.gateway';
 
 const AVOIDED = {
   suspect: {
-    did: (nodes: string) => `metadata took ${nodes} for suspect`,
+    did: (nodes: string) => `metadata marked ${nodes} as suspect`,
     setting: 'healthChecks=false shows the run without this safeguard',
   },
   gray: {
-    did: (nodes: string) => `metadata took ${nodes} for gray`,
+    did: (nodes: string) => `metadata marked ${nodes} as gray`,
     setting: 'healthChecks=false shows the run without this safeguard',
   },
   'passive-health': {
@@ -49,15 +49,15 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
   'sole-metadata-struck': ({ domains, variants }) => [
     withVariantsAndSeed(
       { variants, seed: null },
-      `the fault on ${formatShortList(domains, 4)} also strikes the only metadata member, ` +
-        'which stands there by default',
+      `the fault on ${formatShortList(domains, 4)} also hits the only metadata member, ` +
+        'which runs there by default',
     ),
-    'For a replicated one: --set cluster.metadata.count=3',
+    'To replicate metadata: --set cluster.metadata.count=3',
   ],
   'gateways-spared': ({ domains, variants }) => [
     withVariantsAndSeed(
       { variants, seed: null },
-      `the fault on ${formatShortList(domains, 4)} strikes no gateway, since by default they stand elsewhere`,
+      `the fault on ${formatShortList(domains, 4)} hits no gateway, since by default they run elsewhere`,
     ),
     'To place one there, set cluster.gateways.count or cluster.gateways.racks',
   ],
@@ -84,14 +84,14 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
   'errors-ignored': ({ errors, nodes, moreNodes, ...under }) => [
     withVariantsAndSeed(
       under,
-      `passiveHealth ignored ${countWithNoun(errors, 'error answer')} of ${formatNodeNames(nodes, moreNodes)}`,
+      `\`passiveHealth\` ignored ${countWithNoun(errors, 'error answer')} of ${formatNodeNames(nodes, moreNodes)}`,
     ),
     `To count them, set ${GATEWAY}.passiveHealth.countErrors=true; whenAllOut=fail adds nginx's 502 while all are down`,
   ],
   'tried-anyway': ({ reads, ...under }) => [
     withVariantsAndSeed(
       under,
-      `${countWithNoun(reads, 'read')} went to a replica that passiveHealth had left out, since no other remained`,
+      `${countWithNoun(reads, 'read')} went to a replica that \`passiveHealth\` had left out, since no other remained`,
     ),
     `nginx answers 502 instead; for that, set ${GATEWAY}.passiveHealth.whenAllOut=fail`,
   ],

@@ -29,7 +29,7 @@ export function describeValidityWarning(warning: ComparisonFacts['proviso']): st
     case 'copying':
       return (
         `Repair or rebalancing was unfinished when the run ended${example}: ` +
-        `${shorten(warning.why, 320)}. Raise convergeWithin to see its end`
+        `${shorten(warning.why, 320)}. Raise \`convergeWithin\` to see its end`
       );
     case 'refused':
       return `Metadata refused "${shorten(warning.order, 80)}"${example}: ${shorten(warning.why, 320)}`;
@@ -49,7 +49,7 @@ export function describeValidityWarning(warning: ComparisonFacts['proviso']): st
       return `Data moves in several steps${example}: ${span}; the longest step takes ${longest}`;
     }
     case 'without-fault':
-      return `Of ${formatBytes(warning.allBytes)} moved, no fault caused ${formatBytes(warning.bytes)}${example}`;
+      return `Of ${formatBytes(warning.allBytes)} moved, ${formatBytes(warning.bytes)} is not due to faults${example}`;
     case 'bound':
     case 'absent': {
       const where = warning.isExample ? ` (${run.join(', ')})` : '';
@@ -60,7 +60,7 @@ export function describeValidityWarning(warning: ComparisonFacts['proviso']): st
       return `"hottest" is the busiest node under ${formatName(warning.scout)}, and may be less busy${under}`;
     case 'other-targets': {
       const theirs = `"${shorten(warning.rivalLine, 80)}" under ${formatName(warning.rival)}`;
-      return `Faults strike different nodes: "${shorten(warning.line, 80)}"${example}, but ${theirs}`;
+      return `Faults hit different nodes: "${shorten(warning.line, 80)}"${example}, but ${theirs}`;
     }
     case 'other-length': {
       const lengths = `${formatMs(warning.longestMs)} in place of ${formatMs(warning.ms)}${example}`;

@@ -72,7 +72,8 @@ export const finding = defineFindings({
     label: 'where',
     section: 'fit',
     format: ({ backends, whole }: ProxyLogAnalysis) =>
-      `none of the ${backends.length} backends was slow or down${whole === undefined ? '' : ' in the replayed stretches'}`,
+      `none of the ${backends.length} backends was slow or down` +
+      (whole === undefined ? '' : ' in the replayed periods'),
   },
   replayed: {
     label: 'doubt',
@@ -91,14 +92,14 @@ export const finding = defineFindings({
       const [worst, usual] = replays.map(({ clockMs, durationMs: untilMs }) => {
         return `${new Date(clockMs).toISOString().slice(0, 10)} ${formatClockPeriod({ fromMs: 0, untilMs }, clockMs)}`;
       });
-      const replayed = `two stretches of ${size} were replayed${matches ? ', and both match' : ''}`;
+      const replayed = `two periods of ${size} were replayed${matches ? ', and both match' : ''}`;
       return `${replayed}: the worst, on ${worst}, and a usual one, on ${usual}`;
     },
   },
 });
 
 function describeChange(policy: string, { name, logged, current, forecasts }: LogPeriodWithForecasts): string {
-  const where = name === 'whole' ? '' : ` in the ${name} stretch`;
+  const where = name === 'whole' ? '' : ` in the ${name} period`;
   const to = forecasts.find((each) => each.policy === policy);
   if (to === undefined) return `failed${where}`;
   const [before, replayed, after] = [logged, current, to].map(({ errors }) => formatNumber(Math.round(errors)));

@@ -77,7 +77,7 @@ export function tableFootnotes({ alike, waiting }: TableFigures, cutOff: readonl
   });
   return [
     ...(wide.length === 0 ? [] : [`Also far apart: ${wide.map(describeExtremes).join('; ')}`]),
-    ...(figures.length === 0 ? [] : [`Alike under all: ${formatList(figures)}`]),
+    ...(figures.length === 0 ? [] : [`Similar in all variants: ${formatList(figures)}`]),
     ...(waiting ? [capitalised(explainTimeLost(waiting))] : []),
   ];
 }

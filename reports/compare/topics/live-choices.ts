@@ -178,7 +178,7 @@ export function describeSimVersusLiveWinners(choice: SimVersusLiveWinners): stri
   const ofRounds =
     simulated.isTie || live.isTie
       ? ''
-      : `. Both worlds agree in ${agreeingRounds} of ${countWithNoun(rounds, 'round')}`;
+      : `. The simulation and the real run agree in ${agreeingRounds} of ${countWithNoun(rounds, 'round')}`;
   return `On ${labelInSentence(label)}, ${verdict}${ofRounds}`;
 }
 

@@ -25,7 +25,7 @@ describe('simulated beside live', () => {
     [110, [70, 100, 130], '+10 %', 'within 25 %, uncertain'],
     [110, [100], '+10 %', 'within 25 %, uncertain'],
     [50, [99, 100, 101], '−50 %', 'outside 25 %'],
-    [100, [100, null], '', 'in one world only, in 1 of 2'],
+    [100, [100, null], '', 'only simulated or only live, in 1 of 2'],
   ])('judges %d ms against %j', (simulated, live, error, verdict) => {
     expect(liveSummary(played({ a: [simulated, ...live] })).tables[0]?.rows).toMatchObject([
       { live: '100 ms', error, verdict },
@@ -35,14 +35,15 @@ describe('simulated beside live', () => {
   it('counts all rounds, also those in which neither world has the figure', () => {
     const comparison = played({ a: [9, null, 9, 9] });
     for (const trial of comparison.trials.slice(1)) trial.figures = [];
-    expect(liveSummary(comparison).tables[0]?.rows[0]?.verdict).toBe('in one world only, in 1 of 3');
+    expect(liveSummary(comparison).tables[0]?.rows[0]?.verdict).toBe('only simulated or only live, in 1 of 3');
   });
 
   it('leads with the choice among several variants, and with the errors of a single one', () => {
     expect(liveSummary(played({ a: [9, 12], b: [3, 3] }))).toMatchObject({
       answer: 'Simulation and real processes choose the same winner on get p99',
       lines: [
-        'On get p99, b wins by 3 × in the simulation and by 4 × live. Both worlds agree in 1 of 1 round',
+        'On get p99, b wins by 3 × in the simulation and by 4 × live. ' +
+          'The simulation and the real run agree in 1 of 1 round',
         'The simulation is within its target for 2 of 2 figures measured on real processes',
       ],
     });

@@ -19,7 +19,7 @@ export function fittedBackendsSection(log: ProxyLogAnalysis | undefined): Html |
   return html`<h2>What does the log say about your backends?</h2>
 <p class="look">Each backend is fitted as a queue before slots, which serve one request each.
 Every request counts as a get.
-${log.usual !== undefined && 'The ranking and the charts are of the worst stretch.'}</p>
+${log.usual !== undefined && 'The ranking and the charts are of the worst period.'}</p>
 ${studyTable({ head, rows })}
 <ul>${backendEvents(log).map((event) => html`<li>${describeEvent(event)}.</li>`)}
 <li>${log.proxy} is replayed with a time-out of ${formatMs(timeoutMs)}.

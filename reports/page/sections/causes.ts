@@ -78,7 +78,7 @@ function causePicture(finding: CauseFinding, replays: CauseReplays, parts: Repor
     title: `What caused the ${harmedRequestsLabel(finding)}?`,
     caption:
       `${capitalised(plottedMetricLabel(subject))}${under}, on seed ${seed}. The same run was played again without ` +
-      `each entry of the script.${limitMs === null ? '' : ' The dashed line is your limit.'}`,
+      `each fault or phase.${limitMs === null ? '' : ' The dashed line is your limit.'}`,
     spec: (widthPx) => curvePairSpec(pair, widthPx),
   };
 }

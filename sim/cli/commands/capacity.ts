@@ -32,7 +32,7 @@ export function capacityCommand(): Command {
       parsePositive,
     )
     .addOption(
-      new Option('--lose <target>', 'with these servers down, such as zone:a or rack:a/1').conflicts('failures'),
+      new Option('--lose <target>', 'search with these servers down, such as zone:a or rack:a/1').conflicts('failures'),
     )
     .option('--with-faults', "play the scenario's faults, too")
     .addOption(new Option('--growth <percent...>', 'say when the cluster is full, such as 5%/month').conflicts('rate'))

@@ -152,7 +152,7 @@ describe('evenkeel durability', () => {
     ['--nodes 10 --code 8+3', 'needs 11 nodes'],
     ['--code 8+', 'such as 8+3'],
     ['--code 8+5', '4 parity shards'],
-    ['--backfill-rate 40', 'found no bytes to copy'],
+    ['--backfill-rate 40', '--backfill-rate needs bytes to copy'],
     ['--machines 9', 'found no --failures'],
     ['--failures LOG --machines 1', 'at least the 2 that the log names'],
     ['--failures LOG --period 7d', '60d or more'],

@@ -47,7 +47,7 @@ const MIB = 1024 * 1024;
 
 export function durabilityCommand(): Command {
   const command = new Command('durability').description(
-    'estimate the probability to lose data within a year. The first value of each list is ' +
+    'estimate the probability of losing data within a year. The first value of each list is ' +
       'the base design; each further value adds a row',
   );
   addDesignOptions(command);
@@ -65,11 +65,11 @@ function addDesignOptions(command: Command): void {
     .addOption(
       new Option('--cluster <path>', `your cluster: ${CLUSTER_FILES_HELP}`).conflicts(['nodes', 'zones', 'racks']),
     )
-    .option('--class <name>', 'only its disks of this device class; by default the one that holds most')
+    .option('--class <name>', 'only disks of this device class; by default the class that holds most')
     .option('--nodes <n>', "data nodes (default: 120, or the log's machines up to 1000)", wholeNumberParser(1, 20_000))
     .option('--zones <list>', 'numbers of zones (default: 3,1)', listOf(wholeNumberParser(1, 1_000)))
     .option('--racks <n>', 'racks in each zone (default: 4)', parseCount)
-    .option('--partitions <n>', 'a power of two (default: about 32 a node)', parsePartitions)
+    .option('--partitions <n>', 'number of partitions, a power of two (default: about 32 a node)', parsePartitions)
     .option('--code <list>', 'numbers of replicas, and erasure codes (default: 3,2,4,4+2,8+3)', parseCodes)
     .addOption(new Option('--replicas <list>', 'the same as --code').argParser(parseCodes).conflicts('code'))
     .option('--placements <list>', 'all, names, and paths of your own (default: weighted-rendezvous,copysets)');
@@ -80,16 +80,16 @@ function addRepairOptions(command: Command): void {
   command
     .option(
       '--repair-time <list>',
-      'from a failure to full redundancy (default: by what-if for a --cluster, else 6h,1h,24h)',
+      'time from a failure to full redundancy (default: computed from --cluster, else 6h,1h,24h)',
       listOf(numberParser(parseDuration, 1_000, 365 * DAY_MS, 'a time from 1s to 365d, such as 6h')),
     )
     .addOption(
-      new Option('--backfill-rate <MB/s>', 'of one disk: a rate or a range (default with --cluster: 11-60)')
+      new Option('--backfill-rate <MB/s>', 'repair rate of one disk, or a range (default with --cluster: 11-60)')
         .argParser(parseBandwidthRange)
         .conflicts(['repairTime', 'repairSpeed']),
     )
     .addOption(
-      new Option('--repair-speed <list>', 'the same as sizes a second, such as 20mb, with --node-data')
+      new Option('--repair-speed <list>', 'with --node-data: backfill rates as sizes per second, such as 20mb')
         .argParser(listOf(size))
         .conflicts('repairTime'),
     )
@@ -138,7 +138,7 @@ function addFailureLogOptions(command: Command): void {
     )
     .option('--only <prefix>', 'only logged machines with this name prefix')
     .addOption(
-      new Option('--each <unit>', 'what a name in the log stands for (default: by each name)').choices([
+      new Option('--each <unit>', 'what a name in the log stands for (default: guessed from each name)').choices([
         'disk',
         'host',
       ]),

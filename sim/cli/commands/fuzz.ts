@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { ruledTable, wrapText } from '../../../reports/export/terminal.ts';
 import { UserError } from '../../errors.ts';
@@ -44,18 +44,17 @@ export function fuzzCommand(): Command {
     .option('--seed <n>', 'seed of the first trial; later trials count up from it', parseWholeNumber, 1)
     .option(
       '--focus <names>',
-      `as many trials of each of these kinds, or of all: ${Object.keys(FOCI).join(', ')}; ` +
+      `run --trials trials of each of these kinds, or of all: ${Object.keys(FOCI).join(', ')}; ` +
         `${FIGURES}, alone, checks the properties of figures and answers`,
       parseFoci,
     )
     .option('--failed-before', 'also run the trials that failed in the past')
     .addOption(jobsOption())
     .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseDurationArgument)
-    .option(
-      '--trial-limit <time>',
-      'a trial that takes more processor time counts as hung',
-      parseDurationArgument,
-      60_000,
+    .addOption(
+      new Option('--trial-limit <time>', 'a trial that takes more processor time counts as hung')
+        .argParser(parseDurationArgument)
+        .default(60_000, '60s'),
     )
     .option('--shrink-runs <n>', 'maximum trials for shrinking one failure; 0: no shrinking', parseWholeNumber, 200)
     .option('--out <dir>', 'folder for the scenarios of failures', FUZZ_FINDINGS_DIR)
@@ -94,7 +93,7 @@ export function fuzzCommand(): Command {
 
 function planTrials({ trials, seed, focus, failedBefore }: FuzzOptions): readonly TrialKey[] {
   if (focus === FIGURES && failedBefore)
-    throw new UserError(`--failed-before: found --focus ${FIGURES}; accepted: with a search of the store`);
+    throw new UserError(`--failed-before cannot be used with --focus ${FIGURES}; leave one of them out`);
   const drawn = (typeof focus === 'object' ? focus : [undefined]).flatMap((each) =>
     Array.from({ length: trials }, (_, i) => ({ seed: seed + i, focus: each })),
   );

@@ -33,10 +33,14 @@ export function mutantsCommand(): Command {
     .option('--only <ids>', 'only these mutants, comma-separated', parseNames)
     .option('--trials <n>', 'maximum trials per mutant', parseTrialCount, 200)
     .option('--seed <n>', 'seed of the first trial', parseWholeNumber, 1)
-    .option('--time-limit <time>', 'time limit per mutant, such as 90s', parseDurationArgument, 600_000)
+    .addOption(
+      new Option('--time-limit <time>', 'time limit per mutant, such as 90s')
+        .argParser(parseDurationArgument)
+        .default(600_000, '10m'),
+    )
     .option('--shrink-runs <n>', 'maximum trials for shrinking a finding; 0: no shrinking', parseWholeNumber, 0)
     .option('--fresh', 'forget what earlier runs have found')
-    .addOption(new Option('--write', `put the results into ${README}; they are about all mutants`).conflicts('only'))
+    .addOption(new Option('--write', `put the results into ${README}; not with --only`).conflicts('only'))
     .action(async ({ only, trials, seed, timeLimit, shrinkRuns, fresh, write, quiet }: MutantOptions) => {
       const root = process.cwd();
       const limits = { firstSeed: seed, trials, timeLimitMs: timeLimit, shrinkRuns };

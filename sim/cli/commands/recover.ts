@@ -18,9 +18,9 @@ const CONSEQUENCES = [
 /** `evenkeel recover [file]`: lets a served cluster resume after a loss of metadata. */
 export function recoverCommand(): Command {
   return new Command('recover')
-    .description('go on with older metadata, or with the last of its folders; says what may be lost')
+    .description('recover a cluster from older metadata, or from its last metadata folder; says what may be lost')
     .argument('[file]', 'the cluster file of serve; without one, the default cluster')
-    .option('--accept-loss', 'carry it out; without this, nothing is changed')
+    .option('--accept-loss', 'perform the recovery; without this, nothing is changed')
     .option('--data <dir>', "folder of the nodes' data, as for serve")
     .option('--listen <address>', 'the address of nodes that name none, as for serve; loopback by default')
     .action(async (file: string | undefined, options: RecoverOptions) => {

@@ -11,7 +11,7 @@ import { openOption, openReport } from '../output/open-report.ts';
 
 export function reportCommand(): Command {
   return new Command('report')
-    .description('answer a finished comparison again from its records, and write its report')
+    .description('rebuild the answer and the report of a finished comparison from its records')
     .argument('<folder...>', 'folders with a comparison.json, such as reports/out/demo')
     .addOption(openOption())
     .addOption(verboseOption())

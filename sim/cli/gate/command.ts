@@ -112,7 +112,7 @@ function withSuiteOptions(command: Command): Command {
     .option('--suite <dir>', 'folder of the gate scenarios', DEFAULT_FOLDERS.suite)
     .option('--merge <folders...>', 'run no trials; read the results from the output folders of all --shard runs')
     .addOption(jobsOption())
-    .option('--quiet', 'no progress');
+    .option('--quiet', 'print no progress');
 }
 
 function withBaselineOptions(command: Command): Command {

@@ -30,17 +30,15 @@ export function reproductionCommand(
     return list === undefined ? `--set ${quoteForShell(settingText(set))}` : quoteForShell(`--${settingText(list)}`);
   });
   const chosen = isListed ? [] : ['--variants', quoteForShell(joinNames(variants, known))];
-  const words = [...chosen, '--seeds', seeds === 'auto' ? seeds : seedList(seeds), ...settings];
+  const words = [...chosen, formatSeedOption(seeds), ...settings];
   return [commandLine(command), quoteForShell(reference), ...words].join(' ');
 }
 
-/**
- * Formats the value of `--seeds`: `10` for seeds 1 to 10, otherwise a list. A single seed gets a trailing comma, so
- * that it is not read as a count.
- */
-function seedList(seeds: readonly number[]): string {
-  if (seeds.every((seed, position) => seed === position + 1)) return String(seeds.length);
-  return seeds.length === 1 ? `${seeds[0]},` : seeds.join(',');
+/** Gives `--seeds 10` for seeds 1 to 10, `--seed 7` for seed 7 alone, and otherwise a list. */
+function formatSeedOption(seeds: readonly number[] | 'auto'): string {
+  if (seeds === 'auto') return '--seeds auto';
+  if (seeds.every((seed, position) => seed === position + 1)) return `--seeds ${seeds.length}`;
+  return seeds.length === 1 ? `--seed ${seeds[0]}` : `--seeds ${seeds.join(',')}`;
 }
 
 /** Quotes a word for the user's shell. */

@@ -4,7 +4,7 @@ import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
 
 const REASONS = {
-  objective: 'no objective for a remedy to meet; accepted: with `slo` in the scenario, or such as --slo getP99Ms=100ms',
+  objective: 'no objective for a remedy to meet; set `slo` in the scenario, or pass one: --slo getP99Ms=100ms',
   'long-run':
     'a long run, which plays too few requests to prove a remedy; accepted: ordinary trials (--set cluster.stored=none)',
   shard: '--shard, which plays too few trials to know the best variant; accepted: a whole comparison',

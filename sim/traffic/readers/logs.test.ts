@@ -384,7 +384,7 @@ describe('what a log holds beside reads and writes of whole objects', () => {
     const api = { name: 'DeleteMultipleObjects', bucket: 'b', objects: [{ objectName: 'x' }, { objectName: 'y' }] };
     const line = JSON.stringify({ deploymentid: '5b0c', time: '2024-05-13T06:15:00Z', api });
     expect(requests([line]).flat()).toEqual(['delete', 'b/x', 'delete', 'b/y']);
-    expect(read(web('POST /b?delete', 200)).notes).toEqual(['deletes of many keys that name none are left out: 1']);
+    expect(read(web('POST /b?delete', 200)).notes).toEqual(['bulk deletes that name no key are left out: 1']);
   });
 
   it("probes and admin calls of a gateway are counted, but a site's pages are played", () => {
@@ -402,7 +402,7 @@ describe('what a log holds beside reads and writes of whole objects', () => {
   ])('the message %s is counted', (message) => {
     for (const line of [clf, '{"time":"2024-05-13T06:15:00Z","method":"GET","path":"/a","status":0}']) {
       const { records, notes } = read(message, line, line);
-      expect([records.length, notes.at(-1)]).toEqual([2, expect.stringContaining('no requests are left out: 1')]);
+      expect([records.length, notes.at(-1)]).toEqual([2, expect.stringContaining('not requests are left out: 1')]);
     }
   });
 

@@ -80,7 +80,7 @@ describe('a table of requests', () => {
 
   it('names missing columns, and columns that are not read', () => {
     expect(read('time,key,region\n2024-05-13T12:00:00Z,a,eu').notes).toEqual([
-      'every request is assumed to be a get, because no column is named operation, op or method',
+      'every request is assumed to be a get, because no column is named `operation`, `op` or `method`',
       'these fields are not read: region',
     ]);
   });

@@ -22,7 +22,7 @@ export function initCommand(): Command {
     .option('--balancer', 'write a balancer; the default')
     .option('--placement', 'write a placement')
     .option('--rebalancer', 'write a rebalancer')
-    .addOption(new Option('--language <name>', 'of the algorithm').choices(LANGUAGES).default('typescript'))
+    .addOption(new Option('--language <name>', 'language of the algorithm').choices(LANGUAGES).default('typescript'))
     .action(async (options: Partial<Record<Family, true>> & { language: Language }) => {
       const chosen = families.filter((family) => options[family]);
       process.stdout.write(await init(process.cwd(), chosen.length === 0 ? ['balancer'] : chosen, options.language));

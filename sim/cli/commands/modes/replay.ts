@@ -34,7 +34,9 @@ export function withReplayOptions(command: Command): Command {
         .argParser(parseMoment)
         .conflicts(['request', 'open']),
     )
-    .addOption(new Option('--algorithm <family>', 'with --at: which one; by default your own').choices(families))
+    .addOption(
+      new Option('--algorithm <family>', 'with --at: the algorithm to show; by default your own').choices(families),
+    )
     .addOption(new Option('--save-test <file>', 'with --at: write that input as a vitest test').conflicts('watch'))
     .addOption(
       new Option('--request <which>', 'replay, and follow this request').choices(['slowest']).conflicts('open'),

@@ -83,11 +83,11 @@ describe('a list of algorithms', () => {
   it('is narrowed to one variant in the command that repeats a trial', () => {
     const command = (set: string, ...variants: string[]) =>
       reproductionCommand('run', 'web-day', [parseOverride(set)], variants, [3]);
-    const alone = 'npm run evenkeel -- run web-day --seeds 3, --balancers=prequal';
+    const alone = 'npm run evenkeel -- run web-day --seed 3 --balancers=prequal';
     expect(command('balancers=all,./mine.ts', 'prequal')).toBe(alone);
     expect(command('balancers=c3,prequal', 'prequal')).toBe(alone);
     expect(command('balancers=["c3",{"name":"power-of-d","options":{"d":3}}]', 'power-of-d d=3')).toBe(
-      `npm run evenkeel -- run web-day --seeds 3, '--balancers=[{"name":"power-of-d","options":{"d":3}}]'`,
+      `npm run evenkeel -- run web-day --seed 3 '--balancers=[{"name":"power-of-d","options":{"d":3}}]'`,
     );
   });
 });

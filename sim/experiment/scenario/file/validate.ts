@@ -243,7 +243,7 @@ function harmWithoutLimit({ slo, gate, slowAbove, traffic, figures }: Scenario):
       .map(
         (figure) =>
           `${place}.${figure}: found no limit over which a request is slow; ` +
-          'accepted: with a setting such as slowAbove: 100ms, or with an objective on a p99',
+          'add a setting such as `slowAbove: 100ms`, or an objective on a p99',
       ),
   );
 }
