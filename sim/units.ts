@@ -85,11 +85,11 @@ export function formatBitRate(bytesPerS: number): string {
 }
 
 /** Returns a hint that a bandwidth such as `10Gb/s` is read as bytes, not bits; undefined if it is unambiguous. */
-export function bytesNotBitsHint(text: string): string | undefined {
-  const [, bits] = /^([\d.]+ ?[MG]b)(\/s)?$/.exec(text) ?? [];
-  const bytesPerS = parseBandwidth(text);
-  if (bits === undefined || !bytesPerS) return undefined;
-  return `${text} is read as bytes, which is ${formatBitRate(bytesPerS)}; write ${bits}ps for bits`;
+export function bytesNotBitsHint(text: string, kilo: 1000 | 1024): string | undefined {
+  const [rate, bits = ''] = /([\d.]+ ?[MG]b)(\/s)?$/.exec(text) ?? [];
+  const bytesPerS = parseByteSize(bits, kilo);
+  if (!bytesPerS) return undefined;
+  return `${rate} is read as bytes, which is ${formatBitRate(bytesPerS)}; write ${bits}ps for bits`;
 }
 
 /** Returns a hint that a decimal-looking size such as `4TB` is read as binary; undefined for others, such as `16mb`. */
@@ -100,6 +100,18 @@ export function binarySizeHint(text: string): string | undefined {
   if (!bytes || !/^([MG]B|[tpTP][bB])$/.test(unit)) return undefined;
   const binary = `${count} ${unit.charAt(0).toUpperCase()}iB`;
   return `${size} is read as ${binary}, which is ${formatBytes(bytes)}`;
+}
+
+/** Says what to write for a size that is within a limit only as a decimal one; '' for any other size. */
+export function decimalSizeAdvice(bytes: number, limitBytes: number): string {
+  const binary = formatBytes(bytes, 1024, 4).replace('\u202f', '');
+  const decimal = binary.replace('i', '');
+  const meant = parseByteSize(decimal, 1000) ?? Infinity;
+  if (bytes <= limitBytes || meant > limitBytes) return '';
+  const [, unit] = splitSize(binary);
+  const count = Math.floor((100 * meant) / bytesPer(unit, 1024)) / 100;
+  const reading = `${decimal} is read as ${binary}, which is ${formatBytes(bytes)}`;
+  return `. ${reading}; for the decimal size, write ${count}${unit}`;
 }
 
 /** The text that is printed in place of NaN for a figure that has no sample. */

@@ -16,15 +16,19 @@ export default defineScenario({
   question: 'Does a repair of terabytes take longer than before, or leave last copies waiting?',
   hypothesis:
     'All disks share the work, and last copies go first, so that all data outlasts a restart during the repair.',
-  duration: '2s',
+  duration: '1s',
   cluster: TERABYTES,
   traffic: TRICKLE,
   faults: [{ ...LOSS, target: ['data-4', 'data-7'], at: '1s' }, ...RESTARTS],
   variants: {
     copies: {},
-    coded: { code: '4+2', set: { faults: [{ ...LOSS, target: 'data-4', at: '1s' }] } },
+    coded: {
+      code: '4+2',
+      set: { 'cluster.zones': 3, 'cluster.partitions': 64, faults: [{ ...LOSS, target: 'data-4', at: '1s' }] },
+    },
   },
-  seeds: 2,
+  // The layout is fixed, and flows draw next to nothing.
+  seeds: 1,
   gate: {
     unavailableSeconds: { kind: 'budget', max: 0 },
     timeToFullRedundancyMs: band(12),

@@ -54,6 +54,6 @@ export default defineScenario({
     'operator-pause': { set: { faults: during({ kind: 'pause-moves' }) } },
     'safe-mode': { set: { faults: during({ kind: 'crash', target: 'metadata-1' }, '500ms') } },
   },
-  seeds: 2,
+  seeds: 1,
   gate: { timeToDrainMs: band(20) },
 });

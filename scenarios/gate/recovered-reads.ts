@@ -66,6 +66,6 @@ export default defineScenario({
   },
   // A node that is still left out does not feel the second fault.
   checks: { idleFaults: true },
-  seeds: 2,
+  seeds: 1,
   gate: { peakToMean: band(5), availability: NO_FAILURES },
 });

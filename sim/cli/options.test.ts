@@ -1,7 +1,7 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { namedVariants } from '../studies/compare/options.ts';
-import { parseCount, parseSeeds, type RunOptions, withRunOptions } from './options.ts';
+import { parseBandwidthRange, parseCount, parseSeeds, type RunOptions, withRunOptions } from './options.ts';
 
 describe('parseSeeds', () => {
   it.each([
@@ -64,4 +64,19 @@ it('takes --seed for one seed, but not beside --seeds', () => {
     withRunOptions(new Command().exitOverride().configureOutput({ writeErr() {} }), '').action(() => {});
   expect(command().parse(['--seed', '7'], { from: 'user' }).opts()).toMatchObject({ seeds: [7] });
   expect(() => command().parse(['--seed', '7', '--seeds', '2'], { from: 'user' })).toThrow('cannot be used with');
+});
+
+it.each([
+  ['40', [40e6, 40e6]],
+  ['80-20 MB/s', [20e6, 80e6]],
+  ['40MiB/s', [40 * 2 ** 20, 40 * 2 ** 20]],
+  ['400Mb/s', [400e6, 400e6]],
+  ['200-400Mbps', [25e6, 50e6]],
+  ['500MB/s-1GB/s', [5e8, 1e9]],
+])('reads the backfill rate %s', (text, rates) => {
+  expect(parseBandwidthRange(text)).toEqual(rates);
+});
+
+it.each(['1Gb/s', 'fast', '', '20-', '4,5'])('refuses the backfill rate %j', (text) => {
+  expect(() => parseBandwidthRange(text)).toThrow('400Mbps');
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BANDWIDTH_PATTERN, bytesNotBitsHint, parseBandwidth } from '../units.ts';
+import { BANDWIDTH_PATTERN, bytesNotBitsHint, decimalSizeAdvice, parseBandwidth } from '../units.ts';
 import { byteSize, duration } from './units.ts';
 
 describe('units', () => {
@@ -57,6 +57,17 @@ it.each([
 });
 
 it('says that 10Gb/s is read as bytes', () => {
-  expect(bytesNotBitsHint('10Gb/s')).toBe('10Gb/s is read as bytes, which is 85.9 Gbit/s; write 10Gbps for bits');
-  expect(['10Gbps', '10gb', '10GB/s'].map(bytesNotBitsHint)).toEqual([undefined, undefined, undefined]);
+  expect(bytesNotBitsHint('10Gb/s', 1024)).toBe('10Gb/s is read as bytes, which is 85.9 Gbit/s; write 10Gbps for bits');
+  expect(['10Gbps', '10gb', '10GB/s'].map((text) => bytesNotBitsHint(text, 1024))).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});
+
+it('says what to write for a size that fits only as a decimal one', () => {
+  expect(decimalSizeAdvice(23 * 2 ** 40, 24e12)).toBe(
+    '. 23 TB is read as 23 TiB, which is 25.3 TB; for the decimal size, write 20.91TiB',
+  );
+  expect([20, 25].map((size) => decimalSizeAdvice(size * 2 ** 40, 24e12))).toEqual(['', '']);
 });

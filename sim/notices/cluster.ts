@@ -17,6 +17,7 @@ export type StoreRule =
 export type RuleFacts = {
   /** `assumedBytes` is null if the disks were given unlimited room. */
   'no-capacities': { assumedBytes: number | null };
+  'evenly-spread': Record<never, never>;
   'large-node': { bytes: number };
   'store-rule': { system: string; source: string | null } & StoreRule;
 };

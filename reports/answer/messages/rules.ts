@@ -8,8 +8,12 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
       ? 'The file gives no capacities, so bytes and times are as if there were room, and it may not fit'
       : `The file lacks capacities, so fill assumes disks of ${formatBytes(assumedBytes)}`) +
     '. Give the size of a disk: --capacity 4TB in what-if, or cluster.import.capacity',
+  'evenly-spread': () =>
+    'The disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
+    'disks are fuller. For exact figures, give what-if a folder of dumps',
   'large-node': ({ bytes }) =>
-    `A node of ${formatBytes(bytes)} copies at the rate of one hard disk; give its own by --backfill-rate`,
+    `A node of ${formatBytes(bytes)} is assumed to copy at the rate of one hard disk; ` +
+    'set its real rate with --backfill-rate',
   'store-rule': (facts) => `${describeStoreRule(facts)} (${facts.source ?? 'assumed'})`,
 };
 

@@ -38,6 +38,12 @@ describe('evenkeel what-if', () => {
     expect(readFileSync(report, 'utf8')).toContain('days from now');
   });
 
+  it('reads Gb/s of a link as bits, and says that Mb/s of a disk are bytes', async () => {
+    const { duration, notes } = await resultOf(SMALL, '--lose osd.15 --network 25Gb/s --backfill-rate 400Mb/s');
+    expect(duration.fast).toMatchObject({ hostBytesPerS: 25e9 / 8, diskBytesPerS: 400e6 });
+    expect(notes.join()).toContain('write 400Mbps for bits');
+  });
+
   it('shows that backfills slow clients', async () => {
     const { before, during } = (await resultOf(SMALL, '--lose osd.15 --rate 100')).latency;
     expect(during.getP99Ms).toBeGreaterThan(2 * before.getP99Ms);
@@ -55,6 +61,7 @@ describe('evenkeel what-if', () => {
     ['--reweight osd.1=2', 'a factor from 0 to 1'],
     ['--add osd.1', 'such as host:'],
     ['--balance 0.7', 'such as 69%'],
+    ['--network 10GB/s', 'Gbit/s'],
     ['--growth 2', 'such as 2%/month'],
     ['--growth 0%/day', 'above 0'],
     ['--growth 1%/day --lose each:host', 'the name of one loss'],

@@ -15,6 +15,11 @@ describe('cluster.code', () => {
     expect(clusterOf({ 'cluster.code': written })).toMatchObject({ code, replication, writeQuorum });
   });
 
+  it('is not needed for a single copy, unless a larger quorum is written', () => {
+    expect(clusterOf({ 'cluster.replication': 1 }).writeQuorum).toBe(1);
+    expect(() => clusterOf({ 'cluster.replication': 1, 'cluster.writeQuorum': 2 })).toThrow('writeQuorum: found 2');
+  });
+
   it('gives repairs k times as long, unless the scenario sets a limit', () => {
     const cluster = { data: { count: 6 }, code: '4+2' };
     const limitOf = (more: object) => variantOf(smallScenario({ cluster, ...more }), 'only').scenario.convergeWithin;

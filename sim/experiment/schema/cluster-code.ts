@@ -27,7 +27,6 @@ export function redundancySchemeOf({ code = '', replication }: Omit<Redundancy, 
  * more than a read needs, k + 1.
  */
 export function withErasureCodeApplied<Cluster extends Redundancy>(cluster: Cluster): Cluster {
-  if (cluster.code === undefined) return cluster;
   const { width, dataShards } = redundancySchemeOf(cluster);
   const isDefault = cluster.writeQuorum === DEFAULT_WRITE_QUORUM;
   const writeQuorum = isDefault ? Math.min(width, dataShards + 1) : cluster.writeQuorum;

@@ -166,6 +166,10 @@ export type Undecided =
   | { readonly about: 'tiers'; readonly tiers: readonly { readonly name: string; readonly fits: boolean }[] }
   /** The data does not fit with the most missing copies that the counters allow, but does with the fewest. */
   | { readonly about: 'counters'; readonly leastPercent: number }
+  /** The data fits only if the disks that are still filling get their share. */
+  | { readonly about: 'backfill'; readonly leastPercent: number }
+  /** The data fits only if that of the disks which are out has been rebuilt. */
+  | { readonly about: 'recovery' }
   | { readonly about: 'weights' };
 
 /** A listing as it was read. Sizes are null where it gives none. */

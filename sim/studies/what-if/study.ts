@@ -47,7 +47,7 @@ async function answerQuestion(question: WhatIfQuestion, root: string, command: s
     refuseOptions(
       question,
       ['balance', 'growth', 'rate', 'trace'],
-      `found with ${each}; accepted: with the name of one loss`,
+      `cannot be combined with ${each}; give the name of one loss`,
     );
     const named = lose.filter((target) => target !== each);
     const rest = { ...others, ...(named.length > 0 && { lose: named }) };
@@ -79,14 +79,14 @@ async function checkOptionsForClusterKind(question: WhatIfQuestion, root: string
     refuseOptions(
       question,
       ['code', 'stored', 'capacity'],
-      '--cluster is a folder; accepted: with a file that lists disks',
+      '--cluster is a folder, but this option needs a file that lists disks',
     );
     if (!question.balance)
-      refuseOptions(question, ['pool', 'class', 'maxBytes'], 'it limits a plan; accepted: with --balance');
+      refuseOptions(question, ['pool', 'class', 'maxBytes'], 'it limits a plan, so it works only with --balance');
     return true;
   }
   const what = found.isDirectory() ? 'holds a listing' : 'is a file';
-  const needsDumps = `--cluster ${what}; accepted: with a folder of Ceph’s dumps`;
+  const needsDumps = `--cluster ${what}, but this option needs a folder of Ceph’s dumps`;
   refuseOptions(question, ['after', 'remove', 'pgNum', 'pool', 'maxBytes'], needsDumps);
   const each = question.lose?.find((target) => target.startsWith(EACH));
   if (each) throw new UserError(`--lose ${each}: ${needsDumps}`);

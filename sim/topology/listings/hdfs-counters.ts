@@ -49,7 +49,8 @@ function copiesToMake(text: string, { live, gone: dead }: Nodes, options: Listin
   const leaving = live.filter(isLeaving);
   const away = dead.length + leaving.length;
   if (short === undefined || away === 0) return short;
-  const { isOptimistic = false, code: { width, parityShards: spares } = DEFAULT_CODE } = options;
+  const { width, parityShards: spares } = options.code ?? DEFAULT_CODE;
+  const isOptimistic = options.missing === 'fewest';
   const last = countIn(text, LAST_COPY);
   // With fewer nodes away than the code can spare, a block without spares belongs to a file with fewer copies.
   const lacking = (copies: number) => Math.max(1, Math.min(away, copies));

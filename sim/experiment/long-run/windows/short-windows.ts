@@ -1,9 +1,11 @@
+import { roundValue } from '../../../record/round.ts';
 import { definitionOf, type RunRecord, splitFigureName } from '../../../record/schema.ts';
 import type { TrafficPart } from '../../../traffic/course/traffic-course.ts';
-import { type LoadSpec, loadsByPath } from '../../../traffic/schema.ts';
+import { simulatedTrafficSpan } from '../../real-size.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
 import { hasClientCache } from '../../workload/fill.ts';
 import type { LongRunSnapshot } from '../moment.ts';
+import { hasRareEvents } from './rare-events.ts';
 import type { TrafficWindowResult } from './window.ts';
 
 /** This module decides whether a short window can stand for a full one. */
@@ -26,7 +28,8 @@ export function mayBeShort(
     !isLearning &&
     short.durationMs <= MAX_SHORT_SHARE * full.durationMs &&
     short.limitMs >= 2 * scenario.hotspot.for &&
-    !loadsByPath(scenario.traffic).some(([, load]) => hasRandomBursts(load)) &&
+    !hasRareEvents(scenario) &&
+    !asksForTotals(scenario) &&
     hasEnoughRequests(scenario, short, () => short.expectedRequests)
   );
 }
@@ -37,13 +40,39 @@ export function isConclusive(scenario: TrialScenario, plan: TrafficPart, result:
   return (
     !isThrottled &&
     !mayQueuesGrow &&
+    !lacksPercentile(record) &&
     record.figures['availability']?.value === 1 &&
     hasEnoughRequests(scenario, plan, (op) => requestsIn(record, op))
   );
 }
 
-function hasRandomBursts(load: LoadSpec): boolean {
-  return 'profile' in load || ('arrivals' in load && ['mmpp', 'on-off'].includes(load.arrivals.kind));
+/** A worst value or a custom count may grow with the time for which it is measured. */
+function asksForTotals({ slo, answeredBy = [], figures }: TrialScenario): boolean {
+  const asked = [...Object.keys(slo), ...answeredBy];
+  return (
+    figures !== undefined ||
+    asked.some((figure) => ['worstP99Ms', 'worstPeakToMean', 'hotspotSeconds'].includes(figure))
+  );
+}
+
+/** Whether some operation of some load was sent, but too rarely for its p99. */
+function lacksPercentile({ figures }: RunRecord): boolean {
+  return Object.entries(figures).some(
+    ([name, { value }]) =>
+      name.endsWith('P50Ms') && value !== null && figures[name.replace(/50Ms$/, '99Ms')]?.value === null,
+  );
+}
+
+/** Scales the time of hotspots to that of a full window, so that variants compare whatever windows they needed. */
+export function scaledToFull(record: RunRecord, scenario: TrialScenario, full: TrafficPart): RunRecord {
+  const { duration, warmup } = simulatedTrafficSpan(scenario, full.limitMs);
+  const factor = (duration - warmup) / (record.scenario.durationMs - record.scenario.warmupMs);
+  const hot = record.figures['hotspotSeconds'];
+  if (!hot?.value) return record;
+  return {
+    ...record,
+    figures: { ...record.figures, hotspotSeconds: { ...hot, value: roundValue(hot.value * factor) } },
+  };
 }
 
 function hasEnoughRequests(

@@ -14,6 +14,7 @@ const FLASH = {
   cluster: { data: { count: 6, disk: { kind: 'nvme', capacity: '100GiB' } }, partitions: 16, stored: '30%' },
   traffic: { rate: 8_000, sizes: '4KiB', keys: { count: 5_000, popularity: { kind: 'uniform' } }, mix: { get: 1 } },
 };
+const STALLS = { everyMs: '8s', length: { kind: 'fixed', meanMs: 300 } };
 const LIGHT = { duration: '2s', 'traffic.rate': 50 };
 
 async function open({ traffic = FLASH.traffic, ...settings }: Record<string, unknown>) {
@@ -39,6 +40,10 @@ describe('a short window', () => {
     [false, { answeredBy: ['getP999Ms'] }],
     [false, { 'traffic.arrivals': { kind: 'mmpp' } }],
     [false, { 'cluster.client.cacheBytes': '1mb' }],
+    [false, { 'traffic.keys.drift': '2s' }],
+    [false, { 'traffic.phases': [{ kind: 'hot-key', at: 0, share: 0.5, moveEvery: '3s' }] }],
+    [false, { 'cluster.metadata.cpu.stalls': STALLS }],
+    [false, { answeredBy: ['worstPeakToMean'] }],
     [false, { 'hotspot.for': '5s' }],
   ])('is tried: %s with %j', async (expected, settings) => {
     const { scenario, plan } = await open(settings);
@@ -48,9 +53,11 @@ describe('a short window', () => {
     expect(mayBeShort(scenario, { ...calm, slowDisks: [{ node: 'data-1', factor: 3 }] }, short, plan)).toBe(false);
   });
 
-  it('is enough for steady reads', async () => {
-    const { scenario } = await runTrial((await open({})).trial);
+  it('is enough for steady reads, and gives a hot node the time of a full window', async () => {
+    const { trial } = await open({ 'cluster.balancer': 'primary-first', 'traffic.keys.count': 1 });
+    const { scenario, figures } = await runTrial(trial);
     expect(scenario.durationMs).toBe(4_000);
+    expect(figures['hotspotSeconds']?.value).toBe(15);
   });
 
   it('is played again in full if the queue of one disk grows', async () => {
@@ -69,13 +76,15 @@ describe('a short window', () => {
   it('settles nothing under a throttle, or about an operation that it has too few of', async () => {
     const { trial, plan, scenario, snapshot } = await openCalm({
       ...LIGHT,
-      'traffic.rate': 100,
+      'traffic.rate': 1_000,
       'traffic.mix.put': 0.1,
     });
     const result = playTrafficWindow(trial, plan, snapshot);
     expect(isConclusive({ ...scenario, answeredBy: ['getP50Ms'] }, plan, result)).toBe(true);
-    expect(isConclusive({ ...scenario, answeredBy: ['putP50Ms'] }, plan, result)).toBe(false);
+    expect(isConclusive({ ...scenario, answeredBy: ['putP99Ms'] }, plan, result)).toBe(false);
     expect(isConclusive(scenario, plan, { ...result, isThrottled: true })).toBe(false);
+    const rare = await openCalm({ ...LIGHT, 'traffic.rate': 200, 'traffic.mix.put': 0.1 });
+    expect(isConclusive(rare.scenario, rare.plan, playTrafficWindow(rare.trial, rare.plan, snapshot))).toBe(false);
   });
 });
 

@@ -6,7 +6,7 @@ import { trafficOfWindow } from '../../demand/window-length.ts';
 import type { TrialWatcher } from '../../observation/watcher.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRunSnapshot } from '../moment.ts';
-import { isConclusive, mayBeShort } from './short-windows.ts';
+import { isConclusive, mayBeShort, scaledToFull } from './short-windows.ts';
 import { playTrafficWindow, type TrafficWindowResult } from './window.ts';
 
 /** The progress of a trial's windows is shown as if it had this many. Most have no more. */
@@ -48,8 +48,8 @@ export class WindowPlayer {
   }
 
   /** The record of the window that the report shows. A tap sees only this window, so it is played again for that. */
-  recordOf({ record, snapshot, plan }: PlayedWindow): RunRecord {
-    return record && !this.#watcher.tap ? record : this.#playWatched(snapshot, plan).record;
+  recordOf({ record, figures, snapshot, plan }: PlayedWindow): RunRecord {
+    return record && !this.#watcher.tap ? record : { ...this.#playWatched(snapshot, plan).record, figures };
   }
 
   /** Variants that differ only in faults, rebalancer and transfer limits share the windows in which no data moves. */
@@ -77,7 +77,9 @@ export class WindowPlayer {
       ...(this.#watcher.tap ? this.#playUntapped(snapshot, plan) : this.#playWatched(snapshot, plan)),
     });
     const first = short && play(short);
-    return first && isConclusive(this.#trial.variant.scenario, first.plan, first) ? first : play(full);
+    const { scenario } = this.#trial.variant;
+    if (first === undefined || !isConclusive(scenario, first.plan, first)) return play(full);
+    return { ...first, record: scaledToFull(first.record, scenario, full) };
   }
 
   #playUntapped(snapshot: LongRunSnapshot, plan: TrafficPart): TrafficWindowResult {

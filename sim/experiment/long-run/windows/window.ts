@@ -27,6 +27,7 @@ import { choosePreloadMethod, preloadObjects } from '../../workload/fill.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { metadataSettingsOf } from '../start/settings.ts';
 import { LatencyTrend, saturatedAtEnd } from './growing-queues.ts';
+import { hasRareEvents } from './rare-events.ts';
 import { requestedObjects } from './requested-objects.ts';
 import { addReadCopies, clusterAtMoment, fillerObjects, recreateMoment } from './staging.ts';
 
@@ -226,8 +227,9 @@ class WindowRun {
     this.#faultsOfMoment().arm(originMs);
     const playUntil = this.#repeatTraffic(originMs);
     const endMs = SETTLING_MS + settledMs;
-    const enoughMs = timeForEnoughRequests(this.#trial.variant.scenario, this.#plan, 'short');
-    const patienceMs = Math.max(enoughMs, this.#plan.durationMs);
+    const { scenario } = this.#trial.variant;
+    const enoughMs = timeForEnoughRequests(scenario, this.#plan, 'short');
+    const patienceMs = hasRareEvents(scenario) ? Infinity : Math.max(enoughMs, this.#plan.durationMs);
     let earlyBytes = 0;
     for (let ms = SECOND_MS; ms <= endMs; ms += SECOND_MS) {
       playUntil(originMs + ms);

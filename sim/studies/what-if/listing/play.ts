@@ -211,7 +211,8 @@ function withRoomByDomain(
 
 function withBalanceGoal(start: InitialClusterState, { balance, reweight }: WhatIfQuestion): InitialClusterState {
   if (balance === undefined) return start;
-  if (reweight) throw new UserError('--balance: on a listing it goes by fill alone; accepted: without --reweight');
+  if (reweight)
+    throw new UserError('--balance: on a listing it goes by fill alone, so it cannot be combined with --reweight');
   return withFullestFirst(start, balance === true ? 0 : 100 * balance);
 }
 

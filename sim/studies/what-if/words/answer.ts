@@ -268,7 +268,7 @@ function healthNote(result: WhatIf): string {
   const { degraded, inactive, unplaced } = result.health;
   const blocked = inactive > 0 ? `, ${formatNumber(inactive)} of them with too few shards to serve all requests` : '';
   const count = (partitions: number) => formatPartitionCount(partitions, result);
-  return `Degraded: ${count(degraded)}${blocked}. Without a place: ${count(unplaced)}`;
+  return `Degraded: ${count(degraded)}${blocked}. Unplaced: ${count(unplaced)}`;
 }
 
 function durationNotes({ duration, isEstimate, isLowerBound, placement }: WhatIf): readonly string[] {

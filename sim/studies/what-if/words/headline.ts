@@ -83,7 +83,7 @@ function leadingAnswer(result: WhatIf, question: WhatIfQuestion): Answer {
       ? `the data does not fit${open ? '' : ' either'}: ${explainWhyNoFit(result, question)}`
       : describeFullestDisk(result, question);
   const state = result.placement === 'ceph' ? 'be inactive' : 'take no writes';
-  const isAboutFit = open !== undefined && ['tokens', 'tiers', 'counters'].includes(open.about);
+  const isAboutFit = open !== undefined && !['loss', 'writes', 'weights'].includes(open.about);
   if (open && !(isAboutFit && health.lost + health.inactive > 0)) {
     const claim = `The listing cannot tell ${describeUndecided(open, result).question}`;
     const isStopped = open.about === 'loss' && health.inactive > 0;
@@ -273,7 +273,8 @@ function describeRemedy(result: WhatIf, question: WhatIfQuestion): string {
   const passing = `${countWithNoun(disksOverLimit, 'disk')} ${disksOverLimit === 1 ? 'passes' : 'pass'}`;
   const premise = result.isEstimate ? 'by this estimate, ' : '';
   const excess = `${premise}${passing} ${listing?.limitName ?? 'the limit'} by ${formatBytes(bytesOverLimit)}`;
-  if (bytesMissing > 0) return `add disks: wherever the shards lie, room for ${formatBytes(bytesMissing)} is missing`;
+  if (bytesMissing > 0)
+    return `add disks: even if perfectly balanced, room for ${formatBytes(bytesMissing)} is missing`;
   if (balanceFits) return 'other disks have room: --balance writes a plan that makes it fit';
   if (balanceFits === false || question.balance) return `${excess}, and no plan was found that makes it fit`;
   if (listing?.rule === 'random-blocks') return `${excess}, while others have room: run hdfs balancer (--balance)`;

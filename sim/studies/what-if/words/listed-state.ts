@@ -31,7 +31,9 @@ export function describeListedState(result: WhatIf): readonly Line[] {
   const lost = `${formatPartitionCount(lostPartitions, result)} ${be(lostPartitions)} listed as lost already`;
   return [
     ...(lostPartitions > 0 ? [line('alarm', lost)] : []),
-    ...(isCeph && gone.length > 0 ? [line('doubt', UNSEEN_RECOVERY)] : []),
+    ...(isCeph && gone.length > 0 && !result.undecided?.some(({ about }) => about === 'recovery')
+      ? [line('doubt', UNSEEN_RECOVERY)]
+      : []),
     ...(sentShare ? [line('doubt', describeProgress(sentShare))] : []),
     ...(parts.length > 0 ? [line('setup', `in the listing, ${parts.join('; ')}`)] : []),
   ];

@@ -91,6 +91,7 @@ const DOUBT_NOTICE_KINDS: readonly NoticeKind[] = [
   'sizes-disagree',
   'start-unsettled',
   'start-overfull',
+  'evenly-spread',
 ];
 
 export function hasDoubtfulInput({ notices }: Pick<WhatIf, 'notices'>): boolean {

@@ -43,6 +43,21 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
           `and with the least the fullest disk ends at ${formatFill(undecided.leastPercent)} ` +
           '(hdfs fsck / counts the missing replicas)',
       };
+    case 'backfill':
+      return {
+        question: 'whether the data fits',
+        why:
+          'some disks are still filling, which the figures leave out; ' +
+          `evenly spread, the fullest disk ends at ${formatFill(undecided.leastPercent)} ` +
+          '(ask again when ceph status shows no backfill, or pass a folder of Ceph’s dumps)',
+      };
+    case 'recovery':
+      return {
+        question: 'whether the data fits',
+        why:
+          'it fits if the disks that are out have been rebuilt, and not if that has just begun ' +
+          '(they are rebuilt if ceph status shows no degraded PGs)',
+      };
     case 'weights':
       return {
         question: 'what moves',
