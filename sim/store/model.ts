@@ -37,7 +37,7 @@ export function shardOf<Block extends Omit<BlockRef, 'partition'>>(block: Block,
 }
 
 /** Whether the block was written in this code. */
-export function fitsCode({ stripe, sizeBytes }: BlockRef, { striped, dataShards, width }: Code): boolean {
+export function isWrittenInCode({ stripe, sizeBytes }: BlockRef, { striped, dataShards, width }: Code): boolean {
   if (stripe === undefined) return !striped;
   return stripe.dataShards === dataShards && stripe.checksums.length === width && stripe.lengthBytes <= sizeBytes;
 }

@@ -24,8 +24,8 @@ export function decidingRowOfSweep(scorecard: Scorecard): ScorecardRow | undefin
   return (isTie ? undefined : inOrder.find(variesByVariant)) ?? findDecidingRow(scorecard);
 }
 
-export function decideSweep(ruling: EliminationResult, row: ScorecardRow, scorecard: Scorecard): SweepDecision {
-  const { candidates, leaders } = ruling;
+export function decideSweep(elimination: EliminationResult, row: ScorecardRow, scorecard: Scorecard): SweepDecision {
+  const { candidates, leaders } = elimination;
   const { fit, unfit, isBeyondChance } = scorecard.fitness;
   const order = rankVariants(row, fit);
   const [first] = leaders;
@@ -35,7 +35,7 @@ export function decideSweep(ruling: EliminationResult, row: ScorecardRow, scorec
     scorecard.rows.some((each) => missed.includes(each.figure) && beatsSignificantly(each, first, variant)),
   );
   const harmsLess = significantHarmAdvantages(leaders, scorecard).length > 0;
-  const movesLess = winsOverWastefulVariants(ruling).length > 0;
+  const movesLess = winsOverWastefulVariants(elimination).length > 0;
   const isSure = beatsFit || movesLess || harmsLess || order.length < fit.length || isBeyondChance || surelyMisses;
   return {
     kind: isSure ? 'best' : 'unsure',

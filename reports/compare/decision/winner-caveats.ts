@@ -18,24 +18,27 @@ import { isPassFailSplitSignificant, type WinnerChoice } from './winners.ts';
 /** Gathers what a reader must know about a choice. Nothing here changes who wins. */
 export function caveatsOfChoice(
   choice: WinnerChoice,
-  ruling: EliminationResult,
+  elimination: EliminationResult,
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Caveat[] {
   if (choice.kind === 'undecided')
     return scorecard.fitness.fit.length === 0 ? [] : caveatsNamingVariants('unfit', unfitOf(scorecard));
-  return [...caveatsOnLeaders(choice, ruling, row, scorecard), ...caveatsOnRivals(choice, ruling, row, scorecard)];
+  return [
+    ...caveatsOnLeaders(choice, elimination, row, scorecard),
+    ...caveatsOnRivals(choice, elimination, row, scorecard),
+  ];
 }
 
 /** The price of the leaders, and what may flatter them. */
 export function caveatsOnLeaders(
   { leaders, against }: Pick<WinnerChoice, 'leaders' | 'against'>,
-  ruling: EliminationResult,
+  elimination: EliminationResult,
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Caveat[] {
   const [first = ''] = leaders;
-  const runnerUp = ruling.candidates.find((variant) => !leaders.includes(variant));
+  const runnerUp = elimination.candidates.find((variant) => !leaders.includes(variant));
   return [
     ...(against === null ? [] : worstSeedCaveats(row, first, against)),
     ...(against === null ? [] : favouredByChanceCaveats(row, leaders, against, scorecard)),
@@ -49,7 +52,7 @@ export function caveatsOnLeaders(
 
 function caveatsOnRivals(
   choice: WinnerChoice,
-  ruling: EliminationResult,
+  elimination: EliminationResult,
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Caveat[] {
@@ -60,11 +63,12 @@ function caveatsOnRivals(
   const order = rankVariants(row, scorecard.variants);
   const trailsBeaten = (variant: string) =>
     wins.some(({ figure, worse }) => figure === row.figure && order.indexOf(worse) < order.indexOf(variant));
-  const failing = variantsExcludedFor('fast-by-failing', ruling);
-  const harmful = [...variantsExcludedFor('harm', ruling), ...variantsExcludedFor('calm-time', ruling)].filter(
-    (each) => !failing.includes(each),
-  );
-  const rivals = [...(isDecidingHarmRow(row, scorecard) ? [] : ruling.candidates), ...new Set(harmful)];
+  const failing = variantsExcludedFor('fast-by-failing', elimination);
+  const harmful = [
+    ...variantsExcludedFor('harm', elimination),
+    ...variantsExcludedFor('calm-time', elimination),
+  ].filter((each) => !failing.includes(each));
+  const rivals = [...(isDecidingHarmRow(row, scorecard) ? [] : elimination.candidates), ...new Set(harmful)];
   const alsoFit = isSplit && fit.length <= MAX_NAMED_VARIANTS ? rankVariants(row, fit).filter(isBeaten) : [];
   const passedOver = contenders.filter((variant) => failing.includes(variant) && !isBeaten(variant));
   const unbeaten = rivals.filter((each) => !leaders.includes(each) && !isBeaten(each) && !trailsBeaten(each));

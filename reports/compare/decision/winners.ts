@@ -25,10 +25,10 @@ export interface WinnerChoice {
 }
 
 /** The variants that no step has ruled out win if they beat another variant significantly. */
-export function chooseWinners(ruling: EliminationResult, row: ScorecardRow, scorecard: Scorecard): WinnerChoice {
+export function chooseWinners(elimination: EliminationResult, row: ScorecardRow, scorecard: Scorecard): WinnerChoice {
   const { fit, yardsticks } = scorecard.fitness;
-  const { leaders } = ruling;
-  const wins = winsOfLeaders(ruling, row, scorecard);
+  const { leaders } = elimination;
+  const wins = winsOfLeaders(elimination, row, scorecard);
   const bySplit = isPassFailSplitSignificant(scorecard) ? claimsAgainstUnfit(row, leaders, scorecard) : [];
   const losers = scorecard.variants.filter((variant) => [...wins, ...bySplit].some(({ worse }) => worse === variant));
   const outdone = losers.filter((variant) => ![...leaders, ...yardsticks].includes(variant));
@@ -36,7 +36,7 @@ export function chooseWinners(ruling: EliminationResult, row: ScorecardRow, scor
   const direct = wins.filter(({ figure, worse }) => worse === against || scorecard.harm.figures.includes(figure));
   const evidence = { claims: distinctClaims([...claimsOfFigures(scorecard), ...direct, ...bySplit]), wins, losers };
   if (leaders.length === 0 || (!isPassFailSplitSignificant(scorecard) && outdone.length === 0)) {
-    const leadsInHarm = variantsExcludedFor('harm', ruling).length > 0 && groupBySloResult(scorecard) === null;
+    const leadsInHarm = variantsExcludedFor('harm', elimination).length > 0 && groupBySloResult(scorecard) === null;
     return { ...evidence, kind: 'undecided', best: [], leaders: leadsInHarm ? leaders : [], against: null };
   }
   const found = { ...evidence, leaders, against };
@@ -48,11 +48,11 @@ export function isPassFailSplitSignificant({ fitness: { isBeyondChance, fit, unf
   return isBeyondChance && fit.length > 0 && unfit.length > 0;
 }
 
-function winsOfLeaders(ruling: EliminationResult, row: ScorecardRow, scorecard: Scorecard): SignificantWin[] {
-  const { candidates, leaders } = ruling;
+function winsOfLeaders(elimination: EliminationResult, row: ScorecardRow, scorecard: Scorecard): SignificantWin[] {
+  const { candidates, leaders } = elimination;
   const winsInHarm = (ahead: readonly string[]): SignificantWin[] =>
     significantHarmAdvantages(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
-  const winsInCost = winsOverWastefulVariants(ruling);
+  const winsInCost = winsOverWastefulVariants(elimination);
   if (isDecidingHarmRow(row, scorecard)) return [...winsInCost, ...winsInHarm(candidates)];
   const wins = row.apart
     .filter(({ better }) => better === candidates[0])

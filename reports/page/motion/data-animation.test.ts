@@ -4,6 +4,7 @@ import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { asProxyRecord } from '../proxy.ts';
 import { columnChart, type NodeColumn, storedHeight } from './columns.ts';
+import { dataAnimationOf } from './data-animation.ts';
 import { columnsInFrame } from './data-panel.ts';
 import { initialPlayerPosition } from './moments.ts';
 import { animationOf } from './run-animation.ts';
@@ -73,6 +74,13 @@ describe('the animation of the data', () => {
     expect(clusterPlayerHtml([{ film: animation, role: '' }], { subject: 'load', atMs: 0 }).text).not.toContain(
       'data-subject',
     );
+  });
+
+  it('shows the latency of the same operation over a long run as in its window', async () => {
+    const record = await longRecord('heal-a-terabyte.yaml', 'random', 1);
+    const window = animationOf(record);
+    const ofPuts = { ...window, clients: { ...window.clients, op: 'put' } };
+    expect(dataAnimationOf(record, ofPuts, { frames: 10, moves: 10 })?.long?.clients.op).toBe('put');
   });
 
   it('plays a long run from the fills before it to those after it, and an older one with its end only', async () => {

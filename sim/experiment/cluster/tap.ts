@@ -22,15 +22,21 @@ export interface ClusterInterceptors {
 }
 
 /** Returns the cluster's specification with the placement salted for one seed, and the algorithms wrapped by `tap`. */
-export function instrumentedClusterSpec(spec: ClusterSpec, seed: number, tap: ClusterInterceptors = {}): ClusterSpec {
-  const { cluster } = withSaltedPlacement({ cluster: spec }, seed, tap.placement);
+export function instrumentedClusterSpec(
+  spec: ClusterSpec,
+  seed: number,
+  interceptors: ClusterInterceptors = {},
+): ClusterSpec {
+  const { cluster } = withSaltedPlacement({ cluster: spec }, seed, interceptors.placement);
   const balancer = findAlgorithm('balancer', balancers, cluster.balancer.name);
   const rebalancer = findAlgorithm('rebalancer', rebalancers, cluster.rebalancer.name);
   return {
     ...cluster,
-    ...(tap.balancer && { balancer: { ...cluster.balancer, name: withCreate(tap.balancer(balancer), balancer) } }),
-    ...(tap.rebalancer && {
-      rebalancer: { ...cluster.rebalancer, name: withCreate(tap.rebalancer(rebalancer), rebalancer) },
+    ...(interceptors.balancer && {
+      balancer: { ...cluster.balancer, name: withCreate(interceptors.balancer(balancer), balancer) },
+    }),
+    ...(interceptors.rebalancer && {
+      rebalancer: { ...cluster.rebalancer, name: withCreate(interceptors.rebalancer(rebalancer), rebalancer) },
     }),
   };
 }

@@ -14,14 +14,14 @@ export function guardedLayer(definition: CustomLayer): LayerDefinition {
     ...completed(definition),
     create(context, options) {
       const globals = { random: context.random, nowMs: () => context.clock.nowMs() };
-      const watch = new PluginCallGuard('layer', definition.name, globals);
+      const guard = new PluginCallGuard('layer', definition.name, globals);
       const timers: Timers = {
         after: (delayMs, handler, tag) =>
-          context.timers.after(delayMs, { onTimer: () => watch.run('onTimer', () => handler.onTimer(tag)) }, 0),
+          context.timers.after(delayMs, { onTimer: () => guard.run('onTimer', () => handler.onTimer(tag)) }, 0),
         cancel: (timer) => context.timers.cancel(timer),
       };
       const build = () => definition.create({ ...context, timers }, options);
-      return new GuardedLayer(definition.name, watch.createAny(build, ['handle', 'director', 'modifyResponse']), watch);
+      return new GuardedLayer(definition.name, guard.createAny(build, ['handle', 'director', 'modifyResponse']), guard);
     },
   };
 }
@@ -47,19 +47,19 @@ const SUCCESS = {
 class GuardedLayer implements Middleware {
   readonly name: string;
   readonly #inner: Partial<Middleware>;
-  readonly #watch: PluginCallGuard;
+  readonly #guard: PluginCallGuard;
 
-  constructor(name: string, inner: Partial<Middleware>, watch: PluginCallGuard) {
+  constructor(name: string, inner: Partial<Middleware>, guard: PluginCallGuard) {
     this.name = name;
     this.#inner = inner;
-    this.#watch = watch;
+    this.#guard = guard;
   }
 
   handle(context: RequestContext, next: Next): void {
     if (this.#inner.handle === undefined) return next(context);
     const checkedNext: Next = (passed) => {
       if (passed?.constructor !== context.constructor)
-        throw this.#watch.failure('handle', `passed ${formatReturnedValue(passed)} to next; accepted: next(context)`);
+        throw this.#guard.failure('handle', `passed ${formatReturnedValue(passed)} to next; accepted: next(context)`);
       next(passed);
     };
     this.#run('handle', context, () => this.#inner.handle?.(context, checkedNext));
@@ -72,7 +72,7 @@ class GuardedLayer implements Middleware {
     );
     const kept = this.#run('director', context, () => this.#inner.director?.(context, [...copies]));
     if (!Array.isArray(kept) || !kept.every((replica) => copies.includes(replica)))
-      throw this.#watch.failure(
+      throw this.#guard.failure(
         'director',
         `returned ${formatReturnedValue(kept)}; accepted: a list of replicas that it was given`,
       );
@@ -96,8 +96,8 @@ class GuardedLayer implements Middleware {
   #run<Result>(call: PluginMethod, context: RequestContext, work: () => Result): Result {
     const request = () => JSON.stringify({ ...context.request, body: undefined });
     const before = request();
-    const result = this.#watch.run(call, work);
-    if (request() !== before) throw this.#watch.failure(call, 'changed the request; accepted: reading it');
+    const result = this.#guard.run(call, work);
+    if (request() !== before) throw this.#guard.failure(call, 'changed the request; accepted: reading it');
     return result;
   }
 
@@ -106,6 +106,6 @@ class GuardedLayer implements Middleware {
     const [issue] = schema.safeParse(answer).error?.issues ?? [];
     if (issue === undefined) return;
     const place = ['reply', ...issue.path].join('.');
-    throw this.#watch.failure(call, `gave an invalid ${place}: ${foundAndAccepted(answer, issue)}`);
+    throw this.#guard.failure(call, `gave an invalid ${place}: ${foundAndAccepted(answer, issue)}`);
   }
 }

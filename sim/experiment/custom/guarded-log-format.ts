@@ -35,12 +35,12 @@ const recordSchema = strict({
  */
 export function guardedLogFormat(definition: CustomLogFormat, title: string, limitMs = CALL_CPU_LIMIT_MS): TraceFormat {
   const { name, gridMs = 0, hasEpoch = false, unknownSizeBytes = 64 * 1024 } = definition;
-  const watch = new PluginCallGuard('log format', name);
+  const guard = new PluginCallGuard('log format', name);
   const malformed = (what: string) => new InputError(`log format "${name}": ${what}`);
   const checkRecords = (records: readonly TraceRecord[] | InputError) => {
     if (records instanceof InputError) throw records;
     if (!Array.isArray(records))
-      throw watch.failure(
+      throw guard.failure(
         'parse',
         `returned ${formatReturnedValue(records)}; accepted: a list of requests, which may be empty`,
       );
@@ -58,7 +58,7 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
     unknownSizeBytes,
     matches: () => true,
     parser() {
-      const inner = watch.create(() => definition.create(), ['parse']);
+      const inner = guard.create(() => definition.create(), ['parse']);
       const attempt = (line: string) => {
         try {
           return inner.parse(line);
@@ -66,14 +66,14 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
           return malformed(messageOf(error));
         }
       };
-      return { parse: (line) => checkRecords(watch.run('parse', () => attempt(line))) };
+      return { parse: (line) => checkRecords(guard.run('parse', () => attempt(line))) };
     },
     // Logs are also read on the main thread, which lacks the guards of a worker.
     guard(work) {
       try {
         const outcome = withoutNondeterminism(() => runWithHangWatchdog(work, limitMs));
         if ('overrun' in outcome)
-          throw watch.failure('parse', `did not return within ${formatTimeLimit(outcome.overrun)}`);
+          throw guard.failure('parse', `did not return within ${formatTimeLimit(outcome.overrun)}`);
       } catch (error) {
         throw error instanceof PluginError ? new TrafficError(error.message) : error;
       }

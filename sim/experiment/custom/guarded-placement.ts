@@ -17,12 +17,12 @@ export function guardedPlacement(
     // The placement without this wrapper, so that a debugger can stop in the author's code.
     unguarded: definition,
     create: (nodes, options, before) => {
-      const watch = new PluginCallGuard('placement', definition.name, placementGlobals(nodes));
+      const guard = new PluginCallGuard('placement', definition.name, placementGlobals(nodes));
       const readOnlyNodes = readOnly(nodes.map((node) => readOnly({ ...node })));
       return new GuardedPlacement(
-        watch.create(() => definition.create(readOnlyNodes, options, before), ['replicas']),
+        guard.create(() => definition.create(readOnlyNodes, options, before), ['replicas']),
         readOnlyNodes,
-        watch,
+        guard,
       );
     },
   };
@@ -32,32 +32,32 @@ class GuardedPlacement implements Placement {
   readonly #inner: Placement;
   readonly #nodes: readonly PlacementNode[];
   readonly #ids: ReadonlySet<string>;
-  readonly #watch: PluginCallGuard;
+  readonly #guard: PluginCallGuard;
   readonly table?: () => PlacementTable;
 
-  constructor(inner: Placement, nodes: readonly PlacementNode[], watch: PluginCallGuard) {
+  constructor(inner: Placement, nodes: readonly PlacementNode[], guard: PluginCallGuard) {
     this.#inner = inner;
     this.#nodes = nodes;
     this.#ids = new Set(nodes.map(({ id }) => id));
-    this.#watch = watch;
+    this.#guard = guard;
     if (inner.table !== undefined) this.table = () => this.#plainTable();
   }
 
   replicas(partition: number, count: number): ReplicaSet {
     if (count < 1 || count > this.#ids.size) return this.#inner.replicas(partition, count);
     const globals = placementGlobals(this.#nodes, partition);
-    const set = this.#watch.run('replicas', () => this.#inner.replicas(partition, count), globals);
+    const set = this.#guard.run('replicas', () => this.#inner.replicas(partition, count), globals);
     const nodes = nodeListIn(set);
     if (nodes === undefined)
-      throw this.#watch.wrongForm('replicas', 'returned no list of nodes; accepted: { nodes: [id, …] }');
+      throw this.#guard.wrongForm('replicas', 'returned no list of nodes; accepted: { nodes: [id, …] }');
     const unknown = nodes.filter((id) => !this.#ids.has(id));
     if (unknown.some((id) => typeof id !== 'string'))
-      throw this.#watch.wrongForm('replicas', `named ${formatReturnedValue(nodes)}; accepted: the ids of nodes`);
+      throw this.#guard.wrongForm('replicas', `named ${formatReturnedValue(nodes)}; accepted: the ids of nodes`);
     if (unknown.length > 0)
-      throw this.#watch.failure('replicas', `named ${unknown.join(', ')}, which it was not given`);
+      throw this.#guard.failure('replicas', `named ${unknown.join(', ')}, which it was not given`);
     if (nodes.length !== count || new Set(nodes).size !== count) {
       const found = nodes.length === 0 ? 'no node' : nodes.join(', ');
-      throw this.#watch.failure(
+      throw this.#guard.failure(
         'replicas',
         `named ${found} for partition ${partition}; accepted: ${count} distinct nodes`,
       );
@@ -70,10 +70,10 @@ class GuardedPlacement implements Placement {
    * next placement would differ if serialization changed it.
    */
   #plainTable(): PlacementTable {
-    const table = this.#watch.run('table', () => this.#inner.table?.(), placementGlobals(this.#nodes));
+    const table = this.#guard.run('table', () => this.#inner.table?.(), placementGlobals(this.#nodes));
     const isPlain = table?.rows.every((row) => Array.isArray(row) && row.every(Number.isSafeInteger)) === true;
     if (table === undefined || !Array.isArray(table.nodes) || !isPlain)
-      throw this.#watch.failure('table', 'did not return nodes and rows; accepted: arrays of ids and of whole numbers');
+      throw this.#guard.failure('table', 'did not return nodes and rows; accepted: arrays of ids and of whole numbers');
     return table;
   }
 }

@@ -76,17 +76,17 @@ function startFigure(
   globals: DeterministicGlobals,
 ): Measure<Figure> {
   const { name, label, unit, better } = definition;
-  const watch = new PluginCallGuard('figure', name, globals);
+  const guard = new PluginCallGuard('figure', name, globals);
   const options = parseOptions('figure', completed(definition), written);
-  const inner = watch.create(() => definition.create(context, options), ['value']);
+  const inner = guard.create(() => definition.create(context, options), ['value']);
   return {
     name,
-    onEvent: (event, node, nowMs) => watch.run('onEvent', () => inner.onEvent?.(event, node, nowMs)),
+    onEvent: (event, node, nowMs) => guard.run('onEvent', () => inner.onEvent?.(event, node, nowMs)),
     finish(record) {
-      const value = watch.run('value', () => inner.value(record));
+      const value = guard.run('value', () => inner.value(record));
       if (value === null || Number.isFinite(value))
         return { label, unit, better, value: roundNullable(value), isCustom: true };
-      throw watch.failure(
+      throw guard.failure(
         'value',
         `returned ${formatReturnedValue(value)}; accepted: a finite number, or null without a sample`,
       );
@@ -103,22 +103,22 @@ function startCheck(
   globals: DeterministicGlobals,
 ): Measure<CheckResult> {
   const { name, statement, kind = 'correctness' } = definition;
-  const watch = new PluginCallGuard('check', name, globals);
+  const guard = new PluginCallGuard('check', name, globals);
   const tally = new ViolationTally({ id: name, statement, kind });
   let witness = AT_THE_END;
   const pass = () => tally.pass();
   const fail = (message: string) => tally.fail(String(message), witness);
   const options = parseOptions('check', completed(definition), written);
-  const inner = watch.createAny(() => definition.create({ ...context, pass, fail }, options), ['onEvent', 'finish']);
+  const inner = guard.createAny(() => definition.create({ ...context, pass, fail }, options), ['onEvent', 'finish']);
   return {
     name,
     onEvent(event, node, timeMs) {
       witness = { timeMs, node, key: 'key' in event ? event.key : undefined, event: event.kind };
-      watch.run('onEvent', () => inner.onEvent?.(event, node, timeMs));
+      guard.run('onEvent', () => inner.onEvent?.(event, node, timeMs));
     },
     finish(record) {
       witness = AT_THE_END;
-      watch.run('finish', () => inner.finish?.(record));
+      guard.run('finish', () => inner.finish?.(record));
       return tally.result('', 'it called neither pass nor fail');
     },
   };

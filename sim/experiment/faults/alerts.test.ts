@@ -41,7 +41,7 @@ it('keeps planned work, whatever its level', () => {
   expect(read('node,start,end,cause,level', 'a,1,5,memory replaced,info', 'b,1,7,PSU failed,critical')).toHaveLength(2);
 });
 
-it('leaves out the thresholds among incidents with a priority', () => {
+it('keeps outages and drops mere warnings in a file with priorities', () => {
   expect(read('host,start,end,priority,title', 'a,1,5,P1,no power', 'b,1,,P4,certificate expires')).toEqual(['a 5']);
 });
 

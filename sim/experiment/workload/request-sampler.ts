@@ -11,14 +11,14 @@ const SLOTS = 20;
 
 /** Traces every n-th request, and keeps the slowest and some typical ones. */
 export class RequestSampler {
-  readonly #causality: SpanTracker;
+  readonly #spans: SpanTracker;
   readonly #every: number;
   readonly #followed: TracedRequest[] = [];
   #seen = 0;
 
   /** @param every - One in this many requests is traced; rounded up. */
-  constructor(causality: SpanTracker, every: number) {
-    this.#causality = causality;
+  constructor(spans: SpanTracker, every: number) {
+    this.#spans = spans;
     this.#every = Math.max(1, Math.ceil(every));
   }
 
@@ -26,13 +26,13 @@ export class RequestSampler {
   sending({ op, key }: TrafficRequest): void {
     this.#seen += 1;
     if (this.#seen % this.#every !== 0 || this.#followed.length >= MAX_TRACED) return;
-    const root = this.#causality.root(op, key);
+    const root = this.#spans.root(op, key);
     this.#followed.push(root.request);
-    this.#causality.current = root;
+    this.#spans.current = root;
   }
 
   sent(): void {
-    this.#causality.current = undefined;
+    this.#spans.current = undefined;
   }
 
   /** The kept requests in order of time, relative to `originMs`. */

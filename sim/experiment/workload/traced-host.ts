@@ -21,17 +21,17 @@ import type {
 import type { SpanTracker, TraceSpan } from './span-tracker.ts';
 
 /** Wraps a host to record spans. It changes neither the order nor the content of events. */
-export function tracedHost(host: Host, causality: SpanTracker): Host {
+export function tracedHost(host: Host, spans: SpanTracker): Host {
   return {
     id: host.id,
     incarnation: host.incarnation,
     clock: host.clock,
     random: host.random,
     resources: host.resources,
-    timers: new TracedTimers(host.timers, causality),
-    network: new TracedNetwork(host.id, host.network, causality),
-    disk: new TracedDisk(host.id, host.disk, causality),
-    trace: new TracedTrace(host.trace, causality),
+    timers: new TracedTimers(host.timers, spans),
+    network: new TracedNetwork(host.id, host.network, spans),
+    disk: new TracedDisk(host.id, host.disk, spans),
+    trace: new TracedTrace(host.trace, spans),
     abort: (reason) => host.abort(reason),
   };
 }
@@ -39,15 +39,15 @@ export function tracedHost(host: Host, causality: SpanTracker): Host {
 /** The traced ports are classes, because V8 inlines shared methods but not closures that are created per node. */
 class TracedTimers implements Timers {
   readonly #timers: Timers;
-  readonly #causality: SpanTracker;
+  readonly #spans: SpanTracker;
 
-  constructor(timers: Timers, causality: SpanTracker) {
+  constructor(timers: Timers, spans: SpanTracker) {
     this.#timers = timers;
-    this.#causality = causality;
+    this.#spans = spans;
   }
 
   after(delayMs: number, handler: TimerHandler, tag: number): TimerId {
-    const cause = this.#causality.unfinished;
+    const cause = this.#spans.unfinished;
     return this.#timers.after(delayMs, cause === undefined ? handler : this.#handlerUnder(cause, handler), tag);
   }
 
@@ -56,11 +56,11 @@ class TracedTimers implements Timers {
   }
 
   #handlerUnder(cause: TraceSpan, handler: TimerHandler): TimerHandler {
-    const setMs = this.#causality.nowMs;
+    const setMs = this.#spans.nowMs;
     return {
       onTimer: (tag) => {
-        this.#causality.onTimer?.(cause, setMs);
-        this.#causality.workFor(cause, () => handler.onTimer(tag));
+        this.#spans.onTimer?.(cause, setMs);
+        this.#spans.workFor(cause, () => handler.onTimer(tag));
       },
     };
   }
@@ -69,12 +69,12 @@ class TracedTimers implements Timers {
 class TracedNetwork implements Network {
   readonly #id: NodeId;
   readonly #network: Network;
-  readonly #causality: SpanTracker;
+  readonly #spans: SpanTracker;
 
-  constructor(id: NodeId, network: Network, causality: SpanTracker) {
+  constructor(id: NodeId, network: Network, spans: SpanTracker) {
     this.#id = id;
     this.#network = network;
-    this.#causality = causality;
+    this.#spans = spans;
   }
 
   send(to: NodeId, message: Message): void {
@@ -82,7 +82,7 @@ class TracedNetwork implements Network {
   }
 
   call(to: NodeId, request: Message, timeoutMs: number, handler: CallHandler, tag: number): CallId {
-    const cause = this.#causality.causeOf(handler);
+    const cause = this.#spans.causeOf(handler);
     const next = cause === undefined ? handler : this.#follow(cause, to, request, handler);
     return this.#network.call(to, request, timeoutMs, next, tag);
   }
@@ -92,31 +92,31 @@ class TracedNetwork implements Network {
   }
 
   serve(service: Service): void {
-    this.#network.serve(new TracedService(this.#id, service, this.#causality));
+    this.#network.serve(new TracedService(this.#id, service, this.#spans));
   }
 
   #follow(cause: TraceSpan, to: NodeId, request: Message, handler: CallHandler): CallHandler {
-    const span = this.#causality.begin(cause, this.#id, {
+    const span = this.#spans.begin(cause, this.#id, {
       what: `${request.kind} to ${to}`,
       message: request.kind,
       to,
     });
     if (span === undefined) return handler;
-    this.#causality.sent(request, to, span);
-    return tracedHandler(cause, span, handler, this.#causality);
+    this.#spans.sent(request, to, span);
+    return tracedHandler(cause, span, handler, this.#spans);
   }
 }
 
 /** Ends the call's span when the answer arrives, and runs the handler under `cause`. */
-function tracedHandler(cause: TraceSpan, span: TraceSpan, handler: CallHandler, causality: SpanTracker): CallHandler {
+function tracedHandler(cause: TraceSpan, span: TraceSpan, handler: CallHandler, spans: SpanTracker): CallHandler {
   return {
     onReply(tag: number, response: Message): void {
-      causality.end(span, errorIn(response));
-      causality.workFor(cause, () => handler.onReply(tag, response));
+      spans.end(span, errorIn(response));
+      spans.workFor(cause, () => handler.onReply(tag, response));
     },
     onCallFailed(tag: number, failure: CallFailure): void {
-      causality.end(span, failure);
-      causality.workFor(cause, () => handler.onCallFailed(tag, failure));
+      spans.end(span, failure);
+      spans.workFor(cause, () => handler.onCallFailed(tag, failure));
     },
   };
 }
@@ -124,20 +124,19 @@ function tracedHandler(cause: TraceSpan, span: TraceSpan, handler: CallHandler, 
 class TracedService implements Service {
   readonly #id: NodeId;
   readonly #service: Service;
-  readonly #causality: SpanTracker;
+  readonly #spans: SpanTracker;
 
-  constructor(id: NodeId, service: Service, causality: SpanTracker) {
+  constructor(id: NodeId, service: Service, spans: SpanTracker) {
     this.#id = id;
     this.#service = service;
-    this.#causality = causality;
+    this.#spans = spans;
   }
 
   onRequest(request: Message, exchange: Exchange): void {
-    const call = this.#causality.arrived(request, this.#id, exchange);
-    const span =
-      call && this.#causality.begin(call, this.#id, { what: `serves ${request.kind}`, message: request.kind });
+    const call = this.#spans.arrived(request, this.#id, exchange);
+    const span = call && this.#spans.begin(call, this.#id, { what: `serves ${request.kind}`, message: request.kind });
     if (span === undefined) this.#service.onRequest(request, exchange);
-    else this.#serveUnder(span, request, new TracedExchange(exchange, span, this.#causality));
+    else this.#serveUnder(span, request, new TracedExchange(exchange, span, this.#spans));
   }
 
   onMessage(message: Message, from: NodeId): void {
@@ -145,7 +144,7 @@ class TracedService implements Service {
   }
 
   #serveUnder(span: TraceSpan, request: Message, exchange: Exchange): void {
-    this.#causality.workFor(span, () => this.#service.onRequest(request, exchange));
+    this.#spans.workFor(span, () => this.#service.onRequest(request, exchange));
   }
 }
 
@@ -153,13 +152,13 @@ class TracedExchange implements Exchange {
   readonly from: NodeId;
   readonly #exchange: Exchange;
   readonly #span: TraceSpan;
-  readonly #causality: SpanTracker;
+  readonly #spans: SpanTracker;
 
-  constructor(exchange: Exchange, span: TraceSpan, causality: SpanTracker) {
+  constructor(exchange: Exchange, span: TraceSpan, spans: SpanTracker) {
     this.from = exchange.from;
     this.#exchange = exchange;
     this.#span = span;
-    this.#causality = causality;
+    this.#spans = spans;
   }
 
   get deadlineMs(): number {
@@ -171,12 +170,12 @@ class TracedExchange implements Exchange {
   }
 
   onAbort(handler: AbortHandler): void {
-    this.#causality.own(this.#span, handler);
+    this.#spans.own(this.#span, handler);
     this.#exchange.onAbort(handler);
   }
 
   reply(response: Message): void {
-    this.#causality.end(this.#span, errorIn(response));
+    this.#spans.end(this.#span, errorIn(response));
     this.#exchange.reply(response);
   }
 }
@@ -184,12 +183,12 @@ class TracedExchange implements Exchange {
 class TracedDisk implements Disk {
   readonly #id: NodeId;
   readonly #disk: Disk;
-  readonly #causality: SpanTracker;
+  readonly #spans: SpanTracker;
 
-  constructor(id: NodeId, disk: Disk, causality: SpanTracker) {
+  constructor(id: NodeId, disk: Disk, spans: SpanTracker) {
     this.#id = id;
     this.#disk = disk;
-    this.#causality = causality;
+    this.#spans = spans;
   }
 
   get usedBytes(): number {
@@ -240,42 +239,35 @@ class TracedDisk implements Disk {
   }
 
   #follow(diskOperation: string, handler: DiskHandler): DiskHandler {
-    const cause = this.#causality.current;
-    const span = cause && this.#causality.begin(cause, this.#id, { what: `disk ${diskOperation}`, diskOperation });
-    return cause === undefined || span === undefined
-      ? handler
-      : tracedDiskHandler(cause, span, handler, this.#causality);
+    const cause = this.#spans.current;
+    const span = cause && this.#spans.begin(cause, this.#id, { what: `disk ${diskOperation}`, diskOperation });
+    return cause === undefined || span === undefined ? handler : tracedDiskHandler(cause, span, handler, this.#spans);
   }
 }
 
-function tracedDiskHandler(
-  cause: TraceSpan,
-  span: TraceSpan,
-  handler: DiskHandler,
-  causality: SpanTracker,
-): DiskHandler {
+function tracedDiskHandler(cause: TraceSpan, span: TraceSpan, handler: DiskHandler, spans: SpanTracker): DiskHandler {
   return {
     requestBytes: handler.requestBytes,
     onDisk(tag, result) {
-      causality.end(span, result.ok ? '' : result.error);
-      causality.workFor(cause, () => handler.onDisk(tag, result));
+      spans.end(span, result.ok ? '' : result.error);
+      spans.workFor(cause, () => handler.onDisk(tag, result));
     },
   };
 }
 
 class TracedTrace implements Trace {
   readonly #trace: Trace;
-  readonly #causality: SpanTracker;
+  readonly #spans: SpanTracker;
 
-  constructor(trace: Trace, causality: SpanTracker) {
+  constructor(trace: Trace, spans: SpanTracker) {
     this.#trace = trace;
-    this.#causality = causality;
+    this.#spans = spans;
   }
 
   emit(event: TraceEvent): void {
-    const request = this.#causality.current?.request;
+    const request = this.#spans.current?.request;
     if (request !== undefined && request.endMs === null && event.kind === 'operation') {
-      request.endMs = this.#causality.nowMs;
+      request.endMs = this.#spans.nowMs;
       request.status = 'status' in event ? String(event.status) : '';
     }
     this.#trace.emit(event);

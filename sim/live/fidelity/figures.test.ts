@@ -65,3 +65,13 @@ it('pairs phases by their faults, wherever they start and whatever the factor, a
     { id: 'p99 during slow × 9 (2)', label: 'All, p99 during slow × 9 (2)', simulated: 7, live: 12 },
   ]);
 });
+
+it('compares the p99 of neither the warm-up nor a phase with few requests', () => {
+  const phases = Object.entries({ 'warm-up': 900, before: 900, after: 9 }).map(([name, requests]) => ({
+    name,
+    requests,
+    p99Ms: 5,
+  }));
+  const record = recordWith({ phases, faults: [{ kind: 'delay', line: 'delay', targets: [] }], epochs: [] });
+  expect(pairFigures(record, record, record).map(({ id }) => id)).toEqual(['requests', 'p99 before the faults']);
+});

@@ -13,7 +13,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import { LiveHost } from '../host/host.ts';
 import type { Parent } from '../serve/node-process.ts';
 import { LoadGenerator } from './load-generator.ts';
-import { Probe } from './probe.ts';
+import { LatencyProbe } from './probe.ts';
 import { type ClusterPlan, type LiveNodeCommand, machineMs, processorMs, type Report } from './protocol.ts';
 import { SimulatedDraws } from './simulated-draws.ts';
 import { TimedDisk } from './timed-disk.ts';
@@ -30,7 +30,7 @@ export class LiveNode {
   readonly #plan: ClusterPlan;
   readonly #scenario: TrialScenario;
   readonly #parent: Parent<Report>;
-  readonly #probe: Probe | undefined;
+  readonly #probe: LatencyProbe | undefined;
   readonly #events: [number, StoreEvent][] = [];
   #host: LiveHost | undefined;
   #disk: TimedDisk | undefined;
@@ -44,7 +44,7 @@ export class LiveNode {
     this.#plan = plan;
     this.#scenario = scenario;
     this.#parent = parent;
-    this.#probe = plan.probes && new Probe(plan.probes);
+    this.#probe = plan.probes && new LatencyProbe(plan.probes);
   }
 
   async close(): Promise<void> {

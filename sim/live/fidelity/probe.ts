@@ -12,7 +12,7 @@ type Stamped = Message & { readonly probeSentMs?: number };
  * Measures each hop of the running store at its ports: sending, the way to the peer, handling, timers, disk, garbage
  * collection.
  */
-export class Probe {
+export class LatencyProbe {
   readonly #scope: ProbeScope;
   readonly #collections: PerformanceObserver;
   readonly #samples: DurationSample[] = [];

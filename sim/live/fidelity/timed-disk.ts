@@ -2,7 +2,7 @@ import type { Disk, DiskHandler, DiskRecord, RandomStream } from '../../host.ts'
 import { Sampler } from '../../simulator/queueing/sampler.ts';
 import { MultiServerQueue } from '../../simulator/shared-host.ts';
 import type { DiskSpec } from '../../simulator/spec.ts';
-import type { Probe } from './probe.ts';
+import type { LatencyProbe } from './probe.ts';
 
 type Kind = 'read' | 'append' | 'sync';
 
@@ -30,11 +30,11 @@ export class TimedDisk implements Disk {
   readonly #disk: Disk;
   readonly #healthyMs: ReturnType<typeof modelTimes>;
   readonly #slots: MultiServerQueue;
-  readonly #probe: Probe | undefined;
+  readonly #probe: LatencyProbe | undefined;
   readonly #changes = new Map<string, Changes>();
   #slowdown = 1;
 
-  constructor(disk: Disk, spec: DiskSpec, random: RandomStream, probe?: Probe) {
+  constructor(disk: Disk, spec: DiskSpec, random: RandomStream, probe?: LatencyProbe) {
     this.#disk = disk;
     this.#healthyMs = modelTimes(spec, random);
     this.#slots = new MultiServerQueue(spec.queueDepth);

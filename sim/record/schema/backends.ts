@@ -24,7 +24,7 @@ const figures = z.strictObject({
 });
 
 /** A proxy's log or a part of it, with the model of the backends that was fitted to it. */
-const stretch = z.strictObject({
+const backendModelOfPeriodSchema = z.strictObject({
   scenario: z.string().describe('the file of the fitted scenario'),
   clockMs: z.number().describe('the first arrival on the log’s own clock, from 1970; all other times count from it'),
   durationMs: ms,
@@ -45,7 +45,7 @@ const forecast = figures.extend({
  * The backend model fitted to a proxy's whole log, or to its worst interval. The comparison's baseline is the policy in
  * use.
  */
-export const proxyLogAnalysisSchema = stretch.extend({
+export const proxyLogAnalysisSchema = backendModelOfPeriodSchema.extend({
   proxy: z.string(),
   section: z.string().describe('the part of its configuration that chooses the policy'),
   directives: z.record(z.string(), z.array(z.string())).describe('the lines that choose each of its policies'),
@@ -63,7 +63,7 @@ export const proxyLogAnalysisSchema = stretch.extend({
     .describe('signs that the log cannot show, and what would'),
   suspects: z.array(suspectSchema).default([]).describe('the likeliest first'),
   whole: z.strictObject({ requests: count, durationMs: ms }).optional().describe('a log that is replayed in stretches'),
-  usual: stretch
+  usual: backendModelOfPeriodSchema
     .extend({ forecasts: z.array(forecast) })
     .optional()
     .describe('its usual stretch'),
@@ -71,6 +71,6 @@ export const proxyLogAnalysisSchema = stretch.extend({
   notices: notices.default([]),
 });
 export type ProxyLogAnalysis = z.infer<typeof proxyLogAnalysisSchema>;
-export type BackendModelOfPeriod = z.infer<typeof stretch>;
+export type BackendModelOfPeriod = z.infer<typeof backendModelOfPeriodSchema>;
 export type PolicyForecast = z.infer<typeof forecast>;
 export type { Sign, SignOf, Suspect } from '../../notices/backends.ts';

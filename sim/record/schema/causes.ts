@@ -9,7 +9,7 @@ const harmSpanSchema = z.strictObject({
   longestPauseMs: ms.optional().describe('the longest time within the span in which none was sent'),
 });
 
-const harmCauseSchema = z.strictObject({
+const harmSymptomStatsSchema = z.strictObject({
   role: z.enum(['client', 'gateway', 'metadata', 'data', 'none']).describe('where; none: in no single step'),
   how: z
     .enum(['down', 'slow', 'timeout', 'error', 'overloaded', 'no-space', 'no-replica'])
@@ -26,7 +26,7 @@ export const harmedRequestsSchema = z.strictObject({
   figure: z.string().describe('availability for lost requests, with the name of a load in front for its own'),
   requests: count,
   answered: count.optional().describe('of a latency: all successful requests that it covers'),
-  causes: z.array(harmCauseSchema).describe('the commonest first'),
+  causes: z.array(harmSymptomStatsSchema).describe('the commonest first'),
 });
 
 /**
@@ -64,7 +64,7 @@ export const domainForcedSkewSchema = z.strictObject({
 });
 
 export type HarmSpan = z.infer<typeof harmSpanSchema>;
-export type HarmSymptomStats = z.infer<typeof harmCauseSchema>;
+export type HarmSymptomStats = z.infer<typeof harmSymptomStatsSchema>;
 export type HarmedRequestsRecord = z.infer<typeof harmedRequestsSchema>;
 export type SafeguardTriggerStats = z.infer<typeof safeguardTriggerStatsSchema>;
 export type DomainForcedSkew = z.infer<typeof domainForcedSkewSchema>;

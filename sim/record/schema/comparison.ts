@@ -60,7 +60,7 @@ const replaySchema = z.strictObject({
     .describe("parts that are a shipped scenario's, not the user's"),
 });
 
-const liveFigureSchema = z.strictObject({
+const realProcessFigureSchema = z.strictObject({
   id: z.string(),
   label: z.string(),
   kind: z
@@ -72,7 +72,7 @@ const liveFigureSchema = z.strictObject({
 });
 
 /** The results of running a comparison's trials on real processes. */
-const liveSchema = z.strictObject({
+const realProcessComparisonSchema = z.strictObject({
   command: z.string(),
   machine: z.string(),
   warmUpMs: ms,
@@ -91,12 +91,12 @@ const liveSchema = z.strictObject({
           'cores; how many the trial and other programs kept busy, and the host of a virtual machine held back',
         ),
       drift: z.number().optional().describe('how many times as long work took as in the machine file'),
-      figures: z.array(liveFigureSchema),
+      figures: z.array(realProcessFigureSchema),
     }),
   ),
 });
-export type RealProcessComparison = z.infer<typeof liveSchema>;
-export type RealProcessFigure = z.infer<typeof liveFigureSchema>;
+export type RealProcessComparison = z.infer<typeof realProcessComparisonSchema>;
+export type RealProcessFigure = z.infer<typeof realProcessFigureSchema>;
 
 const sweepSchema = z.strictObject({
   path: z.string(),
@@ -146,7 +146,7 @@ export const comparisonSchema = z.strictObject({
   replay: replaySchema.optional().describe('absent where the traffic is not one recorded trace'),
   sweep: sweepSchema.optional().describe('which value of a swept setting each variant has'),
   backends: proxyLogAnalysisSchema.optional().describe('written by compare backends'),
-  live: liveSchema.optional().describe('written by evenkeel live'),
+  live: realProcessComparisonSchema.optional().describe('written by evenkeel live'),
   causes: causeReplaysSchema.optional().describe('present if a harmed trial was replayed to find its causes'),
   remedies: remedySearchSchema.optional().describe('present if --remedies made a search'),
   environment: z.strictObject({

@@ -35,7 +35,7 @@ export const TRANSFER_BOTTLENECKS = [
   'backfillRate',
 ] as const;
 
-const timePartsSchema = z.strictObject({
+const moveTimeBreakdownSchema = z.strictObject({
   waiting: z
     .array(z.strictObject({ by: z.enum(WAIT_REASONS), ms: z.number() }))
     .describe('the time without a transfer, the longest part first; `downAfterMs` is that of detecting a loss'),
@@ -48,15 +48,15 @@ const timePartsSchema = z.strictObject({
  * A breakdown of the time of repair and rebalancing, from each fault to the last byte that it moved. Like the time to
  * balance, it stops when the traffic ends; in older records it continues.
  */
-export const runMoveTimeBreakdownSchema = timePartsSchema.extend({
+export const runMoveTimeBreakdownSchema = moveTimeBreakdownSchema.extend({
   boundMs: z.number().describe('the time that the busiest disk or link needs for its part of the copies alone'),
   losses: z
-    .array(timePartsSchema.extend({ nodes: z.array(z.string()), startMs: ms, endMs: ms, bytes: count }))
+    .array(moveTimeBreakdownSchema.extend({ nodes: z.array(z.string()), startMs: ms, endMs: ms, bytes: count }))
     .optional()
     .describe('the repair of each loss of nodes by itself, also after the traffic; not in long runs and older records'),
 });
 
-export type MoveTimeBreakdown = z.infer<typeof timePartsSchema>;
+export type MoveTimeBreakdown = z.infer<typeof moveTimeBreakdownSchema>;
 export type RunMoveTimeBreakdown = z.infer<typeof runMoveTimeBreakdownSchema>;
 export type WaitReason = (typeof WAIT_REASONS)[number];
 export type TransferBottleneck = RunMoveTimeBreakdown['copying'][number]['by'];

@@ -16,7 +16,7 @@ const measuredHarmSchema = z.strictObject({
 });
 
 /** The effect on a figure of omitting one script entry, or one group of entries, from a replay. */
-const entryEffectSchema = z.strictObject({
+const omissionEffectSchema = z.strictObject({
   entries: z.array(z.string()).describe('a cause is a single entry, unless the budget of replays ended first'),
   dependents: z.array(z.string()).describe('entries that need these, and were muted with them'),
   alsoMuted: z.array(z.string()).optional().describe('causes that were found before, and muted in both runs'),
@@ -33,7 +33,7 @@ const entryEffectSchema = z.strictObject({
  * The role of a load that starts during the run, for a figure that includes the load's own requests: whether it causes
  * harm or only suffers it.
  */
-const lateLoadSchema = z.strictObject({
+const midRunLoadEffectSchema = z.strictObject({
   entry: z.string(),
   role: z.enum(['harms-others', 'harms-itself', 'suffers']).describe('suffers: it is no suspect, and has no effect'),
   with: count.describe('harmed requests of the other loads; for harms-itself its own, without any other entry'),
@@ -55,8 +55,8 @@ const findingSchema = z.strictObject({
       'together: only in combination; each-alone: each suffices; spread: many small shares; load: no entry matters; ' +
         'too-few: the harm fell, but by no more than chance explains',
     ),
-  effects: z.array(entryEffectSchema).describe('the causes first, by their share'),
-  lateLoads: z.array(lateLoadSchema).optional(),
+  effects: z.array(omissionEffectSchema).describe('the causes first, by their share'),
+  lateLoads: z.array(midRunLoadEffectSchema).optional(),
   withoutAll: measuredHarmSchema
     .extend({ requestsPerS: z.number() })
     .optional()
@@ -69,10 +69,10 @@ const findingSchema = z.strictObject({
 });
 
 /** The effect on a variant's lost requests of disabling safeguards of the store, such as retry budgets. */
-const liftedSafeguardSchema = z.strictObject({
+const disabledSafeguardEffectSchema = z.strictObject({
   variant: z.string(),
   kinds: z.array(z.enum(['gateway-budget', 'client-budget', 'all-out'])),
-  role: entryEffectSchema.shape.role,
+  role: omissionEffectSchema.shape.role,
   with: measuredHarmSchema,
   without: measuredHarmSchema,
 });
@@ -86,16 +86,16 @@ export const causeReplaysSchema = z.strictObject({
   fingerprint: z.string().optional().describe('of the trial that was replayed; absent in older comparisons'),
   entries: z.array(scriptEntrySchema),
   findings: z.array(findingSchema),
-  safeguards: z.array(liftedSafeguardSchema).optional().describe('replayed on the same seed'),
+  safeguards: z.array(disabledSafeguardEffectSchema).optional().describe('replayed on the same seed'),
 });
 
 export type CauseReplays = z.infer<typeof causeReplaysSchema>;
 export type ScriptEntry = z.infer<typeof scriptEntrySchema>;
 export type MeasuredHarm = z.infer<typeof measuredHarmSchema>;
-export type OmissionEffect = z.infer<typeof entryEffectSchema>;
-export type MidRunLoadEffect = z.infer<typeof lateLoadSchema>;
+export type OmissionEffect = z.infer<typeof omissionEffectSchema>;
+export type MidRunLoadEffect = z.infer<typeof midRunLoadEffectSchema>;
 export type CauseFinding = z.infer<typeof findingSchema>;
-export type DisabledSafeguardEffect = z.infer<typeof liftedSafeguardSchema>;
+export type DisabledSafeguardEffect = z.infer<typeof disabledSafeguardEffectSchema>;
 
 /** The harmed requests beyond those that the objective allows: half of all requests may exceed a median's limit. */
 export function harmBeyondObjective({ harmed, allowed = 0 }: MeasuredHarm): number {

@@ -39,7 +39,7 @@ describe.each(writes)('a %s', (_name, kind, begin) => {
   const conflict: MetadataReply = { kind: 'object.conflict', detail: 'upload took longer than the grace' };
   const unknown: MetadataReply = { kind: 'metadata.unknown', detail: 'lost sight of' };
 
-  it('is asked for again with the same token when metadata lost sight of it', () => {
+  it('is retried with the same token if metadata does not know its outcome', () => {
     const rig = rigWithObjects();
     script(rig, kind, [unknown], true);
     const before = rig.metadata.objects.get('k')?.generation ?? 0;

@@ -2,7 +2,7 @@ import type { AbortHandler, Body, NodeId } from '../../host.ts';
 import type { ByteRange } from '../messages/block.ts';
 import { patched } from '../messages/byte-range.ts';
 import type { GatewayError, GatewayRequest } from '../messages/gateway.ts';
-import { type BlockRef, fitsCode } from '../model.ts';
+import { type BlockRef, isWrittenInCode } from '../model.ts';
 import type { Job, Steps } from '../stripes/stepwise.ts';
 import { checksumOf, decode, encode, positionsIn } from '../stripes/stripe.ts';
 import type { GatewayContext } from './context.ts';
@@ -75,7 +75,7 @@ export class StripeProxy implements AbortHandler {
     const { block, lackedBy = [] } = what;
     const { stripe, sizeBytes } = block;
     const range: ByteRange = what.range ?? { startBytes: 0, lengthBytes: sizeBytes };
-    if (stripe === undefined || !fitsCode(block, this.#gateway.code) || range.startBytes >= sizeBytes)
+    if (stripe === undefined || !isWrittenInCode(block, this.#gateway.code) || range.startBytes >= sizeBytes)
       return this.#refuse('bad-request');
     const isHedge = what.lateReplicas !== undefined;
     const { requestBytes = range.lengthBytes } = what;

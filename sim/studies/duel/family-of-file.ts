@@ -24,8 +24,8 @@ export async function familyOfFile(file: string): Promise<Family | undefined> {
     if (!isDefinition<unknown, object>(given)) return undefined;
     const definition = completed(given);
     const options = parseOptions('placement', definition, {});
-    const watch = new PluginCallGuard('placement', given.name, placementGlobals(NODES));
-    const create = () => watch.run('create', () => definition.create(NODES, options));
+    const guard = new PluginCallGuard('placement', given.name, placementGlobals(NODES));
+    const create = () => guard.run('create', () => definition.create(NODES, options));
     const built = withoutNondeterminism(() => runWithHangWatchdog(create, CALL_CPU_LIMIT_MS));
     if ('overrun' in built || 'pick' in built.result) return undefined;
     return METHODS.find(([, method]) => method in built.result)?.[0];

@@ -6,7 +6,7 @@ import { domainLimitOf } from '../../algorithms/codes/domain-limit.ts';
 import { fittedOptions } from '../../algorithms/placements/fitted-options.ts';
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
-import { withinLimit } from '../../algorithms/placements/shared/within-limit.ts';
+import { ownersWithinDomainLimit } from '../../algorithms/placements/shared/within-limit.ts';
 import { UserError } from '../../errors.ts';
 import { layOutClusterNodes } from '../../experiment/cluster/components.ts';
 import { devicesToDataNodes } from '../../experiment/cluster/layout.ts';
@@ -136,7 +136,7 @@ export async function replicaSets(design: Design, root: string): Promise<Model['
   const limit = domainLimitOf(design.code, nodes);
   const sets = new Map<string, readonly number[]>();
   for (const [partition, placed] of placedSets.entries()) {
-    const owners = limit ? withinLimit(limit, byId, partition, placed) : placed;
+    const owners = limit ? ownersWithinDomainLimit(limit, byId, partition, placed) : placed;
     const set = owners.map((id) => positions.get(id) ?? 0);
     sets.set(set.sort((a, b) => a - b).join(), set);
   }

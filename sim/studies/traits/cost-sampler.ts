@@ -39,8 +39,8 @@ const CALLS = { balancer: 'pick', placement: 'replicas', rebalancer: 'plan' } as
 /** Returns a function that takes one sample of a cost: the time of a call in ms, or the algorithm's memory in bytes. */
 export function costSampler(family: Family, name: string, choice: Choice, cost: Cost): () => number {
   const clock = { nowMs: 0 };
-  const watch = new PluginCallGuard(family, name, { random: seededStream(1), nowMs: () => clock.nowMs });
-  const watched = <Result>(work: () => Result) => watch.run(CALLS[family], work);
+  const guard = new PluginCallGuard(family, name, { random: seededStream(1), nowMs: () => clock.nowMs });
+  const watched = <Result>(work: () => Result) => guard.run(CALLS[family], work);
   const prepare = () => watched(() => cost.prepare(choice, clock));
   const { steps } = cost;
   if (steps === undefined) return callTimer(prepare(), watched);

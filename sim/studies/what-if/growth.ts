@@ -71,7 +71,7 @@ export function daysToGrowBy(factor: number, rate: GrowthRate, storedBytes: numb
  * @param settle - Gives the cluster's final state for one of these stages.
  * @throws UserError for an empty cluster
  */
-export async function withGrowth(
+export async function withGrowthForecast(
   result: WhatIf,
   question: WhatIfQuestion,
   rate: GrowthRate,

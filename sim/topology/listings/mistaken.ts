@@ -53,7 +53,7 @@ const MISTAKEN: readonly (readonly [name: string, instead: string, signature: Re
   ['mc admin info of MinIO', EXAMPLE_TABLE, /^\s*Drives: \d+\/\d+ OK/m],
 ];
 
-/** Such output shows what it is near its start. */
+/** The signatures of these commands all appear within this many characters. */
 const MAX_SAMPLE_LENGTH = 20_000;
 
 /** @throws InputError that names the right command, if the text is the output of another */

@@ -69,7 +69,7 @@ export function weigh(branch: Branch, term: Term): Polynomial {
   return branch.weights[term];
 }
 
-/** Drops the sets that a branch does not allow, and tilts the others. */
+/** Drops the sets with too few or too many copies in a branch. Each copy above its minimum is weighted by `tilt`. */
 export function bounded(sums: Polynomial, branch: Pick<Branch, 'level' | 'least' | 'most' | 'tilt'>, term: Term) {
   const { level, least, most, tilt } = branch;
   let factor = 1;

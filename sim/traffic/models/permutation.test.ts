@@ -15,7 +15,7 @@ describe('a permutation', () => {
     );
   });
 
-  it('spreads the first over the whole range, another way for another seed', () => {
+  it('spreads its first values over the whole range, differently for each seed', () => {
     const first = (seed: number) => Array.from({ length: 100 }, (_, i) => new Permutation(1_000_000, seed).at(i));
     const mean = first(1).reduce((a, b) => a + b, 0) / 100;
     expect(Math.abs(mean - 500_000)).toBeLessThan(120_000);

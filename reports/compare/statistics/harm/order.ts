@@ -22,7 +22,7 @@ export function eliminateByHarm(variants: readonly string[], gaps: readonly Larg
   return { ahead, behind: variants.flatMap((variant) => behind.filter(({ worse }) => worse === variant)) };
 }
 
-/** The gaps in harm by which one variant beats another, up to the first kind of harm in which it is behind. */
+/** The kinds of harm in which `one` beats `other`. A win does not count if `one` loses in a more serious kind. */
 export function harmGapsInFavourOf(one: string, other: string, gaps: readonly LargeHarmGap[]): LargeHarmGap[] {
   const between = gaps.filter(({ better, worse }) => [better, worse].every((each) => each === one || each === other));
   const behind = between.findIndex(({ better }) => better === other);

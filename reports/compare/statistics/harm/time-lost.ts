@@ -45,24 +45,24 @@ export function findTimeLostWindow(records: readonly RunRecord[]): TimeLostWindo
 /** The time that a trial's clients lost, and the number of requests that this covers. */
 export function measureTimeLost(
   record: RunRecord,
-  waiting: TimeLostWindow,
+  window: TimeLostWindow,
 ): { readonly ms: number; readonly sent: number } {
   const { groups = [], unanswered = [], disturbedAtMs } = record.sent ?? {};
-  const later = bucketsAfter(record, waiting);
-  const beginsEarlier = waiting.fromMs < (disturbedAtMs ?? Infinity);
+  const later = bucketsAfter(record, window);
+  const beginsEarlier = window.fromMs < (disturbedAtMs ?? Infinity);
   // Buckets go by the time of sending, and would miss the requests that were under way at the disturbance.
   const total = (measure: (tally: RequestTally, limitMs: number) => number) =>
     sum(
       groups.map((group) => {
         const over = (tallies: readonly RequestTally[]) =>
-          sum(tallies.map((tally) => measure(tally, slowLimitOf(group, waiting.limits)?.ms ?? Infinity)));
+          sum(tallies.map((tally) => measure(tally, slowLimitOf(group, window.limits)?.ms ?? Infinity)));
         return (
           over(beginsEarlier ? [group.before, group.after] : [group.after]) -
           over(requestTalliesIn(record, later, group))
         );
       }),
     );
-  const ofClients = sum(bucketsInSpan(record, waiting).map((bucket) => unanswered[bucket] ?? 0));
+  const ofClients = sum(bucketsInSpan(record, window).map((bucket) => unanswered[bucket] ?? 0));
   return {
     ms: Math.max(0, Math.round(ofClients * LOST_REQUEST_PENALTY_MS + total(timeLostIn))),
     sent: ofClients + total(({ lost, latencies }) => lost + countLatencies(latencies)),

@@ -10,7 +10,7 @@ const HASHES = 0x1_0000_0000;
  * A placement's owners of a partition, with a substitute for each that exceeds the limit. Placements prefer unused
  * domains, but do not count the shards in a rack or host once all are used.
  */
-export function withinLimit(
+export function ownersWithinDomainLimit(
   limit: DomainLimit,
   nodes: ReadonlyMap<NodeId, PlacementNode>,
   partition: number,

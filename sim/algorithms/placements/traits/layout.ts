@@ -88,7 +88,7 @@ export class PlacementSample {
     return this.#sets;
   }
 
-  /** A multiple of the usual partitions, for a bias that is small beside chance. */
+  /** The replica sets of several times as many partitions, so that a small bias stands out from chance. */
   moreSets(multiple: number): readonly ReplicaSet[] {
     return owners(this.#placement, multiple * PARTITIONS, this.#replicas, multiple * this.first);
   }

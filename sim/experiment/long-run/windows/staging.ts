@@ -61,27 +61,27 @@ export function clusterAtMoment(cluster: ClusterSpec, { owners, down, transfers 
 export function recreateMoment(
   cluster: Cluster,
   spec: ClusterSpec,
-  moment: LongRunSnapshot,
+  snapshot: LongRunSnapshot,
   runUntil: RunUntil,
 ): () => void {
   const { world, metadataViews } = cluster;
-  const refilled = new Set(moment.transfers.filter(({ from }) => from === undefined).map(({ to }) => to));
-  const stopped = [...moment.down.filter((id) => world.has(id)), ...refilled];
+  const refilled = new Set(snapshot.transfers.filter(({ from }) => from === undefined).map(({ to }) => to));
+  const stopped = [...snapshot.down.filter((id) => world.has(id)), ...refilled];
   for (const id of stopped) world.crash(id, { mode: 'machine' });
   const settings = metadataSettingsOf(spec);
   const knownMs = world.kernel.nowMs + settings.heartbeatMs + (stopped.length > 0 ? settings.downAfterMs : 0);
   runUntil(() => world.kernel.nowMs >= knownMs);
-  const senders = sendersOf(moment);
+  const senders = sendersOf(snapshot);
   world.fabric.overlays.add(senders);
   for (const id of refilled) {
     world.wipeDisk(id);
     world.restart(id);
   }
   // The moves are labelled as repair or leave, because metadata applies no balance rules to those causes.
-  const moves = moment.transfers.flatMap(({ partition, from, to }): PlannedMove[] => {
+  const moves = snapshot.transfers.flatMap(({ partition, from, to }): PlannedMove[] => {
     if (from === undefined) return [];
     return [
-      { partition, from, to, cause: moment.down.includes(from) ? 'repair' : 'leave', why: 'open at this moment' },
+      { partition, from, to, cause: snapshot.down.includes(from) ? 'repair' : 'leave', why: 'open at this moment' },
     ];
   });
   const plan: Rebalancer['plan'] = ({ partitions }) =>

@@ -27,8 +27,8 @@ export function measureThrottle(trial: Trial, busiest: Measurement, watcher: Tri
   const { leastBytesPerSecond, clientP99LimitMs = DEFAULT_CLIENT_P99_LIMIT_MS } = metadataSettingsOf(
     scenario.cluster,
   ).transfers;
-  const rateOf = (plan: TrafficPlan, moment: LongRunSnapshot) =>
-    Math.max(leastBytesPerSecond, settledRatePerTransfer(trial, plan, moment, watcher));
+  const rateOf = (plan: TrafficPlan, snapshot: LongRunSnapshot) =>
+    Math.max(leastBytesPerSecond, settledRatePerTransfer(trial, plan, snapshot, watcher));
   const shareOfLimit = busiest.shareOfLimit ?? (busiest.figures['getP99Ms']?.value ?? 0) / clientP99LimitMs;
   const isNear = shareOfLimit > NEAR_LIMIT_SHARE;
   const bytesPerS = busiest.isThrottled || isNear ? rateOf(busiest.plan, busiest.snapshot) : Infinity;
@@ -51,12 +51,12 @@ export function measureThrottle(trial: Trial, busiest: Measurement, watcher: Tri
 function settledRatePerTransfer(
   trial: Trial,
   plan: TrafficPlan,
-  moment: LongRunSnapshot,
+  snapshot: LongRunSnapshot,
   watcher: TrialWatcher,
 ): number {
-  if (moment.transfers.length === 0) return Infinity;
-  const rates = moment.transfers.map(({ bytesPerS }) => bytesPerS);
-  const total = totalThrottledRate(trial, plan, moment, {
+  if (snapshot.transfers.length === 0) return Infinity;
+  const rates = snapshot.transfers.map(({ bytesPerS }) => bytesPerS);
+  const total = totalThrottledRate(trial, plan, snapshot, {
     onProgress: (share) => watcher.onProgress?.('measuring the throttle', share),
   });
   if (total === undefined || total >= MIN_UNTHROTTLED_SHARE * sum(rates)) return Infinity;

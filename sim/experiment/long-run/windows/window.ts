@@ -79,10 +79,10 @@ export interface WindowWatcher {
 export function playTrafficWindow(
   trial: Trial,
   plan: TrafficPlan,
-  moment: LongRunSnapshot,
+  snapshot: LongRunSnapshot,
   watcher: WindowWatcher = {},
 ): TrafficWindowResult {
-  const run = new WindowRun(trial, plan, moment, watcher);
+  const run = new WindowRun(trial, plan, snapshot, watcher);
   return run.playTraffic(run.setUp());
 }
 
@@ -93,10 +93,10 @@ export function playTrafficWindow(
 export function totalThrottledRate(
   trial: Trial,
   plan: TrafficPlan,
-  moment: LongRunSnapshot,
+  snapshot: LongRunSnapshot,
   watcher: WindowWatcher,
 ): number | undefined {
-  const run = new WindowRun(trial, plan, moment, watcher);
+  const run = new WindowRun(trial, plan, snapshot, watcher);
   const settledMs = Math.min(SETTLED_MS, SETTLED_WINDOWS * timeForEnoughRequests(trial.variant.scenario, plan));
   return run.playUntilSettled(run.setUp(SETTLING_MS + settledMs), settledMs);
 }
@@ -107,18 +107,18 @@ export type EndedOperation = Extract<StoreEvent, { kind: 'operation' }>;
 export function playUnderFaults(
   trial: Trial,
   plan: TrafficPlan,
-  moment: LongRunSnapshot,
+  snapshot: LongRunSnapshot,
   faults: TrialScenario['faults'],
   forMs: number,
 ): EndedOperation[] {
-  const run = new WindowRun(trial, plan, moment, {});
+  const run = new WindowRun(trial, plan, snapshot, {});
   return run.playFaults(run.setUp(forMs), faults, forMs);
 }
 
 class WindowRun {
   readonly #trial: Trial;
   readonly #plan: TrafficPlan;
-  readonly #moment: LongRunSnapshot;
+  readonly #snapshot: LongRunSnapshot;
   readonly #watcher: WindowWatcher;
   readonly #kernel: Kernel;
   readonly #cluster: Cluster;
@@ -128,13 +128,13 @@ class WindowRun {
   #isThrottled = false;
   #onOperation: ((ended: EndedOperation) => void) | undefined;
 
-  constructor({ variant, ...trial }: Trial, plan: TrafficPlan, moment: LongRunSnapshot, watcher: WindowWatcher) {
+  constructor({ variant, ...trial }: Trial, plan: TrafficPlan, snapshot: LongRunSnapshot, watcher: WindowWatcher) {
     const { duration, warmup } = simulatedTrafficSpan(variant.scenario, plan.limitMs);
-    const spec = clusterAtMoment(withCacheSizes(variant.scenario, plan).cluster, moment);
+    const spec = clusterAtMoment(withCacheSizes(variant.scenario, plan).cluster, snapshot);
     const scenario = { ...variant.scenario, duration, warmup, faults: [], cluster: spec };
     this.#trial = { ...trial, variant: { ...variant, scenario } };
     this.#plan = plan;
-    this.#moment = moment;
+    this.#snapshot = snapshot;
     this.#watcher = watcher;
     this.#kernel = new Kernel(String(trial.seed));
     watcher.onKernel?.(this.#kernel);
@@ -170,10 +170,15 @@ class WindowRun {
     const passes = repeatMs === undefined ? 1 : Math.ceil(repeatMs / this.#plan.durationMs);
     const method = choosePreloadMethod({ ...scenario, fill: scenario.fill ?? 'fastest' }, this.#plan);
     preloadObjects(cluster, spec, method, requestedObjects(this.#trial, this.#plan, passes), runUntil, preload);
-    addReadCopies(cluster, spec, this.#moment, runUntil);
+    addReadCopies(cluster, spec, this.#snapshot, runUntil);
     const leadMs = 2 * metadataSettingsOf(spec).heartbeatMs;
-    fillInBulk(cluster, fillerObjects(spec, this.#moment, leadMs + (repeatMs ?? scenario.duration)), runUntil, preload);
-    const onOrdered = recreateMoment(cluster, spec, this.#moment, runUntil);
+    fillInBulk(
+      cluster,
+      fillerObjects(spec, this.#snapshot, leadMs + (repeatMs ?? scenario.duration)),
+      runUntil,
+      preload,
+    );
+    const onOrdered = recreateMoment(cluster, spec, this.#snapshot, runUntil);
     const { everyMs } = this.#observation;
     const originMs = Math.ceil((kernel.nowMs + leadMs) / everyMs) * everyMs;
     kernel.run(originMs);
@@ -190,7 +195,7 @@ class WindowRun {
     const faults = this.#faultsOfMoment();
     observation.begin(originMs, faults);
     faults.arm(originMs);
-    for (const id of this.#moment.down) if (cluster.world.has(id)) observation.onEvent(id, ALREADY_DOWN);
+    for (const id of this.#snapshot.down) if (cluster.world.has(id)) observation.onEvent(id, ALREADY_DOWN);
     const loads = observation.keys.watched(this.#plan.loads((purpose) => kernel.stream(purpose)));
     const onLoadOperation = observation.onLoadOperation.bind(observation);
     const driver = new TrafficDriver(kernel, cluster.clients, loads, originMs, onLoadOperation);
@@ -204,7 +209,7 @@ class WindowRun {
     observation.end();
     const record = this.#finishRecord(driver, faults);
     const saturated = saturatedAtEnd(record);
-    const copying = new Set(this.#moment.transfers.flatMap(({ to, senders = [] }) => [to, ...senders]));
+    const copying = new Set(this.#snapshot.transfers.flatMap(({ to, senders = [] }) => [to, ...senders]));
     return {
       record,
       isThrottled: this.#isThrottled,
@@ -248,7 +253,7 @@ class WindowRun {
   }
 
   #faultsOfMoment(more: TrialScenario['faults'] = []): FaultInjector {
-    const { slowDisks = [] } = this.#moment;
+    const { slowDisks = [] } = this.#snapshot;
     const slow = slowDisks.map(({ node, factor }) => ({ kind: 'slow-disk', target: node, factor, at: 0 }));
     const registry = faultRegistry(() => this.#cluster);
     return new FaultInjector(this.#cluster.world, registry, toFaultSpecs([...slow, ...more], registry));

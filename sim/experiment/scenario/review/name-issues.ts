@@ -45,30 +45,30 @@ export function findNextNameOrShapeIssues(
 }
 
 function* nameIssuesAt(
-  top: ValidationRootNode,
+  root: ValidationRootNode,
   place: SettingNode,
-  parent: SettingNode = top,
+  parent: SettingNode = root,
 ): Generator<NameOrShapeIssue[]> {
   const { path, value } = place;
   if (value === undefined || isDefinition(value)) return;
-  top.budget.spend('visit a value');
+  root.budget.spend('visit a value');
   const reformed = coerceToSchema(place);
   if (!Object.is(reformed, value))
     yield [{ kind: 'wrong-form', path, found: value, corrections: [{ path, value: reformed }] }];
   if (taggedUnionMembers(place.schema).length > 0 && selectedUnionMember(place) === undefined)
-    yield* choiceNameIssues(top, place, parent);
+    yield* choiceNameIssues(root, place, parent);
   if (!isArrayOrPlainObject(value)) return;
-  if (Array.isArray(value)) return yield* entryNameIssues(top, place, value);
+  if (Array.isArray(value)) return yield* entryNameIssues(root, place, value);
   const isByPath = toDottedPath(path) === 'sweep' || (path[0] === 'variants' && path[2] === 'set' && path.length === 3);
-  if (isByPath && isObject(value)) return yield* pathNameIssues(top, place, value);
-  if (toDottedPath(path) === 'slo') yield* misspeltFigures(top, value);
+  if (isByPath && isObject(value)) return yield* pathNameIssues(root, place, value);
+  if (toDottedPath(path) === 'slo') yield* misspeltFigures(root, value);
   const isClosed = isObject(value) && objectSchemaAt(place)?.additionalProperties === false;
   for (const [name, inner] of isClosed ? Object.entries(value) : [])
     if (childOf(place, name) === undefined && !UNLISTED_FIELD.test(toDottedPath([...path, name])))
-      yield explainUnknownField(top, place, name, inner);
+      yield explainUnknownField(root, place, name, inner);
   // In the schema's order, cluster and traffic are corrected before the faults and variants that refer to them.
   const children = isClosed ? fieldsOf(place) : Object.keys(value).flatMap((name) => childOf(place, name) ?? []);
-  for (const child of children) yield* nameIssuesAt(top, child, place);
+  for (const child of children) yield* nameIssuesAt(root, child, place);
 }
 
 /**
@@ -76,21 +76,21 @@ function* nameIssuesAt(
  * valid.
  */
 function* entryNameIssues(
-  top: ValidationRootNode,
+  root: ValidationRootNode,
   list: SettingNode,
   entries: readonly unknown[],
 ): Generator<NameOrShapeIssue[]> {
-  top.budget.spend('pass an entry', entries.length);
+  root.budget.spend('pass an entry', entries.length);
   for (const [position, entry] of entries.entries()) {
-    const place = top.cleared.has(entry) ? undefined : childOf(list, String(position));
+    const place = root.cleared.has(entry) ? undefined : childOf(list, String(position));
     if (place === undefined) continue;
-    yield* nameIssuesAt(top, place, list);
-    if (isObject(entry)) top.cleared.add(entry);
+    yield* nameIssuesAt(root, place, list);
+    if (isObject(entry)) root.cleared.add(entry);
   }
 }
 
 function* choiceNameIssues(
-  top: ValidationRootNode,
+  root: ValidationRootNode,
   place: SettingNode,
   parent: SettingNode,
 ): Generator<NameOrShapeIssue[]> {
@@ -100,7 +100,7 @@ function* choiceNameIssues(
   const found = isObject(value) ? value[tag] : value;
   // Where a kind is expected, a bare string is a time or a size. Where an algorithm is expected, it may be a file.
   if (typeof found === 'string' && (tag === 'name' ? !isPluginPath(found) : isObject(value)))
-    yield [explainUnknownChoice(top, place, found)];
+    yield [explainUnknownChoice(root, place, found)];
   if (found !== undefined || !isObject(value)) return;
   const [field, name] =
     Object.entries(value).find(
@@ -118,7 +118,7 @@ function* choiceNameIssues(
   if (tag !== 'name') return;
   // If no algorithm is named, the fields may be settings of the store, as in `rebalancer: { bandwidth }`.
   const parts = Object.entries(value).flatMap(([key, inner]) =>
-    explainUnknownField(top, parent, `${nameOf(place)}.${key}`, inner).map((part) => ({
+    explainUnknownField(root, parent, `${nameOf(place)}.${key}`, inner).map((part) => ({
       ...part,
       path: [...path, key, ...part.path.slice(path.length)],
     })),
@@ -149,7 +149,7 @@ function* misspeltFigures({ value: scenario, budget }: ValidationRootNode, slo: 
 
 /** Finds issues under `set` or `sweep`, whose keys are paths from the root of the scenario. */
 function* pathNameIssues(
-  top: ValidationRootNode,
+  root: ValidationRootNode,
   group: SettingNode,
   values: Readonly<Record<string, unknown>>,
 ): Generator<NameOrShapeIssue[]> {
@@ -157,12 +157,12 @@ function* pathNameIssues(
   // All values are applied first, because one of them may select the kind to which another belongs.
   const applied = Object.entries(isSweep ? {} : values).reduce(
     (all, [key, value]) => withValue(all, splitPath(all, key), value),
-    top.value,
+    root.value,
   );
   for (const [key, value] of Object.entries(values)) {
     const place = follow(rootNodeOf(applied), splitPath(applied, key));
-    if (place === undefined) yield explainUnknownField(top, group, key, value);
-    else if (!isSweep) yield* nameIssuesAt(top, { ...place, path: [...group.path, key], value }, group);
+    if (place === undefined) yield explainUnknownField(root, group, key, value);
+    else if (!isSweep) yield* nameIssuesAt(root, { ...place, path: [...group.path, key], value }, group);
   }
 }
 

@@ -43,11 +43,11 @@ type Meant = TaggedUnionMember & {
 };
 
 /** Explains the name of an algorithm or a kind that the setting does not accept. */
-export function explainUnknownChoice(top: ValidationRootNode, place: SettingNode, found: string): NameOrShapeIssue {
+export function explainUnknownChoice(root: ValidationRootNode, place: SettingNode, found: string): NameOrShapeIssue {
   const { path, value } = place;
   const choices = taggedUnionMembers(place.schema);
-  const settings = settingsBelow(top);
-  top.budget.spend('visit a value', settings.length);
+  const settings = settingsBelow(root);
+  root.budget.spend('visit a value', settings.length);
   const correctionsAt = (to: SettingNode, meant = suggestChoices(found, taggedUnionMembers(to.schema))) =>
     meant.map(({ tag, name, summary, fields, match, remark }) => {
       const about = { path: to.path, meaning: summary, match, remark };

@@ -25,13 +25,13 @@ const OF_VARIANT = [...families, 'code'].map((name) => `cluster.${name}`);
 
 /** Explains a field that its group does not have. An unknown group is explained field by field, if any is known. */
 export function explainUnknownField(
-  top: ValidationRootNode,
+  root: ValidationRootNode,
   group: SettingNode,
   name: string,
   value: unknown,
 ): NameOrShapeIssue[] {
   const siblings = fieldsOf(group).filter((field) => nameOf(field) !== '$schema');
-  const settings = searchedSettings(top, group);
+  const settings = searchedSettings(root, group);
   const choice = selectedUnionMember(group);
   const about = {
     kind: 'unknown-field',
@@ -50,11 +50,11 @@ export function explainUnknownField(
       siblings,
       settings,
     };
-    top.budget.spend('compare with a name', settings.length);
+    root.budget.spend('compare with a name', settings.length);
     const places = suggestSettings(search);
     const corrections = places
       .filter((place) => canTake(place, group, value))
-      .map((place) => correctionTo(place, path, valueFor(place, top, path, value)));
+      .map((place) => correctionTo(place, path, valueFor(place, root, path, value)));
     if (corrections.length > 0)
       return [{ ...about, path, corrections, remark: places.find(({ remark }) => remark)?.remark }];
     const chosen = group.path[0] === 'sweep' ? [] : interpretFieldAsChoice(search);
@@ -81,7 +81,7 @@ export function explainUnknownField(
  * The settings among which to search for an unknown field. Within a fault, a phase or a limit, only that entry's own
  * fields are searched.
  */
-function searchedSettings(top: ValidationRootNode, group: SettingNode): SettingNode[] {
+function searchedSettings(root: ValidationRootNode, group: SettingNode): SettingNode[] {
   const [first = ''] = group.path;
   const isEntry = group.path.some((step) => /^\d+$/.test(step)) || ['slo', 'gate'].includes(first);
   if (
@@ -91,7 +91,7 @@ function searchedSettings(top: ValidationRootNode, group: SettingNode): SettingN
   )
     return settingsBelow(group);
   const isPartOfVariant = first === 'variants' && group.path.length >= 3;
-  return [...(isPartOfVariant ? settingsBelow(group) : []), ...settingsBelow(top)];
+  return [...(isPartOfVariant ? settingsBelow(group) : []), ...settingsBelow(root)];
 }
 
 /**
@@ -109,8 +109,8 @@ function canTake(place: SettingNode, group: SettingNode, value: unknown): boolea
  * The value to suggest for a setting. A per-node size is multiplied by the node count for `cluster.stored`, which is a
  * total.
  */
-function valueFor(place: SettingNode, top: ValidationRootNode, from: Path, written: unknown): unknown {
-  const nodes = valueAt(top.value, 'cluster.data.count');
+function valueFor(place: SettingNode, root: ValidationRootNode, from: Path, written: unknown): unknown {
+  const nodes = valueAt(root.value, 'cluster.data.count');
   const isOfEachNode = toDottedPath(place.path) === 'cluster.stored' && /\b(data|disk)\./.test(toDottedPath(from));
   if (!isOfEachNode || typeof nodes !== 'number' || parseByteSize(String(written)) === undefined) return written;
   const [count, unit] = splitSize(String(written));

@@ -3,7 +3,7 @@ import {
   bytesIn,
   type Condition,
   conditionHolds,
-  fitsCode,
+  isWrittenInCode,
   MAX_COMPOSED_BLOCKS,
   type ObjectVersion,
 } from '../../model.ts';
@@ -192,7 +192,7 @@ function faultInBlocks(state: MetadataState, upload: Upload): CommandResult | un
         `blocks[${position}].id: found ${block.id}, which was committed before, accepted: an id that was never used`,
       );
     }
-    if (!fitsCode(block, state.code))
+    if (!isWrittenInCode(block, state.code))
       return refused(`blocks[${position}].stripe: found another code, accepted: ${state.code.name}`);
     const acked = upload.acked[position] ?? [];
     const durable = partition.distinct(acked.filter((node) => partition.isHolder(node)));

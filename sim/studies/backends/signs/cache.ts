@@ -10,7 +10,7 @@ const MIN_FACTOR = 1.5;
  * since popular URLs may simply be cheap. A URL's first request is ignored, since it also misses a shared cache, where
  * hashing would not help.
  */
-export function cacheSign(backends: ByBackend): readonly Sign[] {
+export function findSignsOfCache(backends: ByBackend): readonly Sign[] {
   const uses = backends.flatMap((visits) => {
     const open = openRequestCounter(visits);
     const usualOpen = median(visits.map(({ atMs }) => open(atMs)));

@@ -5,7 +5,7 @@ import { isAnswered, type Visit, visitsByBackend } from '../fit/visits.ts';
 import { inferWeights } from '../fit/weights.ts';
 import { isClientErrorStatus, type ProxiedRequest } from '../log/proxied-request.ts';
 import { clockErrorMs, durationOf, type ProxyLog } from '../log/read-log.ts';
-import { cacheSign } from './cache.ts';
+import { findSignsOfCache } from './cache.ts';
 import { failingBackends } from './failing-backend.ts';
 import { markedDownSign } from './marked-down.ts';
 import { type ByBackend, shareOf } from './measures.ts';
@@ -61,7 +61,7 @@ export function diagnose(whole: ProxyLog, policy: string): Diagnosis {
     ...long.sockets,
     ...listenQueueSign(dropped, backends),
     ...sharedBottleneckSign(timed, whole.hasWholeSeconds),
-    ...(isByUrl ? [] : cacheSign(timed)),
+    ...(isByUrl ? [] : findSignsOfCache(timed)),
     ...long.polls,
   ];
   if (isRoundRobin && byPolicy?.kind === 'rotations') signs.push({ kind: 'several-balancers', drift: byPolicy.drift });

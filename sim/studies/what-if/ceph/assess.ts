@@ -2,7 +2,7 @@ import { type Notice, notice } from '../../../notices/notice.ts';
 import { withoutWeight } from '../../../topology/ceph/osd-map/edits.ts';
 import { isAtLeast } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
-import { withGrowth } from '../growth.ts';
+import { withGrowthForecast } from '../growth.ts';
 import { type CephCluster, remappedPgs } from '../pgs/cluster.ts';
 import { type LoadedCluster, loadCluster } from '../pgs/load.ts';
 import { allMoves, alreadyHoldsShard, isLost, isTooFull } from '../pgs/moves.ts';
@@ -63,7 +63,7 @@ export async function assessCeph(question: WhatIfQuestion, root: string, onStage
     const moving = part === question ? cluster : (await loadCluster(part, root)).cluster;
     return settleCeph(moving, throttledProgress(stage, onStage));
   };
-  const grown = question.growth ? await withGrowth(result, question, question.growth, settle) : result;
+  const grown = question.growth ? await withGrowthForecast(result, question, question.growth, settle) : result;
   return { result: grown, scripts: planned?.scripts ?? {}, scene: () => latencySceneOf(cluster, moves, rates.fast) };
 }
 
