@@ -13,7 +13,7 @@ describe('the shape of an answer', () => {
     expect(first(notice('backfill-left-out', 'decisive', {}))).toBe('The');
     expect(first(notice('identical', 'decisive', { variants: ['today', 'planned'] }))).toBe('planned');
     expect(first(notice('failed-runs', 'decisive', { name: 'my ring', runs: 2, failure: 'it threw' }))).toBe('my');
-    expect(first(notice('repair-untimed', 'decisive', { disk: 'osd.1' }))).toBe('what-if');
+    expect(first(notice('repair-untimed', 'decisive', { disk: 'osd.1' }))).toBe('`what-if');
   });
 
   it('has at most three notes, and keeps the others as details', () => {

@@ -109,7 +109,7 @@ describe('the objects of a window', () => {
   });
 });
 
-describe("the throttle's window", () => {
+describe("the throttle's window", { tags: 'full' }, () => {
   async function playedShare(limitMs: number) {
     const { trial } = await open({
       duration: '3s',
