@@ -18,6 +18,7 @@ export type RuleFacts = {
   /** `assumedBytes` is null if the disks were given unlimited room. */
   'no-capacities': { assumedBytes: number | null };
   'evenly-spread': Record<never, never>;
+  'worst-class': { name: string };
   'large-node': { bytes: number };
   'store-rule': { system: string; source: string | null } & StoreRule;
 };

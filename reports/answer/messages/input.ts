@@ -119,7 +119,7 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'ends-without-start': messagesWithNames('ends without a start are left out'),
 
   'nodes-left-out': ({ why, names }) => `${LEFT_OUT[why]}: ${formatInputNames(names)}`,
-  'nodes-without-load': messagesWithNames('these report no load, and count as empty'),
+  'nodes-without-load': messagesWithNames('these report no stored bytes (Load), and count as empty'),
   'roots-left-out': ({ names }) =>
     `these roots are left out: ${formatInputNames(names.map((name) => name || 'buckets without one'))}`,
   'classes-left-out': ({ taken, disks, setting }) =>

@@ -44,7 +44,7 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
   },
   'bulk-fill': () => 'The store was filled in bulk, so balancers and caches saw no puts before time 0',
   unanswered: ({ requests, cause }) =>
-    `${requests} requests were never answered and count as unknown: ` +
+    `${requests} requests were never answered and count as unknown, which lowers availability: ` +
     (cause === 'client-ended' ? "their client's process ended" : 'they were still open when the run was over'),
   'after-last-bucket': ({ operations }) =>
     `Operations that ended after the last time bucket, in the totals but not in the series: ${operations}`,

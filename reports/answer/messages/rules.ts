@@ -1,5 +1,5 @@
 import type { RuleFacts } from '../../../sim/notices/cluster.ts';
-import { formatBytes, formatMs, formatPercent } from '../format.ts';
+import { formatBytes, formatMs, formatName, formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
@@ -11,6 +11,8 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
   'evenly-spread': () =>
     'The disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
     'disks are fuller. For exact figures, give what-if a folder of dumps',
+  'worst-class': ({ name }) =>
+    `This answer is for class ${formatName(name)}, which fares worst; --class selects another`,
   'large-node': ({ bytes }) =>
     `A node of ${formatBytes(bytes)} is assumed to copy at the rate of one hard disk; ` +
     'set its real rate with --backfill-rate',

@@ -110,7 +110,7 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     'the blocks of a large object lie in the range of its key; a store that spreads them has cooler nodes',
   'too-few-parts': ({ variant, parts, share }) =>
     `a range of ${variant} splits into ${parts} at most, and one part keeps ${percent(share)} ` +
-    'of the requests; raise the `length` of the placement `ranges`, and `partitions` by the same factor',
+    'of the requests; raise the partitions per range (`length` of `ranges`), and `partitions` by the same factor',
   'split-unfinished': ({ variant, splitMs }) =>
     `a split takes about ${splitMs / 1_000} s, one \`holdMs\` for each replica, so ${variant} is measured before ` +
     'it can finish; use a `warmup` at least that long',

@@ -169,7 +169,7 @@ export type Undecided =
   /** The data fits only if the disks that are still filling get their share. */
   | { readonly about: 'backfill'; readonly leastPercent: number }
   /** The data fits only if that of the disks which are out has been rebuilt. */
-  | { readonly about: 'recovery' }
+  | { readonly about: 'recovery'; readonly mostPercent: number | null }
   | { readonly about: 'weights' };
 
 /** A listing as it was read. Sizes are null where it gives none. */

@@ -3,7 +3,7 @@ import { noticeIf } from '../../../input/notices.ts';
 import type { Notice } from '../../../notices/notice.ts';
 import { type Device, TIB } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
-import type { Balancing } from '../../../topology/systems.ts';
+import { type Balancing, SYSTEMS } from '../../../topology/systems.ts';
 import { assumedCapacityBytes, type Rates, type WhatIfQuestion } from '../question.ts';
 import { fitOf, type WhatIf } from '../result.ts';
 import { type ListedCluster, treeByRule } from './cluster.ts';
@@ -58,7 +58,8 @@ export function assessByRule(
     plan: null,
     hasRealSizes: false,
     notices: [
-      ...startNotices(system, listed, unchanged),
+      // Ceph's tree shows disks halfway through a drain or repair, so it cannot agree with the rule then.
+      ...(system === SYSTEMS.ceph.name && topology.state ? [] : startNotices(system, listed, unchanged)),
       ...noticeIf(balance !== undefined && refusal === undefined, 'balance-by-hand', { system }),
     ],
     disks,

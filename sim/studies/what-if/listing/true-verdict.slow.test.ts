@@ -53,3 +53,26 @@ it.each([
   await fc.assert(property, { seed: 135, numRuns: 300, endOnFailure: true });
   expect(seen).toEqual(new Set(store === 'Ceph' ? [true, false, null] : [true, false]));
 });
+
+const disk = (host: number, used: number) => ({ host, size: 1, used, before: used, state: 'in' }) as const;
+
+it('answers for the device class that fares worst', async () => {
+  const disks = [0, 1, 2, 3].flatMap((host) => [disk(host, 0.4), disk(host, 0.4), disk(host, 0.72)]);
+  const tree = cephTree(disks).replaceAll(/hdd(?=.* 72\.00)/g, 'ssd');
+  expect(await ask(tree, { lose: ['n0'] })).toMatchObject({
+    fits: false,
+    fullest: { percent: expect.closeTo(96, -0.5) },
+  });
+  expect(await ask(tree, { lose: ['n0'], class: 'hdd' })).toMatchObject({ fits: true });
+  expect(await ask(tree, { lose: ['osd.0'] })).toMatchObject({ fits: true });
+});
+
+it('takes no balancer for granted where the disks are as uneven as CRUSH leaves them', async () => {
+  const tree = cephTree([0.86, 0.74, 0.84, 0.72, 0.85, 0.02, 0.03].map((used, host) => disk(host, used)));
+  expect(await ask(tree, { lose: ['n1'], backfillRate: [6e7, 6e7] })).toMatchObject({
+    placement: 'evenkeel',
+    fits: null,
+    undecided: [{ about: 'backfill', leastPercent: expect.closeTo(68, -0.5) }],
+    listing: { hasCapacities: true },
+  });
+});

@@ -55,8 +55,9 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
       return {
         question: 'whether the data fits',
         why:
-          'it fits if the disks that are out have been rebuilt, and not if that has just begun ' +
-          '(they are rebuilt if ceph status shows no degraded PGs)',
+          'it fits if the disks that are out have been rebuilt, and not if that has just begun' +
+          (undecided.mostPercent === null ? '' : `: a disk then ends at ${formatFill(undecided.mostPercent)}`) +
+          ' (they are rebuilt if ceph status shows no degraded PGs)',
       };
     case 'weights':
       return {
