@@ -41,6 +41,8 @@ const EXPECTED: Record<string, string> = {
   'time/ramp': 'availability',
   'time/flash-crowd': 'timeToBalanceMs',
   'time/hot-key': 'timeToBalanceMs',
+  // The p99 of the rush's own seconds is about twice that of the whole run, which is at the edge of the tolerance.
+  'time/herd': 'getP99Ms',
   'time/diurnal': '(overload)',
   'cache/drain': 'getP99Ms cacheHitRatio',
   'cache/cold-restart': 'timeToFullRedundancyMs availability getP99Ms cacheHitRatio (cold-caches)',

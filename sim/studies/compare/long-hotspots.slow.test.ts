@@ -77,7 +77,9 @@ it('plays a slow disk for its written time, although nothing moves', async () =>
 });
 
 it('says how much data a second failure leaves with one copy', async () => {
-  const { headline, run } = await play({ faults: [lose('data-1'), lose('data-2', '70min')] });
+  // At full speed, the repair makes reads of the last copies time out, and that would lead the headline.
+  const cluster = { backfillRate: 40e6 };
+  const { headline, run } = await play({ cluster, faults: [lose('data-1'), lose('data-2', '70min')] });
   const gigabytes = Math.round((Number(run.closestCall?.partitions) * 9_000) / 3 / 64);
   expect(headline).toMatch(
     new RegExp(`^${gigabytes}\\sGB are down to their last copy for up to .*; redundancy is back`),

@@ -88,6 +88,13 @@ describe('a short window', () => {
   });
 });
 
+it('asks the leader among several members how near the latency limit was', async () => {
+  const { trial, plan, snapshot } = await openCalm({ ...LIGHT, 'traffic.rate': 200, 'cluster.metadata.count': 3 });
+  const { shareOfLimit } = playTrafficWindow(trial, plan, snapshot);
+  expect(shareOfLimit).toBeGreaterThan(0);
+  expect(shareOfLimit).toBeLessThan(0.05);
+});
+
 describe('the objects of a window', () => {
   it('are few, and yet every request finds its own, also when the traffic repeats', async () => {
     const mix = { get: 1, getRange: 1, head: 1, copy: 1, readModifyWrite: 1, putRange: 1 };
