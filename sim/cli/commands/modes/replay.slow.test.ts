@@ -34,7 +34,9 @@ writeFileSync(
 );
 
 describe('run as a debugger', () => {
-  it('prints each line of an author once, also with a cache, and leads to the first refused plan', async () => {
+  it('prints each line of an author once, also with a cache, and leads to the first refused plan', {
+    tags: 'full',
+  }, async () => {
     const run = () => evenkeel(...SHORT, '--quiet', '--cache', join(folder, 'cache'));
     const { stdout, stderr } = await run();
     const lines = [...stderr.matchAll(/^chatty, seed 1, ([\d.]+) s: PLAN (.*)$/gm)];
@@ -70,7 +72,7 @@ describe('run as a debugger', () => {
     expect(await save('plan.test.ts')).toMatchObject({ code: 2, stderr: expect.stringContaining('exists') });
   });
 
-  it('stops a debugger in the call of that moment, and ends while it is still attached', async () => {
+  it('stops a debugger in the call of that moment, and ends while it is still attached', { tags: 'full' }, async () => {
     let client: Promise<Ended> | undefined;
     const words = [...SHORT, '--at', '1s', '--inspect-port', '0', '--json'];
     const { code, stdout } = await evenkeelProcess(words, (text) => {
