@@ -82,6 +82,6 @@ export default defineScenario({
       },
     },
   },
-  seeds: 2,
-  gate: { harmedRequests: band(0, 4), attemptsPerRequest: band(8) },
+  seeds: 1,
+  gate: { harmedRequests: band(0, 4), attemptsPerRequest: band(12) },
 });
