@@ -1,3 +1,4 @@
+// @module-tag full
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { RunRecord } from '../../record/schema.ts';
 import { BlockArrival } from '../../store/datanode/block-arrival.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import * as lead from '../../../reports/compare/answer.ts';

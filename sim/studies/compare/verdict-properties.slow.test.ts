@@ -1,3 +1,4 @@
+// @module-tag full
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
 import { answerComparison } from '../../../reports/compare/answer.ts';
