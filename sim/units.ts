@@ -104,11 +104,16 @@ export function binarySizeHint(text: string): string | undefined {
 
 /** Says what to write for a size that is within a limit only as a decimal one; '' for any other size. */
 export function decimalSizeAdvice(bytes: number, limitBytes: number): string {
-  const binary = formatBytes(bytes, 1024, 4).replace('\u202f', '');
+  // The size was most likely written in the largest unit in which it has few decimals.
+  const countIn = (unit: string) => Number((bytes / bytesPer(unit, 1024)).toFixed(3));
+  const unit = ['PiB', 'TiB', 'GiB', 'MiB'].find(
+    (each) => countIn(each) >= 1 && parseByteSize(`${countIn(each)}${each}`) === bytes,
+  );
+  if (unit === undefined) return '';
+  const binary = `${countIn(unit)} ${unit}`;
   const decimal = binary.replace('i', '');
   const meant = parseByteSize(decimal, 1000) ?? Infinity;
   if (bytes <= limitBytes || meant > limitBytes) return '';
-  const [, unit] = splitSize(binary);
   const count = Math.floor((100 * meant) / bytesPer(unit, 1024)) / 100;
   const reading = `${decimal} is read as ${binary}, which is ${formatBytes(bytes)}`;
   return `. ${reading}; for the decimal size, write ${count}${unit}`;

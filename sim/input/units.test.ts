@@ -69,5 +69,6 @@ it('says what to write for a size that fits only as a decimal one', () => {
   expect(decimalSizeAdvice(23 * 2 ** 40, 24e12)).toBe(
     '. 23 TB is read as 23 TiB, which is 25.3 TB; for the decimal size, write 20.91TiB',
   );
+  expect(decimalSizeAdvice(23_000 * 2 ** 30, 24e12)).toMatch(/23000 GB is read as .* write 21420.41GiB$/);
   expect([20, 25].map((size) => decimalSizeAdvice(size * 2 ** 40, 24e12))).toEqual(['', '']);
 });

@@ -18,6 +18,8 @@ export type RuleFacts = {
   /** `assumedBytes` is null if the disks were given unlimited room. */
   'no-capacities': { assumedBytes: number | null };
   'evenly-spread': Record<never, never>;
+  'domains-short': { level: string; remaining: number; copies: number };
+  'level-not-kept-apart': { level: string; copies: number };
   'worst-class': { name: string };
   'large-node': { bytes: number };
   'store-rule': { system: string; source: string | null } & StoreRule;
@@ -60,6 +62,7 @@ type WhatIfFacts = {
   'racks-ignored': None;
   'needs-cleanup': None;
   'full-before-moved': { days: number; ms: number };
+  'sooner-unless-rebuilt': { days: number };
   'fills-others': { system: string; days: number };
   'second-wave': { bytes: number; shards: number };
   'scripts-aside': { folder: string };

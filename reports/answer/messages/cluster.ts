@@ -36,6 +36,9 @@ export const CLUSTER_STUDY_MESSAGES: Messages<ClusterFacts> = {
     'that is old copies, that space is freed once all PGs are clean',
   'full-before-moved': ({ days, ms }) =>
     `The moves may take ${formatMs(ms)}, but until they are done a disk reaches the limit in ${formatDays(days)}`,
+  'sooner-unless-rebuilt': ({ days }) =>
+    `If the rebuild of the disks that are out has just begun, a disk reaches the limit in ${formatDays(days)}. ` +
+    'Ask again when ceph status shows no degraded PGs',
   resizing: ({ pool }) =>
     `The pool ${pool} is on its way to a lower pg_num or pgp_num; those moves are left out, and will drop its ` +
     'upmap entries',
@@ -97,7 +100,7 @@ export const CLUSTER_STUDY_MESSAGES: Messages<ClusterFacts> = {
     `\`ceph osd df\` has no size for ${countWithNoun(count, 'OSD')}, so it is guessed from the CRUSH weight`,
   unordered: ({ count }) =>
     `CRUSH makes shards trade places in ${countWithNoun(count, 'PG')}; ` +
-    'the rule is violated until all those moves finish',
+    'the rule can be violated until all those moves finish',
   'no-fsid': () => 'The dump has no fsid, so the scripts cannot tell this cluster from another like it',
   'scripts-aside': ({ folder }) => `The scripts of the earlier answer are now in ${folder}`,
 };

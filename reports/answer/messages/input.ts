@@ -89,6 +89,7 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
     `a run starts with all blocks whole, unlike the report: ${formatInputNames(counts.map((of) => `${of.what} (${of.count})`))}`,
   'shard-moves-left-out': ({ state, count }) => `the moves of ${state} shards (${count}) are left out`,
   'nodes-without-shards': messagesWithNames('these hold no shard and may be excluded, but take data in a run'),
+  'sizes-cut': messagesWithNames('sizes are cut off, so save the listing with bytes=b; these may be fuller or emptier'),
   'ring-unbalanced': ({ balance }) => `the ring's balance is ${balance}, but a run places partitions by weight`,
   'ring-dispersed': ({ dispersion }) => `the ring's dispersion is ${dispersion}, but a run keeps all replicas apart`,
   'zone-redundancy-unused': ({ zones }) =>

@@ -1,5 +1,5 @@
 import type { RuleFacts } from '../../../sim/notices/cluster.ts';
-import { formatBytes, formatMs, formatName, formatPercent } from '../format.ts';
+import { countWithNoun, formatBytes, formatMs, formatName, formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
@@ -9,8 +9,14 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
       : `The file lacks capacities, so fill assumes disks of ${formatBytes(assumedBytes)}`) +
     '. Give the size of a disk: --capacity 4TB in what-if, or cluster.import.capacity',
   'evenly-spread': () =>
-    'The disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
+    'Most disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
     'disks are fuller. For exact figures, give what-if a folder of dumps',
+  'domains-short': ({ level, remaining, copies }) =>
+    `This leaves ${countWithNoun(remaining, level)} for ${copies} shards, so the figures put several in one. ` +
+    `If your CRUSH rule keeps ${level}s apart, the moves cannot finish: see ceph osd crush rule dump`,
+  'level-not-kept-apart': ({ level, copies }) =>
+    `One ${level} holds more data than it could if the CRUSH rule kept ${level}s apart, so the figures ignore ` +
+    `${level}s. If a PG does not have ${copies} shards, set --code`,
   'worst-class': ({ name }) =>
     `This answer is for class ${formatName(name)}, which fares worst; --class selects another`,
   'large-node': ({ bytes }) =>

@@ -62,6 +62,7 @@ describe('evenkeel what-if', () => {
     ['--add osd.1', 'such as host:'],
     ['--balance 0.7', 'such as 69%'],
     ['--network 10GB/s', 'Gbit/s'],
+    ['--network 10GBps', 'Gbit/s'],
     ['--growth 2', 'such as 2%/month'],
     ['--growth 0%/day', 'above 0'],
     ['--growth 1%/day --lose each:host', 'the name of one loss'],

@@ -26,7 +26,7 @@ export function redundancySchemeOf({ code = '', replication }: Omit<Redundancy, 
  * Sets replication and write quorum from the cluster's code. Replication is the code's width; the default quorum is one
  * more than a read needs, k + 1.
  */
-export function withErasureCodeApplied<Cluster extends Redundancy>(cluster: Cluster): Cluster {
+export function withRedundancyResolved<Cluster extends Redundancy>(cluster: Cluster): Cluster {
   const { width, dataShards } = redundancySchemeOf(cluster);
   const isDefault = cluster.writeQuorum === DEFAULT_WRITE_QUORUM;
   const writeQuorum = isDefault ? Math.min(width, dataShards + 1) : cluster.writeQuorum;

@@ -99,6 +99,11 @@ export async function withGrowthForecast(
   };
 }
 
+/** The days until the first of these disks reaches its limit. */
+export function daysToLimitOf(disks: readonly GrowingDisk[], rate: GrowthRate): number {
+  return stageOf('now', { disks, hostLoss: undefined }, rate).daysToLimit;
+}
+
 function questionPerStage(question: WhatIfQuestion): readonly (readonly [Stage['name'], WhatIfQuestion])[] {
   const { balance, ...unplanned } = question;
   const { drain, remove, lose, reweight, add, pgNum, after, ...unchanged } = unplanned;

@@ -5,6 +5,7 @@ import type { Topology } from '../../topology/read.ts';
 import { findTarget, type WhatIfQuestion } from './question.ts';
 import { nodeId } from './store-trial.ts';
 
+const CHANGES = ['drain', 'lose', 'reweight', 'add', 'balance', 'growth'] as const;
 const NEW_PLACE = 'a new zone:NAME or rack:NAME, or ';
 
 type Scope = Pick<Topology, 'selection' | 'datacenter' | 'state'>;
@@ -32,8 +33,9 @@ export function resolveChanges(listed: readonly Device[], question: WhatIfQuesti
   const lost = new Set([...fated('lost'), ...named('--lose', lose)]);
   const drained = listed.filter((each) => factors.get(each) === 0 && !lost.has(each) && !each.isJoining);
   const remaining = devices.filter((each) => factors.get(each) !== 0 && !lost.has(each));
+  const ofClass = scope.selection ? ` of the class ${scope.selection.name}` : '';
   if (remaining.length === 0 && scope.datacenter === undefined)
-    throw new UserError('the change leaves no disk in service; accepted: a part of the cluster');
+    throw new UserError(`the change leaves no disk${ofClass} in service; accepted: a part of the cluster`);
   const positions = new Map(devices.map((device, position) => [device, position]));
   const idsOf = (some: Iterable<Device>) => Array.from(some, (each) => nodeId(positions.get(each) ?? 0));
   const faults = [
@@ -57,16 +59,35 @@ export function resolveChanges(listed: readonly Device[], question: WhatIfQuesti
   };
 }
 
+export function hasChange(question: WhatIfQuestion): boolean {
+  return CHANGES.some((change) => question[change]);
+}
+
 export function isDraining({ devices }: Topology, { drain }: WhatIfQuestion): boolean {
   return drain !== undefined || devices.some(({ targetState }) => targetState === 'drained');
+}
+
+/** The question without the changes that name none of these disks. */
+export function questionWithin(devices: readonly Device[], question: WhatIfQuestion): WhatIfQuestion {
+  const { drain = [], lose = [], reweight = [], add = [], ...rest } = question;
+  const names = namesIn(devices);
+  const changes = {
+    drain: drain.filter((target) => names.has(target)),
+    lose: lose.filter((target) => names.has(target)),
+    reweight: reweight.filter(({ target }) => names.has(target)),
+    add: add.filter(({ like }) => names.has(like)),
+  };
+  return { ...rest, ...Object.fromEntries(Object.entries(changes).filter(([, { length }]) => length > 0)) };
+}
+
+function namesIn(devices: readonly Device[]): ReadonlySet<string> {
+  return new Set(domainsOf(devices).flatMap(({ type, name }) => [name, `${type}:${name}`]));
 }
 
 /** @throws UserError for a change that names disks outside the one class that is computed */
 function refuseOtherClasses(listed: readonly Device[], { drain = [], lose = [] }: WhatIfQuestion, scope: Scope): void {
   const { selection, datacenter } = scope;
   if (selection === undefined) return;
-  const namesIn = (some: readonly Device[]) =>
-    new Set(domainsOf(some).flatMap(({ type, name }) => [name, `${type}:${name}`]));
   const inside = namesIn(listed);
   const outside = namesIn(selection.others);
   const stray = [...drain, ...lose].find((target) => outside.has(target) && !inside.has(target));

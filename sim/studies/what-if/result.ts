@@ -152,7 +152,7 @@ interface Outcome extends Totals, ReturnType<typeof fitOf> {
 
 /** Why a store's rule has no place for all copies. */
 export type PlacementFailure =
-  | { readonly tooFew: 'nodes' | 'zones'; readonly found: number; readonly needed: number }
+  | { readonly tooFew: 'nodes' | 'hosts' | 'zones'; readonly found: number; readonly needed: number }
   | { readonly tooFew: 'nodes-in-zones'; readonly zones: number };
 
 /** Copies that a listing does not show: those that are missing already, or those of other datacenters. */
@@ -170,6 +170,8 @@ export type Undecided =
   | { readonly about: 'backfill'; readonly leastPercent: number }
   /** The data fits only if that of the disks which are out has been rebuilt. */
   | { readonly about: 'recovery'; readonly mostPercent: number | null }
+  /** The verdict turns on digits that the listing has cut off. */
+  | { readonly about: 'sizes'; readonly otherPercent: number }
   | { readonly about: 'weights' };
 
 /** A listing as it was read. Sizes are null where it gives none. */

@@ -31,7 +31,7 @@ export function sizesWithin({ total, used, free, fill }: Record<'total' | 'used'
   let capacity = total;
   let share = fill;
   for (let round = 0; round < ROUNDS; round++) {
-    capacity = overlapOf(capacity, sumOf(used, free), ratioOf(used, share), ratioOf(free, restOf(share)));
+    capacity = overlapOf(capacity, totalOf(used, free), ratioOf(used, share), ratioOf(free, restOf(share)));
     share = overlapOf(share, ratioOf(used, capacity), restOf(ratioOf(free, capacity)));
   }
   if (capacity.least > capacity.most || share.least > share.most) return undefined;
@@ -43,7 +43,7 @@ function overlapOf(...ranges: readonly Range[]): Range {
   return { least: Math.max(...ranges.map(({ least }) => least)), most: Math.min(...ranges.map(({ most }) => most)) };
 }
 
-function sumOf(a: Range, b: Range): Range {
+function totalOf(a: Range, b: Range): Range {
   return { least: a.least + b.least, most: a.most + b.most };
 }
 

@@ -100,7 +100,7 @@ function rulesOf(cluster: ListedCluster): readonly Rule[] {
     case 'largest-partitions':
       return [() => tooFewNodes ?? placeLargestPartitions(cluster, balancing.zoneRedundancy)];
     case 'weight-then-spread':
-      return [() => tooFewNodes ?? placeByWeightThenSpread(cluster, balancing.overload)];
+      return [() => tooFewNodes ?? placeByWeightThenSpread(cluster, balancing)];
     case 'even-counts':
       return [(bytes) => ({ ...placeEvenCounts(cluster, balancing, bytes), ...tooFewNodes })];
     case 'random-blocks':

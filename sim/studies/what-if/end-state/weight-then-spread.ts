@@ -1,5 +1,6 @@
-import { sumOf } from '../../../collections.ts';
+import { groupBy, sumOf } from '../../../collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
+import type { Balancing } from '../../../topology/systems.ts';
 import {
   type ListedCluster,
   type ListedMember,
@@ -13,9 +14,14 @@ import { type DiskShares, EPSILON, lowestEnough, waterFill } from './water-fill.
  * Swift's rule: shares by weight, shifted towards an even spread as far as the overload allows. Source: the replica
  * plan of `RingBuilder` in Swift 2.30.
  */
-export function placeByWeightThenSpread(cluster: ListedCluster, overload: number): PlacementOutcome {
+export function placeByWeightThenSpread(
+  cluster: ListedCluster,
+  { overload, keepsHostsApart }: Extract<Balancing, { kind: 'weight-then-spread' }>,
+): PlacementOutcome {
   const partitions = partitionsOf(cluster);
   const tree = remainingTree(cluster);
+  const hosts = [...groupBy(tree.disks, ({ host }) => host).values()];
+  if (keepsHostsApart && hosts.length < cluster.code.width) return placeOneCopyOnEach(hosts, cluster);
   const weighted = waterFill(tree, cluster.replicas, {
     claimOf: ({ weight }) => ({ weight, keeps: 0, room: partitions }),
     ceilingOf: () => Infinity,
@@ -25,6 +31,25 @@ export function placeByWeightThenSpread(cluster: ListedCluster, overload: number
   const neededOverload = shifts.reduce((most, { share, shift }) => Math.max(most, shift / share), 0);
   const way = neededOverload > overload ? overload / neededOverload : 1;
   return { shares: new Map(shifts.map(({ disk, share, shift }) => [disk, share + way * shift])) };
+}
+
+/** The copies for which no host is left stay on the members that leave. */
+function placeOneCopyOnEach(hosts: readonly (readonly ListedMember[])[], cluster: ListedCluster): PlacementOutcome {
+  const partitions = partitionsOf(cluster);
+  const leaving = cluster.members.filter(({ targetState }) => targetState !== 'stays');
+  const divide = (amount: number, members: readonly ListedMember[], by: 'weight' | 'held') => {
+    const whole = sumOf(members, (member) => member[by]);
+    return members.map(
+      (member) => [member, whole > 0 ? (amount * member[by]) / whole : amount / members.length] as const,
+    );
+  };
+  return {
+    shares: new Map([
+      ...hosts.flatMap((own) => divide(partitions, own, 'weight')),
+      ...divide(cluster.replicas - hosts.length * partitions, leaving, 'held'),
+    ]),
+    refusal: { tooFew: 'hosts', found: hosts.length, needed: cluster.code.width },
+  };
 }
 
 /** Divides an amount by weight, while each domain has its even number of copies, rounded up or down. */

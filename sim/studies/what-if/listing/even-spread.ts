@@ -1,9 +1,12 @@
 import { quantile } from 'simple-statistics';
 import { parseCode } from '../../../algorithms/codes/code.ts';
 import { itemAt, sumOf } from '../../../collections.ts';
+import { type Notice, notice } from '../../../notices/notice.ts';
+import { bytesLacking, levelsKeptApart } from '../../../topology/ceph/failure-domains.ts';
 import { type Device, storedOn } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
-import { SYSTEMS } from '../../../topology/systems.ts';
+import { stateOf } from '../../../topology/state.ts';
+import { type Level, SYSTEMS } from '../../../topology/systems.ts';
 import { resolveChanges } from '../listed-changes.ts';
 import type { WhatIfQuestion } from '../question.ts';
 
@@ -12,25 +15,62 @@ const MAX_BALANCED_GAP = 0.4;
 /** A disk with less than this share of the usual data for its weight is still filling. */
 const MAX_FILLING_SHARE = 0.5;
 
+/** Drops the levels of Ceph's tree that its used bytes show not to be kept apart. */
+export function withProvenLevels(topology: Topology, question: WhatIfQuestion): Topology {
+  const { system, devices, notices } = topology;
+  if (system.name !== SYSTEMS.ceph.name) return topology;
+  const copies = copiesOf(topology, question);
+  const levels = levelsKeptApart(devices, copies);
+  const level = system.levels.find((each) => !levels.includes(each));
+  if (level === undefined) return topology;
+  const found = notice('level-not-kept-apart', 'decisive', { level, copies });
+  return { ...topology, system: { ...system, levels }, notices: [...notices, found] };
+}
+
 /**
  * Gives Ceph's tree the rule of Ceph's balancer, if its disks show that one is at work: an even spread by weight within
- * the failure domains. At best, that also holds where disks are still filling, whatever the others show.
+ * the failure domains. At best, that also holds where disks are still filling, whatever the others show. The rule also
+ * answers if too few hosts remain, where a long run would put two copies on one.
  */
 export function withEvenSpread(topology: Topology, question: WhatIfQuestion, isAtBest: boolean): Topology {
-  const { system, devices, settings } = topology;
+  const { system, devices } = topology;
+  if (system.name !== SYSTEMS.ceph.name) return topology;
   const serving = devices.filter(({ targetState }) => targetState === undefined);
   const pgs = sumOf(serving, ({ assigned = 0 }) => assigned);
   const pgBytes = sumOf(serving, storedOn) / pgs;
-  if (system.name !== SYSTEMS.ceph.name || question.stored !== undefined || pgs === 0 || pgBytes === 0) return topology;
-  const copies = parseCode(question.code ?? settings.replication ?? '')?.width ?? 3;
-  const isEven = isBalanced(serving, pgs) || (isAtBest && isFilling(serving));
-  if (!isEven || remainingHosts(topology, question) < copies) return topology;
+  const isMeasured = question.stored === undefined && pgs > 0 && pgBytes > 0;
+  const isEven = isMeasured && (isBalanced(serving, pgs) || (isAtBest && isFilling(serving)));
+  const copies = copiesOf(topology, question);
+  const { listed, remaining } = countDomains('host', topology, question);
+  if (!(remaining < copies ? listed >= copies : isEven)) return topology;
+  // Disks that were removed from the tree may not be rebuilt yet.
+  const lacking = isEven ? Math.round(bytesLacking(devices, system.levels, copies) / pgBytes) : 0;
+  const missing = { copies: lacking, mostOfOne: 1 };
   return {
     ...topology,
-    system: { ...system, balancing: { kind: 'weight-then-spread', overload: Infinity } },
+    ...(lacking > 0 && { state: stateOf(devices, { devices, gone: topology.state?.gone ?? [], missing }) }),
+    system: { ...system, balancing: { kind: 'weight-then-spread', overload: Infinity, keepsHostsApart: true } },
     // The PGs of different pools differ in size, and a disk that is down lists none.
-    devices: devices.map((device) => ({ ...device, assigned: Math.round(storedOn(device) / pgBytes) })),
+    devices: devices.map((device) => ({
+      ...device,
+      assigned: isMeasured ? Math.round(storedOn(device) / pgBytes) : 0,
+    })),
   };
+}
+
+/** What an even spread assumes. The tree does not show whether the CRUSH rule keeps racks or zones apart. */
+export function evenSpreadNotices(topology: Topology, question: WhatIfQuestion, copies: number): readonly Notice[] {
+  const shortLevels = topology.system.levels.flatMap((level) => {
+    const { listed, remaining } = countDomains(level, topology, question);
+    return listed >= copies && remaining < copies
+      ? notice('domains-short', 'decisive', { level, remaining, copies })
+      : [];
+  });
+  return [...shortLevels.slice(0, 1), notice('evenly-spread', 'decisive', {})];
+}
+
+function copiesOf({ settings }: Topology, { code }: WhatIfQuestion): number {
+  return parseCode(code ?? settings.replication ?? '')?.width ?? 3;
 }
 
 /** Compares neighbours in the listing, since a repair or a new host shifts whole groups of disks. */
@@ -50,8 +90,9 @@ function bytesPerWeight(disk: Device): number {
   return storedOn(disk) / disk.weight;
 }
 
-function remainingHosts(topology: Topology, question: WhatIfQuestion): number {
+function countDomains(level: Level, topology: Topology, question: WhatIfQuestion) {
   const { devices, factors, lostDevices } = resolveChanges(topology.devices, question, topology);
   const remaining = devices.filter((disk) => factors.get(disk) !== 0 && !lostDevices.has(disk));
-  return new Set(remaining.map(({ host }) => host)).size;
+  const countOf = (disks: readonly Device[]) => new Set(disks.map((disk) => disk[level])).size;
+  return { listed: countOf(topology.devices), remaining: countOf(remaining) };
 }

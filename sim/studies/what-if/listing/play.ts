@@ -155,7 +155,7 @@ function outcomeOf(
   const bytesToMove = Math.round(run.copies.writtenBytes);
   const totals = { shardsToMove: Math.round(bytesToMove / assumed.replicaBytes), bytesToMove };
   const disks = fillsOf(run, summary, changes.remaining, fillLimitOf(run, topology));
-  const health = healthOf(run, changes);
+  const health = healthOf(run, changes, summary);
   const isEstimate = topology.system.name !== SYSTEMS.evenkeel.name;
   const played = fitOf(disks, health);
   const fit = isEstimate ? withRoomByDomain(played, disks, changes, run, topology) : played;
@@ -254,7 +254,11 @@ function fillsOf(
   });
 }
 
-function healthOf({ start, metadata: { state } }: LongRun, { lost, remaining }: Changes): Health {
+function healthOf(
+  { start, metadata: { state } }: LongRun,
+  { lost, remaining }: Changes,
+  { obstacle }: LongRunRecord,
+): Health {
   const { dataShards, replication, writeQuorum } = start.settings;
   const alive = state.partitions
     .map(({ number, replicas }) => ({
@@ -262,11 +266,13 @@ function healthOf({ start, metadata: { state } }: LongRun, { lost, remaining }: 
       left: start.owners[number]?.filter((id) => !lost.has(id)).length ?? 0,
     }))
     .filter(({ left }) => left >= dataShards);
+  const stranded = alive.filter(({ replicas }) => replicas.some((id) => !remaining.has(id)));
   return {
     degraded: alive.filter(({ left }) => left < replication).length,
     inactive: alive.filter(({ left }) => left < writeQuorum).length,
     lost: state.partitions.length - alive.length,
-    unplaced: alive.filter(({ replicas }) => replicas.some((id) => !remaining.has(id))).length,
+    // A shard that waits for room has a place, as in Ceph's mapping.
+    unplaced: obstacle?.kind === 'space' ? 0 : stranded.length,
   };
 }
 

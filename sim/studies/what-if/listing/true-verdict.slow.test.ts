@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { groupBy, sumOf } from '../../../collections.ts';
+import type { WhatIf } from '../result.ts';
 import { ask } from '../testdata/ask-listing.ts';
 import { catAllocation, cephTree, type Drawn, dfsReport, disksOf, drawnClusters } from '../testdata/drawn-clusters.ts';
+import { headlineAndReason } from '../words/headline.ts';
 import { describeUndecided } from '../words/undecided.ts';
 
 const MARGIN = 0.03;
@@ -18,6 +21,15 @@ function endsOfTwins(drawn: Drawn): number[] {
   });
 }
 
+/** Evenly spread, such a host holds one whole copy. CRUSH gives it less, so its bytes do not bound a real cluster's. */
+function hasLargeHost(drawn: Drawn): boolean {
+  const all = disksOf(drawn);
+  const sizeOf = (disks: typeof all) => sumOf(disks, ({ size }) => size);
+  const hasOne = (disks: typeof all) =>
+    [...groupBy(disks, ({ host }) => host).values()].some((own) => 3 * sizeOf(own) > sizeOf(disks));
+  return drawn.factors.some((factor) => factor > 1) && [all, all.filter(({ state }) => state === 'in')].some(hasOne);
+}
+
 it.each([
   ['Ceph', cephTree],
   ['Elasticsearch', catAllocation],
@@ -25,7 +37,8 @@ it.each([
 ])('a listing of %s gets the true verdict at any point of a repair, drain or fill', async (store, print) => {
   const seen = new Set<boolean | null>();
   const property = fc.asyncProperty(drawnClusters, async (any) => {
-    const drawn = store === 'Ceph' ? any : { ...any, disksPerHost: 1 };
+    // Only Ceph fills disks by their size.
+    const drawn = store === 'Ceph' ? any : { ...any, disksPerHost: 1, factors: [] };
     const disks = disksOf(drawn);
     fc.pre(disks.every(({ used, before, size }) => Math.max(used, before) < 0.97 * size));
     // For Elasticsearch, the verdict is whether shards find a place, so some must need one.
@@ -46,6 +59,7 @@ it.each([
       return;
     }
     const ends = store === 'Ceph' ? endsOfTwins(drawn) : [drawn.endFill];
+    if (hasLargeHost(drawn)) return;
     expect(Math.min(...ends)).toBeLessThan(limit + MARGIN);
     expect(Math.max(...ends)).toBeGreaterThan(limit - MARGIN);
     expect(result.undecided?.map((each) => describeUndecided(each, result).why).join()).toMatch(/ceph status|fsck/);
@@ -55,6 +69,11 @@ it.each([
 });
 
 const disk = (host: number, used: number) => ({ host, size: 1, used, before: used, state: 'in' }) as const;
+const growth = { share: 0.01, days: 30 };
+/** Begins a new rack at each of these hosts. */
+const inRacks = (tree: string, firstHosts: string) =>
+  tree.replaceAll(new RegExp(`.* host n([${firstHosts}])`, 'g'), '-2$1 2.00000 - - - - - rack r$1\n$&');
+const kindsOf = ({ notices }: WhatIf) => notices.map(({ kind }) => kind);
 
 it('answers for the device class that fares worst', async () => {
   const disks = [0, 1, 2, 3].flatMap((host) => [disk(host, 0.4), disk(host, 0.4), disk(host, 0.72)]);
@@ -63,8 +82,14 @@ it('answers for the device class that fares worst', async () => {
     fits: false,
     fullest: { percent: expect.closeTo(96, -0.5) },
   });
+  expect(kindsOf(await ask(tree, { lose: ['n0'] }))).not.toContain('classes-at-risk');
   expect(await ask(tree, { lose: ['n0'], class: 'hdd' })).toMatchObject({ fits: true });
   expect(await ask(tree, { lose: ['osd.0'] })).toMatchObject({ fits: true });
+  expect(await ask(tree, { drain: ['n0', 'osd.3'] })).toMatchObject({ fits: false });
+  expect(await ask(tree, { reweight: [{ target: 'host:n0', factor: 0 }] })).toMatchObject({ fits: false });
+  expect((await ask(tree, { growth })).growth?.percent).toBeCloseTo(72, 0);
+  const withOneSsd = cephTree(disks).replace(/hdd(?=.* 72\.00)/, 'ssd');
+  await expect(ask(withOneSsd, { lose: ['n0'] })).rejects.toThrow('leaves no disk of the class ssd in service');
 });
 
 it('takes no balancer for granted where the disks are as uneven as CRUSH leaves them', async () => {
@@ -75,4 +100,102 @@ it('takes no balancer for granted where the disks are as uneven as CRUSH leaves 
     undecided: [{ about: 'backfill', leastPercent: expect.closeTo(68, -0.5) }],
     listing: { hasCapacities: true },
   });
+});
+
+it('calls it an estimate if moves stop at uneven disks whose mean would fit', async () => {
+  const tree = cephTree(
+    [0.78, 0.62, 0.76, 0.64, 0.63, 0.77, 0.66, 0.75, 0.62, 0.77].map((used, i) => disk(i >> 1, used)),
+  );
+  const question = { cluster: '', drain: ['n1'], backfillRate: [6e7, 6e7] } as const;
+  const { cluster, ...change } = question;
+  expect(headlineAndReason(await ask(tree, change), question).headline).toMatch(/may not fit: it stops/);
+});
+
+it.each([
+  ['even', [0.3, 0.3], {}],
+  ['uneven', [0.2, 0.4], {}],
+  ['stated', [0.1, 0.1], { stored: '30%' }],
+])('never puts two of Ceph’s copies on one of too few hosts: %s fills', async (_, fills, stated) => {
+  const tree = cephTree([0, 1, 2].flatMap((host) => fills.map((used) => disk(host, used))));
+  const result = await ask(tree, { lose: ['n2'], drain: ['osd.0'], ...stated });
+  expect(result).toMatchObject({
+    fits: false,
+    refusal: { tooFew: 'hosts', found: 2, needed: 3 },
+    fullest: { name: 'osd.1', percent: expect.closeTo(60, -0.5) },
+  });
+  expect(headlineAndReason(result, { cluster: '' }).headline).toMatch(/3 copies need as many hosts, with 2 left/);
+  expect(await ask(tree, { lose: ['n2'], code: '2', ...stated })).toMatchObject({ fits: true });
+});
+
+it('says that the racks which remain may be too few', async () => {
+  const tree = inRacks(cephTree([0, 1, 2, 3, 4, 5].map((host) => disk(host, 0.3))), '024');
+  expect((await ask(tree, { lose: ['r0'] })).notices).toContainEqual(
+    expect.objectContaining({ kind: 'domains-short', facts: { level: 'rack', remaining: 2, copies: 3 } }),
+  );
+  expect(kindsOf(await ask(tree, { lose: ['n0'] }))).not.toContain('domains-short');
+});
+
+it('forecasts no repair for the loss of one of three hosts', async () => {
+  const tree = cephTree([0, 0, 1, 1, 2, 2].map((host) => disk(host, 0.3)));
+  expect((await ask(tree, { growth })).growth?.hostLoss).toMatchObject({ isUnplaced: true, days: 0 });
+});
+
+it('forecasts growth for both ends of a rebuild that the tree does not show', async () => {
+  const tree = cephTree([...[0, 1, 2, 3].map((host) => disk(host, 0.6)), { ...disk(4, 0.6), state: 'out' }]);
+  const daysFrom = (fill: number) => expect.closeTo((30 * Math.log(0.9 / fill)) / Math.log(1.01), -1.8);
+  const result = await ask(tree, { growth });
+  expect(result.growth?.daysToLimit).toEqual(daysFrom(0.6));
+  expect(result.notices.find(({ kind }) => kind === 'sooner-unless-rebuilt')?.facts).toEqual({ days: daysFrom(0.75) });
+});
+
+it.each([
+  ['three', '036', 0],
+  ['two', '06', 0],
+  ['three unevenly filled', '036', 0.05],
+])('ignores %s racks whose bytes show that the rule does not keep them apart', async (_, firstHosts, gap) => {
+  const disks = [0, 1, 2, 3, 4, 5, 6].flatMap((host) => [disk(host, 0.5 - gap), disk(host, 0.5 + gap)]);
+  const tree = inRacks(cephTree([...disks, { ...disk(6, 0), state: 'out' }]), firstHosts);
+  const result = await ask(tree, { lose: ['osd.0'], backfillRate: [6e7, 6e7] });
+  expect(result.fits).toBe(true);
+  expect(result.fullest.percent).toBeLessThan(56 + 200 * gap);
+  expect(kindsOf(result)).toContain('level-not-kept-apart');
+});
+
+it('finds what one of three hosts lacks, whether its disk is out or purged', async () => {
+  const disks = [0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2].map((host) => disk(host, 0.72));
+  const end = { fits: false, fullest: { percent: expect.closeTo(96, -0.5) } };
+  expect(await ask(cephTree(disks), { drain: ['osd.0'] })).toMatchObject(end);
+  const result = await ask(cephTree([...disks, { ...disk(2, 0), state: 'out' }]));
+  expect(result).toMatchObject(end);
+  expect(headlineAndReason(result, { cluster: '' }).lines.at(-1)?.text).toBe(
+    'in the listing, osd.11 is out, and not yet rebuilt',
+  );
+});
+
+it.each([
+  ['1tb 1.5tb', null],
+  ['1.1tb 1.5tb', null],
+  ['1tb 2tb', true],
+  ['1.3tb 1.5tb', false],
+])(
+  'gives a verdict on the bare sizes %s only if the digits that were cut off cannot change it',
+  async (sizes, fits) => {
+    const rows = [0, 1, 2, 3, 4].map((node) => `300 ${sizes} n${node}`);
+    const result = await ask(['shards disk.used disk.total node', ...rows].join('\n'), { lose: ['n0'] });
+    expect(result.fits).toBe(fits);
+    expect(result.undecided?.map((each) => describeUndecided(each, result).why)).toEqual(
+      fits === null ? [expect.stringContaining('bytes=b')] : undefined,
+    );
+  },
+);
+
+it('tells a node that has just died from the bytes of leaving nodes in HDFS’s summary', async () => {
+  const reportWith = (last: 'down' | 'out') => {
+    const states = ['in', 'in', 'in', 'in', 'draining', 'draining', last] as const;
+    return dfsReport(states.map((state, host) => ({ ...disk(host, 0.6), state }))).replaceAll(/^Num of.*/gm, '');
+  };
+  const downIn = async (report: string) => (await ask(report)).listedState?.down;
+  expect(await downIn(reportWith('out'))).toEqual([]);
+  expect(await downIn(reportWith('down'))).toEqual(['n6']);
+  expect(await downIn(reportWith('down').replace(/\d+/, String(5 * 2 ** 40)))).toEqual(['n6']);
 });

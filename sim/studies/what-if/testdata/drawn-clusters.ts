@@ -20,6 +20,8 @@ export const drawnClusters = fc.noBias(
     hosts: fc.integer({ min: 3, max: 9 }),
     disksPerHost: fc.integer({ min: 2, max: 5 }),
     size: fc.integer({ min: 90, max: 400 }).map((size) => size / 100),
+    /** The disks of the first hosts are this many times as large. */
+    factors: fc.array(fc.constantFrom(1, 1, 1.5, 2, 3), { maxLength: 9 }),
     change: fc.constantFrom('none', 'down', 'out', 'draining', 'filling'),
     changed: fc.integer({ min: 1, max: 5 }),
     progress: fc.oneof(fc.constantFrom(0, 100), fc.nat(100)).map((percent) => percent / 100),
@@ -31,31 +33,37 @@ export const drawnClusters = fc.noBias(
 export type Drawn = typeof drawnClusters extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** Each disk's share of one copy of the data, if it is spread by weight and no host has two copies. */
-function evenShares(hostOfDisks: readonly (number | undefined)[]): number[] {
-  const sizeOf = (host: number) => hostOfDisks.filter((each) => each === host).length;
+function evenShares(hostOfDisks: readonly (number | undefined)[], weightOn: (host: number) => number): number[] {
+  const sizeOf = (host: number) => hostOfDisks.filter((each) => each === host).length * weightOn(host);
   const hosts = [...new Set(hostOfDisks)].filter((host) => host !== undefined).sort((a, b) => sizeOf(b) - sizeOf(a));
   const shares = new Map<number | undefined, number>();
   let left = COPIES;
   for (const [i, host] of hosts.entries()) {
     const share = Math.min(1, (left * sizeOf(host)) / sumOf(hosts.slice(i), sizeOf));
-    shares.set(host, share / sizeOf(host));
+    shares.set(host, (share * weightOn(host)) / sizeOf(host));
     left -= share;
   }
   return hostOfDisks.map((host) => (hosts.length < COPIES ? Number.NaN : (shares.get(host) ?? 0)));
 }
 
 /** The disks of a cluster whose fullest ends at `endFill`. The change hits its last disks, and the loss its host 0. */
-export function disksOf({ hosts, disksPerHost, size, change, changed, progress, endFill, losesHost }: Drawn): Disk[] {
+export function disksOf(drawn: Drawn): Disk[] {
+  const { hosts, disksPerHost, factors, change, changed, progress, endFill, losesHost } = drawn;
+  const sizeOn = (host: number) => drawn.size * (factors[host] ?? 1);
   const all = Array.from({ length: hosts * disksPerHost }, (_, i) => Math.floor(i / disksPerHost));
   const isHit = (i: number) => change !== 'none' && i >= all.length - Math.min(changed, disksPerHost);
   const others = all.map((host, i) => (isHit(i) ? undefined : host));
   const [from, to] = change === 'filling' ? [others, all] : [all, others];
-  const last = evenShares(to.map((host) => (losesHost && host === 0 ? undefined : host)));
-  const copy = (endFill * size) / Math.max(...last);
+  const last = evenShares(
+    to.map((host) => (losesHost && host === 0 ? undefined : host)),
+    sizeOn,
+  );
+  const copy = endFill / Math.max(...all.map((host, i) => Number(last[i]) / sizeOn(host)));
   const done = change === 'down' ? 0 : progress;
   return all.map((host, i) => {
-    const before = copy * Number(evenShares(from)[i]);
-    const used = before + done * (copy * Number(evenShares(to)[i]) - before);
+    const before = copy * Number(evenShares(from, sizeOn)[i]);
+    const used = before + done * (copy * Number(evenShares(to, sizeOn)[i]) - before);
+    const size = sizeOn(host);
     return { host, size, before, used, state: isHit(i) && change !== 'filling' && change !== 'none' ? change : 'in' };
   });
 }
@@ -65,12 +73,13 @@ const isUp = ({ state }: Disk) => state === 'in' || state === 'draining';
 export function cephTree(disks: readonly Disk[]): string {
   const sizeText = (tib: number) => (tib < 1 ? `${(1024 * tib).toFixed(0)} GiB` : `${tib.toFixed(1)} TiB`);
   const weightOf = (some: readonly Disk[]) => sumOf(some, ({ size }) => size).toFixed(5);
+  const smallest = Math.min(...disks.map(({ size }) => size));
   const rows = disks.flatMap((disk, i) => {
     const { host, size, used, state } = disk;
     const own = disks.filter((each) => each.host === host);
     const usage =
       state === 'in' ? `${sizeText(size)} ${sizeText(used)} ${((100 * used) / size).toFixed(2)}` : '0 B 0 B 0';
-    const status = isUp(disk) ? `${Math.round((130 * used) / size)} up` : '0 down';
+    const status = isUp(disk) ? `${Math.round((130 * used) / smallest)} up` : '0 down';
     return [
       ...(own[0] === disk ? [`${-2 - host} ${weightOf(own)} - - - - - host n${host}`] : []),
       `${i} hdd ${weightOf([disk])} ${state === 'in' || state === 'down' ? 1 : 0} ${usage} ${status} osd.${i}`,

@@ -259,13 +259,15 @@ function describeRefusal(refusal: PlacementFailure): string {
   const { tooFew, found, needed } = refusal;
   return tooFew === 'zones'
     ? `the zone redundancy is ${needed}, with ${countWithNoun(found, 'zone')} left`
-    : `${needed} copies need as many disks, with ${found} left`;
+    : `${needed} copies need as many ${tooFew === 'hosts' ? 'hosts' : 'disks'}, with ${found} left`;
 }
 
 function describeRemedy(result: WhatIf, question: WhatIfQuestion): string {
   const { disksOverLimit, bytesOverLimit, bytesMissing, health, unfinished, balanceFits, listing } = result;
   if (result.refusal?.tooFew === 'zones')
     return `${listing?.system} refuses such a layout: add a node in another zone, or lower the zone redundancy`;
+  if (result.refusal?.tooFew === 'hosts')
+    return 'add a host: with a CRUSH rule that keeps hosts apart, the PGs wait until then';
   if (result.isEstimate && !result.fullestRange && bytesMissing > 0)
     return `add disks: with the shards kept in different failure domains, the data passes ${listing?.limitName}`;
   if (unfinished) return uncapitalised(unfinished.why);

@@ -17,9 +17,17 @@ export function describeListedState(result: WhatIf): readonly Line[] {
     names.length === 0 ? [] : [`${formatShortList(names.map((name) => shorten(name)))} ${be(names.length)} ${what}`];
   const isCeph = result.listing?.system === SYSTEMS.ceph.name;
   const others = staying.map(({ name, state }) => `${name} (${state})`);
+  const rebuilt = gone.filter((name) => !down.includes(name));
   const parts = [
-    ...about(down, 'down, and taken not to return'),
-    ...about(gone, isCeph ? 'out, and taken not to return' : 'dead or decommissioned, and taken not to return'),
+    ...about(
+      down.filter((name) => !gone.includes(name)),
+      'down, and taken not to return',
+    ),
+    ...about(
+      down.filter((name) => gone.includes(name)),
+      'out, and not yet rebuilt',
+    ),
+    ...about(rebuilt, isCeph ? 'out, and taken not to return' : 'dead or decommissioned, and taken not to return'),
     ...about(leaving, 'leaving, and counted as drained'),
     ...about(joining, 'joining, and counted as new'),
     ...about(others, 'taken to stay in service'),
@@ -31,7 +39,7 @@ export function describeListedState(result: WhatIf): readonly Line[] {
   const lost = `${formatPartitionCount(lostPartitions, result)} ${be(lostPartitions)} listed as lost already`;
   return [
     ...(lostPartitions > 0 ? [line('alarm', lost)] : []),
-    ...(isCeph && gone.length > 0 && !result.undecided?.some(({ about }) => about === 'recovery')
+    ...(isCeph && rebuilt.length > 0 && !result.undecided?.some(({ about }) => about === 'recovery')
       ? [line('doubt', UNSEEN_RECOVERY)]
       : []),
     ...(sentShare ? [line('doubt', describeProgress(sentShare))] : []),

@@ -59,6 +59,13 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
           (undecided.mostPercent === null ? '' : `: a disk then ends at ${formatFill(undecided.mostPercent)}`) +
           ' (they are rebuilt if ceph status shows no degraded PGs)',
       };
+    case 'sizes':
+      return {
+        question: 'whether the data fits',
+        why:
+          `with the digits that were cut off, the fullest disk may end at ${formatFill(undecided.otherPercent)} ` +
+          '(_cat/allocation?v&bytes=b is exact)',
+      };
     case 'weights':
       return {
         question: 'what moves',

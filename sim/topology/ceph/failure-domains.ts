@@ -1,0 +1,41 @@
+import { sumOf } from '../../collections.ts';
+import { type Device, storedOn } from '../device.ts';
+import { domainTree } from '../domains.ts';
+import { type Level, SYSTEMS } from '../systems.ts';
+
+/** Used bytes include Ceph's own overhead, so a domain may seem to hold this share more than its copies. */
+const OVERHEAD = 0.05;
+
+/**
+ * The levels that the CRUSH rule may keep apart. The tree does not show the rule, but a rack or zone that holds more
+ * than its copies disproves it. Hosts are Ceph's default, and always count.
+ *
+ * @param mostOn - The most that a disk may have held, if it reports nothing.
+ */
+export function levelsKeptApart(disks: readonly Device[], copies: number, mostOn = storedOn): readonly Level[] {
+  const oneCopy = sumOf(disks, mostOn) / copies;
+  return SYSTEMS.ceph.levels.filter((level, depth, all) => {
+    const domains = domainsAt(disks, all.slice(0, depth + 1));
+    const most = (1 + OVERHEAD) * Math.ceil(copies / domains.length) * oneCopy;
+    return level === 'host' || domains.every((own) => sumOf(own, storedOn) <= most);
+  });
+}
+
+/** The domains of the first of these levels that has one for each copy, or else those of the last. */
+export function widestDomains(disks: readonly Device[], levels: readonly Level[], copies: number) {
+  const byLevel = levels.map((_, depth) => domainsAt(disks, levels.slice(0, depth + 1)));
+  return byLevel.find(({ length }) => length >= copies) ?? domainsAt(disks, levels);
+}
+
+/** With one domain for each copy, all should hold as much as the fullest. This gives the bytes that the others lack. */
+export function bytesLacking(disks: readonly Device[], levels: readonly Level[], copies: number): number {
+  const held = widestDomains(disks, levels, copies).map((own) => sumOf(own, storedOn));
+  const whole = Math.max(...held);
+  return held.length === copies ? sumOf(held, (bytes) => (whole > (1 + OVERHEAD) * bytes ? whole - bytes : 0)) : 0;
+}
+
+function domainsAt(disks: readonly Device[], path: readonly Level[]): readonly (readonly Device[])[] {
+  let domains = [domainTree(disks, path, 1)];
+  for (const _ of path) domains = domains.flatMap(({ children }) => children);
+  return domains.map((domain) => domain.disks);
+}
