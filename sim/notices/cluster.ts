@@ -20,6 +20,7 @@ export type RuleFacts = {
   'evenly-spread': Record<never, never>;
   'domains-short': { level: string; remaining: number; copies: number };
   'level-not-kept-apart': { level: string; copies: number };
+  'level-assumed-apart': { level: string };
   'worst-class': { name: string };
   'large-node': { bytes: number };
   'store-rule': { system: string; source: string | null } & StoreRule;

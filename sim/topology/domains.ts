@@ -25,3 +25,13 @@ export function domainTree<Disk extends Placed>(
   const groups = [...groupBy(disks, (disk) => disk[level]).values()];
   return { disks, children: groups.map((group) => domainTree(group, deeper, evenCopies / groups.length)), evenCopies };
 }
+
+/** The disks of each domain at the last of these levels. */
+export function domainsAt<Disk extends Placed>(
+  disks: readonly Disk[],
+  path: readonly Level[],
+): readonly (readonly Disk[])[] {
+  let domains = [domainTree(disks, path, 1)];
+  for (const _ of path) domains = domains.flatMap(({ children }) => children);
+  return domains.map((domain) => domain.disks);
+}

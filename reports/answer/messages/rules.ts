@@ -17,6 +17,9 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
   'level-not-kept-apart': ({ level, copies }) =>
     `One ${level} holds more data than it could if the CRUSH rule kept ${level}s apart, so the figures ignore ` +
     `${level}s. If a PG does not have ${copies} shards, set --code`,
+  'level-assumed-apart': ({ level }) =>
+    `This assumes that the CRUSH rule keeps ${level}s apart. With Ceph’s default, which keeps only hosts apart, ` +
+    'this loss may stop writes or destroy data: see ceph osd crush rule dump',
   'worst-class': ({ name }) =>
     `This answer is for class ${formatName(name)}, which fares worst; --class selects another`,
   'large-node': ({ bytes }) =>

@@ -1,6 +1,6 @@
 import { sumOf } from '../../collections.ts';
 import { type Device, storedOn } from '../device.ts';
-import { domainTree } from '../domains.ts';
+import { domainsAt } from '../domains.ts';
 import { type Level, SYSTEMS } from '../systems.ts';
 
 /** Used bytes include Ceph's own overhead, so a domain may seem to hold this share more than its copies. */
@@ -32,10 +32,4 @@ export function bytesLacking(disks: readonly Device[], levels: readonly Level[],
   const held = widestDomains(disks, levels, copies).map((own) => sumOf(own, storedOn));
   const whole = Math.max(...held);
   return held.length === copies ? sumOf(held, (bytes) => (whole > (1 + OVERHEAD) * bytes ? whole - bytes : 0)) : 0;
-}
-
-function domainsAt(disks: readonly Device[], path: readonly Level[]): readonly (readonly Device[])[] {
-  let domains = [domainTree(disks, path, 1)];
-  for (const _ of path) domains = domains.flatMap(({ children }) => children);
-  return domains.map((domain) => domain.disks);
 }

@@ -1,5 +1,5 @@
 import { sumOf } from '../../collections.ts';
-import type { Placed } from '../domains.ts';
+import { domainsAt, type Placed } from '../domains.ts';
 import type { Level } from '../systems.ts';
 import { type ListedOwnership, racksOf, withData } from './holders.ts';
 
@@ -18,10 +18,15 @@ export const PLANNED_COPIES: CopyBounds = {
   of: (_, mean) => ({ least: Math.floor(mean + ROUNDING), most: Math.ceil(mean - ROUNDING) }),
 };
 
-/** Elasticsearch's allocation awareness lets a zone have its even number of copies, rounded up. */
+/**
+ * Elasticsearch's allocation awareness, like a CRUSH rule, lets a domain have its even number of copies, rounded up.
+ */
 export function awareness({ holders, width }: ListedOwnership, levels: readonly Level[]): CopyBounds {
-  const zones = new Set(withData(holders).map(({ zone }) => zone)).size;
-  return { of: (level) => (levels.includes(level) ? upTo(Math.ceil(width / zones), zones, width) : undefined) };
+  const bounds = levels.map((_, depth) => {
+    const { length } = domainsAt(withData(holders), levels.slice(0, depth + 1));
+    return upTo(Math.ceil(width / length), length, width);
+  });
+  return { of: (level) => bounds[levels.indexOf(level)] };
 }
 
 /**

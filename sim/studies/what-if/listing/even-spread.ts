@@ -1,6 +1,7 @@
 import { quantile } from 'simple-statistics';
 import { parseCode } from '../../../algorithms/codes/code.ts';
 import { itemAt, sumOf } from '../../../collections.ts';
+import { noticeIf } from '../../../input/notices.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
 import { bytesLacking, levelsKeptApart } from '../../../topology/ceph/failure-domains.ts';
 import { type Device, storedOn } from '../../../topology/device.ts';
@@ -60,13 +61,17 @@ export function withEvenSpread(topology: Topology, question: WhatIfQuestion, isA
 
 /** What an even spread assumes. The tree does not show whether the CRUSH rule keeps racks or zones apart. */
 export function evenSpreadNotices(topology: Topology, question: WhatIfQuestion, copies: number): readonly Notice[] {
-  const shortLevels = topology.system.levels.flatMap((level) => {
+  const { lostDevices } = resolveChanges(topology.devices, question, topology);
+  const lostHosts = new Set(Array.from(lostDevices, ({ host }) => host));
+  const ofLevels = topology.system.levels.flatMap((level): Notice[] => {
     const { listed, remaining } = countDomains(level, topology, question);
-    return listed >= copies && remaining < copies
-      ? notice('domains-short', 'decisive', { level, remaining, copies })
-      : [];
+    if (level === 'host' || listed < 2) return [];
+    return [
+      ...noticeIf(lostHosts.size > 1, 'level-assumed-apart', { level }),
+      ...noticeIf(listed >= copies && remaining < copies, 'domains-short', { level, remaining, copies }),
+    ];
   });
-  return [...shortLevels.slice(0, 1), notice('evenly-spread', 'decisive', {})];
+  return [...ofLevels, notice('evenly-spread', 'decisive', {})];
 }
 
 function copiesOf({ settings }: Topology, { code }: WhatIfQuestion): number {

@@ -127,12 +127,26 @@ it.each([
   expect(await ask(tree, { lose: ['n2'], code: '2', ...stated })).toMatchObject({ fits: true });
 });
 
+it.each(['n0', 'r0'])('stops no writes on the loss of %s, although it holds a little over a third', async (lost) => {
+  const hosts = lost === 'n0' ? [0, 0, 2, 2, 4, 4] : [0, 1, 2, 3, 4, 5];
+  const tree = inRacks(cephTree(hosts.map((host) => disk(host, host < 2 ? 0.51 : 0.5))), '024');
+  const result = await ask(tree, { lose: [lost] });
+  expect(result.health).toMatchObject({ inactive: 0, lost: 0 });
+  expect(result.undecided).toBeUndefined();
+});
+
+it('takes a rack’s loss for a loss of data if the rule does not keep racks apart', async () => {
+  const tree = inRacks(cephTree([0, 1, 2, 3, 4, 5, 6].map((host) => disk(host, 0.5))), '036');
+  expect((await ask(tree, { lose: ['r0'] })).lostShare).toBeCloseTo(1 / 35, 2);
+});
+
 it('says that the racks which remain may be too few', async () => {
   const tree = inRacks(cephTree([0, 1, 2, 3, 4, 5].map((host) => disk(host, 0.3))), '024');
   expect((await ask(tree, { lose: ['r0'] })).notices).toContainEqual(
     expect.objectContaining({ kind: 'domains-short', facts: { level: 'rack', remaining: 2, copies: 3 } }),
   );
-  expect(kindsOf(await ask(tree, { lose: ['n0'] }))).not.toContain('domains-short');
+  expect(kindsOf(await ask(tree, { lose: ['r0'] }))).toContain('level-assumed-apart');
+  expect(kindsOf(await ask(tree, { lose: ['n0'] })).join()).not.toMatch(/domains-short|level-assumed-apart/);
 });
 
 it('forecasts no repair for the loss of one of three hosts', async () => {

@@ -39,7 +39,7 @@ export function describeListedState(result: WhatIf): readonly Line[] {
   const lost = `${formatPartitionCount(lostPartitions, result)} ${be(lostPartitions)} listed as lost already`;
   return [
     ...(lostPartitions > 0 ? [line('alarm', lost)] : []),
-    ...(isCeph && rebuilt.length > 0 && !result.undecided?.some(({ about }) => about === 'recovery')
+    ...(isCeph && rebuilt.length > 0 && copies === 0 && !result.undecided?.some(({ about }) => about === 'recovery')
       ? [line('doubt', UNSEEN_RECOVERY)]
       : []),
     ...(sentShare ? [line('doubt', describeProgress(sentShare))] : []),
