@@ -18,10 +18,9 @@ export type RuleFacts = {
   /** `assumedBytes` is null if the disks were given unlimited room. */
   'no-capacities': { assumedBytes: number | null };
   'evenly-spread': Record<never, never>;
-  'domains-short': { level: string; remaining: number; copies: number };
   'level-not-kept-apart': { level: string; copies: number };
   'level-assumed-apart': { level: string };
-  'worst-class': { name: string };
+  'worst-class': { name: string; others: readonly { name: string; percent: number; bytes: number }[] };
   'large-node': { bytes: number };
   'store-rule': { system: string; source: string | null } & StoreRule;
 };

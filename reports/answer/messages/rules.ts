@@ -1,5 +1,5 @@
 import type { RuleFacts } from '../../../sim/notices/cluster.ts';
-import { countWithNoun, formatBytes, formatMs, formatName, formatPercent } from '../format.ts';
+import { formatBytes, formatMs, formatName, formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
@@ -11,17 +11,21 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
   'evenly-spread': () =>
     'Most disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
     'disks are fuller. For exact figures, give what-if a folder of dumps',
-  'domains-short': ({ level, remaining, copies }) =>
-    `This leaves ${countWithNoun(remaining, level)} for ${copies} shards, so the figures put several in one. ` +
-    `If your CRUSH rule keeps ${level}s apart, the moves cannot finish: see ceph osd crush rule dump`,
   'level-not-kept-apart': ({ level, copies }) =>
     `One ${level} holds more data than it could if the CRUSH rule kept ${level}s apart, so the figures ignore ` +
     `${level}s. If a PG does not have ${copies} shards, set --code`,
   'level-assumed-apart': ({ level }) =>
     `This assumes that the CRUSH rule keeps ${level}s apart. With Ceph’s default, which keeps only hosts apart, ` +
     'this loss may stop writes or destroy data: see ceph osd crush rule dump',
-  'worst-class': ({ name }) =>
-    `This answer is for class ${formatName(name)}, which fares worst; --class selects another`,
+  'worst-class': ({ name, others }) =>
+    [
+      `This answer is for class ${formatName(name)} alone; --class selects another`,
+      ...others.map(
+        ({ name, percent, bytes }) =>
+          `In class ${formatName(name)}, the fullest disk ends at ${formatPercent(percent / 100)}` +
+          (bytes > 0 ? `, and ${formatBytes(bytes)} move` : ''),
+      ),
+    ].join('. '),
   'large-node': ({ bytes }) =>
     `A node of ${formatBytes(bytes)} is assumed to copy at the rate of one hard disk; ` +
     'set its real rate with --backfill-rate',

@@ -155,8 +155,8 @@ export type PlacementFailure =
   | { readonly tooFew: 'nodes' | 'hosts' | 'zones'; readonly found: number; readonly needed: number }
   | { readonly tooFew: 'nodes-in-zones'; readonly zones: number };
 
-/** Copies that a listing does not show: those that are missing already, or those of other datacenters. */
-export type UnseenCopies = 'missing' | 'elsewhere';
+/** Copies that a listing does not show: those that are missing already, of other datacenters, or being rebuilt. */
+export type UnseenCopies = 'missing' | 'elsewhere' | 'rebuilt';
 
 /** A part of the question that the listing cannot decide. */
 export type Undecided =
@@ -172,6 +172,8 @@ export type Undecided =
   | { readonly about: 'recovery'; readonly mostPercent: number | null }
   /** The verdict turns on digits that the listing has cut off. */
   | { readonly about: 'sizes'; readonly otherPercent: number }
+  /** The data fits only if the CRUSH rule lets the remaining racks or zones take more copies. */
+  | { readonly about: 'rule'; readonly level: string }
   | { readonly about: 'weights' };
 
 /** A listing as it was read. Sizes are null where it gives none. */

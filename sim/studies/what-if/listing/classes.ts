@@ -1,6 +1,7 @@
 import { groupBy } from '../../../collections.ts';
 import { UserError } from '../../../errors.ts';
-import { type Notice, notice } from '../../../notices/notice.ts';
+import { noticeIf } from '../../../input/notices.ts';
+import type { Notice } from '../../../notices/notice.ts';
 import { storedOn } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
 import { SYSTEMS } from '../../../topology/systems.ts';
@@ -20,8 +21,7 @@ export async function answerForWorstClass<Answer extends { readonly result: What
   question: WhatIfQuestion,
   assess: (ofClass: WhatIfQuestion) => Promise<Answer>,
 ): Promise<Answer> {
-  let worst = first;
-  const assessed = [topology.selection?.name];
+  const assessed = [{ name: topology.selection?.name ?? '', answer: first }];
   for (const [name, disks] of otherClasses(topology, question)) {
     const ofClass = { ...questionWithin(disks, question), class: name };
     if (hasChange(question) && !mayFillDisks(ofClass)) continue;
@@ -30,21 +30,29 @@ export async function answerForWorstClass<Answer extends { readonly result: What
       // A small class may have too few disks for the code of the large one. A notice still names it.
       if (!(error instanceof UserError)) throw error;
     });
-    if (!other) continue;
-    assessed.push(name);
-    if (isWorse(other.result, worst.result))
-      worst = withNotices(other, [notice('worst-class', 'decisive', { name }), ...other.result.notices]);
+    if (other) assessed.push({ name, answer: other });
   }
+  const { name, answer } = assessed.reduce((a, b) => (isWorse(b.answer.result, a.answer.result) ? b : a));
+  const others = assessed
+    .filter((each) => each.name !== name)
+    .map(({ name, answer: { result } }) => ({ name, percent: result.fullest.percent, bytes: result.bytesToMove }));
+  const names = assessed.map((each) => each.name);
   const isOpen = (each: Notice) =>
-    each.kind !== 'classes-at-risk' || each.facts.others.some(({ name }) => !assessed.includes(name));
-  return withNotices(worst, worst.result.notices.filter(isOpen));
+    each.kind !== 'classes-at-risk' || each.facts.others.some((other) => !names.includes(other.name));
+  const notices = [
+    ...noticeIf(others.length > 0, 'worst-class', { name, others }),
+    ...answer.result.notices.filter(isOpen),
+  ];
+  return { ...answer, result: { ...answer.result, notices } };
 }
 
 function otherClasses({ system, selection, devices }: Topology, question: WhatIfQuestion) {
   if (system.name !== SYSTEMS.ceph.name || question.class !== undefined || question.stored !== undefined) return [];
   const others = selection?.others.filter(({ root }) => root === devices[0]?.root) ?? [];
+  // An idle disk has used bytes too, so its PGs are the better sign of data.
+  const showsPgs = devices.some(({ assigned }) => assigned);
   return [...groupBy(others, ({ deviceClass }) => deviceClass)].filter(([, disks]) =>
-    disks.some((disk) => disk.assigned !== 0 && storedOn(disk) > 0),
+    disks.some((disk) => (showsPgs ? disk.assigned : storedOn(disk))),
   );
 }
 
@@ -60,8 +68,4 @@ function isWorse(a: WhatIf, b: WhatIf): boolean {
 
 function severityOf({ undecided, fits, health }: WhatIf): number {
   return [undecided !== undefined, fits === false, health.inactive > 0, health.lost > 0].lastIndexOf(true);
-}
-
-function withNotices<Answer extends { readonly result: WhatIf }>(answer: Answer, notices: readonly Notice[]): Answer {
-  return { ...answer, result: { ...answer.result, notices } };
 }

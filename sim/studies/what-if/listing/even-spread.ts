@@ -60,18 +60,27 @@ export function withEvenSpread(topology: Topology, question: WhatIfQuestion, isA
 }
 
 /** What an even spread assumes. The tree does not show whether the CRUSH rule keeps racks or zones apart. */
-export function evenSpreadNotices(topology: Topology, question: WhatIfQuestion, copies: number): readonly Notice[] {
+export function evenSpreadNotices(topology: Topology, question: WhatIfQuestion): readonly Notice[] {
   const { lostDevices } = resolveChanges(topology.devices, question, topology);
   const lostHosts = new Set(Array.from(lostDevices, ({ host }) => host));
-  const ofLevels = topology.system.levels.flatMap((level): Notice[] => {
-    const { listed, remaining } = countDomains(level, topology, question);
-    if (level === 'host' || listed < 2) return [];
-    return [
-      ...noticeIf(lostHosts.size > 1, 'level-assumed-apart', { level }),
-      ...noticeIf(listed >= copies && remaining < copies, 'domains-short', { level, remaining, copies }),
-    ];
-  });
+  const ofLevels = levelsAboveHosts(topology, question).flatMap(({ level }) =>
+    noticeIf(lostHosts.size > 1, 'level-assumed-apart', { level }),
+  );
   return [...ofLevels, notice('evenly-spread', 'decisive', {})];
+}
+
+/** The level whose remaining domains must each take more copies than before, which a CRUSH rule may forbid. */
+export function crowdedLevel(topology: Topology, question: WhatIfQuestion): Level | undefined {
+  if (topology.system.name !== SYSTEMS.ceph.name) return undefined;
+  const copiesIn = (domains: number) => Math.ceil(copiesOf(topology, question) / domains);
+  return levelsAboveHosts(topology, question).find(({ listed, remaining }) => copiesIn(remaining) > copiesIn(listed))
+    ?.level;
+}
+
+function levelsAboveHosts(topology: Topology, question: WhatIfQuestion) {
+  return topology.system.levels
+    .map((level) => ({ level, ...countDomains(level, topology, question) }))
+    .filter(({ level, listed }) => level !== 'host' && listed > 1);
 }
 
 function copiesOf({ settings }: Topology, { code }: WhatIfQuestion): number {

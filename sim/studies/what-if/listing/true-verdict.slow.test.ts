@@ -88,6 +88,12 @@ it('answers for the device class that fares worst', async () => {
   expect(await ask(tree, { drain: ['n0', 'osd.3'] })).toMatchObject({ fits: false });
   expect(await ask(tree, { reweight: [{ target: 'host:n0', factor: 0 }] })).toMatchObject({ fits: false });
   expect((await ask(tree, { growth })).growth?.percent).toBeCloseTo(72, 0);
+  expect((await ask(tree, { reweight: [{ target: 'host:n0', factor: 1 }] })).notices[0]?.facts).toEqual({
+    name: 'hdd',
+    others: [{ name: 'ssd', percent: expect.closeTo(72, 0), bytes: 0 }],
+  });
+  const withIdleSsd = cephTree([disk(0, 0.002), ...disks]).replace('hdd', 'ssd');
+  expect(kindsOf(await ask(withIdleSsd, { lose: ['n0'], backfillRate: [6e7, 6e7] }))).not.toContain('worst-class');
   const withOneSsd = cephTree(disks).replace(/hdd(?=.* 72\.00)/, 'ssd');
   await expect(ask(withOneSsd, { lose: ['n0'] })).rejects.toThrow('leaves no disk of the class ssd in service');
 });
@@ -132,7 +138,8 @@ it.each(['n0', 'r0'])('stops no writes on the loss of %s, although it holds a li
   const tree = inRacks(cephTree(hosts.map((host) => disk(host, host < 2 ? 0.51 : 0.5))), '024');
   const result = await ask(tree, { lose: [lost] });
   expect(result.health).toMatchObject({ inactive: 0, lost: 0 });
-  expect(result.undecided).toBeUndefined();
+  expect(result.undecided?.map(({ about }) => about)).toEqual(lost === 'r0' ? ['rule'] : undefined);
+  expect(result.listedState).toBeUndefined();
 });
 
 it('takes a rack’s loss for a loss of data if the rule does not keep racks apart', async () => {
@@ -142,11 +149,13 @@ it('takes a rack’s loss for a loss of data if the rule does not keep racks apa
 
 it('says that the racks which remain may be too few', async () => {
   const tree = inRacks(cephTree([0, 1, 2, 3, 4, 5].map((host) => disk(host, 0.3))), '024');
-  expect((await ask(tree, { lose: ['r0'] })).notices).toContainEqual(
-    expect.objectContaining({ kind: 'domains-short', facts: { level: 'rack', remaining: 2, copies: 3 } }),
-  );
+  expect(await ask(tree, { lose: ['r0'] })).toMatchObject({
+    fits: null,
+    undecided: [{ about: 'rule', level: 'rack' }],
+  });
+  expect(await ask(tree, { lose: ['r0'], code: '2' })).toMatchObject({ fits: true });
   expect(kindsOf(await ask(tree, { lose: ['r0'] }))).toContain('level-assumed-apart');
-  expect(kindsOf(await ask(tree, { lose: ['n0'] })).join()).not.toMatch(/domains-short|level-assumed-apart/);
+  expect(kindsOf(await ask(tree, { lose: ['n0'] }))).not.toContain('level-assumed-apart');
 });
 
 it('forecasts no repair for the loss of one of three hosts', async () => {
@@ -210,6 +219,22 @@ it('tells a node that has just died from the bytes of leaving nodes in HDFS’s 
   };
   const downIn = async (report: string) => (await ask(report)).listedState?.down;
   expect(await downIn(reportWith('out'))).toEqual([]);
+  const twoDead = (['in', 'in', 'in', 'in', 'out', 'down'] as const).map((state, n) => ({ ...disk(n, 0.5), state }));
+  expect(await downIn(dfsReport(twoDead))).toEqual(['n5']);
   expect(await downIn(reportWith('down'))).toEqual(['n6']);
   expect(await downIn(reportWith('down').replace(/\d+/, String(5 * 2 ** 40)))).toEqual(['n6']);
+});
+
+it('cannot tell whether a loss destroys data whose other copy may not be rebuilt', async () => {
+  const tree = cephTree([...[0, 1, 2, 3].map((host) => disk(host, 0.3)), { ...disk(4, 0.3), state: 'out' }]);
+  expect((await ask(tree, { lose: ['n0'], code: '2' })).undecided).toMatchObject([
+    { about: 'loss', unseen: 'rebuilt' },
+  ]);
+  expect((await ask(tree, { drain: ['n0'], code: '2' })).undecided).toBeUndefined();
+  expect((await ask(tree, { lose: ['n0'], code: '3' })).undecided).toBeUndefined();
+});
+
+it('stops no writes in HDFS for stripes that have no shard to spare', async () => {
+  const report = dfsReport([0, 1, 2, 3, 4, 5, 6, 7].map((host) => disk(host, 0.3)));
+  expect((await ask(report, { lose: ['n0', 'n1'], code: '3+2' })).health).toMatchObject({ inactive: 0, lost: 0 });
 });

@@ -176,6 +176,8 @@ function describeDuration(result: WhatIf): string {
 function describeMovement(result: WhatIf): string {
   const { bytesToMove, fits, unfinished, placement } = result;
   if (bytesToMove === 0) return '';
+  if (result.refusal?.tooFew === 'hosts')
+    return `the other hosts even out ${formatBytesToMove(result)}; the rest waits`;
   const premise =
     placement === 'evenkeel'
       ? 'on evenkeel’s own placement, '

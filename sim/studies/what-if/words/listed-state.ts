@@ -6,7 +6,7 @@ import { formatPartitionCount } from './phrases.ts';
 
 const UNSEEN_RECOVERY =
   'the data of disks that are out is taken to be rebuilt; ' +
-  'if ceph status shows degraded PGs, the other disks end fuller';
+  'if ceph status shows degraded PGs, the other disks end fuller, and a further loss may stop writes';
 
 /** Says what the answer has taken from the listing, beside the changes that were asked about. */
 export function describeListedState(result: WhatIf): readonly Line[] {

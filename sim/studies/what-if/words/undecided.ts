@@ -4,6 +4,7 @@ import { formatFill } from './phrases.ts';
 
 const UNSEEN: Readonly<Record<UnseenCopies, string>> = {
   missing: 'the listing does not show which data lacks copies already, so its last ones may be on a lost disk',
+  rebuilt: 'data is lost unless the disks that are out have been rebuilt, as they are if no PG is degraded',
   elsewhere: 'no other datacenter is shown to own a whole copy on nodes that are up (nodetool status KEYSPACE)',
 };
 
@@ -65,6 +66,13 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
         why:
           `with the digits that were cut off, the fullest disk may end at ${formatFill(undecided.otherPercent)} ` +
           '(_cat/allocation?v&bytes=b is exact)',
+      };
+    case 'rule':
+      return {
+        question: 'whether the data fits',
+        why:
+          `the figures put more shards of a PG into one ${undecided.level}; if the CRUSH rule keeps ` +
+          `${undecided.level}s apart, they find no place until you add one (ceph osd crush rule dump)`,
       };
     case 'weights':
       return {
