@@ -66,7 +66,7 @@ it('fails a change that loses a trait, until it is accepted', { tags: 'full' }, 
   ]);
 });
 
-it('says what an algorithm does badly, beside another', async () => {
+it('says what an algorithm does badly, beside another', { tags: 'full' }, async () => {
   await install('faulty');
   const { code, stdout } = await evenkeel('traits ./mine.mjs --balancers power-of-two --json');
   expect(code).toBe(0);

@@ -120,7 +120,9 @@ const PLANTED: [string, HotspotCause, Changes][] = [
 ];
 
 describe.each([1, 2])('hotspots on seed %i', (seed) => {
-  it.each(PLANTED)('have their cause in %s, and their harm', async (_name, cause, changes) => {
+  const tags = seed === 1 ? [] : 'full';
+
+  it.each(PLANTED)('have their cause in %s, and their harm', { tags }, async (_name, cause, changes) => {
     const record = recordSchema.parse(await play(changes, seed));
     const hot = hotNodes(record);
     expect(hot[0]?.cause).toMatchObject(cause);
@@ -131,7 +133,7 @@ describe.each([1, 2])('hotspots on seed %i', (seed) => {
     expect(record.overloads).toBeUndefined();
   });
 
-  it.each([100, 380, 470, 520])('are absent from an even load of %i reads a second', async (rate) => {
+  it.each([100, 380, 470, 520])('are absent from an even load of %i reads a second', { tags }, async (rate) => {
     const record = await play(
       { cluster: { ...single, placement: 'modulo' }, traffic: { rate, keys: uniform(9_000) } },
       seed,

@@ -99,7 +99,9 @@ describe.concurrent('evenkeel serve', () => {
     expect(second.pids().filter(isRunning)).toEqual([]);
   });
 
-  it('repairs around a dead disk, which gives back its last copies when it recovers', async (context) => {
+  it('repairs around a dead disk, which gives back its last copies when it recovers', {
+    tags: 'full',
+  }, async (context) => {
     const settings = { dataNode: { unreadableMs: 1_000, scrubPassMs: 500 }, metadata: { replaceAfterMs: 10_000 } };
     const cluster = { metadata: nodes(1), dataNodes: nodes(2), replication: 1, partitions: 16, settings };
     const project = new Project(context, cluster);
