@@ -31,7 +31,8 @@ export default defineScenario({
   variants: {
     'registered-once': {
       defect: 'data-registers-once',
-      expect: { runState: 'metastable', violates: ['I8', 'I8-answers'] },
+      // A node without a lease gets no new map either.
+      expect: { runState: 'metastable', violates: ['I8', 'I8-answers', 'I14'] },
     },
     'registered-again': { expect: { runState: 'stable' } },
   },

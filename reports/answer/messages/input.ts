@@ -86,7 +86,8 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'backfill-left-out': () => 'the backfill that is under way is left out',
   'flags-ignored': ({ names }) => `data moves as if ${formatInputNames(names)} were not set`,
   'blocks-damaged': ({ counts }) =>
-    `a run starts with all blocks whole, unlike the report: ${formatInputNames(counts.map((of) => `${of.what} (${of.count})`))}`,
+    'a run starts with all blocks whole, unlike the report: ' +
+    formatInputNames(counts.map(({ what, count }) => `${what} (${count})`)),
   'shard-moves-left-out': ({ state, count }) => `the moves of ${state} shards (${count}) are left out`,
   'nodes-without-shards': messagesWithNames('these hold no shard and may be excluded, but take data in a run'),
   'sizes-cut': messagesWithNames('sizes are cut off, so save the listing with bytes=b; these may be fuller or emptier'),

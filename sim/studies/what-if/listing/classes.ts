@@ -25,6 +25,7 @@ export async function answerForWorstClass<Answer extends { readonly result: What
   for (const [name, disks] of otherClasses(topology, question)) {
     const ofClass = { ...questionWithin(disks, question), class: name };
     if (hasChange(question) && !mayFillDisks(ofClass)) continue;
+    // This throws if no disk remains, which must not be caught below.
     if (hasChange(ofClass)) resolveChanges(disks, ofClass, { selection: { name, rivalClasses: [], others: [] } });
     const other = await assess(ofClass).catch((error: unknown) => {
       // A small class may have too few disks for the code of the large one. A notice still names it.

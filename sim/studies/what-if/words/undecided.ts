@@ -4,7 +4,7 @@ import { formatFill } from './phrases.ts';
 
 const UNSEEN: Readonly<Record<UnseenCopies, string>> = {
   missing: 'the listing does not show which data lacks copies already, so its last ones may be on a lost disk',
-  rebuilt: 'data is lost unless the disks that are out have been rebuilt, as they are if no PG is degraded',
+  rebuilt: 'data is lost unless the disks that are out have been rebuilt (ceph status then shows no degraded PGs)',
   elsewhere: 'no other datacenter is shown to own a whole copy on nodes that are up (nodetool status KEYSPACE)',
 };
 
