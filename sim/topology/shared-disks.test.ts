@@ -18,6 +18,7 @@ it('keeps equal disks apart if one could not hold the data of both', () => {
 it('only doubts the disks of nodes with addresses of their own', () => {
   const text = 'disk.indices disk.used disk.total host node\n3gb 7gb 9gb g a\n3gb 7gb 9gb h b';
   expect(readTopology(text, { hasCode: true }).notices).toMatchObject([
+    { kind: 'sizes-cut' },
     { facts: { groups: [['a', 'b']], isSure: false } },
     { kind: 'listing-lacks' },
   ]);
