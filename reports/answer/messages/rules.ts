@@ -1,5 +1,5 @@
 import type { RuleFacts } from '../../../sim/notices/cluster.ts';
-import { formatBytes, formatMs, formatName, formatPercent } from '../format.ts';
+import { formatBytes, formatMs, formatName, formatNames, formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
@@ -11,6 +11,10 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
   'evenly-spread': () =>
     'Most disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
     'disks are fuller. For exact figures, give what-if a folder of dumps',
+  'domains-lack-data': ({ names, bytes, copies }) =>
+    `A whole copy of the data needs ${formatBytes(bytes)} more on ${formatNames(names)}, ` +
+    'so the figures include the rebuild of a removed disk. If ceph status shows no degraded PGs, the pools do not ' +
+    `all have ${copies} shards kept apart: set --code, or give what-if a folder of dumps`,
   'level-not-kept-apart': ({ level, copies }) =>
     `One ${level} holds more data than it could if the CRUSH rule kept ${level}s apart, so the figures ignore ` +
     `${level}s. If a PG does not have ${copies} shards, set --code`,

@@ -17,7 +17,7 @@ type Scope = Pick<Topology, 'selection' | 'datacenter' | 'state'>;
 export function resolveChanges(listed: readonly Device[], question: WhatIfQuestion, scope: Scope = {}) {
   refuseOtherClasses(listed, question, scope);
   const { drain = [], lose = [], reweight = [] } = question;
-  const domains = domainsOf(listed);
+  const domains = domainsOf(listed.filter(({ isRemoved }) => !isRemoved));
   const added = newDevices(domains, question);
   const devices = [...listed, ...added];
   const gone = (scope.state?.gone ?? [])

@@ -3,6 +3,8 @@ import { type Device, storedOn } from '../device.ts';
 import { domainsAt } from '../domains.ts';
 import { type Level, SYSTEMS } from '../systems.ts';
 
+/** Failure domains with the same data differ in their used bytes by less than this share. */
+export const DOMAIN_NOISE = 0.02;
 /** Used bytes include Ceph's own overhead, so a domain may seem to hold this share more than its copies. */
 const OVERHEAD = 0.05;
 
@@ -25,11 +27,4 @@ export function levelsKeptApart(disks: readonly Device[], copies: number, mostOn
 export function widestDomains(disks: readonly Device[], levels: readonly Level[], copies: number) {
   const byLevel = levels.map((_, depth) => domainsAt(disks, levels.slice(0, depth + 1)));
   return byLevel.find(({ length }) => length >= copies) ?? domainsAt(disks, levels);
-}
-
-/** With one domain for each copy, all should hold as much as the fullest. This gives the bytes that the others lack. */
-export function bytesLacking(disks: readonly Device[], levels: readonly Level[], copies: number): number {
-  const held = widestDomains(disks, levels, copies).map((own) => sumOf(own, storedOn));
-  const whole = Math.max(...held);
-  return held.length === copies ? sumOf(held, (bytes) => (whole > (1 + OVERHEAD) * bytes ? whole - bytes : 0)) : 0;
 }

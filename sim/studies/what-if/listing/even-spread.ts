@@ -3,10 +3,9 @@ import { parseCode } from '../../../algorithms/codes/code.ts';
 import { itemAt, sumOf } from '../../../collections.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
-import { bytesLacking, levelsKeptApart } from '../../../topology/ceph/failure-domains.ts';
+import { levelsKeptApart } from '../../../topology/ceph/failure-domains.ts';
 import { type Device, storedOn } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
-import { stateOf } from '../../../topology/state.ts';
 import { type Level, SYSTEMS } from '../../../topology/systems.ts';
 import { resolveChanges } from '../listed-changes.ts';
 import type { WhatIfQuestion } from '../question.ts';
@@ -44,12 +43,8 @@ export function withEvenSpread(topology: Topology, question: WhatIfQuestion, isA
   const copies = copiesOf(topology, question);
   const { listed, remaining } = countDomains('host', topology, question);
   if (!(remaining < copies ? listed >= copies : isEven)) return topology;
-  // Disks that were removed from the tree may not be rebuilt yet.
-  const lacking = isEven ? Math.round(bytesLacking(devices, system.levels, copies) / pgBytes) : 0;
-  const missing = { copies: lacking, mostOfOne: 1 };
   return {
     ...topology,
-    ...(lacking > 0 && { state: stateOf(devices, { devices, gone: topology.state?.gone ?? [], missing }) }),
     system: { ...system, balancing: { kind: 'weight-then-spread', overload: Infinity, keepsHostsApart: true } },
     // The PGs of different pools differ in size, and a disk that is down lists none.
     devices: devices.map((device) => ({
@@ -83,7 +78,7 @@ function levelsAboveHosts(topology: Topology, question: WhatIfQuestion) {
     .filter(({ level, listed }) => level !== 'host' && listed > 1);
 }
 
-function copiesOf({ settings }: Topology, { code }: WhatIfQuestion): number {
+export function copiesOf({ settings }: Topology, { code }: WhatIfQuestion): number {
   return parseCode(code ?? settings.replication ?? '')?.width ?? 3;
 }
 

@@ -68,6 +68,16 @@ it.each([
   expect(seen).toEqual(new Set(store === 'Ceph' ? [true, false, null] : [true, false]));
 });
 
+it('gives three hosts the true verdict at any point of rebuilding a purged disk', async () => {
+  const property = fc.asyncProperty(drawnClusters, async (any) => {
+    const listed = disksOf({ ...any, hosts: 3, change: 'out', losesHost: false }).filter(({ state }) => state === 'in');
+    fc.pre(Math.abs(any.endFill - 0.9) > MARGIN && listed.every(({ used, size }) => used < 0.97 * size));
+    const result = await ask(cephTree(listed), { reweight: [{ target: 'host:n0', factor: 1 }] });
+    expect(result.fits).toBe(any.endFill < 0.9);
+  });
+  await fc.assert(property, { seed: 135, numRuns: 100, endOnFailure: true });
+});
+
 const disk = (host: number, used: number) => ({ host, size: 1, used, before: used, state: 'in' }) as const;
 const growth = { share: 0.01, days: 30 };
 /** Begins a new rack at each of these hosts. */
@@ -129,7 +139,7 @@ it.each([
     refusal: { tooFew: 'hosts', found: 2, needed: 3 },
     fullest: { name: 'osd.1', percent: expect.closeTo(60, -0.5) },
   });
-  expect(headlineAndReason(result, { cluster: '' }).headline).toMatch(/3 copies need as many hosts, with 2 left/);
+  expect(headlineAndReason(result, { cluster: '' }).headline).toMatch(/each PG needs 3 hosts, with 2 left/);
   expect(await ask(tree, { lose: ['n2'], code: '2', ...stated })).toMatchObject({ fits: true });
 });
 
@@ -193,6 +203,58 @@ it('finds what one of three hosts lacks, whether its disk is out or purged', asy
   expect(headlineAndReason(result, { cluster: '' }).lines.at(-1)?.text).toBe(
     'in the listing, osd.11 is out, and not yet rebuilt',
   );
+});
+
+const backfillRate = [6e7, 6e7] as const;
+/** Hosts whose disks have these fills. */
+const hostsAt = (...hosts: number[][]) => cephTree(hosts.flatMap((fills, host) => fills.map((at) => disk(host, at))));
+const WHOLE = [0.66, 0.78, 0.65, 0.79];
+const SHORT = [0.64, 0.8, 0.72];
+
+it.each([
+  ['a host', hostsAt(WHOLE, WHOLE, SHORT), ['n2']],
+  ['two hosts', hostsAt(WHOLE, SHORT, SHORT), ['n1', 'n2']],
+  [
+    'a host that lists it with no weight',
+    `${hostsAt(WHOLE, WHOLE, SHORT)}\n11 hdd 0 0 0 B 0 B 0 0 down osd.11`,
+    ['n2'],
+  ],
+])('finds a purged disk of %s among uneven disks', async (_, tree, names) => {
+  const result = await ask(tree, { backfillRate });
+  expect(result).toMatchObject({ placement: 'evenkeel', fits: false });
+  // Three disks have room for 2.7 TiB of a copy's 2.88.
+  expect(result.bytesMissing / 2 ** 40).toBeCloseTo(0.18 * names.length, 1);
+  expect(result.notices.find(({ kind }) => kind === 'domains-lack-data')?.facts).toMatchObject({ names, copies: 3 });
+  expect(JSON.stringify([result.disks, result.moves])).not.toContain('removed');
+  expect(JSON.stringify(headlineAndReason(result, { cluster: '' }))).not.toContain('taken to be rebuilt');
+});
+
+it('counts a purged disk’s copies in its own host or rack, and gives a new host no such disk', async () => {
+  const [whole, short] = [Array(4).fill(0.3), Array(3).fill(0.3)];
+  const tree = hostsAt(whole, whole, short);
+  expect((await ask(tree, { lose: ['osd.10'] })).health.inactive).toBe(0);
+  expect((await ask(tree, { lose: ['n0'] })).health.inactive).toBeGreaterThan(0);
+  expect((await ask(tree, { add: [{ like: 'n2', count: 1, under: undefined }] })).disks).toHaveLength(14);
+  expect(await ask(inRacks(hostsAt(whole, whole, whole, whole, whole, short), '024'))).toMatchObject({
+    listedState: { down: ['a disk removed from r4'] },
+    fullest: { percent: expect.closeTo(240 / 7, -0.5) },
+  });
+});
+
+it.each([
+  ['its PGs are all there', hostsAt([0.5], [0.5], [0.4]).replace('52 up', '65 up'), {}],
+  ['the difference is small', hostsAt([0.5], [0.5], [0.485]), {}],
+  ['another class has the rest', hostsAt([0.5], [0.5], [0.4, 0.1]).replace(/hdd(?=.* 10\.00)/, 'ssd'), {}],
+  ['the rule may ignore racks', inRacks(hostsAt([0.51], [0.52], [0.5], [0.5], [0.48], [0.48]), '024'), {}],
+  ['there are fewer copies', hostsAt(WHOLE, WHOLE, SHORT), { code: '2' }],
+  ['the bytes are stated', hostsAt(WHOLE, WHOLE, SHORT), { stored: '30%' }],
+])('takes no disk of the emptiest domain for purged if %s', async (_, tree, question) => {
+  expect((await ask(tree, question)).listedState).toBeUndefined();
+});
+
+it.each([cephTree, catAllocation])('says in the words of --stored that 4.2TB is read as TiB: %o', async (print) => {
+  const listing = print([0, 1, 2, 3].map((host) => ({ ...disk(host, 0.5), size: 0.99 })));
+  await expect(ask(listing, { lose: ['n0'], stored: '4.2TB' })).rejects.toThrow(/^--stored: .* write 3.81TiB$/);
 });
 
 it.each([

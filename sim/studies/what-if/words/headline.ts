@@ -259,9 +259,9 @@ function explainWhyNoFit(result: WhatIf, question: WhatIfQuestion): string {
 function describeRefusal(refusal: PlacementFailure): string {
   if (refusal.tooFew === 'nodes-in-zones') return `too few nodes remain to spread copies over ${refusal.zones} zones`;
   const { tooFew, found, needed } = refusal;
-  return tooFew === 'zones'
-    ? `the zone redundancy is ${needed}, with ${countWithNoun(found, 'zone')} left`
-    : `${needed} copies need as many ${tooFew === 'hosts' ? 'hosts' : 'disks'}, with ${found} left`;
+  if (tooFew === 'zones') return `the zone redundancy is ${needed}, with ${countWithNoun(found, 'zone')} left`;
+  if (tooFew === 'hosts') return `each PG needs ${needed} hosts, with ${found} left`;
+  return `${needed} copies need as many disks, with ${found} left`;
 }
 
 function describeRemedy(result: WhatIf, question: WhatIfQuestion): string {

@@ -36,12 +36,13 @@ export function describeListedState(result: WhatIf): readonly Line[] {
     const state = result.listing?.rule === 'even-counts' ? 'unassigned' : 'missing';
     parts.push(`${formatNumber(copies)} ${copies === 1 ? 'copy is' : 'copies are'} ${state}, and must be rebuilt`);
   }
+  const isRecoveryNamed =
+    result.undecided?.some(({ about }) => about === 'recovery') ||
+    result.notices.some(({ kind }) => kind === 'domains-lack-data');
   const lost = `${formatPartitionCount(lostPartitions, result)} ${be(lostPartitions)} listed as lost already`;
   return [
     ...(lostPartitions > 0 ? [line('alarm', lost)] : []),
-    ...(isCeph && rebuilt.length > 0 && copies === 0 && !result.undecided?.some(({ about }) => about === 'recovery')
-      ? [line('doubt', UNSEEN_RECOVERY)]
-      : []),
+    ...(isCeph && rebuilt.length > 0 && !isRecoveryNamed ? [line('doubt', UNSEEN_RECOVERY)] : []),
     ...(sentShare ? [line('doubt', describeProgress(sentShare))] : []),
     ...(parts.length > 0 ? [line('setup', `in the listing, ${parts.join('; ')}`)] : []),
   ];
