@@ -76,7 +76,7 @@ export const CLUSTER_STUDY_MESSAGES: Messages<ClusterFacts> = {
     'The listed ownership does not keep copies in different racks, so the keyspace is assumed to use SimpleStrategy',
   'needs-cleanup': () => 'The old nodes keep what they have handed over until you run nodetool cleanup on them',
   'fills-others': ({ system, days }) =>
-    `${system} then puts new data on other nodes. All are at the limit in ${formatDays(days)}`,
+    `${system} then puts new data on other nodes. All that may take it are at the limit in ${formatDays(days)}`,
   paused: ({ flags }) => `Backfills wait until you unset ${formatList(flags)}`,
   'not-hdd': ({ disk }) => `${disk} is not a hard disk, but hard-disk rates are assumed; set --backfill-rate`,
   'second-wave': ({ bytes, shards }) =>

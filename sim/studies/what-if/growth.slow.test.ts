@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { WhatIfQuestion } from './question.ts';
+import { ask as askListing } from './testdata/ask-listing.ts';
 import { ask, dumpsOf, folderWith, SMALL } from './testdata/clusters.ts';
+import { cephTree } from './testdata/drawn-clusters.ts';
 import { whatIfStudy } from './words/answer.ts';
 
 const DAILY = { share: 0.01, days: 1 };
@@ -46,6 +48,32 @@ describe('growth', () => {
     const { lines, details } = whatIfStudy((await growthOf({})).result, { cluster: SMALL, growth: DAILY }, '', []);
     expect(lines[0]?.text).toMatch(/^evenly filled disks would last/);
     expect(details).toMatchObject([{ head: ['disk', 'host', 'size', 'used'] }]);
+  });
+
+  it.each([
+    ['even', 0],
+    ['uneven', 0.05],
+  ])('promises no more from balancing than the smallest of three hosts allows: %s disks', async (_, gap) => {
+    const hosts = [
+      [0.3 - gap, 0.3 + gap, 0.3 - gap, 0.3 + gap],
+      [0.4 - gap, 0.4 + gap, 0.4],
+      [0.6 - gap, 0.6 + gap],
+    ];
+    const disks = hosts.flatMap((fills, host) =>
+      fills.map((used) => ({ host, size: 1, used, before: used, state: 'in' as const })),
+    );
+    const { growth, placement } = await askListing(cephTree(disks), { growth: DAILY, backfillRate: [6e7, 6e7] });
+    expect(placement).toBe(gap ? 'evenkeel' : 'rule');
+    expect(60 * 1.01 ** Number(growth?.daysToAllFull)).toBeCloseTo(90, 1);
+  });
+
+  it('names the day from which no balancing within Ceph’s rules makes room', async () => {
+    const remove = ['host01', 'host02', 'osd.8', 'osd.9', 'osd.10'];
+    const { daysToAllFull } = await growthOf({ cluster: grown(0.1), remove });
+    const missingAfter = async (days: number) =>
+      (await ask({ cluster: grown(0.1 * 1.01 ** (daysToAllFull + days)), remove })).result.bytesMissing;
+    expect(await missingAfter(-0.5)).toBe(0);
+    expect(await missingAfter(0.5)).toBeGreaterThan(0);
   });
 
   it('spreads bytes over the disks as their data is spread', async () => {

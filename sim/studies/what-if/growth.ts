@@ -3,12 +3,17 @@ import { UserError } from '../../errors.ts';
 import { ln, log1p } from '../../math.ts';
 import { notice } from '../../notices/notice.ts';
 import { DAY_MS } from '../../units.ts';
+import { lowestEnough } from './end-state/water-fill.ts';
 import type { GrowthRate, WhatIfQuestion } from './question.ts';
 import type { DiskFill, Growth, HostShare, Stage, WhatIf } from './result.ts';
 
 /** Forecasts when disks are full. A factor here is how many times the data may grow. */
 
 const CURVE_POINTS = 24;
+/** Each bisection may take a maximum flow over all PGs, so they are few. */
+const ROOM_BISECTIONS = 12;
+/** This much more room makes up for rounding. */
+const ROOM_SLACK = 1.000001;
 
 /**
  * The host whose loss is the first that no longer fits as data grows. A factor of 1 or less means that it does not fit
@@ -35,6 +40,8 @@ export interface SettledCluster {
   readonly hasBystanders?: boolean;
   /** The host whose loss fits worst; undefined for a cluster of one host. */
   readonly hostLoss: HostLoss | undefined;
+  /** The bytes that find no place within the failure domains, if each disk has only this share of its room. */
+  readonly bytesMissingIn?: (roomShare: number) => number;
 }
 
 function storedBytesOn({ capacityBytes, percent, otherPercent = 0 }: DiskFill): number {
@@ -57,6 +64,14 @@ export function pooledGrowthFactor(disks: readonly GrowingDisk[]): number {
 export function firstDiskToFill(disks: readonly GrowingDisk[]) {
   const factors = disks.filter(({ isIn }) => isIn).map((disk) => ({ disk, factor: pooledGrowthFactor([disk]) }));
   return factors.reduce((a, b) => (b.factor < a.factor ? b : a));
+}
+
+/** The factor by which the data may grow if it is spread as evenly as the failure domains allow. */
+function balancedGrowthFactor({ disks, bytesMissingIn }: SettledCluster): number {
+  const first = firstDiskToFill(disks);
+  const pooled = pooledGrowthFactor(disks.filter(({ isIn, group }) => isIn && group === first.disk.group));
+  const lacksRoom = (factor: number) => Boolean(bytesMissingIn?.(ROOM_SLACK / factor));
+  return lacksRoom(pooled) ? lowestEnough(first.factor, pooled, lacksRoom, ROOM_BISECTIONS) : pooled;
 }
 
 export function daysToGrowBy(factor: number, rate: GrowthRate, storedBytes: number): number {
@@ -115,7 +130,8 @@ function questionPerStage(question: WhatIfQuestion): readonly (readonly [Stage['
   ];
 }
 
-function stageOf(name: Stage['name'], { disks, hostLoss, hasBystanders }: SettledCluster, rate: GrowthRate): Stage {
+function stageOf(name: Stage['name'], settled: SettledCluster, rate: GrowthRate): Stage {
+  const { disks, hostLoss, hasBystanders } = settled;
   const inService = disks.filter(({ isIn }) => isIn);
   const storedBytes = sumSimple(inService.map(storedBytesOn));
   if (storedBytes <= 0)
@@ -136,7 +152,7 @@ function stageOf(name: Stage['name'], { disks, hostLoss, hasBystanders }: Settle
     percent,
     limitPercent,
     daysToLimit: days(factor),
-    daysToAllFull: days(pooledGrowthFactor(inService.filter(({ group }) => group === disk.group))),
+    daysToAllFull: days(balancedGrowthFactor(settled)),
     hostLoss:
       hostLoss && hostFactor
         ? {

@@ -113,7 +113,7 @@ interface Outlook {
   readonly percent: number;
   readonly limitPercent: number;
   readonly daysToLimit: number;
-  /** The days until the limit if the disks of that disk's group were filled evenly. */
+  /** The days until the limit if that disk's group were filled as evenly as the failure domains allow. */
   readonly daysToAllFull: number;
   /**
    * The day from which the loss of this host no longer fits, and the fill of `disk` on that day. Null for a single

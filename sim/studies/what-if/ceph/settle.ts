@@ -5,6 +5,7 @@ import { type CephCluster, inService } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import { allMoves, healthOf, isLost } from '../pgs/moves.ts';
 import { outcomeOf } from '../pgs/outcome.ts';
+import { bytesMissing } from '../pgs/room.ts';
 import { withoutDisks } from './each-loss.ts';
 
 /** Lets all moves finish, and then finds the host whose loss fits worst when Ceph remaps its PGs. */
@@ -37,5 +38,9 @@ export function settleCeph(cluster: CephCluster, onProgress: (share: number) => 
   const [worst] = losses.sort((a, b) => a.factor - b.factor);
   const failing = losses.filter(({ factor, isUnplaced }) => (worst?.isUnplaced ? isUnplaced : factor <= 1)).length;
   const share = { failing, hosts: hosts.length };
-  return { disks: outcomeOf(cluster).disks, hostLoss: worst && hosts.length > 1 ? { ...worst, share } : undefined };
+  return {
+    disks: outcomeOf(cluster).disks,
+    hostLoss: worst && hosts.length > 1 ? { ...worst, share } : undefined,
+    bytesMissingIn: (roomShare) => bytesMissing({ ...cluster, limit: roomShare * cluster.limit }, fills),
+  };
 }

@@ -34,11 +34,12 @@ export function assessByRule(
   const { shardsToMove, health, lostShare, refusal } = end;
   const totals = { shardsToMove: Math.ceil(shardsToMove / changed.slices), bytesToMove: shardsToMove * end.shardBytes };
   const disks = fillsOf(changed, end);
-  const fit = fitOf(disks, health, () => {
+  const bytesMissingIn = (roomShare?: number) => {
     const placed = members.flatMap((member, i) => (disks[i]?.isIn ? { ...member, ...disks[i] } : []));
     const bytes = sumOf([...end.ends.values()], ({ storedBytes }) => storedBytes);
-    return missingRoom(treeByRule(changed, placed), { bytes, isByRule: true });
-  });
+    return missingRoom(treeByRule(changed, placed), { bytes, isByRule: true }, roomShare);
+  };
+  const fit = fitOf(disks, health, bytesMissingIn);
   const { name: system, limit, avoidsFullDisks } = topology.system;
   const hasCapacities = assumedCapacityBytes(topology, question) === undefined;
   const outcome: Omit<WhatIf, 'duration'> = {
@@ -70,7 +71,7 @@ export function assessByRule(
     code,
     writeQuorum: changed.writeQuorum,
     durationAt: (rates: Rates) => durationOf(changed, end, rates),
-    settle: () => settleByRule(changed, end),
+    settle: () => ({ ...settleByRule(changed, end), bytesMissingIn }),
   };
 }
 

@@ -10,8 +10,12 @@ interface Data {
   readonly isByRule: boolean;
 }
 
-/** The bytes that exceed the limit wherever the shards lie, as long as no failure domain has more than its part. */
-export function missingRoom(tree: Domain<DiskFill>, { bytes, isByRule }: Data): number {
+/**
+ * The bytes that exceed the limit wherever the shards lie, as long as no failure domain has more than its part.
+ *
+ * @param roomShare - The share of each disk's room that the data may use.
+ */
+export function missingRoom(tree: Domain<DiskFill>, { bytes, isByRule }: Data, roomShare = 1): number {
   const oneOfEach = bytes / tree.evenCopies;
   const bytesUpTo = (percent: number, { capacityBytes, otherPercent = 0 }: DiskFill) =>
     Math.max(0, (capacityBytes * (percent - otherPercent)) / 100);
@@ -22,5 +26,5 @@ export function missingRoom(tree: Domain<DiskFill>, { bytes, isByRule }: Data): 
       ceilingOf: (domain) => Math.max(Math.ceil(domain.evenCopies - EPSILON) * oneOfEach, heldOn(domain.disks)),
     });
   // Shards that would have no place even on boundless disks are short of domains, not of room.
-  return Math.round(roomWith(() => Infinity) - roomWith((disk) => bytesUpTo(disk.limitPercent, disk)));
+  return Math.round(roomWith(() => Infinity) - roomWith((disk) => roomShare * bytesUpTo(disk.limitPercent, disk)));
 }

@@ -24,10 +24,15 @@ const BISECTIONS = 64;
 export const EPSILON = 1e-6;
 
 /** The lowest number from `least` to `most` that is enough. `isEnough` must be monotonic. */
-export function lowestEnough(least: number, most: number, isEnough: (value: number) => boolean): number {
+export function lowestEnough(
+  least: number,
+  most: number,
+  isEnough: (value: number) => boolean,
+  steps = BISECTIONS,
+): number {
   let low = least;
   let high = most;
-  for (let step = 0; step < BISECTIONS; step++) {
+  for (let step = 0; step < steps; step++) {
     const middle = (low + high) / 2;
     if (isEnough(middle)) high = middle;
     else low = middle;

@@ -91,6 +91,7 @@ export async function playListing(
       const scale = outcome.unfinished ? 1 : mean(times) / fast.ms;
       return { fast: { ...fast, ms: scale * fast.ms }, slow: { ...slow, ms: scale * slow.ms } };
     },
+    bytesMissingIn: (roomShare: number) => missingByDomain(outcome.disks, changes, run, topology, roomShare),
     scene: () => latencySceneOf(run),
   };
 }
@@ -158,7 +159,8 @@ function outcomeOf(
   const health = healthOf(run, changes, summary);
   const isEstimate = topology.system.name !== SYSTEMS.evenkeel.name;
   const played = fitOf(disks, health);
-  const fit = isEstimate ? withRoomByDomain(played, disks, changes, run, topology) : played;
+  const bytesMissing = missingByDomain(disks, changes, run, topology);
+  const fit = bytesMissing > played.bytesMissing ? { ...played, fits: false, bytesMissing } : played;
   // A long run counts as stuck until new disks have their full share, but reaching the `--balance` goal is enough here.
   const meetsGoal = typeof question.balance === 'number' && fit.fullest.percent <= 100 * question.balance;
   const isDone = meetsGoal && fit.fits && blocker?.kind === 'planner';
@@ -194,19 +196,19 @@ type Fit = ReturnType<typeof fitOf>;
  * Counts the room in each failure domain. A run alone would miss a shortage, since evenkeel's store crowds a domain
  * before it overfills a disk.
  */
-function withRoomByDomain(
-  fit: Fit,
+function missingByDomain(
   disks: readonly DiskFill[],
   { devices }: Changes,
   { start }: LongRun,
   { system }: Topology,
-): Fit {
+  roomShare?: number,
+): number {
+  if (system.name === SYSTEMS.evenkeel.name) return 0;
   const { partitions, replication: shards } = start.settings;
   const placed = devices.flatMap((device, i) => (disks[i] ? { ...device, ...disks[i] } : []));
   const bytes = partitions * shards * start.replicaBytes;
   const inService = placed.filter(({ isIn }) => isIn);
-  const bytesMissing = missingRoom(domainTree(inService, system.levels, shards), { bytes, isByRule: false });
-  return bytesMissing > fit.bytesMissing ? { ...fit, fits: false, bytesMissing } : fit;
+  return missingRoom(domainTree(inService, system.levels, shards), { bytes, isByRule: false }, roomShare);
 }
 
 function withBalanceGoal(start: InitialClusterState, { balance, reweight }: WhatIfQuestion): InitialClusterState {
