@@ -18,7 +18,9 @@ export type RuleFacts = {
   /** `assumedBytes` is null if the disks were given unlimited room. */
   'no-capacities': { assumedBytes: number | null };
   'evenly-spread': Record<never, never>;
-  'domains-lack-data': { names: readonly string[]; bytes: number; copies: number };
+  'shares-kept': Record<never, never>;
+  'domains-differ': { names: readonly string[]; bytes: number; copies: number };
+  'domain-lacks-data': { names: readonly string[]; bytes: number; copies: number };
   'level-not-kept-apart': { level: string; copies: number };
   'level-assumed-apart': { level: string };
   'worst-class': { name: string; others: readonly { name: string; percent: number; bytes: number }[] };

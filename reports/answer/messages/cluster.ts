@@ -37,7 +37,7 @@ export const CLUSTER_STUDY_MESSAGES: Messages<ClusterFacts> = {
   'full-before-moved': ({ days, ms }) =>
     `The moves may take ${formatMs(ms)}, but until they are done a disk reaches the limit in ${formatDays(days)}`,
   'sooner-unless-rebuilt': ({ days }) =>
-    `If the rebuild of the disks that are out has just begun, a disk reaches the limit in ${formatDays(days)}. ` +
+    `If the rebuild of out or purged disks has just begun, a disk reaches the limit in ${formatDays(days)}. ` +
     'Ask again when ceph status shows no degraded PGs',
   resizing: ({ pool }) =>
     `The pool ${pool} is on its way to a lower pg_num or pgp_num; those moves are left out, and will drop its ` +

@@ -11,10 +11,17 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
   'evenly-spread': () =>
     'Most disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
     'disks are fuller. For exact figures, give what-if a folder of dumps',
-  'domains-lack-data': ({ names, bytes, copies }) =>
-    `A whole copy of the data needs ${formatBytes(bytes)} more on ${formatNames(names)}, ` +
-    'so the figures include the rebuild of a removed disk. If ceph status shows no degraded PGs, the pools do not ' +
-    `all have ${copies} shards kept apart: set --code, or give what-if a folder of dumps`,
+  'domains-differ': ({ names, bytes }) =>
+    `There is less than a whole copy of the data on ${formatNames(names)}, and the figures assume that your CRUSH ` +
+    `rules allow that. If a disk was purged there, ${formatBytes(bytes)} must still be rebuilt: check ceph status ` +
+    'for degraded PGs',
+  'domain-lacks-data': ({ names, bytes, copies }) =>
+    `${formatBytes(bytes)} seem to be missing on ${formatNames(names)}, as after a disk is purged or replaced, ` +
+    'and the figures include their rebuild. If ceph status shows no degraded PGs, a pool has another rule or a size ' +
+    `other than ${copies}: set that size with --code, or give what-if a folder of dumps`,
+  'shares-kept': () =>
+    'This assumes that the disks stay as uneven as they are, and that new ones fill up by their weight. For exact ' +
+    'figures, give what-if a folder of dumps',
   'level-not-kept-apart': ({ level, copies }) =>
     `One ${level} holds more data than it could if the CRUSH rule kept ${level}s apart, so the figures ignore ` +
     `${level}s. If a PG does not have ${copies} shards, set --code`,

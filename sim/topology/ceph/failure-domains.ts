@@ -3,8 +3,6 @@ import { type Device, storedOn } from '../device.ts';
 import { domainsAt } from '../domains.ts';
 import { type Level, SYSTEMS } from '../systems.ts';
 
-/** Failure domains with the same data differ in their used bytes by less than this share. */
-export const DOMAIN_NOISE = 0.02;
 /** Used bytes include Ceph's own overhead, so a domain may seem to hold this share more than its copies. */
 const OVERHEAD = 0.05;
 
@@ -27,4 +25,8 @@ export function levelsKeptApart(disks: readonly Device[], copies: number, mostOn
 export function widestDomains(disks: readonly Device[], levels: readonly Level[], copies: number) {
   const byLevel = levels.map((_, depth) => domainsAt(disks, levels.slice(0, depth + 1)));
   return byLevel.find(({ length }) => length >= copies) ?? domainsAt(disks, levels);
+}
+
+export function pgsOn(disks: readonly Device[]): number {
+  return sumOf(disks, ({ assigned = 0 }) => assigned);
 }

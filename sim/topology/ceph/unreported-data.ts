@@ -1,7 +1,10 @@
 import { groupBy, sumOf } from '../../collections.ts';
 import { type Device, type Listing, type ListingReadOptions, storedOn } from '../device.ts';
 import { likePeers } from '../state.ts';
-import { DOMAIN_NOISE, levelsKeptApart, widestDomains } from './failure-domains.ts';
+import { levelsKeptApart, widestDomains } from './failure-domains.ts';
+
+/** Failure domains with the same data differ in their used bytes by less than this share. */
+const DOMAIN_NOISE = 0.02;
 
 /**
  * Ceph's tree gives no bytes for a disk that is out, nor always for one that is down. This finds the data that such

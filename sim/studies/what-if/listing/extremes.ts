@@ -35,8 +35,9 @@ export async function overExtremes(
   };
 }
 
-export function mayBeRebuilding({ system, state }: Topology): boolean {
-  return system.name === SYSTEMS.ceph.name && Boolean(state?.gone.length);
+export function mayBeRebuilding({ system, state, notices }: Topology): boolean {
+  const mayLackDisks = notices.some(({ kind }) => kind === 'domains-differ');
+  return system.name === SYSTEMS.ceph.name && (mayLackDisks || Boolean(state?.gone.length));
 }
 
 async function doubtAboutFit(

@@ -1,9 +1,9 @@
 import { itemAt, sumOf } from '../../../collections.ts';
 import { notice } from '../../../notices/notice.ts';
-import { DOMAIN_NOISE, widestDomains } from '../../../topology/ceph/failure-domains.ts';
+import { pgsOn, widestDomains } from '../../../topology/ceph/failure-domains.ts';
 import { type Device, storedOn } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
-import { likePeers, stateOf } from '../../../topology/state.ts';
+import { likePeers } from '../../../topology/state.ts';
 import { SYSTEMS } from '../../../topology/systems.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
@@ -11,30 +11,42 @@ import { copiesOf } from './even-spread.ts';
 
 type Disks = readonly Device[];
 
+/** A failure domain that holds less than the fullest, and by how much. */
+interface Shortfall {
+  readonly domain: Disks;
+  readonly bytes: number;
+}
+
+/** Overhead and rounding may explain a shortfall of less than this share of a domain's capacity. */
+const MIN_SHORTFALL = 0.02;
+/** A rack that lacks more than this share of a host's data most likely just has fewer hosts. */
+const MAX_SHORTFALL_OF_HOST = 0.75;
+
 /**
  * A purged disk leaves no row in Ceph's tree. With one failure domain for each copy, however, all should hold the same
- * data. A domain that holds less gets a lost disk with the difference, which is then rebuilt like any other.
+ * data. A domain that holds less gets a lost disk with the difference, which is then rebuilt like any other. If the
+ * pools' rules may explain the difference as well, it gets one only at worst.
  */
-export function withRemovedDisks(topology: Topology, question: WhatIfQuestion): Topology {
-  const { system, devices: listed, selection, state, notices } = topology;
+export function withRemovedDisks(topology: Topology, question: WhatIfQuestion, isAtWorst: boolean): Topology {
+  const { system, devices, selection, state } = topology;
   if (system.name !== SYSTEMS.ceph.name || question.stored !== undefined) return topology;
   const copies = copiesOf(topology, question);
-  const domains = widestDomains(listed, system.levels, copies);
-  if (domains.length !== copies || !mayLackCopies(domains, selection?.others ?? [])) return topology;
-  // The bytes of disks that leave are estimates, or partly copied already, so they prove nothing.
-  const whole = Math.max(...domains.map((own) => sumOf(own, (disk) => (disk.targetState ? 0 : storedOn(disk)))));
-  const short = domains
-    .map((own) => ({ own, bytes: whole - sumOf(own, storedOn) }))
-    .filter(({ own, bytes }) => bytes > DOMAIN_NOISE * sumOf(own, ({ capacityBytes = 0 }) => capacityBytes));
-  if (short.length === 0) return topology;
-  const removed = short.map(({ own, bytes }) => removedDisk(own, bytes, listed));
-  const devices = [...listed, ...removed];
-  const facts = { names: short.map(({ own }) => nameOf(own)), bytes: sumOf(removed, storedOn), copies };
+  const domains = widestDomains(devices, system.levels, copies);
+  const otherClasses = selection?.others.filter(({ root }) => root === devices[0]?.root) ?? [];
+  const shortfalls = domains.length === copies && !haveEqualPgs(domains, otherClasses) ? shortfallsOf(domains) : [];
+  if (shortfalls.length === 0) return topology;
+  // A pool may span the device classes, and a disk that is down hides its PGs from their total.
+  const maySpanClasses = otherClasses.length > 0 && [...devices, ...otherClasses].some(isLost);
+  const isClear = shortfalls.length === 1 && hostsOf([...devices, ...otherClasses]).size === copies && !maySpanClasses;
+  const names = shortfalls.map(({ domain }) => nameOf(domain));
+  const facts = { names, bytes: sumOf(shortfalls, ({ bytes }) => bytes), copies };
+  const notices = [...topology.notices, notice(isClear ? 'domain-lacks-data' : 'domains-differ', 'decisive', facts)];
+  if (!isClear && !isAtWorst) return { ...topology, notices };
   return {
     ...topology,
-    devices,
-    state: stateOf(devices, { devices, gone: [...(state?.gone ?? []), ...removed.map(({ name }) => name)] }),
-    notices: [...notices, notice('domains-lack-data', 'decisive', facts)],
+    devices: [...devices, ...shortfalls.map((shortfall) => removedDisk(shortfall, devices))],
+    state: { down: [], leaving: [], joining: [], staying: [], gone: [], ...state, lacking: names },
+    notices,
   };
 }
 
@@ -47,22 +59,27 @@ export function withoutRemovedDisks({ disks, moves }: Pick<WhatIf, 'disks' | 'mo
   };
 }
 
-/** Whole domains have exactly the same number of PGs, whatever their used bytes. */
-function mayLackCopies(domains: readonly Disks[], otherClasses: Disks): boolean {
-  const pgsOn = (disks: Disks) => sumOf(disks, ({ assigned = 0 }) => assigned);
-  const countHighest = (pgs: readonly number[]) => pgs.filter((each) => each === Math.max(...pgs)).length;
-  const ofClass = domains.map(pgsOn);
-  // Ceph's default rule spreads a pool over all device classes.
-  const ofAllClasses = domains.map((own) => {
+/** Whole domains have exactly as many PGs, in each class or, under Ceph's default rule, in all together. */
+function haveEqualPgs(domains: readonly Disks[], otherClasses: Disks): boolean {
+  const withAllClasses = domains.map((own) => {
     const hosts = hostsOf(own);
-    return pgsOn([...own, ...otherClasses.filter(({ host }) => hosts.has(host))]);
+    return [...own, ...otherClasses.filter(({ host }) => hosts.has(host))];
   });
-  if (ofClass.some(Boolean) && [ofClass, ofAllClasses].some((pgs) => countHighest(pgs) === pgs.length)) return false;
-  // Racks may also differ because the rule ignores them, unless two agree exactly.
-  return domains.every((own) => hostsOf(own).size === 1) || countHighest(ofClass) > 1;
+  return domains.some(pgsOn) && [domains, withAllClasses].some((each) => new Set(each.map(pgsOn)).size === 1);
 }
 
-function removedDisk(domain: Disks, usedBytes: number, peers: Disks): Device {
+function shortfallsOf(domains: readonly Disks[]): readonly Shortfall[] {
+  // The bytes of lost disks are estimates, so they prove nothing.
+  const whole = Math.max(...domains.map((own) => sumOf(own, (disk) => (isLost(disk) ? 0 : storedOn(disk)))));
+  const shortfalls = domains
+    .map((domain) => ({ domain, bytes: whole - sumOf(domain, storedOn) }))
+    .filter(({ domain, bytes }) => bytes > MIN_SHORTFALL * sumOf(domain, ({ capacityBytes = 0 }) => capacityBytes));
+  const hosts = Math.max(...domains.map((own) => hostsOf(own).size));
+  const lacksHosts = hosts > 1 && shortfalls.some(({ bytes }) => bytes > (MAX_SHORTFALL_OF_HOST * whole) / hosts);
+  return lacksHosts ? [] : shortfalls;
+}
+
+function removedDisk({ domain, bytes: usedBytes }: Shortfall, peers: Disks): Device {
   const disk = { ...itemAt(domain, 0), name: `a disk removed from ${nameOf(domain)}`, usedBytes, assigned: undefined };
   return {
     ...disk,
@@ -81,4 +98,8 @@ function nameOf(domain: Disks): string {
 
 function hostsOf(disks: Disks): ReadonlySet<string> {
   return new Set(disks.map(({ host }) => host));
+}
+
+function isLost({ targetState }: Device): boolean {
+  return targetState === 'lost';
 }

@@ -212,44 +212,79 @@ const WHOLE = [0.66, 0.78, 0.65, 0.79];
 const SHORT = [0.64, 0.8, 0.72];
 
 it.each([
-  ['a host', hostsAt(WHOLE, WHOLE, SHORT), ['n2']],
-  ['two hosts', hostsAt(WHOLE, SHORT, SHORT), ['n1', 'n2']],
+  ['a host', hostsAt(WHOLE, WHOLE, SHORT)],
   [
     'a host that lists it with no weight',
     `${hostsAt(WHOLE, WHOLE, SHORT)}\n11 hdd 0 0 0 B 0 B 0 0 down osd.11`,
-    ['n2'],
   ],
-])('finds a purged disk of %s among uneven disks', async (_, tree, names) => {
+])('finds a purged disk of %s among uneven disks', async (_, tree) => {
   const result = await ask(tree, { backfillRate });
   expect(result).toMatchObject({ placement: 'evenkeel', fits: false });
   // Three disks have room for 2.7 TiB of a copy's 2.88.
-  expect(result.bytesMissing / 2 ** 40).toBeCloseTo(0.18 * names.length, 1);
-  expect(result.notices.find(({ kind }) => kind === 'domains-lack-data')?.facts).toMatchObject({ names, copies: 3 });
-  expect(JSON.stringify([result.disks, result.moves])).not.toContain('removed');
+  expect(result.bytesMissing / 2 ** 40).toBeCloseTo(0.18, 1);
+  expect(result.notices.find(({ kind }) => kind === 'domain-lacks-data')?.facts).toMatchObject({
+    names: ['n2'],
+    copies: 3,
+  });
+  expect(JSON.stringify(result)).not.toContain('removed');
   expect(JSON.stringify(headlineAndReason(result, { cluster: '' }))).not.toContain('taken to be rebuilt');
 });
 
-it('counts a purged disk’s copies in its own host or rack, and gives a new host no such disk', async () => {
+it.each([0, 0.2, 0.5])('refills a replaced disk from %d, and leaves its uneven neighbours alone', async (fill) => {
+  const result = await ask(hostsAt(WHOLE, WHOLE, [...SHORT, fill]), { backfillRate });
+  const bytes = (0.72 - fill) * 2 ** 40;
+  const ends = [...WHOLE, ...WHOLE, ...SHORT, 0.72];
+  expect(result.disks.map(({ percent }) => percent)).toEqual(ends.map((end) => expect.closeTo(100 * end, -0.4)));
+  expect(result.bytesToMove / bytes).toBeCloseTo(1, 1);
+  expect(Number(result.duration?.fast.ms) / ((1000 * bytes) / backfillRate[0])).toBeCloseTo(1, 1);
+  expect(kindsOf(result)).toContain('shares-kept');
+});
+
+it('evens out no uneven disks if too few hosts remain, unless it is asked to', async () => {
+  const tree = hostsAt(WHOLE, WHOLE, WHOLE);
+  expect((await ask(tree, { drain: ['n2'] })).bytesToMove).toBe(0);
+  expect((await ask(tree, { drain: ['n2'], balance: true })).fullest.percent).toBeCloseTo(72, -0.4);
+});
+
+it('counts a purged disk’s copies in its own host, and gives a new host no such disk', async () => {
   const [whole, short] = [Array(4).fill(0.3), Array(3).fill(0.3)];
   const tree = hostsAt(whole, whole, short);
   expect((await ask(tree, { lose: ['osd.10'] })).health.inactive).toBe(0);
   expect((await ask(tree, { lose: ['n0'] })).health.inactive).toBeGreaterThan(0);
   expect((await ask(tree, { add: [{ like: 'n2', count: 1, under: undefined }] })).disks).toHaveLength(14);
-  expect(await ask(inRacks(hostsAt(whole, whole, whole, whole, whole, short), '024'))).toMatchObject({
-    listedState: { down: ['a disk removed from r4'] },
-    fullest: { percent: expect.closeTo(240 / 7, -0.5) },
+});
+
+/** Hosts with these numbers of disks, all equally full. */
+const evenHosts = (fill: number, ...counts: number[]) => hostsAt(...counts.map((count) => Array(count).fill(fill)));
+
+it.each([
+  ['two hosts', evenHosts(0.7, 4, 3, 3), (70 * 4) / 3],
+  ['a rack', inRacks(evenHosts(0.72, 4, 4, 4, 4, 4, 2), '024'), 96],
+  ['two racks', inRacks(evenHosts(0.86, 8, 8, 8, 7, 8, 7), '024'), (86 * 16) / 15],
+  ['a class that some hosts lack', evenHosts(0.72, 4, 4, 3, 1).replace('11 hdd', '11 ssd'), 96],
+])('cannot tell purged disks from other rules if data lacks in %s', async (_, tree, percent) => {
+  expect(await ask(tree)).toMatchObject({
+    fits: null,
+    health: { inactive: 0 },
+    undecided: [{ about: 'recovery', mostPercent: expect.closeTo(percent, -0.4) }],
   });
+});
+
+it('counts the data of draining disks towards a whole copy', async () => {
+  const disks = [0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2].map((host) => disk(host, 0.5));
+  const tree = cephTree(disks.map((each, i) => (i === 0 || i === 4 ? { ...each, state: 'draining' } : each)));
+  expect((await ask(tree)).bytesToMove / 2 ** 40).toBeCloseTo(1.5, 1);
 });
 
 it.each([
   ['its PGs are all there', hostsAt([0.5], [0.5], [0.4]).replace('52 up', '65 up'), {}],
   ['the difference is small', hostsAt([0.5], [0.5], [0.485]), {}],
   ['another class has the rest', hostsAt([0.5], [0.5], [0.4, 0.1]).replace(/hdd(?=.* 10\.00)/, 'ssd'), {}],
-  ['the rule may ignore racks', inRacks(hostsAt([0.51], [0.52], [0.5], [0.5], [0.48], [0.48]), '024'), {}],
+  ['a rack has fewer hosts', inRacks(evenHosts(0.7, 1, 1, 1, 1, 1, 1, 1, 1), '036'), {}],
   ['there are fewer copies', hostsAt(WHOLE, WHOLE, SHORT), { code: '2' }],
   ['the bytes are stated', hostsAt(WHOLE, WHOLE, SHORT), { stored: '30%' }],
 ])('takes no disk of the emptiest domain for purged if %s', async (_, tree, question) => {
-  expect((await ask(tree, question)).listedState).toBeUndefined();
+  expect(kindsOf(await ask(tree, question)).join()).not.toMatch(/domain-lacks-data|domains-differ/);
 });
 
 it.each([cephTree, catAllocation])('says in the words of --stored that 4.2TB is read as TiB: %o', async (print) => {

@@ -11,7 +11,7 @@ const UNSEEN_RECOVERY =
 /** Says what the answer has taken from the listing, beside the changes that were asked about. */
 export function describeListedState(result: WhatIf): readonly Line[] {
   if (result.listedState === undefined) return [];
-  const { down, leaving, joining, staying, gone, missing, sentShare } = result.listedState;
+  const { down, leaving, joining, staying, gone, missing, lacking = [], sentShare } = result.listedState;
   const { copies = 0, lostPartitions = 0 } = missing ?? {};
   const about = (names: readonly string[], what: string) =>
     names.length === 0 ? [] : [`${formatShortList(names.map((name) => shorten(name)))} ${be(names.length)} ${what}`];
@@ -28,6 +28,7 @@ export function describeListedState(result: WhatIf): readonly Line[] {
       'out, and not yet rebuilt',
     ),
     ...about(rebuilt, isCeph ? 'out, and taken not to return' : 'dead or decommissioned, and taken not to return'),
+    ...about(lacking, 'short of copies, which must be rebuilt'),
     ...about(leaving, 'leaving, and counted as drained'),
     ...about(joining, 'joining, and counted as new'),
     ...about(others, 'taken to stay in service'),
@@ -36,9 +37,7 @@ export function describeListedState(result: WhatIf): readonly Line[] {
     const state = result.listing?.rule === 'even-counts' ? 'unassigned' : 'missing';
     parts.push(`${formatNumber(copies)} ${copies === 1 ? 'copy is' : 'copies are'} ${state}, and must be rebuilt`);
   }
-  const isRecoveryNamed =
-    result.undecided?.some(({ about }) => about === 'recovery') ||
-    result.notices.some(({ kind }) => kind === 'domains-lack-data');
+  const isRecoveryNamed = result.undecided?.some(({ about }) => about === 'recovery') || lacking.length > 0;
   const lost = `${formatPartitionCount(lostPartitions, result)} ${be(lostPartitions)} listed as lost already`;
   return [
     ...(lostPartitions > 0 ? [line('alarm', lost)] : []),

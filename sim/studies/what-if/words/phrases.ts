@@ -92,6 +92,7 @@ const DOUBT_NOTICE_KINDS: readonly NoticeKind[] = [
   'start-unsettled',
   'start-overfull',
   'evenly-spread',
+  'shares-kept',
 ];
 
 export function hasDoubtfulInput({ notices }: Pick<WhatIf, 'notices'>): boolean {

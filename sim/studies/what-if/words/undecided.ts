@@ -4,7 +4,7 @@ import { formatFill } from './phrases.ts';
 
 const UNSEEN: Readonly<Record<UnseenCopies, string>> = {
   missing: 'the listing does not show which data lacks copies already, so its last ones may be on a lost disk',
-  rebuilt: 'data is lost unless the disks that are out have been rebuilt (ceph status then shows no degraded PGs)',
+  rebuilt: 'data is lost unless all out or purged disks have been rebuilt (ceph status then shows no degraded PGs)',
   elsewhere: 'no other datacenter is shown to own a whole copy on nodes that are up (nodetool status KEYSPACE)',
 };
 
@@ -56,7 +56,7 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
       return {
         question: 'whether the data fits',
         why:
-          'it fits if the disks that are out have been rebuilt, and not if that has just begun' +
+          'it fits if all out or purged disks have been rebuilt, and not if that has just begun' +
           (undecided.mostPercent === null ? '' : `: a disk then ends at ${formatFill(undecided.mostPercent)}`) +
           ' (they are rebuilt if ceph status shows no degraded PGs)',
       };
