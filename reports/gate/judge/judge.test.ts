@@ -105,6 +105,7 @@ describe('the gate', () => {
     ['I12', '+--', '---', false],
     ['I12', '++-', '---', true],
     ['I8-last-copy', '+', '-', false],
+    ['I5-disruption', '++', '--', false],
   ])('takes %s, judged on the seeds %s and then %s, for lost: %s', (id, before, after, isLost) => {
     const of = (marks: string) => {
       const verdicts = [...marks].map((mark) => (mark === '+' ? 'held' : 'not-judged'));
