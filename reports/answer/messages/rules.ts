@@ -12,9 +12,9 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
     'Most disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
     'disks are fuller. For exact figures, give what-if a folder of dumps',
   'domains-differ': ({ names, bytes }) =>
-    `There is less than a whole copy of the data on ${formatNames(names)}, and the figures assume that your CRUSH ` +
-    `rules allow that. If a disk was purged there, ${formatBytes(bytes)} must still be rebuilt: check ceph status ` +
-    'for degraded PGs',
+    `There is less than a whole copy of the data on ${formatNames(names)}, and the figures assume that the rest ` +
+    `is elsewhere. If a disk was purged there, ${formatBytes(bytes)} must still be rebuilt: check ceph status for ` +
+    'degraded PGs',
   'domain-lacks-data': ({ names, bytes, copies }) =>
     `${formatBytes(bytes)} seem to be missing on ${formatNames(names)}, as after a disk is purged or replaced, ` +
     'and the figures include their rebuild. If ceph status shows no degraded PGs, a pool has another rule or a size ' +
@@ -23,8 +23,9 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
     'This assumes that the disks stay as uneven as they are, and that new ones fill up by their weight. For exact ' +
     'figures, give what-if a folder of dumps',
   'level-not-kept-apart': ({ level, copies }) =>
-    `One ${level} holds more data than it could if the CRUSH rule kept ${level}s apart, so the figures ignore ` +
-    `${level}s. If a PG does not have ${copies} shards, set --code`,
+    `The ${level}s hold such different amounts that the CRUSH rule seems not to keep them apart, so the figures ` +
+    `ignore ${level}s. If a host was just removed, ask again after its rebuild. ` +
+    `If a PG does not have ${copies} shards, set --code`,
   'level-assumed-apart': ({ level }) =>
     `This assumes that the CRUSH rule keeps ${level}s apart. With Ceph’s default, which keeps only hosts apart, ` +
     'this loss may stop writes or destroy data: see ceph osd crush rule dump',

@@ -3,12 +3,12 @@ import { type Device, storedOn } from '../device.ts';
 import { domainsAt } from '../domains.ts';
 import { type Level, SYSTEMS } from '../systems.ts';
 
-/** Used bytes include Ceph's own overhead, so a domain may seem to hold this share more than its copies. */
+/** Used bytes include Ceph's own overhead, so a domain may seem to hold this share more or less than its copies. */
 const OVERHEAD = 0.05;
 
 /**
  * The levels that the CRUSH rule may keep apart. The tree does not show the rule, but a rack or zone that holds more
- * than its copies disproves it. Hosts are Ceph's default, and always count.
+ * or less than its copies disproves it. Hosts are Ceph's default, and always count.
  *
  * @param mostOn - The most that a disk may have held, if it reports nothing.
  */
@@ -17,7 +17,8 @@ export function levelsKeptApart(disks: readonly Device[], copies: number, mostOn
   return SYSTEMS.ceph.levels.filter((level, depth, all) => {
     const domains = domainsAt(disks, all.slice(0, depth + 1));
     const most = (1 + OVERHEAD) * Math.ceil(copies / domains.length) * oneCopy;
-    return level === 'host' || domains.every((own) => sumOf(own, storedOn) <= most);
+    const least = domains.length === copies ? ((1 - OVERHEAD) * sumOf(disks, storedOn)) / copies : 0;
+    return level === 'host' || domains.every((own) => sumOf(own, storedOn) <= most && sumOf(own, mostOn) >= least);
   });
 }
 

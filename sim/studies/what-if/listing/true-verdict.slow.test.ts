@@ -213,10 +213,7 @@ const SHORT = [0.64, 0.8, 0.72];
 
 it.each([
   ['a host', hostsAt(WHOLE, WHOLE, SHORT)],
-  [
-    'a host that lists it with no weight',
-    `${hostsAt(WHOLE, WHOLE, SHORT)}\n11 hdd 0 0 0 B 0 B 0 0 down osd.11`,
-  ],
+  ['a host that lists it with no weight', `${hostsAt(WHOLE, WHOLE, SHORT)}\n11 hdd 0 0 0 B 0 B 0 0 down osd.11`],
 ])('finds a purged disk of %s among uneven disks', async (_, tree) => {
   const result = await ask(tree, { backfillRate });
   expect(result).toMatchObject({ placement: 'evenkeel', fits: false });
@@ -268,6 +265,12 @@ it.each([
     health: { inactive: 0 },
     undecided: [{ about: 'recovery', mostPercent: expect.closeTo(percent, -0.4) }],
   });
+});
+
+it('moves nothing into a rack that has fewer disks than the two others', async () => {
+  const tree = inRacks(evenHosts(0.8, 3, 3, 2, 3, 3, 2, 3, 3, 1), '036');
+  const result = await ask(tree, { reweight: [{ target: 'host:n0', factor: 1 }] });
+  expect(result).toMatchObject({ bytesToMove: 0, fullest: { percent: expect.closeTo(80, 0) } });
 });
 
 it('counts the data of draining disks towards a whole copy', async () => {
