@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sumOf } from '../../collections.ts';
 import type { WhatIfQuestion } from './question.ts';
 import { ask as askListing } from './testdata/ask-listing.ts';
 import { ask, dumpsOf, folderWith, SMALL } from './testdata/clusters.ts';
@@ -74,6 +75,13 @@ describe('growth', () => {
       (await ask({ cluster: grown(0.1 * 1.01 ** (daysToAllFull + days)), remove })).result.bytesMissing;
     expect(await missingAfter(-0.5)).toBe(0);
     expect(await missingAfter(0.5)).toBeGreaterThan(0);
+  });
+
+  it('counts no drained disk as room to grow into', async () => {
+    const { daysToAllFull, result } = await growthOf({ cluster: grown(0.5), drain: ['osd.0'] });
+    const disks = result.disks.filter(({ isIn }) => isIn);
+    const mean = sumOf(disks, (disk) => disk.percent * disk.capacityBytes) / sumOf(disks, (disk) => disk.capacityBytes);
+    expect(mean * 1.01 ** daysToAllFull).toBeCloseTo(result.limitPercent, 6);
   });
 
   it('spreads bytes over the disks as their data is spread', async () => {

@@ -273,6 +273,11 @@ it('moves nothing into a rack that has fewer disks than the two others', async (
   expect(result).toMatchObject({ bytesToMove: 0, fullest: { percent: expect.closeTo(80, 0) } });
 });
 
+it('infers no balancer from fills that --stored replaces', async () => {
+  const result = await ask(evenHosts(0.1, 1, 1, 1, 1), { lose: ['n0'], stored: '30%', backfillRate });
+  expect(result).toMatchObject({ placement: 'evenkeel', fullest: { percent: expect.closeTo(40, 0) } });
+});
+
 it('counts the data of draining disks towards a whole copy', async () => {
   const disks = [0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2].map((host) => disk(host, 0.5));
   const tree = cephTree(disks.map((each, i) => (i === 0 || i === 4 ? { ...each, state: 'draining' } : each)));
