@@ -244,8 +244,7 @@ it('evens out no uneven disks if too few hosts remain, unless it is asked to', a
 });
 
 it('counts a purged disk’s copies in its own host, and gives a new host no such disk', async () => {
-  const [whole, short] = [Array(4).fill(0.3), Array(3).fill(0.3)];
-  const tree = hostsAt(whole, whole, short);
+  const tree = evenHosts(0.3, 4, 4, 3);
   expect((await ask(tree, { lose: ['osd.10'] })).health.inactive).toBe(0);
   expect((await ask(tree, { lose: ['n0'] })).health.inactive).toBeGreaterThan(0);
   expect((await ask(tree, { add: [{ like: 'n2', count: 1, under: undefined }] })).disks).toHaveLength(14);
