@@ -3,7 +3,7 @@ import { UserError } from '../../errors.ts';
 import { ln, log1p } from '../../math.ts';
 import { notice } from '../../notices/notice.ts';
 import { DAY_MS } from '../../units.ts';
-import { lowestEnough } from './end-state/water-fill.ts';
+import { lowestEnough } from './bisection.ts';
 import type { GrowthRate, WhatIfQuestion } from './question.ts';
 import type { DiskFill, Growth, HostShare, Stage, WhatIf } from './result.ts';
 

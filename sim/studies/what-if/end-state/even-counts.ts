@@ -1,6 +1,7 @@
 import { groupBy, sumOf } from '../../../collections.ts';
 import { domainTree } from '../../../topology/domains.ts';
 import { type Balancing, limitOn } from '../../../topology/systems.ts';
+import { lowestEnough } from '../bisection.ts';
 import {
   boundlessFill,
   type ListedCluster,
@@ -10,7 +11,7 @@ import {
   remainingTree,
   replicasAt,
 } from './cluster.ts';
-import { type Bounds, type DiskShares, lowestEnough, roomIn, waterFill } from './water-fill.ts';
+import { type Bounds, type DiskShares, roomIn, waterFill } from './water-fill.ts';
 
 /** Indices differ in their copies, so a zone may hold this much more than awareness allows for the stated number. */
 const MAX_ZONE_EXCESS = 1.1;

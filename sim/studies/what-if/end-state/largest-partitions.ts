@@ -1,4 +1,5 @@
 import { sumOf } from '../../../collections.ts';
+import { lowestEnough } from '../bisection.ts';
 import {
   type ListedCluster,
   type ListedMember,
@@ -6,7 +7,7 @@ import {
   partitionsOf,
   remainingTree,
 } from './cluster.ts';
-import { type Bounds, lowestEnough, roomIn, waterFill } from './water-fill.ts';
+import { type Bounds, roomIn, waterFill } from './water-fill.ts';
 
 /**
  * Garage's rule: partitions are as large as the nodes allow, and among such layouts the nearest to the old one is

@@ -1,4 +1,5 @@
 import { sumOf } from '../../../collections.ts';
+import { lowestEnough } from '../bisection.ts';
 import {
   boundlessFill,
   type ListedCluster,
@@ -7,7 +8,7 @@ import {
   remainingTree,
   replicasAt,
 } from './cluster.ts';
-import { type Bounds, type DiskShares, EPSILON, lowestEnough, roomIn, waterFill } from './water-fill.ts';
+import { type Bounds, type DiskShares, EPSILON, roomIn, waterFill } from './water-fill.ts';
 
 /**
  * Takes replicas off the fullest members until these are at the goal, or as near as they get. No failure domain gets

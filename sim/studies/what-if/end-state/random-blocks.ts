@@ -1,5 +1,6 @@
 import { sumOf } from '../../../collections.ts';
 import { racksOf } from '../../../topology/replica-sets/holders.ts';
+import { lowestEnough } from '../bisection.ts';
 import { blockTargets } from './block-targets.ts';
 import {
   boundlessFill,
@@ -10,7 +11,7 @@ import {
   remainingTree,
   replicasAt,
 } from './cluster.ts';
-import { type Bounds, type DiskShares, EPSILON, lowestEnough, roomIn, waterFill } from './water-fill.ts';
+import { type Bounds, type DiskShares, EPSILON, roomIn, waterFill } from './water-fill.ts';
 
 /** A node that is nobody's first choice still takes what the others have no room for. */
 const LAST_CHOICE = 1e-6;

@@ -1,5 +1,6 @@
 import { sumOf } from '../../../collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
+import { lowestEnough } from '../bisection.ts';
 
 /** Fills a tree of failure domains like water: the level rises alike in all disks, until a disk or a domain is full. */
 
@@ -19,26 +20,8 @@ export interface Bounds<Disk> {
 
 export type DiskShares<Disk> = ReadonlyMap<Disk, number>;
 
-const BISECTIONS = 64;
 /** Shares within this of a whole number count as whole. */
 export const EPSILON = 1e-6;
-
-/** The lowest number from `least` to `most` that is enough. `isEnough` must be monotonic. */
-export function lowestEnough(
-  least: number,
-  most: number,
-  isEnough: (value: number) => boolean,
-  steps = BISECTIONS,
-): number {
-  let low = least;
-  let high = most;
-  for (let step = 0; step < steps; step++) {
-    const middle = (low + high) / 2;
-    if (isEnough(middle)) high = middle;
-    else low = middle;
-  }
-  return high;
-}
 
 /** The most that fits into a domain. */
 export function roomIn<Disk>(domain: Domain<Disk>, bounds: Bounds<Disk>): number {

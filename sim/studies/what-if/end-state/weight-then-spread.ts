@@ -1,6 +1,7 @@
 import { groupBy, sumOf } from '../../../collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
 import type { Balancing } from '../../../topology/systems.ts';
+import { lowestEnough } from '../bisection.ts';
 import {
   type ListedCluster,
   type ListedMember,
@@ -8,7 +9,7 @@ import {
   partitionsOf,
   remainingTree,
 } from './cluster.ts';
-import { type DiskShares, EPSILON, lowestEnough, waterFill } from './water-fill.ts';
+import { type DiskShares, EPSILON, waterFill } from './water-fill.ts';
 
 /**
  * Swift's rule: shares by weight, shifted towards an even spread as far as the overload allows. Source: the replica
