@@ -54,7 +54,7 @@ export class AdminHandler {
   }
 
   #status(): AdminState {
-    const { state, host, safeMode } = this.#leader;
+    const { state, host, safeMode, versions } = this.#leader;
     let garbageBlocks = 0;
     let lostBlocks = 0;
     for (const { garbage, lost } of state.partitions) {
@@ -67,6 +67,7 @@ export class AdminHandler {
       leader: host.id,
       safeMode: safeMode.active ? safeMode.describe() : '',
       nodesAhead: [...state.lineage.ahead.keys()].sort(byName),
+      olderMembers: versions.olderThan(),
       map: state.map,
       partitionsLacking: this.#partitionsLacking(),
       transfers: this.#planner.control.transfers

@@ -75,7 +75,7 @@ const follower: CrashSubject<RunningMember<number, void>, typeof leaders> = {
     const config = { ...defaultRaftLogConfig, initialMembers, snapshotBytes: 300 };
     const applier = new Applier<number, void>(host, machine, observer);
     const snapshots = { records: machine.snapshot };
-    const parts = { host, config, observer, applier, reads: new PendingReads(), snapshots };
+    const parts = { host, config, observer, applier, reads: new PendingReads(), snapshots, logVersion: 1 };
     const member = new RunningMember(parts, { member: 'm-1', initialMembers }, found);
     member.start();
     return member;

@@ -16,18 +16,18 @@ import {
 } from '../messages/shape.ts';
 import type { Entry, Payload, Snapshot } from './core/entry.ts';
 import {
+  type Envelope,
   isRaftMessage,
   isSnapshotPart,
   type RaftMessage,
   type RaftMessageOf,
   type SnapshotPart,
 } from './core/messages.ts';
+import { FIRST_LOG_VERSION } from './replicated-log.ts';
 
 /** The fields of one kind of message beside those of the envelope. */
-function body<Kind extends RaftMessage['kind']>(
-  fields: Shape<Omit<RaftMessageOf<Kind>, 'kind' | 'from' | 'to' | 'term'>>,
-) {
-  return record({ from: name, to: name, term: count, ...fields });
+function body<Kind extends RaftMessage['kind']>(fields: Shape<Omit<RaftMessageOf<Kind>, 'kind' | keyof Envelope>>) {
+  return record({ from: name, to: name, term: count, logVersion: optional(count), ...fields });
 }
 
 const change = record({ op: oneOf('admit', 'add', 'remove'), node: name, replaces: optional(name) });
@@ -75,10 +75,10 @@ const part = record({
 /** Fast path for heartbeats, which come with nearly every read. The general check explains any failure. */
 function isValidHeartbeat(found: RaftMessage): boolean {
   if (found.kind !== 'raft.heartbeat' && found.kind !== 'raft.heartbeat-reply') return false;
-  const { from, to, term, readRound } = found;
+  const { from, to, term, readRound, logVersion = FIRST_LOG_VERSION } = found;
   const isCounted =
     isCount(term) && isCount(readRound) && (found.kind === 'raft.heartbeat-reply' || isCount(found.commit));
-  return isCounted && isName(from) && isName(to);
+  return isCounted && isCount(logVersion) && isName(from) && isName(to);
 }
 
 /**

@@ -11,7 +11,15 @@ import { PendingReads } from './pending.ts';
 import type { Bootstrap } from './raft-files.ts';
 import type { RaftLogConfig } from './raft-log-config.ts';
 import { type LogFileAt, RaftRecovery, type Recovered, type RecoveryHandler } from './raft-recovery.ts';
-import type { LogObserver, ProposalHandler, ReadHandler, ReplicatedLog, StateMachine } from './replicated-log.ts';
+import {
+  FIRST_LOG_VERSION,
+  type LogObserver,
+  type ProposalHandler,
+  type ReadHandler,
+  type ReplicatedLog,
+  type StatedVersion,
+  type StateMachine,
+} from './replicated-log.ts';
 import { RunningMember } from './running-member.ts';
 
 const tagFailures = 1;
@@ -85,6 +93,10 @@ export class RaftLog<Command, Result>
   /** The members of the group, as of the last entry applied here. */
   get membership(): RaftMembership {
     return this.#running?.core.membership ?? { voters: this.#config.initialMembers, learners: [] };
+  }
+
+  statedVersions(): readonly StatedVersion[] {
+    return this.#running?.statedVersions() ?? [];
   }
 
   propose(command: Command, handler: ProposalHandler<Result>, tag: number): void {
@@ -229,6 +241,7 @@ export class RaftLog<Command, Result>
         applier: this.#applier,
         reads: this.#reads,
         snapshots: this,
+        logVersion: this.#machine.logVersion ?? FIRST_LOG_VERSION,
       },
       bootstrap,
       found,

@@ -1,5 +1,11 @@
 import type { NodeId } from '../../host.ts';
 
+/** The version of a state machine, member or command that states none. */
+export const FIRST_LOG_VERSION = 1;
+
+/** A member, and the version that it has stated to the present leader; undefined while it has been silent. */
+export type StatedVersion = readonly [member: NodeId, version: number | undefined];
+
 /** Why a proposal or read has no result. Only `unknown` leaves open whether the command will be applied. */
 export type LogFailure = 'not-leader' | 'unavailable' | 'unknown';
 
@@ -22,6 +28,8 @@ export interface ReadHandler {
  * member and after every restart.
  */
 export interface StateMachine<Command, Result> {
+  /** The newest version of commands that it understands. Members state it in their messages. */
+  readonly logVersion?: number;
   apply(revision: number, command: Command): Result;
   /** The whole state as JSON texts, from which `restore` makes an identical state. */
   snapshot(): Iterable<string>;
@@ -55,4 +63,6 @@ export interface ReplicatedLog<Command, Result> {
   read(handler: ReadHandler, tag: number): void;
   /** Whether the state machine is known to be at most `ms` stale. If not, `read` brings it up to date. */
   isFreshWithin(ms: number): boolean;
+  /** On the leader of a group: all voters and learners. */
+  statedVersions?(): readonly StatedVersion[];
 }

@@ -1,5 +1,5 @@
 import { codeOf } from '../../algorithms/codes/code.ts';
-import type { Boot, NodeId } from '../../host.ts';
+import type { Boot, Host, NodeId } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import { smallNetwork, smallNode } from '../../simulator/testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
@@ -32,7 +32,8 @@ export class WholeStore implements OutcomeHandler {
     client: Readonly<Record<string, unknown>> = {},
     ofGateways: object = {},
     { width, dataShards } = codeOf(1, 2),
-    ofMetadata: object = {},
+    ofMetadata: { readonly members?: readonly NodeId[]; readonly [setting: string]: unknown } = {},
+    hostOfMember = (host: Host) => host,
   ) {
     const writeQuorum = dataShards + 1;
     const redundancy = { replication: width, dataShards, writeQuorum, expectedNodes: width + 1 };
@@ -40,13 +41,14 @@ export class WholeStore implements OutcomeHandler {
     this.world = new World(this.kernel, { ...smallNetwork, lossRate }, (_node, event) => {
       if (!event.kind.startsWith('process-')) this.events.push(event as StoreEvent);
     });
-    const metadata = ['metadata-1'];
+    const metadata = ofMetadata.members ?? ['metadata-1'];
     const gateways = ['gateway-1', 'gateway-2'];
-    this.#add(
-      'metadata-1',
-      'z1',
-      metadataNode(metadataConfigSchema.parse({ members: metadata, partitions: 16, ...redundancy, ...ofMetadata })),
-    );
+    for (const id of metadata) {
+      const boot = metadataNode(
+        metadataConfigSchema.parse({ members: metadata, partitions: 16, ...redundancy, ...ofMetadata }),
+      );
+      this.#add(id, 'z1', (host) => boot(hostOfMember(host)));
+    }
     for (let n = 1; n <= redundancy.expectedNodes; n++) {
       const place = { zone: `z${(n % 3) + 1}`, rack: 'r1', host: `h${n}` };
       this.#add(`data-${n}`, place.zone, dataNode(dataNodeConfigSchema.parse({ ...place, metadata })));

@@ -54,6 +54,13 @@ it.each([
   expect(statusOf(found).health).toBe(health);
 });
 
+it('names a member of metadata that needs an upgrade', () => {
+  const { nodes } = statusOf(snapshot({}, /^$/, { olderMembers: ['metadata-3'] }));
+  expect(nodes.filter(({ notes }) => notes.length > 0)).toMatchObject([
+    { name: 'metadata-3', notes: [expect.stringContaining('waits for the upgrade of metadata-3')] },
+  ]);
+});
+
 /** One partition, with an owner in each of these zones. */
 function placedIn(zones: string, dataShards: number, epoch = 1): ClusterSnapshot {
   const nodes = [...zones].map((zone, n) => ({ id: `data-${n}`, zone, rack: '1', host: `host-${n}` }));

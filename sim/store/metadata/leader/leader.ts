@@ -6,6 +6,7 @@ import type { MetadataSettings } from '../config.ts';
 import type { Command, CommandResult } from '../state/commands.ts';
 import type { MetadataState } from '../state/state.ts';
 import { FailureDetector } from './failure-detector.ts';
+import { MemberVersions } from './member-versions.ts';
 import { NodeUsage } from './node-usage.ts';
 import { Outbox } from './outbox.ts';
 import { Outliers } from './outliers.ts';
@@ -39,6 +40,7 @@ export class Leader {
   readonly usage: NodeUsage;
   readonly traffic: ReplicaTraffic;
   readonly unreadable: UnreadableCopies;
+  readonly versions: MemberVersions;
   readonly outbox = new Outbox();
   readonly #reign: string;
   readonly #lastOutcomes = new Map<string, string>();
@@ -66,12 +68,19 @@ export class Leader {
     this.usage = new NodeUsage(settings.capacity);
     this.traffic = new ReplicaTraffic(settings.trafficSettleMs);
     this.unreadable = new UnreadableCopies(state);
+    this.versions = new MemberVersions(log, state);
   }
 
   /** Proposes a command without waiting for its result. If it is lost, a later round proposes it again. */
   propose(command: Command, handler: ProposalHandler<CommandResult> = ignoreResult, tag = 0): void {
     const isNamed = this.state.lineage.latest.reign === this.#reign;
-    this.log.propose(isNamed ? command : { ...command, reign: this.#reign }, handler, tag);
+    const stamped = this.versions.stamp(command);
+    this.log.propose(isNamed ? stamped : { ...stamped, reign: this.#reign }, handler, tag);
+  }
+
+  /** Any command records the members' versions. In an idle cluster, one that changes nothing else has to. */
+  recordVersions(): void {
+    if (!this.versions.areRecorded) this.propose({ kind: 'blocks.confirm', atMs: this.clock.nowMs(), confirmed: [] });
   }
 
   emit(event: StoreEvent): void {

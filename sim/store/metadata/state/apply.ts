@@ -1,5 +1,5 @@
 import type { BlockAt } from '../../model.ts';
-import type { StateMachine } from '../../raft/replicated-log.ts';
+import { FIRST_LOG_VERSION, type StateMachine } from '../../raft/replicated-log.ts';
 import {
   applyCondition,
   applyLiveness,
@@ -12,19 +12,27 @@ import { applyCommit, applyCompose, applyCopy, applyDelete, applyLoad } from './
 import { applyAdopt, applyConfirm, applyCreateMap, applyLost, applyMoves, applyReport } from './apply-partitions.ts';
 import type { Command, CommandOf, CommandResult } from './commands.ts';
 import { done, refused } from './commands.ts';
+import { describeTooNew, LOG_VERSION } from './log-version.ts';
 import { restoreRecords, snapshotTexts } from './snapshot.ts';
 import { MetadataState, type StateOptions, staleEpoch } from './state.ts';
 
 /** The metadata as the state machine of the replicated log. */
 export class MetadataMachine implements StateMachine<Command, CommandResult> {
+  readonly logVersion = LOG_VERSION;
   /** Replaced by `restore`. */
   state: MetadataState;
+  readonly #stop: (why: string) => void;
 
-  constructor(options: StateOptions) {
+  /** @param stop - Called at a command or snapshot that is too new. No later command is applied. */
+  constructor(options: StateOptions, stop: (why: string) => void = throwError) {
+    this.#stop = stop;
     this.state = new MetadataState(options);
   }
 
   apply(revision: number, command: Command): CommandResult {
+    this.state.logVersion = Math.max(this.state.logVersion, command.logVersion ?? FIRST_LOG_VERSION);
+    if (this.state.logVersion > LOG_VERSION) return this.#refuseTooNew();
+    if (command.memberVersions !== undefined) this.state.memberVersions = new Map(command.memberVersions);
     this.state.revision = revision;
     this.state.timeMs = Math.max(this.state.timeMs, command.atMs);
     this.state.tokens.advance(revision);
@@ -43,10 +51,17 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
   restore(records: Iterable<string>): void {
     this.state = new MetadataState(this.state.options);
     restoreRecords(this.state, records);
+    if (this.state.logVersion > LOG_VERSION) this.#refuseTooNew();
   }
 
   onlyAdds({ kind }: Command): boolean {
     return kind === 'objects.load';
+  }
+
+  #refuseTooNew(): CommandResult {
+    const why = describeTooNew(this.state.logVersion);
+    this.#stop(why);
+    return refused(why);
   }
 
   #apply(command: Command): CommandResult {
@@ -100,6 +115,10 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
         return applyMoves(this.state, command);
     }
   }
+}
+
+function throwError(why: string): never {
+  throw new Error(why);
 }
 
 /** Running processes may know epochs of the lost history, and take no map with a lower one. */

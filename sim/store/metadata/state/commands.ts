@@ -53,11 +53,18 @@ export type BlockRow = readonly [
   stripe?: Stripe,
 ];
 
+/** A member of the group, and the version of the log that it understands. */
+export type MemberVersion = readonly [member: NodeId, version: number];
+
 interface At {
   /** Cluster time of the leader when it proposed: see `ClusterClock`. */
   readonly atMs: number;
   /** On the first commands of a leader: see `HistoryMark`. */
   readonly reign?: string;
+  /** The version that a member needs to apply this command, unless that is the first: see `LOG_VERSION`. */
+  readonly logVersion?: number;
+  /** Set when a member's version has changed. No command's result depends on it, so older members may ignore it. */
+  readonly memberVersions?: readonly MemberVersion[];
 }
 
 /** Everything that can change the metadata: the content of the log. Plain data that survives JSON unchanged. */
