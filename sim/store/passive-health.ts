@@ -104,6 +104,11 @@ export class PassiveHealth<Peer extends PeerFailureState> {
     return wasOut;
   }
 
+  /** Forgets the peer's failures before their time is over. */
+  readmit(peer: Peer): void {
+    peer.fails = 0;
+  }
+
   #sifted(peers: readonly Peer[], nowMs: number): readonly Peer[] {
     const kept = this.#kept;
     kept.length = 0;

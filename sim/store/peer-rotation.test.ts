@@ -27,6 +27,19 @@ describe('a rotation of peers', () => {
     expect(Array.from({ length: 4 }, () => rotation.next(50, undefined).id)).toEqual(['b', 'c', 'b', 'c']);
     expect(rotation.next(101, undefined).id).toBe('a');
   });
+
+  it.each([
+    ['refuses', 'refused', 25, 'abab'],
+    ['has fallen silent', 'timeout', 15, 'abab'],
+    ['is only overloaded', 'timeout', 25, 'abca'],
+  ] as const)('after the others have failed and the last one %s', (_, failure, answeredMs, picks) => {
+    const rotation = choice();
+    for (const nowMs of [0, 10]) rotation.failed(rotation.next(nowMs), 'refused', nowMs);
+    const last = rotation.next(20);
+    rotation.answered(last, answeredMs);
+    rotation.failed(last, failure, 30, 20);
+    expect(Array.from({ length: 4 }, () => rotation.next(40).id).join('')).toBe(picks);
+  });
 });
 
 describe('a lasting connection', () => {
