@@ -1,14 +1,14 @@
 import type { NodeId } from '../host.ts';
 import type { TimeInterval } from '../record/moves/spans.ts';
 import { type FaultRecord, GRAY_FAULTS } from '../record/schema.ts';
-import type { EndOfRunReachability, GatewayAndMetadataNodes } from './reachability.ts';
+import type { EndOfRunReachability, RequestPathNodes } from './reachability.ts';
 
 export type Device = 'disk' | 'cpu';
 
 /** The faults of a finished run, and what is known of their effects. */
 export interface FaultEvidence {
   readonly faults: readonly FaultRecord[];
-  readonly services: GatewayAndMetadataNodes;
+  readonly services: RequestPathNodes;
   /** Returns an upper bound of the time for which a device had work in a period; by default it always had. */
   readonly busyMsOf?: (node: NodeId, device: Device, period: TimeInterval) => number;
 }

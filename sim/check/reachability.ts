@@ -3,9 +3,11 @@ import type { NodeId } from '../host.ts';
 import { type FaultRecord, GRAY_FAULTS } from '../record/schema.ts';
 
 /** The nodes without which the store cannot answer. */
-export interface GatewayAndMetadataNodes {
+export interface RequestPathNodes {
   readonly gateways: readonly NodeId[];
   readonly metadata: readonly NodeId[];
+  /** By default, some client can always ask. */
+  readonly clients?: readonly NodeId[];
 }
 
 /** The kinds of network faults that cut a running process off from others. */
@@ -29,13 +31,13 @@ export class EndOfRunReachability {
   /** Maps each unreachable node to the time at which it became unreachable. */
   readonly #lost = new Map<NodeId, number>();
   readonly #readOnly: ReadonlySet<NodeId>;
-  readonly #services: GatewayAndMetadataNodes;
+  readonly #services: RequestPathNodes;
   /** True if a permanent network partition separates some nodes from each other, beyond isolating single nodes. */
   readonly divided: boolean;
   /** Whether a fault without an end may fail or delay requests. */
   readonly hasLastingGrayFault: boolean;
 
-  constructor(stopped: ReadonlyMap<NodeId, number>, faults: readonly FaultRecord[], services: GatewayAndMetadataNodes) {
+  constructor(stopped: ReadonlyMap<NodeId, number>, faults: readonly FaultRecord[], services: RequestPathNodes) {
     const forGood = faults.filter(({ kind, endMs }) => endMs === null && CUTS.has(kind));
     const cutOff = forGood.flatMap(({ targets, startMs }) => targets.map((id) => [id, startMs] as const));
     for (const [id, sinceMs] of [...stopped, ...cutOff]) this.#lost.set(id, Math.min(sinceMs, this.lostMs(id)));
@@ -66,6 +68,7 @@ export class EndOfRunReachability {
 
   /** The reason why no key at all can be read; undefined if the store can serve reads. */
   get blocker(): string | undefined {
+    if (this.#services.clients?.every((id) => !this.has(id))) return 'all clients are cut off';
     if (!this.#services.gateways.some((id) => this.has(id))) return 'no gateway can be reached';
     if (!this.#isMajority((id) => this.has(id))) return 'no majority of metadata can be reached';
     return this.decides ? undefined : 'no majority of metadata can write to its disks';

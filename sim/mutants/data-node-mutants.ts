@@ -191,6 +191,14 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
     focus: 'long-read-errors',
   },
   {
+    id: 'data-keeps-a-dead-disk',
+    description: 'a node whose disk reads nothing keeps running, so its copies are never rebuilt',
+    edits: [{ file: 'sim/store/datanode/disk/disk-probe.ts', find: 'if (isDead) host', replace: 'if (false) host' }],
+    expects: ['I8'],
+    because: 'its partitions lack a replica for good',
+    focus: 'long-read-errors',
+  },
+  {
     id: 'data-deletes-nothing',
     description: 'an order to delete blocks is reported as carried out, and was not',
     edits: [

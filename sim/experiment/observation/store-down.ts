@@ -1,6 +1,7 @@
 import type { TraceEvent } from '../../host.ts';
 import type { SimulatedNode } from '../../simulator/node.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { areLinked } from '../cluster/links.ts';
 
 /** The events after which {@link isStoreDown} may answer otherwise, besides the start and end of faults. */
 const TURNING_POINTS: ReadonlySet<string> = new Set([
@@ -21,10 +22,7 @@ export function mayStopOrResumeStore({ kind }: TraceEvent): boolean {
  * nodes for one block. Thin traffic has too few requests to show that.
  */
 export function isStoreDown({ world, metadataViews, metadataIds, newestMetadata }: Cluster): boolean {
-  const faults = world.fabric.overlays.active;
-  const blocks = (from: SimulatedNode, to: SimulatedNode) =>
-    faults.some((fault) => fault.separates?.(from, to) || fault.holds?.(from, to));
-  const linkedTo = (a: SimulatedNode) => (b: SimulatedNode) => a === b || !(blocks(a, b) || blocks(b, a));
+  const linkedTo = (a: SimulatedNode) => (b: SimulatedNode) => areLinked(world, a, b);
   const running = (role: string) => world.nodes().filter(({ spec, state }) => spec.role === role && state === 'up');
   const members = running('metadata').filter(answers);
   const leaders = members.filter(

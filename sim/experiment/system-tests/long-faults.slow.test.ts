@@ -83,6 +83,14 @@ describe('read errors', () => {
     expect(verdictOf(record, 'I8')).toBe('not-judged');
   });
 
+  it.each([
+    [100_000, 'not-judged'],
+    [140_000, 'violated'],
+  ])('that the store ignores for %d ms leave I8 %s', async (duration, verdict) => {
+    const cluster = { settings: { dataNode: { failingErrors: 1_000_000 } } };
+    expect(verdictOf(await play(duration, cluster, [unreadable(1)]), 'I8')).toBe(verdict);
+  });
+
   it('on one disk lose nothing if the other copy is destroyed before they pass', async () => {
     const faults = [
       unreadable(1, { duration: 200_000 }),

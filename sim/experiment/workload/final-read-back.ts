@@ -24,7 +24,7 @@ export function finalReadBack(cluster: Cluster, keys: Iterable<string>, withinRe
   const results = new Map<string, KeyReadBackResult>();
   let left = [...keys];
   for (const nextMs of [...PATIENCE_MS, undefined]) {
-    const { run, found } = prepareReadBack(cluster.livingClients, left);
+    const { run, found } = prepareReadBack(cluster.connectedClients, left);
     const failed = () => found.flatMap((each) => (each.found === undefined ? each.key : []));
     const needsPatience = () => nextMs !== undefined && withinReach([...failed(), ...run.retried]).length > 0;
     run.start();

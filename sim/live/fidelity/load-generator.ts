@@ -36,7 +36,7 @@ export class LoadGenerator {
     this.#seed = seed;
     this.#share = { position: clients.findIndex(({ id }) => id === client.host.id), of: clients.length };
     this.#plan = openTraffic(traffic, { root, seed, durationMs: duration });
-    this.#orders = new AdminCommandSender({ clients: [client], livingClients: [client] });
+    this.#orders = new AdminCommandSender({ console: client });
   }
 
   async rehearse(durationMs: number): Promise<void> {

@@ -12,6 +12,8 @@ export interface DiskOverlay {
   apply(operation: DiskOperation): void;
   /** Set if the fault makes a share of the reads fail. */
   readonly failedReads?: { readonly share: number; readonly isPermanent: boolean } | undefined;
+  /** When the fault first made an operation fail. */
+  readonly firstFailureMs?: number | undefined;
 }
 
 /** The result of operations that succeed and return nothing. */

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
 import { percent } from '../../units.ts';
 import { type DiskOperation, type DiskOperationKind, type DiskOverlay, ERROR_RESULTS } from '../disk/disk-operation.ts';
+import type { Kernel } from '../kernel/kernel.ts';
 import { defineFault, type FaultContext } from './fault.ts';
 import { applyOverlays } from './shared/apply-overlays.ts';
 import { AbortedProcessRestarter, planRestarts } from './shared/restarter.ts';
@@ -44,7 +45,7 @@ function failSome(
   const { stop, effects } = applyOverlays(
     targets,
     ({ disk }) => disk.overlays,
-    () => new FailingOperations(kind, params.rate, random, endMs === Number.POSITIVE_INFINITY),
+    () => new FailingOperations(world.kernel, kind, params.rate, random, endMs === Number.POSITIVE_INFINITY),
   );
   planRestarts(targets, endMs);
   return {
@@ -58,13 +59,16 @@ function failSome(
 
 class FailingOperations implements DiskOverlay {
   touched = 0;
+  firstFailureMs: number | undefined;
   readonly failedReads: DiskOverlay['failedReads'];
+  readonly #kernel: Kernel;
   readonly #kind: DiskOperationKind;
   readonly #rate: number;
   readonly #random: RandomStream;
 
-  constructor(kind: DiskOperationKind, rate: number, random: RandomStream, isPermanent: boolean) {
+  constructor(kernel: Kernel, kind: DiskOperationKind, rate: number, random: RandomStream, isPermanent: boolean) {
     this.failedReads = kind === 'read' ? { share: rate, isPermanent } : undefined;
+    this.#kernel = kernel;
     this.#kind = kind;
     this.#rate = rate;
     this.#random = random;
@@ -73,6 +77,7 @@ class FailingOperations implements DiskOverlay {
   apply(operation: DiskOperation): void {
     if (operation.kind !== this.#kind || !operation.result.ok || this.#random.next() >= this.#rate) return;
     operation.result = ERROR_RESULTS['io-error'];
+    this.firstFailureMs ??= this.#kernel.nowMs;
     this.touched++;
   }
 }

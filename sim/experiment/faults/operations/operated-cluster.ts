@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../host.ts';
 import type { MetadataReply, MetadataRequest } from '../../../store/messages/metadata.ts';
-import type { AdminClients } from './operator-orders.ts';
+import type { AdminAccess } from './operator-orders.ts';
 
 export type ReadOnlyAdminRequest = Extract<MetadataRequest, { kind: 'admin.status' | 'admin.plan' | 'admin.trace' }>;
 
@@ -8,7 +8,7 @@ export type ReadOnlyAdminRequest = Extract<MetadataRequest, { kind: 'admin.statu
  * The parts of a cluster that operations use. It is narrower than `Cluster`, because the types of scenarios depend on
  * it and must not pull in the whole store.
  */
-interface OperatedCluster extends AdminClients {
+interface OperatedCluster extends AdminAccess {
   readonly leader: { readonly view: { answer(query: ReadOnlyAdminRequest): MetadataReply | undefined } } | undefined;
   readonly dataNodes: ReadonlyMap<
     NodeId,

@@ -28,7 +28,7 @@ function stage() {
     },
     metadata: { ask: (request, _, handler, tag) => asked.push({ request, handler, tag }) },
   };
-  const cluster = { clients: [console], livingClients: [console] };
+  const cluster = { console };
   return {
     events,
     /** The requests so far, in order. */
@@ -109,7 +109,7 @@ describe("an operator's orders", () => {
   });
 
   it('need a running client', () => {
-    expect(() => new AdminCommandSender({ clients: [], livingClients: [] }).give(drain)).toThrow(
+    expect(() => new AdminCommandSender({ console: undefined }).give(drain)).toThrow(
       'admin.drain: no client to give the order from',
     );
   });

@@ -17,10 +17,9 @@ export interface AdminClient {
   readonly metadata: { ask(request: MetadataRequest, deadlineMs: number, handler: MetadataHandler, tag: number): void };
 }
 
-/** The clients from which an operator may send orders. Running clients are preferred. */
-export interface AdminClients {
-  readonly clients: readonly AdminClient[];
-  readonly livingClients: readonly AdminClient[];
+export interface AdminAccess {
+  /** The client that is best placed to reach metadata now. */
+  readonly console: AdminClient | undefined;
 }
 
 /** Whether a refused order is dropped or retried. */
@@ -29,7 +28,8 @@ type RetryPolicy = 'until refused' | 'until accepted';
 interface Order {
   readonly request: MetadataRequest;
   readonly retry: RetryPolicy;
-  readonly console: AdminClient;
+  /** The client of the last try. */
+  console: AdminClient;
   tries: number;
   /** Whether the order is sent once more after it succeeds, because it replaces an earlier order. */
   readonly confirm: boolean;
@@ -39,19 +39,19 @@ interface Order {
 }
 
 /** The newest order on each subject, per cluster. Superseded orders are not retried. */
-const newest = new WeakMap<AdminClients, Map<string, Order>>();
+const newest = new WeakMap<AdminAccess, Map<string, Order>>();
 
 /**
- * Sends an operator's orders from the first running client. An unanswered order is retried unless a newer order has the
- * same subject. An order that replaces another is repeated later, so that a late arrival of the first cannot undo it.
+ * Sends an operator's orders. An unanswered order is retried unless a newer order has the same subject. An order that
+ * replaces another is repeated later, so that a late arrival of the first cannot undo it.
  */
 export class AdminCommandSender implements MetadataHandler, TimerHandler {
   /** The number of orders that metadata has carried out. */
   accepted = 0;
-  readonly #cluster: AdminClients | undefined;
+  readonly #cluster: AdminAccess | undefined;
   readonly #orders: Order[] = [];
 
-  constructor(cluster: AdminClients | undefined) {
+  constructor(cluster: AdminAccess | undefined) {
     this.#cluster = cluster;
   }
 
@@ -63,7 +63,7 @@ export class AdminCommandSender implements MetadataHandler, TimerHandler {
 
   /** Sends an order to metadata. Orders are idempotent, so retries are safe. */
   give(request: MetadataRequest, retry: RetryPolicy = 'until refused'): void {
-    const console = this.#cluster?.livingClients[0] ?? this.#cluster?.clients[0];
+    const console = this.#cluster?.console;
     if (console === undefined) throw new Error(`${request.kind}: no client to give the order from`);
     const subject = subjectOf(request);
     const confirm = subject !== undefined && this.#newest().has(subject);
@@ -78,6 +78,7 @@ export class AdminCommandSender implements MetadataHandler, TimerHandler {
     const order = this.#orders[tag];
     if (order === undefined || order.tries >= MAX_TRIES || this.#successor(order) !== undefined) return;
     order.tries += 1;
+    order.console = this.#cluster?.console ?? order.console;
     const { console, request } = order;
     console.metadata.ask(request, console.host.clock.nowMs() + DEADLINE_MS, this, tag);
   }

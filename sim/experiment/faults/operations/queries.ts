@@ -44,7 +44,7 @@ export function defineKeyLocationQuery(cluster: ClusterGetter) {
 function askLeader(cluster: ClusterGetter, kernel: Kernel, query: ReadOnlyAdminRequest): ActiveFault {
   let answers = 0;
   const onEvent = () => {
-    const [console] = cluster()?.livingClients ?? [];
+    const console = cluster()?.console;
     const reply = cluster()?.leader?.view.answer(query);
     if (console === undefined || reply === undefined) kernel.schedule(ASK_AGAIN_MS, { onEvent }, 0, undefined);
     else {
