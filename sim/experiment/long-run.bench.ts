@@ -22,10 +22,14 @@ export async function runLongRunBench(): Promise<string> {
     const trial = { root: '.', variant, seed: 1, command: '' };
     const plan = await trafficOf(trial.root, variant, trial.seed);
     const startS = processorSeconds();
-    const { moments, copies, history } = new LongRun(longRunInput(trial, plan)).play();
+    const {
+      observed: { moments },
+      copies,
+      horizon,
+    } = new LongRun(longRunInput(trial, plan)).play();
     const ranS = processorSeconds();
     if (moments.busiest) playTrafficWindow(trial, plan, moments.busiest.snapshot());
-    const days = history.lastChangeMs / 86_400_000;
+    const days = horizon.lastChangeMs / 86_400_000;
     lines.push(
       `${event}: ${(copies.writtenBytes / 1e12).toFixed(0)} TB in ${days.toFixed(2)} days`,
       `  long run ${(ranS - startS).toFixed(0)} s, ` +

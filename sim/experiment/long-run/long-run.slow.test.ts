@@ -18,7 +18,9 @@ describe('a long run on an imported cluster', () => {
     expect(run.events).toEqual([
       { atMs: 2_000, what: 'host store4 (2 disks) drained', fault: { kind: 'drain', targets: ['data-7', 'data-8'] } },
     ]);
-    expect(run.run.decisions.entries).toContainEqual(expect.objectContaining({ atMs: 19_000, subject: 'status' }));
+    expect(run.run.observed.decisions.list.entries).toContainEqual(
+      expect.objectContaining({ atMs: 19_000, subject: 'status' }),
+    );
   });
 
   it('evens out full and empty disks', async () => {
@@ -77,9 +79,9 @@ describe('the time of a long run is its bytes over', () => {
     const { run, bytesMoved, endMs } = await twelve([lose('data-1')], { ...settings, 'cluster.zones': ['a'] });
     // Copying a byte occupies two of the four disks: its source and its receiver.
     expect(ratio(endMs, bytesMoved.value, 2 * 20e6)).toBeGreaterThanOrEqual(1);
-    expect(run.moments.busiest?.snapshot().transfers.reduce((sum, { bytesPerS }) => sum + bytesPerS, 0)).toBeLessThan(
-      40.1e6,
-    );
+    expect(
+      run.observed.moments.busiest?.snapshot().transfers.reduce((sum, { bytesPerS }) => sum + bytesPerS, 0),
+    ).toBeLessThan(40.1e6);
   });
 
   it('what clients leave of the disks', async () => {
@@ -112,7 +114,7 @@ describe('the faults of a long run', () => {
   it('wipe no disk in the window, if none was wiped', async () => {
     const faults = ['host01', 'host02', 'host03'].map((host) => ({ ...lose(host), duration: '150m' }));
     const { run } = await longRun('outages', { 'cluster.import': '../../../../scenarios/examples/small-24', faults });
-    expect(new Set(run.moments.busiest?.snapshot().transfers.map(({ from }) => typeof from))).toEqual(
+    expect(new Set(run.observed.moments.busiest?.snapshot().transfers.map(({ from }) => typeof from))).toEqual(
       new Set(['string']),
     );
   });

@@ -182,7 +182,7 @@ describe('windows', () => {
 
   it('copy from the senders of their moment', async () => {
     const changes = { traffic: { rate: 1 }, faults: [{ kind: 'crash', target: 'data-2', at: 0 }], data: { count: 24 } };
-    const { transfers = [] } = (await flows(changes)).run.moments.busiest?.snapshot() ?? {};
+    const { transfers = [] } = (await flows(changes)).run.observed.moments.busiest?.snapshot() ?? {};
     const { nodes } = await play(changes);
     const busy = nodes.filter(
       ({ role, series }) =>

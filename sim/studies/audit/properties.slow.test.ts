@@ -5,7 +5,7 @@ import * as lead from '../../../reports/compare/answer.ts';
 import { Cluster } from '../../experiment/cluster/cluster.ts';
 import * as components from '../../experiment/cluster/components.ts';
 import { HottestNodeChooser } from '../../experiment/cluster/hottest.ts';
-import { PartitionOutages } from '../../experiment/long-run/observers/outages.ts';
+import { PartitionOutages } from '../../experiment/long-run/model/outages.ts';
 import { UndetectedDiskWipes } from '../../experiment/observation/wiped-disks.ts';
 import * as workLeft from '../../experiment/observation/work-left.ts';
 import { ActualReplicaState } from '../../record/cluster/replica-truth.ts';

@@ -15,14 +15,13 @@ export class DataGrowth {
   unknownBytes = 0;
   readonly #cluster: ModelCluster;
   readonly #start: InitialClusterState;
-  readonly #takesWrites: (partition: number) => boolean;
+  readonly #takesWrites = (partition: number) => this.#cluster.outages.takesWrites(partition);
   #countedMs = 0;
 
-  constructor(cluster: ModelCluster, start: InitialClusterState, takesWrites: (partition: number) => boolean) {
+  constructor(cluster: ModelCluster, start: InitialClusterState) {
     this.meanReplicaBytes = start.replicaBytes;
     this.#cluster = cluster;
     this.#start = start;
-    this.#takesWrites = takesWrites;
   }
 
   /** The net change of the bytes on the disks. */

@@ -10,9 +10,10 @@ import type { NodeState, OwnershipSeries } from '../../../record/schema.ts';
 import { isMember } from '../../../store/metadata/state/node-table.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
 import type { ModelNode } from '../model/model-node.ts';
+import type { Period, PeriodObserver } from './period.ts';
 
 /** Samples what each disk holds at even intervals. The run's length is not known beforehand, so the interval grows. */
-export class DiskUsageSampler {
+export class DiskUsageSampler implements PeriodObserver {
   readonly #nodes: readonly ModelNode[];
   readonly #state: MetadataState;
   readonly #firstBytes: readonly number[];
@@ -26,14 +27,13 @@ export class DiskUsageSampler {
     this.#firstBytes = this.#nodes.map((node) => (node.process === 'serving' ? node.usedBytes : 0));
   }
 
-  /** Takes the samples that are due before `nowMs`. Call it before anything changes at that time. */
-  advanceTo(nowMs: number): void {
-    while (nowMs > MAX_OWNERSHIP_SAMPLES * this.#everyMs) {
+  onPeriod({ toMs }: Period): void {
+    while (toMs > MAX_OWNERSHIP_SAMPLES * this.#everyMs) {
       this.#everyMs *= 2;
       this.#samples = this.#samples.filter((_, i) => i % 2 === 0);
     }
     let sample: OwnershipSample | undefined;
-    for (let atMs = this.#samples.length * this.#everyMs; atMs < nowMs; atMs += this.#everyMs) {
+    for (let atMs = this.#samples.length * this.#everyMs; atMs < toMs; atMs += this.#everyMs) {
       sample ??= this.#sample(atMs);
       this.#samples.push({ ...sample, atMs });
     }

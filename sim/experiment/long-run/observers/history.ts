@@ -16,17 +16,13 @@ interface Point {
 /** Records bytes copied and damaged partitions over the time of a long run. */
 export class RepairProgressHistory {
   readonly #points: Point[] = [];
-  lastFaultMs = 0;
-  lastChangeMs = 0;
   /**
    * The highest fill of any disk, sampled whenever a fault begins or ends, since a returning node takes its data back.
    */
   peakFill = 0;
 
-  onFault(nowMs: number, disks: Iterable<{ readonly fill: number }>): void {
+  onFault(disks: Iterable<{ readonly fill: number }>): void {
     for (const { fill } of disks) this.peakFill = Math.max(this.peakFill, fill);
-    this.lastFaultMs = nowMs;
-    this.lastChangeMs = nowMs;
   }
 
   note(
@@ -37,8 +33,6 @@ export class RepairProgressHistory {
     const underReplicated = redundancy.underReplicated.partitions.size;
     const unavailable = redundancy.unavailable.partitions.size;
     const lost = redundancy.lost.partitions.size;
-    const last = lastOf(this.#points);
-    if (last?.writtenBytes !== writtenBytes || last.underReplicated !== underReplicated) this.lastChangeMs = atMs;
     this.#points.push({ atMs, writtenBytes, underReplicated, unavailable, lost });
   }
 

@@ -3,6 +3,7 @@ import { ln } from '../../../math.ts';
 import type { TrafficCourse, TrafficSlice } from '../../../traffic/course/traffic-course.ts';
 import type { ModelTransfer } from '../model/model-transfers.ts';
 import { type Moment, strainsOf } from '../moment.ts';
+import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 
 /**
  * A later moment must be this much harder to replace an earlier one; otherwise rounding would decide between equals.
@@ -14,19 +15,6 @@ const MIN_COPYING_GAIN = 1.02;
 const ROUNDING = 1e-9;
 /** Moments belong to one level if their utilisation and their rate differ by about this share. */
 const LEVEL_WIDTH = 0.05;
-
-/** The cluster during a period in which it does not change. */
-export interface ClusterCondition extends Pick<Moment, 'utilisation' | 'slowdown' | 'replicaBytes' | 'snapshot'> {
-  /** The mean request rate, at which `utilisation` and `contention` hold. */
-  readonly perS: number;
-  readonly contention: number;
-  readonly copiedBytesPerS: number;
-  readonly underReplicated: number;
-  /** Whether replicas are missing, a disk is slow, or data moves for another reason than heat. */
-  readonly isUnderFault: boolean;
-  /** The share of each load's requests that need a partition which cannot serve them. */
-  readonly failing: readonly number[];
-}
 
 /** The requests of each load, and those of them whose partitions could serve them. */
 export interface RequestCounts {
@@ -67,7 +55,7 @@ class HighestScore {
 }
 
 /** Finds the moments of a long run that deserve a window, and counts the requests that each kind of moment gets. */
-export class MomentTracker {
+export class MomentTracker implements PeriodObserver {
   readonly #course: TrafficCourse;
   readonly fromMs: number;
   readonly #levels = new Map<string, Level>();
@@ -114,13 +102,14 @@ export class MomentTracker {
     return [...this.#levels.values()];
   }
 
-  add(sinceMs: number, toMs: number, condition: ClusterCondition): void {
+  onPeriod({ fromMs: sinceMs, toMs, servedMs }: Period, condition: ClusterCondition): void {
     const fromMs = Math.max(sinceMs, this.fromMs);
     if (toMs > fromMs) this.#pending.push({ fromMs, toMs, condition });
+    this.#countUntil(servedMs);
   }
 
   /** Counts the periods until a time that the run is known to reach. */
-  countUntil(untilMs: number): void {
+  #countUntil(untilMs: number): void {
     this.#pending = this.#pending.flatMap((period) => {
       const { fromMs, toMs, condition } = period;
       if (fromMs >= untilMs) return period;
@@ -130,7 +119,7 @@ export class MomentTracker {
   }
 
   onHeatMoved(nowMs: number): void {
-    this.countUntil(nowMs);
+    this.#countUntil(nowMs);
     this.#sinceHeatMoved = new HighestScore();
   }
 
@@ -139,7 +128,7 @@ export class MomentTracker {
    * may get a window too, so that a lasting overload shows.
    */
   finish(endMs: number, condition: ClusterCondition, hasChanged: boolean): void {
-    this.countUntil(endMs);
+    this.#countUntil(endMs);
     this.#pending = [];
     this.#count(endMs, endMs + this.#course.cycleMs, condition, 'afterwards', hasChanged);
   }

@@ -1,9 +1,10 @@
 import { SECOND_MS } from '../../../units.ts';
 import type { ModelCluster } from '../model/model-cluster.ts';
 import type { ModelNode } from '../model/model-node.ts';
+import type { Period, PeriodObserver } from './period.ts';
 
 /** Tracks the clients' writes that do not reach a disk, because it is full or its node is down. */
-export class UnwrittenDataTracker {
+export class UnwrittenDataTracker implements PeriodObserver {
   /** The first disk that refused writes while clients sent some. */
   firstFull: { readonly atMs: number; readonly disk: string } | undefined;
   /** The most bytes that one node had missed when it returned. */
@@ -19,8 +20,7 @@ export class UnwrittenDataTracker {
     this.#dataShards = dataShards;
   }
 
-  /** Counts a period in which the cluster was as it is now. */
-  add(fromMs: number, toMs: number): void {
+  onPeriod({ fromMs, toMs }: Period): void {
     const { step, nodes, replicaBytes } = this.#cluster;
     for (const node of nodes.values()) {
       const atStop = this.#atStop.get(node) ?? this.#perReplica;

@@ -33,7 +33,7 @@ export function objectivesAtRiskInFirstSeconds(played: PlayedRun, crashes: reado
   if (target.length === 0 || plan.expectedRequests === 0) return [];
   const at = Math.min(largest.startMs, MAX_LEAD_MS);
   const ended = playUnderFaults(trial, plan, snapshot, [{ ...largest.fault, at, target }], at + FIRST_MS);
-  const requests = sum(run.moments.levels.flatMap(({ inRun }) => inRun.sent));
+  const requests = sum(run.observed.moments.levels.flatMap(({ inRun }) => inRun.sent));
   const weight = (crashes.length * ended.length) / requests;
   return objectives
     .filter(({ allowed, harmedShare }) => weight * harmedShare(ended) > allowed)

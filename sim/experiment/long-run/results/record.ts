@@ -39,7 +39,7 @@ export function combineRecord(
   const record = withoutWindowArtefacts(ofWindow, judged.snapshot, Math.round(judged.moment.replicaBytes));
   // Mixes the window's fingerprint into the long run's: a stream's name is part of the kernel's fingerprint.
   run.kernel.stream(record.fingerprint);
-  const requests = summariseRequests(run.moments, run.servedMs - run.moments.fromMs, windows);
+  const requests = summariseRequests(run.observed.moments, run.servedMs - run.observed.moments.fromMs, windows);
   const assumed = { ...ofMoves.assumed, requestsPerS: requestRateIn(judged) };
   const longRun = { ...ofMoves, ...requests.section, assumed };
   const figures = withValues(record.figures, { ...requests.values, ...longRunFigures(run, longRun) });
@@ -49,7 +49,7 @@ export function combineRecord(
   const notices = [
     ...copiesTogetherNotices({
       placement,
-      first: run.firstMap,
+      first: run.observed.firstMap,
       last: run.metadata.state.map,
       workLeft,
       roomOf: ({ id }) => roomOn(id, run),
@@ -57,7 +57,7 @@ export function combineRecord(
     ...guardNoticesOf(run, trial),
     ...omissions.map(({ facts }) => notice('not-played', 'decisive', facts)),
   ];
-  const crowding = findDomainCrowding(run.firstMap, run.metadata.state.map);
+  const crowding = findDomainCrowding(run.observed.firstMap, run.metadata.state.map);
   const forcedSpread = findDomainForcedSkew(run.metadata.state.map);
   const violated = measurements.all
     .flatMap((each) => each.record?.checks ?? [])
@@ -66,7 +66,7 @@ export function combineRecord(
     ...record,
     ...(forcedSpread && { forcedSpread }),
     ...(notices.length > 0 && { notices: [...(record.notices ?? []), ...notices] }),
-    ...breakDownMoveTime(run.moves.timeline, run.bounds.copying),
+    ...breakDownMoveTime(run.observed.moves.timeline, run.observed.bounds.copying),
     ...(workLeft && { workLeft }),
     ...(crowding.length > 0 && { crowding }),
     scenario: { ...record.scenario, setup: summariseSetup(trial.variant, input.plan) },
@@ -81,7 +81,7 @@ export function combineRecord(
     ),
     ledger: { ...record.ledger, leastBytes: run.leastBytes },
     decisions: decisionsOf(run),
-    ...run.refusals.finish(),
+    ...run.observed.decisions.refusals.finish(),
     checks: [...record.checks.map((check) => violated.find(({ id }) => id === check.id) ?? check), faultsFired(run)],
     longRun,
   };
@@ -90,9 +90,9 @@ export function combineRecord(
 /**
  * A notice about Ceph's rule against repairing large failure domains, if it kept a logged outage from being repaired.
  */
-function guardNoticesOf({ hasHeldBack, start }: LongRun, { variant }: Trial) {
+function guardNoticesOf({ observed, start }: LongRun, { variant }: Trial) {
   const isCeph = variant.scenario.listing?.system === SYSTEMS.ceph.name && !start.settings.zoneGuard.wholeRack;
-  return isCeph && hasHeldBack ? guardNotices(SYSTEMS.ceph, 'nobody', 'decisive') : [];
+  return isCeph && observed.hasHeldBack ? guardNotices(SYSTEMS.ceph, 'nobody', 'decisive') : [];
 }
 
 /** The replicas that a disk can take before moves to it stop. */
@@ -119,7 +119,8 @@ function withValues(figures: RunRecord['figures'], values: Record<string, Figure
   });
 }
 
-function decisionsOf({ decisions: { entries, omitted }, start }: LongRun): RunRecord['decisions'] {
+function decisionsOf({ observed, start }: LongRun): RunRecord['decisions'] {
+  const { entries, omitted } = observed.decisions.list;
   const named = nodeRenamer(start.disks);
   return {
     entries: entries.map(({ atMs, by, subject, chose, why, rejected }) => ({

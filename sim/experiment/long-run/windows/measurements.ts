@@ -6,9 +6,9 @@ import { differenceOf } from '../../demand/window-length.ts';
 import { simulatedTrafficSpan } from '../../real-size.ts';
 import type { LongRunInput } from '../long-run.ts';
 import { sampleRequests } from '../model/client-load.ts';
+import { refuses, serviceOf } from '../model/outages.ts';
 import { isAtLeast, type Moment, strainsOf } from '../moment.ts';
 import type { Level, MomentTracker } from '../observers/moments.ts';
-import { refuses, serviceOf } from '../observers/outages.ts';
 import type { PlayedWindow, WindowPlayer } from './window-player.ts';
 
 /** A moment needs no window of its own unless it is this much harder than one that has a window. */

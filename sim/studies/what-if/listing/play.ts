@@ -177,7 +177,7 @@ function outcomeOf(
     plan: null,
     hasRealSizes: false,
     notices: [
-      ...findDomainCrowding(run.firstMap, run.metadata.state.map)
+      ...findDomainCrowding(run.observed.firstMap, run.metadata.state.map)
         .flatMap(({ level, partitions }) =>
           countNotices('crowded-domain', 'decisive', level === 'host' ? 0 : partitions),
         )
@@ -227,10 +227,10 @@ function explainBlocker(blocker: MoveBlocker, summary: LongRunRecord, fit: Fit, 
   return `The rest does not fit below ${formatPercent(limit)}; the mean would be ${mean}${advice}`;
 }
 
-function durationOf({ history }: LongRun, { bounds }: LongRunRecord, rates: Rates): Duration {
+function durationOf({ horizon }: LongRun, { bounds }: LongRunRecord, rates: Rates): Duration {
   const bound = bounds.find(({ where }) => where !== '');
   const bottleneck = bound && ({ name: bound.where, kind: bound.by === 'link' ? 'link' : 'disk' } as const);
-  return { ...rates, ms: history.lastChangeMs, bottleneck: bottleneck ?? null };
+  return { ...rates, ms: horizon.lastChangeMs, bottleneck: bottleneck ?? null };
 }
 
 function fillsOf(
@@ -292,8 +292,8 @@ function movesOf({ start, metadata: { state } }: LongRun): readonly ShardMove[] 
 }
 
 function latencySceneOf(run: LongRun): LatencyScene | undefined {
-  const { moments, metadata } = run;
-  const during = moments.busiest?.snapshot();
+  const { observed, metadata } = run;
+  const during = observed.moments.busiest?.snapshot();
   const { owners, disks } = run.start;
   const hosts = disks.map(({ host }) => host);
   const before = { owners, down: [], transfers: [] };

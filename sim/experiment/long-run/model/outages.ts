@@ -1,5 +1,5 @@
-import type { RequestWithBlocks } from '../model/client-load.ts';
-import type { KeyPattern, TrafficStep } from '../model/client-traffic.ts';
+import type { RequestWithBlocks } from './client-load.ts';
+import type { KeyPattern, TrafficStep } from './client-traffic.ts';
 
 /** The requests that a partition's running replicas can serve: all, only reads, or none. */
 type Service = 'all' | 'reads' | 'none';

@@ -1,0 +1,116 @@
+import type { ClusterMap } from '../../../algorithms/cluster-map.ts';
+import type { TraceEvent } from '../../../host.ts';
+import type { PlannerState } from '../../../store/background-work.ts';
+import type { StoreEvent } from '../../../store/events.ts';
+import { MinimumMovementTracker } from '../../observation/membership.ts';
+import type { LongRun, LongRunInput } from '../long-run.ts';
+import type { ModelTransfer } from '../model/model-transfers.ts';
+import type { FaultEffect } from '../model/script.ts';
+import { BottleneckTimeTracker } from './bottleneck-time.ts';
+import { DecisionRecorder } from './decisions.ts';
+import { DeviceLoadRecorder } from './device-load.ts';
+import { DiskUsageSampler } from './disk-usage.ts';
+import { RepairProgressHistory } from './history.ts';
+import { MomentTracker } from './moments.ts';
+import { MoveRecorder } from './moves.ts';
+import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
+import { LongRunRedundancyTracker } from './redundancy.ts';
+import { UnwrittenDataTracker } from './writes.ts';
+
+type Model = Pick<LongRun, 'kernel' | 'script' | 'metadata' | 'cluster' | 'copies'>;
+
+/** All that watches a long run. Nothing here changes its course. */
+export class RunObservers implements PeriodObserver {
+  readonly redundancy: LongRunRedundancyTracker;
+  readonly membership: MinimumMovementTracker;
+  readonly bounds: BottleneckTimeTracker;
+  readonly moments: MomentTracker;
+  readonly load: DeviceLoadRecorder;
+  readonly unwritten: UnwrittenDataTracker;
+  readonly diskUsage: DiskUsageSampler;
+  readonly moves: MoveRecorder;
+  readonly history = new RepairProgressHistory();
+  readonly decisions = new DecisionRecorder();
+  readonly firstMap: ClusterMap;
+  /** Whether metadata has ever held back the replacement of a node that was due for it. */
+  hasHeldBack = false;
+  readonly #model: Model;
+  readonly #ofPeriods: readonly PeriodObserver[];
+  #notedMap: ClusterMap | undefined;
+
+  /** @param transferMs - About how long one transfer takes. */
+  constructor(model: Model, { scenario, start, traffic }: LongRunInput, transferMs: number) {
+    const { metadata, cluster, script } = model;
+    const { settings, replicaBytes, disks } = start;
+    const total = replicaBytes * settings.partitions;
+    this.#model = model;
+    this.firstMap = metadata.state.map;
+    this.moves = new MoveRecorder(script.faults, metadata.state);
+    this.redundancy = new LongRunRedundancyTracker(metadata.state, cluster.nodes);
+    this.load = new DeviceLoadRecorder(cluster);
+    this.unwritten = new UnwrittenDataTracker(cluster, settings.dataShards);
+    this.membership = new MinimumMovementTracker({ total, meanBytes: replicaBytes, bytes: () => replicaBytes });
+    this.bounds = new BottleneckTimeTracker(metadata, disks, scenario.cluster.backfillRate !== undefined);
+    this.moments = new MomentTracker(traffic.course, scenario.warmup);
+    this.diskUsage = new DiskUsageSampler(cluster.nodes.values(), metadata.state, Math.max(1, transferMs / 10));
+    this.#ofPeriods = [this.diskUsage, this.moments, this.load, this.unwritten, this.bounds];
+    this.membership.setMap(this.firstMap);
+    this.membership.begin();
+  }
+
+  onPeriod(period: Period, condition: ClusterCondition): void {
+    for (const observer of this.#ofPeriods) observer.onPeriod(period, condition);
+  }
+
+  /** Called after each exchange with metadata, with the partitions whose owners or copies have changed. */
+  onChanged(partitions: readonly number[]): void {
+    const { kernel, copies } = this.#model;
+    this.redundancy.update(partitions, kernel.nowMs);
+    this.#noteMap();
+    this.history.note(kernel.nowMs, copies.writtenBytes, this.redundancy);
+  }
+
+  /** Called before the effects are applied. */
+  onFaults(effects: readonly FaultEffect[], hasRested: boolean): void {
+    const { kernel, cluster } = this.#model;
+    this.history.onFault(cluster.nodes.values());
+    for (const effect of effects) {
+      if (!('event' in effect)) continue;
+      // Moves for load that follow a period of rest are caused by this node's stop or start.
+      if (hasRested) this.moves.timeline.endRest(kernel.nowMs);
+      this.moves.timeline.setRunning(effect.node, effect.event.kind === 'process-started', kernel.nowMs);
+    }
+  }
+
+  onTransfer({ order, to, sizeBytes }: ModelTransfer, isOfGrowth: boolean): void {
+    this.#noteMap();
+    this.moves.begin(order, to.disk.id, sizeBytes === 0, this.#model.kernel.nowMs, isOfGrowth);
+  }
+
+  onPlanningRound(hasMovedHeat: boolean): void {
+    const { kernel, metadata } = this.#model;
+    const { repairs, moves } = metadata.planner.control.transfers;
+    if (hasMovedHeat) this.moments.onHeatMoved(kernel.nowMs);
+    this.hasHeldBack ||= metadata.leader.blockers.size > 0;
+    this.moves.timeline.setAtRest(!metadata.planner.isRebalancing && repairs + moves === 0, kernel.nowMs);
+  }
+
+  onEvent(traced: TraceEvent): void {
+    const event = traced as StoreEvent | PlannerState;
+    const { nowMs } = this.#model.kernel;
+    if (event.kind === 'planner-state') this.moves.timeline.waits.setPlannerWait(event.waitsFor, nowMs);
+    if (event.kind === 'decision') this.decisions.onDecision(event, nowMs);
+  }
+
+  #noteMap(): void {
+    const { kernel, metadata, cluster } = this.#model;
+    const { map, moves } = metadata.state;
+    if (map === this.#notedMap) return;
+    this.moves.timeline.setMap(map, kernel.nowMs);
+    for (const move of moves.values()) {
+      if (this.#notedMap?.partitions[move.partition]?.joining.includes(move.to)) continue;
+      this.membership.onMove(move, cluster.nodes.get(move.to)?.held.has(move.partition) === true);
+    }
+    this.#notedMap = map;
+  }
+}
