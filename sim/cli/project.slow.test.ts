@@ -33,6 +33,8 @@ it('writes the workflow for the main branch, and warns of a dependency that it c
     return (await evenkeel('init')).stderr;
   };
   expect(await warning('git+file:///src/evenkeel')).toContain('cannot install git+file:///src/evenkeel');
+  expect(await warning('github:owner/evenkeel')).toContain('allow-git=root');
+  await expect(read('.npmrc')).rejects.toThrow('ENOENT');
   expect(await warning('file:../evenkeel.tgz')).toContain('cannot install');
   expect(await warning('file:vendor/evenkeel.tgz')).toBe('');
   expect(await read('.github/workflows/evenkeel.yml')).toContain('branches: [master]');

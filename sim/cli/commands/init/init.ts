@@ -9,9 +9,10 @@ import { type Family, families } from '../../../experiment/schema/scenario-schem
 import { writeAtomically } from '../../../files.ts';
 import { commandLine, HOME, isCheckout, MANUAL } from '../../../installation.ts';
 import { foldersUpTo, type PackageManager, textOf } from '../../../studies/gate/revision/package-manager.ts';
+import { describeAddressProblem, findAddressProblems } from './init-address.ts';
 import { algorithmFiles, LANGUAGES, type Language } from './init-algorithm.ts';
 import { CONFIG, EXAMPLES } from './init-files.ts';
-import { repositoryOf, workflow, workflowFile } from './init-workflow.ts';
+import { type Repository, repositoryOf, workflow, workflowFile } from './init-workflow.ts';
 
 const SCHEMA = 'sim/scenario.schema.json';
 const IGNORED = ['node_modules/', '.evenkeel/', 'reports/out/'];
@@ -25,24 +26,26 @@ export function initCommand(): Command {
     .addOption(new Option('--language <name>', 'language of the algorithm').choices(LANGUAGES).default('typescript'))
     .action(async (options: Partial<Record<Family, true>> & { language: Language }) => {
       const chosen = families.filter((family) => options[family]);
-      process.stdout.write(await init(process.cwd(), chosen.length === 0 ? ['balancer'] : chosen, options.language));
-      const address = await localAddress(process.cwd());
-      if (address === undefined) return;
-      process.stderr.write(
-        `${pc.yellow('warning')} The workflow cannot install ${address}, which is on this machine only.\n` +
-          'Install evenkeel from a git+https address, or from a file of `npm pack` that you commit.\n',
-      );
+      const root = process.cwd();
+      const repository = await repositoryOf(root);
+      process.stdout.write(await init(root, repository, chosen.length === 0 ? ['balancer'] : chosen, options.language));
+      for (const problem of await findAddressProblems(root, repository))
+        process.stderr.write(`${pc.yellow('warning')} ${describeAddressProblem(problem)}\n`);
     });
 }
 
 /** Writes a new project's files. Returns a summary of them, and the commands to run next. */
-async function init(root: string, chosen: readonly Family[], language: Language): Promise<string> {
+async function init(
+  root: string,
+  repository: Repository,
+  chosen: readonly Family[],
+  language: Language,
+): Promise<string> {
   if (isCheckout(root))
     throw new UserError("init: found evenkeel's own checkout; accepted: a project that has evenkeel installed");
   const home = installedFolder(root);
   const fromScenarios = (file: string) => relative(join(root, 'scenarios'), join(home, file)).replaceAll('\\', '/');
   const header = `# yaml-language-server: $schema=${fromScenarios(SCHEMA)}\n# Manual: ${fromScenarios(MANUAL)}\n`;
-  const repository = await repositoryOf(root);
   const files = {
     ...Object.fromEntries(chosen.flatMap((family) => exampleFiles(family, language, header))),
     [CONFIG_FILES.find((file) => existsSync(join(root, file))) ?? 'evenkeel.config.json']: CONFIG,
@@ -95,12 +98,6 @@ function installedFolder(root: string): string {
 function testCommands(root: string, { name, exec }: PackageManager): readonly string[] {
   const hasVitest = name === 'npm' || /"vitest"\s*:/.test(textOf(join(root, 'package.json')));
   return [...(hasVitest ? [] : [`${name} add -D vitest`]), `${exec} vitest run scenarios`];
-}
-
-/** The address from which the project installs evenkeel, if that is a local path that CI cannot reach. */
-async function localAddress(root: string): Promise<string | undefined> {
-  const manifest = await readFile(join(root, 'package.json'), 'utf8').catch(() => '');
-  return /"evenkeel"\s*:\s*"((?:git\+file:|file:(?:\.\.|~)?\/)[^"]*)"/.exec(manifest)?.[1];
 }
 
 /** Adds evenkeel's folders to a `.gitignore` file, and returns the lines that it added. */
