@@ -36,7 +36,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ (matrix.step == 'installed' || matrix.step == 'node24') && 24 || 20 }}
+          node-version: ${{ fromJSON('{"installed":24,"node24":24,"node26":26}')[matrix.step] || 20 }}
           cache: npm
       # Trials are cached by the code that played them, so an older cache is safe.
       - uses: actions/cache@v6

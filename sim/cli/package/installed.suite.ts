@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, expect, it, vi } from 'vitest';
+import { parse } from 'yaml';
 import { HOME, version } from '../../installation.ts';
 import { shell } from '../../testdata/command-line.ts';
 import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
@@ -12,7 +13,7 @@ import { BALANCER } from '../commands/init/init-files.ts';
 
 /**
  * evenkeel as users get it, in new projects outside the checkout. The git address gives the last commit, the packed
- * file the working tree.
+ * file the working tree. The tests use the npm on the PATH, where `.ci/run` puts npm 12.
  */
 
 const scratch = mkdtempSync(join(tmpdir(), 'evenkeel-installed-'));
@@ -22,26 +23,75 @@ const EVENKEEL = 'npx --no-install evenkeel';
 const COMMIT = 'git add -A && git -c user.name=test -c user.email=test@example.com commit -qm test';
 const WORSE = BALANCER.replace('Math.min(', 'Math.max(');
 
-/** Installs evenkeel in a new project, and runs `init`. */
-async function newProject(type: 'commonjs' | 'module', address: string) {
-  const root = mkdtempSync(join(scratch, `${type} project `));
+const NPM_MAJOR = Number.parseInt((await shell('npm --version')).stdout, 10);
+/** At its usual log level, npm 12 adds notices to the output of each command. */
+const NPM_SETTINGS = 'npm_config_loglevel=error npm_config_prefer_offline=true npm_config_audit=false';
+
+function emptyProject(name: string) {
+  const root = mkdtempSync(join(scratch, `${name} project `));
   const write = (file: string, text: string) => writeFileSync(join(root, file), text);
   const run = async (line: string, code = 0) => {
-    const ended = await shell(`cd '${root}' && ${line}`);
+    const ended = await shell(`cd '${root}' && export ${NPM_SETTINGS} && ${line}`);
     expect(ended.code, `${line}\n${ended.stdout}${ended.stderr}`).toBe(code);
     return ended.stdout + ended.stderr;
   };
-  write('package.json', JSON.stringify({ type }));
-  write('.gitignore', 'node_modules');
-  await run(
-    `npm install --save-dev --prefer-offline --no-audit --no-fund '${address}' && git init -qb main && ${COMMIT}`,
-  );
-  expect(await run(`${EVENKEEL} --version`)).toBe(`${version()}\n`);
-  await run(`${EVENKEEL} init`);
   return { root, run, write };
 }
 
-type Project = Awaited<ReturnType<typeof newProject>>;
+type Project = ReturnType<typeof emptyProject>;
+
+async function installPackedFile({ run }: Project): Promise<void> {
+  await run(`cp '${await packedFile()}' evenkeel-${version()}.tgz && npm install --save-dev ./evenkeel-*.tgz`);
+}
+
+async function installFromGit({ run, write }: Project): Promise<void> {
+  const install = `npm install --save-dev 'git+file://${HOME}'`;
+  if (NPM_MAJOR >= 12) {
+    expect(await run(install, 1)).toContain('EALLOWGIT');
+    write('.npmrc', 'allow-git=root\n');
+  }
+  await run(install);
+}
+
+/** Installs evenkeel in a new project, and runs `init`. */
+async function newProject(type: 'commonjs' | 'module', install: (project: Project) => Promise<void>) {
+  const project = emptyProject(type);
+  const { run, write } = project;
+  write('package.json', JSON.stringify({ type }));
+  write('.gitignore', 'node_modules');
+  await install(project);
+  expect(await run(`${EVENKEEL} --version`)).toBe(`${version()}\n`);
+  await run(`git init -qb main && ${COMMIT} && ${EVENKEEL} init`);
+  return project;
+}
+
+/** Runs the commands of `init`'s workflow in a fresh clone, as a hosted runner does. Returns the clone. */
+async function expectWorkflowToPass({ root, run }: Project): Promise<Project> {
+  const clone = emptyProject('cloned');
+  await run(`${COMMIT} && git clone -q . '${clone.root}'`);
+  const workflow = readFileSync(join(root, '.github/workflows/evenkeel.yml'), 'utf8');
+  const steps: readonly { run?: string }[] = parse(workflow).jobs.gate.steps;
+  const commands = steps.flatMap((step) => step.run ?? []);
+  expect(await clone.run(['set -e', 'BASE=HEAD^1', ...commands].join('\n'))).toContain('new since that revision');
+  return clone;
+}
+
+/** To judge a library's upgrade, the gate has npm install the earlier lock file, which names evenkeel's address too. */
+async function expectGateToCatchUpgrade({ root, run, write }: Project): Promise<void> {
+  const installLibrary = (release: string, source: string) => {
+    write('picks/package.json', JSON.stringify({ name: 'picks', version: release }));
+    write('picks/index.js', source);
+    return run(`npm pack ./picks && npm install ./picks-${release}.tgz`);
+  };
+  mkdirSync(join(root, 'picks'));
+  write('scenarios/my-balancer.ts', `import best from 'picks';\n${BALANCER.replace('Math.min(', 'best(')}`);
+  await installLibrary('1.0.0', 'module.exports = Math.min;');
+  await run(COMMIT);
+  await installLibrary('2.0.0', 'module.exports = Math.max;');
+  const output = await run(`${EVENKEEL} gate --against HEAD --no-wall-clock`, 1);
+  expect(output).toContain('for its version of picks');
+  expect(output).toContain('regressed my-cluster mine');
+}
 
 /** A user's first commands. They depend neither on where the package came from, nor on the project's type. */
 async function expectFirstStepsToWork({ root, run }: Project): Promise<void> {
@@ -84,8 +134,9 @@ async function expectImportsToWork({ run, write }: Project): Promise<void> {
 }
 
 async function pack(): Promise<string> {
-  const { stdout } = await shell(`npm pack --silent --json --pack-destination '${scratch}'`);
-  return join(scratch, JSON.parse(stdout)[0].filename);
+  const { root, run } = emptyProject('packing');
+  await run(`npm pack '${HOME}'`);
+  return join(root, `evenkeel-${version()}.tgz`);
 }
 
 let packed: string | Promise<string> | undefined = process.env['EVENKEEL_PACKAGE'];
@@ -118,7 +169,15 @@ it.concurrent("writes pages and judges another revision under Yarn's Plug'n'Play
 });
 
 it.concurrent('installs with all that it imports', async () => {
-  await expectImportsToWork(await newProject('module', await packedFile()));
+  await expectImportsToWork(await newProject('module', installPackedFile));
+});
+
+it.concurrent.for([
+  ['a committed file', installPackedFile],
+  ['a git address', installFromGit],
+] as const)('passes its workflow and catches a bad upgrade, from %s', { tags: 'full' }, async ([, install]) => {
+  const clone = await expectWorkflowToPass(await newProject('module', install));
+  await expectGateToCatchUpgrade(clone);
 });
 
 it.concurrent('works from a packed file, in a CommonJS project', { tags: 'full' }, async () => {
@@ -128,7 +187,7 @@ it.concurrent('works from a packed file, in a CommonJS project', { tags: 'full' 
   expect(paths).toContain('package/.built/sim-cli-main.mjs');
   expect(paths.filter((path) => /\.test\.|testdata|\.(png|svg)$/.test(path))).toEqual([]);
   expect(['.built', 'sim/index.js', 'sim/cli/api/compare.js'].filter((path) => existsSync(path))).toEqual([]);
-  const project = await newProject('commonjs', file);
+  const project = await newProject('commonjs', installPackedFile);
   const { run, write } = project;
   await expectFirstStepsToWork(project);
   await expectImportsToWork(project);
@@ -153,7 +212,7 @@ it.concurrent('works from a packed file, in a CommonJS project', { tags: 'full' 
 });
 
 it.concurrent('works from a git address, in a module project', { tags: 'full' }, async () => {
-  const project = await newProject('module', `git+file://${HOME}`);
+  const project = await newProject('module', installFromGit);
   const { root, run, write } = project;
   await expectImportsToWork(project);
   // One shipped scenario needs a shipped profile, the other a defect planted in the store's sources.
