@@ -5,7 +5,7 @@ import { byName } from '../../names.ts';
 import { makeDurableFolder, syncPath } from './durable.ts';
 import { type Reserve, spaceAt } from './file-system.ts';
 import type { Lifeline } from './lifeline.ts';
-import { LiveFile } from './live-file.ts';
+import { type ErrorListener, LiveFile } from './live-file.ts';
 
 const OK: DiskResult = { ok: true };
 
@@ -19,10 +19,18 @@ export class LiveDisk implements Disk {
   readonly #directory: string;
   readonly #lifeline: Lifeline;
   readonly #reserve: Reserve | undefined;
+  readonly #onError: ErrorListener | undefined;
   readonly #files = new Map<string, LiveFile>();
 
   /** Opens the directory, which is made if it is not there. @throws Error of the file system if that fails. */
-  constructor(directory: string, capacityBytes: number, lifeline: Lifeline, reserve?: Reserve) {
+  constructor(
+    directory: string,
+    capacityBytes: number,
+    lifeline: Lifeline,
+    reserve?: Reserve,
+    onError?: ErrorListener,
+  ) {
+    this.#onError = onError;
     this.#reserve = reserve;
     this.#directory = directory;
     this.capacityBytes = capacityBytes;
@@ -31,7 +39,7 @@ export class LiveDisk implements Disk {
     // The store takes what it finds as durable, but a killed process may have left it in the page cache only.
     syncPath(directory);
     for (const entry of readdirSync(directory)) {
-      const file = new LiveFile(directory, entry, reserve);
+      const file = new LiveFile(directory, entry, reserve, onError);
       const { size } = statSync(join(directory, entry));
       if (size > 0) syncPath(join(directory, entry));
       file.found(size);
@@ -112,7 +120,7 @@ export class LiveDisk implements Disk {
   #file(name: string): LiveFile {
     const known = this.#files.get(name);
     if (known !== undefined) return known;
-    const file = new LiveFile(this.#directory, entryOf(name), this.#reserve);
+    const file = new LiveFile(this.#directory, entryOf(name), this.#reserve, this.#onError);
     this.#files.set(name, file);
     return file;
   }

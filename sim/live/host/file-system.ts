@@ -17,8 +17,29 @@ export function spaceAt(folder: string): FileSystemSpace | undefined {
 }
 
 export function isNoSpace(error: unknown): boolean {
-  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  const code = codeOf(error);
   return code === 'ENOSPC' || code === 'EDQUOT' || code === 'EFBIG';
+}
+
+/** Names the limit and its remedy if the error is a lack of file handles. */
+export function describeHandleShortage(error: unknown): string | undefined {
+  const code = codeOf(error);
+  if (code === 'ENFILE') return "out of file handles (ENFILE): raise the machine's limit, fs.file-max on Linux";
+  if (code !== 'EMFILE') return undefined;
+  const remedy = 'raise it with ulimit -n, or LimitNOFILE under systemd';
+  return `out of file handles (EMFILE): the limit for this process is ${openFileLimit()}; ${remedy}`;
+}
+
+/** Taken from Node's diagnostic report, since no file under /proc can be opened any more. */
+function openFileLimit(): number | string {
+  // The report would otherwise look up the name of each socket's peer.
+  Object.assign(process.report, { excludeNetwork: true });
+  const report: { userLimits?: { open_files?: { soft: number | string } } } = process.report.getReport();
+  return report.userLimits?.open_files?.soft ?? 'unknown';
+}
+
+function codeOf(error: unknown): unknown {
+  return error instanceof Error && 'code' in error ? error.code : undefined;
 }
 
 /** A file that only holds space. Elections and deletes must write, even if another program has taken the last byte. */

@@ -17,7 +17,7 @@ import { LiveClock, LiveTimers } from './clock.ts';
 import type { Address } from './connection.ts';
 import { LiveDisk } from './disk.ts';
 import { makeDurableFolder, syncPath, writeDurably } from './durable.ts';
-import { isNoSpace, Reserve } from './file-system.ts';
+import { describeHandleShortage, isNoSpace, Reserve } from './file-system.ts';
 import { Lifeline } from './lifeline.ts';
 import { LiveNetwork } from './network.ts';
 import { LiveRandom } from './random.ts';
@@ -74,7 +74,12 @@ export class LiveHost implements Host {
     const onListenFailed = (error: Error): void => this.abort(`cannot listen: ${error.message}`);
     this.network = this.#network = new LiveNetwork({ onListenFailed, ...options }, lifeline, this.clock);
     const reserve = options.hasReserve ? new Reserve(options.directory) : undefined;
-    this.disk = this.#disk = new LiveDisk(join(options.directory, 'disk'), options.capacityBytes, lifeline, reserve);
+    const folder = join(options.directory, 'disk');
+    this.disk = this.#disk = new LiveDisk(folder, options.capacityBytes, lifeline, reserve, (error) => {
+      // The store would blame the disk, and take a file that cannot be opened for bad sectors.
+      const shortage = describeHandleShortage(error);
+      if (shortage !== undefined) this.abort(shortage);
+    });
     this.trace = {
       emit: (event) => {
         if (!lifeline.ended) options.onTrace?.(event);
