@@ -117,7 +117,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
       },
       {
         file: 'sim/store/datanode/disk/compaction.ts',
-        find: 'if (this.#segment.liveBytes > this.#tombstoneBytes) this.#reportUnmet();',
+        find: 'else if (this.#segment.liveBytes > this.#tombstoneBytes) this.#reportUnmet();',
         replace: '',
       },
     ],

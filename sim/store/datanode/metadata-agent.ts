@@ -64,6 +64,7 @@ export class MetadataAgent {
       lease.renew(sentAtMs, reply.leaseMs);
       history.onLease(reply.marks);
       fence.learn(reply.epoch);
+      if (reply.releasesSegments) this.#service.log.releaseRetained();
       this.executor.execute(reply.commands);
     } else if (reply.kind === 'node.unknown') {
       lease.lose();

@@ -40,6 +40,7 @@ function start(old = new Set<string>(), rewrite = (text: string) => text) {
     {},
     codeOf(1, 1),
     { members, partitions: 1, snapshotBytes: 2_000 },
+    {},
     hostOf,
   );
   const status = () => store.ask({ kind: 'admin.status' }) as AdminState;

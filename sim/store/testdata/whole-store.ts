@@ -33,9 +33,10 @@ export class WholeStore implements OutcomeHandler {
     ofGateways: object = {},
     { width, dataShards } = codeOf(1, 2),
     ofMetadata: { readonly members?: readonly NodeId[]; readonly [setting: string]: unknown } = {},
+    ofDataNodes: object = {},
     hostOfMember = (host: Host) => host,
   ) {
-    const writeQuorum = dataShards + 1;
+    const writeQuorum = Math.min(width, dataShards + 1);
     const redundancy = { replication: width, dataShards, writeQuorum, expectedNodes: width + 1 };
     this.kernel = new Kernel(seed);
     this.world = new World(this.kernel, { ...smallNetwork, lossRate }, (_node, event) => {
@@ -51,7 +52,7 @@ export class WholeStore implements OutcomeHandler {
     }
     for (let n = 1; n <= redundancy.expectedNodes; n++) {
       const place = { zone: `z${(n % 3) + 1}`, rack: 'r1', host: `h${n}` };
-      this.#add(`data-${n}`, place.zone, dataNode(dataNodeConfigSchema.parse({ ...place, metadata })));
+      this.#add(`data-${n}`, place.zone, dataNode(dataNodeConfigSchema.parse({ ...place, metadata, ...ofDataNodes })));
     }
     for (const id of gateways) {
       const balancer = { name: 'least-outstanding' };

@@ -83,9 +83,10 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
     // If it was a live record, the count of live bytes shows that at the end.
   }
 
-  onEnd(): void {
+  onEnd(_readableBytes: number, badSectors: readonly number[]): void {
     this.#reportStep();
-    if (this.#segment.liveBytes > this.#tombstoneBytes) this.#reportUnmet();
+    if (badSectors.length > 0) this.#keepIfNeeded();
+    else if (this.#segment.liveBytes > this.#tombstoneBytes) this.#reportUnmet();
     this.#state = 'syncing';
     this.#log.settle(this);
   }
@@ -122,12 +123,19 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
    */
   #reportUnmet(): void {
     this.#damaged = true;
-    const log = this.#log;
-    for (const inventory of log.index.inventories()) {
-      for (const entry of inventory.entries.values()) {
-        if (entry.segment === this.#segment) this.#health.quarantine(log, entry, 'scrub');
-      }
-    }
+    for (const entry of this.#blocksLeft()) this.#health.quarantine(this.#log, entry, 'scrub');
+  }
+
+  /** Live records on bad sectors keep the segment too. They are not quarantined, since their bytes may be intact. */
+  #keepIfNeeded(): void {
+    this.#health.errors += 1;
+    this.#damaged = this.#blocksLeft().length > 0 || this.#segment.liveBytes > this.#tombstoneBytes;
+  }
+
+  #blocksLeft(): BlockEntry[] {
+    return this.#log.index
+      .inventories()
+      .flatMap(({ entries }) => [...entries.values()].filter(({ segment }) => segment === this.#segment));
   }
 
   /** There was no space for a copy. */

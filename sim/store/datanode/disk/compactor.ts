@@ -79,6 +79,12 @@ export class Compactor implements TimerHandler {
     }
   }
 
+  /** Rewrites a sealed segment, whatever its live share. */
+  rewrite(segment: Segment): void {
+    this.#reclaimed.add(segment);
+    this.onSegmentShrunk(segment);
+  }
+
   compactionEnded(segment: Segment, outcome: CompactionOutcome): void {
     this.#running = undefined;
     this.#reclaimed.delete(segment);

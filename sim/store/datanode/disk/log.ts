@@ -16,7 +16,7 @@ import {
 } from './record-format.ts';
 import { Segment } from './segment.ts';
 import { SpaceBudget } from './space-budget.ts';
-import { TombstoneLedger } from './tombstone-ledger.ts';
+import { deletesIn, TombstoneLedger } from './tombstone-ledger.ts';
 
 /** Disk space that a block counts for: its declared size and its header. */
 export function chargedBytes(entry: BlockEntry): number {
@@ -45,6 +45,7 @@ interface SpaceReclaimer {
   readonly running: object | undefined;
   onSegmentShrunk(segment: Segment): void;
   onDropped(): void;
+  rewrite(segment: Segment): void;
 }
 
 /**
@@ -55,7 +56,7 @@ export class BlockLog {
   readonly host: Host;
   readonly config: DataNodeConfig;
   readonly index = new BlockIndex();
-  /** Ascending by number; the last one is active. Changed by the log, the start-up scan and compaction only. */
+  /** Ascending by number; only the last one may be active. Changed by the log, the start-up scan and compaction. */
   readonly segments: Segment[] = [];
   readonly tombstones = new TombstoneLedger(this.segments);
   readonly commits: CommitQueue;
@@ -208,7 +209,7 @@ export class BlockLog {
     this.commits.join(segment, write);
   }
 
-  /** Start-up: a block's record was found. It counts until a later record of its id is. */
+  /** A scan has found a block's record. It counts until a later record of its id is. */
   replayBlock(header: RecordHeader, segment: Segment, offset: number): BlockEntry {
     const { id, partition, generation, sizeBytes, lengthBytes, checksum, headerChecksum } = header;
     const previous = this.index.get(partition, id);
@@ -239,7 +240,7 @@ export class BlockLog {
   replayTombstone(header: RecordHeader, segment: Segment): void {
     const { id, partition, firstCovered, lastCovered } = header;
     const entry = this.index.get(partition, id);
-    if (entry !== undefined) {
+    if (entry !== undefined && deletesIn(header, entry.segment)) {
       entry.segment.liveBytes -= chargedBytes(entry);
       this.index.remove(entry);
     }
@@ -292,6 +293,20 @@ export class BlockLog {
     this.segments.push(new Segment(last.number + 1));
     this.#seal(last);
     return true;
+  }
+
+  get retained(): readonly Segment[] {
+    return this.segments.filter(({ state }) => state === 'retained');
+  }
+
+  /** Nothing that bad sectors hide is needed. Their segments are rewritten, so that no later start meets them. */
+  releaseRetained(): void {
+    for (const segment of this.retained) {
+      // The newest segment needs a successor before it goes, or its number would be used again.
+      this.#activeSegment();
+      segment.state = 'sealed';
+      this.compactor?.rewrite(segment);
+    }
   }
 
   /** Called when a segment's file has been removed. */

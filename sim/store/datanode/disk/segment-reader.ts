@@ -1,17 +1,21 @@
-import type { Disk, DiskError, DiskHandler, DiskResult } from '../../../host.ts';
+import type { DiskError, DiskResult } from '../../../host.ts';
 import type { BlockLog } from './log.ts';
 import { decodeHeader, getU32, headerBytes, RECORD_MAGIC, type RecordHeader } from './record-format.ts';
+import { SectorReader } from './sector-reader.ts';
 import type { Segment } from './segment.ts';
 import type { TurnHandler, UpkeepPace } from './upkeep-pace.ts';
 
 /** Receives the records of a segment, in the order of the file. The last call is `onEnd` or `onReadFailed`. */
 export interface SegmentVisitor {
-  /** A record with a good header. `record` is all of it when whole records are read, and its body is yet unverified. */
+  /**
+   * A record with a good header. `record` is all of it when whole records are read and it lies on no bad sector. Its
+   * body is yet unverified.
+   */
   onRecord(header: RecordHeader, offset: number, record: Uint8Array | undefined): void;
   /** Invalid bytes were skipped, and a valid record follows. */
   onUnreadable(): void;
-  /** The end. After `readableBytes` there is neither a record nor the beginning of a complete one. */
-  onEnd(readableBytes: number): void;
+  /** The end. No complete record was found after `readableBytes`, but `badSectors` may hide records anywhere. */
+  onEnd(readableBytes: number, badSectors: readonly number[]): void;
   onReadFailed(error: DiskError): void;
 }
 
@@ -24,9 +28,8 @@ export interface SegmentVisitor {
  *
  * After something unreadable it goes on at the next header whose checksum holds, so one bad record never hides others.
  */
-export class SegmentReader implements DiskHandler, TurnHandler {
-  readonly #disk: Disk;
-  readonly #file: string;
+export class SegmentReader implements TurnHandler {
+  readonly #file: SectorReader;
   readonly #lengthBytes: number;
   readonly #mode: 'skim' | 'whole';
   readonly #salt: number;
@@ -44,8 +47,7 @@ export class SegmentReader implements DiskHandler, TurnHandler {
   #owedBytes = 0;
 
   constructor(log: BlockLog, segment: Segment, mode: 'skim' | 'whole', visitor: SegmentVisitor, pace?: UpkeepPace) {
-    this.#disk = log.host.disk;
-    this.#file = segment.file;
+    this.#file = new SectorReader(log.host.disk, segment.file);
     this.#lengthBytes = segment.lengthBytes;
     this.#mode = mode;
     this.#salt = log.salt;
@@ -59,7 +61,7 @@ export class SegmentReader implements DiskHandler, TurnHandler {
     this.#fetch(0, this.#windowBytes);
   }
 
-  onDisk(_tag: number, result: DiskResult): void {
+  #onRead(result: DiskResult): void {
     if (!result.ok) this.#visitor.onReadFailed(result.error);
     else if (this.#state === 'settling') this.#end();
     else if (this.#state === 'paying') {
@@ -89,7 +91,7 @@ export class SegmentReader implements DiskHandler, TurnHandler {
     const chargeBytes = this.#owedBytes + (walking ? lengthBytes : 0);
     this.#owedBytes = 0;
     this.#pace?.pay(chargeBytes);
-    this.#disk.read(this.#file, walking ? this.#windowAt : 0, lengthBytes, chargeBytes, this, 0);
+    this.#file.read(walking ? this.#windowAt : 0, lengthBytes, chargeBytes, (result) => this.#onRead(result));
   }
 
   #walk(): void {
@@ -122,7 +124,8 @@ export class SegmentReader implements DiskHandler, TurnHandler {
         return this.#fetch(this.#at, Math.max(total, this.#windowBytes));
       this.#reportUnreadable();
       if (whole) this.#owedBytes += header.sizeBytes - header.lengthBytes;
-      this.#visitor.onRecord(header, this.#at, whole ? this.#window.subarray(within, within + total) : undefined);
+      const isRead = whole && !this.#file.hasBadSector(this.#at, this.#at + total);
+      this.#visitor.onRecord(header, this.#at, isRead ? this.#window.subarray(within, within + total) : undefined);
       this.#at += total;
     }
   }
@@ -155,6 +158,6 @@ export class SegmentReader implements DiskHandler, TurnHandler {
   }
 
   #end(): void {
-    this.#visitor.onEnd(this.#unreadableAt >= 0 ? this.#unreadableAt : this.#at);
+    this.#visitor.onEnd(this.#unreadableAt >= 0 ? this.#unreadableAt : this.#at, this.#file.badSectors);
   }
 }

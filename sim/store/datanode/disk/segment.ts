@@ -14,7 +14,13 @@ export class Segment {
    * the segment.
    */
   droppedBytes = 0;
-  state: 'active' | 'sealed' | 'compacting' = 'active';
+  /**
+   * `retained`: the start met bad sectors in it, which may hide the only copy of a block. The file is left as it is
+   * until metadata releases it.
+   */
+  state: 'active' | 'sealed' | 'retained' | 'compacting' = 'active';
+  /** The offsets of those sectors, as far as they have not been read since. */
+  badSectors: readonly number[] = [];
   #openAppends = 0;
   /** Where the last append ended that found space. */
   #writtenBytes = 0;

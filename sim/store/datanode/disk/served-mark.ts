@@ -1,6 +1,7 @@
 import type { DiskHandler, DiskResult, FileInfo, Host } from '../../../host.ts';
 import { FIRST_MARK, type HistoryMark, type HistoryMarks, isLater } from '../../messages/history-mark.ts';
 import { decodeName, encodeName } from './disk-identity.ts';
+import { SectorReader } from './sector-reader.ts';
 
 /** Marks are appended to one file until it is long. The other is then begun anew, so a crash always leaves a mark. */
 const FILES = ['served-a', 'served-b'] as const;
@@ -30,22 +31,24 @@ export class ServedMark implements DiskHandler {
     this.#host = host;
   }
 
-  /** Reads the mark of earlier processes. A disk of an earlier release has none. */
+  /** Takes the newest readable mark of earlier processes. A disk of an earlier release has none. */
   load(files: readonly FileInfo[], onLoaded: () => void): void {
     const [file, ...rest] = files.filter(({ name }) => FILES.some((own) => own === name));
     if (file === undefined) return onLoaded();
     const { name, lengthBytes } = file;
-    const onDisk = (_tag: number, result: DiskResult) => {
+    const reader = new SectorReader(this.#host.disk, name);
+    reader.read(0, lengthBytes, lengthBytes, (result) => {
       if (!result.ok) return this.#host.abort(`disk check failed: ${result.error}`);
       for (const text of decodeName('served', result.bytes ?? new Uint8Array())) {
         const [era, reign = '', revision] = text.split('/');
         const mark = { era: Number(era), reign, revision: Number(revision) };
         if (isLater(mark, this.mark)) [this.mark, this.#file, this.#fileBytes] = [mark, name, lengthBytes];
       }
+      // A file with a bad sector counts as full, so that the next mark goes to the other.
+      if (reader.badSectors.length > 0 && name === this.#file) this.#fileBytes = Number.POSITIVE_INFINITY;
       this.#durable = this.mark;
       this.load(rest, onLoaded);
-    };
-    this.#host.disk.read(name, 0, lengthBytes, lengthBytes, { onDisk }, 0);
+    });
   }
 
   /** Metadata of an earlier release sends no marks. */

@@ -1,4 +1,5 @@
 import type { DiskError, DiskHandler, DiskResult, FileInfo, Host } from '../../../host.ts';
+import type { StoreEvent } from '../../events.ts';
 import { uniqueName } from '../../unique-name.ts';
 import type { DataNodeConfig } from '../config.ts';
 import { DiskHealth } from './disk-health.ts';
@@ -35,8 +36,8 @@ const SYNCED = 6;
  * bodies of the newest segments (older ones were synced as a whole, and are verified when read), cuts off a torn tail,
  * and syncs the rest so that it may be acknowledged.
  *
- * A bad record in the middle of the log is quarantined or, if its header is bad as well, skipped. A disk that cannot be
- * read ends the process, so the node never registers.
+ * A bad record in the middle of the log is quarantined or, if its header is bad as well, skipped. So is a header on a
+ * bad sector, but its segment is retained. A disk that cannot be read ends the process, so the node never registers.
  */
 export class StartUp implements DiskHandler, SegmentVisitor {
   readonly #host: Host;
@@ -161,9 +162,10 @@ export class StartUp implements DiskHandler, SegmentVisitor {
     this.#health.errors += 1;
   }
 
-  onEnd(readableBytes: number): void {
+  onEnd(readableBytes: number, badSectors: readonly number[]): void {
     const segment = this.#log?.segments[this.#scanned];
     if (segment === undefined) return;
+    if (badSectors.length > 0) return this.#retain(segment, badSectors);
     const restBytes = segment.lengthBytes - readableBytes;
     if (restBytes > 0 && this.#mayBeUnsynced()) {
       segment.lengthBytes = readableBytes;
@@ -178,9 +180,26 @@ export class StartUp implements DiskHandler, SegmentVisitor {
     this.#fail(error);
   }
 
+  /** What looks like a torn tail may be acknowledged records here, so nothing is cut off, and nothing appended. */
+  #retain(segment: Segment, badSectors: readonly number[]): void {
+    segment.state = 'retained';
+    segment.badSectors = badSectors;
+    this.#health.errors += 1;
+    const event: StoreEvent = {
+      kind: 'decision',
+      by: 'start-up',
+      subject: `${segment.file} on ${this.#host.id}`,
+      chose: 'retain',
+      why: `a bad sector at byte ${badSectors[0]} may hide blocks, so the file is kept until they are repaired`,
+      rejected: [],
+    };
+    this.#host.trace.emit(event);
+    this.#nextSegment();
+  }
+
   /** What survived a crash may still be only in memory: until it is synced, it must not be taken for stored. */
   #sync(log: BlockLog): void {
-    for (const segment of log.segments.slice(0, -1)) segment.state = 'sealed';
+    for (const segment of log.segments.slice(0, -1)) if (segment.state === 'active') segment.state = 'sealed';
     const unsynced = log.segments.slice(-UNSYNCED_SEGMENTS).map(({ file }) => file);
     if (this.#files.some(({ name }) => name === IDENTITY_FILE)) unsynced.push(IDENTITY_FILE);
     this.#syncsOpen = unsynced.length;

@@ -8,6 +8,14 @@ interface Tombstone {
 }
 
 /**
+ * Whether a tombstone deletes an earlier record of its id in this segment. Its place in the log does not tell:
+ * compaction may have moved it behind a newer record that a bad sector hid.
+ */
+export function deletesIn({ lastCovered }: Pick<Tombstone, 'lastCovered'>, segment: Segment): boolean {
+  return segment.number <= lastCovered;
+}
+
+/**
  * Tracks which tombstones are still needed. A tombstone says which segments may hold older records of its id; once they
  * are all gone the block cannot reappear at the next start, and the tombstone is garbage like any other.
  */

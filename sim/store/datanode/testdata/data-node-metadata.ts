@@ -27,6 +27,7 @@ export class FakeMetadata implements Service {
   readonly inventories: NodeInventory[] = [];
   /** The answer to a node that asks to leave. */
   released = false;
+  releasesSegments = false;
 
   constructor(leader: NodeId) {
     this.leader = leader;
@@ -74,7 +75,8 @@ export class FakeMetadata implements Service {
     this.beats.push(beat);
     this.commands = this.commands.filter((command) => !beat.doneCommands.includes(command.commandId));
     const commands = beat.id === 'data-1' ? [...this.commands] : [];
-    reply(exchange, { kind: 'node.beat', leaseMs: LEASE_MS, epoch: this.epoch, commands, controlBytes: 0 });
+    const { epoch, releasesSegments } = this;
+    reply(exchange, { kind: 'node.beat', leaseMs: LEASE_MS, epoch, commands, releasesSegments, controlBytes: 0 });
   }
 
   lastBeat(id: NodeId = 'data-1'): Heartbeat {

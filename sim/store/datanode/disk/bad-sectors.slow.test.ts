@@ -1,0 +1,155 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type Code, codeOf } from '../../../algorithms/codes/code.ts';
+import { bytesOf } from '../../testdata/test-blocks.ts';
+import { WholeStore } from '../../testdata/whole-store.ts';
+import { breakSector } from '../testdata/bad-sectors.ts';
+import { segmentFile, segmentNumber } from './segment.ts';
+
+const NODE = 'data-1';
+const ONE_COPY = codeOf(1, 0);
+const SETTLE_MS = 40_000;
+
+/** A put of so many bytes, or else a delete. */
+type Write = readonly [key: number, lengthBytes: number | null];
+const PUTS = Array.from({ length: 20 }, (_, key): Write => [key, 100]);
+
+/** A store with small segments and short timers, and what it must return. */
+class ModelledStore extends WholeStore {
+  readonly #expected = new Map<string, Uint8Array | undefined>();
+
+  constructor(code: Code, writes: readonly Write[]) {
+    const ofMetadata = { garbageGraceMs: 500, orphans: { graceMs: 8_000, mismatchMs: 1_000, everyMs: 1_000 } };
+    super('sectors', 0, {}, {}, code, ofMetadata, { segmentBytes: 4_096, unreadableMs: 1_000, scrubPassMs: 2_000 });
+    this.write(writes);
+  }
+
+  write(writes: readonly Write[]): void {
+    for (const [number, sizeBytes] of writes) {
+      const key = `k${number}`;
+      const body = sizeBytes === null ? undefined : { sizeBytes, bytes: bytesOf(`${this.kernel.nowMs}`, sizeBytes) };
+      const { status } = this.perform((client, handler, tag) =>
+        body === undefined ? client.delete(key, handler, tag) : client.put(key, body, handler, tag),
+      );
+      expect(status).toBe('ok');
+      this.#expected.set(key, body?.bytes);
+      this.run(100);
+    }
+  }
+
+  restart(thenMs: number): void {
+    this.world.crash(NODE, { mode: 'machine' });
+    this.world.restart(NODE);
+    this.run(thenMs);
+  }
+
+  segments() {
+    const { disk } = this.world.node(NODE);
+    return disk.files().filter(({ name }) => segmentNumber(name) !== undefined);
+  }
+
+  has(file: string): boolean {
+    return this.segments().some(({ name }) => name === file);
+  }
+
+  verify(): void {
+    for (const [key, bytes] of this.#expected) expect(this.read(key)?.join(), key).toBe(bytes?.join());
+  }
+}
+
+describe('a bad sector anywhere in a log of puts, deletes and compactions', () => {
+  const write = fc.tuple(fc.nat(24), fc.option(fc.integer({ min: 20, max: 1_500 }), { freq: 4 }));
+  const trial = fc.record({
+    before: fc.array(write, { minLength: 30, maxLength: 80 }),
+    after: fc.array(write, { maxLength: 30, size: 'max' }),
+    segment: fc.nat(),
+    offset: fc.nat(),
+    sectorBytes: fc.constantFrom(512, 4_096),
+    restartMs: fc.nat(12_000),
+  });
+
+  function forAllTrials(code: Code, check: (store: ModelledStore, file: string, heal: () => void) => void): void {
+    const property = fc.property(trial, ({ before, after, segment, offset, sectorBytes, restartMs }) => {
+      const store = new ModelledStore(code, [...PUTS, ...before]);
+      const file = store.segments()[segment % store.segments().length];
+      if (file === undefined) throw new Error('no segment');
+      const heal = breakSector(store.world.node(NODE), file.name, offset % file.lengthBytes, sectorBytes);
+      store.restart(restartMs);
+      store.restart(5_000);
+      store.write(after);
+      store.run(SETTLE_MS);
+      check(store, file.name, heal);
+    });
+    fc.assert(property, { seed: 1, numRuns: 10, endOnFailure: true });
+  }
+
+  it.each([
+    ['two copies', codeOf(1, 1)],
+    ['2+1', codeOf(2, 1)],
+  ])('is repaired and its segment removed, under %s', (_, code) => {
+    forAllTrials(code, (store, file) => {
+      expect([store.has(file), store.eventsOf('lost')]).toEqual([false, []]);
+      store.restart(5_000);
+      store.world.crash('data-2', { mode: 'process' });
+      store.verify();
+    });
+  });
+
+  it('costs no only copy if it reads again', () => {
+    forAllTrials(ONE_COPY, (store, _file, heal) => {
+      heal();
+      store.run(SETTLE_MS);
+      store.verify();
+      store.restart(5_000);
+      store.verify();
+    });
+  });
+});
+
+describe('an only copy that a bad sector hides', () => {
+  function hide() {
+    const store = new ModelledStore(ONE_COPY, PUTS);
+    const heal = breakSector(store.world.node(NODE), segmentFile(1), 0);
+    store.restart(SETTLE_MS);
+    expect(store.eventsOf('lost')).not.toEqual([]);
+    return { store, heal };
+  }
+
+  it('returns after its partition has moved away', () => {
+    const { store, heal } = hide();
+    expect(store.ask({ kind: 'admin.weight', node: NODE, weight: 0.001, epoch: 'any' })?.kind).toBe('admin.done');
+    store.run(600_000);
+    expect(store.eventsOf('move-ended')).toContainEqual(expect.objectContaining({ outcome: 'done' }));
+    heal();
+    store.run(SETTLE_MS);
+    store.verify();
+  });
+
+  it('keeps its segment until the object is deleted', () => {
+    const { store } = hide();
+    expect(store.has(segmentFile(1))).toBe(true);
+    store.write(PUTS.map(([key]) => [key, null]));
+    store.run(SETTLE_MS);
+    expect(store.has(segmentFile(1))).toBe(false);
+  });
+});
+
+describe('a bad sector outside the segments', () => {
+  it.each(['served-a', 'scrub'])('does not stop a data node if it is in %s', (file) => {
+    const store = new ModelledStore(ONE_COPY, PUTS);
+    store.run(5_000);
+    breakSector(store.world.node(NODE), file, 0, 4_096);
+    store.restart(5_000);
+    store.restart(5_000);
+    store.verify();
+  });
+
+  it('stops a member of metadata', () => {
+    const store = new ModelledStore(ONE_COPY, PUTS);
+    const member = store.world.node('metadata-1');
+    for (const { name } of member.disk.files()) breakSector(member, name, 512);
+    store.world.crash(member.id, { mode: 'process' });
+    store.world.restart(member.id);
+    expect(store.ask({ kind: 'admin.status' })).toBeUndefined();
+  });
+});
