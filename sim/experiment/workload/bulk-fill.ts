@@ -32,6 +32,13 @@ const ENTRY_BYTES = 32 * 1024;
 /** The approximate size of one block's row in a metadata log entry. */
 const BLOCK_ROW_BYTES = 70;
 
+export interface BulkObject extends StoredObject {
+  /** The partition of all its blocks, in place of those that its key gives. */
+  readonly partition?: number;
+  /** An owner that does not get it, as if that node had been away. */
+  readonly missedBy?: NodeId | undefined;
+}
+
 export interface PreloadedObject extends StoredObject {
   readonly generation: number;
   readonly checksum: number;
@@ -48,7 +55,7 @@ type RunUntil = (condition: () => boolean) => void;
  */
 export function fillInBulk(
   cluster: Cluster,
-  objects: Iterable<StoredObject>,
+  objects: Iterable<BulkObject>,
   runUntil: RunUntil,
   onLoaded: (object: PreloadedObject) => void,
 ): StoredObject[] {
@@ -154,7 +161,8 @@ class ObjectLoad implements PreloadedObject {
   /** The object's generation; 0 until it is committed. */
   generation = 0;
 
-  constructor({ key, sizeBytes }: StoredObject, stamp: number, client: StoreClient, map: ClusterMap, appends: Appends) {
+  constructor(object: BulkObject, stamp: number, client: StoreClient, map: ClusterMap, appends: Appends) {
+    const { key, sizeBytes, missedBy } = object;
     const body = syntheticBody(sizeBytes, stamp);
     checkKey(key);
     checkBody(body);
@@ -166,8 +174,10 @@ class ObjectLoad implements PreloadedObject {
     this.blocks = new Array(count);
     for (let i = 0; i < count; i++) {
       const piece = count === 1 ? body : part(body, { startBytes: i * blockBytes, lengthBytes: blockBytes });
-      const partition = client.keyLayout(blockName(key, i), map.partitions.length);
-      this.blocks[i] = new BlockLoad(client.nextId(), partition, piece, map, appends);
+      const partition = object.partition ?? client.keyLayout(blockName(key, i), map.partitions.length);
+      const block = new BlockLoad(client.nextId(), partition, piece, map, appends);
+      if (missedBy !== undefined && block.nodes.includes(missedBy)) block.onRefused(missedBy);
+      this.blocks[i] = block;
     }
   }
 }

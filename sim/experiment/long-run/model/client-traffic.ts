@@ -18,6 +18,7 @@ import {
   type Sampling,
   sampleRequests,
 } from './client-load.ts';
+import { DistinctWrites } from './distinct-writes.ts';
 
 const MIN_SAMPLED_REQUESTS = 30_000;
 const SAMPLED_PER_PARTITION = 5;
@@ -29,6 +30,7 @@ export interface KeyPattern {
   readonly name: string;
   readonly byPartition: ReadonlyMap<number, ClientLoad>;
   readonly writtenBytes: number;
+  readonly distinctWrites: DistinctWrites;
   /** The sampled requests. They take much memory and are seldom needed, so they are drawn again. */
   requests(): readonly RequestWithBlocks[];
 }
@@ -117,11 +119,13 @@ export class ClientTraffic {
     const sample = requests();
     // A hotter key and salted lists come on top of the load's rate.
     const sampledShare = isCutShort(sample) ? sample.length / plan.expectedRequests : 1;
-    const byPartition = loadByPartition(sample, 1 / (sampledShare * plain.expectedRequests));
+    const sampledRequests = sampledShare * plain.expectedRequests;
+    const byPartition = loadByPartition(sample, 1 / sampledRequests);
     const pattern = {
       name,
       byPartition,
       writtenBytes: sumOf([...byPartition.values()], (each) => each.writtenBytes),
+      distinctWrites: new DistinctWrites(sample, sampledRequests),
       requests,
     };
     this.#patterns.set(name, pattern);

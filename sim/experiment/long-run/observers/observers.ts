@@ -10,12 +10,12 @@ import { BottleneckTimeTracker } from './bottleneck-time.ts';
 import { DecisionRecorder } from './decisions.ts';
 import { DeviceLoadRecorder } from './device-load.ts';
 import { DiskUsageSampler } from './disk-usage.ts';
+import { FullDiskWatch } from './full-disks.ts';
 import { RepairProgressHistory } from './history.ts';
 import { MomentTracker } from './moments.ts';
 import { MoveRecorder } from './moves.ts';
 import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 import { LongRunRedundancyTracker } from './redundancy.ts';
-import { UnwrittenDataTracker } from './writes.ts';
 
 type Model = Pick<LongRun, 'kernel' | 'script' | 'metadata' | 'cluster' | 'copies'>;
 
@@ -26,7 +26,7 @@ export class RunObservers implements PeriodObserver {
   readonly bounds: BottleneckTimeTracker;
   readonly moments: MomentTracker;
   readonly load: DeviceLoadRecorder;
-  readonly unwritten: UnwrittenDataTracker;
+  readonly fullDisks: FullDiskWatch;
   readonly diskUsage: DiskUsageSampler;
   readonly moves: MoveRecorder;
   readonly history = new RepairProgressHistory();
@@ -48,12 +48,12 @@ export class RunObservers implements PeriodObserver {
     this.moves = new MoveRecorder(script.faults, metadata.state);
     this.redundancy = new LongRunRedundancyTracker(metadata.state, cluster.nodes);
     this.load = new DeviceLoadRecorder(cluster);
-    this.unwritten = new UnwrittenDataTracker(cluster, settings.dataShards);
+    this.fullDisks = new FullDiskWatch(cluster);
     this.membership = new MinimumMovementTracker({ total, meanBytes: replicaBytes, bytes: () => replicaBytes });
     this.bounds = new BottleneckTimeTracker(metadata, disks, scenario.cluster.backfillRate !== undefined);
     this.moments = new MomentTracker(traffic.course, scenario.warmup);
     this.diskUsage = new DiskUsageSampler(cluster.nodes.values(), metadata.state, Math.max(1, transferMs / 10));
-    this.#ofPeriods = [this.diskUsage, this.moments, this.load, this.unwritten, this.bounds];
+    this.#ofPeriods = [this.diskUsage, this.moments, this.load, this.fullDisks, this.bounds];
     this.membership.setMap(this.firstMap);
     this.membership.begin();
   }

@@ -1,16 +1,13 @@
+import { sumOf } from '../../../collections.ts';
 import type { NodeId } from '../../../host.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
+import type { MissedWrites } from '../model/absence.ts';
 import type { ModelNode } from '../model/model-node.ts';
 import type { ModelTransfer } from '../model/model-transfers.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import type { InitialClusterState } from '../start/start.ts';
 
 type StagedTransfer = Required<LongRunSnapshot['transfers'][number]>;
-
-/** Leaves out the refills of disks that lack only a few partitions, since a window can refill only a wiped disk. */
-export function playableTransfers(copies: readonly ModelTransfer[], { moves }: MetadataState): ModelTransfer[] {
-  return copies.filter(({ order, to }) => to.wasWiped || moves.has(order.transferId));
-}
 
 export function initialSnapshot({ owners, disks }: InitialClusterState): LongRunSnapshot {
   const down = disks.filter(({ standby }) => standby).map(({ id }) => id);
@@ -28,9 +25,18 @@ export function captureSnapshot(
   const slow = nodes
     .filter(({ slowdown }) => slowdown > 1)
     .map(({ disk, slowdown }) => ({ node: disk.id, factor: slowdown }));
-  const transfers = copies.map(({ order: { partition, transferId }, to, sources, bytesPerS }): StagedTransfer => {
-    const senders = sources.map(({ disk }) => disk.id);
-    return { partition, from: moves.get(transferId)?.from, to: to.disk.id, senders, bytesPerS };
+  const transfers = copies.map((copy): StagedTransfer => {
+    const { order, to, sources, loads, bytesPerS } = copy;
+    const from = moves.get(order.transferId)?.from;
+    return {
+      partition: order.partition,
+      from,
+      to: to.disk.id,
+      senders: sources.map(({ disk }) => disk.id),
+      bytesPerS,
+      topBytesPerS: loads.reduce((top, { factor }) => Math.min(top, 1 / factor), order.bytesPerSecond),
+      missed: missedBy(copy, from === undefined),
+    };
   });
   return () => {
     const owners = map.partitions.map(({ replicas }) => replicas);
@@ -50,6 +56,12 @@ export function captureSnapshot(
       transfers: diskRate === undefined ? transfers : withinRate(transfers, diskRate),
     };
   };
+}
+
+function missedBy({ order, to, leftBytes, pieceBytes }: ModelTransfer, isRefill: boolean): MissedWrites | undefined {
+  if (to.missed.has(order.partition))
+    return { bytes: sumOf([...to.missed.values()], ({ bytes }) => bytes), pieceBytes };
+  return isRefill && !to.wasWiped ? { bytes: leftBytes, pieceBytes } : undefined;
 }
 
 /**

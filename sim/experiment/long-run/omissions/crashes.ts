@@ -4,6 +4,7 @@ import { rackSpellings } from '../../../simulator/faults/targets.ts';
 import { type ClusterNode, layOutClusterNodes } from '../../cluster/components.ts';
 import { targetsIn } from '../../cluster/fault-targets.ts';
 import { estimateUtilisation, UTILISATION_TARGETS } from '../../demand/demand.ts';
+import { toFaultSpecs } from '../../faults/faults.ts';
 import type { ParsedScenarioFault } from '../../schema/scenario-schema.ts';
 import type { PlayedRun } from './played-run.ts';
 
@@ -21,7 +22,7 @@ export function crashesOf({ input: { scenario }, run }: PlayedRun): Crash[] {
   const planned = run.script.faults.planned();
   return run.script.faults.resolvedTargets().flatMap(({ position, groups: { target: dataNodes } }) => {
     const fault = scenario.faults[position];
-    if (fault?.kind !== 'crash' || dataNodes === undefined) return [];
+    if ((fault?.kind !== 'crash' && fault?.kind !== 'rolling-restart') || dataNodes === undefined) return [];
     const targets = targetsIn([fault]);
     const servers = all.filter((node) =>
       ['servers', `zone:${node.zone}`, ...rackSpellings(node).map((rack) => `rack:${rack}`)].some((name) =>
@@ -29,7 +30,21 @@ export function crashesOf({ input: { scenario }, run }: PlayedRun): Crash[] {
       ),
     );
     const { startMs = 0, endMs } = planned[position] ?? {};
-    return { fault, startMs, endMs: endMs ?? Infinity, dataNodes, servers };
+    const crash = { fault, startMs, endMs: endMs ?? Infinity, dataNodes, servers };
+    return fault.kind === 'crash' ? crash : inTurn(crash);
+  });
+}
+
+/** A rolling restart as one crash for each node. */
+function inTurn({ fault, startMs, endMs, dataNodes, servers }: Crash): Crash[] {
+  const duration = Number(Object(toFaultSpecs([fault])[0]).downMs);
+  const turns = [
+    ...servers.map((server) => ({ dataNodes: [], servers: [server] })),
+    ...dataNodes.map((id) => ({ dataNodes: [id], servers: [] })),
+  ];
+  return turns.map((nodes, turn) => {
+    const at = startMs + (turn * (endMs - startMs)) / turns.length;
+    return { ...nodes, fault: { kind: 'crash', at, duration }, startMs: at, endMs: at + duration };
   });
 }
 

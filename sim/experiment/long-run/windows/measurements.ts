@@ -1,5 +1,6 @@
 import { sum } from 'simple-statistics';
 import { itemAt, sumOf } from '../../../collections.ts';
+import type { NodeId } from '../../../host.ts';
 import { roundValue } from '../../../record/round.ts';
 import { qualifiedFigureName, readBuiltInFigure } from '../../../record/schema.ts';
 import { differenceOf } from '../../demand/window-length.ts';
@@ -41,6 +42,7 @@ export interface RunWindows {
   readonly after: PlayedWindow;
   /** The hardest windows that the work of a heat rebalancer does not excuse; undefined if none has worked. */
   readonly despiteHeatMoves: readonly Measurement[] | undefined;
+  readonly grayReceivers: readonly NodeId[];
 }
 
 /** Chooses the moments of a long run that get a window, and says which window stands for any other moment. */

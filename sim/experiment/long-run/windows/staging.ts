@@ -1,13 +1,10 @@
 import { z } from 'zod';
-import { blockName, partitionOf } from '../../../algorithms/hashes/hash.ts';
 import type { PlannedMove, Rebalancer } from '../../../algorithms/rebalancers/rebalancer.ts';
 import { mapValues } from '../../../collections.ts';
 import type { LinkOverlay } from '../../../simulator/fabric.ts';
 import type { MetadataReply } from '../../../store/messages/metadata.ts';
 import type { NodeCommand } from '../../../store/messages/node.ts';
-import type { StoredObject } from '../../../traffic/request.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { blockBytesOf } from '../../cluster/settings.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { metadataSettingsOf } from '../start/settings.ts';
@@ -15,10 +12,6 @@ import { metadataSettingsOf } from '../start/settings.ts';
 /** This module sets the real store up as the cluster was at one moment of a long run. */
 
 const NEVER_MS = 1e12;
-/**
- * Moving partitions get this many times the blocks that their transfer is expected to copy, so that none ends early.
- */
-const FILLER_RESERVE = 1.25;
 
 type RunUntil = (isDone: () => boolean) => void;
 
@@ -52,6 +45,13 @@ export function clusterAtMoment(cluster: ClusterSpec, { owners, down, transfers 
   };
 }
 
+/** Keeps metadata from repairing what the filler leaves out, until the moment is recreated. */
+export function holdRepairs({ metadataViews }: Cluster, spec: ClusterSpec): void {
+  const settings = metadataSettingsOf(spec);
+  const transfers = { ...settings.transfers, repairs: 0 };
+  for (const view of metadataViews.values()) view.reconfigure({ ...settings, transfers });
+}
+
 /**
  * Recreates a moment in the real store: stops the nodes that are down, waits until metadata knows, and starts the
  * transfers.
@@ -65,11 +65,13 @@ export function recreateMoment(
   runUntil: RunUntil,
 ): () => void {
   const { world, metadataViews } = cluster;
-  const refilled = new Set(snapshot.transfers.filter(({ from }) => from === undefined).map(({ to }) => to));
+  const refilled = new Set(snapshot.transfers.filter(({ from, missed }) => !from && !missed).map(({ to }) => to));
   const stopped = [...snapshot.down.filter((id) => world.has(id)), ...refilled];
   for (const id of stopped) world.crash(id, { mode: 'machine' });
   const settings = metadataSettingsOf(spec);
-  const knownMs = world.kernel.nowMs + settings.heartbeatMs + (stopped.length > 0 ? settings.downAfterMs : 0);
+  const downMs = stopped.length > 0 ? settings.downAfterMs : 0;
+  const missedMs = snapshot.transfers.some(({ missed }) => missed) ? settings.stragglerGraceMs : 0;
+  const knownMs = world.kernel.nowMs + settings.heartbeatMs + Math.max(downMs, missedMs);
   runUntil(() => world.kernel.nowMs >= knownMs);
   const senders = sendersOf(snapshot);
   world.fabric.overlays.add(senders);
@@ -87,7 +89,8 @@ export function recreateMoment(
   const plan: Rebalancer['plan'] = ({ partitions }) =>
     moves.filter(({ partition, from }) => partitions[partition]?.replicas.includes(from));
   const rebalancer = { ...fixedAlgorithm({ plan }), options: { moves: moves.length } };
-  if (moves.length > 0) for (const view of metadataViews.values()) view.reconfigure({ ...settings, rebalancer });
+  for (const view of metadataViews.values())
+    view.reconfigure(moves.length > 0 ? { ...settings, rebalancer } : settings);
   return () => world.fabric.overlays.remove(senders);
 }
 
@@ -136,28 +139,6 @@ function sendersOf({ transfers }: LongRunSnapshot): LinkOverlay {
       delivery.message = reordered;
     },
   };
-}
-
-/** Filler objects of one block each for the partitions that move, so that their transfers have data to copy. */
-export function* fillerObjects(
-  cluster: ClusterSpec,
-  { transfers }: LongRunSnapshot,
-  forMs: number,
-): Generator<StoredObject> {
-  const sizeBytes = blockBytesOf(cluster);
-  const shardBytes = sizeBytes / metadataSettingsOf(cluster).dataShards;
-  const wanted = new Uint32Array(cluster.partitions);
-  for (const { partition, bytesPerS } of transfers)
-    wanted[partition] = Math.ceil((FILLER_RESERVE * bytesPerS * forMs) / 1_000 / shardBytes);
-  for (let i = 0, left = wanted.reduce((a, b) => a + b, 0); left > 0; i++) {
-    const key = `~${i}`;
-    const partition = partitionOf(blockName(key, 0), cluster.partitions);
-    const count = wanted[partition] ?? 0;
-    if (count === 0) continue;
-    wanted[partition] = count - 1;
-    left--;
-    yield { key, sizeBytes };
-  }
 }
 
 function fixedAlgorithm<Instance>(instance: Instance) {

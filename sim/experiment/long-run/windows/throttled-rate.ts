@@ -1,16 +1,14 @@
 import { sum } from 'simple-statistics';
 import { roundValue } from '../../../record/round.ts';
 import { DEFAULT_CLIENT_P99_LIMIT_MS } from '../../../store/metadata/config.ts';
-import type { Intensity } from '../../../traffic/course/traffic-course.ts';
-import type { TrafficPlan } from '../../../traffic/plan.ts';
+import type { Intensity, TrafficPart } from '../../../traffic/course/traffic-course.ts';
 import { differenceOf, trafficOfWindow } from '../../demand/window-length.ts';
-import type { TrialWatcher } from '../../observation/watcher.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { Throttle } from '../long-run.ts';
 import { isAtLeast, type LongRunSnapshot, ratesOf } from '../moment.ts';
 import { metadataSettingsOf } from '../start/settings.ts';
 import type { Measurement } from './measurements.ts';
-import { totalThrottledRate } from './window.ts';
+import type { WindowPlayer } from './window-player.ts';
 
 /** Transfers that reach this share of the flow model's rate count as not throttled. */
 const MIN_UNTHROTTLED_SHARE = 0.9;
@@ -22,13 +20,13 @@ const SIMILAR_LOAD = 0.2;
 const MAX_MEASURED_RATES = 8;
 
 /** How the latency limit slows the transfers under each load; undefined if it does not even at the busiest moment. */
-export function measureThrottle(trial: Trial, busiest: Measurement, watcher: TrialWatcher): Throttle | undefined {
+export function measureThrottle(trial: Trial, busiest: Measurement, player: WindowPlayer): Throttle | undefined {
   const { scenario } = trial.variant;
   const { leastBytesPerSecond, clientP99LimitMs = DEFAULT_CLIENT_P99_LIMIT_MS } = metadataSettingsOf(
     scenario.cluster,
   ).transfers;
-  const rateOf = (plan: TrafficPlan, snapshot: LongRunSnapshot) =>
-    Math.max(leastBytesPerSecond, settledRatePerTransfer(trial, plan, snapshot, watcher));
+  const rateOf = (plan: TrafficPart, snapshot: LongRunSnapshot) =>
+    Math.max(leastBytesPerSecond, settledRatePerTransfer(player, plan, snapshot));
   const shareOfLimit = busiest.shareOfLimit ?? (busiest.figures['getP99Ms']?.value ?? 0) / clientP99LimitMs;
   const isNear = shareOfLimit > NEAR_LIMIT_SHARE;
   const bytesPerS = busiest.isThrottled || isNear ? rateOf(busiest.plan, busiest.snapshot) : Infinity;
@@ -48,17 +46,10 @@ export function measureThrottle(trial: Trial, busiest: Measurement, watcher: Tri
 }
 
 /** The rate at which the latency limit settles for each transfer of a moment; Infinity if it does not slow them. */
-function settledRatePerTransfer(
-  trial: Trial,
-  plan: TrafficPlan,
-  snapshot: LongRunSnapshot,
-  watcher: TrialWatcher,
-): number {
+function settledRatePerTransfer(player: WindowPlayer, plan: TrafficPart, snapshot: LongRunSnapshot): number {
   if (snapshot.transfers.length === 0) return Infinity;
   const rates = snapshot.transfers.map(({ bytesPerS }) => bytesPerS);
-  const total = totalThrottledRate(trial, plan, snapshot, {
-    onProgress: (share) => watcher.onProgress?.('measuring the throttle', share),
-  });
+  const total = player.playUntilSettled(snapshot, plan);
   if (total === undefined || total >= MIN_UNTHROTTLED_SHARE * sum(rates)) return Infinity;
   return roundValue(limitForTotal(rates, total));
 }

@@ -1,3 +1,4 @@
+import type { NodeId } from '../../../host.ts';
 import type { RunRecord } from '../../../record/schema.ts';
 import type { TrafficCourse, TrafficPart } from '../../../traffic/course/traffic-course.ts';
 import { PluginError } from '../../custom/plugin-error.ts';
@@ -7,7 +8,7 @@ import type { TrialWatcher } from '../../observation/watcher.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { isConclusive, mayBeShort, scaledToFull } from './short-windows.ts';
-import { playTrafficWindow, type TrafficWindowResult } from './window.ts';
+import { playTrafficWindow, type TrafficWindowResult, totalThrottledRate } from './window.ts';
 
 /** The progress of a trial's windows is shown as if it had this many. Most have no more. */
 const USUAL_WINDOWS = 3;
@@ -26,6 +27,8 @@ interface WindowPlans {
 
 /** Plays the windows of one trial, each at most once. */
 export class WindowPlayer {
+  /** The nodes that any window has marked gray while a replica was moving to them. */
+  readonly grayReceivers = new Set<NodeId>();
   readonly #trial: Trial;
   readonly #watcher: TrialWatcher;
   readonly #played = new Map<string, PlayedWindow>();
@@ -45,6 +48,14 @@ export class WindowPlayer {
     const window = this.#played.get(key) ?? this.#sharedOrPlayed(snapshot, plans, key);
     this.#played.set(key, window);
     return window;
+  }
+
+  /** The total rate of a moment's transfers once the latency limit has settled; undefined if it never slows them. */
+  playUntilSettled(snapshot: LongRunSnapshot, plan: TrafficPart): number | undefined {
+    return totalThrottledRate(this.#trial, plan, snapshot, {
+      onProgress: (share) => this.#watcher.onProgress?.('measuring the throttle', share),
+      onGrayReceiver: this.#onGrayReceiver,
+    });
   }
 
   /** The record of the window that the report shows. A tap sees only this window, so it is played again for that. */
@@ -84,7 +95,10 @@ export class WindowPlayer {
 
   #playUntapped(snapshot: LongRunSnapshot, plan: TrafficPart): TrafficWindowResult {
     try {
-      return playTrafficWindow(this.#trialAt(snapshot), plan, snapshot, { onProgress: this.#onProgress });
+      return playTrafficWindow(this.#trialAt(snapshot), plan, snapshot, {
+        onProgress: this.#onProgress,
+        onGrayReceiver: this.#onGrayReceiver,
+      });
     } catch (error) {
       // The trial ends in this window, so the tap must see the call of custom code that fails.
       if (error instanceof PluginError) this.#playWatched(snapshot, plan);
@@ -98,10 +112,13 @@ export class WindowPlayer {
       tap: watcher.tap,
       onKernel: (kernel) => watcher.onSubrun?.({ name: 'window', kernel }),
       onProgress: this.#onProgress,
+      onGrayReceiver: this.#onGrayReceiver,
     });
     watcher.onSubrun?.(undefined);
     return result;
   }
+
+  readonly #onGrayReceiver = (node: NodeId) => this.grayReceivers.add(node);
 
   readonly #onProgress = (share: number) => {
     const { size } = this.#played;

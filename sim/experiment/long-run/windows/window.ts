@@ -26,10 +26,11 @@ import { TrafficDriver } from '../../workload/driver.ts';
 import { choosePreloadMethod, preloadObjects } from '../../workload/fill.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { metadataSettingsOf } from '../start/settings.ts';
+import { fillerObjects } from './filler.ts';
 import { LatencyTrend, saturatedAtEnd } from './growing-queues.ts';
 import { hasRareEvents } from './rare-events.ts';
 import { requestedObjects } from './requested-objects.ts';
-import { addReadCopies, clusterAtMoment, fillerObjects, recreateMoment } from './staging.ts';
+import { addReadCopies, clusterAtMoment, holdRepairs, recreateMoment } from './staging.ts';
 
 const MAX_SETUP_MS = 3_600_000;
 const MAX_LINGER_MS = 15_000;
@@ -58,6 +59,8 @@ export interface TrafficWindowResult {
   readonly record: RunRecord;
   /** Whether the latency limit slowed the transfers at any time. */
   readonly isThrottled: boolean;
+  /** The rate of all transfers together. */
+  readonly copiedBytesPerS: number;
   /** The highest p99 that the latency limit was told of, as a share of that limit; undefined if it was told none. */
   readonly shareOfLimit: number | undefined;
   /** Whether requests still took longer and longer when it ended, so that a longer window would be worse. */
@@ -70,6 +73,8 @@ export interface WindowWatcher {
   readonly tap?: ClusterInterceptors | undefined;
   onKernel?(kernel: Kernel): void;
   onProgress?(share: number): void;
+  /** Called when metadata marks a node gray to which a replica is moving. */
+  onGrayReceiver?(node: NodeId): void;
 }
 
 /**
@@ -172,14 +177,13 @@ class WindowRun {
     preloadObjects(cluster, spec, method, requestedObjects(this.#trial, this.#plan, passes), runUntil, preload);
     addReadCopies(cluster, spec, this.#snapshot, runUntil);
     const leadMs = 2 * metadataSettingsOf(spec).heartbeatMs;
-    fillInBulk(
-      cluster,
-      fillerObjects(spec, this.#snapshot, leadMs + (repeatMs ?? scenario.duration)),
-      runUntil,
-      preload,
-    );
-    const onOrdered = recreateMoment(cluster, spec, this.#snapshot, runUntil);
     const { everyMs } = this.#observation;
+    // Time 0 is rounded up to a whole bucket of the recorder.
+    const forMs = leadMs + everyMs + (repeatMs ?? scenario.duration);
+    const unmeasuredMs = repeatMs === undefined ? leadMs + scenario.warmup : forMs;
+    holdRepairs(cluster, spec);
+    fillInBulk(cluster, fillerObjects(spec, this.#snapshot, forMs, unmeasuredMs), runUntil, preload);
+    const onOrdered = recreateMoment(cluster, spec, this.#snapshot, runUntil);
     const originMs = Math.ceil((kernel.nowMs + leadMs) / everyMs) * everyMs;
     kernel.run(originMs);
     onOrdered();
@@ -201,18 +205,21 @@ class WindowRun {
     const driver = new TrafficDriver(kernel, cluster.clients, loads, originMs, onLoadOperation);
     const trend = new LatencyTrend(duration);
     this.#onOperation = ({ latencyMs }) => trend.add(kernel.nowMs - latencyMs - originMs, latencyMs);
+    this.#copiedBytes = 0;
     driver.start();
     for (let percent = 1; percent <= 100; percent++) {
       kernel.run(originMs + duration * (percent / 100));
       this.#watcher.onProgress?.(percent / 100);
     }
     observation.end();
+    const copiedBytesPerS = (SECOND_MS * this.#copiedBytes) / duration;
     const record = this.#finishRecord(driver, faults);
     const saturated = saturatedAtEnd(record);
     const copying = new Set(this.#snapshot.transfers.flatMap(({ to, senders = [] }) => [to, ...senders]));
     return {
       record,
       isThrottled: this.#isThrottled,
+      copiedBytesPerS,
       shareOfLimit: this.#shareOfLimit(),
       areQueuesGrowing: trend.isRising && saturated.length > 0,
       // Copying saturates its devices too, but keeps their queues short.
@@ -291,6 +298,10 @@ class WindowRun {
     const event = traced as StoreEvent;
     if (event.kind === 'operation') this.#onOperation?.(event);
     if (event.kind === 'copied') this.#copiedBytes += event.sizeBytes;
+    if (event.kind === 'epoch')
+      for (const { id, gray } of event.map.nodes)
+        if (gray && this.#snapshot.transfers.some(({ from, to }) => from && to === id))
+          this.#watcher.onGrayReceiver?.(id);
     this.#isThrottled ||= event.kind === 'decision' && event.by === 'throttle';
   }
 }

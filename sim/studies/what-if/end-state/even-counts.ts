@@ -1,7 +1,7 @@
+import { lowestEnough } from '../../../bisection.ts';
 import { groupBy, sumOf } from '../../../collections.ts';
 import { domainTree } from '../../../topology/domains.ts';
 import { type Balancing, limitOn } from '../../../topology/systems.ts';
-import { lowestEnough } from '../bisection.ts';
 import {
   boundlessFill,
   type ListedCluster,

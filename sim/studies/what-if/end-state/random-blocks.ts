@@ -1,6 +1,6 @@
+import { lowestEnough } from '../../../bisection.ts';
 import { sumOf } from '../../../collections.ts';
 import { racksOf } from '../../../topology/replica-sets/holders.ts';
-import { lowestEnough } from '../bisection.ts';
 import { blockTargets } from './block-targets.ts';
 import {
   boundlessFill,

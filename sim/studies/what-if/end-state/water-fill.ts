@@ -1,6 +1,6 @@
+import { lowestEnough } from '../../../bisection.ts';
 import { sumOf } from '../../../collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
-import { lowestEnough } from '../bisection.ts';
 
 /** Fills a tree of failure domains like water: the level rises alike in all disks, until a disk or a domain is full. */
 

@@ -1,7 +1,7 @@
+import { lowestEnough } from '../../../bisection.ts';
 import { groupBy, sumOf } from '../../../collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
 import type { Balancing } from '../../../topology/systems.ts';
-import { lowestEnough } from '../bisection.ts';
 import {
   type ListedCluster,
   type ListedMember,
