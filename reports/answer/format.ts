@@ -1,5 +1,15 @@
 import type { Figure } from '../../sim/record/schema.ts';
-import { formatBytes, formatMs, formatMsWithDigits, formatNumber, NO_SAMPLE } from '../../sim/units.ts';
+import {
+  DAY_MS,
+  formatBytes,
+  formatMs,
+  formatMsWithDigits,
+  formatNumber,
+  HOUR_MS,
+  MINUTE_MS,
+  NO_SAMPLE,
+  SECOND_MS,
+} from '../../sim/units.ts';
 
 type Unit = Figure['unit'];
 
@@ -8,6 +18,17 @@ export { formatBytes, formatMs, formatNumber, NO_SAMPLE };
 /** Formats a fraction as a percentage: `41 %`. */
 export function formatPercent(share: number, digits = 2): string {
   return Number.isFinite(share) ? `${formatNumber(share * 100, digits)} %` : NO_SAMPLE;
+}
+
+/**
+ * Formats a moment of a long run, which begins at midnight of day 1: `58h` is `day 3, 10:00`. In the first hour,
+ * seconds count too.
+ */
+export function formatRunClock(atMs: number): string {
+  const stepMs = atMs < HOUR_MS ? SECOND_MS : MINUTE_MS;
+  const ms = stepMs * Math.round(atMs / stepMs);
+  const time = new Date(ms % DAY_MS).toISOString().slice(11, ms % MINUTE_MS === 0 ? 16 : 19);
+  return `day ${Math.floor(ms / DAY_MS) + 1}, ${time}`;
 }
 
 /** Formats a figure's value with its unit. A lower bound gets a sign: `≥ 12 s`. */

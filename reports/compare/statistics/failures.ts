@@ -104,7 +104,7 @@ export function sloOutcomes(trials: Trials) {
       const samples = seeds.map((seed) => {
         const found = trials.at(variant, seed)?.figures[slo.figure];
         const verdict = judgeObjective(found, slo);
-        const value = (verdict === 'met-after-moves' ? found?.afterMoves : found?.value) ?? Number.NaN;
+        const value = (verdict === 'met-after-moves' ? found?.afterMoves : undefined) ?? found?.value ?? Number.NaN;
         return { seed, value, verdict, why: found?.why ?? (found?.notPlayed && explainNotPlayed(found.notPlayed)) };
       });
       const judged = samples.filter(({ verdict }) => verdict !== 'not-judged');

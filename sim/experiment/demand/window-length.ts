@@ -6,7 +6,7 @@ import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { requestRatePerS } from './demand.ts';
 
 /** The requests that a window of a long run aims for. The p99 of a short one is within some percent of a full one's. */
-const WINDOW_REQUESTS = { short: 20_000, full: 120_000 };
+export const WINDOW_REQUESTS = { short: 20_000, full: 120_000 };
 /** A window goes on past a change of the traffic until it has this many requests. */
 const MIN_REQUESTS = 500;
 /** A queue that keeps growing needs this long to show as an overload. */

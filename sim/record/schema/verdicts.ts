@@ -12,6 +12,7 @@ export const figureSchema = z.strictObject({
   why: z.string().optional().describe('why the value is null or a lower bound'),
   notPlayed: z.string().optional().describe('what a long run left out that could turn a met objective on this figure'),
   afterMoves: z.number().optional().describe('in a long run, the value once a heat rebalancer has worked'),
+  onTheWay: z.number().optional().describe('in a long run, a worse value that a final figure had for a while'),
   isCustom: z.literal(true).optional().describe("the scenario's own figure; absent in older records"),
 });
 
@@ -32,11 +33,13 @@ type Limits = Omit<z.infer<typeof limitsSchema>, 'figure'>;
 
 /** The verdict on an objective. What a long run did not play is never met, but a miss stays a miss. */
 export function judgeObjective(
-  figure: Pick<Figure, 'value' | 'atLeast' | 'notPlayed' | 'afterMoves'> | undefined,
+  figure: Pick<Figure, 'value' | 'atLeast' | 'notPlayed' | 'afterMoves' | 'onTheWay'> | undefined,
   limits: Limits,
 ): 'met' | 'met-after-moves' | 'missed' | 'not-judged' {
   const measured = judgeValue(figure, limits);
   const verdict = measured === 'met' && figure?.notPlayed !== undefined ? 'not-judged' : measured;
+  if (verdict === 'met' && judgeValue({ value: figure?.onTheWay ?? null }, limits) === 'missed')
+    return 'met-after-moves';
   const isCured = verdict !== 'met' && judgeValue({ value: figure?.afterMoves ?? null }, limits) === 'met';
   return isCured ? 'met-after-moves' : verdict;
 }

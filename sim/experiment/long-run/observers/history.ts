@@ -16,14 +16,6 @@ interface Point {
 /** Records bytes copied and damaged partitions over the time of a long run. */
 export class RepairProgressHistory {
   readonly #points: Point[] = [];
-  /**
-   * The highest fill of any disk, sampled whenever a fault begins or ends, since a returning node takes its data back.
-   */
-  peakFill = 0;
-
-  onFault(disks: Iterable<{ readonly fill: number }>): void {
-    for (const { fill } of disks) this.peakFill = Math.max(this.peakFill, fill);
-  }
 
   note(
     atMs: number,

@@ -2,15 +2,10 @@ import { itemAt } from '../../../collections.ts';
 import { ln } from '../../../math.ts';
 import type { TrafficCourse, TrafficSlice } from '../../../traffic/course/traffic-course.ts';
 import type { ModelTransfer } from '../model/model-transfers.ts';
-import { type Moment, strainsOf } from '../moment.ts';
+import type { CopyingStrain, Moment } from '../moment.ts';
+import { HardestMoments, HighestScore, hardshipOf } from './hardest.ts';
 import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 
-/**
- * A later moment must be this much harder to replace an earlier one; otherwise rounding would decide between equals.
- */
-const MIN_GAIN = 1.002;
-/** The rates of flows are less exact than those of the traffic. */
-const MIN_COPYING_GAIN = 1.02;
 /** A device's client load is a running sum, so it may not return to exactly 0. */
 const ROUNDING = 1e-9;
 /** Moments belong to one level if their utilisation and their rate differ by about this share. */
@@ -32,25 +27,15 @@ export interface Level {
   worst: { readonly atMs: number; readonly servable: number };
 }
 
-/** Keeps the moment with the highest score. A score's later numbers decide where its earlier ones are about equal. */
-class HighestScore {
-  moment: Moment | undefined;
-  readonly #minGain: number;
-  #score: readonly number[] = [];
+/** The moments of an episode until its moves have ended. */
+export class EpisodeMoments extends HardestMoments {
+  readonly sinceMs: number;
+  /** The least share of the requests whose partitions could serve them. */
+  leastServable = 1;
 
-  constructor(minGain = MIN_GAIN) {
-    this.#minGain = minGain;
-  }
-
-  offer(moment: Moment, score: readonly number[]): void {
-    for (const [i, value] of score.entries()) {
-      const best = this.#score[i] ?? -1;
-      if (value * this.#minGain < best) return;
-      if (value <= best * this.#minGain) continue;
-      this.moment = moment;
-      this.#score = [...this.#score.slice(0, i), ...score.slice(i)];
-      return;
-    }
+  constructor(sinceMs: number) {
+    super();
+    this.sinceMs = sinceMs;
   }
 }
 
@@ -59,9 +44,10 @@ export class MomentTracker implements PeriodObserver {
   readonly #course: TrafficCourse;
   readonly fromMs: number;
   readonly #levels = new Map<string, Level>();
-  readonly #busiest = new HighestScore(MIN_COPYING_GAIN);
-  /** One for each strain. */
-  readonly #hardest: HighestScore[] = [];
+  /** The moments that belong to no episode, because no fault is at work. */
+  readonly calm = new HardestMoments();
+  readonly #all = new HardestMoments();
+  readonly #episodes = new Map<number, EpisodeMoments>();
   readonly #underFault = new HighestScore();
   readonly #afterwards = { hardest: new HighestScore(), lightest: new HighestScore() };
   #sinceHeatMoved: HighestScore | undefined;
@@ -74,17 +60,13 @@ export class MomentTracker implements PeriodObserver {
     this.#course = course;
   }
 
-  /**
-   * The moment at which transfers get most in the way of clients. If they never do, it is the moment at which most data
-   * is moving; if none ever moves, the one with the most under-replicated partitions; and otherwise undefined.
-   */
   get busiest(): Moment | undefined {
-    return this.#busiest.moment;
+    return this.#all.busiest;
   }
 
-  /** The clients' hardest moments: by the busiest device first, and then by each rate. */
-  get hardest(): Moment[] {
-    return this.#hardest.flatMap(({ moment }) => moment ?? []);
+  /** In order of time. */
+  get episodes(): EpisodeMoments[] {
+    return [...this.#episodes.values()];
   }
 
   /** The extremes of the traffic that goes on after the run; undefined if it has ended. */
@@ -143,9 +125,9 @@ export class MomentTracker implements PeriodObserver {
     for (const slice of this.#course.slices(fromMs, toMs)) {
       if (slice.intensity.perS === 0 || condition.perS === 0) continue;
       const moment = momentOf(condition, slice, this.#course.sampleMs === undefined ? slice.atMs : fromMs);
-      if (isOffered) this.#offer(moment, condition);
       const level = this.#levelOf(moment);
       const servable = addRequests(level[when], slice.requests, condition.failing);
+      if (isOffered) this.#offer(moment, condition, servable);
       if (servable < level.worst.servable) level.worst = { atMs: moment.atMs, servable };
       if (when === 'inRun') continue;
       if (isOffered) this.#afterwards.hardest.offer(moment, [moment.intensity.perS]);
@@ -153,22 +135,16 @@ export class MomentTracker implements PeriodObserver {
     }
   }
 
-  #offer(moment: Moment, { perS, contention, copiedBytesPerS, underReplicated, isUnderFault }: ClusterCondition): void {
-    const { utilisation, intensity, isDisturbed } = moment;
-    const hardship = [utilisation, Number(isDisturbed), contention];
-    for (const [i, score] of [
-      hardship,
-      ...strainsOf(moment)
-        .slice(1)
-        .map((rate) => [rate, ...hardship]),
-    ].entries()) {
-      this.#hardest[i] ??= new HighestScore();
-      itemAt(this.#hardest, i).offer(moment, score);
-    }
-    this.#sinceHeatMoved?.offer(moment, hardship);
-    if (isUnderFault) this.#underFault.offer(moment, hardship);
-    if (contention > 0) this.#busiest.offer(moment, [(contention * intensity.perS) / perS]);
-    else if (isDisturbed) this.#busiest.offer(moment, [0, copiedBytesPerS, underReplicated, utilisation]);
+  #offer(moment: Moment, condition: ClusterCondition, servable: number): void {
+    const { sinceMs, isUnderFault } = condition;
+    this.#all.offer(moment, condition);
+    this.#sinceHeatMoved?.offer(moment, hardshipOf(moment));
+    if (!isUnderFault) return this.calm.offer(moment, condition);
+    this.#underFault.offer(moment, hardshipOf(moment));
+    const episode = this.#episodes.get(sinceMs) ?? new EpisodeMoments(sinceMs);
+    this.#episodes.set(sinceMs, episode);
+    episode.offer(moment, condition);
+    episode.leastServable = Math.min(episode.leastServable, servable);
   }
 
   #levelOf(moment: Moment): Level {
@@ -176,7 +152,7 @@ export class MomentTracker implements PeriodObserver {
     const { perS, hotKeyPerS, byLoad, mixPerS } = intensity;
     const sizes = [utilisation + ROUNDING, perS].map((value) => Math.round(ln(value) / LEVEL_WIDTH));
     const quarters = [hotKeyPerS, ...byLoad, ...mixPerS].map((rate) => Math.ceil((4 * rate) / perS));
-    const key = `${isDisturbed} ${moment.slowdown} ${sizes} ${quarters}`;
+    const key = `${isDisturbed} ${moment.slowdown} ${Math.ceil(4 * moment.copying.peakShare)} ${sizes} ${quarters}`;
     const none = () => ({ sent: byLoad.map(() => 0), servable: byLoad.map(() => 0) });
     const level = this.#levels.get(key) ?? {
       moment,
@@ -190,14 +166,16 @@ export class MomentTracker implements PeriodObserver {
 }
 
 export function momentOf(condition: ClusterCondition, slice: TrafficSlice, atMs: number): Moment {
-  const { utilisation, slowdown, perS, copiedBytesPerS, underReplicated, replicaBytes, snapshot } = condition;
+  const { utilisation, slowdown, copying, perS, copiedBytesPerS, underReplicated, replicaBytes, snapshot } = condition;
   return {
     atMs,
+    sinceMs: condition.sinceMs,
     trafficAtMs: slice.atMs,
     intensity: slice.intensity,
     utilisation: (utilisation * slice.intensity.perS) / perS,
     isDisturbed: copiedBytesPerS + underReplicated > 0,
     slowdown,
+    copying: { ...copying, contention: (copying.contention * slice.intensity.perS) / perS },
     replicaBytes,
     snapshot,
   };
@@ -216,14 +194,21 @@ function addRequests({ sent, servable }: RequestCounts, requests: readonly numbe
   return failed === 0 ? 1 : 1 - failed / all;
 }
 
-/**
- * The clients' load on the disks and links that copy, each weighted by the share of its spare time that transfers take.
- * Transfers between disks that serve no client count for nothing, however fast they are.
- */
-export function contentionOf(running: readonly Pick<ModelTransfer, 'loads' | 'bytesPerS'>[]): number {
-  let contention = 0;
-  for (const { loads, bytesPerS } of running)
-    for (const { resource, factor } of loads)
-      contention += (resource.clientShare * factor * bytesPerS) / resource.capacity;
-  return contention > ROUNDING ? contention : 0;
+export function copyingStrainOf(
+  running: readonly Pick<ModelTransfer, 'loads' | 'bytesPerS' | 'pieceBytes'>[],
+): CopyingStrain {
+  const taken = new Map<unknown, number>();
+  const strain = { contention: 0, peakShare: 0, blockS: 0 };
+  for (const { loads, bytesPerS, pieceBytes } of running)
+    for (const { resource, factor } of loads) {
+      const { clientShare, capacity } = resource;
+      if (clientShare <= ROUNDING) continue;
+      const share = (factor * bytesPerS) / capacity;
+      const total = share + (taken.get(resource) ?? 0);
+      taken.set(resource, total);
+      strain.contention += clientShare * share;
+      strain.peakShare = Math.max(strain.peakShare, total);
+      strain.blockS = Math.max(strain.blockS, factor * pieceBytes);
+    }
+  return strain;
 }

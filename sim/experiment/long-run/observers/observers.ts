@@ -10,6 +10,7 @@ import { BottleneckTimeTracker } from './bottleneck-time.ts';
 import { DecisionRecorder } from './decisions.ts';
 import { DeviceLoadRecorder } from './device-load.ts';
 import { DiskUsageSampler } from './disk-usage.ts';
+import { EpisodeRecorder } from './episodes.ts';
 import { FullDiskWatch } from './full-disks.ts';
 import { RepairProgressHistory } from './history.ts';
 import { MomentTracker } from './moments.ts';
@@ -28,6 +29,7 @@ export class RunObservers implements PeriodObserver {
   readonly load: DeviceLoadRecorder;
   readonly fullDisks: FullDiskWatch;
   readonly diskUsage: DiskUsageSampler;
+  readonly episodes: EpisodeRecorder;
   readonly moves: MoveRecorder;
   readonly history = new RepairProgressHistory();
   readonly decisions = new DecisionRecorder();
@@ -48,12 +50,13 @@ export class RunObservers implements PeriodObserver {
     this.moves = new MoveRecorder(script.faults, metadata.state);
     this.redundancy = new LongRunRedundancyTracker(metadata.state, cluster.nodes);
     this.load = new DeviceLoadRecorder(cluster);
-    this.fullDisks = new FullDiskWatch(cluster);
+    this.fullDisks = new FullDiskWatch(cluster, scenario.slo['fullestDisk']?.max);
     this.membership = new MinimumMovementTracker({ total, meanBytes: replicaBytes, bytes: () => replicaBytes });
     this.bounds = new BottleneckTimeTracker(metadata, disks, scenario.cluster.backfillRate !== undefined);
     this.moments = new MomentTracker(traffic.course, scenario.warmup);
     this.diskUsage = new DiskUsageSampler(cluster.nodes.values(), metadata.state, Math.max(1, transferMs / 10));
-    this.#ofPeriods = [this.diskUsage, this.moments, this.load, this.fullDisks, this.bounds];
+    this.episodes = new EpisodeRecorder(model, settings.dropGraceMs);
+    this.#ofPeriods = [this.episodes, this.diskUsage, this.moments, this.load, this.fullDisks, this.bounds];
     this.membership.setMap(this.firstMap);
     this.membership.begin();
   }
@@ -72,8 +75,8 @@ export class RunObservers implements PeriodObserver {
 
   /** Called before the effects are applied. */
   onFaults(effects: readonly FaultEffect[], hasRested: boolean): void {
-    const { kernel, cluster } = this.#model;
-    this.history.onFault(cluster.nodes.values());
+    const { kernel } = this.#model;
+    this.episodes.onFaults(kernel.nowMs);
     for (const effect of effects) {
       if (!('event' in effect)) continue;
       // Moves for load that follow a period of rest are caused by this node's stop or start.

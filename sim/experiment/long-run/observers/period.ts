@@ -2,14 +2,15 @@ import type { ModelTransfer } from '../model/model-transfers.ts';
 import type { Moment } from '../moment.ts';
 
 /** The cluster during a period in which it does not change. */
-export interface ClusterCondition extends Pick<Moment, 'utilisation' | 'slowdown' | 'replicaBytes' | 'snapshot'> {
+export interface ClusterCondition
+  extends Pick<Moment, 'sinceMs' | 'copying' | 'utilisation' | 'slowdown' | 'replicaBytes' | 'snapshot'> {
   readonly running: readonly ModelTransfer[];
-  /** The mean request rate, at which `utilisation` and `contention` hold. */
+  /** The mean request rate, at which `utilisation` and `copying` hold. */
   readonly perS: number;
-  readonly contention: number;
+  readonly fullest: { readonly disk: string; readonly fill: number };
   readonly copiedBytesPerS: number;
   readonly underReplicated: number;
-  /** Whether replicas are missing, a disk is slow, or data moves for another reason than heat. */
+  /** Whether replicas are missing, a disk is slow, or data moves for another reason than heat and growth. */
   readonly isUnderFault: boolean;
   /** The share of each load's requests that need a partition which cannot serve them. */
   readonly failing: readonly number[];

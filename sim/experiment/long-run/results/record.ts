@@ -23,6 +23,7 @@ import type { PlayedRun } from '../omissions/played-run.ts';
 import type { RunWindows } from '../windows/measurements.ts';
 import { nodeRenamer } from './events.ts';
 import { longRunFigures } from './figures.ts';
+import { incidentsOf } from './incidents.ts';
 import { requestRateIn, summariseRequests } from './request-figures.ts';
 import { blockerToUnfinishedMoves } from './unfinished-work.ts';
 import { withoutWindowArtefacts } from './window-record.ts';
@@ -39,9 +40,16 @@ export function combineRecord(
   const record = withoutWindowArtefacts(ofWindow, judged.snapshot, Math.round(judged.moment.replicaBytes));
   // Mixes the window's fingerprint into the long run's: a stream's name is part of the kernel's fingerprint.
   run.kernel.stream(record.fingerprint);
-  const requests = summariseRequests(run.observed.moments, run.servedMs - run.observed.moments.fromMs, windows);
+  const { moments } = run.observed;
+  const named = [...Object.keys(input.scenario.slo), ...(input.scenario.answeredBy ?? [])];
+  const requests = summariseRequests(moments, run.servedMs - moments.fromMs, windows, named);
   const assumed = { ...ofMoves.assumed, requestsPerS: requestRateIn(judged) };
-  const longRun = { ...ofMoves, ...requests.section, assumed };
+  const longRun = {
+    ...ofMoves,
+    ...requests.section,
+    assumed,
+    incidents: incidentsOf(run, ofMoves, measurements, named),
+  };
   const figures = withValues(record.figures, { ...requests.values, ...longRunFigures(run, longRun) });
   const omissions = findOmissions({ ...played, figures, windows });
   const workLeft = blockerToUnfinishedMoves(run, longRun.obstacle);

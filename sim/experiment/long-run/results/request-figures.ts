@@ -1,31 +1,62 @@
-import { itemAt, mapValues } from '../../../collections.ts';
-import { absent, type FigureValue } from '../../../record/figure-value.ts';
+import { itemAt, mapValues, sumOf } from '../../../collections.ts';
+import { absent, exact, exactOrLowerBound, type FigureValue } from '../../../record/figure-value.ts';
 import { roundTime, roundValue } from '../../../record/round.ts';
-import { type Figure, isAbout, isLatency, type LongRunRecord, qualifiedFigureName } from '../../../record/schema.ts';
+import {
+  type Figure,
+  isAbout,
+  isLatency,
+  type LongRunRecord,
+  qualifiedFigureName,
+  requestScopeOf,
+  wholeRunQuantileLevelOf,
+} from '../../../record/schema.ts';
 import type { MomentTracker } from '../observers/moments.ts';
-import type { Measurement, RunWindows } from '../windows/measurements.ts';
+import { covers } from '../windows/likeness.ts';
+import { type Measurement, type Measurements, type RunWindows, secondsAt } from '../windows/measurements.ts';
+import { lowerBoundOf, shareOfLoad } from '../windows/thin-windows.ts';
 import type { PlayedWindow } from '../windows/window-player.ts';
-import { countRequests, lowestAvailability, meanAvailability, type SuccessAt } from './availability.ts';
+import { availabilityIn, countRequests, lowestAvailability, meanAvailability, type SuccessAt } from './availability.ts';
 
 type Values = Record<string, FigureValue & Pick<Figure, 'afterMoves'>>;
 
-/** The figures of requests that differ from those of the judged window, and when they were measured. */
-export function summariseRequests({ levels }: MomentTracker, measuredMs: number, windows: RunWindows) {
+/**
+ * The figures of requests over all windows, and when they were measured.
+ *
+ * @param named - The figures that the scenario asks about.
+ */
+export function summariseRequests(
+  moments: MomentTracker,
+  measuredMs: number,
+  windows: RunWindows,
+  named: readonly string[],
+) {
+  const { levels } = moments;
   const { measurements, judged, before, after } = windows;
   const loads = judged.plan.course.loads.map(({ name }) => name);
   const successAt: SuccessAt = (moment) => measurements.standingFor(moment).success;
   const played = measurements.all.map(({ moment }) => ({ moment, worst: { atMs: moment.atMs, servable: 1 } }));
-  const lowest = lowestAvailability([...played, ...levels], successAt);
-  const availability = { ...meanAvailability(levels, 'inRun', loads, successAt), worstAvailability: lowest.share };
-  const sources = mapValues(judged.figures, (figure, name) =>
-    isLatency(name) || figure.value === null ? worstIn(name, [judged, ...measurements.all]) : judged,
+  const lowest = lowestAvailability(
+    [...played, ...levels],
+    (moment) => measurements.all.find((each) => each.moment === moment)?.firstSuccess ?? successAt(moment),
   );
+  const counts = countRequests(levels, 'inRun', loads, successAt, failedUntilThrottled(moments, measurements));
+  const availability = { ...availabilityIn(counts), worstAvailability: lowest.share };
+  const all = [judged, ...measurements.all];
+  const sources = mapValues(judged.figures, (figure, name) => {
+    // What chance gives is shown beside the imbalance, so it must come from the same window.
+    if (name === 'randomPeakToMean') return worstIn('peakToMean', all);
+    return isAbout(name, 'latency', 'load') || figure.value === null ? worstIn(name, all) : judged;
+  });
   const values: Values = {
     ...mapValues(sources, (window, name) =>
       // Counts and times of harm would be those of the window's few seconds, and grow with its length.
-      isAbout(name, 'harm') ? absent('a long run plays requests only in short windows') : readingIn(window, name),
+      isAbout(name, 'harm')
+        ? absent('a long run plays requests only in short windows')
+        : withThinWindows(name, readingIn(window, name), all),
     ),
     ...mapValues(availability, (value) => ({ value })),
+    ...failureCounts(counts, judged),
+    hotspotSeconds: hotTimeOf(levels, measurements),
     getP99BeforeMs: readingIn(before, 'getP99Ms'),
     getP99AfterMs: readingIn(after, 'getP99Ms'),
     putP99BeforeMs: readingIn(before, 'putP99Ms'),
@@ -34,7 +65,7 @@ export function summariseRequests({ levels }: MomentTracker, measuredMs: number,
   };
   // Under changing traffic, a window's goodput would only be the rate of its hour.
   if (!judged.plan.course.isSteady && !judged.plan.isClosed)
-    for (const { name, served } of countRequests(levels, 'inRun', loads, successAt))
+    for (const { name, served } of counts)
       values[qualifiedFigureName(name, 'goodputPerS')] = { value: roundValue((1_000 * served) / measuredMs) };
   for (const [name, afterMoves] of Object.entries(valuesAfterHeatMoves(levels, loads, windows)))
     values[name] = { value: null, ...values[name], afterMoves };
@@ -48,11 +79,64 @@ export function summariseRequests({ levels }: MomentTracker, measuredMs: number,
         atMs: roundTime(window.moment.atMs),
         requestsPerS: requestRateIn(window),
         isCopying: window.snapshot.transfers.length > 0,
+        latencies: latenciesIn([window], named),
         worstIn: measured.filter((name) => sources[name] === window),
       }))
       .sort((a, b) => a.atMs - b.atMs),
   };
   return { values, section };
+}
+
+/** The worst of each p99, and of the named latencies, in some windows. */
+export function latenciesIn(windows: readonly PlayedWindow[], named: readonly string[]): Record<string, number> {
+  const worst = ['getP99Ms', 'putP99Ms', ...named.filter(wholeRunQuantileLevelOf)].flatMap((name) => {
+    const values = windows.flatMap(({ figures }) => figures[name]?.value ?? []);
+    return values.length === 0 ? [] : [[name, Math.max(...values)] as const];
+  });
+  return Object.fromEntries(worst);
+}
+
+/** A window with too few requests for a percentile gives a lower bound, unless a harder window has enough. */
+function withThinWindows(name: string, worst: FigureValue, windows: readonly Measurement[]): FigureValue {
+  if (worst.value === null || wholeRunQuantileLevelOf(name) === undefined) return worst;
+  const full = windows.filter(({ figures }) => figures[name]?.value != null);
+  const { load, op } = requestScopeOf(name);
+  const sends = ({ figures, plan }: Measurement) =>
+    shareOfLoad(load, plan) > 0 && (op === 'all' || figures[`${op}P50Ms`]?.value != null);
+  const thin = windows.filter((window) => !full.includes(window) && sends(window));
+  const value = Math.max(worst.value, ...thin.flatMap(({ figures }) => lowerBoundOf(name, figures) ?? []));
+  const isOpen = value > worst.value || thin.some(({ moment }) => !full.some((each) => covers(each.moment, moment)));
+  return isOpen ? exactOrLowerBound(value, 'a hard moment had too few requests for it') : worst;
+}
+
+/** For each load, the requests that fail in the first seconds of episodes, until the latency limit has acted. */
+function failedUntilThrottled({ episodes }: MomentTracker, measurements: Measurements) {
+  return (load: number) =>
+    sumOf(episodes, (episode) => {
+      const failed = measurements.of(episode).map((window) => {
+        const requests = measurements.secondsOf(window) * itemAt(window.moment.intensity.byLoad, load);
+        return requests * (itemAt(window.success, load) - itemAt(window.firstSuccess, load));
+      });
+      return Math.max(0, ...failed);
+    });
+}
+
+/** Parts the run's unserved requests into failed and unknown ones, as they are in the window with most of them. */
+function failureCounts([all]: ReturnType<typeof countRequests>, { figures }: Measurement): Values {
+  const unserved = all === undefined ? 0 : all.sent - all.served;
+  const unknown = figures['unknown']?.value ?? 0;
+  const unknownShare = unknown && unknown / (unknown + (figures['failed']?.value ?? 0));
+  return {
+    failed: exact(Math.round(unserved * (1 - unknownShare))),
+    unknown: exact(Math.round(unserved * unknownShare)),
+  };
+}
+
+function hotTimeOf(levels: MomentTracker['levels'], measurements: Measurements): FigureValue {
+  const parts = levels.map((level) => ({ seconds: secondsAt(level), nodes: measurements.hotNodesAt(level.moment) }));
+  const isOpen = parts.some(({ seconds, nodes }) => seconds > 0 && nodes === undefined);
+  const total = sumOf(parts, ({ seconds, nodes = 0 }) => seconds * nodes);
+  return exactOrLowerBound(total, isOpen ? 'no window resembles some hours of the run' : undefined);
 }
 
 export function requestRateIn({ plan, moment, figures }: Measurement): number {
@@ -70,7 +154,8 @@ function valuesAfterHeatMoves(
   const successAt = () => loads.map((_, load) => Math.min(...windows.map(({ success }) => itemAt(success, load))));
   const ofWindows = Object.keys(judged.figures).flatMap((name) => {
     const value = isAbout(name, 'latency', 'load', 'goodput') ? worstIn(name, windows).figures[name]?.value : null;
-    return value == null ? [] : [[name, value] as const];
+    // A window's time of hot nodes is that of its own seconds, which stands for the run only if it is 0.
+    return value == null || (name === 'hotspotSeconds' && value > 0) ? [] : [[name, value] as const];
   });
   return {
     ...Object.fromEntries(ofWindows),

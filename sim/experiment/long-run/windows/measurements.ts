@@ -3,25 +3,24 @@ import { itemAt, sumOf } from '../../../collections.ts';
 import type { NodeId } from '../../../host.ts';
 import { roundValue } from '../../../record/round.ts';
 import { qualifiedFigureName, readBuiltInFigure } from '../../../record/schema.ts';
-import { differenceOf } from '../../demand/window-length.ts';
+import { SECOND_MS } from '../../../units.ts';
 import { simulatedTrafficSpan } from '../../real-size.ts';
 import type { LongRunInput } from '../long-run.ts';
 import { sampleRequests } from '../model/client-load.ts';
 import { refuses, serviceOf } from '../model/outages.ts';
-import { isAtLeast, type Moment, strainsOf } from '../moment.ts';
-import type { Level, MomentTracker } from '../observers/moments.ts';
+import type { Moment } from '../moment.ts';
+import type { EpisodeMoments, Level, MomentTracker } from '../observers/moments.ts';
+import { areAlike, covers, distanceOf } from './likeness.ts';
 import type { PlayedWindow, WindowPlayer } from './window-player.ts';
 
-/** A moment needs no window of its own unless it is this much harder than one that has a window. */
-const MIN_EXTRA_STRAIN = 1.03;
-/** From this utilisation on, a window without copying does not stand for a moment with copying. */
-const BUSY = 0.5;
+/** Past so many windows, an episode makes do with a harder one where none is alike. */
+const MAX_ALIKE_WINDOWS = 12;
 /** If requests fail, up to so many further windows find out at which load they begin to. */
 const MAX_FURTHER_WINDOWS = 4;
 /** That search ends once the requests are this near to a window on average. */
 const NEAR = 0.02;
-/** The distance between a moment with copying or missing replicas and one without. */
-const DISTURBANCE = 0.1;
+/** A window's hot nodes say nothing about a moment beyond this distance. */
+const FAR = 0.35;
 /** The report shows another window than that of the busiest copying only if its p99 is this much higher. */
 const MIN_SLOWDOWN = 1.1;
 
@@ -30,6 +29,8 @@ export interface Measurement extends PlayedWindow {
   readonly moment: Moment;
   /** For each load, the share that succeeds of the requests whose partitions can serve them. */
   readonly success: readonly number[];
+  /** The same in the window's own seconds, before the latency limit has settled. */
+  readonly firstSuccess: readonly number[];
 }
 
 /** All windows of a long run. */
@@ -50,40 +51,82 @@ export class Measurements {
   readonly all: Measurement[] = [];
   readonly #player: WindowPlayer;
   readonly #input: LongRunInput;
+  readonly #probes: readonly Measurement[];
+  readonly #ofEpisodes = new Map<EpisodeMoments, Measurement[]>();
 
-  constructor(player: WindowPlayer, input: LongRunInput) {
+  /** @param probes - Windows of the same run without the latency limit, which need not be played again. */
+  constructor(player: WindowPlayer, input: LongRunInput, probes: readonly Measurement[] = []) {
     this.#player = player;
     this.#input = input;
+    this.#probes = probes;
   }
 
   measure(moment: Moment): Measurement {
-    const window = this.#player.play(moment.snapshot(), this.#input.traffic.course, moment.trafficAtMs);
+    const probe = this.#probes.find(({ moment: own }) => own.sinceMs === moment.sinceMs && standsFor(own, moment));
+    const window = probe ?? this.#player.play(moment.snapshot(), this.#input.traffic.course, moment.trafficAtMs);
     const known = this.all.find(({ plan }) => plan === window.plan);
     if (known !== undefined) return known;
-    const measurement = { ...window, moment, success: successIn(window, this.#input) };
+    const firstSuccess = successIn(window, this.#input);
+    const measurement = { ...window, moment, firstSuccess, success: this.#settledSuccess(window, firstSuccess) };
     this.all.push(measurement);
     return measurement;
   }
 
-  /** Plays the clients' hardest moments, and as many others as the mean availability needs. */
-  cover({ levels, hardest, afterwards }: MomentTracker): void {
+  /** Plays the busiest copying of each episode, and that between the episodes. */
+  probe({ episodes, calm }: MomentTracker): Measurement[] {
+    for (const { busiest } of [...episodes, calm]) if (busiest?.copying.contention) this.#windowFor(busiest);
+    return this.all;
+  }
+
+  /**
+   * Plays the hardest moments of each episode in turn, so that none depends on a later one. Then come those of the calm
+   * times, and as many others as the figures over the whole run need.
+   */
+  cover({ episodes, calm, levels, afterwards }: MomentTracker): void {
+    for (const episode of episodes) {
+      const own: Measurement[] = [];
+      for (const moment of [episode.busiest ?? [], episode.hardest].flat())
+        if (!own.some((window) => covers(window.moment, moment))) own.push(this.#windowFor(moment));
+      this.#ofEpisodes.set(episode, own);
+    }
+    if (calm.busiest) this.#windowFor(calm.busiest);
     // Under steady traffic these two are the windows before and after, which are played anyway.
     const first = levels[0]?.moment.isDisturbed ? undefined : levels[0]?.moment;
     for (const moment of [afterwards.hardest, first])
       if (moment && this.#input.traffic.course.isSteady) this.measure(moment);
-    for (const moment of hardest) if (!this.all.some((window) => covers(window.moment, moment))) this.measure(moment);
+    for (const moment of calm.hardest)
+      if (!this.all.some((window) => covers(window.moment, moment))) this.measure(moment);
     for (let i = 0; i < MAX_FURTHER_WINDOWS && this.all.some(hasFailures); i++) {
       const level = this.#leastKnown(levels);
       if (level !== undefined) this.measure(level.moment);
     }
     if (afterwards.hardest && hasFailures(this.standingFor(afterwards.hardest))) this.measure(afterwards.hardest);
+    this.#coverHeat(levels);
+  }
+
+  /** The windows that stand for an episode's hardest moments. */
+  of(episode: EpisodeMoments): readonly Measurement[] {
+    return this.#ofEpisodes.get(episode) ?? [];
+  }
+
+  /** The mean number of hot nodes at a moment; undefined if only a window that is far from it has some. */
+  hotNodesAt(moment: Moment): number | undefined {
+    const { window, distance } = this.#nearest(moment);
+    const hotNodes = (window.figures['hotspotSeconds']?.value ?? 0) / this.secondsOf(window);
+    return hotNodes > 0 && distance > FAR ? undefined : hotNodes;
+  }
+
+  /** The time that a window's figures cover. */
+  secondsOf({ plan }: PlayedWindow): number {
+    const { duration, warmup } = simulatedTrafficSpan(this.#input.scenario, plan.limitMs);
+    return (duration - warmup) / SECOND_MS;
   }
 
   /** The window in which clients fare worst: by failures first, and then by latency. */
   get worst(): Measurement {
     const p99Of = (window: Measurement) => readBuiltInFigure(window, 'allP99Ms')?.value ?? Number.NaN;
     return this.all.reduce((worst, window) => {
-      const gap = meanSuccess(worst) - meanSuccess(window) || p99Of(window) - MIN_SLOWDOWN * p99Of(worst);
+      const gap = meanFirstSuccess(worst) - meanFirstSuccess(window) || p99Of(window) - MIN_SLOWDOWN * p99Of(worst);
       return gap > 0 ? window : worst;
     });
   }
@@ -93,12 +136,43 @@ export class Measurements {
     return this.#match(moment).window;
   }
 
-  #match(moment: Moment): { readonly window: Measurement; readonly distance: number } {
-    const nearest = this.all
+  /** An earlier window that is alike and about as hard, or else a new one. */
+  #windowFor(moment: Moment): Measurement {
+    const harder = this.all.filter((window) => covers(window.moment, moment));
+    const fit = this.all.length < MAX_ALIKE_WINDOWS ? harder.filter((each) => areAlike(each.moment, moment)) : harder;
+    return fit.length > 0 ? this.#nearest(moment, fit).window : this.measure(moment);
+  }
+
+  /** A window starts its transfers at full speed. Requests that fail for that reason stop once the limit has acted. */
+  #settledSuccess(window: PlayedWindow, first: readonly number[]): readonly number[] {
+    const isPassing = window.isThrottled && first.some((share) => share < 1);
+    const settled = isPassing ? this.#player.playUntilSettled(window.snapshot, window.plan) : undefined;
+    if (settled === undefined) return first;
+    const later = successIn(window, this.#input, (load) => settled.requests.availabilityOf(load));
+    return later.map((share, load) => Math.max(share, itemAt(first, load)));
+  }
+
+  /** Plays the longest times of which it is not known whether nodes are hot. */
+  #coverHeat(levels: readonly Level[]): void {
+    const { slo, answeredBy = [] } = this.#input.scenario;
+    const isAsked = 'hotspotSeconds' in slo || answeredBy.includes('hotspotSeconds');
+    const longestFirst = levels.filter(secondsAt).sort((a, b) => secondsAt(b) - secondsAt(a));
+    for (let left = isAsked ? MAX_ALIKE_WINDOWS : 1; left > 0; left--) {
+      const unknown = longestFirst.find(({ moment }) => this.hotNodesAt(moment) === undefined);
+      if (unknown !== undefined) this.measure(unknown.moment);
+    }
+  }
+
+  #nearest(moment: Moment, windows = this.all): Match {
+    return windows
       .map((window) => ({ window, distance: distanceOf(window.moment, moment) }))
       .reduce((a, b) => (b.distance < a.distance ? b : a));
+  }
+
+  #match(moment: Moment): Match {
+    const nearest = this.#nearest(moment);
     if (nearest.distance === 0) return nearest;
-    const harder = this.all.find((window) => !hasFailures(window) && covers(window.moment, moment, 0));
+    const harder = this.all.find((window) => !hasFailures(window) && covers(window.moment, moment));
     return harder ? { window: harder, distance: 0 } : nearest;
   }
 
@@ -117,15 +191,18 @@ export class Measurements {
   }
 }
 
-function covers(played: Moment, other: Moment, busy = BUSY): boolean {
-  const needsDisturbance = other.isDisturbed && other.utilisation >= busy;
-  return (played.isDisturbed || !needsDisturbance) && isAtLeast(strainsOf(played), strainsOf(other), MIN_EXTRA_STRAIN);
+interface Match {
+  readonly window: Measurement;
+  readonly distance: number;
 }
 
-function distanceOf(a: Moment, b: Moment): number {
-  const byDevices = Math.abs(a.utilisation - b.utilisation) / Math.max(a.utilisation, b.utilisation) || 0;
-  const byRates = differenceOf(a.intensity, b.intensity) / Math.max(a.intensity.perS, b.intensity.perS);
-  return Math.max(byDevices, byRates) + (a.isDisturbed === b.isDisturbed ? 0 : DISTURBANCE);
+function standsFor(played: Moment, other: Moment): boolean {
+  return covers(played, other) && areAlike(played, other);
+}
+
+/** The time that the run spends at a level. */
+export function secondsAt({ inRun, moment }: Level): number {
+  return sum(inRun.sent) / moment.intensity.perS;
 }
 
 function hasFailures({ success }: Measurement): boolean {
@@ -137,8 +214,16 @@ export function meanSuccess({ success, moment }: Pick<Measurement, 'success' | '
   return 1 - sum(success.map((share, load) => (1 - share) * itemAt(byLoad, load))) / perS;
 }
 
+export function meanFirstSuccess({ moment, firstSuccess }: Measurement): number {
+  return meanSuccess({ moment, success: firstSuccess });
+}
+
 /** The run counts the requests that lack a partition by itself, so they are left out here. */
-export function successIn(window: PlayedWindow, { scenario, traffic, start }: LongRunInput): number[] {
+export function successIn(
+  window: PlayedWindow,
+  { scenario, traffic, start }: LongRunInput,
+  availabilityOf = (load: string) => readBuiltInFigure(window, qualifiedFigureName(load, 'availability'))?.value,
+): number[] {
   const { plan, snapshot } = window;
   const down = new Set(snapshot.down);
   const services = snapshot.owners.map((ids) => serviceOf(ids.filter((id) => !down.has(id)).length, start.settings));
@@ -151,7 +236,7 @@ export function successIn(window: PlayedWindow, { scenario, traffic, start }: Lo
       blocks.some(({ partition }) => refuses(itemAt(services, partition), op === 'put')),
     );
     const servable = roundValue(1 - refused.length / Math.max(1, measured.length));
-    const availability = readBuiltInFigure(window, qualifiedFigureName(name, 'availability'))?.value ?? 1;
+    const availability = availabilityOf(name) ?? 1;
     return servable === 0 ? 1 : Math.min(1, availability / servable);
   });
 }

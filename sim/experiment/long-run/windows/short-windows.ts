@@ -1,11 +1,10 @@
-import { roundValue } from '../../../record/round.ts';
 import { definitionOf, type RunRecord, splitFigureName } from '../../../record/schema.ts';
 import type { TrafficPart } from '../../../traffic/course/traffic-course.ts';
-import { simulatedTrafficSpan } from '../../real-size.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
 import { hasClientCache } from '../../workload/fill.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { hasRareEvents } from './rare-events.ts';
+import { shareOfLoad } from './thin-windows.ts';
 import type { TrafficWindowResult } from './window.ts';
 
 /** This module decides whether a short window can stand for a full one. */
@@ -63,28 +62,15 @@ function lacksPercentile({ figures }: RunRecord): boolean {
   );
 }
 
-/** Scales the time of hotspots to that of a full window, so that variants compare whatever windows they needed. */
-export function scaledToFull(record: RunRecord, scenario: TrialScenario, full: TrafficPart): RunRecord {
-  const { duration, warmup } = simulatedTrafficSpan(scenario, full.limitMs);
-  const factor = (duration - warmup) / (record.scenario.durationMs - record.scenario.warmupMs);
-  const hot = record.figures['hotspotSeconds'];
-  if (!hot?.value) return record;
-  return {
-    ...record,
-    figures: { ...record.figures, hotspotSeconds: { ...hot, value: roundValue(hot.value * factor) } },
-  };
-}
-
 function hasEnoughRequests(
   { slo, answeredBy = [] }: TrialScenario,
-  { course, fromMs, limitMs }: TrafficPart,
+  plan: TrafficPart,
   requestsOf: (op: string) => number,
 ): boolean {
-  const { byLoad, perS } = course.intensityAt(fromMs + limitMs / 2);
   return [...Object.keys(slo), ...answeredBy].every((figure) => {
     const { op = 'all', quantile } = definitionOf(figure);
-    const ownPerS = byLoad[course.loads.findIndex(({ name }) => name === splitFigureName(figure).load)] ?? perS;
-    return quantile === undefined || (1 - quantile) * requestsOf(op) * (ownPerS / perS) >= MIN_TAIL_REQUESTS;
+    const requests = requestsOf(op) * shareOfLoad(splitFigureName(figure).load, plan);
+    return quantile === undefined || (1 - quantile) * requests >= MIN_TAIL_REQUESTS;
   });
 }
 

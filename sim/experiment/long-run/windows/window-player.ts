@@ -7,8 +7,15 @@ import { trafficOfWindow } from '../../demand/window-length.ts';
 import type { TrialWatcher } from '../../observation/watcher.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRunSnapshot } from '../moment.ts';
-import { isConclusive, mayBeShort, scaledToFull } from './short-windows.ts';
-import { playTrafficWindow, type TrafficWindowResult, totalThrottledRate } from './window.ts';
+import { isConclusive, mayBeShort } from './short-windows.ts';
+import { lengthenedFigures } from './thin-windows.ts';
+import {
+  playRepeatedly,
+  playTrafficWindow,
+  playUntilSettled,
+  type SettledWindow,
+  type TrafficWindowResult,
+} from './window.ts';
 
 /** The progress of a trial's windows is shown as if it had this many. Most have no more. */
 const USUAL_WINDOWS = 3;
@@ -32,6 +39,7 @@ export class WindowPlayer {
   readonly #trial: Trial;
   readonly #watcher: TrialWatcher;
   readonly #played = new Map<string, PlayedWindow>();
+  readonly #settled = new Map<string, SettledWindow | undefined>();
 
   constructor(trial: Trial, watcher: TrialWatcher) {
     this.#trial = trial;
@@ -50,12 +58,13 @@ export class WindowPlayer {
     return window;
   }
 
-  /** The total rate of a moment's transfers once the latency limit has settled; undefined if it never slows them. */
-  playUntilSettled(snapshot: LongRunSnapshot, plan: TrafficPart): number | undefined {
-    return totalThrottledRate(this.#trial, plan, snapshot, {
-      onProgress: (share) => this.#watcher.onProgress?.('measuring the throttle', share),
-      onGrayReceiver: this.#onGrayReceiver,
-    });
+  /** A moment once the latency limit has settled; undefined if it never slows the transfers. */
+  playUntilSettled(snapshot: LongRunSnapshot, plan: TrafficPart): SettledWindow | undefined {
+    const key = JSON.stringify([snapshot, plan.fromMs, plan.limitMs]);
+    const onProgress = (share: number) => this.#watcher.onProgress?.('measuring the throttle', share);
+    const watcher = { onProgress, onGrayReceiver: this.#onGrayReceiver };
+    if (!this.#settled.has(key)) this.#settled.set(key, playUntilSettled(this.#trial, plan, snapshot, watcher));
+    return this.#settled.get(key);
   }
 
   /** The record of the window that the report shows. A tap sees only this window, so it is played again for that. */
@@ -89,8 +98,13 @@ export class WindowPlayer {
     });
     const first = short && play(short);
     const { scenario } = this.#trial.variant;
-    if (first === undefined || !isConclusive(scenario, first.plan, first)) return play(full);
-    return { ...first, record: scaledToFull(first.record, scenario, full) };
+    if (first !== undefined && isConclusive(scenario, first.plan, first)) return first;
+    const result = play(full);
+    const repeat = (passes: number) => playRepeatedly(this.#trialAt(snapshot), full, snapshot, passes);
+    return {
+      ...result,
+      record: { ...result.record, figures: lengthenedFigures(scenario, full, result.record, repeat) },
+    };
   }
 
   #playUntapped(snapshot: LongRunSnapshot, plan: TrafficPart): TrafficWindowResult {

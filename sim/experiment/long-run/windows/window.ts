@@ -2,6 +2,7 @@ import { partitionOf } from '../../../algorithms/hashes/hash.ts';
 import { allCheckIds } from '../../../check/check-set.ts';
 import { UserError } from '../../../errors.ts';
 import type { NodeId, TraceEvent } from '../../../host.ts';
+import type { EndedKeyedOperation } from '../../../record/loads.ts';
 import type { RunRecord } from '../../../record/schema.ts';
 import type { ProcessLifecycleEvent } from '../../../simulator/events.ts';
 import { FaultInjector } from '../../../simulator/faults/injector.ts';
@@ -29,6 +30,7 @@ import { metadataSettingsOf } from '../start/settings.ts';
 import { fillerObjects } from './filler.ts';
 import { LatencyTrend, saturatedAtEnd } from './growing-queues.ts';
 import { hasRareEvents } from './rare-events.ts';
+import { RepeatedRequests } from './repeated-requests.ts';
 import { requestedObjects } from './requested-objects.ts';
 import { addReadCopies, clusterAtMoment, holdRepairs, recreateMoment } from './staging.ts';
 
@@ -91,19 +93,37 @@ export function playTrafficWindow(
   return run.playTraffic(run.setUp());
 }
 
+export interface SettledWindow {
+  /** The rate of all transfers together. */
+  readonly copiedBytesPerS: number;
+  readonly requests: RepeatedRequests;
+}
+
 /**
- * The total rate of a moment's transfers once the latency limit has settled; undefined if it never slows them.
+ * A moment once the latency limit has settled; undefined if it never slows the transfers.
  * The traffic repeats for a fixed time, so the scenario's duration and warm-up do not change how long moves take.
  */
-export function totalThrottledRate(
+export function playUntilSettled(
   trial: Trial,
   plan: TrafficPlan,
   snapshot: LongRunSnapshot,
   watcher: WindowWatcher,
-): number | undefined {
+): SettledWindow | undefined {
   const run = new WindowRun(trial, plan, snapshot, watcher);
   const settledMs = Math.min(SETTLED_MS, SETTLED_WINDOWS * timeForEnoughRequests(trial.variant.scenario, plan));
   return run.playUntilSettled(run.setUp(SETTLING_MS + settledMs), settledMs);
+}
+
+/** Plays the traffic several times in a row. */
+export function playRepeatedly(
+  trial: Trial,
+  plan: TrafficPlan,
+  snapshot: LongRunSnapshot,
+  passes: number,
+): RepeatedRequests {
+  const run = new WindowRun(trial, plan, snapshot, {});
+  const forMs = passes * plan.durationMs;
+  return run.playCounted(run.setUp(forMs), forMs);
 }
 
 export type EndedOperation = Extract<StoreEvent, { kind: 'operation' }>;
@@ -131,6 +151,7 @@ class WindowRun {
   #isObserved = true;
   #copiedBytes = 0;
   #isThrottled = false;
+  #counted: RepeatedRequests | undefined;
   #onOperation: ((ended: EndedOperation) => void) | undefined;
 
   constructor({ variant, ...trial }: Trial, plan: TrafficPlan, snapshot: LongRunSnapshot, watcher: WindowWatcher) {
@@ -235,22 +256,31 @@ class WindowRun {
     return ended;
   }
 
-  playUntilSettled(originMs: number, settledMs: number): number | undefined {
+  playCounted(originMs: number, forMs: number): RepeatedRequests {
+    this.#counted = new RepeatedRequests();
+    this.playFaults(originMs, [], forMs);
+    return this.#counted;
+  }
+
+  playUntilSettled(originMs: number, settledMs: number): SettledWindow | undefined {
     this.#faultsOfMoment().arm(originMs);
     const playUntil = this.#repeatTraffic(originMs);
     const endMs = SETTLING_MS + settledMs;
     const { scenario } = this.#trial.variant;
     const enoughMs = timeForEnoughRequests(scenario, this.#plan, 'short');
     const patienceMs = hasRareEvents(scenario) ? Infinity : Math.max(enoughMs, this.#plan.durationMs);
-    let earlyBytes = 0;
+    const requests = new RepeatedRequests();
     for (let ms = SECOND_MS; ms <= endMs; ms += SECOND_MS) {
       playUntil(originMs + ms);
       this.#watcher.onProgress?.(ms / endMs);
-      if (ms <= SETTLING_MS) earlyBytes = this.#copiedBytes;
+      if (ms === SETTLING_MS) {
+        this.#copiedBytes = 0;
+        this.#counted = requests;
+      }
       const isSafe = (this.#shareOfLimit() ?? 0) < SAFE_SHARE_OF_LIMIT;
       if (!this.#isThrottled && ms >= (isSafe ? patienceMs : patienceMs + SETTLING_MS)) break;
     }
-    return this.#isThrottled ? (SECOND_MS * (this.#copiedBytes - earlyBytes)) / settledMs : undefined;
+    return this.#isThrottled ? { copiedBytesPerS: (SECOND_MS * this.#copiedBytes) / settledMs, requests } : undefined;
   }
 
   #shareOfLimit(): number | undefined {
@@ -269,13 +299,14 @@ class WindowRun {
   /** Returns a function that plays the traffic again and again until some time, without the recorder. */
   #repeatTraffic(originMs: number): (untilMs: number) => void {
     const kernel = this.#kernel;
+    const onLoadOperation = (load: string, ended: EndedKeyedOperation) => this.#counted?.add(load, ended);
     let passMs = originMs;
     this.#isObserved = false;
     return (untilMs) => {
       for (; passMs < untilMs; passMs += this.#plan.durationMs) {
         kernel.run(passMs);
         const loads = this.#plan.loads((purpose) => kernel.stream(purpose));
-        new TrafficDriver(kernel, this.#cluster.clients, loads, passMs).start();
+        new TrafficDriver(kernel, this.#cluster.clients, loads, passMs, onLoadOperation).start();
       }
       kernel.run(untilMs);
     };
@@ -296,7 +327,10 @@ class WindowRun {
   #onEvent(node: NodeId, traced: TraceEvent): void {
     if (this.#isObserved) this.#observation.onEvent(node, traced);
     const event = traced as StoreEvent;
-    if (event.kind === 'operation') this.#onOperation?.(event);
+    if (event.kind === 'operation') {
+      this.#onOperation?.(event);
+      this.#counted?.add('', event);
+    }
     if (event.kind === 'copied') this.#copiedBytes += event.sizeBytes;
     if (event.kind === 'epoch')
       for (const { id, gray } of event.map.nodes)

@@ -1,0 +1,23 @@
+import { SECOND_MS } from '../../../units.ts';
+import type { InitialClusterState } from '../start/start.ts';
+
+/** Planning costs more with more replicas, so a plan is reused for one transfer's duration per this many replicas. */
+const REPLICAS_PER_PLAN_LIFE = 1_536;
+/**
+ * Transfers that end close together are batched. The batch interval grows with the number of replicas, up to this share
+ * of a transfer's duration at `FULL_BATCH_REPLICAS`.
+ */
+const MAX_BATCH_SHARE = 0.25;
+const FULL_BATCH_REPLICAS = 30_000;
+
+/** How coarsely a cluster is played, by the time that one transfer takes at this pace. */
+export function timeStepsOf({ settings, replicaBytes, disks }: InitialClusterState, paceBytesPerS = Infinity) {
+  const replicas = settings.partitions * settings.replication;
+  const fastest = Math.max(...disks.map(({ spec }) => spec.bandwidthBytesPerS));
+  const transferMs = (SECOND_MS * replicaBytes) / Math.min(settings.transfers.bytesPerSecond, paceBytesPerS, fastest);
+  return {
+    transferMs,
+    batchMs: transferMs * MAX_BATCH_SHARE * Math.min(1, replicas / FULL_BATCH_REPLICAS),
+    replanEveryMs: settings.replanEveryMs ?? (transferMs * replicas) / REPLICAS_PER_PLAN_LIFE,
+  };
+}
