@@ -1,4 +1,10 @@
-import { type Answer, formatMeanWithSeedCount, remarkOnVariant, tableFootnotes } from '../compare/answer.ts';
+import {
+  type Answer,
+  formatEventTable,
+  formatMeanWithSeedCount,
+  remarkOnVariant,
+  tableFootnotes,
+} from '../compare/answer.ts';
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(answer: Answer, report: string): string {
@@ -14,11 +20,13 @@ export function comparisonMarkdown(answer: Answer, report: string): string {
   ]);
   const head = ['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)];
   const table = leads.find((lead) => lead.table !== undefined)?.table ?? { head, rows };
+  const events = answer.events && formatEventTable(answer.events, scorecard);
   return joinParagraphs([
     `## ${escapeMarkdown(scorecard.scenario)}`,
     `**${escapeMarkdown(headline)}**`,
     markdownList(lines.map(({ label, text }) => ({ markup: `**${label}** ${escapeMarkdown(text)}` }))),
     scorecard.load === null ? '' : escapeMarkdown(`This holds ${scorecard.load.holds} (${scorecard.load.replayed}).`),
+    ...(events ? [escapeMarkdown(events.caption), markdownTable(events.head, events.rows)] : []),
     markdownTable(table.head, table.rows),
     markdownList([
       ...tableFootnotes(answer.figures),

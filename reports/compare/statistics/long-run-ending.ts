@@ -1,3 +1,4 @@
+import { judgeObjective } from '../../../sim/record/schema.ts';
 import {
   hasExactFills,
   hasMeaningfulFills,
@@ -6,6 +7,9 @@ import {
   lacksRoom,
   type RecordWithLongRun,
 } from './long-runs.ts';
+
+/** A disk's peak is worth telling if it lies this far above the final fill. */
+export const MIN_NOTABLE_PEAK = 0.02;
 
 /** The way in which a long run fails. `isSure` means that every seed fails so, and the disk fills are no estimate. */
 export interface LongRunFailure {
@@ -21,6 +25,8 @@ export interface PeakDiskFill {
   readonly isEstimate: boolean;
   /** The number of seeds, if their fills differ. */
   readonly worstOf: number | null;
+  /** A fill on the way that is notably higher than the first and the last. */
+  readonly passingPeak?: NonNullable<RecordWithLongRun['longRun']['peak']>;
   /** The fill limit that the disk would exceed, if any. The limit's name says whether it is only assumed. */
   readonly over: { readonly limit: number; readonly name: string } | null;
 }
@@ -63,9 +69,18 @@ export function findPeakDiskFill(
   if (obstacle !== undefined || !hasMeaningfulFills(longRun)) return undefined;
   const share = Math.max(...runs.map(highestFinalDiskFill));
   const disk = runs.flatMap((run) => (hasExactFills(run) ? run.disks : [])).find(({ after }) => after === share);
+  const first = Math.max(...longRun.disks.map(({ before }) => before ?? 0));
+  // A computed end state says nothing about the way there.
+  const [peak] = runs.flatMap((run) => (run.endState ? [] : (run.peak ?? []))).sort((a, b) => b.fill - a.fill);
+  const brokeLimit = seeds.some(({ figures, scenario }) =>
+    scenario.slo.some(
+      (slo) => slo.figure === 'fullestDisk' && judgeObjective(figures[slo.figure], slo) === 'met-after-moves',
+    ),
+  );
   return {
     disk: disk?.name ?? null,
     share,
+    ...(peak && (brokeLimit || peak.fill >= Math.max(first, share) + MIN_NOTABLE_PEAK) && { passingPeak: peak }),
     isEstimate: !runs.every(hasExactFills),
     worstOf,
     over: runs.some(isOverfull) ? over : null,

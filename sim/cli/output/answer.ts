@@ -5,6 +5,8 @@ import { bullet, labelledLine, wrapText } from '../../../reports/export/terminal
 
 /** The table and the further lines that the terminal prints with an answer. */
 export interface AnswerDetails {
+  /** The table of a long run's events. */
+  readonly events?: string;
   readonly table: string;
   /** Lines that are never shortened: evidence of violated checks, replies to operator queries, commands to copy. */
   readonly always?: readonly string[];
@@ -18,12 +20,13 @@ export interface AnswerDetails {
  * Formats an answer for the terminal: the headline, its lines, the table, at most three notes, and the report's path.
  */
 export function answerText(answer: FormattedAnswer, evidence: AnswerDetails, verbose = false): string {
-  const { table, always = [], more = [], paths } = evidence;
+  const { events, table, always = [], more = [], paths } = evidence;
   const notes = verbose ? [...answer.notes, ...answer.details] : answer.notes;
   const hidden = verbose ? 0 : answer.moreNotes;
   const lines = [
     pc.bold(wrapText(answer.headline)),
     ...answer.lines.map(labelledLine),
+    events,
     table,
     ...always,
     ...notes.map(({ text }) => bullet(text)),

@@ -1,7 +1,8 @@
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
-import { countWithNoun, formatBytes, formatMs, formatPercent, formatValue } from '../../../answer/format.ts';
+import { countWithNoun, formatBytes, formatMs, formatPercent, formatValue, shorten } from '../../../answer/format.ts';
+import { nameEvents } from '../events/table.ts';
 import type { LongOutage } from './incident-impact.ts';
-import type { Problem, ProblemFacts, SeedCount } from './ranking.ts';
+import type { DuringEvent, Problem, ProblemFacts, SeedCount } from './ranking.ts';
 
 const finding = defineFindings<ProblemFacts>({
   // The alarm below the headline says how much.
@@ -9,14 +10,8 @@ const finding = defineFindings<ProblemFacts>({
   outage: { label: 'harm', format: describeOutage },
   'data-unreadable': { label: 'harm', format: describeUnreadableData },
   'no-room': { label: 'alarm', format: describeLackOfRoom },
-  'requests-failed': { label: 'harm', format: describeFailedRequests },
-  'requests-slow': {
-    label: 'harm',
-    format: ({ requests, worstShare }) =>
-      worstShare !== undefined
-        ? `up to ${formatPercent(worstShare)} of the requests are slow`
-        : `${countWithNoun(requests, 'request')} ${requests === 1 ? 'is' : 'are'} slow`,
-  },
+  'requests-failed': { label: 'harm', format: (facts) => withEvent(describeFailedRequests(facts), facts) },
+  'requests-slow': { label: 'harm', format: (facts) => withEvent(describeSlowRequests(facts), facts) },
   'last-copy': { label: 'harm', format: describeLastCopy },
   'under-replicated': {
     label: 'moves',
@@ -49,6 +44,15 @@ export function describeLackOfRoom({ isSure, fullAtMs }: ProblemFacts['no-room']
 export function describeLastCopy({ bytes, forMs, isCoded }: ProblemFacts['last-copy']): string {
   const state = isCoded ? 'have no shard to spare' : 'are down to their last copy';
   return `${formatBytes(bytes)} ${state}${forMs === null ? ', with no end in sight' : ` for up to ${formatMs(forMs)}`}`;
+}
+
+function withEvent(clause: string, { during }: DuringEvent): string {
+  return during === undefined ? clause : `with ${shorten(nameEvents(during), 54)}, ${clause}`;
+}
+
+function describeSlowRequests({ requests, worstShare }: ProblemFacts['requests-slow']): string {
+  if (worstShare !== undefined) return `up to ${formatPercent(worstShare)} of the requests are slow`;
+  return `${countWithNoun(requests, 'request')} ${requests === 1 ? 'is' : 'are'} slow`;
 }
 
 function onSomeSeeds({ seeds, allSeeds }: SeedCount): string {

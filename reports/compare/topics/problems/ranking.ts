@@ -13,6 +13,8 @@ import { doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
 import { failedReadsIn, harmedRequests, isHarmedRequestsFigure } from '../../statistics/harmed-requests.ts';
 import { findLastCopy, findLongRunFailure, type LastCopy } from '../../statistics/long-run-ending.ts';
 import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
+import type { EventRow } from '../events/rows.ts';
+import { eventsOfVariant } from '../events/table.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { findIncidentImpact, findLongOutage, type LongOutage, MIN_SLOW_REQUESTS } from './incident-impact.ts';
 
@@ -22,11 +24,18 @@ const MIN_UNREADABLE_MS = 1_000;
 const SLOW_PER_FAILURE = 10;
 /** An outage is the reason why data cannot be read if it covers this share of that time. */
 const MIN_OUTAGE_SHARE = 0.5;
+/** An event is the worst time of a run if its harm reaches this share of the run's worst. */
+const MIN_EVENT_SHARE = 0.9;
 
 /** On how many seeds something happened. */
 export interface SeedCount {
   readonly seeds: number;
   readonly allSeeds: number;
+}
+
+/** In a long run with several events, the one during which a problem is at its worst. */
+export interface DuringEvent {
+  readonly during?: EventRow;
 }
 
 /** The facts of each kind of problem. The read-back is that of the worst seed, and the rest are means. */
@@ -42,14 +51,15 @@ export interface ProblemFacts {
   /** The data does not fit, or new data fills a disk at `fullAtMs`. */
   'no-room': { readonly isSure: boolean; readonly fullAtMs: number | undefined };
   /** A long run counts no requests, so it gives `worstShare` instead. */
-  'requests-failed': SeedCount & {
-    readonly requests: number;
-    readonly worstShare?: number;
-    readonly isOfWrites: boolean;
-    /** Whether an objective allows these failures, or slow requests far outnumber them. They then lead no answer. */
-    readonly isMinor: boolean;
-  };
-  'requests-slow': { readonly requests: number; readonly worstShare?: number };
+  'requests-failed': SeedCount &
+    DuringEvent & {
+      readonly requests: number;
+      readonly worstShare?: number;
+      readonly isOfWrites: boolean;
+      /** Whether an objective allows these failures, or slow requests far outnumber them. They then lead no answer. */
+      readonly isMinor: boolean;
+    };
+  'requests-slow': DuringEvent & { readonly requests: number; readonly worstShare?: number };
   'last-copy': LastCopy;
   'under-replicated': SeedCount;
 }
@@ -78,7 +88,14 @@ export function rankProblems(variant: string, compared: DecidedComparison): Prob
     ...(outage && unreadable && !explains(outage, unreadable) ? [unreadable, outage] : [outage, unreadable]),
     findLackOfRoom(variant, runs),
     failed?.isMinor ? undefined : failed,
-    slow > 0 ? ({ kind: 'requests-slow', requests: slow, ...shareOfWindow(slow, runs) } as const) : undefined,
+    slow > 0
+      ? ({
+          kind: 'requests-slow',
+          requests: slow,
+          ...shareOfWindow(slow, runs),
+          ...duringEvent('slow', variant, compared),
+        } as const)
+      : undefined,
     lastCopy && ({ kind: 'last-copy', ...lastCopy } as const),
     findUnfinishedRepair(runs),
     failed?.isMinor ? failed : undefined,
@@ -148,6 +165,20 @@ function findLackOfRoom(variant: string, runs: readonly RunRecord[]): Problem | 
   return { kind: 'no-room', isSure, fullAtMs: kind === 'full' ? worst?.longRun.firstFull?.atMs : undefined };
 }
 
+/** Names no event if clients fare worse at a calm time, such as a peak of the traffic. */
+function duringEvent(requests: 'slow' | 'failed', variant: string, compared: DecidedComparison): DuringEvent {
+  const { rows = [], latency = '', seed = null } = eventsOfVariant(variant, compared) ?? {};
+  const runs = compared.records.filter((run) => run.variant.name === variant && (seed ?? run.seed) === run.seed);
+  const harmOf =
+    requests === 'slow' ? (row: EventRow) => row.latencyMs ?? 0 : (row: EventRow) => 1 - row.worstAvailability;
+  const [during] = rows.toSorted((a, b) => harmOf(b) - harmOf(a));
+  if (during === undefined || (rows.length === 1 && during.times === 1)) return {};
+  const worst = mean(
+    runs.map((run) => (requests === 'slow' ? figureOf(run, latency) : 1 - figureOf(run, 'worstAvailability'))),
+  );
+  return harmOf(during) >= MIN_EVENT_SHARE * worst ? { during } : {};
+}
+
 function shareOfWindow(requests: number, runs: readonly RunRecord[]): { worstShare?: number } {
   const sentIn = ({ operations }: RunRecord) => operations.find(({ op }) => op === 'all')?.requests ?? requests;
   return runs[0]?.longRun ? { worstShare: Math.min(1, requests / mean(runs.map(sentIn))) } : {};
@@ -199,7 +230,10 @@ function findFailedRequests(
       kind: 'requests-failed',
       ...seeds,
       requests,
-      ...(runs[0]?.longRun && { worstShare: mean(runs.map(shareIn)) }),
+      ...(runs[0]?.longRun && {
+        worstShare: mean(runs.map(shareIn)),
+        ...duringEvent('failed', runs[0].variant.name, compared),
+      }),
       isOfWrites: doOnlyWritesFail(runs),
       isMinor: isOutnumbered || areFailuresAllowed(runs, compared),
     }

@@ -1,6 +1,7 @@
 import { lastOf } from '../../../collections.ts';
 import { MINUTE_MS } from '../../../units.ts';
-import type { LongRun } from '../long-run.ts';
+import type { ModelCluster } from '../model/model-cluster.ts';
+import type { ModelTransfers } from '../model/model-transfers.ts';
 import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 
 /** What happened from one start or end of a fault to the next. */
@@ -20,19 +21,21 @@ export class EpisodeRecorder implements PeriodObserver {
   readonly all: Episode[] = [];
   /** Whether the last episode is not over. */
   isUnderFault = false;
-  readonly #model: Pick<LongRun, 'cluster' | 'copies'>;
+  readonly #cluster: ModelCluster;
+  readonly #copies: ModelTransfers;
   /** Former owners delete their copies within this time. */
   readonly #dropMs: number;
   #writtenBytes = 0;
 
-  constructor(model: Pick<LongRun, 'cluster' | 'copies'>, dropGraceMs: number) {
-    this.#model = model;
+  constructor(cluster: ModelCluster, copies: ModelTransfers, dropGraceMs: number) {
+    this.#cluster = cluster;
+    this.#copies = copies;
     this.#dropMs = 2 * dropGraceMs + MINUTE_MS;
   }
 
   /** Called before the faults of this time take effect. */
   onFaults(nowMs: number): void {
-    const before = this.#model.cluster.fullest.fill;
+    const before = this.#cluster.fullest.fill;
     this.#countBytes();
     if (lastOf(this.all)?.sinceMs === nowMs) return;
     const fill = { before, peak: before, after: before };
@@ -54,7 +57,7 @@ export class EpisodeRecorder implements PeriodObserver {
   /** Counts the bytes of the last period, which are carried after the observers have seen it. */
   #countBytes(): void {
     const episode = lastOf(this.all);
-    const { writtenBytes } = this.#model.copies;
+    const { writtenBytes } = this.#copies;
     if (episode !== undefined && this.isUnderFault) episode.movedBytes += writtenBytes - this.#writtenBytes;
     this.#writtenBytes = writtenBytes;
   }

@@ -1,36 +1,46 @@
-import type { NodeId } from '../../../host.ts';
 import { CappedList } from '../../../record/cluster/capped-list.ts';
 import { type FaultScript, MoveTimeline, type TimelineTransfer } from '../../../record/moves/timeline.ts';
 import { roundTime } from '../../../record/round.ts';
 import type { LongRunMove } from '../../../record/schema.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
 import type { ModelTransfer } from '../model/model-transfers.ts';
+import { RestlessnessWatch } from './restlessness.ts';
 
 const MAX_MOVES = 20_000;
+
+/** What made a replica move: a fault or an operation, the traffic's heat, or only new data. */
+export type MoveReason = 'fault' | 'heat' | 'growth';
 
 /** Lists the transfers of a long run, and feeds its timeline. */
 export class MoveRecorder {
   readonly timeline: MoveTimeline;
   readonly list = new CappedList<LongRunMove>(MAX_MOVES);
+  readonly restlessness: RestlessnessWatch;
   readonly #state: MetadataState;
   readonly #open = new WeakMap<
     ModelTransfer['order'],
     { readonly transfer: TimelineTransfer; readonly move: LongRunMove }
   >();
 
-  constructor(script: FaultScript, state: MetadataState) {
+  constructor(script: FaultScript, state: MetadataState, durationMs: number) {
+    this.restlessness = new RestlessnessWatch(durationMs);
     this.timeline = new MoveTimeline(script);
     this.#state = state;
   }
 
-  /** @param isOfGrowth - Whether only new data made it move, so that no fault is charged for it. */
-  begin(order: ModelTransfer['order'], to: NodeId, isInPlace: boolean, nowMs: number, isOfGrowth: boolean): void {
+  begin({ order, to: receiver, sizeBytes }: ModelTransfer, reason: MoveReason, nowMs: number): void {
+    const to = receiver.disk.id;
     const { transferId, cause, partition, sources } = order;
     const from = this.#state.moves.get(transferId)?.from ?? sources[0] ?? '';
     const atMs = roundTime(nowMs);
-    const move = { cause, partition, from, to, bytes: 0, startMs: atMs, endMs: atMs, isDone: isInPlace };
+    const move = { cause, partition, from, to, bytes: 0, startMs: atMs, endMs: atMs, isDone: sizeBytes === 0 };
+    const idleMs = nowMs - (this.timeline.lastByteMs ?? 0);
+    if (reason === 'heat') this.restlessness.onMove({ ...move, bytes: sizeBytes }, nowMs, idleMs);
     const transfer = this.timeline.begin(move, nowMs);
-    this.#open.set(order, { move, transfer: isOfGrowth ? { ...transfer, faultMs: null, dueMs: nowMs } : transfer });
+    this.#open.set(order, {
+      move,
+      transfer: reason === 'growth' ? { ...transfer, faultMs: null, dueMs: nowMs } : transfer,
+    });
     this.list.add(move);
   }
 

@@ -1,11 +1,14 @@
 import type { ClusterMap } from '../../../algorithms/cluster-map.ts';
 import type { TraceEvent } from '../../../host.ts';
+import type { Kernel } from '../../../simulator/kernel/kernel.ts';
 import type { PlannerState } from '../../../store/background-work.ts';
 import type { StoreEvent } from '../../../store/events.ts';
 import { MinimumMovementTracker } from '../../observation/membership.ts';
-import type { LongRun, LongRunInput } from '../long-run.ts';
-import type { ModelTransfer } from '../model/model-transfers.ts';
-import type { FaultEffect } from '../model/script.ts';
+import type { LongRunInput } from '../input.ts';
+import type { InMemoryMetadataLeader } from '../model/memory-metadata.ts';
+import type { ModelCluster } from '../model/model-cluster.ts';
+import type { ModelTransfer, ModelTransfers } from '../model/model-transfers.ts';
+import type { FaultEffect, FaultScriptRunner } from '../model/script.ts';
 import { BottleneckTimeTracker } from './bottleneck-time.ts';
 import { DecisionRecorder } from './decisions.ts';
 import { DeviceLoadRecorder } from './device-load.ts';
@@ -14,11 +17,17 @@ import { EpisodeRecorder } from './episodes.ts';
 import { FullDiskWatch } from './full-disks.ts';
 import { RepairProgressHistory } from './history.ts';
 import { MomentTracker } from './moments.ts';
-import { MoveRecorder } from './moves.ts';
+import { type MoveReason, MoveRecorder } from './moves.ts';
 import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 import { LongRunRedundancyTracker } from './redundancy.ts';
 
-type Model = Pick<LongRun, 'kernel' | 'script' | 'metadata' | 'cluster' | 'copies'>;
+interface Model {
+  readonly kernel: Kernel;
+  readonly script: FaultScriptRunner;
+  readonly metadata: InMemoryMetadataLeader;
+  readonly cluster: ModelCluster;
+  readonly copies: ModelTransfers;
+}
 
 /** All that watches a long run. Nothing here changes its course. */
 export class RunObservers implements PeriodObserver {
@@ -42,12 +51,12 @@ export class RunObservers implements PeriodObserver {
 
   /** @param transferMs - About how long one transfer takes. */
   constructor(model: Model, { scenario, start, traffic }: LongRunInput, transferMs: number) {
-    const { metadata, cluster, script } = model;
+    const { metadata, cluster, copies, script } = model;
     const { settings, replicaBytes, disks } = start;
     const total = replicaBytes * settings.partitions;
     this.#model = model;
     this.firstMap = metadata.state.map;
-    this.moves = new MoveRecorder(script.faults, metadata.state);
+    this.moves = new MoveRecorder(script.faults, metadata.state, scenario.duration);
     this.redundancy = new LongRunRedundancyTracker(metadata.state, cluster.nodes);
     this.load = new DeviceLoadRecorder(cluster);
     this.fullDisks = new FullDiskWatch(cluster, scenario.slo['fullestDisk']?.max);
@@ -55,7 +64,7 @@ export class RunObservers implements PeriodObserver {
     this.bounds = new BottleneckTimeTracker(metadata, disks, scenario.cluster.backfillRate !== undefined);
     this.moments = new MomentTracker(traffic.course, scenario.warmup);
     this.diskUsage = new DiskUsageSampler(cluster.nodes.values(), metadata.state, Math.max(1, transferMs / 10));
-    this.episodes = new EpisodeRecorder(model, settings.dropGraceMs);
+    this.episodes = new EpisodeRecorder(cluster, copies, settings.dropGraceMs);
     this.#ofPeriods = [this.episodes, this.diskUsage, this.moments, this.load, this.fullDisks, this.bounds];
     this.membership.setMap(this.firstMap);
     this.membership.begin();
@@ -85,9 +94,9 @@ export class RunObservers implements PeriodObserver {
     }
   }
 
-  onTransfer({ order, to, sizeBytes }: ModelTransfer, isOfGrowth: boolean): void {
+  onTransfer(copy: ModelTransfer, reason: MoveReason): void {
     this.#noteMap();
-    this.moves.begin(order, to.disk.id, sizeBytes === 0, this.#model.kernel.nowMs, isOfGrowth);
+    this.moves.begin(copy, reason, this.#model.kernel.nowMs);
   }
 
   onPlanningRound(hasMovedHeat: boolean): void {

@@ -1,6 +1,7 @@
 import type { RunRecord } from '../../../record/schema.ts';
 import type { Trial } from '../../trial-input.ts';
-import type { LongRun, LongRunInput } from '../long-run.ts';
+import type { LongRunInput } from '../input.ts';
+import type { LongRun } from '../long-run.ts';
 import type { RunWindows } from '../windows/measurements.ts';
 
 /** A long run that has ended, with the figures of its record. */

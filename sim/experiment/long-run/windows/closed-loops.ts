@@ -1,7 +1,7 @@
 import { itemAt, sumOf } from '../../../collections.ts';
 import { qualifiedFigureName, readBuiltInFigure } from '../../../record/schema.ts';
 import type { TrafficCourse } from '../../../traffic/course/traffic-course.ts';
-import type { LongRunInput } from '../long-run.ts';
+import type { LongRunInput } from '../input.ts';
 import { initialSnapshot } from '../observers/snapshots.ts';
 import type { WindowPlayer } from './window-player.ts';
 

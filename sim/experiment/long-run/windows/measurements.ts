@@ -5,7 +5,7 @@ import { roundValue } from '../../../record/round.ts';
 import { qualifiedFigureName, readBuiltInFigure } from '../../../record/schema.ts';
 import { SECOND_MS } from '../../../units.ts';
 import { simulatedTrafficSpan } from '../../real-size.ts';
-import type { LongRunInput } from '../long-run.ts';
+import type { LongRunInput } from '../input.ts';
 import { sampleRequests } from '../model/client-load.ts';
 import { refuses, serviceOf } from '../model/outages.ts';
 import type { Moment } from '../moment.ts';

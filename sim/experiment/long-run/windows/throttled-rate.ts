@@ -3,7 +3,7 @@ import { roundValue } from '../../../record/round.ts';
 import { DEFAULT_CLIENT_P99_LIMIT_MS } from '../../../store/metadata/config.ts';
 import type { TrafficPart } from '../../../traffic/course/traffic-course.ts';
 import { trafficOfWindow } from '../../demand/window-length.ts';
-import type { LongRunInput, Throttle } from '../long-run.ts';
+import type { LongRunInput, Throttle } from '../input.ts';
 import type { LongRunSnapshot, Moment } from '../moment.ts';
 import { covers, distanceOf } from './likeness.ts';
 import type { Measurement } from './measurements.ts';
