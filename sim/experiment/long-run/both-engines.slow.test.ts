@@ -1,65 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { judgeObjective, type RunRecord } from '../../record/schema.ts';
 import { BASE, ROWS } from './testdata/both-engines.ts';
+import { drawBusyDisks } from './testdata/busy-disks.ts';
+import { KNOWN_DIFFERENCES, NOTES } from './testdata/known-differences.ts';
 import { playScenario } from './testdata/runs.ts';
 
-/** The relative and the absolute difference that count as agreement. */
-const TOLERANCE: Record<string, [number, number]> = {
-  bytesMoved: [0.15, 5e6],
-  timeToBalanceMs: [0.25, 2_000],
-  timeToFullRedundancyMs: [0.25, 2_000],
-  ownedPeakToMean: [0.15, 0],
-  lostPartitions: [0, 0],
-  unavailableSeconds: [0.25, 2],
-  availability: [0, 0.01],
-  getP99Ms: [0.5, 10],
-  putP99Ms: [0.5, 10],
-  cacheHitRatio: [0, 0.1],
-};
+const DRAWN = drawBusyDisks(143, 16);
 
-/** The figures in which the engines are known to differ, and what the long run says that it has not played. */
-const EXPECTED: Record<string, string> = {
-  'fault/three-machines': 'getP99Ms',
-  'fault/three-processes': 'lostPartitions getP99Ms',
-  'fault/two-away-writes': 'bytesMoved timeToBalanceMs (missed-writes)',
-  'fault/three-blink': '(first-seconds)',
-  'fault/power-loss': 'getP99Ms',
-  'fault/down-then-lost': 'getP99Ms (first-seconds)',
-  'fault/overwritten': 'timeToFullRedundancyMs unavailableSeconds availability getP99Ms putP99Ms (missed-writes)',
-  'fault/zone-a': 'availability getP99Ms (servers)',
-  'fault/servers': '(servers)',
-  'fault/random': 'getP99Ms',
-  'op/drain-then-lost': 'timeToBalanceMs timeToFullRedundancyMs',
-  'op/missed-deadline': '(deadline)',
-  'moment/shrunk-too-far': 'timeToBalanceMs',
-  'moment/failed-count': '(counts)',
-  'write/inserts-fill-disks': 'bytesMoved timeToBalanceMs timeToFullRedundancyMs',
-  'write/deletes': 'bytesMoved (unknown-growth)',
-  'write/catch-up': 'bytesMoved timeToBalanceMs (missed-writes)',
-  'write/full-after-loss': 'availability getP99Ms putP99Ms',
-  'time/step': 'timeToBalanceMs',
-  'time/ramp': 'availability',
-  'time/flash-crowd': 'timeToBalanceMs',
-  'time/hot-key': 'timeToBalanceMs',
-  // The p99 of the rush's own seconds is about twice that of the whole run, which is at the edge of the tolerance.
-  'time/herd': 'getP99Ms',
-  'time/diurnal': '(overload)',
-  'cache/drain': 'getP99Ms cacheHitRatio',
-  'cache/cold-restart': 'timeToFullRedundancyMs availability getP99Ms cacheHitRatio (cold-caches)',
-  'heat/hot-keys': 'getP99Ms (overload) bytesMoved timeToBalanceMs',
-  'heat/leaseholders': 'timeToBalanceMs',
-  'heat/weighted-move': 'bytesMoved timeToBalanceMs',
-  'heat/heat-split': 'timeToBalanceMs',
-  'heat/goals': 'bytesMoved timeToBalanceMs',
-  'code/4+2-three-lost': 'getP99Ms (first-seconds)',
-  'throttle/latency': 'getP99Ms',
-  'slow-disk/small-blocks': '(gray-nodes)',
-  'slow-disk/large-blocks': 'bytesMoved timeToFullRedundancyMs (gray-nodes)',
-  'slow-disk/busy': '(gray-nodes)',
-  'slow-disk/round-robin': 'bytesMoved timeToBalanceMs timeToFullRedundancyMs (gray-nodes)',
-  'slow-disk/writes': '(gray-nodes)',
-  'slow-disk/sender': '(gray-nodes)',
-  'fault/zone-of-three-members': 'getP99Ms (servers) (first-seconds)',
+/** The ratio of the larger value to the smaller, and the absolute difference, that count as agreement. */
+const TOLERANCE: Record<string, [ratio: number, difference: number]> = {
+  bytesMoved: [1.15, 5e6],
+  timeToBalanceMs: [1.25, 2_000],
+  timeToFullRedundancyMs: [1.25, 2_000],
+  ownedPeakToMean: [1.15, 0],
+  lostPartitions: [1, 0],
+  unavailableSeconds: [1.25, 2],
+  // This one is compared by the share that fails.
+  availability: [1.25, 0.01],
+  getP99Ms: [1.5, 10],
+  putP99Ms: [1.5, 10],
+  cacheHitRatio: [1, 0.1],
 };
 
 /** The short run of CI plays these rows. */
@@ -71,6 +31,7 @@ const SAMPLE = [
   'traffic/closed-loop',
   'heat/hot-keys',
   'slow-disk/small-blocks',
+  ...Object.keys(DRAWN).slice(0, 3),
 ];
 
 function scenarioOf(row: object, isLong: boolean) {
@@ -87,48 +48,50 @@ function scenarioOf(row: object, isLong: boolean) {
   return scenario;
 }
 
-function areClose(figure: string, x: number, y: number): boolean {
-  const [relative = 0, absolute = 0] = TOLERANCE[figure] ?? [];
-  return Math.abs(x - y) <= Math.max(absolute, relative * Math.max(x, y));
-}
-
-function differences(ordinary: RunRecord, long: RunRecord): string[] {
-  return Object.keys(TOLERANCE).filter((figure) => {
-    const a = ordinary.figures[figure];
-    const b = long.figures[figure];
-    // The rows with a heat rebalancer have a warm-up, so the ordinary run measures after the moves.
-    const x = a?.value ?? 0;
-    const y = b?.afterMoves ?? b?.value ?? 0;
-    // Once many requests fail, it is their number that must agree.
-    if (figure === 'availability' && Math.abs(x - y) <= 0.25 * (1 - x)) return false;
-    return !areClose(figure, x, y) && !(x < y ? a : b)?.atLeast;
-  });
+/**
+ * How far a figure of the long run is off: 1 within the tolerance, and otherwise the ratio of the larger value to the
+ * smaller. It is infinite if only one engine has a value, or one value is 0.
+ */
+function errorOf(figure: string, ordinary: RunRecord, long: RunRecord): number {
+  const [ratio = 1, difference = 0] = TOLERANCE[figure] ?? [];
+  const a = ordinary.figures[figure];
+  const b = long.figures[figure];
+  // The rows with a heat rebalancer have a warm-up, so the ordinary run measures after the moves.
+  const values = [a?.value, b?.afterMoves ?? b?.value].flatMap((value) => value ?? []);
+  const [x, y] = values.map((value) => (figure === 'availability' ? 1 - value : value));
+  if (x === undefined) return 1;
+  if (y === undefined) return Infinity;
+  if ((x < y ? a : b)?.atLeast || Math.abs(x - y) <= difference) return 1;
+  const error = Math.max(x, y) / Math.min(x, y);
+  return error <= ratio ? 1 : error;
 }
 
 function falselyMet(ordinary: RunRecord, long: RunRecord): string[] {
+  const isMissed = (slo: RunRecord['scenario']['slo'][number]) =>
+    judgeObjective(ordinary.figures[slo.figure], slo) === 'missed' && errorOf(slo.figure, ordinary, long) > 1;
   return long.scenario.slo
-    .filter((slo) => {
-      const truth = ordinary.figures[slo.figure];
-      const isNarrow = areClose(slo.figure, truth?.value ?? 0, long.figures[slo.figure]?.value ?? 0);
-      return (
-        judgeObjective(long.figures[slo.figure], slo) === 'met' && judgeObjective(truth, slo) === 'missed' && !isNarrow
-      );
-    })
+    .filter((slo) => judgeObjective(long.figures[slo.figure], slo) === 'met' && isMissed(slo))
     .map(({ figure }) => figure);
 }
 
 describe('a long run against an ordinary run on the same bytes', () => {
-  for (const [name, row] of Object.entries(ROWS))
+  for (const [name, row] of Object.entries({ ...ROWS, ...DRAWN }))
     it(name, SAMPLE.includes(name) ? {} : { tags: 'full' }, async () => {
-      const found = new Set<string>();
+      const notes = new Set<string>();
       for (const variant of 'variants' in row ? Object.keys(Object(row.variants)) : ['default']) {
         const ordinary = await playScenario(scenarioOf(row, false), variant);
         const long = await playScenario(scenarioOf(row, true), variant);
         // The default sole metadata member is the one omission that leaves an objective met.
         expect.soft(falselyMet(ordinary, long)).toEqual(name === 'fault/zone-a' ? ['getP99Ms', 'availability'] : []);
-        for (const figure of differences(ordinary, long)) found.add(figure);
-        for (const { kind, facts } of long.notices ?? []) if (kind === 'not-played') found.add(`(${facts.what})`);
+        for (const figure of Object.keys(TOLERANCE)) {
+          const [x, y] = [ordinary, long].map(({ figures }) => figures[figure]?.afterMoves ?? figures[figure]?.value);
+          const known = KNOWN_DIFFERENCES[name]?.[figure] ?? 1;
+          const about = `${figure} is ${x} in the ordinary run, and ${y} in the long run`;
+          if (typeof known === 'number') expect.soft(errorOf(figure, ordinary, long), about).toBeLessThanOrEqual(known);
+          else expect.soft(Math.abs((x ?? 0) - (y ?? 0)), about).toBeLessThanOrEqual(known.difference);
+        }
+        for (const { kind, facts } of long.notices ?? []) if (kind === 'not-played') notes.add(facts.what);
       }
-      expect([...found].join(' ')).toBe(EXPECTED[name] ?? '');
+      expect([...notes].join(' ')).toBe(NOTES[name] ?? '');
     });
 });

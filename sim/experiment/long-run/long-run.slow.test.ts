@@ -114,9 +114,9 @@ describe('the faults of a long run', () => {
   it('wipe no disk in the window, if none was wiped', async () => {
     const faults = ['host01', 'host02', 'host03'].map((host) => ({ ...lose(host), duration: '150m' }));
     const { run } = await longRun('outages', { 'cluster.import': '../../../../scenarios/examples/small-24', faults });
-    expect(new Set(run.observed.moments.busiest?.snapshot().transfers.map(({ from }) => typeof from))).toEqual(
-      new Set(['string']),
-    );
+    const { transfers = [] } = run.observed.moments.busiest?.snapshot() ?? {};
+    // A window wipes the receiver of a transfer that neither relieves an owner nor makes up for missed writes.
+    expect(new Set(transfers.map(({ from, missed }) => !from && !missed))).toEqual(new Set([false]));
   });
 
   it('wait as long as the settings say', async () => {

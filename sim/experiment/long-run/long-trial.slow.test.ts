@@ -34,15 +34,17 @@ describe('a trial on an import with used bytes', () => {
     expect(record.checks.at(-1)).toMatchObject({ id: 'I17', verdict: 'held' });
   });
 
-  it('shares the window before the fault only among variants that are alike until then', async () => {
+  it('shares the windows without copying only among variants that are alike in them', async () => {
     const calmWindows = new Map();
     const sharing = async (settings: object) => runTrial({ ...(await heal(settings)), calmWindows });
     const slower = { 'cluster.settings.metadata.transfers.bytesPerSecond': 8e6 };
     await sharing({});
-    expect(await sharing(slower)).toEqual(await runTrial(await heal(slower)));
-    expect(calmWindows.size).toBe(1);
-    await sharing({ 'cluster.balancer': 'primary-first' });
+    // One window is before the fault, and one while the wiped node is down.
     expect(calmWindows.size).toBe(2);
+    expect(await sharing(slower)).toEqual(await runTrial(await heal(slower)));
+    expect(calmWindows.size).toBe(2);
+    await sharing({ 'cluster.balancer': 'primary-first' });
+    expect(calmWindows.size).toBe(4);
   });
 
   it('stays ordinary under a slow disk, unless cluster.stored is written', async () => {

@@ -221,12 +221,7 @@ describe('what is not played', () => {
     ['the only gateway’s zone', ['servers'], 'not-judged', { ...down('zone:a'), cluster: { gateways: { count: 1 } } }],
     ['a cache', ['cold-caches'], 'not-judged', { ...down('data-2'), data: { ...fast, cacheBytes: '50%' } }],
     ['a miss', ['cold-caches'], 'missed', { ...down('data-2'), data: { cacheBytes: '5%' }, slo: { getP99Ms: 1 } }],
-    [
-      'writes',
-      ['missed-writes'],
-      'not-judged',
-      { ...down('data-2'), traffic: { sizes: 4e6, mix: { get: 1, put: 1 } } },
-    ],
+    ['missed writes', [], 'met', { ...down('data-2'), traffic: { sizes: 4e6, mix: { get: 1, put: 1 } } }],
     ['a silent crash', ['first-seconds'], 'not-judged', down('zone:c', { mode: 'machine', at: '1s', duration: '9s' })],
     ['a herd', ['retries'], 'not-judged', { ...down('role:data'), traffic: { herd: '1s' } }],
     [

@@ -28,6 +28,10 @@ export function areAlike(a: Moment, b: Moment): boolean {
   return covers(a, b, ALIKE) && covers(b, a, ALIKE);
 }
 
+export function haveSameRates({ intensity: a }: Moment, { intensity: b }: Moment): boolean {
+  return isAtLeast(ratesOf(a), ratesOf(b), MIN_EXTRA_TRAFFIC) && isAtLeast(ratesOf(b), ratesOf(a), MIN_EXTRA_TRAFFIC);
+}
+
 /** 0 for equal moments, and about 1 if one has a strain that the other lacks. */
 export function distanceOf(a: Moment, b: Moment): number {
   const byRates = differenceOf(a.intensity, b.intensity) / Math.max(a.intensity.perS, b.intensity.perS);

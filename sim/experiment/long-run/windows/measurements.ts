@@ -8,9 +8,10 @@ import { simulatedTrafficSpan } from '../../real-size.ts';
 import type { LongRunInput } from '../input.ts';
 import { sampleRequests } from '../model/client-load.ts';
 import { refuses, serviceOf } from '../model/outages.ts';
-import type { Moment } from '../moment.ts';
+import type { LongRunSnapshot, Moment } from '../moment.ts';
 import type { EpisodeMoments, Level, MomentTracker } from '../observers/moments.ts';
-import { areAlike, covers, distanceOf } from './likeness.ts';
+import { areAlike, covers, distanceOf, haveSameRates } from './likeness.ts';
+import { hasRareEvents } from './rare-events.ts';
 import type { PlayedWindow, WindowPlayer } from './window-player.ts';
 
 /** Past so many windows, an episode makes do with a harder one where none is alike. */
@@ -102,6 +103,16 @@ export class Measurements {
     }
     if (afterwards.hardest && hasFailures(this.standingFor(afterwards.hardest))) this.measure(afterwards.hardest);
     this.#coverHeat(levels);
+  }
+
+  /** Plays a layout under the traffic of a moment, unless it was measured at such rates on another day. */
+  playUnderTrafficOf(moment: Moment, snapshot: LongRunSnapshot): PlayedWindow {
+    const { scenario, traffic } = this.#input;
+    const layout = JSON.stringify(snapshot);
+    const known = (hasRareEvents(scenario) ? [] : this.all).find(
+      (window) => haveSameRates(window.moment, moment) && JSON.stringify(window.snapshot) === layout,
+    );
+    return known ?? this.#player.play(snapshot, traffic.course, moment.trafficAtMs);
   }
 
   /** The windows that stand for an episode's hardest moments. */

@@ -53,11 +53,11 @@ describe('a short window', () => {
     expect(mayBeShort(scenario, { ...calm, slowDisks: [{ node: 'data-1', factor: 3 }] }, short, plan)).toBe(false);
   });
 
-  it('is enough for steady reads, and gives a hot node the time of a full window', async () => {
+  it('is enough for steady reads, and gives a hot node the time of the whole run', async () => {
     const { trial } = await open({ 'cluster.balancer': 'primary-first', 'traffic.keys.count': 1 });
     const { scenario, figures } = await runTrial(trial);
     expect(scenario.durationMs).toBe(4_000);
-    expect(figures['hotspotSeconds']?.value).toBe(15);
+    expect(figures['hotspotSeconds']?.value).toBe(4 * 3_600);
   });
 
   it('is played again in full if the queue of one disk grows', async () => {

@@ -1,0 +1,80 @@
+import { describe, expect, it } from 'vitest';
+import { judgeObjective } from '../../record/schema.ts';
+import { isLongRun } from '../real-size.ts';
+import { HOUR_MS, longRun, playScenario, TB, trialOf, withScenarioFile } from './testdata/runs.ts';
+
+const MB = 1e6;
+const REBOOT = { kind: 'crash', target: 'data-2', at: '1h', duration: '20m' };
+
+function scenario({ cluster, traffic, replaceAfterMs = '1h', ...rest }: Record<string, unknown>) {
+  return {
+    duration: '8h',
+    cluster: {
+      data: { count: 9, disk: { kind: 'hdd', capacity: 4 * TB } },
+      partitions: 64,
+      stored: '40%',
+      settings: { metadata: { replaceAfterMs } },
+      ...Object(cluster),
+    },
+    traffic: { rate: 10, sizes: MB, keys: { count: 200, popularity: { kind: 'uniform' } }, ...Object(traffic) },
+    ...rest,
+  };
+}
+
+const flows = (changes: Record<string, unknown>) => withScenarioFile(scenario(changes), (file) => longRun(file));
+
+describe('a node that returns', () => {
+  it.each([
+    ['inserts', { insert: 1 }, {}, 20 * 60 * 10 * MB],
+    ['inserts under a code', { insert: 1 }, { code: '4+2' }, (20 * 60 * 10 * MB) / 4],
+    ['overwrites, each key once', { put: 1 }, {}, 200 * MB],
+    ['reads', { get: 1 }, {}, 0],
+  ])('copies its partitions’ share of the %s that it has missed', async (_name, mix, cluster, allBytes) => {
+    const { bytesMoved, held, run, obstacle } = await flows({ faults: [REBOOT], traffic: { mix }, cluster });
+    const missedBytes = (allBytes * held('data-2')) / run.start.replicaBytes / 64;
+    expect(Math.abs(Number(bytesMoved.value) - missedBytes)).toBeLessThanOrEqual(0.05 * missedBytes);
+    expect(obstacle).toBeUndefined();
+  });
+
+  it('lacks redundancy until it has caught up', async () => {
+    const cluster = { backfillRate: 10 * MB };
+    const { bytesMoved, timeToFullRedundancyMs } = await flows({
+      faults: [REBOOT],
+      traffic: { mix: { insert: 1 } },
+      cluster,
+    });
+    const catchUpS = Number(timeToFullRedundancyMs.value) / 1_000 - 20 * 60;
+    expect(catchUpS / (Number(bytesMoved.value) / cluster.backfillRate)).toBeCloseTo(1.1, 0.5);
+  });
+
+  it('leaves the objectives judged', async () => {
+    const faults = [
+      { kind: 'drain', target: 'data-4', at: '1h' },
+      { ...REBOOT, at: '5d', duration: '2m' },
+    ];
+    const slo = { timeToDrainMs: '2d', getP99Ms: '1s' };
+    const record = await playScenario(scenario({ faults, slo, traffic: { mix: { get: 7, put: 3 } } }));
+    expect(record.scenario.slo.map((each) => judgeObjective(record.figures[each.figure], each))).toEqual([
+      'met',
+      'met',
+    ]);
+  });
+});
+
+describe('a rolling restart', () => {
+  const faults = [{ kind: 'rolling-restart', target: 'data-*', downMs: '20m', at: '1h', duration: '270m' }];
+
+  it('moves data only if repairs begin within the downtime', async () => {
+    const patient = await flows({ faults });
+    const hasty = await flows({ faults, replaceAfterMs: '10m' });
+    expect(patient.bytesMoved.value).toBe(0);
+    expect(Number(patient.underReplicatedSeconds.value) / ((9 * HOUR_MS) / 3_000)).toBeCloseTo(1, 1);
+    expect(hasty.bytesMoved.value).toBeGreaterThan(0.1 * TB);
+  });
+
+  it('stays an ordinary run unless cluster.stored is written', async () => {
+    const isLong = async (settings: object) =>
+      isLongRun((await trialOf('heal-a-terabyte.yaml', settings)).variant.scenario);
+    expect([await isLong({ faults }), await isLong({ faults, 'cluster.stored': 'imported' })]).toEqual([false, true]);
+  });
+});
