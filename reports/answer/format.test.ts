@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../sim/units.ts';
 import {
   formatBytes,
   formatMs,
   formatNumber,
+  formatRunClock,
+  formatRunPeriod,
   formatShortList,
   formatValue,
+  formatWhen,
   labelInSentence,
   shorten,
   withNoBreakUnits,
@@ -62,4 +66,31 @@ describe('format', () => {
 
 it.each([2, 3, 4])('counts the rest of a list of at most %i', (most) => {
   expect(formatShortList([...'abcde'], most)).toBe('a and 4 more');
+});
+
+describe('the clock of a long run', () => {
+  it.each([
+    [0, 'day 1, 00:00'],
+    [58 * HOUR_MS, 'day 3, 10:00'],
+    [90_400, 'day 1, 00:01:30'],
+    [HOUR_MS - 1, 'day 1, 01:00'],
+    [HOUR_MS + 89_000, 'day 1, 01:01'],
+    [DAY_MS - 1, 'day 2, 00:00'],
+    [400 * DAY_MS + 5 * MINUTE_MS, 'day 401, 00:05'],
+  ])('shows %i ms as %s', (atMs, text) => {
+    expect(formatRunClock(atMs)).toBe(text);
+  });
+
+  it('names the day of a period once, unless it changes', () => {
+    expect(formatRunPeriod(58 * HOUR_MS, 64 * HOUR_MS)).toBe('day 3, 10:00 to 16:00');
+    expect(formatRunPeriod(HOUR_MS, 10 * DAY_MS)).toBe('day 1, 01:00 to day 11, 00:00');
+  });
+
+  it('cannot be taken for that of a window or a trial', () => {
+    expect((['run', 'window', 'trial'] as const).map((clock) => formatWhen(clock, 12_000))).toEqual([
+      'on day 1, 00:00:12',
+      'at 12 s into the window',
+      'at 12 s',
+    ]);
+  });
 });

@@ -31,6 +31,26 @@ export function formatRunClock(atMs: number): string {
   return `day ${Math.floor(ms / DAY_MS) + 1}, ${time}`;
 }
 
+/** Formats a period of a long run, and names its day only once: `day 3, 10:00 to 16:00`. */
+export function formatRunPeriod(startMs: number, endMs: number): string {
+  const start = formatRunClock(startMs);
+  const day = start.slice(0, start.lastIndexOf(' ') + 1);
+  return `${start} to ${formatRunClock(endMs).replace(day, '')}`;
+}
+
+/** What a time counts from: the start of an ordinary trial, of a long run, or of a long run's measured window. */
+export type Clock = 'trial' | 'run' | 'window';
+
+/** Formats a moment so that its clock shows: `12 s`, `day 3, 10:00` or `12 s into the window`. */
+export function formatTimeOn(clock: Clock, atMs: number): string {
+  return clock === 'run' ? formatRunClock(atMs) : `${formatMs(atMs)}${clock === 'window' ? ' into the window' : ''}`;
+}
+
+/** The same with its preposition: `at 12 s` or `on day 3, 10:00`. */
+export function formatWhen(clock: Clock, atMs: number): string {
+  return `${clock === 'run' ? 'on' : 'at'} ${formatTimeOn(clock, atMs)}`;
+}
+
 /** Formats a figure's value with its unit. A lower bound gets a sign: `≥ 12 s`. */
 export function formatValue(value: number | null, unit: Unit, atLeast = false, digits = 3): string {
   if (value === null || !Number.isFinite(value)) return NO_SAMPLE;

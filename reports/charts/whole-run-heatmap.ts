@@ -24,6 +24,7 @@ export const wholeRunHeatmap: Chart = {
     { name: 'part', label: 'Load of', options: LOAD_PARTS.map((part) => ({ value: part, label: part })) },
   ],
   drawable: ({ wholeRun }) => wholeRun !== null,
+  wholeRun: { axis: ({ wholeRun }) => wholeRun?.time, fields: ['from', 'to'] },
   spec: (page) => heatmap.spec(overWholeRun(page)),
   data(page, choice) {
     const whole = overWholeRun(page, choice.part);

@@ -1,9 +1,14 @@
 import { expect, it } from 'vitest';
 import { formatRunMoment } from '../answer/messages/hotspot.ts';
+import { listRunEvents } from '../charts/data/events.ts';
 import { momentOfRun } from '../compare/statistics/long-runs.ts';
+import { longRecord } from '../testdata/long-record.ts';
 import { HOUR, hours, MODELLED_DAY, modelledDisk } from '../testdata/modelled-day.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
+import { animationOf } from './motion/run-animation.ts';
+import { clusterPlayerHtml } from './motion/stage.ts';
 import { wholeRunHotspotsSection } from './sections/hotspot-table.ts';
+import { operatorQueryAndDecisionTables } from './sections/run-tables.ts';
 
 const calm = syntheticRecord('a', 1, { buckets: 2, calm: true });
 
@@ -13,12 +18,16 @@ function tableOf(load: typeof MODELLED_DAY.load | undefined) {
 }
 
 it('says what was hot, when and why', () => {
-  expect(tableOf(MODELLED_DAY.load)).toMatch(/peak of the traffic\|disks of data-1 and data-2\|10\sh to 14\sh\|89 %/);
+  expect(tableOf(MODELLED_DAY.load)).toMatch(
+    /peak of the traffic\|disks of data-1 and data-2\|day 1, 10:00 to 14:00\|89 %/,
+  );
 });
 
 it('names the busiest disk if none was hot', () => {
   const load = { ...MODELLED_DAY.load, disks: [modelledDisk(1, hours(10), hours(0, 30, 3, 4))], links: [] };
-  expect(tableOf(load)).toMatch(/no hotspot\|busiest: disk of data-1\|at 3\sh\|40 % \(clients 10 %, copying 30 %\)/);
+  expect(tableOf(load)).toMatch(
+    /no hotspot\|busiest: disk of data-1\|day 1, 03:00\|40 % \(clients 10 %, copying 30 %\)/,
+  );
 });
 
 it('has no such table for an older record', () => {
@@ -27,5 +36,22 @@ it('has no such table for an older record', () => {
 
 it('names the moments of a run', () => {
   const names = [0, 5 * HOUR, 24 * HOUR].map((atMs) => formatRunMoment(momentOfRun(atMs, MODELLED_DAY)));
-  expect(names).toEqual(['at the start', '5 h into the run', 'after the moves']);
+  expect(names).toEqual(['at the start', 'on day 1, 05:00', 'after the moves']);
+});
+
+it('dates the decisions and moves of a long run by its clock', () => {
+  const decision = { atMs: 58 * HOUR, by: 'repair', subject: 'data-1', chose: 'wait', why: '', rejected: [] };
+  const record = { ...calm, decisions: { entries: [decision], omitted: 0 } };
+  expect(operatorQueryAndDecisionTables(record).text).toContain('2.42 days');
+  expect(operatorQueryAndDecisionTables({ ...record, longRun: MODELLED_DAY }).text).toContain('day 3, 10:00');
+  const { events } = listRunEvents({ ...calm, longRun: MODELLED_DAY }, 10);
+  expect(events.at(-1)?.text).toMatch(/^day 1, [\d:]+, repair/);
+});
+
+it('plays the whole run on its clock, and the window on its own', async () => {
+  const { longRun } = await longRecord('heal-a-terabyte.yaml', 'a', 1);
+  const panels = [{ film: animationOf({ ...calm, longRun: { ...longRun, endMs: 72 * HOUR } }), role: '' }];
+  const whole = clusterPlayerHtml(panels, { subject: 'data', atMs: 58 * HOUR }).text;
+  for (const text of ['<b>day 3, 10:00</b>', '>day 2, 12:00</text>', 'done on day 1, ']) expect(whole).toContain(text);
+  expect(clusterPlayerHtml(panels, { subject: 'load', atMs: 1_000 }).text).toContain('<b>1 s into the window</b>');
 });

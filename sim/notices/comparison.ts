@@ -21,7 +21,7 @@ export type FailedAssumption =
 
 /** Why a variant ran exactly as another. `chose` and `why` quote the rebalancer's decision. */
 export type WhyIdentical = { variant: string } & (
-  | { kind: 'rebalancer'; atMs: number; chose: string; why: string }
+  | { kind: 'rebalancer'; atMs: number; isLongRun?: true; chose: string; why: string }
   | { kind: 'no-transfers' | 'same-picks' }
   | { kind: 'no-effect'; settings: readonly string[] }
 );

@@ -10,6 +10,7 @@ import {
   formatPercent,
   formatSeeds,
   formatShortList,
+  formatWhen,
   labelInSentence,
   quantileName,
   shorten,
@@ -126,8 +127,10 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
 
 export function describeWhyIdentical(reason: WhyIdentical): string {
   switch (reason.kind) {
-    case 'rebalancer':
-      return `at ${formatMs(reason.atMs)} its rebalancer chose to ${reason.chose} (${shorten(reason.why, 160)})`;
+    case 'rebalancer': {
+      const when = formatWhen(reason.isLongRun ? 'run' : 'trial', reason.atMs);
+      return `${when} its rebalancer chose to ${reason.chose} (${shorten(reason.why, 160)})`;
+    }
     case 'no-transfers':
       return 'no data was transferred, so the limits of transfers never applied';
     case 'same-picks':

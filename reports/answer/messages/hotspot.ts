@@ -1,7 +1,7 @@
 import type { RunMoment } from '../../../sim/notices/comparison.ts';
 import type { Resource } from '../../../sim/notices/resources.ts';
 import type { HotspotCause, KeyAccessPattern, Overload } from '../../../sim/record/schema.ts';
-import { formatMs, formatPercent, shorten } from '../format.ts';
+import { formatMs, formatPercent, formatWhen, shorten } from '../format.ts';
 
 /**
  * Formats a key from a user's log, replacing control characters so that a terminal does not obey them. A long key loses
@@ -78,7 +78,7 @@ export interface HotNodeLoad {
 
 export function formatRunMoment({ atMs, after }: RunMoment): string {
   if (after !== undefined) return `after the ${after}`;
-  return atMs === 0 ? 'at the start' : `${formatMs(atMs)} into the run`;
+  return atMs === 0 ? 'at the start' : formatWhen('run', atMs);
 }
 
 export function formatHotSpan({ startMs, endMs, hasPause, window }: HotSpan): string {

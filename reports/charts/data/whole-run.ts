@@ -7,7 +7,7 @@ import { binAxis, chooseBins, meanPerBin } from './bins.ts';
 import { nodeStateSpans, quantileHeadings, quantileRows } from './heat-rows.ts';
 import { HEAT_METRICS, LOAD_PARTS } from './metrics.ts';
 import { naturalOrder, zoneName } from './names.ts';
-import { timeAxis } from './time-axis.ts';
+import { wholeRunAxis } from './time-axis.ts';
 
 const MAX_DISKS = 40;
 const MAX_LINKS = 8;
@@ -23,7 +23,7 @@ export function wholeRunData(records: readonly Partial<Pick<RunRecord, 'longRun'
   const runs = records.flatMap(({ longRun }) => (longRun?.load ? { ...longRun, load: longRun.load } : []));
   if (runs.length < records.length) return null;
   const durationMs = Math.max(...runs.map(({ load }) => load.endMs));
-  const time = timeAxis({ scenario: { durationMs, warmupMs: 0 }, buckets: { widthMs: durationMs } }, chooseBins(1, 1));
+  const time = wholeRunAxis(durationMs);
   const inUnits = ({ startMs, endMs }: { startMs: number; endMs: number }) => ({
     start: startMs / time.msPerUnit,
     end: endMs / time.msPerUnit,
@@ -54,10 +54,9 @@ export function wholeRunData(records: readonly Partial<Pick<RunRecord, 'longRun'
 
 /** The moments at which requests were measured. Those after the run stand at its end. */
 function windowMarks({ windows = [], windowAtMs, servedMs = Infinity }: LongRunRecord, whose: string) {
-  const times = new Set(windows.map(({ atMs }) => Math.min(atMs, servedMs)));
-  return Array.from(times, (atMs) => ({
-    atMs,
-    label: `${atMs === Math.min(windowAtMs, servedMs) ? 'worst window' : 'window'}${whose}`,
+  return Array.from(new Set(windows.map(({ atMs }) => atMs)), (atMs) => ({
+    atMs: Math.min(atMs, servedMs),
+    label: `${atMs === windowAtMs ? 'worst window' : 'window'}${whose}${atMs > servedMs ? ', after the end' : ''}`,
   }));
 }
 

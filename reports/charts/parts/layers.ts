@@ -6,7 +6,7 @@ import type { TopLevelParameter } from 'vega-lite/types_unstable/spec/toplevel.j
 import type { ChartRow } from '../chart.ts';
 import { binStart } from '../data/bins.ts';
 import type { EventBand, PageData, ViewSelection } from '../data/model.ts';
-import type { TimeAxis } from '../data/time-axis.ts';
+import { runClockTicks, type TimeAxis } from '../data/time-axis.ts';
 
 /**
  * The building blocks of all charts: colours, axes, the time window, fault bands and the hover line. Colours are CSS
@@ -98,14 +98,16 @@ export function timeParameters(page: PageData): TopLevelParameter[] {
 
 /**
  * Encodes virtual time on the x axis. With `windowed`, the axis follows the reader's zoom. Without `labels`, it has no
- * tick labels, which suits a plot that has another plot below it.
+ * tick labels, which suits a plot that has another plot below it. A long run's axis is {@link runClockLayers}.
  */
 export function timeEncoding(page: PageData, field: string, windowed = true, labels = true): PositionDef<Field> {
+  const domain = windowed ? [{ expr: 'from' }, { expr: 'to' }] : [0, page.time.end];
+  const position = { ...quantitativeField(field), scale: { domain, nice: false, zero: false } };
+  if (page.time.clock === 'run') return { ...position, axis: null };
   return {
-    ...quantitativeField(field),
-    scale: { domain: windowed ? [{ expr: 'from' }, { expr: 'to' }] : [0, page.time.end], nice: false, zero: false },
+    ...position,
     axis: {
-      title: null,
+      title: labels && page.time.clock === 'window' ? 'time in the window' : null,
       grid: false,
       labelExpr: `datum.label + ' ${page.time.unit}'`,
       // If labels overlap, every other one is dropped, so that they stay evenly spaced.
@@ -115,6 +117,28 @@ export function timeEncoding(page: PageData, field: string, windowed = true, lab
       ...(labels ? {} : { labels }),
     },
   };
+}
+
+/** The ticks and labels of a long run's clock, which Vega cannot format. The rows come from {@link runClockRows}. */
+export function runClockLayers(
+  page: PageData,
+  source: Pick<Layer, 'data' | 'transform'>,
+  heightSignal = 'height',
+): Layer[] {
+  const x = timeEncoding(page, 'x', false);
+  const y = { expr: `${heightSignal} + 6` };
+  return [
+    { ...source, mark: { type: 'tick', orient: 'vertical', y, size: 12, color: 'var(--muted)' }, encoding: { x } },
+    {
+      ...source,
+      mark: { type: 'text', align: 'left', baseline: 'top', y, dx: 4, fill: 'var(--muted)' },
+      encoding: { x, text: nominalField('label') },
+    },
+  ];
+}
+
+export function runClockRows({ end, msPerUnit }: TimeAxis, widthPx: number): ChartRow[] {
+  return runClockTicks(end * msPerUnit, widthPx).map(({ atMs, label }) => ({ x: atMs / msPerUnit, label }));
 }
 
 /** Shades the warm-up and the duration of each fault. The rows come from the data set `bands`. */

@@ -6,6 +6,7 @@ import {
   type RunRecord,
 } from '../../../sim/record/schema.ts';
 import { explainNotPlayed } from '../../answer/notices.ts';
+import { violationClockOf } from './long-runs.ts';
 import type { Trials } from './trials.ts';
 import { describeFirstViolation } from './witness.ts';
 
@@ -69,7 +70,7 @@ export function checkOutcomes(trials: Trials) {
       const results = records.flatMap((record) =>
         checkResultsToReport(record)
           .filter((check) => check.id === id)
-          .map((check) => ({ check, seed: record.seed, command: record.command })),
+          .map((check) => ({ check, seed: record.seed, command: record.command, clock: violationClockOf(record, id) })),
       );
       const shown =
         results.find(({ check }) => isUnexpectedViolation(check)) ??
@@ -88,7 +89,10 @@ export function checkOutcomes(trials: Trials) {
         evaluated: results.reduce((sum, { check }) => sum + check.evaluated, 0),
         detail: shown.check.detail,
         /** The first violation and its replay command. */
-        witness: shown.check.verdict === 'violated' ? describeFirstViolation(shown.check.witness, shown.command) : '',
+        witness:
+          shown.check.verdict === 'violated'
+            ? describeFirstViolation(shown.check.witness, shown.command, shown.clock)
+            : '',
       };
     });
   });

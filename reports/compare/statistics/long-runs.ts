@@ -1,5 +1,6 @@
 import type { RunMoment } from '../../../sim/notices/comparison.ts';
 import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
+import type { Clock } from '../../answer/format.ts';
 
 /** A p99 that rises by this factor needs an explanation, even if it misses no objective. */
 const MIN_STEEP_RISE = 5;
@@ -100,6 +101,21 @@ export function momentOfRun(atMs: number, { servedMs = Infinity, bounds, events 
   if (atMs < servedMs) return { atMs };
   if (bounds.length > 0) return { atMs, after: 'moves' };
   return events.length > 0 ? { atMs, after: 'last fault' } : { atMs };
+}
+
+/** The clock of a record's decisions. */
+export function decisionClockOf({ longRun }: Partial<Pick<RunRecord, 'longRun'>>): Clock {
+  return longRun ? 'run' : 'trial';
+}
+
+/** The clock of a record's time series, requests and hotspots. */
+export function seriesClockOf({ longRun }: Partial<Pick<RunRecord, 'longRun'>>): Clock {
+  return longRun ? 'window' : 'trial';
+}
+
+/** The clock of a check's first violation. A long run checks its faults itself, and all else in windows. */
+export function violationClockOf(record: Pick<RunRecord, 'longRun'>, checkId: string): Clock {
+  return checkId === 'faults-fired' ? decisionClockOf(record) : seriesClockOf(record);
 }
 
 /** Places a span of a long run's window in the whole run. The window's own clock would mean nothing to a reader. */

@@ -83,8 +83,10 @@ function explainIdentical(run: RunRecord, duplicate: RunRecord): WhyIdentical {
     );
     // A paused plan is the reason even if the rebalancer had nothing to move before and after it.
     const telling = decisions.find(({ subject }) => subject === 'plan') ?? decisions.at(-1);
-    if (telling !== undefined && decisions.every(({ move }) => move === undefined))
-      return { variant, kind: 'rebalancer', atMs: telling.atMs, chose: telling.chose, why: telling.why };
+    if (telling !== undefined && decisions.every(({ move }) => move === undefined)) {
+      const { atMs, chose, why } = telling;
+      return { variant, kind: 'rebalancer', atMs, ...(run.longRun && { isLongRun: true }), chose, why };
+    }
   }
   if (areAllOf('cluster.settings.metadata.transfers') && run.ledger.entries.length === 0)
     return { variant, kind: 'no-transfers' };

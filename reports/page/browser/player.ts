@@ -71,6 +71,11 @@ export class Player {
     };
   }
 
+  /** Whether the position is a moment of a whole long run. */
+  get isOnRunClock(): boolean {
+    return this.#axis === 'long';
+  }
+
   /** Shows these animations. The subject and the time stay as they are, unless the second argument sets them. */
   show(panels: readonly AnimationPanel[], { subject = this.#subject, atMs }: Partial<PlayerPosition> = {}): void {
     this.stop();

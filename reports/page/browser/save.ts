@@ -1,3 +1,5 @@
+import { chartDataFileName, chartFileName } from '../../charts/chart.ts';
+import type { PageData } from '../../charts/data/model.ts';
 import { standaloneSvg } from '../../charts/standalone.ts';
 import { csvOf } from '../../export/csv.ts';
 import type { InteractiveChart } from './live-chart.ts';
@@ -6,7 +8,8 @@ import type { InteractiveChart } from './live-chart.ts';
 const PIXEL_RATIO = 2;
 
 /** Saves or copies a chart: its data as CSV or JSON, or its picture as SVG or PNG. */
-export async function exportChart(live: InteractiveChart, form: string, name: string): Promise<void> {
+export async function exportChart(live: InteractiveChart, form: string, page: PageData): Promise<void> {
+  const name = (form === 'csv' || form === 'json' ? chartDataFileName : chartFileName)(live.chart, page);
   const { rows, columns } = live.table();
   const csv = () => csvOf([columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))]);
   if (form === 'copy') return navigator.clipboard.writeText(csv());

@@ -1,5 +1,6 @@
-import { formatNumber } from '../../answer/format.ts';
-import type { Cell, Chart } from '../../charts/chart.ts';
+import { recordOf } from '../../../sim/collections.ts';
+import { formatNumber, formatRunClock } from '../../answer/format.ts';
+import type { Cell, Chart, ChartRow } from '../../charts/chart.ts';
 import type { PageData, ViewSelection } from '../../charts/data/model.ts';
 
 /** Tables with more rows than this slow the browser down. */
@@ -22,6 +23,14 @@ export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): Ch
     columns: columns.map(([, label]) => label),
     rows: rows.map((row) => Object.fromEntries(columns.map(([field, label]) => [label, row[field] ?? null]))),
   };
+}
+
+/** The table for a reader, with the moments of a long run on its clock. Files keep them as numbers. */
+export function withRunClock({ columns, rows }: ChartTable, { table, wholeRun }: Chart, page: PageData): ChartTable {
+  const msPerUnit = wholeRun?.axis(page)?.msPerUnit ?? 1;
+  const titles = wholeRun?.fields.flatMap((field) => table.columns[field] ?? []) ?? [];
+  const clocksOf = (row: ChartRow) => recordOf(titles, (title) => formatRunClock(Number(row[title]) * msPerUnit));
+  return { columns, rows: rows.map((row) => ({ ...row, ...clocksOf(row) })) };
 }
 
 export function fillTable(details: HTMLElement, { columns, rows }: ChartTable): void {

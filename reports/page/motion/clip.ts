@@ -1,3 +1,4 @@
+import type { Clock } from '../../answer/format.ts';
 import type { SlowRequestThreshold } from '../../compare/statistics/harm/slow-limits.ts';
 
 /**
@@ -20,6 +21,7 @@ export interface ClipSpan {
 
 /** The series and events of a run on one time axis. Series have one value for each frame, and nodes appear by id. */
 export interface AnimationClip {
+  readonly clock: Clock;
   readonly durationMs: number;
   readonly frames: number;
   readonly frameMs: number;

@@ -1,5 +1,13 @@
 import { groupBy } from '../../../sim/collections.ts';
-import { formatBytes, formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
+import {
+  type Clock,
+  formatBytes,
+  formatNumber,
+  formatPercent,
+  formatTimeOn,
+  formatWhen,
+  shorten,
+} from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, frameIndexAt, frameOverlapFilter } from './clip.ts';
 import {
@@ -40,7 +48,7 @@ export function dataPanelHtml(
   const arrows = selected === undefined ? [] : arrowsOf(clip, selected, atMs);
   return html`<p class="felt">${first && html`<span>${first}</span>`}
 ${leftBytes > 0 && html`<span>left <b>${formatBytes(leftBytes)}</b></span>`}
-<span class="ending ${data.ending.kind}">${describeEnding(data.ending, (frame + 1) * clip.frameMs)}</span></p>
+<span class="ending ${data.ending.kind}">${describeEnding(data.ending, (frame + 1) * clip.frameMs, clip.clock)}</span></p>
 ${columns.length > 0 && columnChart(columns, { ...options, arrows, label: `Data under ${shorten(variant)}` })}`;
 }
 
@@ -99,12 +107,12 @@ export function columnScaleOf(animations: readonly DataAnimation[]): ColumnScale
   return { top, ticks: values.map((value) => ({ value, label: formatBytes(value) })), limit: null };
 }
 
-function describeEnding(ending: MovesOutcome, nowMs: number): string {
+function describeEnding(ending: MovesOutcome, nowMs: number, clock: Clock): string {
   switch (ending.kind) {
     case 'done':
-      return `${ending.atMs <= nowMs ? 'done' : 'ends'} at ${formatMs(ending.atMs)}`;
+      return `${ending.atMs <= nowMs ? 'done' : 'ends'} ${formatWhen(clock, ending.atMs)}`;
     case 'cut-short':
-      return `not done by ${formatMs(ending.atMs)}`;
+      return `not done by ${formatTimeOn(clock, ending.atMs)}`;
     case 'none':
       return 'nothing moves';
     case 'unfinished':

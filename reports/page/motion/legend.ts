@@ -1,4 +1,4 @@
-import { formatMs } from '../../answer/format.ts';
+import { formatWhen } from '../../answer/format.ts';
 import { describeSlowLimits } from '../../compare/statistics/harm/limit-text.ts';
 import { BLUE_INDEX, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
@@ -67,7 +67,7 @@ function loadLegend(animations: readonly RunAnimation[]): { marks: Marks; notes:
     notes: [
       grouped !== undefined && `A tile is a ${grouped}: a column a node, figures of the busiest.`,
       windowAtMs !== null &&
-        `Measured in a short window, ${formatMs(windowAtMs)} into the run of ${animations[0]?.variant}.`,
+        `Measured in a short window ${formatWhen('run', windowAtMs)} under ${animations[0]?.variant}.`,
     ],
   };
 }

@@ -26,6 +26,7 @@ export function buildLongRunClip(
   const course = courseByFrame(run.course, axis);
   const clip: AnimationClip = {
     ...axis,
+    clock: 'run',
     clients: {
       op,
       p99Ms: roundSeries(p99Ms),

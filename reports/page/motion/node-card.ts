@@ -1,6 +1,14 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { formatCallTime } from '../../../sim/units.ts';
-import { countWithNoun, formatBytes, formatMs, formatPercent, formatShortList, shorten } from '../../answer/format.ts';
+import {
+  countWithNoun,
+  formatBytes,
+  formatMs,
+  formatPercent,
+  formatShortList,
+  formatTimeOn,
+  shorten,
+} from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, clipForMode, frameIndexAt, type PlayerPosition } from './clip.ts';
 import type { DataAnimation } from './data-animation.ts';
@@ -62,7 +70,7 @@ function dataFacts(data: DataAnimation, clip: AnimationClip, id: string, atMs: n
   const lines = [
     partners('from'),
     partners('to'),
-    isCut ? `The page holds none after ${formatMs(movesUntilMs)}.` : [],
+    isCut ? `The page holds none after ${formatTimeOn(clip.clock, movesUntilMs)}.` : [],
   ].flat();
   const list = titledList('Moves begun so far', lines.length === 0 ? ['None.'] : lines);
   return { name: column.name, facts: column.facts, list };
@@ -71,7 +79,7 @@ function dataFacts(data: DataAnimation, clip: AnimationClip, id: string, atMs: n
 function keyList(animation: RunAnimation, { id }: FrameNode, atMs: number): Html {
   const window = animation.keys.findLast(({ startMs }) => startMs <= atMs);
   if (window === undefined) return titledList('Keys', ['The record holds none of this time.']);
-  const title = `Keys, ${formatMs(window.startMs)} to ${formatMs(window.endMs)}`;
+  const title = `Keys, ${formatMs(window.startMs)} to ${formatTimeOn(animation.clock, window.endMs)}`;
   const found = window.nodes.find((node) => node.id === id);
   if (found === undefined)
     return titledList(title, [

@@ -21,6 +21,7 @@ import { linkUtilisationSeries } from '../../charts/data/link-series.ts';
 import { trafficPhaseLabel } from '../../charts/data/names.ts';
 import { findNotableBottlenecks } from '../../compare/answer.ts';
 import type { Incident } from '../../compare/statistics/harm/incident.ts';
+import { seriesClockOf } from '../../compare/statistics/long-runs.ts';
 import { type MainOperation, mainOperationOf } from '../../compare/statistics/main-operation.ts';
 import { clientSeries } from './client-series.ts';
 import { type AnimationClip, truncateMoves } from './clip.ts';
@@ -75,6 +76,7 @@ export function animationOf(
   // A long run's decisions are timed from the start of the whole run, so they do not fit the axis of its short window.
   const decisions = longRun === undefined ? log.entries.slice(0, most('decisions')) : [];
   const clip: AnimationClip = {
+    clock: seriesClockOf(record),
     durationMs: scenario.durationMs,
     frames: bins.count,
     frameMs: bins.merged * buckets.widthMs,

@@ -1,4 +1,4 @@
-import { formatBytes, formatMs, formatNumber, formatShortList, shorten } from '../../answer/format.ts';
+import { formatBytes, formatNumber, formatShortList, formatTimeOn, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import {
   ANIMATION_MODES,
@@ -92,8 +92,10 @@ export function timeDependentParts(
       [...clip.faults, ...clip.phases].filter(frameOverlapFilter(clip, atMs)).map(({ label }) => label),
     );
   const seed = panels[0]?.film.seed;
+  const [clock = 'trial'] = panels.map(({ film }) => clipForMode(film, subject).clock);
+  const time = formatTimeOn(clock, atMs);
   return {
-    moment: html`<b>${formatMs(atMs)}</b> of seed ${seed} <span>${formatShortList([...new Set(now)], 4)}</span>`,
+    moment: html`<b>${time}</b> of seed ${seed} <span>${formatShortList([...new Set(now)], 4)}</span>`,
     panels: html`${drawn}`,
     timeline: timelineSvg(panels, subject, atMs, widthPx),
   };

@@ -1,6 +1,6 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
 import { formatMs, shorten } from '../../answer/format.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
+import { CLOCK_STEPS_MS, runClockTicks } from '../../charts/data/time-axis.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, type AnimationMode, clipForMode, longestDurationMs, shouldChartOutcomes } from './clip.ts';
 import { type TimelineChart, timelineCharts } from './lanes.ts';
@@ -20,17 +20,7 @@ const TITLE_PX = 18;
 const VIEW_BOX_WIDTH = 1_000;
 const MIN_TICK_PX = 90;
 const MIN_LABEL_GAP_PX = 12;
-const TICK_STEPS_MS = [
-  20,
-  50,
-  100,
-  200,
-  500,
-  ...[1, 2, 5, 10, 20, 30].map((n) => n * SECOND_MS),
-  ...[1, 2, 5, 10, 15, 30].map((n) => n * MINUTE_MS),
-  ...[1, 2, 3, 6, 12].map((n) => n * HOUR_MS),
-  ...[1, 2, 5, 10, 20, 50, 100].map((n) => n * DAY_MS),
-];
+const TICK_STEPS_MS = [20, 50, 100, 200, 500, ...CLOCK_STEPS_MS];
 const CHARACTER_PX = 6.4;
 
 /** The time axis that all lanes share. */
@@ -66,10 +56,7 @@ export function timelineSvg(
 <line class="strike" x1="${x(startMs)}" x2="${x(startMs)}" y1="${TOP_PX}" y2="${bottom}"/>
 ${label !== '' && html`<text x="${x(labelMs)}" y="12">${label}</text>`}</g>`;
   });
-  const times = timeTicks(endMs, widthPx).map((ms) => {
-    const anchor = ms > 0.95 * endMs ? 'end' : 'middle';
-    return html`<text x="${x(ms)}" y="${bottom + 22}" text-anchor="${anchor}">${ms && formatMs(ms)}</text>`;
-  });
+  const times = (clips[0]?.clock === 'run' ? runClockLabels : timeLabels)(axis, widthPx, bottom);
   const below = panels.map((panel, side) => {
     const clip = clipForMode(panel.film, subject);
     const movesTop = TOP_PX + (isIncident ? stackPx * side + 2 : 5 * side);
@@ -135,9 +122,19 @@ function bars(kind: string, { frameMs }: AnimationClip, values: readonly number[
   );
 }
 
-function timeTicks(endMs: number, widthPx: number): number[] {
+function timeLabels({ endMs, x }: Axis, widthPx: number, bottom: number): Html[] {
   const stepMs = TICK_STEPS_MS.find((ms) => (ms / endMs) * widthPx >= MIN_TICK_PX) ?? endMs;
-  return Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, i) => i * stepMs);
+  return Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, i) => i * stepMs).map((ms) => {
+    const anchor = ms > 0.95 * endMs ? 'end' : 'middle';
+    return html`<text x="${x(ms)}" y="${bottom + 22}" text-anchor="${anchor}">${ms && formatMs(ms)}</text>`;
+  });
+}
+
+function runClockLabels({ endMs, x }: Axis, widthPx: number, bottom: number): Html[] {
+  return runClockTicks(endMs, widthPx).map(
+    ({ atMs, label }) => html`<line class="tick" x1="${x(atMs)}" x2="${x(atMs)}" y1="${bottom}" y2="${bottom + 22}"/>
+<text x="${x(atMs)}" dx="4" y="${bottom + 22}">${label}</text>`,
+  );
 }
 
 /**

@@ -10,7 +10,7 @@ import type { LastAlgorithmCalls, PlacementCall, PlanCall } from '../../experime
 import type { ClusterSpec, Family } from '../../experiment/schema/scenario-schema.ts';
 import { writeAtomically } from '../../files.ts';
 import type { ReplayedTrial } from './explain.ts';
-import { formatMoment } from './words/screen.ts';
+import { formatMoment, replayClockOf } from './words/screen.ts';
 
 /**
  * Checks, before the replay starts, that the algorithm's call can be saved as a vitest test. Returns the function that
@@ -18,7 +18,8 @@ import { formatMoment } from './words/screen.ts';
  *
  * @throws UserError
  */
-export function prepareTestSaver(root: string, written: string, { variant, seed }: ReplayedTrial, family: Family) {
+export function prepareTestSaver(root: string, written: string, trial: ReplayedTrial, family: Family) {
+  const { variant, seed } = trial;
   const file = resolve(root, written);
   const { scenario } = variant;
   if (family === 'balancer')
@@ -50,10 +51,11 @@ export function prepareTestSaver(root: string, written: string, { variant, seed 
       ? `import * as algorithm from ${toLiteral(isTyped ? path.replace(/ts$/, 'js') : path)};\n`
       : `\nconst algorithm = ${program ?? toLiteral(name)};`;
   return async (moment: LastAlgorithmCalls): Promise<void> => {
+    const clock = replayClockOf(trial, family);
     const call =
       moment[family] ??
-      refuseToSave(`the ${family} had not been asked ${formatMoment(moment.atMs)}; accepted: a later --at`);
-    const title = `${scenario.name}, variant ${variant.name}, seed ${seed}, ${formatMoment(call.atMs)}`;
+      refuseToSave(`the ${family} had not been asked ${formatMoment(moment.atMs, clock)}; accepted: a later --at`);
+    const title = `${scenario.name}, variant ${variant.name}, seed ${seed}, ${formatMoment(call.atMs, clock)}`;
     const { type, helpers, body } =
       'view' in call ? rebalancerTestSource(call, title) : placementTestSource(call, title, scenario.cluster);
     const lines = [

@@ -5,7 +5,7 @@ import {
   type ModelledLoad,
   nonZeroSpans,
 } from '../../../../sim/record/schema.ts';
-import { formatMs, formatShortList } from '../../../answer/format.ts';
+import { formatRunClock, formatRunPeriod } from '../../../answer/format.ts';
 
 /** Clients or copying count as the sole cause from this share of a device's load on. */
 const MIN_SOLE_SHARE = 0.75;
@@ -14,6 +14,7 @@ const MIN_KEY_SHARE = 0.1;
 const MIN_KEY_RATIO = 1.25;
 /** The traffic is at a peak from this multiple of its mean rate on. */
 const MIN_PEAK = 1.2;
+const MAX_PERIODS = 4;
 
 /** A disk, or a link in its busier direction, with percentages for each bucket of the run. */
 export interface ModelledDevice {
@@ -135,9 +136,15 @@ export function describeHotCause({ cause }: Pick<HotHours, 'cause'>): string {
 }
 
 export function formatHotPeriods({ periods, lastsToEnd, cause }: HotHours): string {
-  const endOf = (period: HotPeriod) =>
-    cause === 'slow-disk' && lastsToEnd && period === periods.at(-1) ? 'the end' : formatMs(period.endMs);
-  return formatShortList(periods.map((period) => `${period.startMs && formatMs(period.startMs)} to ${endOf(period)}`));
+  const texts = periods.map(({ startMs, endMs }, i) =>
+    cause === 'slow-disk' && lastsToEnd && i === periods.length - 1
+      ? `${formatRunClock(startMs)} to the end`
+      : formatRunPeriod(startMs, endMs),
+  );
+  const named = texts.slice(0, texts.length > MAX_PERIODS ? MAX_PERIODS - 1 : MAX_PERIODS);
+  const more = texts.length - named.length;
+  // Each period has a comma of its own.
+  return `${named.join('; ')}${more > 0 ? `; and in ${more} more periods` : ''}`;
 }
 
 function largestGroups<T>(items: readonly T[], keyOf: (item: T) => unknown) {

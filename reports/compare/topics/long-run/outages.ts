@@ -1,5 +1,6 @@
 import type { LongRunRecord } from '../../../../sim/record/schema.ts';
 import { countWithNoun, formatBytes, formatMs, formatNumber, formatValue, shorten } from '../../../answer/format.ts';
+import { formatRunMoment } from '../../../answer/messages/hotspot.ts';
 import type { RecordWithLongRun } from '../../statistics/long-runs.ts';
 
 type Outages = NonNullable<LongRunRecord['outages']>;
@@ -20,7 +21,7 @@ export function describeOutageTotals({ figures, longRun: { repairedBytes } }: Re
 }
 
 export function describeLowestRedundancy({
-  longRun: { outages, assumed, events, closestCall = outages?.closestCall },
+  longRun: { outages, assumed, closestCall = outages?.closestCall },
   scenario,
 }: RecordWithLongRun): string[] {
   if (closestCall === undefined) return [];
@@ -28,9 +29,7 @@ export function describeLowestRedundancy({
   const [k = 1, m] = assumed.code.split('+').map(Number);
   const left =
     m === undefined ? `${shardsLeft} of ${k} copies` : `${shardsLeft} of ${k + m} shards (a read needs ${k})`;
-  const sinceMs = atMs - (events[0]?.atMs ?? 0);
-  const first = `the first ${outages ? 'outage' : 'event'}`;
-  const when = sinceMs < 1 ? `at ${first}` : `${formatMs(sinceMs)} after ${first}`;
+  const when = formatRunMoment({ atMs });
   const some = `${formatNumber(partitions, 6)} of ${countWithNoun(scenario.partitions, 'partition')}`;
   const cause = down && `, with ${shorten(down, 120)} away`;
   const time = closestCall.isLasting ? 'and some stay so' : `for up to ${formatMs(forMs)}`;

@@ -1,5 +1,13 @@
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
-import { countWithNoun, formatBytes, formatMs, formatPercent, formatValue, shorten } from '../../../answer/format.ts';
+import {
+  countWithNoun,
+  formatBytes,
+  formatMs,
+  formatPercent,
+  formatRunClock,
+  formatValue,
+  shorten,
+} from '../../../answer/format.ts';
 import { nameEvents } from '../events/table.ts';
 import type { LongOutage } from './incident-impact.ts';
 import type { DuringEvent, Problem, ProblemFacts, SeedCount } from './ranking.ts';
@@ -32,8 +40,9 @@ export function describeFailures(count: number, isOfWrites = false): string {
   return `${formatValue(count, 'count')} ${isOfWrites ? 'write' : 'request'}${count === 1 ? ' fails' : 's fail'}`;
 }
 
+/** Says from when a state of a long run holds. */
 export function formatRunTime(atMs: number): string {
-  return atMs === 0 ? 'from the start' : `after ${formatMs(atMs)}`;
+  return `from ${atMs === 0 ? 'the start' : formatRunClock(atMs)}`;
 }
 
 export function describeLackOfRoom({ isSure, fullAtMs }: ProblemFacts['no-room']): string {

@@ -1,18 +1,19 @@
 import pc from 'picocolors';
+import type { Clock } from '../../../../reports/answer/format.ts';
 import { wrapText } from '../../../../reports/export/terminal.ts';
-import { isLongRun } from '../../../experiment/real-size.ts';
 import type { LastAlgorithmCalls } from '../../../experiment/replay/result.ts';
 import { type Family, families } from '../../../experiment/schema/scenario-schema.ts';
 import type { ReplayedTrial } from '../explain.ts';
 import { describePickInFull, summarizePick } from './pick.ts';
 import { describePlacementInFull, summarizePlacement } from './placement.ts';
 import { describePlanInFull, summarizePlan } from './plan.ts';
-import { fitToLine, formatMoment, trialHeading } from './screen.ts';
+import { fitToLine, formatMoment, replayClockOf, trialHeading } from './screen.ts';
 
 /** Describes the chosen algorithm's last call in full, and the last call of each other algorithm in one line. */
 export function describeMoment(subject: ReplayedTrial, moment: LastAlgorithmCalls): string {
   const { scenario } = subject.variant;
   const { family, balancer, placement, rebalancer } = moment;
+  const clock = replayClockOf(subject, family);
   const brief = {
     balancer: balancer && summarizePick(balancer),
     placement: placement && summarizePlacement(placement),
@@ -25,13 +26,14 @@ export function describeMoment(subject: ReplayedTrial, moment: LastAlgorithmCall
   };
   const sentence = (each: Family) => {
     const call = moment[each];
-    if (call === null) return `had not yet been asked ${formatMoment(moment.end ? moment.end.atMs : moment.atMs)}`;
+    if (call === null)
+      return `had not yet been asked ${formatMoment(moment.end ? moment.end.atMs : moment.atMs, clock)}`;
     const failure = call.failure === moment.end?.failure ? 'failed' : `failed: ${call.failure}`;
-    return `${call.algorithm}, ${formatMoment(call.atMs)}, ${call.failure === undefined ? brief[each] : failure}`;
+    return `${call.algorithm}, ${formatMoment(call.atMs, clock)}, ${call.failure === undefined ? brief[each] : failure}`;
   };
   return [
     trialHeading(subject),
-    ...caveatLines(moment, isLongRun(scenario)).map((text) => wrapText(text)),
+    ...caveatLines(moment, clock).map((text) => wrapText(text)),
     pc.bold(wrapText(`The ${family} ${sentence(family)}`)),
     ...(full[family]() ?? []),
     ...families
@@ -46,10 +48,11 @@ const LONG_RUN_CAVEATS: Readonly<Record<Family, string>> = {
   rebalancer: 'A long run keeps a plan for many rounds. Each move has its latest verdict up to --at.',
 };
 
-function caveatLines({ end, family }: LastAlgorithmCalls, isLong: boolean): string[] {
-  const ended = `The ${isLong && family === 'balancer' ? 'window' : 'trial'} ended`;
+function caveatLines({ end, family }: LastAlgorithmCalls, clock: Clock): string[] {
+  const ended = (atMs: number | null) =>
+    clock === 'window' ? `The window ended ${formatMoment(atMs)}` : `The trial ended ${formatMoment(atMs, clock)}`;
   return [
-    ...(end ? [`${ended} ${formatMoment(end.atMs)}${end.failure === null ? '.' : `: ${end.failure}`}`] : []),
-    ...(isLong ? [LONG_RUN_CAVEATS[family]] : []),
+    ...(end ? [`${ended(end.atMs)}${end.failure === null ? '.' : `: ${end.failure}`}`] : []),
+    ...(clock === 'trial' ? [] : [LONG_RUN_CAVEATS[family]]),
   ];
 }

@@ -6,7 +6,7 @@ import { isLongRun } from '../../../experiment/real-size.ts';
 import type { CriticalPathStep, PickCall, SlowestRequest } from '../../../experiment/replay/result.ts';
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import type { ReplayedTrial } from '../explain.ts';
-import { firstLinesIndented, fitToLine, formatMoment, nodeName, trialHeading } from './screen.ts';
+import { firstLinesIndented, fitToLine, formatMoment, nodeName, replayClockOf, trialHeading } from './screen.ts';
 
 const PHASES: Readonly<Record<CriticalPathStep['phase'], string>> = {
   'link-queue': 'queue of a link',
@@ -48,7 +48,7 @@ export function describeSlowestRequest(subject: ReplayedTrial, request: SlowestR
     trialHeading(subject),
     pc.bold(`The slowest of ${countWithNoun(among, 'request')}${where} took ${formatMs(latencyMs)}`),
     ...caveats.map((text) => wrapText(text)),
-    fitToLine(`${client} sent it ${formatMoment(atMs)}: ${op} ${shorten(key)}`),
+    fitToLine(`${client} sent it ${formatMoment(atMs, replayClockOf(subject, 'balancer'))}: ${op} ${shorten(key)}`),
     fittedTable(
       ['after', 'where', 'what', 'wait', 'service'],
       [

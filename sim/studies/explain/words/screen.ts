@@ -1,6 +1,7 @@
-import { formatShortList } from '../../../../reports/answer/format.ts';
+import { type Clock, formatShortList, formatWhen } from '../../../../reports/answer/format.ts';
 import { fittedTable, MAX_COLUMNS } from '../../../../reports/export/terminal.ts';
-import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
+import { isLongRun } from '../../../experiment/real-size.ts';
+import type { ClusterSpec, Family } from '../../../experiment/schema/scenario-schema.ts';
 import { formatCallTime } from '../../../units.ts';
 import type { ReplayedTrial } from '../explain.ts';
 
@@ -8,8 +9,16 @@ import type { ReplayedTrial } from '../explain.ts';
 
 const MAX_ROWS = 8;
 
-export function formatMoment(atMs: number | null): string {
-  return atMs === null ? 'before 0 s' : `at ${formatCallTime(atMs, ' ')}`;
+/** The clock of a replay. A long run asks its balancer only in a window. */
+export function replayClockOf({ variant }: ReplayedTrial, family: Family): Clock {
+  if (!isLongRun(variant.scenario)) return 'trial';
+  return family === 'balancer' ? 'window' : 'run';
+}
+
+export function formatMoment(atMs: number | null, clock: Clock = 'trial'): string {
+  if (clock === 'run') return atMs === null ? 'before the start' : formatWhen(clock, atMs);
+  if (atMs === null) return clock === 'window' ? 'before the window' : 'before 0 s';
+  return `at ${formatCallTime(atMs, ' ')}${clock === 'window' ? ' into the window' : ''}`;
 }
 
 /** Cuts text to one terminal line, and removes control characters that an algorithm or a log may have put into it. */
