@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { MODELLED_DAY } from '../testdata/modelled-day.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
 import { withUserNodeNames } from './node-names.ts';
 
@@ -19,4 +20,10 @@ it('leaves no id of a named node, but keeps a key that looks like one', () => {
 it('keeps the ids of nodes that share a name', () => {
   const identical = named(() => 'sda');
   expect(withUserNodeNames(identical)).toBe(identical);
+});
+
+it('names the disks of a long run that its window lacks', () => {
+  const disks = [{ id: 'data-3', name: 'osd.9', host: '', before: null, after: 0.5 }];
+  const { longRun } = withUserNodeNames({ ...record, nodes: [], longRun: { ...MODELLED_DAY, disks } });
+  expect(longRun?.load?.disks.map(({ id }) => id)).toEqual(['data-1', 'data-2', 'osd.9']);
 });

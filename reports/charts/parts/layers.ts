@@ -5,6 +5,7 @@ import type { LayerSpec, UnitSpec } from 'vega-lite/types_unstable/spec/index.js
 import type { TopLevelParameter } from 'vega-lite/types_unstable/spec/toplevel.js';
 import type { ChartRow } from '../chart.ts';
 import { binStart } from '../data/bins.ts';
+import { placeLabels } from '../data/event-labels.ts';
 import type { EventBand, PageData, ViewSelection } from '../data/model.ts';
 import { runClockTicks, type TimeAxis } from '../data/time-axis.ts';
 
@@ -153,10 +154,11 @@ export function eventBandLayer(page: PageData, windowed = true, labels = true): 
 /** Writes the names of faults above the plot, on several lines (lanes). The rows come from {@link placeEventLabels}. */
 export function eventLabelLayer(page: PageData, windowed = true, filter?: string, abovePx = 5): Layer {
   const source = filter === undefined ? { data: { name: 'bandLabels' } } : { transform: [{ filter }] };
+  const align = { expr: 'datum.align' };
   const y = { expr: `-${abovePx} - 13 * datum.lane` };
   return {
     ...source,
-    mark: { type: 'text', align: 'left', baseline: 'bottom', dx: 1, y, fill: 'var(--fault)', fontSize: 10.5 },
+    mark: { type: 'text', align, baseline: 'bottom', dx: 1, y, fill: 'var(--fault)', fontSize: 10.5 },
     encoding: { x: timeEncoding(page, 'x', windowed), text: nominalField('label') },
   };
 }
@@ -198,26 +200,19 @@ const MAX_LANES = 4;
  * Faults whose labels fit nowhere are only counted.
  */
 export function placeEventLabels(bands: readonly EventBand[], choice: ViewSelection): ChartRow[] {
-  const span = choice.to - choice.from;
-  const perPx = span / Math.max(1, choice.widthPx);
-  const ends: number[] = [];
-  const rows: ChartRow[] = [];
-  let hidden = 0;
-  for (const band of bands) {
-    if (band.end <= choice.from || band.start >= choice.to) continue;
-    const limit = Math.max(8, Math.floor(choice.widthPx / CHARACTER_WIDTH_PX / 1.5));
-    const label = band.label.length > limit ? `${band.label.slice(0, limit - 1)}…` : band.label;
-    const width = label.length * CHARACTER_WIDTH_PX * perPx;
-    const x = Math.max(choice.from, Math.min(Math.max(band.start, choice.from), choice.to - width));
-    const lane = [0, 1, 2, 3].find((candidate) => (ends[candidate] ?? Number.NEGATIVE_INFINITY) <= x);
-    if (lane === undefined) {
-      hidden += 1;
-      continue;
-    }
-    ends[lane] = x + width + 8 * perPx;
-    rows.push({ x, label, lane });
-  }
-  if (hidden > 0) rows.push({ x: choice.from, label: `and ${hidden} more faults in this window`, lane: MAX_LANES });
+  const { from, to, widthPx } = choice;
+  const shown = bands
+    .filter(({ start, end }) => end > from && start < to)
+    .map(({ start, label }) => ({ label, x: Math.max(start, from) }))
+    .map((band) => ({ ...band, xPx: (widthPx * (band.x - from)) / (to - from) }));
+  const labels = placeLabels(shown, { widthPx, rows: MAX_LANES, characterPx: CHARACTER_WIDTH_PX });
+  const rows = shown.flatMap(({ x }, i) => {
+    const label = labels[i];
+    return label === undefined ? [] : { x, label: label.text, lane: label.row, align: label.align };
+  });
+  const hidden = shown.length - rows.length;
+  if (hidden > 0)
+    rows.push({ x: from, label: `and ${hidden} more faults in this window`, lane: MAX_LANES, align: 'left' });
   return rows;
 }
 

@@ -83,6 +83,15 @@ describe('the animation of the data', () => {
     expect(dataAnimationOf(record, ofPuts, { frames: 10, moves: 10 })?.long?.clients.op).toBe('put');
   });
 
+  it('puts the nodes that a long run’s window lacks into their zones', async () => {
+    const record = await longRecord('heal-a-terabyte.yaml', 'random', 1);
+    const nodes = record.nodes.slice(0, 2);
+    const groupsWith = (load: typeof record.longRun.load) =>
+      new Set(dataOf({ ...record, nodes, longRun: { ...record.longRun, load } }).nodes.map(({ group }) => group));
+    expect([...groupsWith(record.longRun.load)].filter((group) => !/^zone.[a-z]$/.test(group))).toEqual([]);
+    expect(groupsWith(undefined)).toContain('zone not recorded');
+  });
+
   it('plays a long run from the fills before it to those after it, and an older one with its end only', async () => {
     const record = await longRecord('heal-a-terabyte.yaml', 'random', 1);
     const { disks, holdings: _, ...rest } = record.longRun;

@@ -102,12 +102,13 @@ function endingOf(
 
 /** Names and sorts the nodes, and groups them by the largest kind of failure domain of which there are several. */
 function placeNodes({ nodes }: OwnershipSeries, record: PartialRecord) {
-  const known = new Map(record.nodes.map((node) => [node.id, node]));
+  // The nodes of a long run's record are those of its window, which lacks the ones that join later.
+  const known = new Map([...(record.longRun?.load?.disks ?? []), ...record.nodes].map((node) => [node.id, node]));
   const disks = new Map(record.longRun?.disks.map((disk) => [disk.id, disk]));
   const placed = nodes.map((owned) => {
-    const { zone = '', rack = '', ...node } = known.get(owned.id) ?? { name: undefined, host: undefined };
+    const { zone, rack = '', ...node } = known.get(owned.id) ?? { name: undefined, host: undefined };
     const { name = owned.id, host = name } = disks.get(owned.id) ?? node;
-    return { owned, name, path: [zoneName(zone), rack, host] };
+    return { owned, name, path: [zone ? zoneName(zone) : 'zone not recorded', rack, host] };
   });
   const countAt = (level: number) => new Set(placed.map(({ path }) => path[level])).size;
   const level = [0, 1, 2].find((each) => countAt(each) > 1 && (each === 0 || countAt(each) < placed.length));

@@ -1,5 +1,6 @@
 import { formatMs, shorten } from '../../answer/format.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
+import { placeLabels } from '../../charts/data/event-labels.ts';
 import { CLOCK_STEPS_MS, runClockTicks } from '../../charts/data/time-axis.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, type AnimationMode, clipForMode, longestDurationMs, shouldChartOutcomes } from './clip.ts';
@@ -9,6 +10,10 @@ import type { RunAnimation } from './run-animation.ts';
 import { type AnimationPanel, panelColourClass } from './scene.ts';
 
 const TOP_PX = 18;
+const LABEL_ROW_PX = 13;
+const MAX_LABEL_ROWS = 3;
+/** The width of the lanes' labels at the left, which must match the style sheet. */
+const MARGIN_PX = 50;
 /** The approximate total height of the timeline's lanes, including their titles. */
 const LANES_PX = { hours: 184, load: 112, data: 216 };
 /** In an incident, the request charts are `stacks` pixels high, and the other lanes shrink by `given` pixels in all. */
@@ -45,21 +50,26 @@ export function timelineSvg(
   const lanes = timelineCharts(animations, subject);
   const isIncident = shouldChartOutcomes(clips);
   const stackPx = INCIDENT_PX.stacks / panels.length;
-  const lanesTop = TOP_PX + (isIncident ? INCIDENT_PX.stacks : 0);
+  const labelled = labelledBands(animations, subject, widthPx - MARGIN_PX);
+  const top = TOP_PX + LABEL_ROW_PX * Math.max(0, ...labelled.map(({ label }) => label?.row ?? 0));
+  const lanesTop = top + (isIncident ? INCIDENT_PX.stacks : 0);
   const lanesPx = LANES_PX[subject] - (isIncident ? INCIDENT_PX.given : 0);
   const lanePx = Math.max(MIN_LANE_PX, Math.min(MAX_LANE_PX, Math.floor(lanesPx / Math.max(1, lanes.length))));
   const bottom = lanesTop + lanes.length * lanePx;
-  const bands = labelledBands(animations, subject, widthPx).map(({ kind, startMs, endMs: untilMs, label, labelMs }) => {
+  const bands = labelled.map(({ kind, startMs, endMs: untilMs, label }) => {
     const area = html`<rect class="band" x="${x(startMs)}" width="${x(Math.min(untilMs, endMs) - startMs)}"
- y="${TOP_PX}" height="${bottom - TOP_PX}"/>`;
+ y="${top}" height="${bottom - top}"/>`;
+    const labelY = 12 + LABEL_ROW_PX * (label?.row ?? 0);
+    const [dx, anchor] = label?.align === 'right' ? [-3, 'end'] : [3, 'start'];
     return html`<g class="${kind}">${untilMs > startMs && area}
-<line class="strike" x1="${x(startMs)}" x2="${x(startMs)}" y1="${TOP_PX}" y2="${bottom}"/>
-${label !== '' && html`<text x="${x(labelMs)}" y="12">${label}</text>`}</g>`;
+<line class="strike" x1="${x(startMs)}" x2="${x(startMs)}" y1="${label ? labelY - 9 : top}" y2="${bottom}"/>
+${label && html`<text x="${x(startMs)}" dx="${dx}" y="${labelY}" text-anchor="${anchor}">${label.text}</text>`}</g>`;
   });
-  const times = (clips[0]?.clock === 'run' ? runClockLabels : timeLabels)(axis, widthPx, bottom);
+  const times =
+    clips[0]?.clock === 'run' ? runClockLabels(axis, widthPx - MARGIN_PX, bottom) : timeLabels(axis, widthPx, bottom);
   const below = panels.map((panel, side) => {
     const clip = clipForMode(panel.film, subject);
-    const movesTop = TOP_PX + (isIncident ? stackPx * side + 2 : 5 * side);
+    const movesTop = top + (isIncident ? stackPx * side + 2 : 5 * side);
     const failed = !isIncident && bars('failed', clip, clip.clients.failed, bottom + 2 + 4 * side, axis);
     return html`<g class="${panelColourClass(panel, side)}">${failed}</g>
 ${subject === 'load' && bars('moves', clip, clip.movedBytesPerS, movesTop, axis)}`;
@@ -67,9 +77,9 @@ ${subject === 'load' && bars('moves', clip, clip.movedBytesPerS, movesTop, axis)
   const titles = [...(isIncident ? ['good, slow and failed requests'] : []), ...lanes.map(({ title }) => title)];
   return html`<svg width="100%" height="${bottom + 26}" role="img"
  aria-label="Over time: ${titles.join('; ')}">${bands}${times}${below}
-${isIncident && requestOutcomeCharts(panels, { top: TOP_PX, heightPx: stackPx, endMs })}
+${isIncident && requestOutcomeCharts(panels, { top, heightPx: stackPx, endMs })}
 ${lanes.map((lane, i) => laneSvg(lane, panels, subject, { top: lanesTop + i * lanePx, heightPx: lanePx }, axis))}
-<line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${TOP_PX}" y2="${bottom}"/>
+<line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${top}" y2="${bottom}"/>
 <circle class="now" cx="${x(atMs)}" cy="${bottom}" r="5"/></svg>`;
 }
 
@@ -138,8 +148,7 @@ function runClockLabels({ endMs, x }: Axis, widthPx: number, bottom: number): Ht
 }
 
 /**
- * The faults and traffic phases of all runs, with labels. A label names its variant unless all runs share the event. A
- * label that would overlap moves right by up to its own length, or else is left out.
+ * The faults and traffic phases of all runs, with labels. A label names its variant unless all runs share the event.
  */
 function labelledBands(animations: readonly RunAnimation[], subject: AnimationMode, widthPx: number) {
   const clips = animations.map((animation) => clipForMode(animation, subject));
@@ -155,15 +164,10 @@ function labelledBands(animations: readonly RunAnimation[], subject: AnimationMo
       return (isShared && side > 0) || band.startMs >= endMs ? [] : { ...band, label: shorten(label, 44) };
     }),
   );
-  let freeMs = 0;
-  return all
-    .sort((a, b) => a.startMs - b.startMs)
-    .map((band) => {
-      const lengthMs = ((band.label.length + 3) * CHARACTER_PX * endMs) / widthPx;
-      const labelMs = Math.max(freeMs, Math.min(band.startMs, endMs - lengthMs));
-      if (freeMs > Math.max(0, Math.min(band.startMs + lengthMs, endMs - lengthMs)))
-        return { ...band, labelMs, label: '' };
-      freeMs = labelMs + lengthMs;
-      return { ...band, labelMs };
-    });
+  all.sort((a, b) => a.startMs - b.startMs);
+  const labels = placeLabels(
+    all.map(({ startMs, label }) => ({ xPx: (widthPx * startMs) / endMs, label })),
+    { widthPx, rows: MAX_LABEL_ROWS, characterPx: CHARACTER_PX },
+  );
+  return all.map((band, i) => ({ ...band, label: labels[i] }));
 }

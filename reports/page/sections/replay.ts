@@ -1,12 +1,24 @@
+import { groupBy } from '../../../sim/collections.ts';
 import type { Comparison, RunRecord } from '../../../sim/record/schema.ts';
-import { countWithNoun, formatMs, formatNumber, shorten } from '../../answer/format.ts';
+import {
+  countWithNoun,
+  formatMs,
+  formatNumber,
+  formatRunClock,
+  formatShortList,
+  formatWhen,
+  shorten,
+} from '../../answer/format.ts';
+import { recordsToPlot } from '../../charts/data/page-data.ts';
 import type { Trials } from '../../compare/statistics/trials.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
 import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textColumnHeadings } from './table.ts';
 
+type Compared = Pick<ReportContent, 'comparison' | 'all' | 'record' | 'records'>;
+
 /** The replay commands, the environment and the settings of each variant. */
-export function reproductionSection({ comparison, all: trials, record, records }: ReportContent): Html {
+export function reproductionSection({ comparison, all: trials, record, records }: Compared): Html {
   const { scenario } = record;
   const { environment } = comparison;
   const events = trials.ran().reduce((sum, run) => sum + run.events, 0);
@@ -25,9 +37,9 @@ the run diverged.</p>
 <dt>Scenario</dt><dd>${scenario.name}, digest <code>${comparison.digest}</code></dd>
 <dt>Traffic</dt><dd>${scenario.traffic}</dd>
 ${comparison.backends === undefined && store}
-<dt>Time</dt><dd>${formatMs(scenario.durationMs)} virtual, of which ${formatMs(scenario.warmupMs)} warm-up;
+<dt>Time</dt><dd>${describeLength(record)}, of which ${formatMs(scenario.warmupMs)} warm-up;
 buckets of ${formatMs(record.buckets.widthMs)}</dd>
-<dt>Faults</dt><dd>${record.faults.length === 0 ? 'none' : record.faults.map(faultLine)}</dd>
+<dt>Faults</dt><dd>${faultsByVariant(record, recordsToPlot(trials, record.seed))}</dd>
 <dt>Seeds</dt><dd>${trials.seeds.join(', ')}</dd>
 <dt>Made with</dt><dd>evenkeel ${environment.evenkeel}, Node ${environment.node}, revision ${environment.revision ?? 'unknown'};
 ${formatNumber(events, 4)} kernel events</dd>
@@ -37,10 +49,35 @@ ${formatNumber(events, 4)} kernel events</dd>
 ${fingerprintTable(comparison)}</details>`;
 }
 
-function faultLine({ line, effects }: RunRecord['faults'][number], i: number): Html {
+function describeLength({ scenario, longRun }: RunRecord): string {
+  const length = formatMs(scenario.durationMs);
+  if (longRun === undefined) return `${length} virtual`;
+  const whole = formatMs(longRun.servedMs ?? longRun.endMs);
+  return `${whole} virtual; the window ${formatWhen('run', longRun.windowAtMs)} has ${length}`;
+}
+
+/** The faults of each variant. Variants with the same faults share a list, which is the baseline's if it is one. */
+function faultsByVariant(baseline: RunRecord, records: readonly RunRecord[]): Html[] {
+  const groups = groupBy(records, (record) => JSON.stringify(faultsOf(record).map(({ line }) => line)));
+  return Array.from(groups.values(), (group) => {
+    const faults = (group.includes(baseline) ? [baseline] : group.slice(0, 1)).flatMap(faultsOf);
+    const list = faults.length === 0 ? 'none' : faults.map(faultLine);
+    const names = formatShortList(group.map(({ variant }) => shorten(variant.name)));
+    return groups.size === 1 ? html`${list}` : html`<p><b>${names}:</b><br>${list}</p>`;
+  });
+}
+
+/** The `faults` of a long run's record are only those that its window stages. */
+function faultsOf({ faults, longRun }: RunRecord): { line: string; effects?: number }[] {
+  return longRun?.events.map(({ atMs, what }) => ({ line: `${formatRunClock(atMs)}: ${what}` })) ?? faults;
+}
+
+function faultLine({ line, effects }: ReturnType<typeof faultsOf>[number], i: number): Html {
+  const text = html`${i > 0 && html`<br>`}${shorten(line, 160)}`;
+  if (effects === undefined) return text;
   const effect = effects === 0 ? 'touched nothing' : `took effect ${formatNumber(effects, 9)} ×`;
   const tone = effects === 0 ? 'bad' : 'muted';
-  return html`${i > 0 && html`<br>`}${shorten(line, 160)} <span class="${tone}">(${effect})</span>`;
+  return html`${text} <span class="${tone}">(${effect})</span>`;
 }
 
 function settingsTable(trials: Trials): Html {
