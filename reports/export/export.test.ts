@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { csvParse, csvParseRows } from 'd3-dsv';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { HOUR, MODELLED_DAY } from '../testdata/modelled-day.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
 import { csvOf } from './csv.ts';
 import { perfettoTrace } from './perfetto.ts';
@@ -44,13 +45,39 @@ describe('tables', () => {
         expect(
           json.some((row) => row['seed'] === seed),
           `${name} of seed ${seed}`,
-        ).toBe(!['course', 'fills'].includes(name));
+        ).toBe(!['course', 'fills', 'clocks'].includes(name));
     }
     const nodes = csvParse(await readFile(join(folder, 'nodes.csv'), 'utf8'));
     const served = nodes
       .filter(({ node, seed }) => node === 'data-2' && seed === '1')
       .map((row) => Number(row['requests']));
     expect(served).toEqual(first.nodes.find(({ id }) => id === 'data-2')?.series.requests);
+  });
+});
+
+describe('a long run', () => {
+  const record = { ...first, longRun: MODELLED_DAY };
+
+  it('says of every table with times which clock it uses', async () => {
+    const written = await writeTables([record], folder, 'csv');
+    const clocks = csvParse(await readFile(join(folder, 'clocks.csv'), 'utf8'));
+    // A long run has no rows in `durability` and `epochs`.
+    const timed = TABLES.filter(
+      ({ name, columns }) => /^(at|from)_ms$/m.test(columns.join('\n')) && !['durability', 'epochs'].includes(name),
+    );
+    expect(clocks.map(({ table }) => table)).toEqual(timed.map(({ name }) => name));
+    expect(clocks.find(({ table }) => table === 'nodes')).toMatchObject({
+      clock: 'window',
+      zero_at_ms: `${12 * HOUR}`,
+    });
+    expect(clocks.find(({ table }) => table === 'moves')).toMatchObject({ clock: 'run', zero_at_ms: '0' });
+    expect(written.map(({ row }) => row)).toContain('a node in a time bucket, on the window’s clock');
+  });
+
+  it('has its faults and its window on one clock in a trace', () => {
+    const hourOf = (name: string) =>
+      (perfettoTrace(record).traceEvents.find((event) => event.name === name)?.ts ?? 0) / 1_000 / HOUR;
+    expect(['measured window', 'utilisation', 'data-3 slow'].map(hourOf)).toEqual([12, 12, 18]);
   });
 });
 

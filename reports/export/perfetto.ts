@@ -18,14 +18,18 @@ const CLUSTER_PID = 1;
 
 /**
  * Converts one run to a Perfetto trace. Each node gets a track with its load counters, its states and the moves that it
- * receives. Sampled requests, hotspots, faults and reduced redundancy become spans.
+ * receives. Sampled requests, hotspots, faults and reduced redundancy become spans. A long run's trace is on the
+ * run's clock, with the window at its place.
  *
  * @see https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU (Trace Event Format)
  */
 export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; displayTimeUnit: 'ms' } {
   const pids = new Map(record.nodes.map(({ id }, i) => [id, CLUSTER_PID + 1 + i]));
   const endMs = record.scenario.durationMs;
+  const { longRun } = record;
+  const zeroMs = longRun?.windowAtMs ?? 0;
   const events: TraceEvent[] = [];
+  const timeOf = (bucket: number) => zeroMs + bucket * record.buckets.widthMs;
   let spans = 0;
   const track = (pid: number, name: string): void => {
     events.push({ ph: 'M', pid, name: 'process_name', args: { name } });
@@ -34,14 +38,16 @@ export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; d
   /** Adds a time span as a pair of asynchronous events, because spans of one category may overlap. */
   const span = (pid: number, cat: string, name: string, fromMs: number, toMs: number | null, args: object): void => {
     const id = ++spans;
-    events.push({ ph: 'b', pid, cat, id, name, ts: toMicroseconds(fromMs), args: { ...args } });
-    events.push({ ph: 'e', pid, cat, id, name, ts: toMicroseconds(Math.max(fromMs, toMs ?? endMs)) });
+    events.push({ ph: 'b', pid, cat, id, name, ts: toMicroseconds(zeroMs + fromMs), args: { ...args } });
+    events.push({ ph: 'e', pid, cat, id, name, ts: toMicroseconds(zeroMs + Math.max(fromMs, toMs ?? endMs)) });
   };
   const moment = (name: string, atMs: number, args: object): void => {
     events.push({ ph: 'i', pid: CLUSTER_PID, name, ts: toMicroseconds(atMs), s: 'p', args: { ...args } });
   };
 
   track(CLUSTER_PID, `${record.scenario.name}, ${record.variant.name}, seed ${record.seed}`);
+  if (longRun) span(CLUSTER_PID, 'window', 'measured window', 0, endMs, {});
+  for (const { atMs, what } of longRun?.events ?? []) moment(what, atMs, {});
   for (const { line, startMs, endMs: toMs, effects } of record.faults)
     span(CLUSTER_PID, 'fault', line, startMs, toMs, { effects });
   for (const { level, startMs, endMs: toMs, peakPartitions } of record.durability.spans)
@@ -51,13 +57,13 @@ export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; d
     moment(`${by}: ${chose}`, atMs, { subject, why, rejected });
   for (const { op, series } of record.operations)
     for (const quantile of ['p50Ms', 'p99Ms'] as const)
-      events.push(...counterEvents(CLUSTER_PID, `${op} ${quantile}`, series[quantile], record.buckets.widthMs));
+      events.push(...counterEvents(CLUSTER_PID, `${op} ${quantile}`, series[quantile], timeOf));
 
   for (const node of record.nodes) {
     const pid = pids.get(node.id) ?? CLUSTER_PID;
     track(pid, `${node.id} (${node.zone})`);
     for (const metric of ['utilisation', 'queueMean', 'requests', 'storedBytes'] as const)
-      events.push(...counterEvents(pid, metric, node.series[metric], record.buckets.widthMs));
+      events.push(...counterEvents(pid, metric, node.series[metric], timeOf));
     for (const { state, from, to } of nodeStateSpans([node], { count: record.buckets.count, merged: 1 }))
       span(pid, 'state', state, from * record.buckets.widthMs, to * record.buckets.widthMs, {});
   }
@@ -84,10 +90,15 @@ function toMicroseconds(ms: number): number {
 /**
  * A counter event wherever a series changes. A bucket without a sample has no event, since counters cannot show gaps.
  */
-function counterEvents(pid: number, name: string, series: readonly (number | null)[], widthMs: number): TraceEvent[] {
+function counterEvents(
+  pid: number,
+  name: string,
+  series: readonly (number | null)[],
+  timeOf: (bucket: number) => number,
+): TraceEvent[] {
   return series.flatMap((value, i) =>
     value === null || value === series[i - 1]
       ? []
-      : [{ ph: 'C', pid, name, ts: toMicroseconds(i * widthMs), args: { value } }],
+      : [{ ph: 'C', pid, name, ts: toMicroseconds(timeOf(i)), args: { value } }],
   );
 }

@@ -12,6 +12,8 @@ export interface ExportTable {
   /** A description of what one row represents, which is printed in the list of exported files. */
   readonly row: string;
   readonly columns: readonly string[];
+  /** What the table's moments count from in a long run; absent if it has none. */
+  readonly clock?: 'run' | 'window';
   /**
    * The table's rows for one record, with cells in the order of `columns`. Times are virtual ms, and sizes are bytes.
    */
@@ -47,6 +49,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'operations',
+    clock: 'window',
     row: 'an operation in a time bucket',
     columns: ['at_ms', 'op', 'requests', 'failed', 'unknown', 'p50_ms', 'p99_ms', 'max_ms'],
     rows: ({ operations, buckets }) =>
@@ -72,6 +75,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'nodes',
+    clock: 'window',
     row: 'a node in a time bucket',
     columns: [
       'at_ms',
@@ -112,6 +116,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'imbalance',
+    clock: 'window',
     row: 'a time bucket',
     columns: ['at_ms', 'peak_to_mean', 'cov', 'jain', 'gini', 'random_peak_to_mean', 'stored_peak_to_mean'],
     rows: ({ imbalance, buckets }) =>
@@ -143,6 +148,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'phases',
+    clock: 'window',
     row: 'a phase before, during or after a fault',
     columns: [
       'phase',
@@ -176,6 +182,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'faults',
+    clock: 'run',
     row: 'a fault',
     columns: ['from_ms', 'to_ms', 'kind', 'targets', 'line', 'effects'],
     rows: ({ faults, longRun }) =>
@@ -191,6 +198,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'hotspots',
+    clock: 'window',
     row: 'an episode in which a node, partition or key was hot',
     columns: ['from_ms', 'to_ms', 'subject', 'id', 'peak_factor', 'mean_factor', 'keys', 'ended', 'cause', 'harm'],
     rows: ({ hotspots }) =>
@@ -209,6 +217,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'moves',
+    clock: 'run',
     row: 'a move or repair of a partition',
     columns: [
       'from_ms',
@@ -251,6 +260,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'requests',
+    clock: 'window',
     row: 'a step of a request that was followed',
     columns: [
       'at_ms',
@@ -286,6 +296,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'decisions',
+    clock: 'run',
     row: 'a decision, or an answer to an operator',
     columns: ['at_ms', 'by', 'subject', 'chose', 'why', 'rejected'],
     rows: ({ decisions }) =>
@@ -320,6 +331,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'course',
+    clock: 'run',
     row: 'a moment of a long run',
     columns: ['at_ms', 'left_bytes', 'under_replicated'],
     rows: ({ longRun }) =>
@@ -331,6 +343,15 @@ export const TABLES: readonly ExportTable[] = [
     columns: ['node', 'name', 'host', 'before', 'after'],
     rows: ({ longRun }) =>
       longRun?.disks.map(({ id, name, host, before, after }) => [id, name, host, before, after]) ?? [],
+  },
+  {
+    name: 'clocks',
+    row: 'a table of a long run, with the clock of its times',
+    columns: ['table', 'clock', 'zero_at_ms'],
+    rows: ({ longRun }) =>
+      TABLES.flatMap(({ name, clock }) =>
+        longRun && clock ? [[name, clock, clock === 'window' ? longRun.windowAtMs : 0]] : [],
+      ),
   },
 ];
 
@@ -363,7 +384,8 @@ export async function writeTables(records: readonly RunRecord[], folder: string,
   for (const table of TABLES) {
     const file = fileOf(table);
     const omitted = records.reduce((sum, record) => sum + (table.omitted?.(record) ?? 0), 0);
-    written.push({ file, omitted, row: table.row, rows: await writeTable(table, records, file, format) });
+    const clock = table.clock && records.some(({ longRun }) => longRun) ? `, on the ${table.clock}’s clock` : '';
+    written.push({ file, omitted, row: `${table.row}${clock}`, rows: await writeTable(table, records, file, format) });
   }
   return written;
 }
