@@ -2,11 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { recordSchema } from '../../sim/record/schema.ts';
 import { buildScorecard } from '../compare/statistics/scorecard.ts';
 import { indexTrials } from '../compare/statistics/trials.ts';
+import { MEASURED_DAY } from '../testdata/modelled-day.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
 import { defaultViewSelection, type PageData } from './data/model.ts';
 import { omittedDataNotes } from './data/omitted-data-notes.ts';
 import { pageData } from './data/page-data.ts';
+import { windowsData } from './data/windows.ts';
 import { heatmap } from './heatmap.ts';
 import { latencyOverTime } from './latency-over-time.ts';
 import { bytesMovedChart } from './moves.ts';
@@ -18,6 +20,7 @@ function page(options: SyntheticOptions): PageData {
 }
 
 const typical = page({ seeds: 3, buckets: 60 });
+const withWindows = { ...typical, windows: windowsData([{ longRun: MEASURED_DAY, figures: {} }], []) };
 
 describe('synthetic records', () => {
   it('pass the schema', () => {
@@ -34,7 +37,7 @@ describe.each(CHARTS.map((chart) => ({ id: chart.id, chart })))('chart $id', ({ 
   });
 
   it('fills the table behind it', () => {
-    const rows = chart.data(typical, defaultViewSelection(typical, 900))[chart.table.from] ?? [];
+    const rows = chart.data(withWindows, defaultViewSelection(withWindows, 900))[chart.table.from] ?? [];
     const shown = rows.filter((row) => !('kind' in row) || row['kind'] === 'point');
     expect(shown.length).toBeGreaterThan(0);
     for (const field of Object.keys(chart.table.columns))

@@ -55,3 +55,11 @@ it('plays the whole run on its clock, and the window on its own', async () => {
   for (const text of ['<b>day 3, 10:00</b>', '>day 2, 12:00</text>', 'done on day 1, ']) expect(whole).toContain(text);
   expect(clusterPlayerHtml(panels, { subject: 'load', atMs: 1_000 }).text).toContain('<b>1 s into the window</b>');
 });
+
+it('writes each label of the timeline at its own line, however close the events are', () => {
+  const events = [10, 10.5, 23.9].map((hour) => ({ atMs: hour * HOUR, what: `event at ${hour}` }));
+  const panels = [{ film: animationOf({ ...calm, longRun: { ...MODELLED_DAY, events } }), role: '' }];
+  const { text } = clusterPlayerHtml(panels, { subject: 'data', atMs: 0 });
+  const marks = [...text.matchAll(/class="strike" x1="([^"]+)"[^>]*>\s*<text x="([^"]+)"/g)];
+  expect(marks.map(([, line, label]) => line === label)).toEqual([true, true, true, true]);
+});

@@ -42,3 +42,14 @@ export const MODELLED_DAY = {
     ],
   },
 } satisfies LongRunRecord;
+
+/** The same day with its measured windows. */
+export const MEASURED_DAY = {
+  ...MODELLED_DAY,
+  incidents: [{ atMs: 18 * HOUR, endMs: 20 * HOUR, events: [0], movedBytes: 0, latencies: {}, worstAvailability: 1 }],
+  windows: [
+    { atMs: 3 * HOUR, requestsPerS: 100, isCopying: true, latencies: { getP99Ms: 60, putP99Ms: 80 }, worstIn: [] },
+    { atMs: 12 * HOUR, requestsPerS: 400, isCopying: false, latencies: { getP99Ms: 240 }, worstIn: ['getP99Ms'] },
+    { atMs: 19 * HOUR, requestsPerS: 100, isCopying: false, latencies: { getP99Ms: 90, putP99Ms: 70 }, worstIn: [] },
+  ],
+} satisfies LongRunRecord;

@@ -33,14 +33,12 @@ export function wholeRunData(records: readonly Partial<Pick<RunRecord, 'longRun'
     const whose = runs.length > 1 ? ` of ${shorten(records[i]?.variant?.name ?? '', 24)}` : '';
     const hot = findHotHours(run).flatMap(({ devices }) => devices);
     const heat = heatmapsOf(run, run.load, MAX_CELLS / runs.length, time.msPerUnit);
-    const events =
-      run.events.length > MAX_EVENTS ? [] : run.events.map(({ atMs, what }) => ({ atMs, label: shorten(what, 44) }));
     return {
       heat,
       hotNodes: hot
         .filter(({ id }) => heat.all.rows.some((row) => row.id === id))
         .flatMap(({ id, periods }) => periods.map((period) => ({ id, ...inUnits(period), factor: 1 }))),
-      bands: [...events, ...windowMarks(run, whose)]
+      bands: [...eventMarks(run), ...windowMarks(run, whose)]
         .sort((a, b) => a.atMs - b.atMs)
         // A mark at either end of the axis would get no label.
         .map(({ atMs, label }) => ({
@@ -50,6 +48,10 @@ export function wholeRunData(records: readonly Partial<Pick<RunRecord, 'longRun'
     };
   });
   return { time, variants };
+}
+
+export function eventMarks({ events }: LongRunRecord) {
+  return events.length > MAX_EVENTS ? [] : events.map(({ atMs, what }) => ({ atMs, label: shorten(what, 44) }));
 }
 
 /** The moments at which requests were measured. Those after the run stand at its end. */

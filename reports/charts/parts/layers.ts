@@ -102,20 +102,18 @@ export function timeParameters(page: PageData): TopLevelParameter[] {
  * tick labels, which suits a plot that has another plot below it. A long run's axis is {@link runClockLayers}.
  */
 export function timeEncoding(page: PageData, field: string, windowed = true, labels = true): PositionDef<Field> {
-  const domain = windowed ? [{ expr: 'from' }, { expr: 'to' }] : [0, page.time.end];
-  const position = { ...quantitativeField(field), scale: { domain, nice: false, zero: false } };
-  if (page.time.clock === 'run') return { ...position, axis: null };
   return {
-    ...position,
+    ...quantitativeField(field),
+    scale: { domain: windowed ? [{ expr: 'from' }, { expr: 'to' }] : [0, page.time.end], nice: false, zero: false },
     axis: {
-      title: labels && page.time.clock === 'window' ? 'time in the window' : null,
+      title: null,
       grid: false,
       labelExpr: `datum.label + ' ${page.time.unit}'`,
       // If labels overlap, every other one is dropped, so that they stay evenly spaced.
       labelOverlap: 'parity',
       labelSeparation: 16,
       labelFlush: true,
-      ...(labels ? {} : { labels }),
+      ...(labels && page.time.clock !== 'run' ? {} : { labels: false }),
     },
   };
 }
@@ -208,7 +206,9 @@ export function placeEventLabels(bands: readonly EventBand[], choice: ViewSelect
   const labels = placeLabels(shown, { widthPx, rows: MAX_LANES, characterPx: CHARACTER_WIDTH_PX });
   const rows = shown.flatMap(({ x }, i) => {
     const label = labels[i];
-    return label === undefined ? [] : { x, label: label.text, lane: label.row, align: label.align };
+    if (label === undefined) return [];
+    // A reader looks for the event below a label's first letter, unless an arrow shows it.
+    return { x, label: `${label.text}${label.align === 'right' ? ' ↓' : ''}`, lane: label.row, align: label.align };
   });
   const hidden = shown.length - rows.length;
   if (hidden > 0)

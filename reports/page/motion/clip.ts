@@ -28,6 +28,8 @@ export interface AnimationClip {
   readonly clients: {
     readonly op: string;
     readonly p99Ms: readonly (number | null)[];
+    /** Over a whole long run, p99 is known only at its windows, and `p99Ms` is empty. */
+    readonly windows?: readonly { readonly atMs: number; readonly ms: number }[];
     /** The requests of all operations that failed or had an unknown outcome. */
     readonly failed: readonly number[];
     /** The answered requests in each frame, split into good and slow. Present only if the runs had an incident. */

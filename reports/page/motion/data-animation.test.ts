@@ -88,7 +88,7 @@ describe('the animation of the data', () => {
     const nodes = record.nodes.slice(0, 2);
     const groupsWith = (load: typeof record.longRun.load) =>
       new Set(dataOf({ ...record, nodes, longRun: { ...record.longRun, load } }).nodes.map(({ group }) => group));
-    expect([...groupsWith(record.longRun.load)].filter((group) => !/^zone.[a-z]$/.test(group))).toEqual([]);
+    expect([...groupsWith(record.longRun.load)]).toEqual(['zone all', 'zone-a', 'zone-b']);
     expect(groupsWith(undefined)).toContain('zone not recorded');
   });
 

@@ -2,14 +2,15 @@ import type { LongRunRecord, PartialRecord } from '../../../sim/record/schema.ts
 import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
-import { type AnimationClip, frameIndexAt, truncateMoves } from './clip.ts';
+import { measuredLatencies } from '../../charts/data/windows.ts';
+import { type AnimationClip, truncateMoves } from './clip.ts';
 
 /** The clip's duration as a multiple of the run's. The extra time lets the reader see the final state. */
 const OVERRUN = 1.04;
 
 /** Builds the clip that spans a whole long run. The record's ordinary time series cover only a short window of it. */
 export function buildLongRunClip(
-  { figures = {}, scenario }: PartialRecord,
+  record: PartialRecord,
   run: LongRunRecord,
   frames: number,
   maxMoves: number,
@@ -17,21 +18,21 @@ export function buildLongRunClip(
 ) {
   const durationMs = OVERRUN * Math.max(SECOND_MS, run.endMs, run.load ? (run.servedMs ?? 0) : 0);
   const axis = { durationMs, frames, frameMs: durationMs / frames };
-  const p99Ms = new Array<number | null>(frames).fill(null);
   const op = shown === 'put' ? shown : 'get';
-  const measured = { [`${op}P99BeforeMs`]: 0, [`${op}P99AfterMs`]: durationMs, [`${op}P99Ms`]: run.windowAtMs };
-  for (const [figure, atMs] of Object.entries(measured))
-    p99Ms[frameIndexAt(axis, atMs)] = figures[figure]?.value ?? null;
-  const windowMs = Math.min(run.windowAtMs, durationMs / OVERRUN);
+  const isAfterEnd = run.windowAtMs > durationMs;
+  const windowMs = isAfterEnd ? durationMs / OVERRUN : run.windowAtMs;
+  const label = `worst window${isAfterEnd ? ', after the end' : ''}`;
   const course = courseByFrame(run.course, axis);
   const clip: AnimationClip = {
     ...axis,
     clock: 'run',
     clients: {
       op,
-      p99Ms: roundSeries(p99Ms),
+      p99Ms: [],
+      // A window after the clip's end had the load of another hour.
+      windows: measuredLatencies(record, run, `${op}P99Ms`).filter(({ atMs }) => atMs <= durationMs),
       failed: [],
-      objectiveMs: scenario.slo.find(({ figure }) => figure === `${op}P99Ms`)?.max ?? null,
+      objectiveMs: record.scenario.slo.find(({ figure }) => figure === `${op}P99Ms`)?.max ?? null,
     },
     faults: run.events.map(({ atMs, what, fault }) => {
       const slow = fault?.kind === 'slow-disk' ? fault : undefined;
@@ -44,7 +45,7 @@ export function buildLongRunClip(
         nodes: slow?.targets ?? [],
       };
     }),
-    phases: run.load ? [{ startMs: windowMs, endMs: windowMs, label: 'worst window' }] : [],
+    phases: run.load ? [{ startMs: windowMs, endMs: windowMs, label }] : [],
     ...truncateMoves(run.moves ?? { entries: [], omitted: 0 }, maxMoves, durationMs),
     movedBytesPerS: roundSeries(course.map(({ movedBytes }) => (SECOND_MS * movedBytes) / axis.frameMs)),
     degraded: course.map(({ degraded }) => degraded),

@@ -110,8 +110,12 @@ function laneSvg(
         if (value === null || isAlone(i) !== wanted) return '';
         return values[i - 1] == null ? `M${at(i)},${y(value)}h0` : `L${at(i)},${y(value)}`;
       });
+    const measured = lane.dots?.[side]?.map(
+      ({ atMs, ms }) => `M${Math.round((VIEW_BOX_WIDTH * atMs) / endMs)},${y(ms)}h0`,
+    );
+    const dots = [...points(true), ...(measured ?? [])].join('');
     return html`<g class="${panelColourClass(panel, side)}"><path class="curve ${lane.kind}" d="${points(false)}"/>
-${points(true).some(Boolean) && html`<path class="dots" d="${points(true)}"/>`}</g>`;
+${dots !== '' && html`<path class="dots" d="${dots}"/>`}</g>`;
   });
   const ends = panels.map((panel, side) => {
     const ending = panel.film.data?.ending;
