@@ -92,6 +92,7 @@ describe('charts', () => {
     const calm = page({ variants: ['p2c'], seeds: 1, calm: true, buckets: 20, dataNodes: 3, durationMs: 2000 });
     expect(CHARTS.filter((chart) => !chart.drawable(calm)).map(({ id }) => id)).toEqual([
       'whole-run-heatmap',
+      'windows',
       'waterfall',
       'moves',
       'transfers',

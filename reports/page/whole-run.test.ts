@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatRunMoment } from '../answer/messages/hotspot.ts';
-import { listRunEvents } from '../charts/data/events.ts';
+import { listRunEvents, parseEventFilter } from '../charts/data/events.ts';
 import { momentOfRun } from '../compare/statistics/long-runs.ts';
 import { longRecord } from '../testdata/long-record.ts';
 import { HOUR, hours, MODELLED_DAY, modelledDisk } from '../testdata/modelled-day.ts';
@@ -62,4 +62,10 @@ it('writes each label of the timeline at its own line, however close the events 
   const { text } = clusterPlayerHtml(panels, { subject: 'data', atMs: 0 });
   const marks = [...text.matchAll(/class="strike" x1="([^"]+)"[^>]*>\s*<text x="([^"]+)"/g)];
   expect(marks.map(([, line, label]) => line === label)).toEqual([true, true, true, true]);
+});
+
+it('lists the faults of a long run, and finds them by a node that its window lacks', () => {
+  const { events } = listRunEvents({ ...calm, nodes: [], longRun: MODELLED_DAY }, 10);
+  const found = events.filter(parseEventFilter('kind:fault node:data-3'));
+  expect(found.map(({ text }) => text)).toEqual(['day 1, 18:00, data-3 slow']);
 });

@@ -45,10 +45,11 @@ export function dataPanelHtml(
     data.fillLimit === null
       ? imbalance !== null && html`imbalance <b>${formatNumber(imbalance)}</b>`
       : html`fullest disk <b class="${fill > data.fillLimit && 'bad'}">${formatPercent(fill, 3)}</b>`;
+  const ending = describeEnding(data.ending, (frame + 1) * clip.frameMs, clip.clock);
   const arrows = selected === undefined ? [] : arrowsOf(clip, selected, atMs);
   return html`<p class="felt">${first && html`<span>${first}</span>`}
 ${leftBytes > 0 && html`<span>left <b>${formatBytes(leftBytes)}</b></span>`}
-<span class="ending ${data.ending.kind}">${describeEnding(data.ending, (frame + 1) * clip.frameMs, clip.clock)}</span></p>
+<span class="ending ${data.ending.kind}">${ending}</span></p>
 ${columns.length > 0 && columnChart(columns, { ...options, arrows, label: `Data under ${shorten(variant)}` })}`;
 }
 

@@ -29,7 +29,8 @@ export function describeMoment(subject: ReplayedTrial, moment: LastAlgorithmCall
     if (call === null)
       return `had not yet been asked ${formatMoment(moment.end ? moment.end.atMs : moment.atMs, clock)}`;
     const failure = call.failure === moment.end?.failure ? 'failed' : `failed: ${call.failure}`;
-    return `${call.algorithm}, ${formatMoment(call.atMs, clock)}, ${call.failure === undefined ? brief[each] : failure}`;
+    const outcome = call.failure === undefined ? brief[each] : failure;
+    return `${call.algorithm}, ${formatMoment(call.atMs, clock)}, ${outcome}`;
   };
   return [
     trialHeading(subject),
