@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sampleStudy } from '../testdata/study.ts';
-import { studyPage, studyTable } from './study.ts';
+import { studyPage } from './study.ts';
+import { studyTable } from './study-table.ts';
 
 const bodyOf = (page: string) => page.slice(page.indexOf('<body>'));
 

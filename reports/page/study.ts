@@ -7,6 +7,7 @@ import { answerLinesHtml, sentenceHtml } from './first-screen/lines.ts';
 import { keyFiguresHtml, studyRankingTable } from './first-screen/study-figures.ts';
 import { type Html, html, rawHtml } from './html.ts';
 import { summaryJsonScript } from './index-page.ts';
+import { studyTable } from './study-table.ts';
 
 /** The two widths at which a study's picture is drawn, so that its labels stay legible on a phone. */
 const WIDTHS_PX = { desktop: 830, phone: 368 };
@@ -74,16 +75,6 @@ function sentenceList(kind: string, sentences: readonly string[]): Html {
 
 function commandBlock(title: string, lines: readonly string[]): Html {
   return html`<h2>${title}</h2><pre class="study">${lines.join('\n')}</pre>`;
-}
-
-/** A study's table. On a phone each row becomes a list of labelled cells, so that no figure is cut off. */
-export function studyTable({ head, rows }: StudyReport['table']): Html {
-  if (rows.length === 0) return html``;
-  const cell = (text: string, i: number) =>
-    i === 0 ? html`<th>${text}</th>` : html`<td data-label="${head[i]}">${text}</td>`;
-  return html`<div class="scroll" tabindex="0"><table class="study">
-<thead><tr>${head.map((text) => html`<th>${text}</th>`)}</tr></thead>
-<tbody>${rows.map((row) => html`<tr>${row.map(cell)}</tr>`)}</tbody></table></div>`;
 }
 
 export async function staticChartFigure({ title, caption, spec }: StudyChart): Promise<Html> {

@@ -15,7 +15,8 @@ import { bodyWithTitle, staticPageWithHeader } from '../../page/document/style.t
 import { axisEndLabels, dotAxis, dotPlot } from '../../page/first-screen/dots.ts';
 import { type Html, html } from '../../page/html.ts';
 import { clusterPlayerHtml } from '../../page/motion/stage.ts';
-import { staticChartFigure, studyTable } from '../../page/study.ts';
+import { staticChartFigure } from '../../page/study.ts';
+import { studyTable } from '../../page/study-table.ts';
 import { gradedStarts } from '../../traits/grade.ts';
 import { type MatrixRow, traitMatrix } from '../../traits/matrix.ts';
 import { flawList, traitsDocument } from '../../traits/page.ts';

@@ -2,7 +2,7 @@ import type { ProxyLogAnalysis } from '../../../sim/record/schema.ts';
 import { formatMs, formatPercent } from '../../answer/format.ts';
 import { backendEvents, describeEvent } from '../../compare/backends/events.ts';
 import { type Html, html } from '../html.ts';
-import { studyTable } from '../study.ts';
+import { studyTable } from '../study-table.ts';
 
 /** The section that describes the backends as they were fitted to a proxy's log. */
 export function fittedBackendsSection(log: ProxyLogAnalysis | undefined): Html | null {

@@ -15,7 +15,7 @@ import {
 } from '../../compare/statistics/long-runs.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
-import { studyTable } from '../study.ts';
+import { studyTable } from '../study-table.ts';
 
 /** The section on how each variant's long run ended, with a table of disks, on the seed that the answer describes. */
 export function longRunSection({ records, answer, drawn: { variants } }: ReportContent): Html | null {

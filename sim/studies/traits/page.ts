@@ -3,7 +3,7 @@ import { formatNumber } from '../../../reports/answer/format.ts';
 import { answerOfStudy, type StudyReport } from '../../../reports/answer/study.ts';
 import { answerLinesHtml } from '../../../reports/page/first-screen/lines.ts';
 import { type Html, html } from '../../../reports/page/html.ts';
-import { studyTable } from '../../../reports/page/study.ts';
+import { studyTable } from '../../../reports/page/study-table.ts';
 import { formatTraitValue } from '../../../reports/traits/format.ts';
 import { traitMatrix } from '../../../reports/traits/matrix.ts';
 import { type Flaw, flawList, traitsDocument } from '../../../reports/traits/page.ts';

@@ -82,7 +82,7 @@ export function longestRowOf(rows: readonly EventRow[]): EventRow | undefined {
 
 /** Keeps the worst row, the longest, that with the fullest disk, and then those that moved most, in order of time. */
 export function chooseRows(rows: readonly EventRow[], count: number): EventRow[] {
-  const [fullest] = rows.toSorted((a, b) => (b.fill?.peak ?? 0) - (a.fill?.peak ?? 0));
+  const [fullest] = rows.filter(({ fill }) => fill).sort((a, b) => (b.fill?.peak ?? 0) - (a.fill?.peak ?? 0));
   const byBytes = rows.toSorted((a, b) => b.movedBytes - a.movedBytes);
   const ranked = new Set([worstRowOf(rows), longestRowOf(rows), fullest, ...byBytes]);
   const chosen = [...ranked].filter(Boolean).slice(0, count);
