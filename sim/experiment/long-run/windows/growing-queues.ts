@@ -36,3 +36,12 @@ export function saturatedAtEnd({ resources = [], buckets, scenario }: RunRecord)
   const from = Math.floor((2 * to) / 3);
   return resources.filter((resource) => meanUtilisationOver(resource, { from, to }) >= SATURATED_UTILISATION);
 }
+
+/** Whether reads time out and are sent again while most disks are saturated. Such retries feed the overload. */
+export function doRetriesMeetFullDisks(record: RunRecord, timeoutMs: number, servingDisks: number): boolean {
+  const dataNodes = record.nodes.filter(({ role }) => role === 'data').map(({ id }) => id);
+  const full = saturatedAtEnd(record).filter(
+    ({ resource, nodes }) => resource === 'disk' && nodes.some((id) => dataNodes.includes(id)),
+  );
+  return (record.figures['getP99Ms']?.value ?? 0) >= timeoutMs && full.length > servingDisks / 2;
+}

@@ -4,13 +4,11 @@ import type { TrialScenario } from '../../schema/scenario-schema.ts';
 import { hasClientCache } from '../../workload/fill.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { hasRareEvents } from './rare-events.ts';
-import { shareOfLoad } from './thin-windows.ts';
+import { MIN_TAIL_REQUESTS, shareOfLoad } from './thin-windows.ts';
 import type { TrafficWindowResult } from './window.ts';
 
 /** This module decides whether a short window can stand for a full one. */
 
-/** A percentile that the scenario asks for needs this many requests that are slower. */
-const MIN_TAIL_REQUESTS = 50;
 /** A short window may have to be played again in full, so it must save some time. */
 const MAX_SHORT_SHARE = 0.7;
 

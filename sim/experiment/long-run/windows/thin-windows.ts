@@ -11,13 +11,18 @@ import type { RepeatedRequests } from './repeated-requests.ts';
 
 type Figures = RunRecord['figures'];
 
+/** A percentile that the scenario asks for needs this many requests that are slower. */
+export const MIN_TAIL_REQUESTS = 50;
+/** With only a few slower requests, two windows on one moment differ by up to this factor. */
+const MAX_CHANCE_RATIO = 1.5;
 /** Idle time costs too, so thin traffic is repeated only this often. */
 const MAX_PASSES = 10;
 /** The number of requests varies from pass to pass. */
 const RESERVE = 1.3;
 
 /**
- * Fills in the percentiles that the scenario asks for and the window lacks, by playing its traffic several times.
+ * Plays a window's traffic several times if it is too thin for a percentile that the scenario asks for. A percentile
+ * only rises by that, so the seconds before the latency limit acts still count.
  *
  * @param repeat - Plays the same moment for so many passes.
  */
@@ -28,22 +33,45 @@ export function lengthenedFigures(
   repeat: (passes: number) => RepeatedRequests,
 ): Figures {
   const { figures } = record;
-  const affordable = Math.min(MAX_PASSES, WINDOW_REQUESTS.full / plan.expectedRequests);
+  const affordable = Math.floor(Math.min(MAX_PASSES, WINDOW_REQUESTS.full / plan.expectedRequests));
   const needs = [...Object.keys(slo), ...answeredBy].flatMap((name) => {
-    const quantile = wholeRunQuantileLevelOf(name);
-    if (quantile === undefined || figures[name]?.value !== null) return [];
-    const passes = Math.max(2, Math.ceil((RESERVE * samplesNeededFor(quantile)) / samplesOf(name, record, plan)));
-    return passes <= affordable ? passes : [];
+    const passes = passesNeededFor(
+      name,
+      slo[name]?.max ?? Infinity,
+      samplesOf(name, record, plan),
+      affordable,
+      figures,
+    );
+    return passes > 1 ? { name, passes } : [];
   });
   if (needs.length === 0) return figures;
-  const repeated = repeat(Math.max(...needs));
-  return mapValues(figures, (figure, name) => {
+  const repeated = repeat(Math.max(...needs.map(({ passes }) => passes)));
+  const lengthened = mapValues(figures, (figure, name) => {
     const quantile = wholeRunQuantileLevelOf(name);
     const latencies = repeated.latenciesFor(name);
-    if (figure.value !== null || quantile === undefined || latencies.count < samplesNeededFor(quantile)) return figure;
+    const isThin = figure.value === null || needs.some((need) => need.name === name);
+    if (!isThin || quantile === undefined || latencies.count < samplesNeededFor(quantile)) return figure;
     const { why: _, ...about } = figure;
-    return { ...about, ...exact(Math.max(latencies.quantileMs(quantile) ?? 0, lowerBoundOf(name, figures) ?? 0)) };
+    return { ...about, ...exact(Math.max(latencies.quantileMs(quantile) ?? 0, figure.value ?? 0)) };
   });
+  return mapValues(lengthened, (figure, name) =>
+    figure.value === null
+      ? figure
+      : { ...figure, value: Math.max(figure.value, lowerBoundOf(name, lengthened) ?? -Infinity) },
+  );
+}
+
+/** A percentile needs more passes if it has no value, or if chance may be why it meets its limit. */
+function passesNeededFor(name: string, limit: number, samples: number, affordable: number, figures: Figures): number {
+  const quantile = wholeRunQuantileLevelOf(name);
+  const value = figures[name]?.value;
+  if (quantile === undefined || value === undefined) return 1;
+  if (value === null) {
+    const passes = Math.max(2, Math.ceil((RESERVE * samplesNeededFor(quantile)) / samples));
+    return passes <= affordable ? passes : 1;
+  }
+  const isNarrow = value <= limit && value * MAX_CHANCE_RATIO > limit;
+  return isNarrow ? Math.min(affordable, Math.ceil((MIN_TAIL_REQUESTS * samplesNeededFor(quantile)) / samples)) : 1;
 }
 
 /** A percentile is no lower than any commoner one of the same requests; undefined if the window has none of those. */

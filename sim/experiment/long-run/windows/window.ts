@@ -12,6 +12,7 @@ import { DEFAULT_CLIENT_P99_LIMIT_MS } from '../../../store/metadata/config.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';
 import { SECOND_MS } from '../../../units.ts';
 import { Cluster } from '../../cluster/cluster.ts';
+import { attemptTimeoutMsOf } from '../../cluster/settings.ts';
 import { type ClusterInterceptors, instrumentedClusterSpec } from '../../cluster/tap.ts';
 import { timeForEnoughRequests } from '../../demand/window-length.ts';
 import { toFaultSpecs } from '../../faults/faults.ts';
@@ -28,7 +29,7 @@ import { choosePreloadMethod, preloadObjects } from '../../workload/fill.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { metadataSettingsOf } from '../start/settings.ts';
 import { fillerObjects } from './filler.ts';
-import { LatencyTrend, saturatedAtEnd } from './growing-queues.ts';
+import { doRetriesMeetFullDisks, LatencyTrend, saturatedAtEnd } from './growing-queues.ts';
 import { hasRareEvents } from './rare-events.ts';
 import { RepeatedRequests } from './repeated-requests.ts';
 import { requestedObjects } from './requested-objects.ts';
@@ -65,7 +66,7 @@ export interface TrafficWindowResult {
   readonly copiedBytesPerS: number;
   /** The highest p99 that the latency limit was told of, as a share of that limit; undefined if it was told none. */
   readonly shareOfLimit: number | undefined;
-  /** Whether requests still took longer and longer when it ended, so that a longer window would be worse. */
+  /** Whether a longer window would be worse: requests still took longer and longer, or retries met full disks. */
   readonly areQueuesGrowing: boolean;
   /** Whether it was too short to rule that out. */
   readonly mayQueuesGrow: boolean;
@@ -213,7 +214,7 @@ class WindowRun {
   }
 
   playTraffic(originMs: number): TrafficWindowResult {
-    const { duration } = this.#trial.variant.scenario;
+    const { duration, cluster: spec } = this.#trial.variant.scenario;
     const kernel = this.#kernel;
     const cluster = this.#cluster;
     const observation = this.#observation;
@@ -237,14 +238,16 @@ class WindowRun {
     const record = this.#finishRecord(driver, faults);
     const saturated = saturatedAtEnd(record);
     const copying = new Set(this.#snapshot.transfers.flatMap(({ to, senders = [] }) => [to, ...senders]));
+    const serving = new Set(this.#snapshot.owners.flat().filter((id) => !this.#snapshot.down.includes(id)));
+    const isFed = doRetriesMeetFullDisks(record, attemptTimeoutMsOf(spec), serving.size);
     return {
       record,
       isThrottled: this.#isThrottled,
       copiedBytesPerS,
       shareOfLimit: this.#shareOfLimit(),
-      areQueuesGrowing: trend.isRising && saturated.length > 0,
+      areQueuesGrowing: isFed || (trend.isRising && saturated.length > 0),
       // Copying saturates its devices too, but keeps their queues short.
-      mayQueuesGrow: saturated.some(({ nodes }) => trend.mayBeRising || !nodes.some((id) => copying.has(id))),
+      mayQueuesGrow: isFed || saturated.some(({ nodes }) => trend.mayBeRising || !nodes.some((id) => copying.has(id))),
     };
   }
 
