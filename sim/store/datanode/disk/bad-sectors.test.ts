@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { breakSector } from '../testdata/bad-sectors.ts';
 import { Rig } from '../testdata/data-node-rig.ts';
+import { Rot } from '../testdata/disk-overlays.ts';
 import { deleteRequest, isBlock, testBlock } from '../testdata/test-block.ts';
 import { segmentFile } from './segment.ts';
 
@@ -79,6 +80,32 @@ describe('a retained segment', () => {
     expect(unserved(rig, 20)).toEqual([1, 5]);
   });
 
+  it('gives back a good copy in place of the corrupt one that it had replaced', () => {
+    const rig = filled(20);
+    const rot = new Rot(block(0).ref.id, 100);
+    const { overlays } = rig.node().disk;
+    overlays.add({ apply: (operation) => operation.fileName === FIRST && rot.apply(operation) });
+    expect(unserved(rig, 20)).toEqual([0]);
+    rig.add(block(0));
+    const heal = breakSector(rig.node(), segmentFile(2), 1_024);
+    rig.restart();
+    expect(unserved(rig, 20)).toEqual([0]);
+    heal();
+    rig.run(2_000);
+    expect(unserved(rig, 20)).toEqual([]);
+  });
+
+  it('keeps the copy that was repaired meanwhile', () => {
+    const rig = filled(20);
+    const heal = breakSector(rig.node(), FIRST, 0);
+    rig.restart();
+    rig.add(block(0));
+    heal();
+    rig.run(2_000);
+    breakSector(rig.node(), FIRST, 0);
+    expect(unserved(rig, 2)).toEqual([1]);
+  });
+
   it('gives back a block that was added again, although compaction has moved its old tombstone behind it', () => {
     const rig = filled(16);
     const second = upTo(32).slice(16);
@@ -109,5 +136,17 @@ describe('compaction', () => {
     remove(rig, upTo(9));
     heal();
     expect(unserved(rig, 20)).toEqual(upTo(9));
+  });
+
+  it('leaves such a segment alone until its sector reads again, and then frees it', () => {
+    const rig = filled(20);
+    const heal = breakSector(rig.node(), FIRST, 4_000);
+    remove(rig, upTo(9));
+    const before = rig.diskBytes();
+    rig.run(30_000);
+    expect([firstBytes(rig), rig.diskBytes()]).toEqual([4_096, before]);
+    heal();
+    rig.run(2_000);
+    expect([firstBytes(rig), unserved(rig, 20)]).toEqual([undefined, upTo(9)]);
   });
 });

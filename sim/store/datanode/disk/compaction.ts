@@ -85,6 +85,7 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
 
   onEnd(_readableBytes: number, badSectors: readonly number[]): void {
     this.#reportStep();
+    this.#segment.badSectors = badSectors;
     if (badSectors.length > 0) this.#keepIfNeeded();
     else if (this.#segment.liveBytes > this.#tombstoneBytes) this.#reportUnmet();
     this.#state = 'syncing';

@@ -34,6 +34,8 @@ const RELIEVE = 2;
  * runs out of space half-way, and always frees space on a disk full of dead data.
  */
 export class Compactor implements TimerHandler {
+  /** Called when bad sectors have kept a segment from being removed. */
+  onBadSectors: (() => void) | undefined;
   readonly #log: BlockLog;
   readonly #health: DiskHealth;
   readonly #pace: UpkeepPace;
@@ -82,6 +84,7 @@ export class Compactor implements TimerHandler {
   /** Rewrites a sealed segment, whatever its live share. */
   rewrite(segment: Segment): void {
     this.#reclaimed.add(segment);
+    this.#skipped.delete(segment);
     this.onSegmentShrunk(segment);
   }
 
@@ -94,6 +97,7 @@ export class Compactor implements TimerHandler {
     } else {
       segment.state = 'sealed';
       this.#skipped.set(segment, segment.liveBytes);
+      if (segment.badSectors.length > 0) this.onBadSectors?.();
     }
     if (outcome === 'failed' && this.#timer === 0) this.#timer = this.#log.host.timers.after(RETRY_MS, this, RETRY);
     this.#next();

@@ -8,13 +8,15 @@ import { deletesIn } from './tombstone-ledger.ts';
 import type { UpkeepPace } from './upkeep-pace.ts';
 
 /**
- * Tries the bad sectors of retained segments in turn. If one reads again, the blocks that it hid return to the index.
- * Metadata learns of them from the next digests.
+ * Tries the known bad sectors in turn. If one of a retained segment reads again, the blocks that it hid return to the
+ * index, and metadata learns of them from the next digests. If it has stopped a compaction, that is done again.
  */
 export class SectorRetry implements TimerHandler {
   readonly #log: BlockLog;
   readonly #pace: UpkeepPace;
   #tries = 0;
+  /** A try is scheduled or under way. */
+  #isBusy = false;
 
   constructor(log: BlockLog, pace: UpkeepPace) {
     this.#log = log;
@@ -23,28 +25,45 @@ export class SectorRetry implements TimerHandler {
 
   /** Tries are rare, since a failing read may hold up the disk for seconds. */
   schedule(): void {
-    if (this.#sectors().length > 0) this.#log.host.timers.after(this.#log.config.unreadableMs, this, 0);
+    if (this.#isBusy || this.#sectors().length === 0) return;
+    this.#isBusy = true;
+    this.#log.host.timers.after(this.#log.config.unreadableMs, this, 0);
   }
 
   onTimer(): void {
     const sectors = this.#sectors();
     const sector = sectors[this.#tries++ % sectors.length];
-    if (sector === undefined) return;
+    if (sector === undefined) return this.#endTry();
     const { segment, offset } = sector;
     const onDisk = (_tag: number, result: DiskResult) => {
-      if (result.ok) new Rescan(this.#log, segment, this.#pace, () => this.schedule()).scan(segment);
-      else this.schedule();
+      if (result.ok) this.#onReadable(segment);
+      else this.#endTry();
     };
     const lengthBytes = Math.min(SECTOR_BYTES, segment.lengthBytes - offset);
     this.#log.host.disk.read(segment.file, offset, lengthBytes, lengthBytes, { onDisk }, 0);
   }
 
+  #onReadable(segment: Segment): void {
+    if (segment.state === 'retained')
+      return new Rescan(this.#log, segment, this.#pace, () => this.#endTry()).scan(segment);
+    if (segment.state === 'sealed') {
+      segment.badSectors = [];
+      this.#log.compactor?.rewrite(segment);
+    }
+    this.#endTry();
+  }
+
+  #endTry(): void {
+    this.#isBusy = false;
+    this.schedule();
+  }
+
   #sectors(): { readonly segment: Segment; readonly offset: number }[] {
-    return this.#log.retained.flatMap((segment) => segment.badSectors.map((offset) => ({ segment, offset })));
+    return this.#log.segments.flatMap((segment) => segment.badSectors.map((offset) => ({ segment, offset })));
   }
 }
 
-/** Finds the blocks of a segment that the index lacks. It reads on to the end of the log, for their tombstones. */
+/** Finds the records of a segment that the index lacks. It reads on to the end of the log, for their tombstones. */
 class Rescan implements SegmentVisitor {
   readonly #log: BlockLog;
   readonly #segment: Segment;
@@ -69,7 +88,8 @@ class Rescan implements SegmentVisitor {
 
   onRecord(header: RecordHeader, offset: number): void {
     if (header.type === BLOCK) {
-      if (this.#scanned === this.#segment && this.#isUnknown(header)) this.#found.set(header.id, { header, offset });
+      const isFound = this.#scanned === this.#segment && this.#isNewest(header, offset);
+      if (isFound) this.#found.set(header.id, { header, offset });
     } else if (deletesIn(header, this.#segment)) this.#found.delete(header.id);
   }
 
@@ -82,7 +102,7 @@ class Rescan implements SegmentVisitor {
     const next = this.#log.segments.find(({ number, lengthBytes }) => number > this.#scanned.number && lengthBytes > 0);
     if (next !== undefined && this.#found.size > 0) return this.scan(next);
     for (const { header, offset } of this.#found.values()) {
-      if (this.#isUnknown(header)) this.#log.replayBlock(header, segment, offset);
+      if (this.#isNewest(header, offset)) this.#log.replayBlock(header, segment, offset);
     }
     segment.badSectors = this.#stillBad;
     this.#onEnded();
@@ -92,7 +112,10 @@ class Rescan implements SegmentVisitor {
     this.#onEnded();
   }
 
-  #isUnknown({ partition, id }: RecordHeader): boolean {
-    return this.#log.index.get(partition, id) === undefined;
+  /** The last record of an id counts, as at a start: the index may have the corrupt copy that this one replaced. */
+  #isNewest({ partition, id }: RecordHeader, offset: number): boolean {
+    const known = this.#log.index.get(partition, id);
+    if (known === undefined) return true;
+    return known.segment === this.#segment ? known.offset < offset : known.segment.number < this.#segment.number;
   }
 }

@@ -19,7 +19,7 @@ export class Segment {
    * until metadata releases it.
    */
   state: 'active' | 'sealed' | 'retained' | 'compacting' = 'active';
-  /** The offsets of those sectors, as far as they have not been read since. */
+  /** The offsets of the bad sectors that the start or a compaction met, as far as they have not been read since. */
   badSectors: readonly number[] = [];
   #openAppends = 0;
   /** Where the last append ended that found space. */
