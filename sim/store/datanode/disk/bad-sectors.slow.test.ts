@@ -115,6 +115,11 @@ describe('an only copy that a bad sector hides', () => {
     return { store, heal };
   }
 
+  function nodeStatus(store: ModelledStore) {
+    const reply = store.ask({ kind: 'admin.status' });
+    return reply?.kind === 'admin.state' ? reply.nodes.find(({ node }) => node === NODE) : undefined;
+  }
+
   it('returns after its partition has moved away', () => {
     const { store, heal } = hide();
     expect(store.ask({ kind: 'admin.weight', node: NODE, weight: 0.001, epoch: 'any' })?.kind).toBe('admin.done');
@@ -123,6 +128,38 @@ describe('an only copy that a bad sector hides', () => {
     heal();
     store.run(SETTLE_MS);
     store.verify();
+  });
+
+  it.each(['runs', 'restarts'])('is not dropped with its moved partition if it returns while the store %s', (state) => {
+    const { store, heal } = hide();
+    store.ask({ kind: 'admin.drain', node: NODE, epoch: 'any' });
+    store.run(9_000);
+    expect(nodeStatus(store)?.next).toContain('lost blocks');
+    const stopped = state === 'restarts' ? ['metadata-1', NODE] : [];
+    for (const id of stopped) store.world.crash(id, { mode: 'machine' });
+    heal();
+    for (const id of stopped) {
+      store.world.start(id);
+      store.run(3_000);
+    }
+    store.run(SETTLE_MS);
+    store.verify();
+    expect(nodeStatus(store)?.membership).toBe('left');
+  });
+
+  it.each(['deleted', 'given up with the disk'])('holds up a drain until it is %s', (wayOut) => {
+    const { store } = hide();
+    store.ask({ kind: 'admin.drain', node: NODE, epoch: 'any' });
+    store.run(SETTLE_MS);
+    expect(nodeStatus(store)?.membership).toBe('draining');
+    if (wayOut === 'deleted') store.write(PUTS.map(([key]) => [key, null]));
+    else {
+      store.world.crash(NODE, { mode: 'process' });
+      store.world.wipeDisk(NODE);
+      store.world.start(NODE);
+    }
+    store.run(SETTLE_MS);
+    expect(store.eventsOf('node-state')).toContainEqual(expect.objectContaining({ node: NODE, membership: 'left' }));
   });
 
   it('keeps its segment until the object is deleted', () => {

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../host.ts';
 import type { Heartbeat } from '../../messages/node.ts';
+import type { PartitionCopy } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { DigestWatch } from './digest-watch.ts';
 import type { Leader } from './leader.ts';
@@ -19,6 +20,7 @@ interface Review {
 export class Retention {
   readonly #leader: Leader;
   readonly #watch: DigestWatch;
+  /** Of the nodes whose last heartbeat reported retained segments. */
   readonly #reviews = new Map<NodeId, Review>();
 
   constructor(leader: Leader, watch: DigestWatch) {
@@ -28,7 +30,10 @@ export class Retention {
 
   /** Called after the heartbeat's digests were compared. */
   mayRelease({ id, incarnation, retainsSegments }: Heartbeat): boolean {
-    if (!retainsSegments) return false;
+    if (!retainsSegments) {
+      this.#reviews.delete(id);
+      return false;
+    }
     const { state, clock, settings } = this.#leader;
     let review = this.#reviews.get(id);
     if (review?.incarnation !== incarnation) {
@@ -39,6 +44,16 @@ export class Retention {
     if (clock.nowMs() < review.fromMs) return false;
     review.partitions = review.partitions.filter((number) => !this.#isSafe(id, state.partition(number)));
     return review.partitions.length === 0;
+  }
+
+  /**
+   * Whether a former owner may have a lost block: behind a bad sector, or back in its index without an inventory yet.
+   * Dropping its copy would then delete the last one.
+   */
+  mayHaveLostBlock({ node, partition: number }: PartitionCopy): boolean {
+    const partition = this.#leader.state.partition(number);
+    if (partition === undefined || partition.lost.size === 0) return false;
+    return this.#reviews.has(node) || !this.#watch.agrees(node, partition);
   }
 
   #isSafe(node: NodeId, partition: Partition | undefined): boolean {
