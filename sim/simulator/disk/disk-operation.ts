@@ -51,6 +51,8 @@ export class DiskOperation implements EventHandler {
   transferMs: number;
   /** How many times longer the operation takes than on a healthy disk. */
   slowdown = 1;
+  /** The part of `accessMs` that is only a wait, as for the end of a stall. A slow disk does not stretch it. */
+  heldMs = 0;
   result: DiskResult;
   /** For a sync: the prefix that it makes durable. */
   syncedBytes = 0;
@@ -83,6 +85,11 @@ export class DiskOperation implements EventHandler {
     this.result = result;
     this.#handler = handler;
     this.#tag = tag;
+  }
+
+  hold(ms: number): void {
+    this.accessMs += ms;
+    this.heldMs += ms;
   }
 
   onEvent(op: number): void {

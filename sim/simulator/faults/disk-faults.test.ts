@@ -249,8 +249,10 @@ describe('faults of disks', () => {
 
 describe('disk stalls and limits', () => {
   /** Reads of one byte, one after the other: how long each took, in ms, from 100 ms on. */
-  const readTimes = (fault: FaultSpec, lengthBytes = 1) => {
-    const { kernel, host, effects } = stage({ ...fault, target: 'data-1', atMs: 100 });
+  const readTimes = (faults: FaultSpec | FaultSpec[], lengthBytes = 1) => {
+    const { kernel, host, effects } = stage(
+      [faults].flat().map((fault) => ({ ...fault, target: 'data-1', atMs: 100 })),
+    );
     new DiskScript(host()).write('a', new Array<number>(lengthBytes).fill(1));
     kernel.run(101);
     const times: number[] = [];
@@ -283,6 +285,18 @@ describe('disk stalls and limits', () => {
     const { times } = readTimes({ kind: 'disk-stalls', atMs: 0, durationMs: 100, everyMs: 1, stallMs: 10_000 });
     expect(times.at(-1)).toBeGreaterThan(50);
     expect(times.at(-1)).toBeLessThan(101);
+  });
+
+  it.each([
+    { kind: 'disk-stalls', atMs: 0, durationMs: 20, everyMs: 0.01, stallMs: 10_000 },
+    { kind: 'iops-limit', atMs: 0, iops: 50 },
+  ])('$kind: a slow disk does not multiply the wait, whichever began first', (holding) => {
+    const slow = { kind: 'slow-disk', atMs: 0, factor: 10 };
+    const longest = (faults: FaultSpec[]) => readTimes(faults).times.at(-1);
+    for (const ms of [longest([holding, slow]), longest([slow, holding])]) {
+      expect(ms).toBeGreaterThan(15);
+      expect(ms).toBeLessThan(25);
+    }
   });
 
   it('iops-limit: caps operations per second', () => {

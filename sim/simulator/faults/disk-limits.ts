@@ -67,7 +67,7 @@ class SpacedOperations implements DiskOverlay {
     const startMs = Math.max(nowMs, this.#nextMs);
     this.#nextMs = Math.min(startMs + this.#spacingMs, this.#latestMs);
     if (startMs === nowMs) return;
-    operation.accessMs += startMs - nowMs;
+    operation.hold(startMs - nowMs);
     this.touched++;
   }
 }

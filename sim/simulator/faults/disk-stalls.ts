@@ -57,7 +57,7 @@ class Stalls implements DiskOverlay {
       this.#toMs = this.#fromMs + this.#random.exponential(this.#stallMs);
     }
     if (nowMs < this.#fromMs) return;
-    operation.accessMs += Math.min(this.#toMs, this.#endMs) - nowMs;
+    operation.hold(Math.min(this.#toMs, this.#endMs) - nowMs);
     this.touched++;
   }
 }

@@ -37,10 +37,11 @@ class SlowDisk implements DiskOverlay {
 
   apply(operation: DiskOperation): void {
     this.touched++;
-    const factor = this.#slowdown((operation.accessMs + operation.transferMs) / operation.slowdown);
+    const workMs = operation.accessMs - operation.heldMs;
+    const factor = this.#slowdown((workMs + operation.transferMs) / operation.slowdown);
     if (operation.slowdown >= factor) return;
     const more = factor / operation.slowdown;
-    operation.accessMs *= more;
+    operation.accessMs = workMs * more + operation.heldMs;
     operation.transferMs *= more;
     operation.slowdown = factor;
   }
