@@ -8,6 +8,7 @@ it.each([
   [{ kind: 'partition', target: 'client-1', other: 'role:gateway' }, 'held'],
   [{ kind: 'one-way-partition', target: 'role:metadata', other: 'client-1' }, 'held'],
   [{ kind: 'flap', target: 'client-1', downMs: 4_000, upMs: 500 }, 'held'],
+  [{ kind: 'pause', target: 'client-1' }, 'held'],
   [{ kind: 'isolate', target: 'role:client' }, 'not-judged'],
   [{ kind: 'partition', target: 'role:client', other: 'role:metadata' }, 'not-judged'],
   [{ kind: 'crash', target: 'role:client' }, 'not-judged'],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { breakSector } from '../testdata/bad-sectors.ts';
 import { Rig } from '../testdata/data-node-rig.ts';
-import { Rot } from '../testdata/disk-overlays.ts';
+import { ReadCounter, Rot } from '../testdata/disk-overlays.ts';
 import { deleteRequest, isBlock, testBlock } from '../testdata/test-block.ts';
 import { segmentFile } from './segment.ts';
 
@@ -41,6 +41,16 @@ describe('a start', () => {
     heal();
     rig.restart();
     expect(unserved(rig, count + 3)).toEqual([]);
+  });
+
+  it('retries only the first part of a large sector, since each failing read may take seconds', () => {
+    const rig = filled(16);
+    const counter = new ReadCounter();
+    rig.node().disk.overlays.add(counter);
+    breakSector(rig.node(), FIRST, 0, 4_096);
+    rig.restart();
+    // Halving eight parts takes 15 reads, and the first part gets 7 more tries.
+    expect(counter.reads).toBe(22);
   });
 
   it('fails if the identity cannot be read', () => {
@@ -136,6 +146,18 @@ describe('compaction', () => {
     remove(rig, upTo(9));
     heal();
     expect(unserved(rig, 20)).toEqual(upTo(9));
+  });
+
+  it('keeps a tombstone on a bad sector while the deleted block is still in the log', () => {
+    const rig = filled(16);
+    const second = upTo(32).slice(16);
+    remove(rig, [0]);
+    for (const n of [...second, 32]) rig.add(block(n));
+    const heal = breakSector(rig.node(), segmentFile(2), 0);
+    remove(rig, second);
+    heal();
+    rig.restart();
+    expect(unserved(rig, 16)).toEqual([0]);
   });
 
   it('leaves such a segment alone until its sector reads again, and then frees it', () => {
