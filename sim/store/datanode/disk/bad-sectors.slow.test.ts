@@ -133,7 +133,8 @@ describe('an only copy that a bad sector hides', () => {
   it.each(['runs', 'restarts'])('is not dropped with its moved partition if it returns while the store %s', (state) => {
     const { store, heal } = hide();
     store.ask({ kind: 'admin.drain', node: NODE, epoch: 'any' });
-    store.run(9_000);
+    // Either shortly before the drop is due, or long after: a new leader must wait for the node's heartbeat.
+    store.run(state === 'runs' ? 9_000 : SETTLE_MS);
     expect(nodeStatus(store)?.next).toContain('lost blocks');
     const stopped = state === 'restarts' ? ['metadata-1', NODE] : [];
     for (const id of stopped) store.world.crash(id, { mode: 'machine' });
@@ -147,13 +148,17 @@ describe('an only copy that a bad sector hides', () => {
     expect(nodeStatus(store)?.membership).toBe('left');
   });
 
-  it.each(['deleted', 'given up with the disk'])('holds up a drain until it is %s', (wayOut) => {
+  it.each(['deleted', 'gone with its file', 'given up with the disk'])('holds up a drain until it is %s', (wayOut) => {
     const { store } = hide();
     store.ask({ kind: 'admin.drain', node: NODE, epoch: 'any' });
     store.run(SETTLE_MS);
     expect(nodeStatus(store)?.membership).toBe('draining');
     if (wayOut === 'deleted') store.write(PUTS.map(([key]) => [key, null]));
-    else {
+    else if (wayOut === 'gone with its file') {
+      store.world.node(NODE).disk.remove(segmentFile(1), { onDisk: () => {} }, 0);
+      store.run(100);
+      store.restart(0);
+    } else {
       store.world.crash(NODE, { mode: 'process' });
       store.world.wipeDisk(NODE);
       store.world.start(NODE);
