@@ -57,7 +57,9 @@ function errorOf(figure: string, ordinary: RunRecord, long: RunRecord): number {
   const a = ordinary.figures[figure];
   const b = long.figures[figure];
   // The rows with a heat rebalancer have a warm-up, so the ordinary run measures after the moves.
-  const values = [a?.value, b?.afterMoves ?? b?.value].flatMap((value) => value ?? []);
+  // An ordinary run has no time to repair if it never lacked a copy.
+  const inOrdinary = figure === 'timeToFullRedundancyMs' ? (a?.value ?? 0) : a?.value;
+  const values = [inOrdinary, b?.afterMoves ?? b?.value].flatMap((value) => value ?? []);
   const [x, y] = values.map((value) => (figure === 'availability' ? 1 - value : value));
   if (x === undefined) return 1;
   if (y === undefined) return Infinity;

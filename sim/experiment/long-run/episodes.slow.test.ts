@@ -167,7 +167,7 @@ describe('on drawn days and terabytes,', () => {
 
   for (const [i, draw] of fc.sample(draws, { seed: 144, numRuns: 12, unbiased: true }).entries())
     it(`later events and calm days change nothing, and percentiles rise (${i})`, {
-      tags: i < 2 ? [] : 'full',
+      tags: i === 0 ? [] : 'full',
     }, async () => {
       const { kind, rate, mix, phases, transfers, hour, first, later } = draw;
       const playFor = (duration: string, ...more: object[]) =>

@@ -1,3 +1,4 @@
+import { sum } from 'simple-statistics';
 import { itemAt } from '../../../collections.ts';
 import { ln } from '../../../math.ts';
 import type { TrafficCourse, TrafficSlice } from '../../../traffic/course/traffic-course.ts';
@@ -32,6 +33,7 @@ export class EpisodeMoments extends HardestMoments {
   readonly sinceMs: number;
   /** The least share of the requests whose partitions could serve them. */
   leastServable = 1;
+  requests = 0;
 
   constructor(sinceMs: number) {
     super();
@@ -127,7 +129,7 @@ export class MomentTracker implements PeriodObserver {
       const moment = momentOf(condition, slice, this.#course.sampleMs === undefined ? slice.atMs : fromMs);
       const level = this.#levelOf(moment);
       const servable = addRequests(level[when], slice.requests, condition.failing);
-      if (isOffered) this.#offer(moment, condition, servable);
+      if (isOffered) this.#offer(moment, condition, servable, sum(slice.requests));
       if (servable < level.worst.servable) level.worst = { atMs: moment.atMs, servable };
       if (when === 'inRun') continue;
       if (isOffered) this.#afterwards.hardest.offer(moment, [moment.intensity.perS]);
@@ -135,7 +137,7 @@ export class MomentTracker implements PeriodObserver {
     }
   }
 
-  #offer(moment: Moment, condition: ClusterCondition, servable: number): void {
+  #offer(moment: Moment, condition: ClusterCondition, servable: number, requests: number): void {
     const { sinceMs, isUnderFault } = condition;
     this.#all.offer(moment, condition);
     this.#sinceHeatMoved?.offer(moment, hardshipOf(moment));
@@ -144,6 +146,7 @@ export class MomentTracker implements PeriodObserver {
     const episode = this.#episodes.get(sinceMs) ?? new EpisodeMoments(sinceMs);
     this.#episodes.set(sinceMs, episode);
     episode.offer(moment, condition);
+    episode.requests += requests;
     episode.leastServable = Math.min(episode.leastServable, servable);
   }
 

@@ -114,7 +114,8 @@ function failedUntilThrottled({ episodes }: MomentTracker, measurements: Measure
   return (load: number) =>
     sumOf(episodes, (episode) => {
       const failed = measurements.of(episode).map((window) => {
-        const requests = measurements.secondsOf(window) * itemAt(window.moment.intensity.byLoad, load);
+        const { perS, byLoad } = window.moment.intensity;
+        const requests = Math.min(measurements.secondsOf(window), episode.requests / perS) * itemAt(byLoad, load);
         return requests * (itemAt(window.success, load) - itemAt(window.firstSuccess, load));
       });
       return Math.max(0, ...failed);

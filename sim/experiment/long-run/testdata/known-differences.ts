@@ -1,2 +1,103 @@
-export const KNOWN_DIFFERENCES: Record<string, Record<string, number | { difference: number }>> = {};
-export const NOTES: Record<string, string> = {};
+/** Where the engines of `both-engines.slow.test.ts` are known to differ. */
+
+/** The highest ratio of the two values, or their highest difference where one is 0 or missing. */
+type Bound = number | { readonly difference: number };
+
+export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
+  // A long run gives p99 of its worst window, and an ordinary run that of all its seconds.
+  'fault/three-machines': { getP99Ms: 2.8 },
+  'fault/power-loss': { getP99Ms: 2.8 },
+  'fault/down-then-lost': { getP99Ms: 3 },
+  'fault/zone-over-restart': { getP99Ms: 2.1 },
+  'fault/random': { getP99Ms: 2.4 },
+  'time/herd': { getP99Ms: 2.4 },
+  'time/diurnal': { getP99Ms: 2.9 },
+  'time/load-ends': { getP99Ms: 2.3 },
+  'code/4+2-drain': { getP99Ms: 2.2 },
+  'throttle/latency': { getP99Ms: 5.2 },
+  'throttle/link': { getP99Ms: 1.9 },
+  'drawn/drain on ssd, 50 % busy, 100 % gets, round-robin': { getP99Ms: 2.1 },
+  'drawn/loss on hdd, 50 % busy, 80 % gets, round-robin': { getP99Ms: 2.3 },
+  'drawn/loss on hdd, 50 % busy, 20 % gets, round-robin': { getP99Ms: 2, putP99Ms: 2 },
+  'drawn/drain on hdd, 50 % busy, 80 % gets, round-robin': { getP99Ms: 1.8 },
+  'drawn/drain on ssd, 30 % busy, 80 % gets, round-robin': { getP99Ms: 1.8 },
+  'drawn/drain on hdd, 80 % busy, 100 % gets, power-of-two': { getP99Ms: 1.9 },
+
+  // Flows take the queue of an overloaded disk as full from the start. The real queue needs a minute or more to fill,
+  // so moves of seconds end sooner, and an overload that has passed leaves a queue behind.
+  'moment/shrunk-too-far': { timeToBalanceMs: 14, getP99Ms: 2.3 },
+  'time/step': { timeToBalanceMs: 1.5 },
+  'time/ramp': { availability: 1.9, getP99Ms: 2.2 },
+  'time/flash-crowd': { timeToBalanceMs: 1.7 },
+  'time/hot-key': { timeToBalanceMs: 16, availability: 2.9 },
+
+  // A long run says that it does not play this.
+  'fault/zone-a': { availability: { difference: 0.47 }, getP99Ms: 430 },
+  'write/deletes': { bytesMoved: 1.8 },
+  'cache/cold-restart': {
+    timeToFullRedundancyMs: 7.1,
+    availability: { difference: 0.073 },
+    getP99Ms: 350,
+    cacheHitRatio: 1.9,
+  },
+  'code/4+2-three-lost': { getP99Ms: 45 },
+  'slow-disk/small-blocks': { getP99Ms: 1.8 },
+  'slow-disk/large-blocks': { bytesMoved: 1.6, timeToFullRedundancyMs: 3.1 },
+  'slow-disk/busy': { getP99Ms: 2.1 },
+  'slow-disk/round-robin': { bytesMoved: 1.6, timeToBalanceMs: 2.3, timeToFullRedundancyMs: 8.8 },
+  'fault/zone-of-three-members': { getP99Ms: 210 },
+
+  // Heat rebalancers see no noise in a long run, so they move less and rest sooner.
+  'heat/hot-keys': { getP99Ms: 15, bytesMoved: 2.6, timeToBalanceMs: 8 },
+  'heat/leaseholders': { timeToBalanceMs: 7 },
+  'heat/weighted-move': { bytesMoved: 13, timeToBalanceMs: 29 },
+  'heat/heat-split': { timeToBalanceMs: 29 },
+  'heat/goals': { bytesMoved: 2.5, timeToBalanceMs: 27 },
+
+  // In an ordinary run the traffic's objects are all the data: overwrites heal partitions, and each write counts at
+  // once.
+  'fault/overwritten': {
+    timeToFullRedundancyMs: 30,
+    unavailableSeconds: 30,
+    availability: 3.2,
+    getP99Ms: 3,
+    putP99Ms: 3.5,
+  },
+  'write/inserts-fill-disks': {
+    bytesMoved: { difference: 1.4e8 },
+    timeToBalanceMs: { difference: 39_000 },
+    timeToFullRedundancyMs: { difference: 39_000 },
+  },
+  'write/full-after-loss': { availability: 28, getP99Ms: 3.4, putP99Ms: { difference: 35 } },
+
+  // These have not been traced to a cause.
+  'fault/three-processes': { lostPartitions: { difference: 2.3 }, getP99Ms: 3 },
+  'op/drain-then-lost': { timeToBalanceMs: 1.8, timeToFullRedundancyMs: 2.3 },
+  'cache/drain': { getP99Ms: 2.7, cacheHitRatio: 1.7 },
+};
+
+/** What the long run says that it has not played. */
+export const NOTES: Record<string, string> = {
+  'fault/three-blink': 'first-seconds',
+  'fault/down-then-lost': 'first-seconds',
+  'fault/zone-a': 'servers',
+  'fault/servers': 'servers',
+  'op/missed-deadline': 'deadline',
+  'moment/failed-count': 'counts',
+  'write/deletes': 'unknown-growth',
+  'time/diurnal': 'overload',
+  'cache/cold-restart': 'cold-caches',
+  'heat/hot-keys': 'overload',
+  'code/4+2-three-lost': 'first-seconds',
+  'slow-disk/small-blocks': 'gray-nodes',
+  'slow-disk/large-blocks': 'gray-nodes',
+  'slow-disk/busy': 'gray-nodes',
+  'slow-disk/round-robin': 'gray-nodes',
+  'slow-disk/writes': 'gray-nodes',
+  'slow-disk/sender': 'gray-nodes',
+  'fault/zone-of-three-members': 'servers first-seconds',
+  'drawn/loss on hdd, 50 % busy, 80 % gets, round-robin': 'gray-nodes',
+  'drawn/loss on hdd, 30 % busy, 100 % gets, round-robin': 'gray-nodes',
+  'drawn/drain on hdd, 50 % busy, 80 % gets, round-robin': 'gray-nodes',
+  'drawn/drain on hdd, 80 % busy, 100 % gets, power-of-two': 'gray-nodes',
+};

@@ -156,7 +156,9 @@ export class Measurements {
 
   /** A window starts its transfers at full speed. Requests that fail for that reason stop once the limit has acted. */
   #settledSuccess(window: PlayedWindow, first: readonly number[]): readonly number[] {
-    const isPassing = window.isThrottled && first.some((share) => share < 1);
+    const { sampleMs, isSteady } = this.#input.traffic.course;
+    // In a sample with phases, later seconds may fare better only because their traffic is lighter.
+    const isPassing = window.isThrottled && first.some((share) => share < 1) && (sampleMs === undefined || isSteady);
     const settled = isPassing ? this.#player.playUntilSettled(window.snapshot, window.plan) : undefined;
     if (settled === undefined) return first;
     const later = successIn(window, this.#input, (load) => settled.requests.availabilityOf(load));
