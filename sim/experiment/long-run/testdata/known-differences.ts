@@ -24,10 +24,9 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'drawn/drain on hdd, 80 % busy, 100 % gets, power-of-two': { getP99Ms: 1.9 },
 
   // Flows take the queue of an overloaded disk as full from the start. The real queue needs a minute or more to fill,
-  // so moves of seconds end sooner, and an overload that has passed leaves a queue behind.
+  // so moves of seconds end sooner.
   'moment/shrunk-too-far': { timeToBalanceMs: 14, getP99Ms: 2.3 },
   'time/step': { timeToBalanceMs: 1.5 },
-  'time/ramp': { availability: 1.9, getP99Ms: 2.2 },
   'time/flash-crowd': { timeToBalanceMs: 1.7 },
   'time/hot-key': { timeToBalanceMs: 16, availability: 2.9 },
 
@@ -54,8 +53,7 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'heat/heat-split': { timeToBalanceMs: 29 },
   'heat/goals': { bytesMoved: 2.5, timeToBalanceMs: 27 },
 
-  // In an ordinary run the traffic's objects are all the data: overwrites heal partitions, and each write counts at
-  // once.
+  // In an ordinary run the traffic's objects are all the data, so overwrites heal the partitions.
   'fault/overwritten': {
     timeToFullRedundancyMs: 30,
     unavailableSeconds: 30,
@@ -63,16 +61,17 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
     getP99Ms: 3,
     putP99Ms: 3.5,
   },
+
+  // These have not been traced to a cause.
+  'fault/three-processes': { lostPartitions: { difference: 2.3 }, getP99Ms: 3 },
+  'op/drain-then-lost': { timeToBalanceMs: 1.8, timeToFullRedundancyMs: 2.3 },
+  'time/ramp': { availability: 1.9, getP99Ms: 2.2 },
   'write/inserts-fill-disks': {
     bytesMoved: { difference: 1.4e8 },
     timeToBalanceMs: { difference: 39_000 },
     timeToFullRedundancyMs: { difference: 39_000 },
   },
   'write/full-after-loss': { availability: 28, getP99Ms: 3.4, putP99Ms: { difference: 35 } },
-
-  // These have not been traced to a cause.
-  'fault/three-processes': { lostPartitions: { difference: 2.3 }, getP99Ms: 3 },
-  'op/drain-then-lost': { timeToBalanceMs: 1.8, timeToFullRedundancyMs: 2.3 },
   'cache/drain': { getP99Ms: 2.7, cacheHitRatio: 1.7 },
 };
 
