@@ -210,6 +210,11 @@ describe('what is not played', () => {
   });
   const members = (count: number, zones: number) => ({ cluster: { zones, metadata: { count } } });
   const pastEnd = (phase: object) => ({ duration: '1h', faults: [drain('50m')], traffic: { phases: [phase] } });
+  const throttledRepair = {
+    traffic: { rate: 100 },
+    cluster: { settings: { metadata: { transfers: { clientP99LimitMs: 0.01, leastBytesPerSecond: 1e6 } } } },
+    faults: [{ kind: 'wipe-disk', target: 'data-2', at: '1h', duration: '1s' }],
+  };
   const fast = { disk: { kind: 'ssd', capacity: 4 * TB } };
 
   it.each<[string, string[], string, Record<string, unknown>]>([
@@ -222,6 +227,24 @@ describe('what is not played', () => {
     ['a cache', ['cold-caches'], 'not-judged', { ...down('data-2'), data: { ...fast, cacheBytes: '50%' } }],
     ['a miss', ['cold-caches'], 'missed', { ...down('data-2'), data: { cacheBytes: '5%' }, slo: { getP99Ms: 1 } }],
     ['missed writes', [], 'met', { ...down('data-2'), traffic: { sizes: 4e6, mix: { get: 1, put: 1 } } }],
+    [
+      'writes that a slow disk misses',
+      ['gray-nodes'],
+      'not-judged',
+      {
+        data: { disk: { kind: 'hdd', capacity: 4 * TB } },
+        traffic: { rate: 30, sizes: 8e6, mix: { put: 1 } },
+        faults: [{ kind: 'slow-disk', target: 'data-2', at: '1h', duration: '1h', factor: 10 }],
+        slo: { underReplicatedSeconds: 60 },
+      },
+    ],
+    [
+      'a throttled repair near its limit',
+      ['throttle'],
+      'not-judged',
+      { ...throttledRepair, slo: { timeToFullRedundancyMs: '4d' } },
+    ],
+    ['a throttled repair far from it', [], 'met', { ...throttledRepair, slo: { timeToFullRedundancyMs: '10d' } }],
     ['a silent crash', ['first-seconds'], 'not-judged', down('zone:c', { mode: 'machine', at: '1s', duration: '9s' })],
     ['a herd', ['retries'], 'not-judged', { ...down('role:data'), traffic: { herd: '1s' } }],
     [

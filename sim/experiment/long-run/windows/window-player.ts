@@ -85,8 +85,12 @@ export class WindowPlayer {
       if (figures !== undefined) return { snapshot, plan, figures };
     }
     const result = this.#playLongEnough(snapshot, plans);
-    // Only figures are shared, so each trial must see a violated check or an overload for itself.
-    if (!result.areQueuesGrowing && result.record.checks.every(({ verdict }) => verdict !== 'violated'))
+    // Only figures are shared, so each trial must see a violated check, an overload or missed writes for itself.
+    if (
+      !result.areQueuesGrowing &&
+      result.laggingDisks.length === 0 &&
+      result.record.checks.every(({ verdict }) => verdict !== 'violated')
+    )
       shared?.set(keyOf(result.plan), result.record.figures);
     return { ...result, snapshot, figures: result.record.figures };
   }

@@ -66,6 +66,8 @@ export interface TrafficWindowResult {
   readonly copiedBytesPerS: number;
   /** The highest p99 that the latency limit was told of, as a share of that limit; undefined if it was told none. */
   readonly shareOfLimit: number | undefined;
+  /** The slow disks that missed writes, which the other replicas acknowledged without them. */
+  readonly laggingDisks: readonly NodeId[];
   /** Whether a longer window would be worse: requests still took longer and longer, or retries met full disks. */
   readonly areQueuesGrowing: boolean;
   /** Whether it was too short to rule that out. */
@@ -149,6 +151,7 @@ class WindowRun {
   readonly #kernel: Kernel;
   readonly #cluster: Cluster;
   readonly #observation: TrialObserver;
+  readonly #lagging = new Set<NodeId>();
   #isObserved = true;
   #copiedBytes = 0;
   #isThrottled = false;
@@ -228,6 +231,7 @@ class WindowRun {
     const trend = new LatencyTrend(duration);
     this.#onOperation = ({ latencyMs }) => trend.add(kernel.nowMs - latencyMs - originMs, latencyMs);
     this.#copiedBytes = 0;
+    this.#lagging.clear();
     driver.start();
     for (let percent = 1; percent <= 100; percent++) {
       kernel.run(originMs + duration * (percent / 100));
@@ -244,6 +248,7 @@ class WindowRun {
       record,
       isThrottled: this.#isThrottled,
       copiedBytesPerS,
+      laggingDisks: (this.#snapshot.slowDisks ?? []).flatMap(({ node }) => (this.#lagging.has(node) ? node : [])),
       shareOfLimit: this.#shareOfLimit(),
       areQueuesGrowing: isFed || (trend.isRising && saturated.length > 0),
       // Copying saturates its devices too, but keeps their queues short.
@@ -335,6 +340,7 @@ class WindowRun {
       this.#counted?.add('', event);
     }
     if (event.kind === 'copied') this.#copiedBytes += event.sizeBytes;
+    if (event.kind === 'replica' && !event.complete) this.#lagging.add(event.node);
     if (event.kind === 'epoch')
       for (const { id, gray } of event.map.nodes)
         if (gray && this.#snapshot.transfers.some(({ from, to }) => from && to === id))

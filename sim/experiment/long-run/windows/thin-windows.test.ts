@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { mapValues } from '../../../collections.ts';
+import { RepeatedRequests } from './repeated-requests.ts';
+import { lengthenedFigures } from './thin-windows.ts';
+
+/** Lengthens a window of so many gets. In its further passes, every get takes `laterMs`. */
+function lengthen(gets: number, values: Record<string, number | null>, slo: object, laterMs: number) {
+  const course = { loads: [], intensityAt: () => ({ byLoad: [], perS: 1 }) };
+  const plan = { expectedRequests: gets, fromMs: 0, limitMs: 1, course };
+  const figures = mapValues(values, (value) => ({ value }));
+  const record = { figures, operations: [{ op: 'get', latency: { count: gets } }] };
+  let played = 0;
+  const result = lengthenedFigures({ slo } as never, plan as never, record as never, (passes) => {
+    const requests = new RepeatedRequests();
+    for (let i = 0; i < passes * gets; i++) requests.add('', { op: 'get', status: 'ok', latencyMs: laterMs });
+    played = passes;
+    return requests;
+  });
+  return [played, ...Object.values(result).map(({ value }) => value && Math.round(value))];
+}
+
+it('repeats the traffic until an asked percentile has a value, which is no lower than a commoner one', () => {
+  const values = { getP99Ms: 80, getP999Ms: null };
+  expect(lengthen(500, values, { getP999Ms: { max: 1e4 } }, 100)).toEqual([3, 80, 100]);
+  expect(lengthen(500, values, { getP999Ms: { max: 1e4 } }, 10)).toEqual([3, 80, 80]);
+  expect(lengthen(50, values, { getP999Ms: { max: 1e4 } }, 100)).toEqual([0, 80, null]);
+  expect(lengthen(500, values, {}, 100)).toEqual([0, 80, null]);
+});
+
+it.each([
+  ['meets narrowly', 1_000, 100, 120, [5, 120, 120]],
+  ['meets narrowly, and then fares better', 1_000, 100, 50, [5, 80, 90]],
+  ['meets widely', 1_000, 130, 120, [0, 80, 90]],
+  ['misses', 1_000, 79, 120, [0, 80, 90]],
+  ['meets narrowly with enough requests', 5_000, 100, 120, [0, 80, 90]],
+])('lengthens a window only where chance may decide: it %s', (_name, gets, max, laterMs, expected) => {
+  expect(lengthen(gets, { getP99Ms: 80, getP999Ms: 90 }, { getP99Ms: { max } }, laterMs)).toEqual(expected);
+});
