@@ -39,8 +39,8 @@ export type ComparisonFacts = {
   proviso: FailedAssumption &
     Variants & { variant: string; seed: number; allVariants: number; allSeeds: number; isExample?: true };
   misfit: Variants;
-  /** `ms` is the longest step of the moves; null if that is only a lower bound. */
-  'throttle-sampled': { ms: number | null };
+  /** The longest step of the moves, and the longest that it may be. */
+  'throttle-sampled': { ms: number; upToMs: number };
   /** `ratio` is a variant's user data over the baseline's, and `equalBytes` the raw size at which it would be 1. */
   'unequal-data': { baseline: string; others: readonly { variant: string; ratio: number; equalBytes: number }[] };
   'switched-off': { variant: string; policy: string; why: string };

@@ -1,5 +1,4 @@
 import type { ChanceLevel, ComparisonFacts, WhyIdentical } from '../../../sim/notices/comparison.ts';
-import { MAX_THROTTLED_ERROR } from '../../../sim/record/schema.ts';
 import {
   countWithNoun,
   formatBytes,
@@ -49,10 +48,9 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     `${countWithNoun(seeds, 'seed')} cannot rule out chance: --seeds ${enoughSeeds}`,
   proviso: describeValidityWarning,
   misfit: ({ variants }) => `The data does not fit under ${formatNames(variants)}`,
-  'throttle-sampled': ({ ms }) =>
-    'The latency limit sets the pace, which a long run only estimates. ' +
-    `${ms === null ? 'The moves may take longer' : `Moves of ${formatMs(ms)} may take up to ${formatMs(MAX_THROTTLED_ERROR * ms)}`}; ` +
-    'over a thin uplink they may be several times faster. ' +
+  'throttle-sampled': ({ ms, upToMs }) =>
+    `A long run only estimates the pace under the latency limit: moves of ${formatMs(ms)} may take up to ` +
+    `${formatMs(upToMs)}, and over a thin uplink may be several times faster. ` +
     'For a predictable time, set cluster.backfillRate',
   'unequal-data': ({ baseline, others }) => {
     const held = others.map(({ variant, ratio }) => `${formatName(variant)} holds ${formatNumber(ratio, 3)} times`);

@@ -10,7 +10,7 @@ export const WINDOW_REQUESTS = { short: 20_000, full: 120_000 };
 /** A window goes on past a change of the traffic until it has this many requests. */
 const MIN_REQUESTS = 500;
 /** A queue that keeps growing needs this long to show as an overload. */
-const MIN_WINDOW_MS = 4_000;
+export const MIN_WINDOW_MS = 4_000;
 /** A change of the rates by this share ends a window, so that calm seconds do not dilute a burst. */
 const MAX_RATE_CHANGE = 0.15;
 /** A window reaches only this little into heavier traffic, which is that of another moment. */

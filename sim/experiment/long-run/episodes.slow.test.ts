@@ -53,6 +53,34 @@ describe('each episode', () => {
     expect(hoursOf(figures['timeToBalanceMs']?.value)).toBeGreaterThan(167);
   });
 
+  it.each([
+    ['a disk that stays slow', [{ kind: 'slow-disk', target: 'data-9', at: '1h', factor: 1.5 }, drain('data-1', '2d')]],
+    ['a node that returns after days', [{ kind: 'crash', target: 'data-9', at: '1h', duration: '5d' }]],
+  ])('is not prolonged by %s', async (_name, faults) => {
+    const { longRun: run } = await play({ traffic: { rate: 2 }, faults: [...faults, drain('data-2', '9d')] });
+    expect(run?.incidents).toHaveLength(faults.length + 1);
+    expect(Math.max(...(run?.incidents ?? []).map(({ tookMs = 0 }) => hoursOf(tookMs)))).toBeLessThan(6);
+  });
+
+  it('is unfinished only if its own moves got stuck', async () => {
+    const faults = [drain('data-1', '1h'), { kind: 'pause-moves', at: '2d' }, drain('data-2', '3d')];
+    const { longRun: run } = await play({ traffic: { rate: 2 }, faults });
+    expect(run?.incidents?.map(({ isUnfinished }) => isUnfinished)).toEqual([undefined, undefined, true]);
+  });
+
+  it('does not show the latency of a harder one that stands in for it', async () => {
+    const factors = [...Array.from({ length: 12 }, (_, i) => Math.round(4 * 1.3 ** i)), 1.2];
+    const faults = factors.map((factor, i) => slowDisk(`${i + 1}h`, '10m', factor));
+    const { longRun: run } = await play({ traffic: { rate: 3, sizes: '64KiB' }, faults });
+    expect(run?.incidents?.map(({ latencies }) => 'getP99Ms' in latencies)).toEqual(factors.map((each) => each > 2));
+  });
+
+  it('gets no window if it is briefer than the shortest', async () => {
+    const faults = [slowDisk('1h', '3s', 50), slowDisk('2h', '5s', 5)];
+    const { longRun: run } = await play({ traffic: { rate: 3 }, faults });
+    expect(run?.incidents?.map(({ latencies }) => 'getP99Ms' in latencies)).toEqual([false, true]);
+  });
+
   it('has its own window, which is lengthened if a night’s traffic is too thin for p99.9', async () => {
     const faults = [slowDisk('1h', '3h', 10)];
     const record = await play({ traffic: { rate: 30, phases: [DAILY] }, faults, slo: { getP999Ms: 200 } });
@@ -184,8 +212,7 @@ describe('on drawn days and terabytes,', () => {
       const prolonged = await playFor('9d');
 
       expect(hoursOf(alone.longRun?.incidents?.[0]?.endMs)).toBeLessThan(60);
-      const { isLasting: _, ...own } = alone.longRun?.incidents?.[0] ?? {};
-      expect(followed.longRun?.incidents?.[0]).toEqual(own);
+      expect(followed.longRun?.incidents?.[0]).toEqual(alone.longRun?.incidents?.[0]);
       expect(verdicts(prolonged)).toEqual(verdicts(alone));
       for (const { figures } of [alone, followed, prolonged])
         for (const op of ['get', 'put']) {

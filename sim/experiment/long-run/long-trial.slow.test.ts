@@ -39,7 +39,6 @@ describe('a trial on an import with used bytes', () => {
     const sharing = async (settings: object) => runTrial({ ...(await heal(settings)), calmWindows });
     const slower = { 'cluster.settings.metadata.transfers.bytesPerSecond': 8e6 };
     await sharing({});
-    // One window is before the fault, and one while the wiped node is down.
     expect(calmWindows.size).toBe(2);
     expect(await sharing(slower)).toEqual(await runTrial(await heal(slower)));
     expect(calmWindows.size).toBe(2);

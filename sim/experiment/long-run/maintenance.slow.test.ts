@@ -72,6 +72,12 @@ describe('a rolling restart', () => {
     expect(hasty.bytesMoved.value).toBeGreaterThan(0.1 * TB);
   });
 
+  it('dates each node’s wait from its own turn', async () => {
+    const { balanceLongestStepMs, events } = await flows({ faults, traffic: { mix: { put: 1 } } });
+    expect(Number(balanceLongestStepMs.value) / 60_000).toBeCloseTo(20, 0);
+    expect(events[0]?.what).toBe('all 9 disks restarted in turn');
+  });
+
   it('stays an ordinary run unless cluster.stored is written', async () => {
     const faults = [{ kind: 'rolling-restart', target: 'data-*', at: '1s', duration: '9s' }];
     const isLong = async (settings: object) =>

@@ -9,6 +9,7 @@ import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
 import { rawVariantScenario } from '../../experiment/scenario/variant.ts';
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
+import { exactOrLowerBound } from '../../record/figure-value.ts';
 import { checkRecord } from '../../record/read.ts';
 import { roundValue } from '../../record/round.ts';
 import { type LongRunRecord, NEARLY_FULL, type RunRecord } from '../../record/schema.ts';
@@ -161,9 +162,12 @@ function withFills(record: RunRecord, longRun: LongRunRecord, { disks, fits, hea
   const figures = { ...record.figures };
   for (const [name, value] of Object.entries(values)) {
     if (!figures[name]) continue;
-    const { why: _, ...figure } = figures[name];
+    const { why: _, onTheWay: _own, ...figure } = figures[name];
     figures[name] = { ...figure, value };
   }
+  const ends = filled.flatMap(({ before, after }) => [before ?? 0, after ?? 0]);
+  const peak = exactOrLowerBound(Math.max(...ends), 'only the first and the last fills of your store are known');
+  if (figures['peakDiskFill']) figures['peakDiskFill'] = { ...figures['peakDiskFill'], ...peak };
   const endState = {
     fits: fits === true,
     isUnplaced: health.unplaced > 0,

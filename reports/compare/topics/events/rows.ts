@@ -1,10 +1,12 @@
-import { mean } from 'simple-statistics';
-import { groupBy, itemAt, meanOf, sumOf } from '../../../../sim/collections.ts';
+import { max, mean } from 'simple-statistics';
+import { groupBy, itemAt, sumOf } from '../../../../sim/collections.ts';
 import type { LongRunIncident, LongRunRecord } from '../../../../sim/record/schema.ts';
 import type { RecordWithLongRun } from '../../statistics/long-runs.ts';
 
 /** From this many on, events of one kind count as repeated although they strike different nodes. */
 const MIN_REPEATS = 3;
+/** Repeats share a row only if their latencies, failures and times lie within this factor. */
+const MAX_REPEAT_RATIO = 2;
 
 export interface RunEvent {
   /** The fault, by the user's names: `data-7 slow`. */
@@ -23,12 +25,12 @@ export interface EventRow {
   readonly times: number;
   /** Over all its times. The other figures are those of the worst time. */
   readonly movedBytes: number;
-  /** From its start to its last byte; null if nothing moved. */
+  /** The longest time from one of its faults to the last byte; null if nothing moved. */
   readonly tookMs: number | null;
   /** Whether the run ends before its moves do. */
   readonly isUnfinished: boolean;
-  /** Null if it had too few requests, or was too brief to get a window. */
-  readonly latencyMs: number | null;
+  /** By the name of the figure; absent if the event had too few requests, or no window of its own. */
+  readonly latencies: Readonly<Record<string, number>>;
   readonly worstAvailability: number;
   /** The fill of the fullest disk; null if the user's store would fill its disks otherwise. */
   readonly fill: { readonly peak: number; readonly after: number } | null;
@@ -39,13 +41,13 @@ export interface EventTable {
   readonly variant: string;
   /** Set if the seeds had different events, so that the rows are of this seed alone. */
   readonly seed: number | null;
-  /** The figure in `latencyMs`. */
-  readonly latency: string;
+  /** The latencies worth showing. The first says which event was worst. */
+  readonly latencies: readonly string[];
   readonly rows: readonly EventRow[];
 }
 
 /** Whether a run has several events, and knows what each did. Older records do not. */
-export function hasSeveralEvents({ incidents = [] }: LongRunRecord): boolean {
+function hasSeveralEvents({ incidents = [] }: LongRunRecord): boolean {
   return sumOf(incidents, ({ events }) => events.length) > 1;
 }
 
@@ -57,22 +59,20 @@ export function hasSeveralEvents({ incidents = [] }: LongRunRecord): boolean {
 export function tabulateEvents(
   worst: RecordWithLongRun,
   seeds: readonly RecordWithLongRun[],
-  latency: string,
+  latencies: readonly string[],
 ): EventTable | null {
   if (!hasSeveralEvents(worst.longRun)) return null;
-  const own = rowsOf(worst.longRun, latency);
-  const all = seeds.map(({ longRun }) => rowsOf(longRun, latency));
+  const own = rowsOf(worst.longRun);
+  const all = seeds.map(({ longRun }) => rowsOf(longRun));
   const scriptOf = (rows: readonly EventRow[]) => JSON.stringify(rows.map(({ atMs, events }) => [atMs, events]));
   const areAlike = all.every((rows) => scriptOf(rows) === scriptOf(own));
   const rows = areAlike ? own.map((_, i) => meanOverSeeds(all.map((each) => itemAt(each, i)))) : own;
-  return { variant: worst.variant.name, seed: areAlike ? null : worst.seed, latency, rows: mergeRepeats(rows) };
-}
-
-/** The row that harmed clients most: by failed requests, and then by latency. */
-export function worstRowOf(rows: readonly EventRow[]): EventRow | undefined {
-  return rows.toSorted(
-    (a, b) => a.worstAvailability - b.worstAvailability || (b.latencyMs ?? 0) - (a.latencyMs ?? 0),
-  )[0];
+  return {
+    variant: worst.variant.name,
+    seed: areAlike ? null : worst.seed,
+    latencies,
+    rows: mergeRepeats(rows, latencies),
+  };
 }
 
 /** The row whose moves took longest; undefined if nothing moved. */
@@ -81,17 +81,20 @@ export function longestRowOf(rows: readonly EventRow[]): EventRow | undefined {
 }
 
 /** Keeps the worst row, the longest, that with the fullest disk, and then those that moved most, in order of time. */
-export function chooseRows(rows: readonly EventRow[], count: number): EventRow[] {
+export function chooseRows({ rows, latencies: [latency = ''] }: EventTable, count: number): EventRow[] {
+  const [worst] = rows.toSorted(
+    (a, b) => a.worstAvailability - b.worstAvailability || (b.latencies[latency] ?? 0) - (a.latencies[latency] ?? 0),
+  );
   const [fullest] = rows.filter(({ fill }) => fill).sort((a, b) => (b.fill?.peak ?? 0) - (a.fill?.peak ?? 0));
   const byBytes = rows.toSorted((a, b) => b.movedBytes - a.movedBytes);
-  const ranked = new Set([worstRowOf(rows), longestRowOf(rows), fullest, ...byBytes]);
+  const ranked = new Set([worst, longestRowOf(rows), fullest, ...byBytes]);
   const chosen = [...ranked].filter(Boolean).slice(0, count);
   return rows.filter((row) => chosen.includes(row));
 }
 
-function rowsOf(run: LongRunRecord, latency: string): EventRow[] {
-  const { incidents = [], obstacle, endState } = run;
-  return incidents.map((incident, i) => {
+function rowsOf(run: LongRunRecord): EventRow[] {
+  const { incidents = [], endState } = run;
+  return incidents.map((incident) => {
     const { atMs, movedBytes, tookMs = null, latencies, worstAvailability, fill } = incident;
     return {
       atMs,
@@ -99,10 +102,10 @@ function rowsOf(run: LongRunRecord, latency: string): EventRow[] {
       times: 1,
       movedBytes,
       tookMs,
-      isUnfinished: obstacle !== undefined && i === incidents.findLastIndex((each) => each.tookMs !== undefined),
-      latencyMs: latencies[latency] ?? null,
+      isUnfinished: incident.isUnfinished === true,
+      latencies,
       worstAvailability,
-      fill: fill && !endState ? { peak: fill.peak, after: fill.after } : null,
+      fill: fill && !endState ? fill : null,
     };
   });
 }
@@ -122,22 +125,41 @@ function meanOverSeeds(rows: readonly EventRow[]): EventRow {
     movedBytes: mean(rows.map(({ movedBytes }) => movedBytes)),
     tookMs: hasMoved ? mean(rows.map(({ tookMs }) => tookMs ?? 0)) : null,
     isUnfinished: rows.some(({ isUnfinished }) => isUnfinished),
-    latencyMs: meanOf(rows.map(({ latencyMs }) => latencyMs)),
+    latencies: combineLatencies(rows, mean),
     worstAvailability: mean(rows.map(({ worstAvailability }) => worstAvailability)),
     fill: highestFill(rows),
   };
 }
 
-/** A repeat that fails requests keeps apart from those that do not, so that its time shows. */
-function mergeRepeats(rows: readonly EventRow[]): EventRow[] {
-  const kindOf = ({ events, worstAvailability }: EventRow) =>
-    JSON.stringify([worstAvailability < 1, events.map(({ kind, targets, forMs }) => [kind, targets, forMs === null])]);
-  return [...groupBy(rows, kindOf).values()]
+/** A repeat that fares otherwise keeps its own row, so that its node and its time show. */
+function mergeRepeats(rows: readonly EventRow[], latencies: readonly string[]): EventRow[] {
+  const groups: EventRow[][] = [];
+  for (const row of rows) {
+    const group = groups.find((others) => others.every((other) => fareAlike(row, other, latencies)));
+    if (group === undefined) groups.push([row]);
+    else group.push(row);
+  }
+  return groups
     .flatMap((alike) => {
       const isSame = new Set(alike.map(({ events }) => events.map(({ what }) => what).join())).size === 1;
       return isSame || alike.length >= MIN_REPEATS ? mergeRows(alike) : alike;
     })
     .sort((a, b) => a.atMs - b.atMs);
+}
+
+function fareAlike(a: EventRow, b: EventRow, latencies: readonly string[]): boolean {
+  const kindOf = ({ events, worstAvailability, isUnfinished }: EventRow) =>
+    [worstAvailability < 1, isUnfinished, ...events.flatMap((each) => [each.kind, each.targets, !each.forMs])].join();
+  const isNear = (costOf: (row: EventRow) => number | null | undefined) => {
+    const costs = [a, b].flatMap((row) => costOf(row) || []);
+    return Math.max(...costs) <= MAX_REPEAT_RATIO * Math.min(...costs);
+  };
+  return (
+    kindOf(a) === kindOf(b) &&
+    isNear(({ tookMs }) => tookMs) &&
+    isNear(({ worstAvailability }) => 1 - worstAvailability) &&
+    latencies.every((name) => isNear((row) => row.latencies[name]))
+  );
 }
 
 function mergeRows(rows: readonly EventRow[]): EventRow {
@@ -147,10 +169,16 @@ function mergeRows(rows: readonly EventRow[]): EventRow {
     movedBytes: sumOf(rows, ({ movedBytes }) => movedBytes),
     tookMs: highestOf(rows.map(({ tookMs }) => tookMs)),
     isUnfinished: rows.some(({ isUnfinished }) => isUnfinished),
-    latencyMs: highestOf(rows.map(({ latencyMs }) => latencyMs)),
+    latencies: combineLatencies(rows, max),
     worstAvailability: Math.min(...rows.map(({ worstAvailability }) => worstAvailability)),
     fill: highestFill(rows),
   };
+}
+
+function combineLatencies(rows: readonly EventRow[], combine: (values: number[]) => number): EventRow['latencies'] {
+  const all = rows.flatMap(({ latencies }) => Object.entries(latencies));
+  const byName = groupBy(all, ([name]) => name);
+  return Object.fromEntries(Array.from(byName, ([name, same]) => [name, combine(same.map(([, ms]) => ms))]));
 }
 
 function highestFill(rows: readonly EventRow[]): EventRow['fill'] {

@@ -12,7 +12,7 @@ type Fault = [kind: keyof typeof VERBS, node: string, forHours?: number];
 type Incident = [hour: number, faults: Fault[], cost?: Partial<LongRunIncident>];
 
 const moves = (terabytes: number, hours: number) => ({ movedBytes: terabytes * TB, tookMs: hours * HOUR });
-const fill = (peak: number, after = peak) => ({ fill: { before: 0.7, peak, after } });
+const fill = (peak: number, after = peak) => ({ fill: { peak, after } });
 const p99 = (getP99Ms: number) => ({ latencies: { getP99Ms } });
 
 function runOf(script: Incident[]): LongRunRecord {
@@ -86,7 +86,11 @@ describe('the table of events', () => {
 
   it('gives overlapping events one row, and repeated ones too, except the one that fails requests', () => {
     const reboots = [1, 2, 3, 4].map(
-      (n): Incident => [n, [['crash', `data-${n}`, 0.5]], { ...moves(1, n), worstAvailability: n === 2 ? 0.5 : 1 }],
+      (n): Incident => [
+        n,
+        [['crash', `data-${n}`, 0.5]],
+        { ...moves(1, 2 + n / 2), worstAvailability: n === 2 ? 0.5 : 1 },
+      ],
     );
     const both: Incident = [
       9,
@@ -98,8 +102,16 @@ describe('the table of events', () => {
     ];
     expect(tableOf([...reboots, both])?.rows).toEqual([
       ['from day 1, 01:00', 'data-1 lost for 30 min and 2 like it', '3 TB', 'up to 4 h', '40 ms', '100 %'],
-      ['day 1, 02:00', 'data-2 lost for 30 min', '1 TB', '2 h', '40 ms', '50 %'],
+      ['day 1, 02:00', 'data-2 lost for 30 min', '1 TB', '3 h', '40 ms', '50 %'],
       ['day 1, 09:00', 'data-1 drained and data-3 slow for 2 h', '5 TB', '3 h', '40 ms', '100 %'],
+    ]);
+  });
+
+  it('keeps a repeat apart that is much slower', () => {
+    const script = [40, 45, 50, 900].map((ms, i): Incident => [i, [['slow-disk', `data-${i}`, 2]], p99(ms)]);
+    expect(tableOf(script)?.rows.map((row) => row.slice(1))).toEqual([
+      ['data-0 slow for 2 h and 2 like it', '50 ms'],
+      ['data-3 slow for 2 h', '900 ms'],
     ]);
   });
 
@@ -115,8 +127,8 @@ describe('the table of events', () => {
   });
 
   it('gives moves that got stuck no time', () => {
-    const { events } = answerTo([WEEK], {}, { obstacle: { kind: 'paused' } });
-    expect(events?.rows.map(({ isUnfinished }) => isUnfinished)).toEqual([false, false, true]);
+    const stuck: Incident = [90, [['drain', 'data-4']], { ...moves(1, 1), isUnfinished: true }];
+    expect(tableOf([...WEEK, stuck])?.rows.map((row) => row[3])).toEqual(['6.4 h', '', '27.5 h', 'did not finish']);
   });
 
   it('is of the recommended variant', () => {
@@ -157,4 +169,20 @@ it('says what a rebalancer that never rests moves a day', () => {
   const { headline, why } = answerTo([[]], { bytesMoved: 9.6 * TB }, { restless });
   expect(headline).toBe('The rebalancer never rests');
   expect(why).toContain('the rebalancer keeps moving 1.2 TB a day, and 39 of its 56 moves take a partition back');
+});
+
+it.each([
+  [0.5, []],
+  [10, [{ ms: 10 * HOUR, upToMs: 22 * HOUR }]],
+])('gives 10 h of moves a range if the latency limit slows them for %d h', (hours, ranges) => {
+  const { comparison, records } = comparing({ balanceLongestStepMs: { a: [10 * HOUR] } });
+  const bound = { by: 'latency', ms: hours * HOUR, where: '', places: 0 } as const;
+  const longRun = { ...runOf(WEEK.slice(0, 1)), bounds: [bound] };
+  const moveTime = { waiting: [], copying: [bound], boundMs: 0 };
+  const { notices } = answerComparison({
+    comparison,
+    records: records.map((each) => ({ ...each, longRun, moveTime })),
+  });
+  const found = notices.flatMap(({ kind, facts }) => (kind === 'throttle-sampled' ? facts : []));
+  expect(found).toEqual(ranges.map(({ ms, upToMs }) => ({ ms, upToMs: expect.closeTo(upToMs) })));
 });

@@ -12,7 +12,7 @@ import {
   shorten,
 } from '../../../answer/format.ts';
 import { line } from '../../../answer/lines.ts';
-import { MIN_NOTABLE_PEAK } from '../../statistics/long-run-ending.ts';
+import { findLongRunFailure, MIN_NOTABLE_PEAK } from '../../statistics/long-run-ending.ts';
 import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import type { DecidedComparison } from '../topic.ts';
@@ -23,38 +23,45 @@ const MAX_ROWS = 6;
 /** A row names this many of the events that overlap in it. */
 const MAX_NAMED = 2;
 
+type Column = [title: string, cellOf: (row: EventRow) => string];
+
 /** The events of a variant's long runs; null for ordinary trials, and for a single event. */
 export function eventsOfVariant(variant: string, { records, scorecard }: DecidedComparison): EventTable | null {
   const seeds = longRunRecords(records).filter((record) => record.variant.name === variant);
-  const worst = pickWorstRun(seeds, [variant]);
-  return worst ? tabulateEvents(worst, seeds, latencyOfEvents(variant, scorecard)) : null;
+  const [fullest] = seeds.toSorted((a, b) => (b.longRun.peak?.fill ?? 0) - (a.longRun.peak?.fill ?? 0));
+  const featured = pickWorstRun(seeds, [variant]);
+  const worst = featured && findLongRunFailure(featured, seeds) ? featured : fullest;
+  return worst ? tabulateEvents(worst, seeds, latenciesToShow(variant, scorecard)) : null;
 }
 
-/** The events of the variant that the answer recommends, or else of the one that it describes. */
+/** The events of the variant that the answer recommends or finds ahead, or else of the one that it describes. */
 export function eventsOfAnswer(compared: DecidedComparison): EventTable | null {
   const { decision, featuredLongRun } = compared;
-  const variant = decision.best[0] ?? featuredLongRun?.variant.name;
+  const variant = decision.best[0] ?? decision.front?.leaders[0] ?? featuredLongRun?.variant.name;
   return variant === undefined ? null : eventsOfVariant(variant, compared);
 }
 
-/** The percentile of a missed objective, or of any objective, or else p99 of the main operation. */
-function latencyOfEvents(variant: string, { slos, operation }: Scorecard): string {
+/** The percentile of a missed objective, or else of any objective, and p99 of the main operation. */
+function latenciesToShow(variant: string, { slos, operation }: Scorecard): string[] {
   const asked = slos.filter((slo) => slo.variant === variant && wholeRunQuantileLevelOf(slo.figure));
   const [first] = [...asked.filter(({ failedSeeds }) => failedSeeds.length > 0), ...asked];
-  return first?.figure ?? (operation === 'put' ? 'putP99Ms' : 'getP99Ms');
+  return [...new Set([first?.figure ?? [], operation === 'put' ? 'putP99Ms' : 'getP99Ms'].flat())];
 }
 
 /** The table of events as text. A column without any value is left out. */
 export function formatEventTable(table: EventTable, { variants, rows: figures }: Scorecard, maxRows = MAX_ROWS) {
-  const rows = chooseRows(table.rows, maxRows);
-  const label = figures.find(({ figure }) => figure === table.latency)?.label ?? definitionOf(table.latency).label;
+  const rows = chooseRows(table, maxRows);
+  const latencyColumn = (name: string): Column => [
+    labelInSentence(figures.find(({ figure }) => figure === name)?.label ?? definitionOf(name).label ?? name),
+    ({ latencies: { [name]: ms } }) => (ms === undefined ? '' : formatMs(ms)),
+  ];
   const hasFailures = rows.some(({ worstAvailability }) => worstAvailability < 1);
-  const all: [string, (row: EventRow) => string][] = [
+  const all: Column[] = [
     ['when', ({ atMs, times }) => `${times > 1 ? 'from ' : ''}${formatRunClock(atMs)}`],
     ['event', (row) => nameEvents(row, 'with-length')],
     ['moved', ({ movedBytes }) => (movedBytes > 0 ? formatBytes(movedBytes) : '')],
     ['took', (row) => (row.isUnfinished ? 'did not finish' : formatTimeOfMoves(row))],
-    [labelInSentence(label ?? table.latency), ({ latencyMs }) => (latencyMs === null ? '' : formatMs(latencyMs))],
+    ...table.latencies.map(latencyColumn),
     ['worst availability', (row) => (hasFailures ? formatValue(row.worstAvailability, 'fraction') : '')],
     ['fullest disk', formatFill],
   ];
@@ -74,7 +81,7 @@ export function formatEventTable(table: EventTable, { variants, rows: figures }:
 
 /** Names the events of a row: `data-2 lost and data-7 slow for 6 h`. */
 export function nameEvents({ events, times }: EventRow, form?: 'with-length'): string {
-  const nameOf = ({ what, forMs }: RunEvent) => `${shorten(what, 40)}${form && forMs ? ` for ${formatMs(forMs)}` : ''}`;
+  const nameOf = ({ what, forMs }: RunEvent) => `${shorten(what, 60)}${form && forMs ? ` for ${formatMs(forMs)}` : ''}`;
   const named = events.length > MAX_NAMED ? events.slice(0, 1) : events;
   const others = named.length < events.length ? [`${events.length - named.length} more`] : [];
   const repeats = times > 1 ? [`${times - 1} like it`] : [];

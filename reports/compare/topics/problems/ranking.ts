@@ -167,10 +167,11 @@ function findLackOfRoom(variant: string, runs: readonly RunRecord[]): Problem | 
 
 /** Names no event if clients fare worse at a calm time, such as a peak of the traffic. */
 function duringEvent(requests: 'slow' | 'failed', variant: string, compared: DecidedComparison): DuringEvent {
-  const { rows = [], latency = '', seed = null } = eventsOfVariant(variant, compared) ?? {};
+  const { rows = [], latencies = [], seed = null } = eventsOfVariant(variant, compared) ?? {};
+  const [latency = ''] = latencies;
   const runs = compared.records.filter((run) => run.variant.name === variant && (seed ?? run.seed) === run.seed);
   const harmOf =
-    requests === 'slow' ? (row: EventRow) => row.latencyMs ?? 0 : (row: EventRow) => 1 - row.worstAvailability;
+    requests === 'slow' ? (row: EventRow) => row.latencies[latency] ?? 0 : (row: EventRow) => 1 - row.worstAvailability;
   const [during] = rows.toSorted((a, b) => harmOf(b) - harmOf(a));
   if (during === undefined || (rows.length === 1 && during.times === 1)) return {};
   const worst = mean(

@@ -1,54 +1,59 @@
 import { lastOf } from '../../../collections.ts';
 import { MINUTE_MS } from '../../../units.ts';
 import type { ModelCluster } from '../model/model-cluster.ts';
-import type { ModelTransfers } from '../model/model-transfers.ts';
+import type { MoveRecorder } from './moves.ts';
 import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 
 /** What happened from one start or end of a fault to the next. */
 export interface Episode {
   readonly sinceMs: number;
-  /** Until when replicas were missing, a disk was slow, or data moved for it. */
+  /** Until when replicas were missing or data moved for it. */
+  recoveredMs: number;
+  /** The same, or a disk was slow. */
   untilMs: number;
   /** When its last byte moved; undefined if none did. */
   movedUntilMs: number | undefined;
   movedBytes: number;
-  /** The fill of the fullest disk: at its start, at its highest, and once the copies that moved away are deleted. */
-  readonly fill: { readonly before: number; peak: number; after: number };
+  /** The fill of the fullest disk: at its highest, and once the copies that moved away are deleted. */
+  readonly fill: { peak: number; after: number };
 }
 
 /** Records the moves and the fill of each episode. */
 export class EpisodeRecorder implements PeriodObserver {
   readonly all: Episode[] = [];
-  /** Whether the last episode is not over. */
-  isUnderFault = false;
   readonly #cluster: ModelCluster;
-  readonly #copies: ModelTransfers;
+  readonly #moves: MoveRecorder;
   /** Former owners delete their copies within this time. */
   readonly #dropMs: number;
-  #writtenBytes = 0;
+  #countedBytes = 0;
 
-  constructor(cluster: ModelCluster, copies: ModelTransfers, dropGraceMs: number) {
+  constructor(cluster: ModelCluster, moves: MoveRecorder, dropGraceMs: number) {
     this.#cluster = cluster;
-    this.#copies = copies;
+    this.#moves = moves;
     this.#dropMs = 2 * dropGraceMs + MINUTE_MS;
   }
 
   /** Called before the faults of this time take effect. */
   onFaults(nowMs: number): void {
-    const before = this.#cluster.fullest.fill;
+    const { fill } = this.#cluster.fullest;
     this.#countBytes();
     if (lastOf(this.all)?.sinceMs === nowMs) return;
-    const fill = { before, peak: before, after: before };
-    this.all.push({ sinceMs: nowMs, untilMs: nowMs, movedUntilMs: undefined, movedBytes: 0, fill });
+    this.all.push({
+      sinceMs: nowMs,
+      recoveredMs: nowMs,
+      untilMs: nowMs,
+      movedUntilMs: undefined,
+      movedBytes: 0,
+      fill: { peak: fill, after: fill },
+    });
   }
 
-  onPeriod({ fromMs, toMs }: Period, { isUnderFault, running, fullest }: ClusterCondition): void {
+  onPeriod({ fromMs, toMs }: Period, { isRecovering, isUnderFault, fullest }: ClusterCondition): void {
     const episode = lastOf(this.all);
     this.#countBytes();
-    this.isUnderFault = isUnderFault;
     if (episode === undefined) return;
+    if (isRecovering) episode.recoveredMs = toMs;
     if (isUnderFault) episode.untilMs = toMs;
-    if (isUnderFault && running.length > 0) episode.movedUntilMs = toMs;
     if (fromMs > episode.untilMs + this.#dropMs) return;
     episode.fill.after = fullest.fill;
     episode.fill.peak = Math.max(episode.fill.peak, fullest.fill);
@@ -57,8 +62,11 @@ export class EpisodeRecorder implements PeriodObserver {
   /** Counts the bytes of the last period, which are carried after the observers have seen it. */
   #countBytes(): void {
     const episode = lastOf(this.all);
-    const { writtenBytes } = this.#copies;
-    if (episode !== undefined && this.isUnderFault) episode.movedBytes += writtenBytes - this.#writtenBytes;
-    this.#writtenBytes = writtenBytes;
+    const { bytes, lastMs } = this.#moves.ofFaults;
+    if (episode !== undefined && bytes > this.#countedBytes) {
+      episode.movedBytes += bytes - this.#countedBytes;
+      episode.movedUntilMs = lastMs;
+    }
+    this.#countedBytes = bytes;
   }
 }

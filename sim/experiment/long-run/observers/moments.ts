@@ -33,7 +33,8 @@ export class EpisodeMoments extends HardestMoments {
   readonly sinceMs: number;
   /** The least share of the requests whose partitions could serve them. */
   leastServable = 1;
-  requests = 0;
+  /** For how long clients sent requests in it. */
+  seconds = 0;
 
   constructor(sinceMs: number) {
     super();
@@ -129,7 +130,7 @@ export class MomentTracker implements PeriodObserver {
       const moment = momentOf(condition, slice, this.#course.sampleMs === undefined ? slice.atMs : fromMs);
       const level = this.#levelOf(moment);
       const servable = addRequests(level[when], slice.requests, condition.failing);
-      if (isOffered) this.#offer(moment, condition, servable, sum(slice.requests));
+      if (isOffered) this.#offer(moment, condition, servable, sum(slice.requests) / slice.intensity.perS);
       if (servable < level.worst.servable) level.worst = { atMs: moment.atMs, servable };
       if (when === 'inRun') continue;
       if (isOffered) this.#afterwards.hardest.offer(moment, [moment.intensity.perS]);
@@ -137,7 +138,7 @@ export class MomentTracker implements PeriodObserver {
     }
   }
 
-  #offer(moment: Moment, condition: ClusterCondition, servable: number, requests: number): void {
+  #offer(moment: Moment, condition: ClusterCondition, servable: number, seconds: number): void {
     const { sinceMs, isUnderFault } = condition;
     this.#all.offer(moment, condition);
     this.#sinceHeatMoved?.offer(moment, hardshipOf(moment));
@@ -146,7 +147,7 @@ export class MomentTracker implements PeriodObserver {
     const episode = this.#episodes.get(sinceMs) ?? new EpisodeMoments(sinceMs);
     this.#episodes.set(sinceMs, episode);
     episode.offer(moment, condition);
-    episode.requests += requests;
+    episode.seconds += seconds;
     episode.leastServable = Math.min(episode.leastServable, servable);
   }
 
@@ -177,6 +178,7 @@ export function momentOf(condition: ClusterCondition, slice: TrafficSlice, atMs:
     intensity: slice.intensity,
     utilisation: (utilisation * slice.intensity.perS) / perS,
     isDisturbed: copiedBytesPerS + underReplicated > 0,
+    isDegraded: underReplicated > 0,
     slowdown,
     copying: { ...copying, contention: (copying.contention * slice.intensity.perS) / perS },
     replicaBytes,

@@ -16,10 +16,12 @@ export class MoveRecorder {
   readonly timeline: MoveTimeline;
   readonly list = new CappedList<LongRunMove>(MAX_MOVES);
   readonly restlessness: RestlessnessWatch;
+  /** The bytes that faults and operations have moved, and when the last of them arrived. */
+  readonly ofFaults = { bytes: 0, lastMs: 0 };
   readonly #state: MetadataState;
   readonly #open = new WeakMap<
     ModelTransfer['order'],
-    { readonly transfer: TimelineTransfer; readonly move: LongRunMove }
+    { readonly transfer: TimelineTransfer; readonly move: LongRunMove; readonly reason: MoveReason }
   >();
 
   constructor(script: FaultScript, state: MetadataState, durationMs: number) {
@@ -39,6 +41,7 @@ export class MoveRecorder {
     const transfer = this.timeline.begin(move, nowMs);
     this.#open.set(order, {
       move,
+      reason,
       transfer: reason === 'growth' ? { ...transfer, faultMs: null, dueMs: nowMs } : transfer,
     });
     this.list.add(move);
@@ -47,7 +50,11 @@ export class MoveRecorder {
   carry({ order, leftBytes }: ModelTransfer, bytes: number, nowMs: number): void {
     const open = this.#open.get(order);
     if (open === undefined) return;
-    const { move, transfer } = open;
+    const { move, transfer, reason } = open;
+    if (reason === 'fault' && bytes > 0) {
+      this.ofFaults.bytes += bytes;
+      this.ofFaults.lastMs = nowMs;
+    }
     this.timeline.addBytes(transfer, bytes, nowMs);
     move.bytes = Math.round(transfer.bytes);
     move.endMs = roundTime(nowMs);

@@ -51,7 +51,7 @@ export class RunObservers implements PeriodObserver {
 
   /** @param transferMs - About how long one transfer takes. */
   constructor(model: Model, { scenario, start, traffic }: LongRunInput, transferMs: number) {
-    const { metadata, cluster, copies, script } = model;
+    const { metadata, cluster, script } = model;
     const { settings, replicaBytes, disks } = start;
     const total = replicaBytes * settings.partitions;
     this.#model = model;
@@ -64,7 +64,7 @@ export class RunObservers implements PeriodObserver {
     this.bounds = new BottleneckTimeTracker(metadata, disks, scenario.cluster.backfillRate !== undefined);
     this.moments = new MomentTracker(traffic.course, scenario.warmup);
     this.diskUsage = new DiskUsageSampler(cluster.nodes.values(), metadata.state, Math.max(1, transferMs / 10));
-    this.episodes = new EpisodeRecorder(cluster, copies, settings.dropGraceMs);
+    this.episodes = new EpisodeRecorder(cluster, this.moves, settings.dropGraceMs);
     this.#ofPeriods = [this.episodes, this.diskUsage, this.moments, this.load, this.fullDisks, this.bounds];
     this.membership.setMap(this.firstMap);
     this.membership.begin();

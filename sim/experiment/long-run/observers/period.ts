@@ -10,7 +10,9 @@ export interface ClusterCondition
   readonly fullest: { readonly disk: string; readonly fill: number };
   readonly copiedBytesPerS: number;
   readonly underReplicated: number;
-  /** Whether replicas are missing, a disk is slow, or data moves for another reason than heat and growth. */
+  /** Whether replicas are missing, or data moves for another reason than heat and growth. */
+  readonly isRecovering: boolean;
+  /** The same, or a disk is slow. */
   readonly isUnderFault: boolean;
   /** The share of each load's requests that need a partition which cannot serve them. */
   readonly failing: readonly number[];

@@ -6,54 +6,68 @@ import type { Episode } from '../observers/episodes.ts';
 import { type Measurements, meanFirstSuccess } from '../windows/measurements.ts';
 import { latenciesIn } from './request-figures.ts';
 
+type Group = [Episode, ...Episode[]];
+
 /** Sums up each event, or each group of events that overlap with each other or with their moves. */
 export function incidentsOf(
   run: LongRun,
-  { events, assumed }: LongRunRecord,
+  { events, assumed, obstacle, endMs }: LongRunRecord,
   measurements: Measurements,
   named: readonly string[],
 ): LongRunIncident[] {
-  const { episodes, moments } = run.observed;
-  return groupsOf(run, events).map((group) => {
-    const [{ sinceMs: atMs, fill }] = group;
+  const { moments, moves } = run.observed;
+  const groups = groupsOf(run, events);
+  const stuckSinceMs = obstacle && obstacle.kind !== 'refused' ? (moves.timeline.latestCauseMs(endMs) ?? -1) : -1;
+  const unfinished = groups.findLast(([{ sinceMs }]) => sinceMs <= stuckSinceMs);
+  return groups.map((group) => {
+    const [{ sinceMs: atMs }] = group;
     const last = lastOf(group) ?? group[0];
     const isOwn = (ms: number) => ms >= atMs && ms <= last.sinceMs;
     const parts = moments.episodes.filter(({ sinceMs }) => isOwn(sinceMs));
-    const movedUntilMs = group.findLast((each) => each.movedUntilMs !== undefined)?.movedUntilMs;
-    const shares = parts.flatMap((part) =>
-      measurements.of(part).map((window) => part.leastServable * meanFirstSuccess(window)),
+    const windows = parts.flatMap((part) => measurements.of(part));
+    // The harder window of an earlier event proves an objective, but not what this event cost.
+    const isBounded = parts.some((part) => measurements.boundsOf(part).some(({ moment }) => !isOwn(moment.sinceMs)));
+    const shares = parts.map(
+      (part) => part.leastServable * Math.min(1, ...measurements.of(part).map(meanFirstSuccess)),
     );
-    const peak = Math.max(...group.map((each) => each.fill.peak));
+    const peak = Math.max(...group.map(({ fill }) => fill.peak));
+    const tookMs = longestStepOf(group, run);
     return {
       atMs: roundTime(atMs),
       endMs: roundTime(Math.min(last.untilMs, run.servedMs)),
-      ...(last === lastOf(episodes.all) && episodes.isUnderFault && { isLasting: true }),
+      ...(group === unfinished && { isUnfinished: true }),
       events: events.flatMap((event, position) => (event.fault && isOwn(event.atMs) ? position : [])),
       movedBytes: Math.round(sumOf(group, ({ movedBytes }) => movedBytes)),
-      ...(movedUntilMs !== undefined && { tookMs: roundTime(movedUntilMs - atMs) }),
-      latencies: latenciesIn(
-        parts.flatMap((part) => measurements.of(part)),
-        named,
-      ),
+      ...(tookMs !== undefined && { tookMs: roundTime(tookMs) }),
+      latencies: isBounded ? {} : latenciesIn(windows, named),
       worstAvailability: roundValue(Math.min(1, ...shares)),
-      ...(!assumed.listing?.isRoomAssumed && {
-        fill: { before: roundValue(fill.before), peak: roundValue(peak), after: roundValue(last.fill.after) },
-      }),
+      ...(!assumed.listing?.isRoomAssumed && { fill: { peak: roundValue(peak), after: roundValue(last.fill.after) } }),
     };
   });
 }
 
-/** An episode opens a group if a fault begins it, no other is under way, and the last moves have ended. */
-function groupsOf({ observed, start }: LongRun, events: LongRunRecord['events']): [Episode, ...Episode[]][] {
+/** The longest time from a fault to its last byte. The calm days before a node returns do not count. */
+function longestStepOf(group: Group, { observed }: LongRun): number | undefined {
+  const [{ sinceMs }] = group;
+  const untilMs = group.findLast(({ movedUntilMs }) => movedUntilMs !== undefined)?.movedUntilMs;
+  if (untilMs === undefined) return undefined;
+  const lengths = observed.moves.timeline.steps.all
+    .map(({ startMs, endMs }) => Math.min(endMs, untilMs) - Math.max(startMs, sinceMs))
+    .filter((ms) => ms > 0);
+  return lengths.length === 0 ? untilMs - sinceMs : Math.max(...lengths);
+}
+
+/** An episode opens a group if a fault begins it, the last moves have ended, and no fault with an end is under way. */
+function groupsOf({ observed, start }: LongRun, events: LongRunRecord['events']): Group[] {
   // An operation's first move begins only after this time.
   const delayMs = start.settings.settleMs + 2 * start.settings.planEveryMs;
-  const groups: [Episode, ...Episode[]][] = [];
+  const groups: Group[] = [];
   let busyUntilMs = Number.NEGATIVE_INFINITY;
   for (const episode of observed.episodes.all) {
     const begun = events.flatMap(({ atMs, fault }) => (atMs === episode.sinceMs ? (fault ?? []) : []));
     if (begun.length > 0 && episode.sinceMs > busyUntilMs) groups.push([episode]);
     else lastOf(groups)?.push(episode);
-    busyUntilMs = Math.max(busyUntilMs, episode.untilMs + delayMs, ...begun.flatMap(({ endMs }) => endMs ?? []));
+    busyUntilMs = Math.max(busyUntilMs, episode.recoveredMs + delayMs, ...begun.flatMap(({ endMs }) => endMs ?? []));
   }
   return groups;
 }

@@ -114,15 +114,15 @@ function failedUntilThrottled({ episodes }: MomentTracker, measurements: Measure
   return (load: number) =>
     sumOf(episodes, (episode) => {
       const failed = measurements.of(episode).map((window) => {
-        const { perS, byLoad } = window.moment.intensity;
-        const requests = Math.min(measurements.secondsOf(window), episode.requests / perS) * itemAt(byLoad, load);
+        const seconds = Math.min(measurements.secondsOf(window), episode.seconds);
+        const requests = seconds * itemAt(window.moment.intensity.byLoad, load);
         return requests * (itemAt(window.success, load) - itemAt(window.firstSuccess, load));
       });
       return Math.max(0, ...failed);
     });
 }
 
-/** Parts the run's unserved requests into failed and unknown ones, as they are in the window with most of them. */
+/** Parts the run's unserved requests into failed and unknown ones, as they are in the judged window. */
 function failureCounts([all]: ReturnType<typeof countRequests>, { figures }: Measurement): Values {
   const unserved = all === undefined ? 0 : all.sent - all.served;
   const unknown = figures['unknown']?.value ?? 0;

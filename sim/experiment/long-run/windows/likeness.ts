@@ -17,6 +17,7 @@ export function covers(played: Moment, other: Moment, tolerance = MIN_EXTRA_TRAF
   const hasLessIdleTime = 1 - played.utilisation <= MIN_EXTRA_WAIT * (1 - other.utilisation);
   return (
     (played.isDisturbed || !other.isDisturbed) &&
+    (played.isDegraded || !other.isDegraded) &&
     (hasLessIdleTime || other.utilisation <= tolerance * played.utilisation) &&
     other.slowdown <= tolerance * played.slowdown &&
     isAtLeast(ratesOf(played.intensity), ratesOf(other.intensity), tolerance) &&

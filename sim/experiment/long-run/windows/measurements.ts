@@ -4,6 +4,7 @@ import type { NodeId } from '../../../host.ts';
 import { roundValue } from '../../../record/round.ts';
 import { qualifiedFigureName, readBuiltInFigure } from '../../../record/schema.ts';
 import { SECOND_MS } from '../../../units.ts';
+import { MIN_WINDOW_MS } from '../../demand/window-length.ts';
 import { simulatedTrafficSpan } from '../../real-size.ts';
 import type { LongRunInput } from '../input.ts';
 import { sampleRequests } from '../model/client-load.ts';
@@ -14,7 +15,7 @@ import { areAlike, covers, distanceOf, haveSameRates } from './likeness.ts';
 import { hasRareEvents } from './rare-events.ts';
 import type { PlayedWindow, WindowPlayer } from './window-player.ts';
 
-/** Past so many windows, an episode makes do with a harder one where none is alike. */
+/** Past so many windows, an episode makes do with a harder one without failures where none is alike. */
 const MAX_ALIKE_WINDOWS = 12;
 /** If requests fail, up to so many further windows find out at which load they begin to. */
 const MAX_FURTHER_WINDOWS = 4;
@@ -53,7 +54,7 @@ export class Measurements {
   readonly #player: WindowPlayer;
   readonly #input: LongRunInput;
   readonly #probes: readonly Measurement[];
-  readonly #ofEpisodes = new Map<EpisodeMoments, Measurement[]>();
+  readonly #ofEpisodes = new Map<EpisodeMoments, { moment: Moment; window: Measurement }[]>();
 
   /** @param probes - Windows of the same run without the latency limit, which need not be played again. */
   constructor(player: WindowPlayer, input: LongRunInput, probes: readonly Measurement[] = []) {
@@ -75,7 +76,8 @@ export class Measurements {
 
   /** Plays the busiest copying of each episode, and that between the episodes. */
   probe({ episodes, calm }: MomentTracker): Measurement[] {
-    for (const { busiest } of [...episodes, calm]) if (busiest?.copying.contention) this.#windowFor(busiest);
+    for (const { busiest } of [...episodes.filter(outlastsWindow), calm])
+      if (busiest?.copying.contention) this.#windowFor(busiest);
     return this.all;
   }
 
@@ -84,10 +86,11 @@ export class Measurements {
    * times, and as many others as the figures over the whole run need.
    */
   cover({ episodes, calm, levels, afterwards }: MomentTracker): void {
-    for (const episode of episodes) {
-      const own: Measurement[] = [];
+    for (const episode of episodes.filter(outlastsWindow)) {
+      const own: { moment: Moment; window: Measurement }[] = [];
       for (const moment of [episode.busiest ?? [], episode.hardest].flat())
-        if (!own.some((window) => covers(window.moment, moment))) own.push(this.#windowFor(moment));
+        if (!own.some(({ window }) => covers(window.moment, moment)))
+          own.push({ moment, window: this.#windowFor(moment) });
       this.#ofEpisodes.set(episode, own);
     }
     if (calm.busiest) this.#windowFor(calm.busiest);
@@ -97,6 +100,7 @@ export class Measurements {
       if (moment && this.#input.traffic.course.isSteady) this.measure(moment);
     for (const moment of calm.hardest)
       if (!this.all.some((window) => covers(window.moment, moment))) this.measure(moment);
+    if (this.all.length === 0 && levels[0]) this.measure(levels[0].moment);
     for (let i = 0; i < MAX_FURTHER_WINDOWS && this.all.some(hasFailures); i++) {
       const level = this.#leastKnown(levels);
       if (level !== undefined) this.measure(level.moment);
@@ -117,7 +121,13 @@ export class Measurements {
 
   /** The windows that stand for an episode's hardest moments. */
   of(episode: EpisodeMoments): readonly Measurement[] {
-    return this.#ofEpisodes.get(episode) ?? [];
+    return this.#ofEpisodes.get(episode)?.map(({ window }) => window) ?? [];
+  }
+
+  /** Those of them that are clearly harder than the episode. */
+  boundsOf(episode: EpisodeMoments): readonly Measurement[] {
+    const own = this.#ofEpisodes.get(episode) ?? [];
+    return own.flatMap(({ moment, window }) => (areAlike(window.moment, moment) ? [] : window));
   }
 
   /** The mean number of hot nodes at a moment; undefined if only a window that is far from it has some. */
@@ -149,8 +159,11 @@ export class Measurements {
 
   /** An earlier window that is alike and about as hard, or else a new one. */
   #windowFor(moment: Moment): Measurement {
-    const harder = this.all.filter((window) => covers(window.moment, moment));
-    const fit = this.all.length < MAX_ALIKE_WINDOWS ? harder.filter((each) => areAlike(each.moment, moment)) : harder;
+    const isSparing = this.all.length >= MAX_ALIKE_WINDOWS;
+    const fit = this.all.filter(
+      (each) =>
+        standsFor(each.moment, moment) || (isSparing && covers(each.moment, moment) && meanFirstSuccess(each) === 1),
+    );
     return fit.length > 0 ? this.#nearest(moment, fit).window : this.measure(moment);
   }
 
@@ -207,6 +220,11 @@ export class Measurements {
 interface Match {
   readonly window: Measurement;
   readonly distance: number;
+}
+
+/** Even the shortest window would build up queues that a briefer episode has no time for. */
+function outlastsWindow({ seconds }: EpisodeMoments): boolean {
+  return seconds * SECOND_MS >= MIN_WINDOW_MS;
 }
 
 function standsFor(played: Moment, other: Moment): boolean {

@@ -37,6 +37,8 @@ import { addReadCopies, clusterAtMoment, holdRepairs, recreateMoment } from './s
 
 const MAX_SETUP_MS = 3_600_000;
 const MAX_LINGER_MS = 15_000;
+/** Keeps the seeds of repeated windows apart from those of other trials. */
+const SEEDS_PER_PASS = 1e9;
 /** The latency limit halves the rate each second, so by this time it has come down and the queues have emptied. */
 const SETTLING_MS = 15_000;
 /** The rate then rises and falls every few seconds. This time covers several such cycles. */
@@ -117,16 +119,19 @@ export function playUntilSettled(
   return run.playUntilSettled(run.setUp(SETTLING_MS + settledMs), settledMs);
 }
 
-/** Plays the traffic several times in a row. */
+/** Plays a window so many times more, each with other random numbers. */
 export function playRepeatedly(
   trial: Trial,
   plan: TrafficPlan,
   snapshot: LongRunSnapshot,
   passes: number,
 ): RepeatedRequests {
-  const run = new WindowRun(trial, plan, snapshot, {});
-  const forMs = passes * plan.durationMs;
-  return run.playCounted(run.setUp(forMs), forMs);
+  const requests = new RepeatedRequests();
+  for (let pass = 1; pass <= passes; pass++) {
+    const run = new WindowRun({ ...trial, seed: trial.seed + pass * SEEDS_PER_PASS }, plan, snapshot, {});
+    run.playCounted(run.setUp(), requests);
+  }
+  return requests;
 }
 
 export type EndedOperation = Extract<StoreEvent, { kind: 'operation' }>;
@@ -264,10 +269,13 @@ class WindowRun {
     return ended;
   }
 
-  playCounted(originMs: number, forMs: number): RepeatedRequests {
-    this.#counted = new RepeatedRequests();
-    this.playFaults(originMs, [], forMs);
-    return this.#counted;
+  playCounted(originMs: number, requests: RepeatedRequests): void {
+    const { warmup, duration } = this.#trial.variant.scenario;
+    this.#faultsOfMoment().arm(originMs);
+    const playUntil = this.#repeatTraffic(originMs);
+    playUntil(originMs + warmup);
+    this.#counted = requests;
+    playUntil(originMs + duration);
   }
 
   playUntilSettled(originMs: number, settledMs: number): SettledWindow | undefined {
