@@ -39,11 +39,11 @@ describe('a trial on an import with used bytes', () => {
     const sharing = async (settings: object) => runTrial({ ...(await heal(settings)), calmWindows });
     const slower = { 'cluster.settings.metadata.transfers.bytesPerSecond': 8e6 };
     await sharing({});
-    expect(calmWindows.size).toBe(2);
+    expect(calmWindows.size).toBe(1);
     expect(await sharing(slower)).toEqual(await runTrial(await heal(slower)));
-    expect(calmWindows.size).toBe(2);
+    expect(calmWindows.size).toBe(1);
     await sharing({ 'cluster.balancer': 'primary-first' });
-    expect(calmWindows.size).toBe(4);
+    expect(calmWindows.size).toBe(2);
   });
 
   it('stays ordinary under a slow disk, unless cluster.stored is written', async () => {

@@ -47,6 +47,11 @@ describe('a node that returns', () => {
     expect(catchUpS / (Number(bytesMoved.value) / cluster.backfillRate)).toBeCloseTo(1.1, 0.5);
   });
 
+  it('with an empty disk is refused at first, and registers at its next try', async () => {
+    const { moves } = await flows({ faults: [{ kind: 'wipe-disk', target: 'data-2', at: '1s', duration: '2s' }] });
+    expect(Math.floor(Number(moves?.entries[0]?.startMs) / 1_000)).toBe(1 + 2 + 5);
+  });
+
   it('leaves the objectives judged', async () => {
     const faults = [
       { kind: 'drain', target: 'data-4', at: '1h' },

@@ -84,7 +84,9 @@ it('says how much data a second failure leaves with one copy', async () => {
   expect(headline).toMatch(
     new RegExp(`^${gigabytes}\\sGB are down to their last copy for up to .*; redundancy is back`),
   );
-  expect((await play({ faults: [lose('data-1'), lose('data-2', '2d')] })).headline).toMatch(/^Redundancy is back/);
+  expect((await play({ faults: [lose('data-1'), lose('data-2', '2d')] })).headline).toMatch(
+    /^With data-\d lost, the moves take [^;]*$/,
+  );
 });
 
 it('says that the fullest disk got emptier, if an objective asks for it', async () => {
@@ -98,7 +100,7 @@ it('says that the fullest disk got emptier, if an objective asks for it', async 
 
 it('shows a disk that turns slow for good, and speaks of no moves', async () => {
   const { record, headline, said } = await play({ traffic: { rate: 50 }, faults: [slow] });
-  expect(wholeRunHotspotsSection({ shown: [record] })?.text).toMatch(/>60\smin to the end</);
+  expect(wholeRunHotspotsSection({ shown: [record] })?.text).toMatch(/>day 1, 01:00 to the end</);
   expect([headline, ...Object.values(said)].join()).not.toMatch(/moves|time to balance/i);
   expect(said['harm']).toMatch(/after the last fault/);
 });

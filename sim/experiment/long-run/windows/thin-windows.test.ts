@@ -28,8 +28,8 @@ it('repeats the traffic until an asked percentile has a value, which is no lower
 });
 
 it.each([
-  ['meets narrowly', 1_000, 100, 120, [5, 120, 120]],
-  ['meets narrowly, and then fares better', 1_000, 100, 50, [5, 80, 90]],
+  ['meets narrowly', 1_000, 100, 120, [4, 120, 120]],
+  ['meets narrowly, and then fares better', 1_000, 100, 50, [4, 80, 90]],
   ['meets widely', 1_000, 130, 120, [0, 80, 90]],
   ['misses', 1_000, 79, 120, [0, 80, 90]],
   ['meets narrowly with enough requests', 5_000, 100, 120, [0, 80, 90]],

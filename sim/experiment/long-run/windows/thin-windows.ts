@@ -15,6 +15,8 @@ type Figures = RunRecord['figures'];
 export const MIN_TAIL_REQUESTS = 50;
 /** With only a few slower requests, two windows on one moment differ by up to this factor. */
 const MAX_CHANCE_RATIO = 1.5;
+/** A run may have many such windows, so each is played only this often more. */
+const MAX_NARROW_PASSES = 4;
 /** Idle time costs too, so thin traffic is repeated only this often. */
 const MAX_PASSES = 10;
 /** The number of requests varies from pass to pass. */
@@ -71,7 +73,9 @@ function passesNeededFor(name: string, limit: number, samples: number, affordabl
     return passes <= affordable ? passes : 1;
   }
   const isNarrow = value <= limit && value * MAX_CHANCE_RATIO > limit;
-  return isNarrow ? Math.min(affordable, Math.ceil((MIN_TAIL_REQUESTS * samplesNeededFor(quantile)) / samples)) : 1;
+  return isNarrow
+    ? Math.min(affordable, MAX_NARROW_PASSES, Math.ceil((MIN_TAIL_REQUESTS * samplesNeededFor(quantile)) / samples))
+    : 1;
 }
 
 /** A percentile is no lower than any commoner one of the same requests; undefined if the window has none of those. */
