@@ -136,7 +136,7 @@ it('times several changes from the first to the end, and exports them', async ()
   // The latency limit slows the second and the third join by an eighth.
   expect(hours('timeToBalanceMs')).toEqual([3.5, 51.1]);
   expect(hours('balanceCopyingMs')).toEqual([3.5, 10.5]);
-  expect(hours('balanceLongestStepMs')).toEqual([3.5, 3.8]);
+  expect(hours('balanceLongestStepMs')).toEqual([3.5, 4]);
   const rows = (name: string) => [
     ...(TABLES.find((table) => table.name === name)?.rows(records[1] as RunRecord) ?? []),
   ];

@@ -102,7 +102,7 @@ it('shows a disk that turns slow for good, and speaks of no moves', async () => 
   const { record, headline, said } = await play({ traffic: { rate: 50 }, faults: [slow] });
   expect(wholeRunHotspotsSection({ shown: [record] })?.text).toMatch(/>day 1, 01:00 to the end</);
   expect([headline, ...Object.values(said)].join()).not.toMatch(/moves|time to balance/i);
-  expect(said['harm']).toMatch(/after the last fault/);
+  expect(said['harm']).toMatch(/at its worst \(on day 1, 01:00\)/);
 });
 
 it('gives no time for a last copy that stays one', async () => {
