@@ -3,7 +3,7 @@ import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { clusterPlayerHtml } from '../motion/stage.ts';
 import { selectReportContent } from '../parts.ts';
-import { longRunSection } from './long-run.ts';
+import { longRunSection, longRunWindowNote } from './long-run.ts';
 
 const variants = ['random', 'p2c'];
 const { comparison, records } = syntheticComparison({ variants, seeds: 1, buckets: 20 });
@@ -42,4 +42,15 @@ it('shows the seed of its picture in the charts too', async () => {
   }));
   const parts = selectReportContent({ comparison: three.comparison, records: seeds });
   expect([parts.programme.reels[0]?.film.seed, parts.page.seed, parts.record.seed]).toEqual([3, 3, 3]);
+});
+
+it.each([
+  [0, true],
+  [1, false],
+])('points to the failures elsewhere if its window has %d of them: %s', async (failed, isSaid) => {
+  const run = await longRecord('heal-a-terabyte.yaml', 'random', 1);
+  const operations = run.operations.map((each) => ({ ...each, requests: each.latency.count + failed }));
+  const record = { ...run, operations, longRun: { ...run.longRun, leastAvailableAtMs: 7_200_000 } };
+  const note = longRunWindowNote(selectReportContent({ comparison, records: [record] }));
+  expect(note?.text.includes('most of all on day 1, 02:00')).toBe(isSaid);
 });

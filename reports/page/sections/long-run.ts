@@ -1,4 +1,5 @@
-import { countWithNoun, formatPercent, shorten } from '../../answer/format.ts';
+import { groupBy } from '../../../sim/collections.ts';
+import { countWithNoun, formatMs, formatNames, formatPercent, formatWhen, shorten } from '../../answer/format.ts';
 import {
   describeBlocker,
   describeBottlenecks,
@@ -58,4 +59,21 @@ function reassignmentNote({ longRun: { assumed } }: RecordWithLongRun): Html | n
   if (assumed.reassigned === 0) return null;
   const reassigned = countWithNoun(assumed.reassigned, 'replica');
   return html`<p class="look">To give each disk its fill, ${reassigned} started off the placement's choice.</p>`;
+}
+
+/** Says which seconds of a long run the measured charts show. */
+export function longRunWindowNote({ record: { longRun, scenario, operations }, shown }: ReportContent): Html | null {
+  if (longRun === undefined) return null;
+  const { leastAvailableAtMs } = longRun;
+  const elsewhere =
+    leastAvailableAtMs !== undefined &&
+    operations.every(({ requests, latency }) => requests === latency.count) &&
+    ` Requests fail at other times, most of all ${formatWhen('run', leastAvailableAtMs)}.`;
+  const byTime = groupBy(longRunRecords(shown), (record) => formatWhen('run', record.longRun.windowAtMs));
+  const times = Array.from(byTime, ([when, records]) =>
+    byTime.size === 1 ? when : `${when} with ${formatNames(records.map(({ variant }) => variant.name))}`,
+  );
+  return html`<p class="warnings">Measured: what follows shows the worst window, ${formatMs(scenario.durationMs)} of the
+full store as it is ${times.join('; ')}. It leaves out the seconds in which a failure is not yet detected, and its times
+count from its own start.${elsewhere}</p>`;
 }

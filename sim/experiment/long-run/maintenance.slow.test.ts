@@ -47,6 +47,13 @@ describe('a node that returns', () => {
     expect(catchUpS / (Number(bytesMoved.value) / cluster.backfillRate)).toBeCloseTo(1.1, 0.5);
   });
 
+  it('still lacks the writes of an earlier absence if it could not catch up', async () => {
+    const cluster = { settings: { metadata: { replaceAfterMs: '1h', transfers: { repairs: 0 } } } };
+    const leftAfter = async (...faults: object[]) =>
+      (await flows({ faults, cluster, traffic: { mix: { insert: 1 } } })).leftBytes;
+    expect((await leftAfter(REBOOT, { ...REBOOT, at: '2h' })) / (await leftAfter(REBOOT))).toBeCloseTo(2, 1);
+  });
+
   it('with an empty disk is refused at first, and registers at its next try', async () => {
     const { moves } = await flows({ faults: [{ kind: 'wipe-disk', target: 'data-2', at: '1s', duration: '2s' }] });
     expect(Math.floor(Number(moves?.entries[0]?.startMs) / 1_000)).toBe(1 + 2 + 5);

@@ -99,6 +99,16 @@ describe('flows', () => {
     expect(await hoursOf(quick, '1h')).toBeCloseTo(await hoursOf({ rate: 40 }, '1h'), 1);
   });
 
+  it.each([
+    ['drain', 'latency'],
+    ['crash', undefined],
+  ])('of a %s have the obstacle %s if p99 is always over the limit', async (kind, obstacle) => {
+    const cluster = { settings: { metadata: { transfers: { clientP99LimitMs: 1 } } } };
+    const data = { disk: { kind: 'hdd', capacity: TB } };
+    const { longRun: run } = await play({ cluster, data, traffic: { rate: 100 }, faults: [{ ...drain('1m'), kind }] });
+    expect([run?.throttled !== undefined, run?.obstacle?.kind]).toEqual([true, obstacle]);
+  });
+
   it('are throttled only under the load that passes the latency limit', async () => {
     const transfers = { clientP99LimitMs: 900, leastBytesPerSecond: 1e5 };
     const traffic = { phases: [{ kind: 'step', at: '10m', duration: '1h', rate: 120 }] };

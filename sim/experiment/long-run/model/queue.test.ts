@@ -4,9 +4,10 @@ import { keptRate, shareOfTransfers, syncsOf, windowOf } from './queue.ts';
 const operation = (ms: number) => ({ busyS: ms / 1_000, latencyS: ms / 1_000 });
 
 describe('a device that serves first come, first served', () => {
-  it('gives transfers all that they ask for while it has time to spare', () => {
+  it('gives transfers all that they ask for only while it has time to spare', () => {
     const overlapped = { busyS: 0.001, latencyS: 0.01 };
     expect(shareOfTransfers(windowOf(4, overlapped), [() => 0.5])).toBeCloseTo(0.4);
+    expect(shareOfTransfers(windowOf(4, overlapped), [() => 0.8])).toBeCloseTo(0.2, 4);
   });
 
   it('gives transfers what open traffic leaves', () => {

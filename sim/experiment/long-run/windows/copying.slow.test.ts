@@ -24,22 +24,34 @@ function scenario(kind: string, traffic: object, cluster: object = {}) {
   };
 }
 
+async function playBusiest(written: object) {
+  const trial = await withScenarioFile(written, (file) => trialOf(file));
+  const input = longRunInput(trial, await trafficOf(trial.root, trial.variant, trial.seed));
+  const busiest = new LongRun(input).play().observed.moments.busiest as Moment;
+  const snapshot = busiest.snapshot();
+  const plan = trafficOfWindow(input.scenario, input.traffic.course, busiest.trafficAtMs);
+  const flowBytesPerS = sum(snapshot.transfers.map(({ bytesPerS }) => bytesPerS));
+  return { ...playTrafficWindow(trial, plan, snapshot), flowBytesPerS };
+}
+
 describe('a window copies for its whole length, at about the rate of the flows,', () => {
   it.each([
     ['on hard disks under reads', 'hdd', { rate: 170, mix: { get: 1 } }],
     ['on hard disks under writes', 'hdd', { rate: 170, mix: { put: 1 } }],
     ['on flash', 'ssd', { rate: 100, sizes: '4MiB', mix: { get: 3, put: 1 } }],
   ])('%s', async (_name, kind, traffic) => {
-    const trial = await withScenarioFile(scenario(kind, traffic), (file) => trialOf(file));
-    const input = longRunInput(trial, await trafficOf(trial.root, trial.variant, trial.seed));
-    const busiest = new LongRun(input).play().observed.moments.busiest as Moment;
-    const snapshot = busiest.snapshot();
-    const plan = trafficOfWindow(input.scenario, input.traffic.course, busiest.trafficAtMs);
-    const { copiedBytesPerS, isThrottled } = playTrafficWindow(trial, plan, snapshot);
-    const ratio = copiedBytesPerS / sum(snapshot.transfers.map(({ bytesPerS }) => bytesPerS));
+    const { copiedBytesPerS, isThrottled, flowBytesPerS } = await playBusiest(scenario(kind, traffic));
+    const ratio = copiedBytesPerS / flowBytesPerS;
     expect(isThrottled).toBe(false);
     expect(Math.max(ratio, 1 / ratio)).toBeLessThan(1.25);
   });
+});
+
+it('a node catches up throughout a window’s warm-up, so that its missed writes are left for the measured part', async () => {
+  const faults = [{ kind: 'crash', target: 'data-2', at: '1s', duration: '8s' }];
+  const restart = { ...scenario('hdd', { rate: 10, sizes: '4MiB', mix: { put: 1 } }), faults };
+  const withWarmup = await playBusiest({ ...restart, warmup: '10s' });
+  expect(withWarmup.copiedBytesPerS).toBeGreaterThan(2 * (await playBusiest(restart)).copiedBytesPerS);
 });
 
 it('the modelled load of an uplink includes the way from gateways to clients', async () => {
