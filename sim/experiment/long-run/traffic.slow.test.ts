@@ -256,6 +256,12 @@ describe('what is not played', () => {
     ],
     ['a throttled repair far from it', [], 'met', { ...throttledRepair, slo: { timeToFullRedundancyMs: '10d' } }],
     ['a silent crash', ['first-seconds'], 'not-judged', down('zone:c', { mode: 'machine', at: '1s', duration: '9s' })],
+    [
+      'a wipe',
+      ['first-seconds'],
+      'not-judged',
+      { ...down('zone:c', { kind: 'wipe-disk', at: '1s', duration: '9s' }), cluster: { stored: 1e9 } },
+    ],
     ['a herd', ['retries'], 'not-judged', { ...down('role:data'), traffic: { herd: '1s' } }],
     [
       'a day’s curve',

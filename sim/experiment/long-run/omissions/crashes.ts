@@ -8,6 +8,8 @@ import { toFaultSpecs } from '../../faults/faults.ts';
 import type { ParsedScenarioFault } from '../../schema/scenario-schema.ts';
 import type { PlayedRun } from './played-run.ts';
 
+const STOPPING_FAULTS = ['crash', 'rolling-restart', 'wipe-disk'];
+
 export interface Crash {
   readonly fault: ParsedScenarioFault;
   readonly startMs: number;
@@ -22,7 +24,7 @@ export function crashesOf({ input: { scenario }, run }: PlayedRun): Crash[] {
   const planned = run.script.faults.planned();
   return run.script.faults.resolvedTargets().flatMap(({ position, groups: { target: dataNodes } }) => {
     const fault = scenario.faults[position];
-    if ((fault?.kind !== 'crash' && fault?.kind !== 'rolling-restart') || dataNodes === undefined) return [];
+    if (fault === undefined || !STOPPING_FAULTS.includes(fault.kind) || dataNodes === undefined) return [];
     const targets = targetsIn([fault]);
     const servers = all.filter((node) =>
       ['servers', `zone:${node.zone}`, ...rackSpellings(node).map((rack) => `rack:${rack}`)].some((name) =>
@@ -31,7 +33,15 @@ export function crashesOf({ input: { scenario }, run }: PlayedRun): Crash[] {
     );
     const { startMs = 0, endMs } = planned[position] ?? {};
     const crash = { fault, startMs, endMs: endMs ?? Infinity, dataNodes, servers };
-    return fault.kind === 'crash' ? crash : inTurn(crash);
+    if (fault.kind === 'rolling-restart') return inTurn(crash);
+    // A wipe begins like the loss of the machine.
+    const asCrash = {
+      kind: 'crash',
+      mode: 'machine',
+      at: startMs,
+      ...(endMs != null && { duration: endMs - startMs }),
+    };
+    return fault.kind === 'crash' ? crash : { ...crash, fault: asCrash };
   });
 }
 
