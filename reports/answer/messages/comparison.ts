@@ -50,7 +50,7 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
   misfit: ({ variants }) => `The data does not fit under ${formatNames(variants)}`,
   'throttle-sampled': ({ ms, upToMs }) =>
     `A long run only estimates the pace under the latency limit: moves of ${formatMs(ms)} may take up to ` +
-    `${formatMs(upToMs)}, and over a thin uplink may be several times faster. ` +
+    `${formatMs(upToMs)}. ` +
     'For a predictable time, set cluster.backfillRate',
   'unequal-data': ({ baseline, others }) => {
     const held = others.map(({ variant, ratio }) => `${formatName(variant)} holds ${formatNumber(ratio, 3)} times`);
