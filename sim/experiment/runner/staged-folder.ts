@@ -23,7 +23,7 @@ const PAGES = ['report.html', 'gate.html', 'playground.html'];
 
 /** The tables that `export` writes into its subfolder. Files with other names belong to the user and are kept. */
 const EXPORTED_TABLES = `trials figures operations latencies nodes imbalance durability phases faults hotspots
-  moves flows requests decisions epochs checks course fills`.split(/\s+/);
+  moves flows requests decisions epochs checks course fills clocks`.split(/\s+/);
 
 /** A page, or a file that a page needs, which is published with the records that it shows. */
 export interface ReportPageFile {
