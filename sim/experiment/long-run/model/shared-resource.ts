@@ -102,7 +102,7 @@ export class SharedResource {
 
   /** Syncs never overload a disk: the busier it is, the more writes share one. */
   #withSyncs(work: number, writesPerS: number): number {
-    if (work >= 1 || this.sync === NO_SYNC) return work;
+    if (work >= 1 || this.sync === NO_SYNC || this.fixed.perS + writesPerS <= 0) return work;
     // Other work stretches each sync by 1 / (1 − work).
     return work + syncsOf(this.fixed.perS + writesPerS, this.sync)((this.sync.busyS * work) / (1 - work));
   }
@@ -139,18 +139,21 @@ export class SharedResource {
 
   /** The mean number of reads at a peer, taken as an M/M/1 queue; infinite if the peers have no time for more. */
   #readsAtPeers(): number {
-    const peers = [...this.peers];
-    const all = sumOf(peers, ([, perS]) => perS);
-    if (all === 0) return Infinity;
     const { closed, perS } = this.#bounds.step;
-    const meanOf = (figureOf: (peer: SharedResource) => number) =>
-      sumOf(peers, ([peer, weight]) => weight * figureOf(peer)) / all;
     const askedOf = (disk: SharedResource) => disk.#withSyncs(disk.reads.share + disk.fixed.share + disk.copying, 0);
+    const total = { weight: 0, reads: 0, asked: 0 };
+    for (const [peer, weight] of this.peers) {
+      total.weight += weight;
+      total.reads += weight * peer.reads.share;
+      total.asked += weight * askedOf(peer);
+    }
+    if (total.weight === 0) return Infinity;
+    const ownReads = total.reads / total.weight;
     // What this device cannot serve adds to the peers' load, at their own cost of a read.
     const divertedShare = Math.min(1, Math.max(0, askedOf(this) - 1) / this.reads.share);
-    const diverted = (divertedShare * this.#disksBehind * meanOf(({ reads }) => reads.share)) / peers.length;
-    const reads = meanOf((peer) => peer.reads.share) + diverted;
-    const busy = meanOf(askedOf) + diverted;
+    const diverted = (divertedShare * this.#disksBehind * ownReads) / this.peers.size;
+    const reads = ownReads + diverted;
+    const busy = total.asked / total.weight + diverted;
     const queuedAt = (part: number) => (part * busy < 1 ? (part * reads) / (1 - part * busy) : Infinity);
     return Math.min(
       queuedAt(1),
