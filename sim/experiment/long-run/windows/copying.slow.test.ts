@@ -47,7 +47,7 @@ describe('a window copies for its whole length, at about the rate of the flows,'
   });
 });
 
-it('a node catches up throughout a window’s warm-up, so that its missed writes are left for the measured part', async () => {
+it('a node catches up in a window’s warm-up, so that its missed writes are left to be measured', async () => {
   const faults = [{ kind: 'crash', target: 'data-2', at: '1s', duration: '8s' }];
   const restart = { ...scenario('hdd', { rate: 10, sizes: '4MiB', mix: { put: 1 } }), faults };
   const withWarmup = await playBusiest({ ...restart, warmup: '10s' });
