@@ -29,8 +29,12 @@ export function areAlike(a: Moment, b: Moment): boolean {
   return covers(a, b, ALIKE) && covers(b, a, ALIKE);
 }
 
-export function haveSameRates({ intensity: a }: Moment, { intensity: b }: Moment): boolean {
-  return isAtLeast(ratesOf(a), ratesOf(b), MIN_EXTRA_TRAFFIC) && isAtLeast(ratesOf(b), ratesOf(a), MIN_EXTRA_TRAFFIC);
+export function coversRates(played: Moment, other: Moment): boolean {
+  return isAtLeast(ratesOf(played.intensity), ratesOf(other.intensity), MIN_EXTRA_TRAFFIC);
+}
+
+export function haveSameRates(a: Moment, b: Moment): boolean {
+  return coversRates(a, b) && coversRates(b, a);
 }
 
 /** 0 for equal moments, and about 1 if one has a strain that the other lacks. */

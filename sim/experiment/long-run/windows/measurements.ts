@@ -11,7 +11,7 @@ import { sampleRequests } from '../model/client-load.ts';
 import { refuses, serviceOf } from '../model/outages.ts';
 import type { LongRunSnapshot, Moment } from '../moment.ts';
 import type { EpisodeMoments, Level, MomentTracker } from '../observers/moments.ts';
-import { areAlike, covers, distanceOf, haveSameRates } from './likeness.ts';
+import { areAlike, covers, coversRates, distanceOf, haveSameRates } from './likeness.ts';
 import { hasRareEvents } from './rare-events.ts';
 import type { PlayedWindow, WindowPlayer } from './window-player.ts';
 
@@ -100,6 +100,9 @@ export class Measurements {
       if (moment && this.#input.traffic.course.isSteady) this.measure(moment);
     for (const moment of calm.hardest)
       if (!this.all.some((window) => covers(window.moment, moment))) this.measure(moment);
+    // The traffic's peak needs a window even if it falls into an episode that is too brief for one.
+    for (const moment of episodes.filter((each) => !outlastsWindow(each)).flatMap(({ hardest }) => hardest))
+      if (!this.all.some((window) => coversRates(window.moment, moment))) this.measure(moment);
     if (this.all.length === 0 && levels[0]) this.measure(levels[0].moment);
     for (let i = 0; i < MAX_FURTHER_WINDOWS && this.all.some(hasFailures); i++) {
       const level = this.#leastKnown(levels);
