@@ -275,6 +275,12 @@ describe('what is not played', () => {
       'not-judged',
       { data: {}, traffic: { rate: 97 }, duration: '8s', slo: { availability: 0.9 } },
     ],
+    [
+      'a drain of disks that clients overload',
+      ['full-queues'],
+      'missed',
+      { data: {}, traffic: { rate: 130 }, duration: '2s', faults: [drain('1s')], slo: { timeToBalanceMs: '1h' } },
+    ],
     ['a step at the end', ['late-phases'], 'not-judged', pastEnd({ kind: 'step', at: '1h', rate: 20 })],
     ['a ramp past the end', ['late-phases'], 'not-judged', pastEnd({ kind: 'ramp', at: 0, duration: '2h', rate: 20 })],
     ['a ramp to the end', [], 'met', pastEnd({ kind: 'ramp', at: 0, duration: '1h', rate: 20 })],
