@@ -1,5 +1,5 @@
 import { mapValues } from '../../sim/collections.ts';
-import { definitionOf, type MoveCause } from '../../sim/record/schema.ts';
+import { definitionOf, type Hardware, type MoveCause, type RunRecord } from '../../sim/record/schema.ts';
 import { comparing, type Values } from './comparing.ts';
 import { MODELLED_DAY } from './modelled-day.ts';
 
@@ -20,4 +20,37 @@ export function comparingLong(setting: string, cause: MoveCause, measured: Recor
       }),
     })),
   };
+}
+
+const HARDWARE: Hardware = {
+  dataNodes: 6,
+  gateways: 1,
+  metadataMembers: 1,
+  diskBytes: 4e12,
+  diskBytesPerS: 255e6,
+  diskAccessesPerS: 87,
+  cacheBytes: 0,
+  clientCacheBytes: 0,
+  cores: 2,
+  gatewayCores: 4,
+  metadataCores: 8,
+  linkBytesPerS: 1.25e9,
+};
+
+/** By variant: how it differs from six nodes with three copies. */
+export type Outlays = Readonly<Record<string, Partial<Hardware> & { readonly copies?: number }>>;
+
+/** The same comparison on the given hardware, and under these objectives. */
+export function withOutlays(
+  { comparison, records }: ReturnType<typeof comparing>,
+  outlays: Outlays,
+  slo: RunRecord['scenario']['slo'] = [],
+) {
+  const change = (record: RunRecord): RunRecord => {
+    const { copies = 3, ...own } = outlays[record.variant.name] ?? {};
+    const hardware = { ...HARDWARE, ...own };
+    const setup = { dataNodes: hardware.dataNodes, requestsPerS: 50, users: 0, disks: [], defaults: {}, hardware };
+    return { ...record, scenario: { ...record.scenario, replication: copies, setup, slo } };
+  };
+  return { comparison, records: records.map(change) };
 }

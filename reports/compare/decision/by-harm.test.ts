@@ -108,7 +108,7 @@ describe('what the scenario asks for', () => {
     });
     expect([best, caveats[0]]).toMatchObject([
       ['busy'],
-      { costs: [{ figure: 'timeLostMs' }, { figure: 'harmedRequests' }] },
+      { costs: [{ figure: 'timeLostMs' }, { figure: 'harmedRequests' }, { figure: 'bytesMoved' }] },
     ]);
   });
 

@@ -5,11 +5,11 @@ import { describeConsistentGap } from './cell-text.ts';
 import { decide } from './decide.ts';
 
 it.each([
-  [[0.99, 0.02, 0.98, 0.97, 0.05, 0.99], 'worse on 6 of 6 seeds'],
-  [[1, 0.02, 0.98, 0.97, 0.05, 0.99], undefined],
-  [[0.99999, 0.999, 0.99999, 0.99999, 0.99999, 0.99999], undefined],
+  [[0.49, 0.02, 0.48, 0.47, 0.05, 0.49], 'worse on 6 of 6 seeds'],
+  [[0.5, 0.02, 0.48, 0.47, 0.05, 0.49], undefined],
+  [[0.49999, 0.499, 0.49999, 0.49999, 0.49999, 0.49999], undefined],
 ])('counts the seeds of a collapse, and claims nothing by it: %j', (b, expected) => {
-  const { comparison, records } = comparing({ availability: { a: [1, 1, 1, 1, 1, 1], b } });
+  const { comparison, records } = comparing({ availability: { a: Array(6).fill(0.5), b } });
   const scorecard = buildScorecard(comparison, records);
   expect(scorecard.rows.flatMap((row) => row.cells.map((cell) => describeConsistentGap(cell, row)))).toEqual([
     undefined,

@@ -1,44 +1,55 @@
-import { isAbout } from '../../../sim/record/schema.ts';
+import { isAbout, MIN_DONE_SHARE } from '../../../sim/record/schema.ts';
 import { MIN_LARGE_RATIO, TIE_MARGIN } from '../statistics/margins.ts';
 import {
   beatsSignificantly,
   cellOf,
+  meanOfFigure,
   rankVariants,
   rowOf,
   type Scorecard,
   type ScorecardRow,
   variantMeanLookup,
 } from '../statistics/scorecard.ts';
-import { isFarWorseIn } from '../statistics/wide-gaps.ts';
+import { type Price, pricesOf } from './price.ts';
 
 /** This file weighs data balance against data moved after a membership change, unless the scenario has `answeredBy`. */
 
-/** Moving this share of the minimum bytes counts as complete, since a hash may give a new node less than its share. */
-const MIN_DONE_SHARE = 2 / 3;
+/** A deliberate pace spares clients, so moves may take this many times as long before their time outweighs evenness. */
+const MAX_TIME_RATIO = 4;
 /** A placement that is this many times as even is worth any data movement, since moves end but an imbalance stays. */
 const MAX_IMBALANCE_RATIO = 2;
 
 /**
- * The variants that move far more data than a rival and than the minimum, even allowing for their better balance and
- * for what the rival left undone. Empty for the row of bytes moved, which shows the waste by itself.
+ * The variants whose moves cost far more bytes or time than a rival's, even allowing for their better balance and for
+ * what the rival left undone. The row of that cost shows the waste by itself.
  */
 export function variantsMovingTooMuch(row: ScorecardRow, scorecard: Scorecard) {
   const found = measureMovement(scorecard);
-  if (found === undefined || row === found.moved) return [];
+  if (found === undefined) return [];
   const { imbalance, moved, overLeast, finishers } = found;
   const imbalanceOf = variantMeanLookup(imbalance);
-  const isWasteful = (variant: string, rival: string) => {
+  const time = scorecard.slos.some(({ figure }) => figure === 'timeToBalanceMs')
+    ? undefined
+    : rowOf(scorecard, 'timeToBalanceMs');
+  const findWaste = (variant: string, rival: string): ScorecardRow | undefined => {
     const gain = Math.max(1, imbalanceOf(rival) / imbalanceOf(variant));
+    if (!(gain < MAX_IMBALANCE_RATIO)) return undefined;
     const needed = Math.max(overLeast(rival), 1 / overLeast(rival));
-    const movesFarMore = gain < MAX_IMBALANCE_RATIO && overLeast(variant) > MIN_LARGE_RATIO * gain * needed;
-    return movesFarMore && findUncuredProblem(rival, variant, scorecard) === undefined;
+    const movesFarMore = row !== moved && overLeast(variant) > MIN_LARGE_RATIO * gain * needed;
+    const isFarSlower = ({ figure, isWide, from, to }: Price) =>
+      figure === time?.figure && row !== time && isWide && to > MAX_TIME_RATIO * gain * from;
+    const waste = movesFarMore ? moved : pricesOf(variant, rival, scorecard).some(isFarSlower) ? time : undefined;
+    return waste && leavesProblem(rival, variant, scorecard) ? undefined : waste;
   };
-  const frugal = finishers.filter((variant) => !finishers.some((rival) => isWasteful(variant, rival)));
-  return scorecard.variants.flatMap((variant) => {
-    const rival = frugal.find((other) => isWasteful(variant, other));
-    if (rival === undefined) return [];
-    return { variant, figure: moved.figure, rival, isClear: beatsSignificantly(moved, rival, variant) };
-  });
+  const frugal = finishers.filter((variant) => !finishers.some((rival) => findWaste(variant, rival)));
+  return scorecard.variants.flatMap((variant) =>
+    frugal
+      .flatMap((rival) => {
+        const cost = findWaste(variant, rival);
+        return cost ? { variant, figure: cost.figure, rival, isClear: beatsSignificantly(cost, rival, variant) } : [];
+      })
+      .slice(0, 1),
+  );
 }
 
 export function isClearlyWasteful(variant: string, row: ScorecardRow, scorecard: Scorecard): boolean {
@@ -54,34 +65,27 @@ export function variantsMovingTooLittle(row: ScorecardRow, scorecard: Scorecard)
   return scorecard.fitness.contenders.filter((variant) => found.overLeast(variant) < MIN_DONE_SHARE);
 }
 
-/** The variants that cannot win by moving less or finishing sooner, since they leave a problem that a rival cures. */
-export function variantsLeavingProblem({ figure }: ScorecardRow, scorecard: Scorecard) {
-  const { isAskedInWriting, contenders } = scorecard.fitness;
-  const moved = rowOf(scorecard, 'bytesMoved');
-  if (isAskedInWriting || moved === undefined || !isAbout(figure, 'moves')) return [];
-  const bytesOf = variantMeanLookup(moved);
-  return contenders.flatMap((variant) =>
-    contenders
-      .filter((rival) => bytesOf(rival) > (1 + TIE_MARGIN) * bytesOf(variant))
-      .flatMap((rival) => {
-        const problem = findUncuredProblem(variant, rival, scorecard);
-        return problem
-          ? { variant, rival, figure: problem.figure, isClear: beatsSignificantly(problem, rival, variant) }
-          : [];
-      })
-      .slice(0, 1),
+/**
+ * A wide gap in a latency that outlasts the moves. Where too few requests follow them to measure it, a gap over the
+ * whole run counts if the rival copies more, since copying then cannot explain it.
+ */
+export function findLastingPrice(variant: string, rival: string, scorecard: Scorecard): Price | undefined {
+  const bytesOf = (name: string) => meanOfFigure(scorecard, 'bytesMoved', name) ?? Number.NaN;
+  const isMeasured = (figure: string) =>
+    [variant, rival].every((name) => meanOfFigure(scorecard, figure, name) !== null);
+  const copiesLess = (1 + TIE_MARGIN) * bytesOf(variant) < bytesOf(rival);
+  const lasting = ['get', 'put'].flatMap((op) =>
+    isMeasured(`${op}P99AfterMs`) ? `${op}P99AfterMs` : copiesLess ? `${op}P99Ms` : [],
+  );
+  return pricesOf(variant, rival, scorecard).find(
+    ({ figure, isWide, isFromSurvivors }) => isWide && !isFromSurvivors && lasting.includes(figure),
   );
 }
 
-/**
- * The figure that shows failed requests, an overloaded node or a much fuller disk, which the rival does not have. A
- * missed objective and an unfinished drain already make a variant unfit.
- */
-function findUncuredProblem(variant: string, rival: string, scorecard: Scorecard): ScorecardRow | undefined {
-  const latencies = ['get', 'put'].map((op) => rowOf(scorecard, `${op}P99AfterMs`) ?? rowOf(scorecard, `${op}P99Ms`));
-  return [rowOf(scorecard, 'availability'), ...latencies, rowOf(scorecard, 'fullestDisk')].find(
-    (row) => row && isFarWorseIn(row.figure, cellOf(row, variant)?.bySeed ?? [], cellOf(row, rival)?.bySeed ?? []),
-  );
+/** Whether a variant leaves failed requests, an overloaded node or a much fuller disk, which the rival does not have. */
+function leavesProblem(variant: string, rival: string, scorecard: Scorecard): boolean {
+  const isGrave = ({ figure, kind, isWide }: Price) => isWide && (figure === 'availability' || kind === 'fill');
+  return pricesOf(variant, rival, scorecard).some(isGrave) || findLastingPrice(variant, rival, scorecard) !== undefined;
 }
 
 function measureMovement(scorecard: Scorecard) {

@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { significantHarmAdvantages } from './by-harm.ts';
 import { distinguishesVariants, findDecidingRow, rankableHeadlineRows, variesByVariant } from './deciding-figure.ts';
-import { type EliminationResult, winsOverWastefulVariants } from './rule-out.ts';
+import { type EliminationResult, winsInPrice } from './rule-out.ts';
 
 /** Which value of a swept setting to use. */
 interface SweepDecision {
@@ -16,6 +16,7 @@ interface SweepDecision {
 
 /** The figure that decides a sweep: the first goal figure that varies. Objectives only rule values out. */
 export function decidingRowOfSweep(scorecard: Scorecard): ScorecardRow | undefined {
+  if (scorecard.oversized.length > 0) return findDecidingRow(scorecard);
   const rows = rankableHeadlineRows(scorecard);
   const asked = scorecard.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
   const telling = asked.filter((row) => distinguishesVariants(row, scorecard));
@@ -35,8 +36,8 @@ export function decideSweep(elimination: EliminationResult, row: ScorecardRow, s
     scorecard.rows.some((each) => missed.includes(each.figure) && beatsSignificantly(each, first, variant)),
   );
   const harmsLess = significantHarmAdvantages(leaders, scorecard).length > 0;
-  const movesLess = winsOverWastefulVariants(elimination).length > 0;
-  const isSure = beatsFit || movesLess || harmsLess || order.length < fit.length || isBeyondChance || surelyMisses;
+  const costsLess = winsInPrice(elimination).length > 0;
+  const isSure = beatsFit || costsLess || harmsLess || order.length < fit.length || isBeyondChance || surelyMisses;
   return {
     kind: isSure ? 'best' : 'unsure',
     figure: row.figure,

@@ -1,13 +1,9 @@
-import { rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { isOversized, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { isDecidingHarmRow } from './by-harm.ts';
 import {
   type Caveat,
   caveatsNamingVariants,
   favouredByChanceCaveats,
-  harmCaveats,
-  lowerAvailabilityCaveats,
-  runnerUpTradeOffCaveats,
-  tradeOffCaveats,
   unfinishedMoveCaveats,
   worstSeedCaveats,
 } from './caveats.ts';
@@ -24,29 +20,20 @@ export function caveatsOfChoice(
 ): Caveat[] {
   if (choice.kind === 'undecided')
     return scorecard.fitness.fit.length === 0 ? [] : caveatsNamingVariants('unfit', unfitOf(scorecard));
-  return [
-    ...caveatsOnLeaders(choice, elimination, row, scorecard),
-    ...caveatsOnRivals(choice, elimination, row, scorecard),
-  ];
+  return [...caveatsOnLeaders(choice, row, scorecard), ...caveatsOnRivals(choice, elimination, row, scorecard)];
 }
 
-/** The price of the leaders, and what may flatter them. */
+/** What may flatter the leaders. */
 export function caveatsOnLeaders(
   { leaders, against }: Pick<WinnerChoice, 'leaders' | 'against'>,
-  elimination: EliminationResult,
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Caveat[] {
   const [first = ''] = leaders;
-  const runnerUp = elimination.candidates.find((variant) => !leaders.includes(variant));
   return [
-    ...(against === null ? [] : worstSeedCaveats(row, first, against)),
+    ...(against === null || isOversized(against, scorecard) ? [] : worstSeedCaveats(row, first, against)),
     ...(against === null ? [] : favouredByChanceCaveats(row, leaders, against, scorecard)),
-    ...harmCaveats(row, leaders, scorecard),
-    ...lowerAvailabilityCaveats(row, leaders, scorecard),
     ...unfinishedMoveCaveats(leaders, scorecard),
-    ...(against === null ? [] : tradeOffCaveats(row, leaders, against, scorecard)),
-    ...runnerUpTradeOffCaveats(row, leaders, against, runnerUp, scorecard),
   ];
 }
 

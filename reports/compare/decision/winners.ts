@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { isDecidingHarmRow, significantHarmAdvantages } from './by-harm.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
-import { type EliminationResult, variantsExcludedFor, winsOverWastefulVariants } from './rule-out.ts';
+import { type EliminationResult, variantsExcludedFor, winsInPrice } from './rule-out.ts';
 import { groupBySloResult } from './split.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
@@ -52,14 +52,14 @@ function winsOfLeaders(elimination: EliminationResult, row: ScorecardRow, scorec
   const { candidates, leaders } = elimination;
   const winsInHarm = (ahead: readonly string[]): SignificantWin[] =>
     significantHarmAdvantages(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
-  const winsInCost = winsOverWastefulVariants(elimination);
-  if (isDecidingHarmRow(row, scorecard)) return [...winsInCost, ...winsInHarm(candidates)];
+  const byPrice = winsInPrice(elimination);
+  if (isDecidingHarmRow(row, scorecard)) return [...byPrice, ...winsInHarm(candidates)];
   const wins = row.apart
     .filter(({ better }) => better === candidates[0])
     .map((pair) => ({ figure: row.figure, ...pair }));
   // Less harm is no win while the goal figure is undecided, since it may come from doing less of the work.
-  const isSettled = wins.length + winsInCost.length > 0 || isPassFailSplitSignificant(scorecard);
-  return isSettled ? [...wins, ...winsInCost, ...winsInHarm(leaders)] : [];
+  const isSettled = wins.length + byPrice.length > 0 || isPassFailSplitSignificant(scorecard);
+  return isSettled ? [...wins, ...byPrice, ...winsInHarm(leaders)] : [];
 }
 
 /**

@@ -131,5 +131,22 @@ it('a difference in storage overhead is certain on few seeds, unlike a measured 
     relative: { high: -0.5 },
   });
   expect(figureDifference('storageOverhead', copies, copies)?.probability).toBe(1);
-  expect(figureDifference('getP99Ms', copies, coded)?.probability).toBe(1);
+  expect(figureDifference('getP99Ms', copies, coded)?.probability).toBeGreaterThan(0.05);
+});
+
+it('takes a wide gap that is the same on every seed for no chance, and a narrow one for the luck of a layout', () => {
+  const chance = (base: number[], factor: number) =>
+    figureDifference(
+      'timeToFullRedundancyMs',
+      base,
+      base.map((ms) => factor * ms),
+    )?.probability;
+  expect([chance([5, 5, 5, 5, 5], 4), chance([4, 8, 16, 8, 4], 1 / 4)]).toEqual([1 / 512, 1 / 512]);
+  expect(chance([4, 4, 4, 4, 4], 1.25)).toBe(1);
+});
+
+it('tests a wide gap in availability by the failures, which vary by orders of magnitude', () => {
+  const chance = (head: number[]) => figureDifference('availability', [1, 1, 1, 1, 1], head)?.probability;
+  expect(chance([0.988, 0.976, 0.8, 0.984, 0.985])).toBeLessThan(0.005);
+  expect(chance([1, 1, 0.8, 1, 1])).toBeGreaterThan(0.2);
 });

@@ -223,15 +223,15 @@ describe('moves for a change of members', () => {
 
   const movedTooLittle = expect.objectContaining({ kind: 'moved-too-little' });
 
-  it('warn of a winner that moved clearly less than is needed, and than a rival', () => {
+  it('warn of a winner that moved under two thirds of what is needed, and less than a rival', () => {
     const caveats = (ours: number, theirs: number) =>
       decide(joining({ other: [30, theirs], quick: [20, ours] })).caveats;
-    expect(caveats(68, 102)).toContainEqual(movedTooLittle);
-    expect([...caveats(98, 150), ...caveats(68, 68)]).not.toContainEqual(movedTooLittle);
+    expect(caveats(60, 102)).toContainEqual(movedTooLittle);
+    expect([...caveats(70, 150), ...caveats(60, 60)]).not.toContainEqual(movedTooLittle);
   });
 
   it('warn of such a winner in a ranking too', () => {
-    const scorecard = joining({ own: [30, 102], other: [40, 102], quick: [20, 68] });
+    const scorecard = joining({ own: [30, 102], other: [40, 102], quick: [20, 60] });
     expect(decide({ ...scorecard, asksForOwn: true }).caveats).toContainEqual(movedTooLittle);
   });
 

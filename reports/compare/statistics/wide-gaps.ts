@@ -1,5 +1,4 @@
-import { groupBy, meanOf } from '../../../sim/collections.ts';
-import type { RunRecord } from '../../../sim/record/schema.ts';
+import { meanOf } from '../../../sim/collections.ts';
 import { FRACTION_TIE_MARGIN, MIN_LARGE_RATIO } from './margins.ts';
 
 /** Near its limit, a disk is much fuller than another even at a small ratio. */
@@ -30,6 +29,11 @@ const MAIN_FIGURES: Readonly<Record<string, IsFarWorse>> = {
   bytesMoved: farHigher(10e6),
 };
 
+export const MAIN_FIGURE_NAMES = Object.keys(MAIN_FIGURES);
+
+/** A median that differs widely is a price, but needs no column beside the p99. */
+const IS_FAR_WORSE: typeof MAIN_FIGURES = { ...MAIN_FIGURES, getP50Ms: farHigher(1), putP50Ms: farHigher(1) };
+
 type BySeed = readonly (number | null | undefined)[];
 
 /** Whether one variant is far worse than another in a main figure's mean, and better on no seed. */
@@ -38,22 +42,10 @@ export function isFarWorseIn(figure: string, ours: BySeed, theirs: BySeed): bool
   if (pairs.length < Math.min(MIN_SAMPLES, ours.length)) return false;
   const own = meanOf(pairs.map((pair) => pair.own));
   const other = meanOf(pairs.map((pair) => pair.other));
-  if (own === null || other === null || !MAIN_FIGURES[figure]?.(own, other)) return false;
+  if (own === null || other === null || !IS_FAR_WORSE[figure]?.(own, other)) return false;
   return pairs.every((pair) => (pair.own - pair.other) * (own - other) >= 0);
 }
 
 export function hasWideGap(figure: string, variants: readonly BySeed[]): boolean {
   return variants.some((ours) => variants.some((theirs) => isFarWorseIn(figure, ours, theirs)));
-}
-
-/** The main figures in which some variants differ widely. */
-export function figuresWithWideGaps(records: readonly RunRecord[]): string[] {
-  const seeds = [...new Set(records.map(({ seed }) => seed))];
-  const variants = Array.from(groupBy(records, ({ variant }) => variant.name).values(), (own) =>
-    seeds.map((seed) => own.find((record) => record.seed === seed)),
-  );
-  return Object.keys(MAIN_FIGURES).filter((figure) => {
-    const values = variants.map((own) => own.map((record) => record?.figures[figure]?.value));
-    return hasWideGap(figure, values);
-  });
 }

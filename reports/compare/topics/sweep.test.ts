@@ -45,11 +45,8 @@ it.each([1, 6])('puts none of two equal values ahead, on %i seeds', (seeds) => {
   expect(found?.headline).toMatch(/ b (or|and) c/);
 });
 
-it('states the price against the runner-up and against the baseline', () => {
-  expect(lead(100)?.decision?.caveats).toMatchObject([
-    { kind: 'price', variant: 'v2', instead: 'v1', isOfRunnerUp: true },
-    { kind: 'price', variant: 'v2', instead: 'v0' },
-  ]);
+it('states a price once, against the baseline if that has it', () => {
+  expect(lead(100)?.decision?.caveats).toMatchObject([{ kind: 'price', variant: 'v2', instead: 'v0' }]);
 });
 
 it('keeps its headline short, however long the names', () => {

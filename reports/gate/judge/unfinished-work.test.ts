@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Figure } from '../../../sim/record/schema.ts';
 import { type Measurement, measurementOf } from '../measurement.ts';
+import { describeAccepted } from '../output/accepted.ts';
 import type { Policy } from '../policy.ts';
 import { describeFigure } from '../words.ts';
-import { judge } from './judge.ts';
+import { findIdlePolicies, judge } from './judge.ts';
 
 /** Twelve seeds, of which the first `cut` are lower bounds. */
 function measured(value: number, cut: number, share: number | null = 1, name = 'bytesMoved'): Measurement {
@@ -82,4 +83,31 @@ it('claims no share of the needed moves for a run that has none', () => {
   const noteWith = (share: number | null) => judged('paired', measured(100, 0, 1.02), measured(50, 0, share))?.note;
   expect(noteWith(0.5)).toMatch(/^this run moved only 50\s%/);
   expect(noteWith(null)).toMatch(/^the baseline moved 102\s% [^%]*$/);
+});
+
+function rested(hours: number, policy?: Policy, isAtRest = true): Measurement {
+  const figure: Figure = { label: 'Time', unit: 'ms', better: 'lower', value: hours * 3.6e6, atLeast: true };
+  const trial = { scenario: { name: 's', digest: 'd' }, variant: { name: 'v' }, seed: 1, fingerprint: 'f', checks: [] };
+  const trials = [{ ...trial, figures: { timeToBalanceMs: figure }, workLeft: { isAtRest } }];
+  return measurementOf(trials, ['timeToBalanceMs'], policy && { timeToBalanceMs: policy });
+}
+
+it('judges the time of a rebalancer that rests too early, but lets it prove no budget', () => {
+  expect(judged('band', rested(1), rested(7), 'timeToBalanceMs')?.judgement).toBe('regressed');
+  const budget = { kind: 'budget', max: 36e6 } as const;
+  const head = rested(1, budget);
+  expect(judge([{ baseline: head, head, policies: { timeToBalanceMs: budget } }])[0]?.judgement).toBe('cannot-judge');
+});
+
+it.each<[Measurement, Policy, string | undefined]>([
+  [rested(1), { kind: 'band', worsePercent: 10, worseAbsolute: 0 }, undefined],
+  [rested(1, undefined, false), { kind: 'band', worsePercent: 10, worseAbsolute: 0 }, 'only a lower bound'],
+  [rested(1, undefined, false), { kind: 'exact' }, undefined],
+  [rested(1), { kind: 'budget', min: 0 }, 'allows every possible value'],
+])('names a policy that cannot fail (%#)', (head, policy, reason) => {
+  const idlePolicies = findIdlePolicies({ baseline: undefined, head, policies: { timeToBalanceMs: policy } }, 0.05);
+  const text = describeAccepted([{ file: 's.json', measurement: head, changes: undefined, idlePolicies }]);
+  expect(/the policy on timeToBalanceMs cannot fail for v: (.*)/.exec(text)?.[1]).toEqual(
+    reason && expect.stringContaining(reason),
+  );
 });

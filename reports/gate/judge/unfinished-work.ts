@@ -1,6 +1,6 @@
 import { definitionOf } from '../../../sim/record/schema.ts';
 import { formatPercent, formatSeeds } from '../../answer/format.ts';
-import { movedTooLittle } from '../../compare/statistics/rebalancing.ts';
+import { movedClearlyLess } from '../../compare/statistics/rebalancing.ts';
 import { oneSidedSignedRankTest } from '../../statistics/rank-tests.ts';
 import type { MeasuredFigure, MeasuredVariant } from '../measurement.ts';
 import type { Policy } from '../policy.ts';
@@ -47,6 +47,18 @@ export function judgeWithBounds(
   return now.length > 0 || compared.judgement === 'regressed' ? { ...bounded, judgement: 'unclear' } : bounded;
 }
 
+/** Whether even the worst values would pass against this baseline, as they do if it has only lower bounds. */
+export function cannotFail(base: MeasuredFigure, policy: Policy, seeds: readonly number[], level: number): boolean {
+  const { cutShort, ...exact } = base;
+  const extremes = [0, base.unit === 'fraction' ? 1 : Number.MAX_SAFE_INTEGER].map((value) => ({
+    ...exact,
+    values: seeds.map(() => value),
+  }));
+  return extremes.every(
+    (head) => !['regressed', 'cannot-judge'].includes(judgeWithBounds(base, head, policy, seeds, level).judgement),
+  );
+}
+
 function describeBounds(side: string, seeds: readonly number[]): string[] {
   return seeds.length === 0 ? [] : [`${side} did not finish with ${formatSeeds(seeds)}, so its value is a lower bound`];
 }
@@ -79,7 +91,7 @@ export function failIfMovesAreMissing(
   { movedShare: now }: MeasuredVariant,
 ): FigureComparison {
   // A run without a share cannot show that it did the work, so it is judged as if it had moved nothing.
-  if (!isCostOfMoving(figure) || !movedTooLittle(now ?? 0, before) || compared.judgement === 'regressed')
+  if (!isCostOfMoving(figure) || !movedClearlyLess(now ?? 0, before) || compared.judgement === 'regressed')
     return compared;
   const needed = 'the bytes that the change of members needs';
   const note =

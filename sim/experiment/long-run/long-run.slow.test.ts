@@ -169,6 +169,29 @@ describe('the faults of a long run', () => {
     expect(await twelve(faults, settings)).toMatchObject({ obstacle: { kind }, timeToBalanceMs: { atLeast: true } });
   });
 
+  it('are finished at two thirds of the work, and keep the time of their last move', async () => {
+    const within = (thresholdPercent: number) =>
+      twelve([JOIN], {
+        'cluster.stored': '40%',
+        'cluster.partitions': 256,
+        'cluster.rebalancer': { name: 'threshold', options: { thresholdPercent } },
+      });
+    const [most, little] = [await within(10), await within(20)];
+    expect(most.bytesMovedOverLeast.value).toBeLessThan(0.85);
+    expect([most.obstacle, most.restsShort, most.timeToBalanceMs.atLeast]).toEqual([undefined, undefined, undefined]);
+    expect([little.obstacle, little.timeToBalanceMs.atLeast]).toEqual([undefined, true]);
+    expect(little.restsShort).toContain('within 20 points');
+    expect(little.timeToBalanceMs.value).toBeCloseTo(little.endMs, -3);
+  });
+
+  it('are blocked if a pause comes after most of the work', async () => {
+    const { timeToBalanceMs } = await twelve([JOIN]);
+    const pause = { kind: 'pause-moves', at: Math.round(0.75 * Number(timeToBalanceMs.value)) };
+    const run = await twelve([JOIN, pause]);
+    expect(run.bytesMovedOverLeast.value).toBeGreaterThan(2 / 3);
+    expect(run.obstacle).toEqual({ kind: 'paused' });
+  });
+
   it('read k shards for each that is rebuilt, and none for repair in a drain', async () => {
     const coded = { 'cluster.code': '5+3', 'cluster.zones': ['a'], 'cluster.data.count': 13, 'cluster.partitions': 32 };
     const lost = await twelve([lose('data-1')], coded);

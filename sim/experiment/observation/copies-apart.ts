@@ -33,7 +33,7 @@ export function setsOwnDomains({ name, options }: ClusterSpec['placement']): boo
 export function copiesTogetherNotices({ placement, first, last, workLeft, roomOf = () => Infinity }: Ending): Notice[] {
   if (setsOwnDomains(placement)) return [];
   // Moves that are still to come may part copies, so only the placement's first layout can be judged then.
-  const map = workLeft === undefined || workLeft.cause === 'planner' ? last : first;
+  const map = workLeft === undefined || workLeft.cause === 'planner' || workLeft.isAtRest ? last : first;
   const members = map.nodes.filter(takesData);
   const weightOf = (nodes: readonly MapNode[]) => sumOf(nodes, ({ weight }) => weight);
   const { striped, parityShards, width } = codeIn(map);

@@ -60,3 +60,13 @@ describe('the minimum that a membership change must move', () => {
     expect(replaced.demanded()).toBe(80);
   });
 });
+
+it.each([
+  [4, false],
+  [3, true],
+])('takes a new node with %i of its 6 partitions for short of its share: %s', (got, isShort) => {
+  const members = { a: 'active', b: 'active' } as const;
+  const owners = (held: number) => Array.from({ length: 12 }, (_, at) => (at < held ? 'b' : 'a'));
+  const tracker = followed(mapOf(1, { a: 'active' }, ['a']), mapOf(2, members, owners(got)));
+  expect(tracker.isShortOfShare(owners(6).map((id) => [id]))).toBe(isShort);
+});

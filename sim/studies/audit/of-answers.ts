@@ -7,7 +7,7 @@ import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import { withScratchFolder, writeAtomically } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import { diskTableCsv } from '../../search/properties/draw.ts';
+import { diskTableCsv, drawRebalancer } from '../../search/properties/draw.ts';
 import { checkSameFigures } from '../../search/properties/metamorphic.ts';
 import { checkAtLeast, checkEqual, checkSame, type Property, type Subject } from '../../search/properties/property.ts';
 import { planCapacity } from '../capacity/plan.ts';
@@ -15,6 +15,7 @@ import { searchCapacity } from '../capacity/search.ts';
 import { assessDurability } from '../durability/durability.ts';
 import { questionOf } from '../durability/question.ts';
 import { runTrialsInProcess, statementForRecords } from './in-process.ts';
+import { brokenLawsOfAdvice } from './laws-of-advice.ts';
 
 /** With fewer seeds, a comparison seldom names a winner. */
 const SEEDS = 8;
@@ -30,7 +31,12 @@ export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
     name: 'answers',
     share: 0.015,
     async judge(subject) {
-      const variants = { drawn: {}, idle: { rebalancer: 'none', balancer: 'primary-first' } };
+      const rival = subject.random.pick([
+        { rebalancer: 'none', balancer: 'primary-first' },
+        { rebalancer: drawRebalancer(subject.random, subject.scenario.cluster.code) },
+        { set: { 'cluster.data.disk.kind': 'ssd' } },
+      ]);
+      const variants = { drawn: {}, rival };
       const { records } = await runComparison(subject, { variants });
       const name = (variant: string) => (variant === 'drawn' ? 'z' : 'a');
       const renamed = records.map((each) => ({ ...each, variant: { ...each.variant, name: name(each.variant.name) } }));
@@ -145,7 +151,8 @@ function runComparison({ input, random, record }: Subject, change: object) {
   });
 }
 
-function inconsistencies({ kind, best, sentence }: Decision & { sentence: string }, records: readonly RunRecord[]) {
+function inconsistencies(answer: Decision & { sentence: string }, records: readonly RunRecord[]) {
+  const { kind, best, sentence } = answer;
   const isOpen = ({ figures, scenario }: RunRecord) => scenario.answeredBy?.some((name) => figures[name]?.atLeast);
   const recommends = best.length > 0;
   return [
@@ -155,6 +162,7 @@ function inconsistencies({ kind, best, sentence }: Decision & { sentence: string
       `"${sentence}" does not name ${best}`,
     !recommends && sentence.startsWith('Use ') && `"${sentence}" has no best`,
     records.some((each) => best.includes(each.variant.name) && isOpen(each)) && `${best} wins without finishing`,
+    ...brokenLawsOfAdvice(answer, records),
   ];
 }
 

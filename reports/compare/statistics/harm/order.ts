@@ -39,10 +39,16 @@ export function mainHarmGapInFavourOf(
   return leads.find(({ isClear }) => isClear) ?? leads[0];
 }
 
-/** The strongest evidence for the leading variants: their first significant gap in harm, or else their first gap. */
-export function decidingGap(ahead: readonly string[], gaps: readonly LargeHarmGap[]): LargeHarmGap | undefined {
+/** The gaps of variants that meet a latency objective over the whole run, but trail a rival by far under stress. */
+export function latencyGapsUnderStress(gaps: readonly LargeHarmGap[]): LargeHarmGap[] {
+  return gaps.filter((gap) => gap.step === 'stress' && harmGapsInFavourOf(gap.better, gap.worse, gaps).includes(gap));
+}
+
+/** The strongest evidence for the contenders that harm least: their first significant gap, or else their first gap. */
+export function decidingGap(contenders: readonly string[], gaps: readonly LargeHarmGap[]): LargeHarmGap | null {
+  const { ahead } = eliminateByHarm(contenders, gaps);
   const leads = gaps.filter(
     (gap) => ahead.includes(gap.better) && gap === mainHarmGapInFavourOf(gap.better, gap.worse, gaps),
   );
-  return leads.find(({ isClear }) => isClear) ?? leads[0];
+  return leads.find(({ isClear }) => isClear) ?? leads[0] ?? null;
 }

@@ -38,7 +38,7 @@ export function latencyUnderStressMs(record: RunRecord, figure: string, incident
 /**
  * The spans in which copied bytes arrived. They come from the time series, since the list of moves may be truncated.
  */
-function copyingSpans({ ledger, buckets: { widthMs } }: RunRecord): TimeSpan[] {
+export function copyingSpans({ ledger, buckets: { widthMs } }: RunRecord): TimeSpan[] {
   const around = (atMs: number) => ({ fromMs: atMs - MIN_JUDGED_SPAN_MS / 2, toMs: atMs + MIN_JUDGED_SPAN_MS / 2 });
   return Object.values(ledger.movedBytes).flatMap((series) =>
     series.flatMap((bytes, i) => (bytes > 0 ? around((i + 0.5) * widthMs) : [])),

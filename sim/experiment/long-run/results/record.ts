@@ -25,7 +25,7 @@ import type { RunWindows } from '../windows/measurements.ts';
 import { longRunFigures } from './figures.ts';
 import { incidentsOf } from './incidents.ts';
 import { requestRateIn, summariseRequests } from './request-figures.ts';
-import { blockerToUnfinishedMoves } from './unfinished-work.ts';
+import { unfinishedMovesOf } from './unfinished-work.ts';
 import { withoutWindowArtefacts } from './window-record.ts';
 
 /** Combines the record of the judged window with the results of the moves and of the other windows. */
@@ -52,7 +52,7 @@ export function combineRecord(
   };
   const figures = withValues(record.figures, { ...requests.values, ...longRunFigures(run, longRun) });
   const omissions = findOmissions({ ...played, figures, windows });
-  const workLeft = blockerToUnfinishedMoves(run, longRun.obstacle);
+  const workLeft = unfinishedMovesOf(run, longRun);
   const { placement } = input.scenario.cluster;
   const notices = [
     ...copiesTogetherNotices({

@@ -152,7 +152,8 @@ function outcomeOf(
   changes: Changes,
   question: WhatIfQuestion,
 ): Outcome {
-  const { obstacle: blocker, leftBytes, crowded, assumed } = summary;
+  const { obstacle, restsShort, leftBytes, crowded, assumed } = summary;
+  const blocker = restsShort === undefined ? obstacle : ({ kind: 'planner', why: restsShort } as const);
   const bytesToMove = Math.round(run.copies.writtenBytes);
   const totals = { shardsToMove: Math.round(bytesToMove / assumed.replicaBytes), bytesToMove };
   const disks = fillsOf(run, summary, changes.remaining, fillLimitOf(run, topology));
@@ -161,7 +162,7 @@ function outcomeOf(
   const played = fitOf(disks, health);
   const bytesMissing = missingByDomain(disks, changes, run, topology);
   const fit = bytesMissing > played.bytesMissing ? { ...played, fits: false, bytesMissing } : played;
-  // A long run counts as stuck until new disks have their full share, but reaching the `--balance` goal is enough here.
+  // A long run wants new disks to get most of their share, but reaching the `--balance` goal is enough here.
   const meetsGoal = typeof question.balance === 'number' && fit.fullest.percent <= 100 * question.balance;
   const isDone = meetsGoal && fit.fits && blocker?.kind === 'planner';
   return {

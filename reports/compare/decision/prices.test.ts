@@ -1,0 +1,210 @@
+import { describe, expect, it } from 'vitest';
+import { mapValues } from '../../../sim/collections.ts';
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { comparingLong, type Outlays, withOutlays } from '../../testdata/comparing-long.ts';
+import { incident } from '../../testdata/incidents.ts';
+import { answerComparison } from '../answer.ts';
+
+type Input = ReturnType<typeof incident>;
+type Means = Record<string, Record<string, number | number[]>>;
+
+const HOUR = 3.6e6;
+const LIMIT = [{ figure: 'getP99Ms', max: 250 }];
+
+/** Five seeds that differ a little, and not alike for any two means. */
+const around = (mean: number | number[]) =>
+  Array.isArray(mean) || mean === 1
+    ? [mean].flat().concat(mean === 1 ? [1, 1, 1, 1] : [])
+    : [1, 2, 3, 4, 5].map((seed) => mean * (1 - Math.abs(Math.sin(seed * mean)) / 500));
+
+const long = (setting: string, means: Means) =>
+  comparingLong(
+    setting,
+    'join',
+    mapValues(means, (byVariant) => mapValues(byVariant, around)),
+  );
+
+function answerOf(input: Input, change: (record: RunRecord) => Partial<RunRecord> = () => ({})) {
+  const answer = answerComparison({ ...input, records: input.records.map((each) => ({ ...each, ...change(each) })) });
+  const line = (label: string) => answer.lines.find((each) => each.label === label)?.text;
+  return { ...answer, best: answer.decision.best, line };
+}
+
+describe('an evener layout', () => {
+  const even = {
+    ownedPeakToMean: { a: 1.03, b: 1.2 },
+    bytesMoved: { a: 1e12, b: 1e12 },
+    bytesMovedOverLeast: { a: 1.01, b: 1.01 },
+  };
+
+  it.each<[string, Means, string]>([
+    ['wins if it costs nothing', {}, 'a'],
+    ['is not worth a lasting overload', { getP99AfterMs: { a: 533, b: 48 } }, 'b'],
+    ['is not worth failed requests', { availability: { a: 0.93, b: 1 } }, 'b'],
+    ['is worth latency while data moves', { getP99Ms: { a: 200, b: 48 }, getP99AfterMs: { a: 30, b: 30 } }, 'a'],
+    ['is not worth 27 days against 9 hours', { timeToBalanceMs: { a: 27 * 24 * HOUR, b: 9 * HOUR } }, 'b'],
+    ['is worth three times the time', { timeToBalanceMs: { a: 27 * HOUR, b: 9 * HOUR } }, 'a'],
+    [
+      'keeps its lead if the rival has the graver price',
+      { getP99AfterMs: { a: 533, b: 48 }, availability: { a: 1, b: 0.9 } },
+      'a',
+    ],
+  ])('%s', (_, means, winner) => {
+    expect(answerOf(long('rebalancer', { ...even, ...means })).best).toEqual([winner]);
+  });
+
+  it('wins at any price if `answeredBy` asks for it, and the price is told', () => {
+    const { best, line } = answerOf(
+      long('rebalancer', { ...even, getP99AfterMs: { a: 533, b: 48 } }),
+      ({ scenario }) => ({
+        scenario: { ...scenario, answeredBy: ['ownedPeakToMean'] },
+      }),
+    );
+    expect([best, line('price')]).toEqual([
+      ['a'],
+      expect.stringMatching(/^get p99 after is 53\d ms with a, against 4/),
+    ]);
+  });
+
+  it('may take as long as an objective allows', () => {
+    const slow = long('rebalancer', { ...even, timeToBalanceMs: { a: 90 * HOUR, b: 9 * HOUR } });
+    expect(answerOf(withOutlays(slow, {}, [{ figure: 'timeToBalanceMs', max: 100 * HOUR }])).best).toEqual(['a']);
+  });
+
+  it('loses by the price, which is then the result, and the moves are the winner’s', () => {
+    const { line, featuredLongRun } = answerOf(long('rebalancer', { ...even, getP99AfterMs: { a: 533, b: 48 } }));
+    expect(line('result')).toMatch(/^get p99 after is 4\S+ ms with b, against 53\d ms with a/);
+    expect(featuredLongRun?.variant.name).toBe('b');
+  });
+
+  it('leaves the choice among the other variants to evenness', () => {
+    const three = long('rebalancer', {
+      ownedPeakToMean: { a: 1.03, b: 1.6, c: 1.2 },
+      bytesMoved: { a: 1e12, b: 1e12, c: 1e12 },
+      getP99AfterMs: { a: 533, b: 48, c: 50 },
+      bytesMovedOverLeast: { a: 1.01, b: 1.01, c: 1.01 },
+    });
+    expect(answerOf(three).best).toEqual(['c']);
+  });
+
+  it.each([
+    [1_000, 'b'],
+    [10, 'a'],
+  ])('in an ordinary run, with requests of %i ms long after the moves, leaves the win to %s', (slowMs, winner) => {
+    const placed = (name: string, imbalance: number, alwaysSlow: number) => (seed: number) => ({
+      alwaysSlow,
+      slowMs: slowMs * (1 + seed / 10),
+      settings: { 'cluster.placement': name },
+      figures: { ownedPeakToMean: imbalance + seed / 1e3, bytesMoved: 1e8, bytesMovedOverLeast: 1 },
+    });
+    const input = incident({ a: placed('a', 1.03, 500), b: placed('b', 1.3, 0) });
+    const movedBytes = { join: [0, 1e8, 0, 0, 0, 0] };
+    expect(answerOf(input, ({ ledger }) => ({ ledger: { ...ledger, movedBytes } })).best).toEqual([winner]);
+  });
+});
+
+it('lets no rebalancer win on bytes or time by leaving work undone', () => {
+  const { best } = answerOf(
+    long('rebalancer', {
+      ownedPeakToMean: { quits: [1.07, 1.07, 1.07, 1.07, 1.07], full: 1 },
+      bytesMoved: { quits: 0.7e12, full: 1e12 },
+      bytesMovedOverLeast: { quits: 0.7, full: 1 },
+      timeToBalanceMs: { quits: 7 * HOUR, full: 10 * HOUR },
+    }),
+  );
+  expect(best).not.toContain('quits');
+});
+
+describe('a faster repair', () => {
+  const repair = (means: Means, slo: RunRecord['scenario']['slo'] = []) =>
+    answerOf(
+      withOutlays(long('backfillRate', { timeToFullRedundancyMs: { a: 5 * HOUR, b: 20 * HOUR }, ...means }), {}, slo),
+    );
+
+  it('may cost latency while it runs', () => {
+    const { best, line } = repair({ getP99Ms: { a: 150, b: 50 } });
+    expect([best, line('price')]).toEqual([['a'], expect.stringMatching(/^get p99 is 150 ms with a/)]);
+  });
+
+  it('may fail requests only within an objective, or on few seeds', () => {
+    const availability = { a: 0.98, b: 1 };
+    expect(repair({ availability }).best).toEqual(['b']);
+    expect(repair({ availability }, [{ figure: 'availability', min: 0.9 }]).best).toEqual(['a']);
+    expect(repair({ availability: { a: [1, 1, 0.9, 1, 1], b: 1 } }).best).toEqual(['a']);
+  });
+
+  it('has its prices in the order of their gravity', () => {
+    const means = { timeToFullRedundancyMs: { a: 5 * HOUR, b: 20 * HOUR }, getP99Ms: { a: 150, b: 50 } };
+    const input = long('backfillRate', { ...means, bytesMoved: { a: 3e12, b: 1e12 }, peakToMean: { a: 3, b: 1.1 } });
+    const { decision, line } = answerOf(withOutlays(input, { a: { copies: 2, dataNodes: 12 } }));
+    expect(
+      decision.caveats.flatMap((each) => (each.kind === 'price' ? each.costs.map(({ kind }) => kind) : [])),
+    ).toEqual(['safety', 'latency', 'hardware', 'moves']);
+    expect(line('price')).toMatch(/^a is sure to survive 1 lost disk, against 2 with b; .*: 12 data nodes against 6; /);
+  });
+});
+
+describe('where hardware differs', () => {
+  const choose = (outlays: Outlays, means: Means = {}, slo: RunRecord['scenario']['slo'] = LIMIT) =>
+    answerOf(withOutlays(long('data', { getP99Ms: { lean: 44, big: 20 }, ...means }), outlays, slo));
+  const big = { dataNodes: 15 };
+
+  it.each<[string, Outlays, Means, string]>([
+    ['the least that is enough wins', { big }, {}, 'lean'],
+    ['also by its disks', { big: { diskBytesPerS: 3e9 } }, {}, 'lean'],
+    ['but not if it misses on one seed', { big }, { getP99Ms: { lean: [44, 45, 43, 44, 251], big: 20 } }, 'big'],
+    ['nor with fewer copies', { big, lean: { copies: 2 } }, {}, 'big'],
+    ['nor with fewer metadata members', { big: { metadataMembers: 3 } }, {}, 'big'],
+    ['nor by failing requests', { big: { gateways: 3 } }, { availability: { lean: 0.5, big: 1 } }, 'big'],
+    ['nor if it needs more of another kind', { big, lean: { diskBytes: 8e12 } }, {}, 'big'],
+  ])('%s', (_, outlays, means, winner) => {
+    expect(choose(outlays, means).decision.front?.leaders).toEqual([winner]);
+  });
+
+  it('an objective can permit the failures', () => {
+    const slo = [...LIMIT, { figure: 'availability', min: 0.9 }];
+    expect(choose({ big }, { availability: { lean: 0.95, big: 1 } }, slo).best).toEqual(['lean']);
+  });
+
+  it('the answer says why, and what more would buy', () => {
+    const { headline, line, decision } = choose({ big });
+    expect(headline).toBe('Use lean');
+    expect(line('result')).toMatch(/^lean meets your objective with the least hardware; .* against 20 ms with big/);
+    expect(decision.ruledOut).toMatchObject([{ variant: 'big', reason: 'behind', figure: 'hardware', rival: 'lean' }]);
+  });
+
+  it('it is a price without objectives', () => {
+    const { best, line } = choose({ big }, {}, []);
+    expect([best, line('price')]).toEqual([['big'], 'big needs more hardware than lean: 15 data nodes against 6']);
+  });
+
+  it('it decides nothing between different loads', () => {
+    const input = withOutlays(long('data', { getP99Ms: { lean: 44, big: 20 } }), { big }, LIMIT);
+    const { scorecard } = answerOf(input, ({ variant }) => ({
+      variant: { ...variant, settings: { ...variant.settings, 'traffic.sizes': variant.name } },
+    }));
+    expect(scorecard.oversized).toEqual([]);
+  });
+});
+
+describe('without a winner', () => {
+  it('the headline says if every variant meets the objectives', () => {
+    const tie = long('balancer', { getP99Ms: { a: [40, 50, 45, 41, 49], b: [48, 41, 46, 50, 42] } });
+    expect(answerOf(withOutlays(tie, {}, LIMIT)).headline).toMatch(/; every variant meets your objective$/);
+    expect(answerOf(tie).headline).toBe('No clear winner on 5 seeds');
+  });
+
+  it('the result is the first goal that differs widely, and failures are told', () => {
+    const { best, line } = answerOf(
+      long('placement', {
+        ownedPeakToMean: { a: [1.1, 1.5, 1.1, 1.5, 1.1], b: [1.6, 1.1, 1.6, 1.1, 1.7], c: [1.1, 1.6, 1.1, 1.6, 1.2] },
+        timeToBalanceMs: { a: [1e7, 1e7, 1e7, 1e7, 1e7], b: [1e7, 1.1e7, 6e7, 1e7, 1e7], c: [2e7, 1e7, 1e7, 1e7, 1e7] },
+        bytesMovedOverLeast: { a: 1, b: 1, c: 1 },
+        availability: { a: 1, b: 1, c: [1, 1, 0.9, 1, 1] },
+      }),
+    );
+    expect(best).toEqual([]);
+    expect(line('result')).toMatch(/^time to balance is 2.78 h with a, against 5.61 h with b/);
+    expect(line('price')).toMatch(/^more requests fail: availability is 98 % with c/);
+  });
+});
