@@ -43,7 +43,7 @@ function barOfStress({ worse, figure, better, isClear }: LargeHarmGap): Bar {
   return { variant: worse, reason: 'calm-time', figure, rival: better, isClear };
 }
 
-/** Bars the contenders whose lead in a goal on data would cost more than it is worth, unless `answeredBy` is written. */
+/** Bars the contenders whose lead in a goal on data would cost too much, unless `answeredBy` is written. */
 export function barsOfPrices(row: ScorecardRow, scorecard: Scorecard): Bar[] {
   const { isAskedInWriting, contenders } = scorecard.fitness;
   if (isAskedInWriting || !isAbout(row.figure, 'fill', 'moves', 'redundancy')) return [];

@@ -82,7 +82,7 @@ export function findLastingPrice(variant: string, rival: string, scorecard: Scor
   );
 }
 
-/** Whether a variant leaves failed requests, an overloaded node or a much fuller disk, which the rival does not have. */
+/** Whether a variant leaves failed requests, an overloaded node or a much fuller disk, unlike the rival. */
 function leavesProblem(variant: string, rival: string, scorecard: Scorecard): boolean {
   const isGrave = ({ figure, kind, isWide }: Price) => isWide && (figure === 'availability' || kind === 'fill');
   return pricesOf(variant, rival, scorecard).some(isGrave) || findLastingPrice(variant, rival, scorecard) !== undefined;

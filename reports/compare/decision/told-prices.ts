@@ -62,13 +62,18 @@ function pricesOfLeaders(
         const isHarm = scorecard.harm.figures.includes(price.figure);
         const isOfAll =
           ['safety', 'space'].includes(price.kind) || (haveWon && (isHarm || price.figure === 'availability'));
-        const isMain = isOfAll || isBeside || (price.isWide && isChoice);
+        const isMain = isOfAll || isBeside || (isChoice && (price.isWide || isOfDisks(price)));
         const isInResult = price.figure === row.figure && !(buysMore && instead !== against);
         const isTold = (isMain || instead === runnerUp) && (!isInResult || hasFlaw(instead, variant, price, scorecard));
         return isTold ? { ...price, variant, instead, isOfRunnerUp: !isMain } : [];
       });
     }),
   );
+}
+
+/** Fill and data imbalance seldom differ by a large factor, and stay for good. */
+function isOfDisks({ kind }: Price): boolean {
+  return kind === 'fill' || kind === 'imbalance';
 }
 
 /** Without a winner, nothing else would say that one variant fails far more requests than another. */

@@ -174,9 +174,11 @@ describe('the faults of a long run', () => {
       twelve([JOIN], {
         'cluster.stored': '40%',
         'cluster.partitions': 256,
+        'cluster.zones': ['a'],
         'cluster.rebalancer': { name: 'threshold', options: { thresholdPercent } },
       });
-    const [most, little] = [await within(10), await within(20)];
+    const most = await within(10);
+    const little = await within(20);
     expect(most.bytesMovedOverLeast.value).toBeLessThan(0.85);
     expect([most.obstacle, most.restsShort, most.timeToBalanceMs.atLeast]).toEqual([undefined, undefined, undefined]);
     expect([little.obstacle, little.timeToBalanceMs.atLeast]).toEqual([undefined, true]);

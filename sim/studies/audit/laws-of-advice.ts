@@ -79,7 +79,8 @@ function figuresFarWorse(ours: Runs, theirs: Runs): string[] {
         figure,
       ),
     );
-    const [mean, otherMean] = [meanOf(own) ?? 0, meanOf(other) ?? 0];
+    const mean = meanOf(own) ?? 0;
+    const otherMean = meanOf(other) ?? 0;
     const isAlways = own.length >= MIN_SEEDS && own.every((cost, i) => cost > (other[i] ?? Infinity));
     return isAlways && mean >= FAR * otherMean && mean - otherMean >= gap ? figure : [];
   });
