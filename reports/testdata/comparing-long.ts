@@ -22,7 +22,7 @@ export function comparingLong(setting: string, cause: MoveCause, measured: Recor
   };
 }
 
-const HARDWARE: Hardware = {
+const HARDWARE = {
   dataNodes: 6,
   gateways: 1,
   metadataMembers: 1,
@@ -33,12 +33,18 @@ const HARDWARE: Hardware = {
   clientCacheBytes: 0,
   cores: 2,
   gatewayCores: 4,
+  gatewayCpuSpeed: 1,
   metadataCores: 8,
+  metadataCpuSpeed: 1,
+  metadataDiskBytesPerS: 1e9,
+  metadataSyncsPerS: 5_000,
   linkBytesPerS: 1.25e9,
 };
 
 /** By variant: how it differs from six nodes with three copies. */
-export type Outlays = Readonly<Record<string, Partial<Hardware> & { readonly copies?: number }>>;
+export type Outlays = Readonly<
+  Record<string, Partial<typeof HARDWARE> & Partial<Record<'copies' | 'zones' | 'largestDisk', number>>>
+>;
 
 /** The same comparison on the given hardware, and under these objectives. */
 export function withOutlays(
@@ -47,10 +53,30 @@ export function withOutlays(
   slo: RunRecord['scenario']['slo'] = [],
 ) {
   const change = (record: RunRecord): RunRecord => {
-    const { copies = 3, ...own } = outlays[record.variant.name] ?? {};
-    const hardware = { ...HARDWARE, ...own };
+    const { copies = 3, zones = 3, largestDisk, ...own } = outlays[record.variant.name] ?? {};
+    const amounts = { ...HARDWARE, ...own };
+    const each = (amount: number): [number, number][] => [[amount, amounts.dataNodes]];
+    const hardware: Hardware = {
+      ...amounts,
+      diskBytes: largestDisk
+        ? [
+            [largestDisk, 1],
+            [amounts.diskBytes, amounts.dataNodes - 1],
+          ]
+        : each(amounts.diskBytes),
+      diskBytesPerS: each(amounts.diskBytesPerS),
+      diskAccessesPerS: each(amounts.diskAccessesPerS),
+      diskSyncsPerS: each(500),
+      cacheBytes: each(amounts.cacheBytes),
+      cores: each(amounts.cores),
+      cpuSpeed: each(1),
+    };
     const setup = { dataNodes: hardware.dataNodes, requestsPerS: 50, users: 0, disks: [], defaults: {}, hardware };
-    return { ...record, scenario: { ...record.scenario, replication: copies, setup, slo } };
+    const [node] = record.nodes.filter(({ role }) => role === 'data');
+    const nodes = node
+      ? Array.from({ length: zones }, (_, i) => ({ ...node, id: `data-${i + 1}`, zone: `z${i}` }))
+      : [];
+    return { ...record, nodes, scenario: { ...record.scenario, replication: copies, setup, slo } };
   };
   return { comparison, records: records.map(change) };
 }

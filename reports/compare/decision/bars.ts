@@ -16,16 +16,13 @@ export interface Bar {
   readonly isClear?: boolean;
 }
 
-/** The figure by which an oversized variant is behind. It has no row in the scorecard. */
-export const HARDWARE = 'hardware';
-
 /** The variants that cannot lead in this figure, whatever their value. A variant's first bar counts. */
 export function findBars(row: ScorecardRow, scorecard: Scorecard): Bar[] {
   const { figure } = row;
   const each = (reason: Bar['reason'], variants: readonly string[], by = figure) =>
     variants.map((variant) => ({ variant, reason, figure: by }));
   return [
-    ...scorecard.oversized.map((pair): Bar => ({ ...pair, reason: 'behind', figure: HARDWARE, isClear: true })),
+    ...scorecard.outdone.map(({ by, ...pair }): Bar => ({ ...pair, reason: 'behind', figure: by, isClear: true })),
     ...latencyGapsUnderStress(scorecard.harm.gaps).map(barOfStress),
     ...variantsMovingTooMuch(row, scorecard).map((loss): Bar => ({ ...loss, reason: 'behind' })),
     ...each('moved-too-little', variantsMovingTooLittle(row, scorecard), 'bytesMovedOverLeast'),

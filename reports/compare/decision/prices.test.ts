@@ -155,6 +155,9 @@ describe('where hardware differs', () => {
     ['but not if it misses on one seed', { big }, { getP99Ms: { lean: [44, 45, 43, 44, 251], big: 20 } }, 'big'],
     ['nor with fewer copies', { big, lean: { copies: 2 } }, {}, 'big'],
     ['nor with fewer metadata members', { big: { metadataMembers: 3 } }, {}, 'big'],
+    ['even if it is faster', { big: { metadataMembers: 3 } }, { getP99Ms: { lean: 20, big: 44 } }, 'big'],
+    ['nor in fewer zones', { big, lean: { zones: 1 } }, {}, 'big'],
+    ['nor with faster processors', { big, lean: { metadataCpuSpeed: 8 } }, {}, 'big'],
     ['nor by failing requests', { big: { gateways: 3 } }, { availability: { lean: 0.5, big: 1 } }, 'big'],
     ['nor if it needs more of another kind', { big, lean: { diskBytes: 8e12 } }, {}, 'big'],
   ])('%s', (_, outlays, means, winner) => {
@@ -173,6 +176,20 @@ describe('where hardware differs', () => {
     expect(decision.ruledOut).toMatchObject([{ variant: 'big', reason: 'behind', figure: 'hardware', rival: 'lean' }]);
   });
 
+  it('a part of a mixed cluster needs no more than the whole', () => {
+    const { best, scorecard } = choose({ big: { ...big, largestDisk: 8e12 }, lean: { largestDisk: 8e12 } });
+    expect([best, scorecard.outdone]).toEqual([['lean'], [{ variant: 'big', rival: 'lean', by: 'hardware' }]]);
+    expect(choose({ big, lean: { largestDisk: 8e12 } }).scorecard.outdone).toEqual([]);
+  });
+
+  it.each([
+    [1, 'no lost zone'],
+    [2, '1 lost zone'],
+  ])('a winner in %i zones has that as its first price', (zones, survived) => {
+    const { line } = choose({ big: { zones } }, {}, []);
+    expect(line('price')).toBe(`big is sure to survive ${survived}, against 2 with lean`);
+  });
+
   it('it is a price without objectives', () => {
     const { best, line } = choose({ big }, {}, []);
     expect([best, line('price')]).toEqual([['big'], 'big needs more hardware than lean: 15 data nodes against 6']);
@@ -183,7 +200,7 @@ describe('where hardware differs', () => {
     const { scorecard } = answerOf(input, ({ variant }) => ({
       variant: { ...variant, settings: { ...variant.settings, 'traffic.sizes': variant.name } },
     }));
-    expect(scorecard.oversized).toEqual([]);
+    expect(scorecard.outdone).toEqual([]);
   });
 });
 

@@ -16,7 +16,7 @@ interface SweepDecision {
 
 /** The figure that decides a sweep: the first goal figure that varies. Objectives only rule values out. */
 export function decidingRowOfSweep(scorecard: Scorecard): ScorecardRow | undefined {
-  if (scorecard.oversized.length > 0) return findDecidingRow(scorecard);
+  if (scorecard.outdone.length > 0) return findDecidingRow(scorecard);
   const rows = rankableHeadlineRows(scorecard);
   const asked = scorecard.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
   const telling = asked.filter((row) => distinguishesVariants(row, scorecard));

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { definitionOf, isMedian } from '../../../sim/record/schema.ts';
 import { formatValue } from '../../answer/format.ts';
-import { isOversized, rankVariants, rowOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { isOutdone, rankVariants, rowOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import type { BaselineFlaw, Caveat } from './caveats.ts';
 import { byGravity, type Price, pricesOf } from './price.ts';
 import type { EliminationResult } from './rule-out.ts';
@@ -55,7 +55,7 @@ function pricesOfLeaders(
   const rivals = scorecard.variants.filter((variant) => !yardsticks.includes(variant) || variant === against);
   return leaders.flatMap((variant) =>
     rivals.flatMap((instead) => {
-      const buysMore = scorecard.oversized.some((each) => each.variant === instead && each.rival === variant);
+      const buysMore = scorecard.outdone.some((each) => each.variant === instead && each.rival === variant);
       const isBeside = instead === against || buysMore;
       const isChoice = fit.includes(instead) || contenders.includes(instead);
       return (variant === instead ? [] : pricesOf(variant, instead, scorecard)).flatMap((price) => {
@@ -95,7 +95,7 @@ function makesNeedless(one: PairedPrice, other: PairedPrice, isEarlier: boolean,
   if (other.kind === 'load') return one.kind !== 'load';
   const isSamePair = one.variant === other.variant && one.instead === other.instead;
   if (other.kind === 'safety') return isEarlier && one.kind === 'safety' && one.variant === other.variant;
-  if (other.kind === 'hardware') return other.label === 'diskAccessesPerS' && one.label === 'diskBytesPerS';
+  if (other.kind === 'hardware') return isEarlier && [one, other].every(({ label }) => /^disk.*PerS$/.test(label));
   if (other.figure === harm.names.lost) return one.figure === 'availability';
   const { op, span } = definitionOf(other.figure);
   if (other.kind === 'latency' && op !== undefined && span !== 'calm' && !harm.figures.includes(other.figure))
@@ -143,10 +143,10 @@ function asCaveats(
 }
 
 /** Whether the baseline clearly harms clients less than a leader, so that the answer must say why it is not chosen. */
-function hasFlaw(rival: string, leader: string, { figure }: Price, { baseline, harm, oversized }: Scorecard): boolean {
+function hasFlaw(rival: string, leader: string, { figure }: Price, { baseline, harm, outdone }: Scorecard): boolean {
   return (
     rival === baseline &&
-    !isOversized(baseline, { oversized }) &&
+    !isOutdone(baseline, { outdone }) &&
     [...harm.gaps, ...harm.gapsOfMovingLess].some(
       (gap) => gap.figure === figure && gap.better === baseline && gap.worse === leader && gap.isClear,
     )

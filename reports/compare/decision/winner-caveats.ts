@@ -1,4 +1,4 @@
-import { isOversized, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { isOutdone, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { isDecidingHarmRow } from './by-harm.ts';
 import {
   type Caveat,
@@ -31,7 +31,7 @@ export function caveatsOnLeaders(
 ): Caveat[] {
   const [first = ''] = leaders;
   return [
-    ...(against === null || isOversized(against, scorecard) ? [] : worstSeedCaveats(row, first, against)),
+    ...(against === null || isOutdone(against, scorecard) ? [] : worstSeedCaveats(row, first, against)),
     ...(against === null ? [] : favouredByChanceCaveats(row, leaders, against, scorecard)),
     ...unfinishedMoveCaveats(leaders, scorecard),
   ];

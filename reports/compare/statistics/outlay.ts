@@ -14,9 +14,11 @@ export interface Safety {
   /** The same for data that was just written, which only the write quorum holds. */
   readonly disksAfterWrite: number | undefined;
   readonly metadataMembers: number | undefined;
+  readonly zones: number;
+  readonly racks: number;
 }
 
-const SAFETY_KINDS = ['disks', 'disksAfterWrite', 'metadataMembers'] as const;
+const SAFETY_KINDS = ['disks', 'disksAfterWrite', 'metadataMembers', 'zones', 'racks'] as const;
 
 /** What a variant's settings cost, whatever happens in a run. Older records lack the hardware. */
 export interface Outlay {
@@ -25,10 +27,12 @@ export interface Outlay {
   readonly safety: Safety;
 }
 
-/** A variant that needs more hardware than a rival which is enough for the objectives. */
-export interface Oversized {
+/** A variant whose outlay rules it out, and the rival that meets the objectives with a better one. */
+export interface Outdone {
   readonly variant: string;
   readonly rival: string;
+  /** It needs more hardware than the rival, or saves hardware and gives up safety. */
+  readonly by: 'hardware' | 'safety';
 }
 
 export function outlaysOf(trials: Trials): Outlay[] {
@@ -38,14 +42,27 @@ export function outlaysOf(trials: Trials): Outlay[] {
   });
 }
 
-function safetyOf({ scenario: { code, replication, setup }, figures }: RunRecord): Safety {
+function safetyOf({ scenario: { code, replication, setup }, figures, nodes }: RunRecord): Safety {
   const [dataShards = 1, parityShards = replication - 1] = code?.includes('+') ? code.split('+').map(Number) : [];
   const hasWrites = figures['putP50Ms']?.value != null;
+  const survived = (domainOf: (node: RunRecord['nodes'][number]) => string) =>
+    domainsSurvived(new Set(nodes.filter(({ role }) => role === 'data').map(domainOf)).size, dataShards, parityShards);
   return {
     disks: parityShards,
     disksAfterWrite: hasWrites && setup?.writeQuorum ? setup.writeQuorum - dataShards : undefined,
     metadataMembers: setup?.hardware && Math.floor((setup.hardware.metadataMembers - 1) / 2),
+    zones: survived(({ zone }) => zone),
+    racks: survived(({ zone, rack }) => `${zone}/${rack}`),
   };
+}
+
+/** So many domains may be lost, if a partition's shards are spread evenly over all. */
+function domainsSurvived(domains: number, dataShards: number, parityShards: number): number {
+  const width = dataShards + parityShards;
+  const shardsIn = (fullest: number) => fullest * Math.floor(width / domains) + Math.min(fullest, width % domains);
+  let lost = 0;
+  while (lost < domains && shardsIn(lost + 1) <= parityShards) lost++;
+  return lost;
 }
 
 interface Gap<Kind> {
@@ -54,29 +71,29 @@ interface Gap<Kind> {
   readonly theirs: number;
 }
 
-function gapsBetween<Kind extends string>(
-  kinds: readonly Kind[],
-  amountOf: (kind: Kind) => (number | undefined)[],
-): Gap<Kind>[] {
-  return kinds.flatMap((kind) => {
-    const [ours, theirs] = amountOf(kind);
-    return ours === undefined || theirs === undefined ? [] : { kind, ours, theirs };
+/** The kinds of loss of which a variant survives fewer than a rival. */
+export function safetyGivenUp({ safety }: Outlay, rival: Outlay): Gap<keyof Safety>[] {
+  return SAFETY_KINDS.flatMap((kind) => {
+    const ours = safety[kind];
+    const theirs = rival.safety[kind];
+    return ours !== undefined && theirs !== undefined && ours < theirs ? { kind, ours, theirs } : [];
   });
 }
 
-/** The kinds of loss of which a variant survives fewer than a rival. */
-export function safetyGivenUp(ours: Outlay, theirs: Outlay): Gap<keyof Safety>[] {
-  return gapsBetween(SAFETY_KINDS, (kind) => [ours.safety[kind], theirs.safety[kind]]).filter(
-    (gap) => gap.ours < gap.theirs,
-  );
+/**
+ * The kinds of hardware of which a variant needs more than a rival. Unequal data nodes are compared in order of size,
+ * so a part of a cluster never needs more than the whole.
+ */
+export function extraHardware({ hardware }: Outlay, rival: Outlay): Gap<keyof Hardware>[] {
+  return HARDWARE_KINDS.flatMap((kind) => {
+    const [ours = [], theirs = []] = [hardware, rival.hardware].map((each) => (each ? amountsOf(each[kind]) : []));
+    const gaps = ours.map((amount, rank) => ({ kind, ours: amount, theirs: theirs[rank] ?? Infinity }));
+    return gaps.find((gap) => gap.ours > gap.theirs) ?? [];
+  });
 }
 
-/** The kinds of hardware of which a variant needs more than a rival. */
-export function extraHardware({ hardware: ours }: Outlay, { hardware: theirs }: Outlay): Gap<keyof Hardware>[] {
-  if (ours === undefined || theirs === undefined) return [];
-  return gapsBetween(HARDWARE_KINDS, (kind) => [ours[kind] ?? Infinity, theirs[kind] ?? Infinity]).filter(
-    (gap) => gap.ours > gap.theirs,
-  );
+function amountsOf(recorded: Hardware[keyof Hardware] = Infinity): number[] {
+  return typeof recorded === 'number' ? [recorded] : recorded.flatMap(([amount, nodes]) => Array(nodes).fill(amount));
 }
 
 export function variesHardware(outlays: readonly Outlay[]): boolean {
@@ -84,16 +101,17 @@ export function variesHardware(outlays: readonly Outlay[]): boolean {
 }
 
 /**
- * Pairs each variant with the rivals that are enough for the written objectives, need less of some hardware and no
- * more of any, and are as safe. There are no prices by which one kind could be weighed against another.
+ * Pairs each variant with the rivals that are enough for the written objectives and have a better outlay: as safe with
+ * less of some hardware and no more of any, or safer for their extra hardware. There are no prices by which one kind
+ * could be weighed against another.
  */
-export function findOversized(
+export function findOutdone(
   trials: Trials,
   outlays: readonly Outlay[],
   { fit, isAskedInWriting }: RequirementResults,
   slos: readonly SloOutcome[],
   gaps: readonly LargeHarmGap[],
-): Oversized[] {
+): Outdone[] {
   if (slos.length === 0 || isAskedInWriting || !variesHardware(outlays)) return [];
   const availabilityOf = (variant: string) => trials.of(variant).map((run) => run?.figures['availability']?.value);
   const failsFarMore = (variant: string, rival: string) =>
@@ -111,7 +129,22 @@ export function findOversized(
   const ofFit = outlays.filter(({ variant }) => fit.includes(variant));
   const enough = ofFit.filter(isEnough);
   const least = enough.filter((one) => !enough.some((other) => replaces(other, one)));
-  return ofFit.flatMap((other) =>
-    least.filter((lean) => replaces(lean, other)).map((lean) => ({ variant: other.variant, rival: lean.variant })),
-  );
+  const isWorthMore = (safe: Outlay, lean: Outlay) =>
+    extraHardware(safe, lean).length > 0 &&
+    safetyGivenUp(lean, safe).length > 0 &&
+    safetyGivenUp(safe, lean).length === 0;
+  return ofFit.flatMap((ours) => {
+    const against = (by: Outdone['by'], rivals: readonly Outlay[]) =>
+      rivals.map((rival) => ({ variant: ours.variant, rival: rival.variant, by }));
+    return [
+      ...against(
+        'hardware',
+        least.filter((lean) => replaces(lean, ours)),
+      ),
+      ...against(
+        'safety',
+        least.filter((safe) => isWorthMore(safe, ours)),
+      ),
+    ];
+  });
 }

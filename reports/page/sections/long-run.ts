@@ -1,5 +1,13 @@
 import { groupBy } from '../../../sim/collections.ts';
-import { countWithNoun, formatMs, formatNames, formatPercent, formatWhen, shorten } from '../../answer/format.ts';
+import {
+  capitalised,
+  countWithNoun,
+  formatMs,
+  formatNames,
+  formatPercent,
+  formatWhen,
+  shorten,
+} from '../../answer/format.ts';
 import {
   describeBlocker,
   describeBottlenecks,
@@ -43,7 +51,8 @@ function diskTable({ longRun }: RecordWithLongRun): Html {
 
 function variantSummary(record: RecordWithLongRun): Html {
   const run = record.longRun;
-  const stuck = run.obstacle === undefined ? [] : [describeBlocker(run.obstacle, run)];
+  const stuck =
+    run.obstacle === undefined ? [run.restsShort ?? []].flat().map(capitalised) : [describeBlocker(run.obstacle, run)];
   const sentences = [
     describeOutcome(record),
     ...stuck,

@@ -58,6 +58,11 @@ describe('a long run that stands in for another store', () => {
     expect(describeDiskFill(onSubstitute.longRun)[0]).toMatch(/^It seems to fit/);
   });
 
+  it('does not present a rebalancer that gave up as finished', () => {
+    const longRun = { ...onSubstitute.longRun, restsShort: 'it is content', leftBytes: 6e11 };
+    expect(describeOutcome({ ...onSubstitute, longRun })).toMatch(/the rebalancer stops short: .* moved, 600 GB left/);
+  });
+
   it('does not deny that the data fits in the store when only the run is stuck', () => {
     const endState = { fits: true, isUnplaced: false, disk: 'osd.7', fill: 0.8, limit: 0.9 };
     const record = { ...stuck, longRun: { ...stuck.longRun, endState } };

@@ -21,11 +21,17 @@ const HARDWARE: Readonly<Record<keyof Hardware, readonly [noun: string, format: 
   diskBytes: ['disks of #', formatBytes],
   diskBytesPerS: ['disks of #', perSecond],
   diskAccessesPerS: ['disks with # accesses/s', formatNumber],
+  diskSyncsPerS: ['disks with # syncs/s', formatNumber],
   cacheBytes: ['# of cache a node', formatBytes],
   clientCacheBytes: ['# of cache a client', formatBytes],
   cores: ['# cores a data node', formatNumber],
+  cpuSpeed: ['data nodes of speed #', formatNumber],
   gatewayCores: ['# cores a gateway', formatNumber],
+  gatewayCpuSpeed: ['gateways of speed #', formatNumber],
   metadataCores: ['# cores a metadata member', formatNumber],
+  metadataCpuSpeed: ['metadata members of speed #', formatNumber],
+  metadataDiskBytesPerS: ['metadata disks of #', perSecond],
+  metadataSyncsPerS: ['metadata disks with # syncs/s', formatNumber],
   linkBytesPerS: ['links of #', perSecond],
   uplinkBytesPerS: ['uplinks of #', perSecond],
 };
@@ -34,6 +40,8 @@ const LOSSES: Readonly<Record<keyof Safety, readonly [noun: string, when: string
   disks: ['lost disk', ''],
   disksAfterWrite: ['lost disk', ' right after a write'],
   metadataMembers: ['lost metadata member', ''],
+  zones: ['lost zone', ''],
+  racks: ['lost rack', ''],
 };
 
 /** Describes what a variant gives up against one rival. Only the first measured price names the two. */

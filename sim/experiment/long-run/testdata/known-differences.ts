@@ -62,6 +62,9 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
     putP99Ms: 3.5,
   },
 
+  // Of these 12 s, the ordinary run waits 1.4 s longer before its first move, and copies for 1.4 s longer.
+  'rebalancer/threshold': { timeToBalanceMs: 1.4 },
+
   // These have not been traced to a cause.
   'fault/three-processes': { lostPartitions: { difference: 2.3 }, getP99Ms: 3 },
   'op/drain-then-lost': { timeToBalanceMs: 1.8, timeToFullRedundancyMs: 2.3 },
@@ -90,12 +93,12 @@ export const NOTES: Record<string, string> = {
   'time/hot-key': 'full-queues',
   'time/diurnal': 'overload',
   'cache/cold-restart': 'cold-caches',
-  'heat/hot-keys': 'overload',
+  'heat/hot-keys': 'overload full-queues',
   'code/4+2-three-lost': 'first-seconds',
   'slow-disk/small-blocks': 'gray-nodes',
   'slow-disk/large-blocks': 'gray-nodes',
   'slow-disk/busy': 'gray-nodes',
-  'slow-disk/round-robin': 'gray-nodes',
+  'slow-disk/round-robin': 'gray-nodes full-queues',
   'slow-disk/writes': 'gray-nodes',
   'slow-disk/sender': 'gray-nodes',
   'fault/zone-of-three-members': 'servers first-seconds',
