@@ -212,3 +212,9 @@ export function formatChance(chance: number, rounding?: 'up' | 'down'): string {
   const [size, word] = LARGE_NUMBERS.find(([least]) => odds >= least) ?? [1, ''];
   return `1 in ${formatNumber(odds / size)}${word}`;
 }
+
+/** A size as a scenario would write it. */
+export function formatSizeSetting(bytes: number): string {
+  const [unit, size] = bytes >= 2 ** 40 ? (['TiB', 2 ** 40] as const) : (['GiB', 2 ** 30] as const);
+  return `${Number((bytes / size).toPrecision(4))}${unit}`;
+}

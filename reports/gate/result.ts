@@ -47,6 +47,11 @@ const judgedFigure = z.strictObject({
   chance: number.describe('p-value of exceeding the allowance; null unless the policy is paired'),
   sameCourse: z.boolean().nullable().describe('whether all of its trials have the fingerprints of the baseline'),
   note: z.string(),
+  verdict: z
+    .enum(['met', 'met-after-moves', 'missed', 'not-judged'])
+    .optional()
+    .describe('of a budget: what `run` would say of it as an objective, on the worst seed; it changes no exit code'),
+  why: z.string().optional().describe('why that verdict is neither a plain met nor a miss'),
   reason: z.string().optional().describe('why it was accepted'),
 });
 

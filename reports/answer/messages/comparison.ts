@@ -10,6 +10,7 @@ import {
   formatPercent,
   formatSeeds,
   formatShortList,
+  formatSizeSetting,
   formatWhen,
   labelInSentence,
   quantileName,
@@ -58,7 +59,8 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
       ({ variant, equalBytes }) => `${formatSizeSetting(equalBytes)} for ${formatName(variant)}`,
     );
     return (
-      `cluster.stored counts raw bytes, so ${formatList(held)} the users’ data of ${formatName(baseline)}. ` +
+      'cluster.stored counts raw bytes, or a share of each variant’s disks, ' +
+      `so ${formatList(held)} the users’ data of ${formatName(baseline)}. ` +
       `For equal data, set it to ${formatList(sizes)}`
     );
   },
@@ -145,10 +147,4 @@ export function describeWhyIdentical(reason: WhyIdentical): string {
 
 function formatChanceLevel({ level, variant }: ChanceLevel): string {
   return `${formatNumber(level)} under ${formatName(variant)}`;
-}
-
-/** A size as a scenario would write it. */
-function formatSizeSetting(bytes: number): string {
-  const [unit, size] = bytes >= 2 ** 40 ? (['TiB', 2 ** 40] as const) : (['GiB', 2 ** 30] as const);
-  return `${Number((bytes / size).toPrecision(4))}${unit}`;
 }

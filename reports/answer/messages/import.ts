@@ -1,5 +1,5 @@
 import type { ImportFacts } from '../../../sim/notices/scenario.ts';
-import { countWithNoun, formatMs, formatShortList } from '../format.ts';
+import { countWithNoun, formatBytes, formatMs, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { IMPORT_ASSUMPTION_MESSAGES } from './rules.ts';
 
@@ -12,6 +12,9 @@ export const IMPORT_MESSAGES: Messages<ImportFacts> = {
       : `This is evenkeel’s own placement. ${system || 'Your store'} picks other disks, ` +
         `so losses, fills and times differ${system === 'Ceph' ? ': run `what-if`' : ''}`,
   'binary-option': ({ option, reading }) => `--${option}: ${reading}`,
+  'used-bytes-replaced': ({ listedBytes }) =>
+    `the scenario’s value replaces the ${formatBytes(listedBytes)} that your cluster holds; ` +
+    'to play those, use --set cluster.stored=imported',
   'no-used-bytes': () =>
     'the file gives no used bytes, so only the traffic’s objects move; state yours: --set cluster.stored=70%',
   'fewer-nodes-than-replicas': ({ replication, writeQuorum }) =>

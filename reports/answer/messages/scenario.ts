@@ -1,7 +1,7 @@
 import { settingOf } from '../../../sim/notices/resources.ts';
 import type { ExposureFacts, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
 import { formatSettingValue, percent } from '../../../sim/units.ts';
-import { formatList, formatNumber, formatShortList } from '../format.ts';
+import { formatBytes, formatList, formatNumber, formatShortList, formatSizeSetting } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeDefaultHardware, nameResourcePool } from './resources.ts';
 
@@ -61,6 +61,9 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'fault-in-warmup': ({ fault, isOver, warmupMs }) =>
     `${fault} ${isOver ? 'ends' : 'starts'} within the warm-up: ` +
     `no figure shows ${isOver ? 'it' : 'the state before it'}; start it after ${warmupMs} ms`,
+  'stored-follows-capacity': ({ writtenBytes, bytes }) =>
+    `it is a share of the disks, so your options also change the data, from ${formatBytes(writtenBytes)} to ` +
+    `${formatBytes(bytes)}; for equal data, use --set cluster.stored=${formatSizeSetting(writtenBytes)}`,
   'unused-standby': ({ fault }) => `standby nodes are never started; add ${fault} to \`faults\`, or leave them out`,
   'added-node-runs': ({ node, firstStandby }) =>
     `${node} runs from the start, so \`add-nodes\` can't add it; ` +

@@ -50,3 +50,10 @@ export interface FailureLogFaultRange {
   readonly from: number;
   readonly to: number;
 }
+
+/** The position at which a fault is written. All crashes of a failure log have that of the log. */
+export function writtenPositionOf(position: number, logs: readonly FailureLogFaultRange[] = []): number {
+  const own = logs.find(({ from, to }) => position >= from && position < to);
+  const expanded = logs.filter(({ to }) => to <= position).reduce((sum, { from, to }) => sum + to - from - 1, 0);
+  return (own?.from ?? position) - expanded;
+}

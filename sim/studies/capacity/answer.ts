@@ -107,6 +107,10 @@ function headlineOf(result: CapacityResult): string {
   const [leader] = capacities;
   // A condition that names faults can be too long for the headline, so there is a short fallback.
   const conditions = [condition, 'under these faults'];
+  if (leader?.held === null && leader.isUnjudgedBeyond)
+    return firstFittingHeadline(
+      ...conditions.map((each) => `No answer: a long run cannot judge the objectives ${each}`),
+    );
   if (leader?.held == null) {
     const even = `even at ${formatNumber(easiest)} ${UNITS[sought]}`;
     return firstFittingHeadline(
@@ -134,15 +138,19 @@ function explainHeadline(result: CapacityResult): readonly Line[] {
   const objectives = formatList((curves[0]?.results ?? []).map(describeObjective));
   if (leader?.held == null) {
     const missed = formatList((leader?.limitedBy ?? []).map(labelInSentence));
-    return [line('result', `the objectives are ${objectives}${missed === '' ? '' : `; runs miss ${missed}`}`)];
+    const verb = leader?.isUnjudgedBeyond ? 'runs do not judge' : 'runs miss';
+    return [line('result', `the objectives are ${objectives}${missed === '' ? '' : `; ${verb} ${missed}`}`)];
   }
   const peak = hasPronouncedPeak(leader, result)
     ? `, with ${formatNumber(leader.peakRate ?? 0)} in the busiest second,`
     : '';
   const kept = `at that load${peak} all ${leader.bySeed.length} seeds kept ${objectives}`;
-  return [kept, ...(growth ? [uncapitalised(describeGrowth(leader.held, growth))] : describeOtherVariants(result))].map(
-    (text) => line('result', text),
-  );
+  const others = growth ? [uncapitalised(describeGrowth(leader.held, growth))] : describeOtherVariants(result);
+  const beyond = result.sought === 'rate' ? 'a higher load' : 'a smaller cluster';
+  return [
+    ...[kept, ...others].map((text) => line('result', text)),
+    ...(leader.isUnjudgedBeyond ? [line('doubt', `${beyond} missed no objective, but could not be judged`)] : []),
+  ];
 }
 
 function describeBusiest({ busiest }: CapacityResult): Line[] {

@@ -1,5 +1,6 @@
 import { meanWithInterval } from '../../../reports/compare/statistics/paired.ts';
 import { ln, log1p } from '../../math.ts';
+import type { Notice } from '../../notices/notice.ts';
 import type { Figure } from '../../record/schema.ts';
 import { LEVEL_RATIO } from './load-limit.ts';
 
@@ -13,6 +14,8 @@ export interface ObjectiveResult extends Pick<Figure, 'label' | 'unit' | 'value'
   readonly bound: 'min' | 'max';
   readonly limit: number;
   readonly isMet: boolean;
+  /** Set if the value is within the limit, but a long run left out what could turn that. */
+  readonly notPlayed?: string;
 }
 
 /** The result of one run at one level. A level is a request rate or a number of data nodes. */
@@ -20,6 +23,10 @@ export interface LevelResult {
   readonly level: number;
   readonly results: readonly ObjectiveResult[];
   readonly isMet: boolean;
+  /** Set if the data does not fit, so that nothing was played. */
+  readonly isMisfit?: true;
+  /** If the run missed nothing but was not judged: what it left out, and how to find that out. */
+  readonly omissions?: readonly Notice[];
 }
 
 /** A variant's search result: for each seed, the last probe that met the objectives and the first that missed them. */
@@ -44,6 +51,8 @@ export interface Capacity {
   readonly isOpen: boolean;
   /** The labels of the objectives that are missed first as the load rises. */
   readonly limitedBy: readonly string[];
+  /** Set if no run at the next harder level missed an objective: they were only not judged. */
+  readonly isUnjudgedBeyond?: true;
 }
 
 /** The search checks its precision after each of these seed counts, and stops once it is precise enough. */
@@ -72,6 +81,8 @@ export function capacityOf(
     bySeed,
     isOpen: limits.every(({ met, missed }) => missed === undefined && (confirmed ?? met?.level) === met?.level),
     limitedBy: [...new Set(missedLabels.map(({ label }) => label))],
+    ...(missedLabels.length > 0 &&
+      missedLabels.every(({ notPlayed }) => notPlayed) && { isUnjudgedBeyond: true as const }),
   };
   if (confirmed === null || !bySeed.every((limit) => limit !== null)) return { ...known, held: null, estimate: null };
   const worst = worstLimit(bySeed, sought);

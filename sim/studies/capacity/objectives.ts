@@ -1,17 +1,27 @@
 import { UserError } from '../../errors.ts';
+import { metadataSettingsOf } from '../../experiment/long-run/start/settings.ts';
 import type { EarlyStopRule, ProbeRecord } from '../../experiment/observation/probe.ts';
+import { isLongRun } from '../../experiment/real-size.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { didYouMean } from '../../names.ts';
 import { isClientFigure } from '../../record/figures.ts';
-import { judgeValue, requestScopeOf, splitFigureName, wholeRunQuantileLevelOf } from '../../record/schema.ts';
+import {
+  definitionOf,
+  judgeObjective,
+  requestScopeOf,
+  splitFigureName,
+  wholeRunQuantileLevelOf,
+} from '../../record/schema.ts';
 import { type AskedObjectives, type Objective, parseAskedObjectives } from '../compare/objectives.ts';
-import type { ObjectiveResult } from './estimate.ts';
+import type { ObjectiveResult, Sought } from './estimate.ts';
 
 /**
  * Latencies count only answered requests. Without an availability objective, a cluster that refuses most of its load
  * would pass.
  */
 const DEFAULT_AVAILABILITY: Objective = { figure: 'availability', limit: 0.999 };
+
+const FILL = 'fullestDisk';
 
 /** The objectives from the command line, followed by the scenario's objectives for other figures. */
 export function statedObjectives(scenario: Scenario, asked: AskedObjectives): readonly Objective[] {
@@ -26,13 +36,18 @@ export function statedObjectives(scenario: Scenario, asked: AskedObjectives): re
   return [...given, ...own];
 }
 
-/** The stated objectives, ending with availability, which is added if the user stated none. */
-export function objectivesWithAvailability(scenario: Scenario, given: AskedObjectives): readonly Objective[] {
+/**
+ * The stated objectives, and those that go without saying. They end with availability. A search for nodes at real size
+ * also keeps every disk under the fill at which it would take no more moves.
+ */
+export function searchedObjectives(scenario: Scenario, given: AskedObjectives, sought: Sought): readonly Objective[] {
   const all = statedObjectives(scenario, given);
   if (all.length === 0)
     throw new UserError(`--slo: ${scenario.name} has no objective; accepted: one such as --slo getP99Ms=50`);
   const isAvailability = ({ figure }: Objective) => figure === DEFAULT_AVAILABILITY.figure;
-  return [...all.filter((each) => !isAvailability(each)), all.find(isAvailability) ?? DEFAULT_AVAILABILITY];
+  const needsRoom = sought === 'nodes' && isLongRun(scenario) && all.every(({ figure }) => figure !== FILL);
+  const room = needsRoom ? [{ figure: FILL, limit: metadataSettingsOf(scenario.cluster).capacity.noBackfill }] : [];
+  return [...all.filter((each) => !isAvailability(each)), ...room, all.find(isAvailability) ?? DEFAULT_AVAILABILITY];
 }
 
 export function needOnlyClientFigures(objectives: readonly Objective[], { figures = [] }: Scenario): boolean {
@@ -90,13 +105,20 @@ export function objectiveResultsOf(
       throw new UserError(
         `--slo: ${figure} has no sample; accepted: a figure that this traffic measures, or a longer duration`,
       );
-    return {
-      label,
-      unit,
-      value,
-      bound,
-      limit,
-      isMet: judgeValue(found, { [bound]: limit }) === 'met',
-    };
+    const verdict = judgeObjective(found, { [bound]: limit });
+    const notPlayed = verdict === 'not-judged' ? found.notPlayed : undefined;
+    return { label, unit, value, bound, limit, isMet: verdict === 'met', ...(notPlayed && { notPlayed }) };
   });
+}
+
+/** The result of a cluster that is too small for its data, and so cannot be played. */
+export function resultOfMisfit(): ObjectiveResult {
+  return {
+    label: definitionOf(FILL).label ?? FILL,
+    unit: 'fraction',
+    value: null,
+    bound: 'max',
+    limit: 1,
+    isMet: false,
+  };
 }

@@ -4,8 +4,10 @@ import { trafficOfWindow } from '../../demand/window-length.ts';
 import { initialSnapshot } from '../observers/snapshots.ts';
 import { type EndedOperation, playUnderFaults } from '../windows/window.ts';
 import type { Crash } from './crashes.ts';
-import type { PlayedRun } from './played-run.ts';
+import { limitsOf, type PlayedRun } from './played-run.ts';
 
+/** After nodes are lost, the metadata service elects a leader and declares them down within this time. */
+export const FAILOVER_MS = 8_000;
 /** Gateways have noticed a failure by this time, and the requests that met it have ended. */
 const FIRST_MS = 10_000;
 /** The traffic runs for at most this time before the crash. */
@@ -15,8 +17,9 @@ const MAX_LEAD_MS = 5_000;
  * Windows play nodes that are known to be down. The seconds until then vanish in a run of hours, but may decide an
  * objective of a short one. In that case the largest crash is played, to see how many requests it harms.
  */
-export function objectivesAtRiskInFirstSeconds(played: PlayedRun, crashes: readonly Crash[]): string[] {
+export function objectivesAtRiskInFirstSeconds(played: PlayedRun, all: readonly Crash[]): string[] {
   const { trial, input, run } = played;
+  const crashes = all.filter(({ startMs }) => startMs + FAILOVER_MS > input.scenario.warmup);
   const objectives = metObjectivesOf(played).filter(
     ({ allowed }) => crashes.length * FIRST_MS > allowed * run.servedMs,
   );
@@ -41,8 +44,8 @@ export function objectivesAtRiskInFirstSeconds(played: PlayedRun, crashes: reado
 }
 
 /** The met objectives that allow a share of the requests to be slow or to fail. */
-function metObjectivesOf({ input: { scenario }, figures }: PlayedRun) {
-  return Object.entries(scenario.slo).flatMap(([figure, limits]) => {
+function metObjectivesOf({ trial, figures }: PlayedRun) {
+  return Object.entries(limitsOf(trial)).flatMap(([figure, limits]) => {
     const { op = 'all', quantile, span } = definitionOf(figure);
     const { min = 0, max = Infinity } = limits;
     const isAvailability = splitFigureName(figure).name === 'availability';

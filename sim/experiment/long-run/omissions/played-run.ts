@@ -12,3 +12,8 @@ export interface PlayedRun {
   readonly windows: RunWindows;
   readonly figures: RunRecord['figures'];
 }
+
+/** The objectives, and the gate's budgets for the other figures. */
+export function limitsOf({ variant }: Trial): Trial['variant']['scenario']['slo'] {
+  return { ...variant.budgets, ...variant.scenario.slo };
+}

@@ -19,7 +19,7 @@ import { summariseSetup } from '../../observation/setup.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRun } from '../long-run.ts';
 import { type FoundOmission, findOmissions } from '../omissions/omissions.ts';
-import type { PlayedRun } from '../omissions/played-run.ts';
+import { limitsOf, type PlayedRun } from '../omissions/played-run.ts';
 import { nodeRenamer } from '../start/disks.ts';
 import type { RunWindows } from '../windows/measurements.ts';
 import { longRunFigures } from './figures.ts';
@@ -80,7 +80,7 @@ export function combineRecord(
     scenario: { ...record.scenario, setup: summariseSetup(trial.variant, input.plan) },
     fingerprint: run.kernel.fingerprint(),
     figures: mapValues(figures, (figure, name) =>
-      name in input.scenario.slo
+      name in limitsOf(trial)
         ? withOmissions(
             figure,
             omissions.filter(({ turns }) => turns(name)),

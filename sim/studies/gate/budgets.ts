@@ -1,0 +1,38 @@
+import { explainNotPlayed, formatNotice } from '../../../reports/answer/notices.ts';
+import type { JudgedFigure } from '../../../reports/gate/result.ts';
+import { judgeObjective, type RunRecord } from '../../record/schema.ts';
+import type { SuiteTrials } from './suite.ts';
+
+const WORST_FIRST = ['missed', 'not-judged', 'met-after-moves', 'met'] as const;
+
+/**
+ * Gives each budget the verdict that `run` would give it as an objective. That changes no exit code, so a budget that
+ * passes without a plain "met" gets a note.
+ */
+export function judgeBudgets(rows: readonly JudgedFigure[], runs: readonly SuiteTrials[]) {
+  const notes: string[] = [];
+  const figures = rows.map((row): JudgedFigure => {
+    const { scenario, variant, figure } = row;
+    const run = runs.find(({ measurement }) => measurement.scenario === scenario);
+    const budget = run?.planned.loaded.scenario.gate[figure];
+    if (run === undefined || budget?.kind !== 'budget' || row.policy !== 'budget') return row;
+    const [worst] = run.trials.records
+      .filter((record) => record.variant.name === variant)
+      .map((record) => ({ record, verdict: judgeObjective(record.figures[figure], budget) }))
+      .sort((a, b) => WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict));
+    if (worst === undefined) return row;
+    const { verdict, record } = worst;
+    const { notPlayed } = record.figures[figure] ?? {};
+    if (verdict === 'met-after-moves') return { ...row, verdict, why: 'it is met only once the moves are done' };
+    if (verdict !== 'not-judged' || notPlayed === undefined) return { ...row, verdict };
+    const why = explainNotPlayed(notPlayed);
+    notes.push(`${scenario}, ${variant}: the budget on ${figure} is not judged. ${adviceOn(notPlayed, record) ?? why}`);
+    return { ...row, verdict, why };
+  });
+  return { figures, notes };
+}
+
+function adviceOn(omitted: string, { notices = [] }: RunRecord): string | undefined {
+  const found = notices.find((each) => each.kind === 'not-played' && each.facts.what === omitted);
+  return found && formatNotice(found);
+}

@@ -1,0 +1,56 @@
+import { addsByCount } from '../experiment/cluster/added-nodes.ts';
+import { mapFaultTargets } from '../experiment/cluster/fault-targets.ts';
+import { writtenPositionOf } from '../experiment/faults/failure.ts';
+import { storedBytesOf } from '../experiment/long-run/start/start.ts';
+import { isLongRun } from '../experiment/real-size.ts';
+import { valueAt } from '../experiment/scenario/file/set-path.ts';
+import type { ResolvedVariant } from '../experiment/scenario/loaded-scenario.ts';
+import type { Settings } from './changed-variant.ts';
+
+/** A scenario or a variant, both resolved and as it is written. */
+export interface Resizable extends Pick<ResolvedVariant, 'scenario' | 'failureLogs'> {
+  readonly raw: unknown;
+}
+
+/** The settings that ask the same question of `count` data nodes: it has the same data, and adds the same nodes. */
+export function resizedTo(subject: Resizable, count: number): Settings {
+  const { scenario } = subject;
+  const { data } = scenario.cluster;
+  const renumber = (id: string) => renumbered(id, data.count, count);
+  const overrides = Object.entries(data.overrides);
+  return {
+    'cluster.data.count': count,
+    ...(overrides.some(([id]) => renumber(id) !== id) && {
+      'cluster.data.overrides': Object.fromEntries(overrides.map(([id, node]) => [renumber(id), node])),
+    }),
+    ...sameDataOn(count, scenario),
+    ...renamedTargets(subject, renumber),
+  };
+}
+
+/** The setting that keeps a long run's bytes on another number of nodes, if they would follow the capacity. */
+export function sameDataOn(count: number, scenario: Resizable['scenario']): Settings {
+  const { cluster } = scenario;
+  const wouldChange = isLongRun(scenario) && typeof cluster.stored !== 'number' && count !== cluster.data.count;
+  return wouldChange ? { 'cluster.stored': Math.round(storedBytesOf(cluster)) } : {};
+}
+
+/** A target in a cluster of `to` instead of `from` data nodes. Standby nodes are numbered after the others. */
+export function renumbered(target: string, from: number, to: number): string {
+  return numberOf(target) > from ? target.replace(/\d+$/, String(numberOf(target) - from + to)) : target;
+}
+
+/** The number in a data node's id; NaN for any other target. */
+export function numberOf(id: string): number {
+  return Number(/\bdata-(\d+)$/.exec(id)?.[1]);
+}
+
+function renamedTargets({ scenario: { faults }, failureLogs, raw }: Resizable, rename: (id: string) => string) {
+  const renamed = mapFaultTargets(faults, rename);
+  const changed = renamed.flatMap((fault, position) =>
+    Object.entries(addsByCount(valueAt(raw, `faults.${position}`)) ? {} : fault)
+      .filter(([field, value]) => JSON.stringify(value) !== JSON.stringify(faults[position]?.[field]))
+      .map(([field, value]) => [`faults.${writtenPositionOf(position, failureLogs)}.${field}`, value] as const),
+  );
+  return Object.fromEntries(changed);
+}
