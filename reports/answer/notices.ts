@@ -8,6 +8,7 @@ import {
   textNotices,
 } from '../../sim/notices/notice.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
+import { adviceIn, withAdviceSpelt } from './advice.ts';
 import { capitalised } from './format.ts';
 import { lineAsSentence } from './lines.ts';
 import { ALGORITHM_MESSAGES } from './messages/algorithm.ts';
@@ -55,10 +56,24 @@ const MESSAGES: Messages<NoticeFacts> = {
 const KINDS: readonly string[] = Object.keys(MESSAGES);
 
 /** A notice as `--json` gives it. */
-export type FormattedNotice = Notice & { readonly text: string };
+export type FormattedNotice = Notice & {
+  readonly text: string;
+  /** The arguments of each piece of advice in the text. */
+  readonly advice?: readonly (readonly string[])[];
+};
 
 /** The sentences of a notice, without full stops. */
-export function noticeSentences<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): NoticeSentences {
+export function noticeSentences(notice: Notice): NoticeSentences {
+  const [first, ...others] = messageOf(notice);
+  return [withAdviceSpelt(first), ...others.map((each) => (typeof each === 'string' ? withAdviceSpelt(each) : each))];
+}
+
+/** The arguments of each piece of advice that a notice gives. */
+export function adviceOf(notice: Notice): string[][] {
+  return messageOf(notice).flatMap((each) => (typeof each === 'string' ? adviceIn(each) : []));
+}
+
+function messageOf<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): NoticeSentences {
   // A record from a later release may have a kind of notice that this release does not know.
   if (!KINDS.includes(kind)) return [`${kind}: ${JSON.stringify(facts)}`];
   const words: string | NoticeSentences = MESSAGES[kind](facts);
@@ -79,7 +94,10 @@ export function formatAndRankNotices(notices: readonly Notice[]): FormattedNotic
   const severityOf = ({ severity }: Notice) => SEVERITIES.indexOf(severity);
   return distinctNotices(notices)
     .sort((a, b) => severityOf(a) - severityOf(b) || KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
-    .map((notice) => ({ ...notice, text: asNote(notice) }));
+    .map((notice) => {
+      const advice = adviceOf(notice);
+      return { ...notice, text: asNote(notice), ...(advice.length > 0 && { advice }) };
+    });
 }
 
 /** A note begins with a capital, unless it begins with an identifier or with one of its facts, such as a name. */
@@ -96,12 +114,41 @@ export function isInputNotice({ kind }: Notice): boolean {
   return Object.hasOwn(ALL_INPUT_MESSAGES, kind);
 }
 
+type NotedRun = Pick<RunRecord, 'notes' | 'notices'> & Partial<Pick<RunRecord, 'variant'>>;
+
+function scopedNotices(run: NotedRun, all: readonly NotedRun[]): Notice[] {
+  return (run.notices ?? []).map((each) =>
+    each.kind === 'not-played' ? { ...each, facts: { ...each.facts, ...scopeOf(each.facts.set, run, all) } } : each,
+  );
+}
+
+/** A variant's own settings would overrule advised ones, so the advice then goes into the run's variant. */
+export function scopeOf(set: readonly string[] = [], { variant }: NotedRun, all: readonly NotedRun[]) {
+  const varied = all.flatMap((run) => Object.keys(run.variant?.settings ?? {}));
+  const isOverruled = set.some((assignment) => varied.some((path) => overlapsAssignment(path, assignment)));
+  return variant && isOverruled ? { variant: variant.name } : {};
+}
+
+function overlapsAssignment(path: string, assignment: string): boolean {
+  const [assigned = ''] = assignment.split('=');
+  return `${path}.`.startsWith(`${assigned}.`) || assigned.startsWith(`${path}.`);
+}
+
 /** The notices of these runs, including the plain-text notes that earlier releases stored instead. */
-export function noticesOfRuns(records: readonly Pick<RunRecord, 'notes' | 'notices'>[]): FormattedNotice[] {
-  const all = records.flatMap(({ notes, notices = [] }) => [...notices, ...textNotices(notes, 'detail')]);
+export function noticesOfRuns(records: readonly NotedRun[]): FormattedNotice[] {
+  const all = records.flatMap((record) => [...scopedNotices(record, records), ...textNotices(record.notes, 'detail')]);
   // A comparison reports copies that are together once, with the names of the variants.
   const own = all.filter(({ kind }) => kind !== 'copies-together');
   // The amounts of an omission differ a little from seed to seed, and one note is enough.
   const same = groupBy(own, (each) => (each.kind === 'not-played' ? each.facts.what : each));
   return formatAndRankNotices([...same.values()].flatMap((group) => group.slice(0, 1)));
+}
+
+/** What a long run left out that could turn a figure, and how to find out; undefined if nothing. */
+export function describeOmissionOf(figure: string, record: RunRecord): string | undefined {
+  const omitted = record.figures[figure]?.notPlayed;
+  const found = scopedNotices(record, [record]).find(
+    (each) => each.kind === 'not-played' && each.facts.what === omitted,
+  );
+  return found && formatNotice(found);
 }

@@ -37,8 +37,13 @@ export function wrapText(text: string, width = MAX_COLUMNS, prefix = '', hard = 
   return prefix + lines.replaceAll('\u00a0', ' ').replaceAll('\n', `\n${' '.repeat(widthOf(prefix))}`);
 }
 
+/** Advised options, one after the other. */
+const OPTIONS = /(?:--(?:set|variants) (?:'[^']*'|"[^"]*"|\S)+(?: (?=--))?)+/g;
+
+/** Formats a note. Long lines wrap, but never within advised options, which are to be copied. */
 export function bullet(text: string, mark = '-'): string {
-  return wrapText(text, MAX_COLUMNS, `${mark} `);
+  const unbroken = text.replace(OPTIONS, SPAN_STYLES.command);
+  return wrapText(unbroken, MAX_COLUMNS, `${mark} `, unbroken === text);
 }
 
 const SPAN_STYLES = { words: String, variant: pc.bold, command: (text: string) => text.replaceAll(' ', '\u00a0') };

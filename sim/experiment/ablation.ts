@@ -6,6 +6,15 @@ import type { GeneratedSpec, LoadSpec, TrafficSpec } from '../traffic/schema.ts'
 export interface Ablation extends Required<ScriptChanges> {
   /** The omitted phases of traffic. `load` is '' if the traffic has no named loads; `all` omits the whole load. */
   readonly phases: readonly { readonly load: string; readonly position: number | 'all' }[];
+  readonly focus?: LongRunFocus;
+}
+
+/** The part of a long run that a replay plays. */
+export interface LongRunFocus {
+  /** The one moment whose requests are played. Without it, only the moves are. */
+  readonly moment?: { readonly atMs: number; readonly trafficAtMs: number } | undefined;
+  /** The rate to which the latency limit slowed each transfer in the run itself. */
+  readonly transferBytesPerS?: number | undefined;
 }
 
 export function withoutOmittedPhases(traffic: TrafficSpec, { phases }: Ablation): TrafficSpec {

@@ -1,3 +1,4 @@
+import { formatSizeSetting } from '../../reports/answer/format.ts';
 import { addsByCount } from '../experiment/cluster/added-nodes.ts';
 import { mapFaultTargets } from '../experiment/cluster/fault-targets.ts';
 import { writtenPositionOf } from '../experiment/faults/failure.ts';
@@ -32,7 +33,7 @@ export function resizedTo(subject: Resizable, count: number): Settings {
 export function sameDataOn(count: number, scenario: Resizable['scenario']): Settings {
   const { cluster } = scenario;
   const wouldChange = isLongRun(scenario) && typeof cluster.stored !== 'number' && count !== cluster.data.count;
-  return wouldChange ? { 'cluster.stored': Math.round(storedBytesOf(cluster)) } : {};
+  return wouldChange ? { 'cluster.stored': formatSizeSetting(storedBytesOf(cluster)) } : {};
 }
 
 /** A target in a cluster of `to` instead of `from` data nodes. Standby nodes are numbered after the others. */

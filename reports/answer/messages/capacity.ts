@@ -1,4 +1,5 @@
 import type { CapacityFacts } from '../../../sim/notices/capacity.ts';
+import { advise, adviseSet } from '../advice.ts';
 import { formatNumber, formatPercent } from '../format.ts';
 import { line, markCommand } from '../lines.ts';
 import type { Messages } from './messages.ts';
@@ -12,9 +13,9 @@ export const CAPACITY_MESSAGES: Messages<CapacityFacts> = {
     `Runs of ${measuredMs / 1_000} s are too short to show a slowly growing queue, ` +
     `so a lasting load may have to be ${formatPercent(Math.min(1, overlooked))} lower; set a longer \`duration\``,
   'capacity-fit-unchecked': () => 'The search does not check that your data fits on fewer disks; `what-if` does',
-  'capacity-faults-left-out': () => "The scenario's faults were left out; --with-faults plays them",
+  'capacity-faults-left-out': () => `The scenario's faults were left out; ${advise('--with-faults')} plays them`,
   'capacity-moves-only-objects': () =>
-    "Only the traffic's objects are moved; --set cluster.stored=imported moves your bytes",
+    `Only the traffic's objects are moved; ${adviseSet('cluster.stored=imported')} moves your bytes`,
   'capacity-peak-queues': ({ peakRate }) =>
     `The peak of ${formatNumber(peakRate)} requests/s lasts only a second and can queue, ` +
     'so the cluster need not sustain it',

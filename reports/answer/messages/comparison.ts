@@ -1,4 +1,5 @@
 import type { ChanceLevel, ComparisonFacts, WhyIdentical } from '../../../sim/notices/comparison.ts';
+import { advise } from '../advice.ts';
 import {
   countWithNoun,
   formatBytes,
@@ -46,7 +47,7 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     return `${what} the demo's, not yours${hint}`;
   },
   'may-be-chance': ({ seeds, enoughSeeds }) =>
-    `${countWithNoun(seeds, 'seed')} cannot rule out chance: --seeds ${enoughSeeds}`,
+    `${countWithNoun(seeds, 'seed')} cannot rule out chance: ${advise('--seeds', String(enoughSeeds))}`,
   proviso: describeValidityWarning,
   misfit: ({ variants }) => `The data does not fit under ${formatNames(variants)}`,
   'throttle-sampled': ({ ms, upToMs }) =>

@@ -1,4 +1,5 @@
 import type { ImportFacts } from '../../../sim/notices/scenario.ts';
+import { adviseSet } from '../advice.ts';
 import { countWithNoun, formatBytes, formatMs, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { IMPORT_ASSUMPTION_MESSAGES } from './rules.ts';
@@ -14,9 +15,9 @@ export const IMPORT_MESSAGES: Messages<ImportFacts> = {
   'binary-option': ({ option, reading }) => `--${option}: ${reading}`,
   'used-bytes-replaced': ({ listedBytes }) =>
     `the scenario’s value replaces the ${formatBytes(listedBytes)} that your cluster holds; ` +
-    'to play those, use --set cluster.stored=imported',
+    `to play those, use ${adviseSet('cluster.stored=imported')}`,
   'no-used-bytes': () =>
-    'the file gives no used bytes, so only the traffic’s objects move; state yours: --set cluster.stored=70%',
+    `the file gives no used bytes, so only the traffic’s objects move; state yours: ${adviseSet('cluster.stored=70%')}`,
   'fewer-nodes-than-replicas': ({ replication, writeQuorum }) =>
     `the imported cluster has fewer nodes than replicas: using ${countWithNoun(replication, 'replica')} ` +
     `and a write quorum of ${writeQuorum}`,

@@ -1,6 +1,7 @@
 import { settingOf } from '../../../sim/notices/resources.ts';
 import type { ExposureFacts, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
 import { formatSettingValue, percent } from '../../../sim/units.ts';
+import { advise, adviseSet } from '../advice.ts';
 import { formatBytes, formatList, formatNumber, formatShortList, formatSizeSetting } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeDefaultHardware, nameResourcePool } from './resources.ts';
@@ -29,7 +30,7 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     return (
       `defaults ${limit} this run (${formatList(describeDefaultHardware(pools, defaults))}): ` +
       `${traffic} ${formatList(needs)}${isPeak ? ' in its busiest second' : ''}; ` +
-      `for ample headroom, use ${set.map((each) => `--set ${each}`).join(' ')}`
+      `for ample headroom, use ${adviseSet(...set)}`
     );
   },
   overload: (facts) =>
@@ -47,34 +48,36 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `use larger disks (cluster.data.disk.capacity), or more nodes${nodesOption(nodes)}`,
   'trace-ends-early': ({ playedMs, durationMs, loops }) =>
     `the trace is over after ${Number((playedMs / 1_000).toPrecision(3))} s of ${durationMs / 1_000} s, and the ` +
-    `cluster is idle afterwards; play it ${loops} times (--set traffic.loops=${loops}), or slower`,
+    `cluster is idle afterwards; play it ${loops} times (${adviseSet(`traffic.loops=${loops}`)}), or slower`,
   'few-requests': ({ requests, times }) =>
     `the played part has few requests (${Math.round(requests)}) and is played ${Math.round(times)} times over: ` +
     'a few objects decide the result; use a longer log',
   'mixed-fill': ({ byClients, inBulk }) =>
     `the store is filled by the clients for ${byClients}, but in bulk for ${inBulk}, ` +
-    'so their balancers and rebalancers start differently; use --set fill=clients',
+    `so their balancers and rebalancers start differently; use ${adviseSet('fill=clients')}`,
   'fill-as-heat': ({ variant, puts }) =>
     `the rebalancer of ${variant} counts the ${puts} puts that preload the store as traffic, ` +
     `and may move data for them; ` +
-    'use --set fill=bulk',
+    `use ${adviseSet('fill=bulk')}`,
   'fault-in-warmup': ({ fault, isOver, warmupMs }) =>
     `${fault} ${isOver ? 'ends' : 'starts'} within the warm-up: ` +
     `no figure shows ${isOver ? 'it' : 'the state before it'}; start it after ${warmupMs} ms`,
   'stored-follows-capacity': ({ writtenBytes, bytes }) =>
     `it is a share of the disks, so your options also change the data, from ${formatBytes(writtenBytes)} to ` +
-    `${formatBytes(bytes)}; for equal data, use --set cluster.stored=${formatSizeSetting(writtenBytes)}`,
+    `${formatBytes(bytes)}; for equal data, use ${adviseSet(`cluster.stored=${formatSizeSetting(writtenBytes)}`)}`,
   'unused-standby': ({ fault }) => `standby nodes are never started; add ${fault} to \`faults\`, or leave them out`,
   'added-node-runs': ({ node, firstStandby }) =>
     `${node} runs from the start, so \`add-nodes\` can't add it; ` +
     `set cluster.data.standby, and add ${firstStandby} or later`,
-  'many-requests': ({ requests, shorterMs, canRunLong }) =>
+  'many-requests': ({ requests, shorterMs, canRunLong, isScripted }) =>
     `a trial plays about ${formatNumber(requests / 1e6)} million requests, which takes long to compute; ` +
-    `shorten it with --set duration=${formatSettingValue(shorterMs, 'time')} and keep any faults within that time` +
+    (isScripted
+      ? `write a duration of about ${formatSettingValue(shorterMs, 'time')}, with the faults and loads within it`
+      : `shorten it with ${adviseSet(`duration=${formatSettingValue(shorterMs, 'time')}`)}`) +
     (canRunLong ? ', or set cluster.stored, which moves your data for hours and samples the requests' : ''),
   'few-partitions': ({ nodes, partitions, replicas, enough }) =>
     `${nodes} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: ` +
-    `the load is uneven under any balancer; use --set cluster.partitions=${enough}`,
+    `the load is uneven under any balancer; use ${adviseSet(`cluster.partitions=${enough}`)}`,
   'objective-unreachable': ({ cause, limit, bound, op }) => {
     const why = {
       'above-max': `${limit} is above \`max\`, ${bound}`,
@@ -102,7 +105,7 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     'balancers will hardly differ: a get reads its data shards, and a balancer picks only substitutes',
   'keys-hashed': () =>
     'keys are hashed, so sequential names make no hotspot and a key salt has no effect; ' +
-    'for a store of ranges use --set cluster.keyLayout=ordered --set cluster.placement=ranges',
+    `for a store of ranges use ${adviseSet('cluster.keyLayout=ordered', 'cluster.placement=ranges')}`,
   'load-sweeps-ranges': ({ variant }) =>
     `the load of ${variant} sweeps through one range after the other, so its hotspot moves and averages out in the ` +
     'imbalance; judge it by latency',
@@ -119,13 +122,13 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     'it can finish; use a `warmup` at least that long',
   'shared-processes': ({ variant }) =>
     `max-per-client limits client processes, and the loads of ${variant} share theirs, so one load's excess gets ` +
-    'the others refused; use --set cluster.clients.byLoad=true',
+    `the others refused; use ${adviseSet('cluster.clients.byLoad=true')}`,
   'unnoticed-restart': ({ fault, suspectAfterMs }) =>
     `a node that is back from its ${fault} within \`suspectAfterMs\` (${suspectAfterMs} ms) keeps its primaries`,
   'one-seed': () => 'one seed cannot show a significant difference, so no variant can win; use 5 or more',
   'slow-rebalancers': ({ names, nodes, partitions }) =>
     `"all" leaves out ${names.join(' and ')}: too slow for ${nodes} nodes and ${partitions} partitions; ` +
-    `to wait anyway, use --rebalancers all,${names.join()}`,
+    `to wait anyway, use ${advise('--rebalancers', `all,${names.join()}`)}`,
   'rate-lowered-for-code': ({ from, to, dataShards }) =>
     `the rate is lowered from ${from} to ${to} requests a second, because it is sized for copies ` +
     `and a get reads ${dataShards} shards; set yours with --rate`,
@@ -153,9 +156,9 @@ function suggestLessLoad({ rate, nodes, pool }: Resizing): string {
 }
 
 function rateOption(rate: number | null): string {
-  return rate === null ? '' : ` (--rate ${rate})`;
+  return rate === null ? '' : ` (${advise('--rate', String(rate))})`;
 }
 
 function nodesOption(nodes: number | null): string {
-  return nodes === null ? '' : ` (--set cluster.data.count=${nodes})`;
+  return nodes === null ? '' : ` (${adviseSet(`cluster.data.count=${nodes}`)})`;
 }

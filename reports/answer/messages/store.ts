@@ -1,4 +1,5 @@
 import type { Lifted, Safeguard, StoreFacts, Under } from '../../../sim/notices/store.ts';
+import { adviseSet } from '../advice.ts';
 import {
   countWithNoun,
   formatList,
@@ -52,7 +53,7 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
       `the fault on ${formatShortList(domains, 4)} also hits the only metadata member, ` +
         'which runs there by default',
     ),
-    'To replicate metadata: --set cluster.metadata.count=3',
+    `To replicate metadata: ${adviseSet('cluster.metadata.count=3')}`,
   ],
   'gateways-spared': ({ domains, variants }) => [
     withVariantsAndSeed(

@@ -5,7 +5,7 @@ import {
   type OmissionEffect,
   suspectsAmong,
 } from '../../../sim/record/schema.ts';
-import { capitalised, formatNumber, labelInSentence, shorten } from '../../answer/format.ts';
+import { capitalised, formatNumber, formatWhen, labelInSentence, shorten } from '../../answer/format.ts';
 import { nameSafeguards } from '../../answer/messages/store.ts';
 import type { StudyChart } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
@@ -15,6 +15,7 @@ import {
   areHarmless,
   figureLabelAndFormat,
   harmedRequestsLabel,
+  isOfLongRun,
   nameFaultsAndPhases,
   nameOmittedFaultsAndPhases,
   wasReplayedAlone,
@@ -92,13 +93,14 @@ function describeRole(effect: OmissionEffect, replays: CauseReplays): string {
 }
 
 function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }: ReportContent): Html {
-  const { label, format } = figureLabelAndFormat(finding, scorecard);
-  const counted = capitalised(harmedRequestsLabel(finding));
+  const { label: name, format } = figureLabelAndFormat(finding, scorecard);
+  const label = finding.atMs === undefined ? name : `${name} ${formatWhen('run', finding.atMs)}`;
+  const counted = isOfLongRun(finding) ? [] : [capitalised(harmedRequestsLabel(finding))];
   const row = (played: string, harm: MeasuredHarm | null, verdict = '', isCause = false) =>
     tableRow(
       rowHeading(played, 'text'),
       labelledCell(label, harm === null ? '' : format(harm)),
-      labelledCell(counted, harm === null ? '' : formatNumber(harm.harmed, 9)),
+      counted.map((heading) => labelledCell(heading, harm === null ? '' : formatNumber(harm.harmed, 9))),
       tableCell(verdict, isCause ? 'text bad' : 'text'),
     );
   const suspects = suspectsAmong(replays.entries, finding.lateLoads);
@@ -124,7 +126,11 @@ function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }
   const { withoutAll } = finding;
   return scrollingTable(
     `Replays, ${labelInSentence(label)}`,
-    [textColumnHeadings(`Seed ${replays.seed}`), numericColumnHeadings(label, counted), textColumnHeadings('Verdict')],
+    [
+      textColumnHeadings(`Seed ${replays.seed}`),
+      numericColumnHeadings(label, ...counted),
+      textColumnHeadings('Verdict'),
+    ],
     [
       row('As it ran', finding.real),
       rows,

@@ -24,4 +24,5 @@ export interface LongRunInput {
   readonly routing: ReadRouting;
   readonly throttle?: Throttle;
   readonly hottest?: Trial['hottest'];
+  readonly ablation?: Trial['ablation'];
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { quotedForWindows } from './command.ts';
+import { quotedForWindows } from '../../shell.ts';
 
 it.each([
   ['scenarios\\a.yaml', 'scenarios\\a.yaml'],

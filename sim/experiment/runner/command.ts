@@ -1,5 +1,6 @@
 import { commandLine } from '../../installation.ts';
 import { joinNames } from '../../names.ts';
+import { quoteForShell } from '../../shell.ts';
 import { narrowAlgorithmList } from '../scenario/file/algorithm-list.ts';
 import { isAtOrBelow } from '../scenario/file/override.ts';
 import { type SettingAssignment, settingText } from '../scenario/file/set-path.ts';
@@ -39,22 +40,4 @@ function formatSeedOption(seeds: readonly number[] | 'auto'): string {
   if (seeds === 'auto') return '--seeds auto';
   if (seeds.every((seed, position) => seed === position + 1)) return `--seeds ${seeds.length}`;
   return seeds.length === 1 ? `--seed ${seeds[0]}` : `--seeds ${seeds.join(',')}`;
-}
-
-/** Quotes a word for the user's shell. */
-export function quoteForShell(word: string): string {
-  return process.platform === 'win32' ? quotedForWindows(word) : quotedForSh(word);
-}
-
-/**
- * Quotes a word for both cmd.exe and PowerShell. cmd.exe has no single quotes, and PowerShell gives a meaning to a bare
- * comma or `@`. A doubled quote keeps the rest of the word quoted in both. Backslashes escape only before a quote.
- */
-export function quotedForWindows(word: string): string {
-  if (/^[\w./\\=:+-]+$/.test(word)) return word;
-  return `"${word.replace(/\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`;
-}
-
-export function quotedForSh(word: string): string {
-  return /^[\w./,=:@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -7,6 +7,7 @@ import type { RunRecord } from '../schema.ts';
 import { RequestsBySendTime } from './group-counter.ts';
 import { LongestOutageFinder, outageLengthMs } from './outages.ts';
 import { hasSlowLimit, type ScenarioLatencyLimits, slowLimitMs } from './slow-limit.ts';
+import { WorstAvailability } from './worst-availability.ts';
 
 const NO_LIMIT = 'the scenario has neither slowAbove nor an objective on a p99';
 const CLIENT_DOWN = 'it leaves out the requests of clients that were down';
@@ -21,6 +22,8 @@ interface Run extends ScenarioLatencyLimits, Pick<RunRecord['scenario'], 'warmup
 export interface ClientHarmFigures {
   readonly harmedRequests: FigureValue;
   readonly outageMs: FigureValue;
+  /** Of all loads, if the scenario has an objective on it. */
+  readonly worstAvailability?: FigureValue;
 }
 
 /** Measures an incident's impact on clients, in figures that healthy time before or after it does not dilute. */
@@ -32,6 +35,7 @@ export class ClientHarmTracker {
   /** The request counters, by load and then by kind of operation. */
   readonly #groups: ReadonlyMap<string, Map<string, RequestsBySendTime>>;
   readonly #unanswered: number[];
+  readonly #worst: WorstAvailability | undefined;
 
   constructor(run: Run, buckets: TimeBuckets) {
     this.#run = run;
@@ -40,11 +44,13 @@ export class ClientHarmTracker {
     this.#outagesByLoad = new Map(run.loads.map((load) => [load, new LongestOutageFinder(run)]));
     this.#groups = new Map((run.loads.length > 0 ? run.loads : ['']).map((load) => [load, new Map()]));
     this.#unanswered = buckets.zeros();
+    if (run.slo.some(({ figure }) => figure === 'worstAvailability')) this.#worst = new WorstAvailability();
   }
 
   /** Counts a finished operation. An operation of a named load must also be reported to {@link onLoadOperation}. */
   onOperation(ended: EndedOperation, nowMs: number): void {
     this.#record('', this.#outages, ended, nowMs);
+    this.#addToWorst(nowMs - ended.latencyMs, 1, ended.status !== 'ok');
   }
 
   onLoadOperation(load: string, ended: EndedOperation, nowMs: number): void {
@@ -61,6 +67,7 @@ export class ClientHarmTracker {
     const bucket = this.#buckets.at(Math.ceil(nowMs) - 1);
     this.#unanswered[bucket] = itemAt(this.#unanswered, bucket) + requests;
     this.#outages.record({ op: 'get', status: 'unknown', latencyMs: 0 }, nowMs, requests);
+    this.#addToWorst(nowMs - 1, requests, true);
   }
 
   /**
@@ -77,6 +84,7 @@ export class ClientHarmTracker {
     return {
       harmedRequests: hasSlowLimit(this.#run, loads) ? exact(harmed) : absent(NO_LIMIT),
       outageMs: exactOrLowerBound(outageLengthMs(longest), isOngoing ? ONGOING_LOWER_BOUND_REASON : whyPartial),
+      ...(this.#worst && load === undefined && { worstAvailability: this.#worst.finish() }),
     };
   }
 
@@ -87,6 +95,10 @@ export class ClientHarmTracker {
     );
     const outage = this.#outages.finish().longest;
     return { sent: { disturbedAtMs, isClosedLoop, groups, unanswered: this.#unanswered }, ...(outage && { outage }) };
+  }
+
+  #addToWorst(sentMs: number, requests: number, isLost: boolean): void {
+    if (sentMs >= this.#run.warmupMs && sentMs < this.#run.durationMs) this.#worst?.add(sentMs, requests, isLost);
   }
 
   #record(load: string, outages: LongestOutageFinder | undefined, ended: EndedOperation, nowMs: number): void {

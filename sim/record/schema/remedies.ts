@@ -24,6 +24,12 @@ const seed = z.number().int();
 /** The reason why a tried change was rejected as a remedy. */
 const rejectionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['misses', 'loses-requests']), seed, ...figureChangeSchema.shape }),
+  z.strictObject({
+    kind: z.literal('not-judged'),
+    seed,
+    ...figureChangeSchema.shape,
+    why: z.string().describe('what a long run left out, and how to find out'),
+  }),
   z.strictObject({ kind: z.literal('postpones'), seed }),
   z.strictObject({ kind: z.literal('violates'), seed, check: z.string() }),
   z.strictObject({ kind: z.literal('unfit'), seed, why: z.string().describe('the requirement, as in a comparison') }),
@@ -60,7 +66,8 @@ const remedySchema = changeSchema.extend({
   }),
   overload: z
     .strictObject({ factor: z.number(), before: z.number(), after: z.number(), isWorse: z.boolean() })
-    .describe('availability at this multiple of the traffic'),
+    .optional()
+    .describe('availability at this multiple of the traffic; absent for a long run, which plays only seconds of it'),
 });
 
 /** The results of `--remedies`. */

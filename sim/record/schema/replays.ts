@@ -13,6 +13,11 @@ const measuredHarmSchema = z.strictObject({
   value: z.number().nullable().describe('of the figure'),
   harmed: count.describe('requests that were lost, or slower than the objective'),
   allowed: count.optional().describe('slow requests that the objective’s percentile allows'),
+  excess: z
+    .number()
+    .optional()
+    .describe('of a long run, which counts no requests: how far the value is beyond the objective'),
+  noise: z.number().optional().describe('of a long run: by how much chance may change the value'),
 });
 
 /** The effect on a figure of omitting one script entry, or one group of entries, from a replay. */
@@ -48,6 +53,7 @@ const findingSchema = z.strictObject({
     .strictObject({ fromMs: ms, toMs: ms })
     .optional()
     .describe('if present, only failed reads sent then count as harmed'),
+  atMs: ms.optional().describe('of a long run: the moment whose requests were replayed'),
   real: measuredHarmSchema,
   verdict: z
     .enum(['caused', 'together', 'each-alone', 'spread', 'load', 'too-few', 'unproven'])
@@ -97,9 +103,9 @@ export type MidRunLoadEffect = z.infer<typeof midRunLoadEffectSchema>;
 export type CauseFinding = z.infer<typeof findingSchema>;
 export type DisabledSafeguardEffect = z.infer<typeof disabledSafeguardEffectSchema>;
 
-/** The harmed requests beyond those that the objective allows: half of all requests may exceed a median's limit. */
-export function harmBeyondObjective({ harmed, allowed = 0 }: MeasuredHarm): number {
-  return Math.max(0, harmed - allowed);
+/** The harm beyond what the objective allows: half of all requests may exceed a median's limit. */
+export function harmBeyondObjective({ harmed, allowed = 0, excess }: MeasuredHarm): number {
+  return excess ?? Math.max(0, harmed - allowed);
 }
 
 /**

@@ -29,7 +29,10 @@ export function judgeHarmReduction(
 ): HarmReduction {
   const share = (harmBeyondObjective(from) - harmBeyondObjective(to)) / harmBeyondObjective(real);
   if (share < MIN_CAUSE_SHARE) return { share, role: share < MAX_HARMLESS_SHARE ? 'harmless' : 'minor' };
-  const noise = MIN_DEVIATIONS * Math.sqrt(from.harmed + to.harmed);
-  const isBeyondChance = (isQuiet && to.harmed === 0) || from.harmed - to.harmed >= noise;
-  return { share, role: isBeyondChance ? 'cause' : 'unproven' };
+  return { share, role: isBeyondChance(from, to, isQuiet) ? 'cause' : 'unproven' };
+}
+
+function isBeyondChance(from: MeasuredHarm, to: MeasuredHarm, isQuiet: boolean): boolean {
+  if (from.noise !== undefined) return Math.abs((from.value ?? 0) - (to.value ?? 0)) >= from.noise;
+  return (isQuiet && to.harmed === 0) || from.harmed - to.harmed >= MIN_DEVIATIONS * Math.sqrt(from.harmed + to.harmed);
 }

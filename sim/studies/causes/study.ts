@@ -8,6 +8,7 @@ import {
 } from '../../../reports/compare/answer.ts';
 import { buildScorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { messageOf } from '../../errors.ts';
+import type { LongRunFocus } from '../../experiment/ablation.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchPlan, BatchScenario } from '../../experiment/runner/batch-plan.ts';
 import { type RunProbes, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
@@ -22,6 +23,7 @@ import {
   type RunRecord,
   suspectsAmong,
 } from '../../record/schema.ts';
+import { explainLongRun } from './long-runs.ts';
 import { measureHarm } from './measured-harm.ts';
 import { judgeMidRunLoad } from './mid-run-loads.ts';
 import { replayWithoutSafeguards, suspectedSafeguards } from './safeguards.ts';
@@ -38,7 +40,7 @@ export interface FinishedComparison {
 export type ReplayContext = Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache'>;
 
 /** Replays the trial without the faults, phases and loads at these scenario paths. */
-type Replay = (omitted: readonly string[]) => Promise<ProbeRecord | { readonly failure: string }>;
+type Replay = (omitted: readonly string[], focus?: LongRunFocus) => Promise<ProbeRecord | { readonly failure: string }>;
 
 /**
  * Finds the causes of a trial's failed or slow requests, by replaying it without each fault and traffic phase. Returns
@@ -54,20 +56,25 @@ export async function findCausesByReplay(
 ): Promise<Comparison> {
   // `compare backends` gets no root-cause analysis: its faults are fitted to a log, not written by the user.
   const isExplainable = comparison.backends === undefined && comparison.interrupted === undefined;
-  if (!isExplainable || records.every(({ harmed }) => harmed === undefined)) return comparison;
+  if (!isExplainable || records.every(({ harmed, longRun }) => (harmed ?? longRun) === undefined)) return comparison;
   const harmed = chooseHarmedTrial({ comparison, records, scorecard: buildScorecard(comparison, records) });
   if (harmed === undefined) return comparison;
   const { record } = harmed;
   const trial = { variant: record.variant.name, seed: record.seed, fingerprint: record.fingerprint };
   const entries = omittableEntriesOf(resolveVariant(plan.loaded, trial.variant), record);
   const guarded = [record, ...records].find(
-    (each) => each.seed === record.seed && suspectedSafeguards(each).length > 0,
+    (each) => each.seed === record.seed && !each.longRun && suspectedSafeguards(each).length > 0,
   );
   if (entries.length > 0) onStart?.(trial);
   const measured = await withTrialRunner(plan, interrupt, async (_run, probe) => {
     const subject = { ...plan, variants: [trial.variant], seeds: [trial.seed] };
     const replay = replayer(subject, record, entries, probe, interrupt);
-    const findings = await Promise.all(harmed.figures.map((figure) => explainFigure(figure, record, entries, replay)));
+    const { longRun } = record;
+    const explain = (figure: HarmedTrial['figures'][number]) =>
+      longRun
+        ? explainLongRun(figure, { ...record, longRun }, entries, replay)
+        : explainFigure(figure, record, entries, replay);
+    const findings = await Promise.all(harmed.figures.map(explain));
     return { findings, ...(guarded && { safeguards: await replayWithoutSafeguards(plan, guarded, probe) }) };
   });
   const causes = {
@@ -89,7 +96,7 @@ function replayer(
   const variant = resolveVariant(subject.loaded, record.variant.name);
   const played = new Map<string, ReturnType<Replay>>();
   let control: ReturnType<RunProbes> | undefined;
-  const play: Replay = async (paths) => {
+  const play: Replay = async (paths, focus) => {
     const chosen = entries.filter(({ path }) => paths.includes(path));
     try {
       if (hasUnrecordedTargets(variant)) control ??= probe(subject, []);
@@ -97,6 +104,7 @@ function replayer(
         omitted: chosen.flatMap(({ omitted }) => omitted),
         phases: chosen.flatMap(({ phases }) => phases),
         pinned: (await control)?.[0]?.resolvedTargets ?? recordedFaultTargets(variant, record),
+        ...(focus && { focus }),
       });
       return replay ?? { failure: 'it left no record' };
     } catch (error) {
@@ -104,9 +112,10 @@ function replayer(
       return { failure: messageOf(error) };
     }
   };
-  return (paths) => {
-    const replay = played.get(paths.join()) ?? play(paths);
-    played.set(paths.join(), replay);
+  return (paths, focus) => {
+    const key = JSON.stringify([paths, focus]);
+    const replay = played.get(key) ?? play(paths, focus);
+    played.set(key, replay);
     return replay;
   };
 }

@@ -160,7 +160,9 @@ it('shows full links in the picture and the heatmap, and tries faster ones', asy
     ['gateway-1', 100],
     ['gateway-2', 100],
   ]);
-  const tried = applicableChanges(variantConfigOf(variant.scenario, record)).map(({ settings }) => settings);
+  const tried = applicableChanges(variantConfigOf({ scenario: variant.scenario, raw: {} }, record)).map(
+    ({ settings }) => settings,
+  );
   expect(tried).toContainEqual({ [LINK]: '0.13Gbps' });
   expect(upgradeFactorsOf({ [LINK]: '0.16Gbps' }, variant.scenario.cluster)).toEqual([
     { resource: 'link', factor: 2.5 },

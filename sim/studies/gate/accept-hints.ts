@@ -1,5 +1,5 @@
 import { acceptHint } from '../../../reports/gate/words.ts';
-import { quoteForShell } from '../../experiment/runner/command.ts';
+import { quoteForShell } from '../../shell.ts';
 import { DEFAULT_FOLDERS, type SuiteOptions } from './suite.ts';
 
 /**

@@ -1,6 +1,6 @@
-import { explainNotPlayed, formatNotice } from '../../../reports/answer/notices.ts';
+import { describeOmissionOf, explainNotPlayed } from '../../../reports/answer/notices.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
-import { judgeObjective, type RunRecord } from '../../record/schema.ts';
+import { judgeObjective } from '../../record/schema.ts';
 import type { SuiteTrials } from './suite.ts';
 
 const WORST_FIRST = ['missed', 'not-judged', 'met-after-moves', 'met'] as const;
@@ -26,13 +26,10 @@ export function judgeBudgets(rows: readonly JudgedFigure[], runs: readonly Suite
     if (verdict === 'met-after-moves') return { ...row, verdict, why: 'it is met only once the moves are done' };
     if (verdict !== 'not-judged' || notPlayed === undefined) return { ...row, verdict };
     const why = explainNotPlayed(notPlayed);
-    notes.push(`${scenario}, ${variant}: the budget on ${figure} is not judged. ${adviceOn(notPlayed, record) ?? why}`);
+    notes.push(
+      `${scenario}, ${variant}: the budget on ${figure} is not judged. ${describeOmissionOf(figure, record) ?? why}`,
+    );
     return { ...row, verdict, why };
   });
   return { figures, notes };
-}
-
-function adviceOn(omitted: string, { notices = [] }: RunRecord): string | undefined {
-  const found = notices.find((each) => each.kind === 'not-played' && each.facts.what === omitted);
-  return found && formatNotice(found);
 }

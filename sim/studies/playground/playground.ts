@@ -1,4 +1,5 @@
 import { basename, resolve } from 'node:path';
+import { scopeOf } from '../../../reports/answer/notices.ts';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import { chooseComparedVariant } from '../../../reports/page/pair.ts';
 import { PLAYGROUND_FILE } from '../../../reports/page/playground-link.ts';
@@ -32,7 +33,10 @@ export async function buildPlayground(
     ]),
   ];
   const plan = await planPlayground({ root, folder, loaded, variants, seed, figure: decision.figure });
-  if ('kind' in plan) return plan;
+  const long = records.find(({ longRun }) => longRun?.asOrdinaryRun);
+  const set = long?.longRun?.asOrdinaryRun;
+  if ('kind' in plan)
+    return plan.kind === 'long-run' && long && set ? { ...plan, set, ...scopeOf(set, long, records) } : plan;
   const { extracts } = plan.files;
   const kind = 'part of a playground' as const;
   // The extracts import by relative paths, so the bundler must find them where they will be published.

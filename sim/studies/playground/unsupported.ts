@@ -1,10 +1,14 @@
+import { withAdviceSpelt } from '../../../reports/answer/advice.ts';
+import { playMoment } from '../../../reports/answer/messages/omissions.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import type { ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
+import type { OrdinaryRunFacts } from '../../notices/record.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
 
 /** Why a comparison has no playground, or a variant is not in it. */
 export type UnsupportedReason =
-  | { readonly kind: 'log' | 'long-run' | 'defect' | 'not-yaml' | 'no-trial' | 'shard' | 'revision' }
+  | { readonly kind: 'log' | 'defect' | 'not-yaml' | 'no-trial' | 'shard' | 'revision' }
+  | ({ readonly kind: 'long-run' } & OrdinaryRunFacts)
   | { readonly kind: 'program'; readonly name: string }
   | { readonly kind: 'needs-node' | 'not-bundled'; readonly what: string };
 
@@ -19,7 +23,7 @@ export function describeUnsupported(unsupported: UnsupportedReason): string {
     case 'log':
       return 'the traffic comes from a log, which is never embedded; `trace profile` makes a profile of it';
     case 'long-run':
-      return 'this is a long run; --set cluster.stored=none gives ordinary trials';
+      return withAdviceSpelt(`this is a long run, of which the report shows one moment; ${playMoment(unsupported)}`);
     case 'program':
       return `${unsupported.name} is an external program, which a browser cannot start`;
     case 'needs-node':

@@ -1,10 +1,12 @@
-import { quoteForShell } from '../../experiment/runner/command.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { rawVariantScenario } from '../../experiment/scenario/variant.ts';
 import type { TriedChange } from '../../record/schema.ts';
+import { quoteForShell } from '../../shell.ts';
+import type { TrafficCourse } from '../../traffic/course/traffic-course.ts';
 import { overlaps, type Settings, setArguments } from '../changed-variant.ts';
 import { applicableChanges, type ConfigChange } from './catalogue.ts';
 import type { VariantMissingObjectives } from './problem.ts';
+import { quieterHours } from './quiet-hour.ts';
 import { variantConfigOf } from './setup.ts';
 import { symptomsOf } from './symptoms.ts';
 import { resetsToDefaults } from './undo.ts';
@@ -14,20 +16,34 @@ export interface RemedyCandidate extends Pick<TriedChange, 'changes' | 'set'> {
   readonly settings: Settings;
 }
 
-/** Lists the single changes to try: settings before hardware, and in each group first those that fit the symptoms. */
-export function listCandidates({ plan, variant, harmed, missed }: VariantMissingObjectives): RemedyCandidate[] {
+/**
+ * Lists the single changes to try: settings before hardware, and in each group first those that fit the symptoms. Long
+ * runs are costly, so they try no change that is meant for other symptoms.
+ *
+ * @param course - The traffic of a long run.
+ */
+export function listCandidates(problem: VariantMissingObjectives, course?: TrafficCourse): RemedyCandidate[] {
+  const { plan, variant, harmed, missed } = problem;
   const { loaded, fittedTimeScale } = plan;
   const symptoms = symptomsOf(harmed, missed);
   const rank = ({ helps }: ConfigChange) =>
     Math.min(symptoms.length, ...helps.map((symptom) => symptoms.indexOf(symptom)).filter((place) => place >= 0));
   const swept = loaded.sweep === undefined ? [] : [loaded.sweep.axis.path];
-  const setup = variantConfigOf(resolveVariant(loaded, variant).scenario, harmed);
+  const resolved = resolveVariant(loaded, variant);
+  const raw = rawVariantScenario(loaded, variant);
+  const hours = harmed.longRun && course ? quieterHours(resolved, harmed.longRun, course) : [];
+  const changes = [
+    ...resetsToDefaults(raw),
+    ...applicableChanges(variantConfigOf({ ...resolved, raw }, harmed)),
+    ...hours,
+  ];
   const argumentsOf = ({ settings, isHardware }: ConfigChange) => {
     // Pin the trace's replay speed. Otherwise the suggested command would scale the traffic up with the hardware.
     const pinsPace = fittedTimeScale !== undefined && isHardware && !('cluster.data.cacheBytes' in settings);
     return [...setArguments(loaded, variant, settings), ...(pinsPace ? [`traffic.timeScale=${fittedTimeScale}`] : [])];
   };
-  return [...resetsToDefaults(rawVariantScenario(loaded, variant)), ...applicableChanges(setup)]
+  return changes
+    .filter((change) => !harmed.longRun || rank(change) < symptoms.length || change.helps.length === 0)
     .filter(({ settings }) => !touches(settings, swept))
     .sort((a, b) => Number(a.isHardware ?? false) - Number(b.isHardware ?? false) || rank(a) - rank(b))
     .map((change) => ({ changes: [change.words], settings: change.settings, set: argumentsOf(change) }))

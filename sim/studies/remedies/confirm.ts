@@ -11,9 +11,11 @@ import type { VariantMissingObjectives } from './problem.ts';
 import type { RemedyTrialRunner } from './trials.ts';
 import { upgradeFactorsOf } from './upgrades.ts';
 
-const FRESH_SEEDS = 3;
-/** The total number of fresh seeds for a marginal result, since one of dozens of changes may pass a few by luck. */
-const FRESH_SEEDS_IF_CLOSE = 9;
+/**
+ * The fresh seeds of any result, and their total for a marginal one, since one of dozens of changes may pass a few by
+ * luck. A long run costs several ordinary ones.
+ */
+const FRESH_SEEDS = { ordinary: { always: 3, ifClose: 9 }, long: { always: 1, ifClose: 3 } };
 /**
  * Margins between a figure and its limit, in standard deviations. Below `clear` more seeds are run; below `enough` the
  * remedy is reported as narrow.
@@ -24,7 +26,7 @@ const FEW_EFFECTS = 20;
 
 /**
  * Confirms a change that met the objectives on the worst seed. Runs it with all checks on fresh seeds and on the
- * comparison's own, which the suggested command will use, and then measures it under overload.
+ * comparison's own, which the suggested command will use, and then measures an ordinary run under overload.
  */
 export async function confirmRemedy(
   candidate: RemedyCandidate,
@@ -34,8 +36,10 @@ export async function confirmRemedy(
   const { changes, settings, set } = candidate;
   const { variant, records, objectives, missed } = problem;
   const own = records.map(({ seed }) => seed);
-  const fresh = seedsUpTo(own.length + FRESH_SEEDS_IF_CLOSE).filter((seed) => !own.includes(seed));
-  const further = fresh.slice(FRESH_SEEDS, FRESH_SEEDS_IF_CLOSE);
+  const isLong = problem.harmed.longRun !== undefined;
+  const { always, ifClose } = FRESH_SEEDS[isLong ? 'long' : 'ordinary'];
+  const fresh = seedsUpTo(own.length + ifClose).filter((seed) => !own.includes(seed));
+  const further = fresh.slice(always, ifClose);
   const pairs: RunPair[] = [];
   const headroom = () =>
     headroomInStdDevs(
@@ -44,7 +48,7 @@ export async function confirmRemedy(
     );
   const isClose = () =>
     headroom() < HEADROOM.clear || pairs.some(({ before }) => findRejection(before, before, objectives) === null);
-  for (const seeds of [fresh.slice(0, FRESH_SEEDS), own, further]) {
+  for (const seeds of [fresh.slice(0, always), own, further]) {
     if (seeds === further && !isClose()) break;
     pairs.push(...(await trials.inPairs(set, seeds)));
     const [rejection] = pairs.flatMap(({ before, after }) => findRejection(after, before, objectives) ?? []);
@@ -53,7 +57,7 @@ export async function confirmRemedy(
     if (waivers.length > 0) return confirmRemedy({ ...candidate, set: [...set, ...waivers] }, problem, trials);
   }
   const shown = pairs.filter(({ after }) => own.includes(after.seed));
-  const { before, after } = await trials.underOverload(set);
+  const overloaded = isLong ? undefined : await trials.underOverload(set);
   const upgrades = upgradeFactorsOf(settings, resolveVariant(problem.plan.loaded, variant).scenario.cluster);
   return {
     changes,
@@ -64,7 +68,7 @@ export async function confirmRemedy(
     seeds: pairs.map((pair) => pair.after.seed).sort((a, b) => a - b),
     isNarrow: headroom() < HEADROOM.enough,
     price: { ...costOfRemedy(settings, shown, pairs), ...(upgrades.length > 0 && { upgrades }) },
-    overload: judgeOverload(before, after),
+    ...(overloaded && { overload: judgeOverload(overloaded.before, overloaded.after) }),
   };
 }
 
@@ -73,8 +77,10 @@ export async function confirmRemedy(
  * lose all effect, or an expected collapse may not happen.
  */
 function waiversFor(pairs: readonly RunPair[], { plan: { loaded }, variant }: VariantMissingObjectives): string[] {
-  const avoidsFault = pairs.some(({ before, after }) =>
-    after.faults.some(({ effects }, i) => effects <= Math.min(FEW_EFFECTS, (before.faults[i]?.effects ?? 0) / 3)),
+  const avoidsFault = pairs.some(
+    ({ before, after }) =>
+      !after.longRun &&
+      after.faults.some(({ effects }, i) => effects <= Math.min(FEW_EFFECTS, (before.faults[i]?.effects ?? 0) / 3)),
   );
   const allowsIdleFaults = resolveVariant(loaded, variant).scenario.checks.idleFaults;
   const defiesExpectation = pairs.some(({ after }) => unmetExpectationsOfRun(after).length > 0);

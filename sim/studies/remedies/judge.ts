@@ -1,4 +1,5 @@
 import { mean, sampleStandardDeviation, sum } from 'simple-statistics';
+import { describeOmissionOf } from '../../../reports/answer/notices.ts';
 import {
   availabilityFigureOf,
   harmedRequests,
@@ -10,6 +11,7 @@ import { meanOf } from '../../collections.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import { ln } from '../../math.ts';
 import {
+  type Figure,
   type FigureChange,
   harmBeyondObjective,
   isLatency,
@@ -44,9 +46,18 @@ export function findRejection(
   untreated: RunRecord,
   objectives: readonly RecordedObjective[],
 ): RemedyRejection | null {
-  const missed = objectives.find((objective) => isMissed(run, objective, untreated));
-  if (missed !== undefined)
-    return { kind: 'misses', seed: run.seed, ...figureChangeOf(missed.figure, [untreated], [run]) };
+  const unmet = objectives.filter((objective) => isMissed(run, objective, untreated));
+  const whyUnjudged = (objective: RecordedObjective) =>
+    'ledger' in run && judgeObjective(run.figures[objective.figure], objective) === 'not-judged'
+      ? describeOmissionOf(objective.figure, run)
+      : undefined;
+  const missed =
+    unmet.find(({ figure }) => figure === stopOf(run)) ?? unmet.find((each) => !whyUnjudged(each)) ?? unmet[0];
+  if (missed !== undefined) {
+    const why = whyUnjudged(missed);
+    const facts = { seed: run.seed, ...figureChangeOf(missed.figure, [untreated], [run]) };
+    return why === undefined ? { kind: 'misses', ...facts } : { kind: 'not-judged', ...facts, why };
+  }
   // A load that sent no request has no availability, and has lost nothing.
   const lossy = objectives
     .flatMap(({ figure }) => (isLatency(figure) ? availabilityFigureOf(figure) : []))
@@ -59,6 +70,10 @@ export function findRejection(
   return findSideEffect(run, untreated, objectives);
 }
 
+function stopOf(run: RunOrProbeRecord): string | undefined {
+  return 'stoppedBy' in run ? run.stoppedBy : undefined;
+}
+
 /** Finds a harmful side effect of a change, whether or not the change meets the objectives. Null if there is none. */
 export function findSideEffect(
   run: RunOrProbeRecord,
@@ -66,6 +81,7 @@ export function findSideEffect(
   objectives: readonly RecordedObjective[],
 ): RemedyRejection | null {
   const { seed } = run;
+  if (stopOf(run) !== undefined) return null;
   const shed = Object.keys(run.figures)
     .filter((figure) => figure === availabilityFigureOf(figure))
     .findLast((figure) => losesTooMany(figure, run, untreated, objectives));
@@ -75,7 +91,8 @@ export function findSideEffect(
   const failed = findNewFailure(run, untreated);
   if (failed?.check !== undefined) return { kind: 'violates', seed, check: failed.check };
   if (failed !== undefined) return { kind: 'unfit', seed, why: failed.why };
-  const hasMoved = (untreated.figures['bytesMoved']?.value ?? 0) > 0;
+  // A long run's traffic lasts until its moves have ended.
+  const hasMoved = !run.longRun && (untreated.figures['bytesMoved']?.value ?? 0) > 0;
   const postpones = hasMoved && shareMovedInTraffic(run) < shareMovedInTraffic(untreated) / 2;
   return postpones ? { kind: 'postpones', seed } : null;
 }
@@ -128,16 +145,26 @@ export function distanceFromObjectives(
   untreated = run,
 ): number {
   const distances = objectives.map((objective) => {
-    const { figure, max, min } = objective;
+    const { figure, max } = objective;
+    if ('longRun' in untreated) return distanceOfValue(run.figures[figure] ?? untreated.figures[figure], objective);
     const lost = harmedRequests(run, availabilityFigureOf(figure));
     if (isLatency(figure)) return ln(1 + harmBeyondObjective(measureHarm(run, figure, max ?? null)) + lost);
     if (!isMissed(run, objective, untreated)) return 0;
     if (isRequestLossFigure(figure)) return ln(1 + lost);
-    const value = run.figures[figure]?.value ?? Number.MAX_SAFE_INTEGER;
-    const limit = min !== undefined && value < min ? min : (max ?? 0);
-    return 1 + Math.abs(limit > 0 && value > 0 ? ln(value / limit) : ln(1 + Math.abs(value - limit)));
+    return distanceOfValue(run.figures[figure], objective);
   });
   return sum(distances);
+}
+
+function distanceOfValue(figure: Figure | undefined, objective: RecordedObjective): number {
+  if (judgeObjective(figure, objective) === 'met') return 0;
+  const { figure: name, max, min } = objective;
+  const value = figure?.value ?? Number.MAX_SAFE_INTEGER;
+  const limit = min !== undefined && value < min ? min : (max ?? min ?? 0);
+  if (value <= (max ?? Infinity) && value >= (min ?? -Infinity) && !figure?.atLeast) return 1 / 2;
+  // Availability is near 1, so its distance is that of the lost shares.
+  const [from = 0, to = 0] = [value, limit].map((each) => (min && isRequestLossFigure(name) ? 1 - each : each));
+  return 1 + Math.abs(from > 0 && to > 0 ? ln(from / to) : ln(1 + Math.abs(from - to)));
 }
 
 /** The margin between the runs' figures and the nearest objective's limit, in standard deviations across seeds. */
@@ -149,7 +176,8 @@ export function headroomInStdDevs(runs: readonly RunOrProbeRecord[], objectives:
   const rooms = objectives.flatMap(({ figure, max = Infinity, min = -Infinity }) => {
     const harms = runs.map((run) => measureHarm(run, figure, max));
     // The margin in slow requests counts too, since a few more of them can make a low percentile jump over its limit.
-    const allowed = meanOf(harms.map((harm) => harm.allowed ?? null));
+    // The counts of a long run are those of one window, which need not be the same one on each seed.
+    const allowed = runs.some((run) => 'longRun' in run) ? null : meanOf(harms.map((harm) => harm.allowed ?? null));
     return [
       deviations(harms.flatMap(({ value }) => (value === null ? [] : Math.min(max - value, value - min)))),
       allowed === null ? Infinity : deviations(harms.map(({ harmed }) => allowed - harmed)),

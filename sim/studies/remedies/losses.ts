@@ -32,7 +32,7 @@ export function losesMoreRequests(
   return Math.round(lost * (1 - lostShare(before) / lostShare(after))) >= least;
 }
 
-export function judgeOverload(before: Runs, after: Runs): Remedy['overload'] {
+export function judgeOverload(before: Runs, after: Runs): NonNullable<Remedy['overload']> {
   return {
     factor: OVERLOAD_FACTOR,
     before: meanShare('availability', before),

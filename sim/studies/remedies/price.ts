@@ -44,11 +44,16 @@ const MIN_WORSE_SHARE = 0.8;
  */
 export function costOfRemedy(settings: Settings, shown: readonly RunPair[], all: readonly RunPair[]): Remedy['price'] {
   const [first] = shown;
-  const count = (role: string, record?: RunRecord) => record?.nodes.filter((node) => node.role === role).length ?? 0;
+  const count = (role: string, record?: RunRecord) =>
+    (role === 'data' ? record?.longRun?.disks.length : undefined) ??
+    record?.nodes.filter((node) => node.role === role).length ??
+    0;
   const added = (role: string) => count(role, first?.after) - count(role, first?.before);
   const figures = PRICED.flatMap(([isPriced, margin]) =>
     Object.entries(first?.before.figures ?? {})
       .filter(([figure, { isCustom }]) => !isCustom && isPriced(figure))
+      // A long run that ends at another hour has another mean of the traffic.
+      .filter(([figure]) => !(first?.before.longRun && isAbout(figure, 'goodput')))
       .flatMap(([figure, { better }]) => {
         const isWorse = (pairs: readonly RunPair[], by: number) => {
           const { before, after, lowerBounds = [] } = meanChange(figure, pairs);
@@ -62,12 +67,14 @@ export function costOfRemedy(settings: Settings, shown: readonly RunPair[], all:
         return isSteady && isWorse(shown, margin) ? meanChange(figure, shown) : [];
       }),
   );
-  const stalls = moreStalls(shown);
+  // The counts of a long run are those of one window.
+  const counted = shown.filter(({ after }) => after.longRun === undefined);
+  const stalls = counted.length > 0 ? moreStalls(counted) : [];
   const showsWaits = stalls.length > 0 || figures.some(({ figure }) => isLatency(figure));
   return {
     machines: { data: added('data'), gateway: added('gateway'), metadata: added('metadata') },
     cacheShare: 'cluster.data.cacheBytes' in settings ? READ_CACHE_SHARE : 0,
-    figures: [...lossesOfLoads(shown), ...figures, ...stalls, ...(showsWaits ? [] : moreSlowRequests(shown))],
+    figures: [...lossesOfLoads(shown), ...figures, ...stalls, ...(showsWaits ? [] : moreSlowRequests(counted))],
   };
 }
 

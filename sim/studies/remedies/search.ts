@@ -78,5 +78,5 @@ function drawbackOf({ isNarrow, price, overload }: Remedy): number {
   const stalls = price.figures.some(({ figure }) =>
     SLOW_REQUEST_COUNT_FIGURES.some((stall) => stall.figure === figure),
   );
-  return [stalls, harmsOthers, overload.isWorse, isNarrow].lastIndexOf(true) + 1;
+  return [stalls, harmsOthers, overload?.isWorse ?? false, isNarrow].lastIndexOf(true) + 1;
 }

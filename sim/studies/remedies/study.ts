@@ -2,7 +2,10 @@ import { availableParallelism } from 'node:os';
 import { curveOf, plottedMetricForRemedy } from '../../../reports/charts/data/curves.ts';
 import { isUserError } from '../../errors.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
+import { trafficOf } from '../../experiment/trial.ts';
 import type { Comparison, RemedyRejection, RemedySearch } from '../../record/schema.ts';
+import { TrafficPart } from '../../traffic/course/traffic-course.ts';
 import type { FinishedComparison } from '../causes/study.ts';
 import { listCandidates, type RemedyCandidate } from './candidates.ts';
 import { confirmRemedy } from './confirm.ts';
@@ -40,16 +43,18 @@ export async function findRemedies(
   const { seed, fingerprint } = problem.harmed;
   const search = { variant: problem.variant, seed, fingerprint, budget: MAX_CHANGES_TRIED };
   progress?.onStart(search);
+  const course = await trafficCourseOf(problem);
   return withTrialRunner(plan, interrupt, async (run, probe) => {
     const trials = new RemedyTrialRunner(problem, run, probe);
-    const results = await searchRemedies(listCandidates(problem), {
+    const results = await searchRemedies(listCandidates(problem, course), {
       jobs: Math.min(MAX_JOBS, plan.jobs ?? availableParallelism()),
       attempt: (candidate) => attempt(candidate, problem, trials),
       confirm: (candidate) => confirmRemedy(candidate, problem, trials).catch(rejectionFor),
       onTried: (change, count) => progress?.onTried(change, count),
     });
     const [best] = results.found;
-    const cured = best === undefined ? [] : await trials.inPairs(best.set, [seed]);
+    // Two long runs show the windows of different moments, so they have no curves to compare.
+    const cured = best === undefined || problem.harmed.longRun ? [] : await trials.inPairs(best.set, [seed]);
     const curves = cured.flatMap(({ before, after }) =>
       problem.missed.map((figure) => ({
         figure,
@@ -59,6 +64,11 @@ export async function findRemedies(
     );
     return { ...comparison, remedies: { ...search, ...results, curves } };
   });
+}
+
+async function trafficCourseOf({ plan, variant, harmed }: VariantMissingObjectives) {
+  const traffic = harmed.longRun && (await trafficOf(plan.root, resolveVariant(plan.loaded, variant), harmed.seed));
+  return traffic instanceof TrafficPart ? traffic.course : undefined;
 }
 
 async function attempt(

@@ -146,7 +146,7 @@ export function figureLabelAndFormat({ figure, limitMs }: CauseFinding, { rows }
   const { label = figure, unit = limitMs === null ? 'fraction' : 'ms' } =
     rows.find((row) => row.figure === figure) ?? {};
   const format = (harm: MeasuredHarm | null | undefined) => formatValue(harm?.value ?? null, unit);
-  return { label, format };
+  return { label, unit, format };
 }
 
 function describeOutcome({ limitMs }: Replayed): string {
@@ -164,7 +164,7 @@ function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed)
 }
 
 /** Names causes. Each is one fault or phase, or a group of consecutive ones that too few replays were left to split. */
-function nameCauses(causes: readonly OmissionEffect[], script: Pick<CauseReplays, 'entries'>): string {
+export function nameCauses(causes: readonly OmissionEffect[], script: Pick<CauseReplays, 'entries'>): string {
   const names = causes.map(({ entries: [first = '', ...more] }) =>
     more.length === 0 ? nameFaultOrPhase(first, script) : `the group of ${first} to ${more.at(-1)}`,
   );

@@ -65,3 +65,8 @@ export function areHarmless({ entries }: OmissionEffect, { findings }: CauseRepl
 function raisesLatency(effect: OmissionEffect, limitMs: number): boolean {
   return (effect.with?.value ?? 0) > Math.max(limitMs, MIN_HARMFUL_RATIO * (effect.without?.value ?? Infinity));
 }
+
+/** Whether the replays are of a long run, whose harm is a figure's value and no count of requests. */
+export function isOfLongRun({ real }: CauseFinding): boolean {
+  return real.excess !== undefined;
+}

@@ -83,18 +83,20 @@ export const finding = defineFindings({
       const none = `none of ${countWithNoun(tried, 'change')} met ${objectives > 1 ? 'them all' : 'it'}`;
       if (!closest?.rejection) return [`${none}, or came close${others}`, nameTrial(trial)];
       const why = describeRejection(closest.rejection, terms);
-      const fairly = closest.rejection.kind === 'misses' ? '' : ' without other harm';
-      const nearest = `the closest is ${formatList(closest.changes)}, with which ${why}`;
+      const fairly = ['misses', 'not-judged'].includes(closest.rejection.kind) ? '' : ' without other harm';
+      // The advice on an objective that is not judged applies on top of the change.
+      const options = closest.rejection.kind === 'not-judged' ? ` (${markCommand(closest.options)})` : '';
+      const nearest = `the closest is ${formatList(closest.changes)}${options}, with which ${why}`;
       return [`${none}${fairly}${others}; ${nearest}`, nameTrial(trial)];
     },
   },
 });
 
 export function describeRemedyCost({ price, overload }: Remedy, terms: Terms, maxFigures = Infinity): string {
-  const traffic = `at ${overload.factor} × the traffic`;
+  const traffic = `at ${overload?.factor} × the traffic`;
   const machines = (['data', 'gateway', 'metadata'] as const).filter((role) => price.machines[role] > 0);
   const parts = [
-    ...(overload.isWorse ? [`${traffic}, ${describeFigure({ figure: 'availability', ...overload }, terms)}`] : []),
+    ...(overload?.isWorse ? [`${traffic}, ${describeFigure({ figure: 'availability', ...overload }, terms)}`] : []),
     ...machines.map((role) => countWithNoun(price.machines[role], `more ${ROLE_NOUNS[role]}`)),
     ...(price.upgrades ?? []).map(({ resource, factor }) =>
       resource === 'cpu'
@@ -104,7 +106,7 @@ export function describeRemedyCost({ price, overload }: Remedy, terms: Terms, ma
     ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
     ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),
   ];
-  return parts.join('; ') || `none found in ${CHECKED}, nor in availability ${traffic}`;
+  return parts.join('; ') || `none found in ${CHECKED}${overload ? `, nor in availability ${traffic}` : ''}`;
 }
 
 export function describeRejection(rejection: RemedyRejection, terms: Terms): string {
@@ -115,6 +117,8 @@ export function describeRejection(rejection: RemedyRejection, terms: Terms): str
       return `${labelOf(rejection, terms)} is ${formatChangeValue(rejection, 'after', terms)} ${onSeed}`;
     case 'loses-requests':
       return `${labelOf(rejection, terms)} is only ${formatChangeValue(rejection, 'after', terms)} ${onSeed}`;
+    case 'not-judged':
+      return `${labelOf(rejection, terms)} is ${formatChangeValue(rejection, 'after', terms)} ${onSeed}, but not judged. ${rejection.why}`;
     case 'postpones':
       return `copying is put off until the traffic has ended ${onSeed}`;
     case 'unfit':

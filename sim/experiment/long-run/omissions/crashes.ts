@@ -59,31 +59,36 @@ function inTurn({ fault, startMs, endMs, dataNodes, servers }: Crash): Crash[] {
 }
 
 /** The servers that would have failed with the data nodes, and what that would have stopped; undefined if none. */
-export function describeLostServers(played: PlayedRun): OmissionFacts['servers'] | undefined {
+export function describeLostServers(played: PlayedRun): (OmissionFacts['servers'] & { atMs: number }) | undefined {
   const { scenario, plan } = played.input;
   const crashes = crashesOf(played).filter(({ servers }) => servers.length > 0);
   if (crashes.length === 0) return undefined;
-  const leastShareLeft = (role: ClusterNode['role']) => {
+  const worstFor = (role: ClusterNode['role']) => {
     const all = serversOf(scenario.cluster).filter((node) => node.role === role);
     const isDownAt = (atMs: number, id: NodeId) =>
       crashes.some(
         ({ startMs, endMs, servers }) => startMs <= atMs && atMs < endMs && servers.some((each) => each.id === id),
       );
-    return Math.min(
-      ...crashes.map(({ startMs }) => all.filter(({ id }) => !isDownAt(startMs, id)).length / all.length),
-    );
+    return crashes
+      .map(({ startMs }) => ({
+        atMs: startMs,
+        left: all.filter(({ id }) => !isDownAt(startMs, id)).length / all.length,
+      }))
+      .reduce((worst, each) => (each.left < worst.left ? each : worst));
   };
-  const gatewaysLeft = leastShareLeft('gateway');
+  const { left: gatewaysLeft, atMs: ofGateways } = worstFor('gateway');
+  const { left: metadataLeft, atMs: ofMetadata } = worstFor('metadata');
   const lacksGateways = estimateUtilisation(scenario, plan).pools.some(
     ({ role, mean }) => role === 'gateway' && gatewaysLeft < 1 && mean >= UTILISATION_TARGETS.most * gatewaysLeft,
   );
-  const lacksQuorum = leastShareLeft('metadata') <= 1 / 2;
+  const lacksQuorum = metadataLeft <= 1 / 2;
   const isDefaultMember = lacksQuorum && played.trial.variant.unwritten?.metadataCount === true;
   const stopsMetadata = lacksQuorum && !(isDefaultMember && lacksGateways);
   return {
     nodes: [...new Set(crashes.flatMap(({ servers }) => servers.map(({ id }) => id)))],
     stops: stopsMetadata ? 'metadata' : lacksGateways ? 'gateways' : null,
     isDefaultMember,
+    atMs: stopsMetadata || gatewaysLeft === 1 ? ofMetadata : ofGateways,
   };
 }
 

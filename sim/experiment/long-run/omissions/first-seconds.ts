@@ -17,7 +17,7 @@ const MAX_LEAD_MS = 5_000;
  * Windows play nodes that are known to be down. The seconds until then vanish in a run of hours, but may decide an
  * objective of a short one. In that case the largest crash is played, to see how many requests it harms.
  */
-export function objectivesAtRiskInFirstSeconds(played: PlayedRun, all: readonly Crash[]): string[] {
+export function riskInFirstSeconds(played: PlayedRun, all: readonly Crash[]) {
   const { trial, input, run } = played;
   const crashes = all.filter(({ startMs }) => startMs + FAILOVER_MS > input.scenario.warmup);
   const objectives = metObjectivesOf(played).filter(
@@ -25,7 +25,7 @@ export function objectivesAtRiskInFirstSeconds(played: PlayedRun, all: readonly 
   );
   const sizeOf = ({ fault, dataNodes }: Crash) => dataNodes.length * (fault['mode'] === 'machine' ? 10 : 1);
   const [largest] = crashes.toSorted((a, b) => sizeOf(b) - sizeOf(a));
-  if (largest === undefined || objectives.length === 0) return [];
+  if (largest === undefined || objectives.length === 0) return undefined;
   const { course } = input.traffic;
   const plan = course.sampleMs === undefined ? trafficOfWindow(input.scenario, course, largest.startMs) : input.plan;
   const snapshot = initialSnapshot(input.start);
@@ -33,14 +33,13 @@ export function objectivesAtRiskInFirstSeconds(played: PlayedRun, all: readonly 
     ...largest.dataNodes.filter((id) => !snapshot.down.includes(id)),
     ...largest.servers.map(({ id }) => id),
   ];
-  if (target.length === 0 || plan.expectedRequests === 0) return [];
+  if (target.length === 0 || plan.expectedRequests === 0) return undefined;
   const at = Math.min(largest.startMs, MAX_LEAD_MS);
   const ended = playUnderFaults(trial, plan, snapshot, [{ ...largest.fault, at, target }], at + FIRST_MS);
   const requests = sum(run.observed.moments.levels.flatMap(({ inRun }) => inRun.sent));
   const weight = (crashes.length * ended.length) / requests;
-  return objectives
-    .filter(({ allowed, harmedShare }) => weight * harmedShare(ended) > allowed)
-    .map(({ figure }) => figure);
+  const atRisk = objectives.filter(({ allowed, harmedShare }) => weight * harmedShare(ended) > allowed);
+  return { figures: atRisk.map(({ figure }) => figure), atMs: largest.startMs };
 }
 
 /** The met objectives that allow a share of the requests to be slow or to fail. */

@@ -19,6 +19,7 @@ import { summariseSetup } from '../../observation/setup.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRun } from '../long-run.ts';
 import { type FoundOmission, findOmissions } from '../omissions/omissions.ts';
+import { asOrdinaryRun } from '../omissions/ordinary-run.ts';
 import { limitsOf, type PlayedRun } from '../omissions/played-run.ts';
 import { nodeRenamer } from '../start/disks.ts';
 import type { RunWindows } from '../windows/measurements.ts';
@@ -51,7 +52,8 @@ export function combineRecord(
     incidents: incidentsOf(run, ofMoves, measurements, named),
   };
   const figures = withValues(record.figures, { ...requests.values, ...longRunFigures(run, longRun) });
-  const omissions = findOmissions({ ...played, figures, windows });
+  const ended = { ...played, figures, windows };
+  const omissions = findOmissions(ended);
   const workLeft = unfinishedMovesOf(run, longRun);
   const { placement } = input.scenario.cluster;
   const notices = [
@@ -91,7 +93,7 @@ export function combineRecord(
     decisions: decisionsOf(run),
     ...run.observed.decisions.refusals.finish(),
     checks: [...record.checks.map((check) => violated.find(({ id }) => id === check.id) ?? check), faultsFired(run)],
-    longRun,
+    longRun: { ...longRun, asOrdinaryRun: asOrdinaryRun(ended, judged.moment.atMs) },
   };
 }
 

@@ -70,6 +70,7 @@ export function summariseRequests(
   for (const [name, afterMoves] of Object.entries(valuesAfterHeatMoves(levels, loads, windows)))
     values[name] = { value: null, ...values[name], afterMoves };
   const measured = Object.keys(sources).filter((name) => isLatency(name) && values[name]?.value !== null);
+  const isOnOwnClock = judged.plan.course.sampleMs !== undefined && !judged.plan.course.isSteady;
   const section: Partial<LongRunRecord> = {
     availabilityAfter: meanAvailability(levels, 'afterwards', loads, successAt),
     ...(lowest.share < 1 && { leastAvailableAtMs: roundTime(lowest.atMs) }),
@@ -77,6 +78,7 @@ export function summariseRequests(
     windows: measurements.all
       .map((window) => ({
         atMs: roundTime(window.moment.atMs),
+        ...(isOnOwnClock && { trafficAtMs: roundTime(window.moment.trafficAtMs) }),
         requestsPerS: requestRateIn(window),
         isCopying: window.snapshot.transfers.length > 0,
         latencies: latenciesIn([window], named),

@@ -48,19 +48,23 @@ export interface RunWindows {
   readonly grayReceivers: readonly NodeId[];
 }
 
+type OnWindow = (figures: PlayedWindow['figures']) => void;
+
 /** Chooses the moments of a long run that get a window, and says which window stands for any other moment. */
 export class Measurements {
   readonly all: Measurement[] = [];
   readonly #player: WindowPlayer;
   readonly #input: LongRunInput;
   readonly #probes: readonly Measurement[];
+  readonly #onWindow: OnWindow | undefined;
   readonly #ofEpisodes = new Map<EpisodeMoments, { moment: Moment; window: Measurement }[]>();
 
   /** @param probes - Windows of the same run without the latency limit, which need not be played again. */
-  constructor(player: WindowPlayer, input: LongRunInput, probes: readonly Measurement[] = []) {
+  constructor(player: WindowPlayer, input: LongRunInput, probes: readonly Measurement[] = [], onWindow?: OnWindow) {
     this.#player = player;
     this.#input = input;
     this.#probes = probes;
+    this.#onWindow = onWindow;
   }
 
   measure(moment: Moment): Measurement {
@@ -68,6 +72,7 @@ export class Measurements {
     const window = probe ?? this.#player.play(moment.snapshot(), this.#input.traffic.course, moment.trafficAtMs);
     const known = this.all.find(({ plan }) => plan === window.plan);
     if (known !== undefined) return known;
+    this.#onWindow?.(window.figures);
     const firstSuccess = successIn(window, this.#input);
     const measurement = { ...window, moment, firstSuccess, success: this.#settledSuccess(window, firstSuccess) };
     this.all.push(measurement);

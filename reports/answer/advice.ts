@@ -1,0 +1,27 @@
+import { quoteForShell } from '../../sim/shell.ts';
+
+/** Options that a message advises are data, so that programs can apply them, and a test does. */
+
+/** Encloses the arguments of a piece of advice until it is shown. It is a Unicode noncharacter. */
+const MARK = '\ufdd2';
+const MARKED = /\ufdd2(\[".*?"\])\ufdd2/gs;
+
+/** Marks command-line arguments that work when they are added to the command that prompted the message. */
+export function advise(...args: readonly string[]): string {
+  return MARK + JSON.stringify(args) + MARK;
+}
+
+/** The same for arguments of `--set`. */
+export function adviseSet(...assignments: readonly string[]): string {
+  return advise(...assignments.flatMap((assignment) => ['--set', assignment]));
+}
+
+/** The arguments of each piece of advice in a message. */
+export function adviceIn(message: string): string[][] {
+  return Array.from(message.matchAll(MARKED), ([, args = '[]']): string[] => JSON.parse(args));
+}
+
+/** A message with its advice ready to paste into a shell. */
+export function withAdviceSpelt(message: string): string {
+  return message.replace(MARKED, (marked) => adviceIn(marked).flat().map(quoteForShell).join(' '));
+}

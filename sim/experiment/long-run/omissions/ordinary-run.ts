@@ -1,0 +1,94 @@
+import { roundValue } from '../../../record/round.ts';
+import { definitionOf, isAbout, isOperatorQuery, splitFigureName } from '../../../record/schema.ts';
+import type { TrafficCourse } from '../../../traffic/course/traffic-course.ts';
+import { loadsByPath } from '../../../traffic/schema.ts';
+import { formatSettingValue } from '../../../units.ts';
+import { settingText } from '../../scenario/file/set-path.ts';
+import type { ParsedScenarioFault, TrialScenario } from '../../schema/scenario-schema.ts';
+import { crashesOf } from './crashes.ts';
+import { limitsOf, type PlayedRun } from './played-run.ts';
+
+/** The faults of the moment begin after `FAULT_AT_MS`. They end in time to show how the cluster recovers. */
+const DURATION_MS = 30_000;
+const FAULT_AT_MS = 5_000;
+const MAX_FAULT_MS = 15_000;
+
+/**
+ * The arguments of `--set` that play one moment of a long run as a short ordinary run, with the load and the faults of
+ * that moment.
+ */
+export function asOrdinaryRun(played: PlayedRun, atMs: number): string[] {
+  const { scenario, traffic } = played.input;
+  const faults = faultsAt(atMs, played);
+  const isSample = traffic.course.sampleMs !== undefined;
+  const hasEarlier = faults.some(({ at }) => at === 0);
+  const slo = Object.entries(limitsOf(played.trial)).filter(([figure]) => holdsForMoment(figure));
+  const { standby } = scenario.cluster.data;
+  const settings = {
+    'cluster.stored': 'none',
+    ...(!(isSample && scenario.duration >= DURATION_MS) && { duration: asTime(DURATION_MS) }),
+    ...((hasEarlier || scenario.warmup > FAULT_AT_MS) && { warmup: asTime(FAULT_AT_MS) }),
+    ...(!isSample && trafficAt(atMs, scenario, traffic.course)),
+    ...(scenario.faults.length > 0 && { faults }),
+    // The faults now name the nodes that they add.
+    ...(faults.some(({ kind }) => kind === 'add-nodes') && { 'cluster.data.standby': standby }),
+    ...(JSON.stringify(slo) !== JSON.stringify(Object.entries(scenario.slo)) && { slo: Object.fromEntries(slo) }),
+  };
+  return Object.entries(settings).map(([path, value]) => settingText({ path, value }));
+}
+
+/** Seconds with a few objects say nothing about moves and fills, or about the availability of a whole day. */
+function holdsForMoment(figure: string): boolean {
+  const isOfWholeRun = splitFigureName(figure).name === 'availability' || definitionOf(figure).span === 'calm';
+  return !isOfWholeRun && !isAbout(figure, 'moves', 'redundancy', 'fill', 'durability');
+}
+
+/** The faults in effect at a moment. The latest begin within the run, and the others hold from its start. */
+function faultsAt(atMs: number, played: PlayedRun): ParsedScenarioFault[] {
+  const { faults } = played.run.script;
+  const planned = faults.planned();
+  const turns = crashesOf(played).filter(({ fault }) => !played.input.scenario.faults.includes(fault));
+  const begun = faults.resolvedTargets().flatMap(({ position, groups }) => {
+    const fault = played.input.scenario.faults[position];
+    const { startMs = 0, endMs } = planned[position] ?? {};
+    if (fault === undefined || isOperatorQuery(fault) || startMs > atMs || (endMs ?? Infinity) <= atMs) return [];
+    if (fault.kind !== 'rolling-restart') return { fault: withFixedTarget(fault, groups['target']), startMs, endMs };
+    const turn = turns.findLast((each) => each.startMs >= startMs && each.startMs <= atMs);
+    const target = [...(turn?.dataNodes ?? []), ...(turn?.servers ?? []).map(({ id }) => id)];
+    return turn ? { ...turn, fault: { ...turn.fault, target } } : [];
+  });
+  const latestMs = Math.max(...begun.map(({ startMs }) => startMs));
+  return begun.map(({ fault: { duration: _, ...fault }, startMs, endMs }) => {
+    const lengthMs = startMs < latestMs ? DURATION_MS : Math.min(MAX_FAULT_MS, (endMs ?? 0) - startMs);
+    const at = startMs < latestMs ? 0 : asTime(FAULT_AT_MS);
+    return { ...fault, at, ...(endMs != null && { duration: asTime(lengthMs) }) };
+  });
+}
+
+/** A target that is drawn, or that depends on the load, would be another node in another run. */
+function withFixedTarget(fault: ParsedScenarioFault, hit: readonly string[] | undefined): ParsedScenarioFault {
+  const isFixed = [fault['target']].flat().every((name) => typeof name === 'string' && !name.includes('hottest'));
+  return isFixed || hit === undefined ? fault : { ...fault, target: hit };
+}
+
+/** Each generated load at its rate of that moment. A log or a profile stays as it is. */
+function trafficAt(atMs: number, { traffic }: TrialScenario, course: TrafficCourse) {
+  const settings = loadsByPath(traffic).flatMap(([path, load], i) => {
+    const { perS = 0, hotKeyPerS = 0 } = course.loads[i]?.course.ratesAt(atMs) ?? {};
+    const hasPhases = 'phases' in load && load.phases.length > 0;
+    const hotKey = hotKeyPerS > 0 ? [{ kind: 'hot-key', at: 0, share: roundValue(hotKeyPerS / perS) }] : [];
+    const fields = {
+      ...(load.at && { at: 0 }),
+      // A load cannot be taken out, so one that is silent then ends at once.
+      ...((perS === 0 || load.duration !== undefined) && { duration: perS === 0 ? 1 : asTime(DURATION_MS) }),
+      ...(hasPhases && { phases: hotKey }),
+      ...(hasPhases && perS > 0 && load.arrivals.kind !== 'closed-loop' && { rate: Number(perS.toPrecision(3)) }),
+    };
+    return Object.entries(fields).map(([field, value]) => [`${path}.${field}`, value]);
+  });
+  return Object.fromEntries(settings);
+}
+
+function asTime(ms: number): string {
+  return formatSettingValue(Math.round(ms), 'time');
+}

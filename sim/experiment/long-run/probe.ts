@@ -1,0 +1,80 @@
+import { mapValues, sumOf } from '../../collections.ts';
+import type { FigureValue } from '../../record/figure-value.ts';
+import { roundValue } from '../../record/round.ts';
+import { definitionOf, isLatency, judgeValue, type RunRecord } from '../../record/schema.ts';
+import type { TrafficPlan } from '../../traffic/plan.ts';
+import type { LongRunFocus } from '../ablation.ts';
+import type { ProbeRecord } from '../observation/probe.ts';
+import type { Trial } from '../trial-input.ts';
+import { LongRun } from './long-run.ts';
+import { type LongRunWatcher, playLongTrial, prepareLongTrial } from './long-trial.ts';
+import { longRunFigures } from './results/figures.ts';
+import { buildLongRunRecord } from './results/summary.ts';
+import { successIn } from './windows/measurements.ts';
+
+/** Cheaper forms of a long run, for the searches of causes and remedies. */
+
+/** Plays a long run until it is sure to miss an objective. If it never is, the result is the whole record. */
+export function playUntilMissed(trial: Trial, plan: TrafficPlan, watcher: LongRunWatcher): ProbeRecord | RunRecord {
+  const { slo } = trial.variant.scenario;
+  const known: Record<string, FigureValue> = {};
+  const stopOnMiss = () => {
+    const missed = Object.entries(slo).find(([figure, limits]) => judgeValue(known[figure], limits) === 'missed');
+    if (missed !== undefined) throw new ObjectiveMissed(missed[0]);
+  };
+  try {
+    return playLongTrial(trial, plan, {
+      ...watcher,
+      onMoves: (figures) => {
+        Object.assign(known, figures);
+        stopOnMiss();
+      },
+      onWindow: (figures) => {
+        for (const [name, { value }] of Object.entries(figures))
+          if (isLatency(name) && value !== null && value > (known[name]?.value ?? 0))
+            known[name] = { value, atLeast: true };
+        stopOnMiss();
+      },
+    });
+  } catch (error) {
+    if (!(error instanceof ObjectiveMissed)) throw error;
+    return { ...probeRecordOf(trial, known), stoppedBy: error.message };
+  }
+}
+
+class ObjectiveMissed extends Error {}
+
+/** Replays the moves. With a moment in focus, it plays them only until then, and then that one window. */
+export function replayLongTrial(
+  asked: Trial,
+  plan: TrafficPlan,
+  { moment, transferBytesPerS }: LongRunFocus,
+  watcher: LongRunWatcher,
+): ProbeRecord {
+  const { input, player } = prepareLongTrial(asked, plan, watcher);
+  // To measure the latency limit again would cost more than the rest of the replay.
+  const throttle = transferBytesPerS === undefined ? {} : { throttle: { fromMs: 0, rateAt: () => transferBytesPerS } };
+  const run = new LongRun({ ...input, ...throttle });
+  const onProgress = (share: number) => watcher.onProgress?.('moving the data', share);
+  if (moment === undefined)
+    return probeRecordOf(asked, longRunFigures(run.play(onProgress), buildLongRunRecord(run, input)));
+  const { snapshot, failing } = run.conditionAt(moment.atMs, onProgress);
+  const { course } = input.traffic;
+  const window = player.play(snapshot(), course, moment.trafficAtMs);
+  const { byLoad, perS } = course.intensityAt(moment.trafficAtMs);
+  const success = successIn(window, input);
+  const served = sumOf(
+    [...byLoad.entries()],
+    ([load, rate]) => rate * (1 - (failing[load] ?? 0)) * (success[load] ?? 1),
+  );
+  const worstAvailability = { value: perS > 0 ? roundValue(served / perS) : 1 };
+  return probeRecordOf(asked, { ...window.figures, worstAvailability });
+}
+
+function probeRecordOf({ variant: { name }, seed }: Trial, values: Record<string, FigureValue>): ProbeRecord {
+  const figures = mapValues(values, (value, figure) => {
+    const { label = figure, unit = 'count', better = 'neither' } = definitionOf(figure);
+    return { label, unit, better, ...value };
+  });
+  return { variant: { name }, seed, fingerprint: '', operations: [], checks: [], figures };
+}

@@ -1,0 +1,77 @@
+import type { HarmedTrial } from '../../../reports/compare/answer.ts';
+import type { LongRunFocus } from '../../experiment/ablation.ts';
+import type { ProbeRecord } from '../../experiment/observation/probe.ts';
+import { roundValue } from '../../record/round.ts';
+import {
+  type CauseFinding,
+  isAbout,
+  isLatency,
+  type LongRunRecord,
+  type MeasuredHarm,
+  type RunRecord,
+} from '../../record/schema.ts';
+import type { OmittableEntry } from './script.ts';
+import { attributeHarm } from './search.ts';
+
+/** Replays the trial without the faults and phases at these scenario paths. */
+type Replay = (omitted: readonly string[], focus: LongRunFocus) => Promise<ProbeRecord | { readonly failure: string }>;
+
+/** Two windows of one moment with other requests differ by up to about this share. */
+const WINDOW_NOISE = 0.15;
+
+/**
+ * Finds why a long run misses an objective. Its counts of requests are those of one window, so harm is measured by the
+ * figure itself: at its worst moment, or over the moves if it is not about requests.
+ */
+export async function explainLongRun(
+  { figure }: HarmedTrial['figures'][number],
+  record: RunRecord & { readonly longRun: LongRunRecord },
+  script: readonly OmittableEntry[],
+  replay: Replay,
+): Promise<CauseFinding> {
+  const { longRun, scenario } = record;
+  const moment = worstMomentOf(figure, longRun);
+  const isOfLosses = isAbout(figure, 'losses');
+  const measured = isOfLosses ? 'worstAvailability' : figure;
+  const objective = scenario.slo.find((each) => each.figure === measured) ?? { min: 1, max: undefined };
+  const harmOf = ({ figures }: ProbeRecord): MeasuredHarm => {
+    const value = figures[measured]?.value ?? null;
+    const { max = Infinity, min = -Infinity } = objective;
+    const excess = value === null ? 0 : Math.max(0, value - max, min - value);
+    const size = isOfLosses ? 1 - (value ?? 1) : (value ?? 0);
+    return { value, harmed: 0, excess: roundValue(excess), noise: moment ? roundValue(WINDOW_NOISE * size) : 0 };
+  };
+  const focus = { moment, transferBytesPerS: longRun.throttled?.bytesPerSecond };
+  const harmWithout = async (omitted: readonly string[]) => {
+    const played = await replay(omitted, focus);
+    if ('failure' in played) return played;
+    const harm = harmOf(played);
+    return harm.value === null && moment ? { failure: 'no request succeeded at that moment' } : harm;
+  };
+  const real = harmOf(record);
+  // Nothing that happens after a moment changes it.
+  const suspects = script.filter(({ atMs }) => atMs <= (moment?.atMs ?? Infinity));
+  const { verdict, effects } = await attributeHarm(suspects, real, harmWithout);
+  const isOpen = verdict !== 'caused' && verdict !== 'together';
+  const calm = isOpen && suspects.length > 0 ? await harmWithout(suspects.map(({ path }) => path)) : undefined;
+  const requestsPerS = longRun.windows?.find(({ atMs }) => atMs === moment?.atMs)?.requestsPerS ?? 0;
+  return {
+    figure: measured,
+    limitMs: isLatency(figure) ? (objective.max ?? null) : null,
+    ...(moment && { atMs: moment.atMs }),
+    real,
+    verdict,
+    effects,
+    ...(calm && !('failure' in calm) && { withoutAll: { ...calm, requestsPerS } }),
+  };
+}
+
+/** When a figure of requests was at its worst; undefined for a figure of the data. */
+function worstMomentOf(figure: string, { windows = [], leastAvailableAtMs }: LongRunRecord): LongRunFocus['moment'] {
+  const isOfLosses = isAbout(figure, 'losses');
+  const window = windows.findLast(({ atMs, worstIn }) =>
+    isOfLosses ? atMs <= (leastAvailableAtMs ?? 0) : worstIn.includes(figure),
+  );
+  const atMs = isOfLosses ? leastAvailableAtMs : window?.atMs;
+  return atMs === undefined ? undefined : { atMs, trafficAtMs: window?.trafficAtMs ?? atMs };
+}
