@@ -7,7 +7,8 @@ import {
   SEVERITIES,
   textNotices,
 } from '../../sim/notices/notice.ts';
-import type { RunRecord } from '../../sim/record/schema.ts';
+import type { OrdinaryRunFacts } from '../../sim/notices/record.ts';
+import type { RunRecord, SweepAxis } from '../../sim/record/schema.ts';
 import { adviceIn, withAdviceSpelt } from './advice.ts';
 import { capitalised } from './format.ts';
 import { lineAsSentence } from './lines.ts';
@@ -114,19 +115,34 @@ export function isInputNotice({ kind }: Notice): boolean {
   return Object.hasOwn(ALL_INPUT_MESSAGES, kind);
 }
 
-type NotedRun = Pick<RunRecord, 'notes' | 'notices'> & Partial<Pick<RunRecord, 'variant'>>;
+type NotedRun = Partial<Pick<RunRecord, 'notes' | 'notices' | 'command'>> & {
+  readonly variant?: Pick<RunRecord['variant'], 'name' | 'settings'>;
+};
 
-function scopedNotices(run: NotedRun, all: readonly NotedRun[]): Notice[] {
+function scopedNotices(run: NotedRun, all: readonly NotedRun[], sweep?: SweepAxis): Notice[] {
   return (run.notices ?? []).map((each) =>
-    each.kind === 'not-played' ? { ...each, facts: { ...each.facts, ...scopeOf(each.facts.set, run, all) } } : each,
+    each.kind === 'not-played' && each.facts.set
+      ? { ...each, facts: { ...each.facts, ...scopeOf(each.facts.set, run, all, sweep) } }
+      : each,
   );
 }
 
-/** A variant's own settings would overrule advised ones, so the advice then goes into the run's variant. */
-export function scopeOf(set: readonly string[] = [], { variant }: NotedRun, all: readonly NotedRun[]) {
+/** A variant's own settings, a sweep and `--rate` would overrule advised settings. These then go into the variant. */
+export function scopeOf(
+  set: readonly string[],
+  { variant, command = '' }: NotedRun,
+  all: readonly NotedRun[],
+  sweep?: SweepAxis,
+): OrdinaryRunFacts {
   const varied = all.flatMap((run) => Object.keys(run.variant?.settings ?? {}));
-  const isOverruled = set.some((assignment) => varied.some((path) => overlapsAssignment(path, assignment)));
-  return variant && isOverruled ? { variant: variant.name } : {};
+  const rates = command.match(/\btraffic\S*\.rate(?==)/g) ?? [];
+  const isOverruled = set.some((each) => [...varied, ...rates].some((path) => overlapsAssignment(path, each)));
+  if (variant === undefined || !isOverruled) return { set };
+  const line = sweep?.lines.find(({ variants }) => variants.includes(variant.name));
+  if (sweep === undefined || line === undefined) return { set, variant: variant.name };
+  const swept = `${sweep.path}=${sweep.values[line.variants.indexOf(variant.name)]}`;
+  const isReplaced = set.some((each) => each.startsWith(`${sweep.path}=`));
+  return { set: isReplaced ? set : [swept, ...set], variant: line.name, endsSweep: true };
 }
 
 function overlapsAssignment(path: string, assignment: string): boolean {
@@ -135,8 +151,11 @@ function overlapsAssignment(path: string, assignment: string): boolean {
 }
 
 /** The notices of these runs, including the plain-text notes that earlier releases stored instead. */
-export function noticesOfRuns(records: readonly NotedRun[]): FormattedNotice[] {
-  const all = records.flatMap((record) => [...scopedNotices(record, records), ...textNotices(record.notes, 'detail')]);
+export function noticesOfRuns(records: readonly NotedRun[], sweep?: SweepAxis): FormattedNotice[] {
+  const all = records.flatMap((record) => [
+    ...scopedNotices(record, records, sweep),
+    ...textNotices(record.notes, 'detail'),
+  ]);
   // A comparison reports copies that are together once, with the names of the variants.
   const own = all.filter(({ kind }) => kind !== 'copies-together');
   // The amounts of an omission differ a little from seed to seed, and one note is enough.

@@ -42,7 +42,12 @@ export type ComparisonFacts = {
   /** The longest step of the moves, and the longest that it may be. */
   'throttle-sampled': { ms: number; upToMs: number };
   /** `ratio` is a variant's user data over the baseline's, and `equalBytes` the raw size at which it would be 1. */
-  'unequal-data': { baseline: string; others: readonly { variant: string; ratio: number; equalBytes: number }[] };
+  /** `isOfDisks`: the codes are alike, so one size suits all variants. */
+  'unequal-data': {
+    isOfDisks?: boolean;
+    baseline: string;
+    others: readonly { variant: string; ratio: number; equalBytes: number }[];
+  };
   'switched-off': { variant: string; policy: string; why: string };
   'expected-violation': { variant: string; check: string; seeds: readonly number[]; detail: string };
   'ends-before-moves': Record<never, never>;

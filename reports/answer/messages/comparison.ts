@@ -1,5 +1,5 @@
 import type { ChanceLevel, ComparisonFacts, WhyIdentical } from '../../../sim/notices/comparison.ts';
-import { advise } from '../advice.ts';
+import { advise, adviseSet } from '../advice.ts';
 import {
   countWithNoun,
   formatBytes,
@@ -54,15 +54,16 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     `A long run only estimates the pace under the latency limit: moves of ${formatMs(ms)} may take up to ` +
     `${formatMs(upToMs)}. ` +
     'For a predictable time, set cluster.backfillRate',
-  'unequal-data': ({ baseline, others }) => {
+  'unequal-data': ({ baseline, others, isOfDisks }) => {
     const held = others.map(({ variant, ratio }) => `${formatName(variant)} holds ${formatNumber(ratio, 3)} times`);
+    const equal = formatSizeSetting(others[0]?.equalBytes ?? 0);
     const sizes = others.map(
       ({ variant, equalBytes }) => `${formatSizeSetting(equalBytes)} for ${formatName(variant)}`,
     );
     return (
-      'cluster.stored counts raw bytes, or a share of each variant’s disks, ' +
+      `cluster.stored ${isOfDisks ? 'is a share of each variant’s disks' : 'counts raw bytes'}, ` +
       `so ${formatList(held)} the users’ data of ${formatName(baseline)}. ` +
-      `For equal data, set it to ${formatList(sizes)}`
+      `For equal data, ${isOfDisks ? `use ${adviseSet(`cluster.stored=${equal}`)}` : `set it to ${formatList(sizes)}`}`
     );
   },
   'switched-off': ({ variant, policy, why }) =>

@@ -47,11 +47,23 @@ const ROLES: Readonly<Record<OmissionEffect['role'], string>> = {
 export async function causesSection(parts: ReportContent): Promise<Html | null> {
   const replays = parts.comparison.causes;
   if (replays === undefined || replays.entries.length === 0) return null;
-  const findings = replays.findings.map(async (finding) => {
-    const picture = causePicture(finding, replays, parts);
-    return html`${picture && (await staticChartFigure(picture))}${replayTable(finding, replays, parts)}`;
-  });
+  const findings = replays.findings
+    .filter((each) => !isOfLongRun(each) || each.effects.length > 0)
+    .map(async (finding) => {
+      const picture = causePicture(finding, replays, parts);
+      const heading = isOfLongRun(finding)
+        ? longRunHeading(finding, parts)
+        : picture && (await staticChartFigure(picture));
+      return html`${heading}${replayTable(finding, replays, parts)}`;
+    });
   return html`${await Promise.all(findings)}`;
+}
+
+/** A long run's replays have no common time axis to draw. */
+function longRunHeading(finding: CauseFinding, { scorecard }: ReportContent): Html {
+  const label = labelInSentence(figureLabelAndFormat(finding, scorecard).label);
+  const played = finding.atMs === undefined ? 'The moves were' : `The moment ${formatWhen('run', finding.atMs)} was`;
+  return html`<h3>What caused the miss in ${label}?</h3><p>${played} played again without each fault or phase.</p>`;
 }
 
 function causePicture(finding: CauseFinding, replays: CauseReplays, parts: ReportContent): StudyChart | undefined {
@@ -93,8 +105,7 @@ function describeRole(effect: OmissionEffect, replays: CauseReplays): string {
 }
 
 function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }: ReportContent): Html {
-  const { label: name, format } = figureLabelAndFormat(finding, scorecard);
-  const label = finding.atMs === undefined ? name : `${name} ${formatWhen('run', finding.atMs)}`;
+  const { label, format } = figureLabelAndFormat(finding, scorecard);
   const counted = isOfLongRun(finding) ? [] : [capitalised(harmedRequestsLabel(finding))];
   const row = (played: string, harm: MeasuredHarm | null, verdict = '', isCause = false) =>
     tableRow(

@@ -48,7 +48,7 @@ class ObjectiveMissed extends Error {}
 export function replayLongTrial(
   asked: Trial,
   plan: TrafficPlan,
-  { moment, transferBytesPerS }: LongRunFocus,
+  { moment, copyingSinceMs = Infinity, transferBytesPerS }: LongRunFocus,
   watcher: LongRunWatcher,
 ): ProbeRecord {
   const { input, player } = prepareLongTrial(asked, plan, watcher);
@@ -58,8 +58,14 @@ export function replayLongTrial(
   const onProgress = (share: number) => watcher.onProgress?.('moving the data', share);
   if (moment === undefined)
     return probeRecordOf(asked, longRunFigures(run.play(onProgress), buildLongRunRecord(run, input)));
-  const { snapshot, failing } = run.conditionAt(moment.atMs, onProgress);
+  const { snapshot, failing, running } = run.conditionAt(moment.atMs, onProgress);
   const { course } = input.traffic;
+  const [earlier] = run.observed.moments.episodes
+    .flatMap(({ sinceMs, busiest }) => (sinceMs + 1 >= copyingSinceMs && busiest ? busiest : []))
+    .sort((a, b) => b.copying.contention - a.copying.contention);
+  // A fault that only puts the copying off is no cause of its harm.
+  if (running.length === 0 && earlier?.copying.contention)
+    return probeRecordOf(asked, player.play(earlier.snapshot(), course, earlier.trafficAtMs).figures);
   const window = player.play(snapshot(), course, moment.trafficAtMs);
   const { byLoad, perS } = course.intensityAt(moment.trafficAtMs);
   const success = successIn(window, input);

@@ -54,6 +54,7 @@ const findingSchema = z.strictObject({
     .optional()
     .describe('if present, only failed reads sent then count as harmed'),
   atMs: ms.optional().describe('of a long run: the moment whose requests were replayed'),
+  alsoAtMs: ms.optional().describe('of a long run: the start of the first other incident that misses the objective'),
   real: measuredHarmSchema,
   verdict: z
     .enum(['caused', 'together', 'each-alone', 'spread', 'load', 'too-few', 'unproven'])

@@ -6,6 +6,8 @@ import {
   type CauseFinding,
   isAbout,
   isLatency,
+  judgeValue,
+  type LongRunIncident,
   type LongRunRecord,
   type MeasuredHarm,
   type RunRecord,
@@ -41,7 +43,14 @@ export async function explainLongRun(
     const size = isOfLosses ? 1 - (value ?? 1) : (value ?? 0);
     return { value, harmed: 0, excess: roundValue(excess), noise: moment ? roundValue(WINDOW_NOISE * size) : 0 };
   };
-  const focus = { moment, transferBytesPerS: longRun.throttled?.bytesPerSecond };
+  const { incidents = [], windows = [] } = longRun;
+  const window = windows.find(({ atMs }) => atMs === moment?.atMs);
+  const incident = incidents.findLast(({ atMs }) => atMs <= (moment?.atMs ?? -1));
+  const copyingSinceMs = window?.isCopying && !isOfLosses ? incident?.atMs : undefined;
+  const isMissedIn = ({ latencies, worstAvailability }: LongRunIncident) =>
+    judgeValue({ value: isOfLosses ? worstAvailability : (latencies[figure] ?? null) }, objective) === 'missed';
+  const other = moment && incidents.find((each) => each !== incident && isMissedIn(each));
+  const focus = { moment, copyingSinceMs, transferBytesPerS: longRun.throttled?.bytesPerSecond };
   const harmWithout = async (omitted: readonly string[]) => {
     const played = await replay(omitted, focus);
     if ('failure' in played) return played;
@@ -54,11 +63,12 @@ export async function explainLongRun(
   const { verdict, effects } = await attributeHarm(suspects, real, harmWithout);
   const isOpen = verdict !== 'caused' && verdict !== 'together';
   const calm = isOpen && suspects.length > 0 ? await harmWithout(suspects.map(({ path }) => path)) : undefined;
-  const requestsPerS = longRun.windows?.find(({ atMs }) => atMs === moment?.atMs)?.requestsPerS ?? 0;
+  const requestsPerS = window?.requestsPerS ?? 0;
   return {
     figure: measured,
     limitMs: isLatency(figure) ? (objective.max ?? null) : null,
     ...(moment && { atMs: moment.atMs }),
+    ...(other && { alsoAtMs: other.atMs }),
     real,
     verdict,
     effects,

@@ -36,7 +36,9 @@ export async function buildPlayground(
   const long = records.find(({ longRun }) => longRun?.asOrdinaryRun);
   const set = long?.longRun?.asOrdinaryRun;
   if ('kind' in plan)
-    return plan.kind === 'long-run' && long && set ? { ...plan, set, ...scopeOf(set, long, records) } : plan;
+    return plan.kind === 'long-run' && long && set
+      ? { ...plan, ...scopeOf(set, long, records, comparison.sweep) }
+      : plan;
   const { extracts } = plan.files;
   const kind = 'part of a playground' as const;
   // The extracts import by relative paths, so the bundler must find them where they will be published.

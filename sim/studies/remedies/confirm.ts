@@ -67,7 +67,7 @@ export async function confirmRemedy(
     figures: missed.map((figure) => meanChange(figure, shown)),
     seeds: pairs.map((pair) => pair.after.seed).sort((a, b) => a - b),
     isNarrow: headroom() < HEADROOM.enough,
-    price: { ...costOfRemedy(settings, shown, pairs), ...(upgrades.length > 0 && { upgrades }) },
+    price: { ...costOfRemedy(settings, shown, isLong ? shown : pairs), ...(upgrades.length > 0 && { upgrades }) },
     ...(overloaded && { overload: judgeOverload(overloaded.before, overloaded.after) }),
   };
 }

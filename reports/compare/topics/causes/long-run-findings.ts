@@ -15,15 +15,18 @@ const finding = defineFindings({
     format: ({ causes, ...facts }: Replayed & { causes: readonly OmissionEffect[] }) => {
       const [first] = causes;
       const names = nameCauses(causes, facts);
-      const values = causes.flatMap(({ without }) => without?.value ?? []);
-      const range = [...new Set([Math.min(...values), Math.max(...values)].map((value) => format({ value }, facts)))];
+      const [worst] = causes.toSorted((a, b) => (b.without?.excess ?? 0) - (a.without?.excess ?? 0));
       const hidden = first?.alsoMuted ? `, once ${nameFaultsAndPhases(first.alsoMuted, facts)} is left out` : '';
-      const omitted = causes.length > 1 ? ' together: without any one' : `${hidden}: without it`;
+      const omitted =
+        causes.length > 1 ? ` together: without ${causes.length > 2 ? 'any one' : 'either'}` : `${hidden}: without it`;
+      const left = worst?.without?.value == null ? 'within your limit' : format(worst.without, facts);
+      const still = worst?.without?.excess ? ', but still misses your objective' : '';
       const proof = first?.isAlone
-        ? `: with it alone, ${subjectOf(facts)} is ${format(first.with, facts)}`
-        : `${omitted}, ${subjectOf(facts)} is ${values.length > 0 ? range.join(' to ') : 'within your limit'} ` +
-          `instead of ${format(first?.with, facts)}`;
-      return [names + proof, nameTrial(facts.trial)];
+        ? `: with it alone, ${subjectOf(facts)} is ${format(first.with, facts)}${whenOf(facts)}`
+        : `${omitted}, ${subjectOf(facts)} is ${left} instead of ${format(first?.with, facts)}${whenOf(facts)}${still}`;
+      const other =
+        facts.alsoAtMs === undefined ? '' : `; the event ${formatWhen('run', facts.alsoAtMs)} misses the objective too`;
+      return [names + proof + other, nameTrial(facts.trial)];
     },
   },
   'long-run-no-cause': {
@@ -31,7 +34,7 @@ const finding = defineFindings({
     format: (facts: Replayed) => {
       const { verdict, withoutAll, real } = facts;
       if (withoutAll === undefined) return `the cause of ${subjectOf(facts)} is not known, because a replay failed`;
-      const calm = `without any, ${subjectOf(facts)} is ${format(withoutAll, facts)}`;
+      const calm = `without any, ${subjectOf(facts)} is ${format(withoutAll, facts)}${whenOf(facts)}`;
       const sentence =
         verdict === 'load'
           ? `no fault or phase of traffic: even ${calm}`
@@ -51,8 +54,12 @@ export function findingsOfLongReplays(facts: Replayed): Finding[] {
   return groups.flatMap((group) => (group.length > 0 ? finding('long-run-cause', { ...facts, causes: group }) : []));
 }
 
-function subjectOf({ label, unit, atMs }: Replayed): string {
-  return `${labelAsSubject(label, unit)}${atMs === undefined ? '' : ` ${formatWhen('run', atMs)}`}`;
+function subjectOf({ label, unit }: Replayed): string {
+  return labelAsSubject(label, unit);
+}
+
+function whenOf({ atMs }: Replayed): string {
+  return atMs === undefined ? '' : ` ${formatWhen('run', atMs)}`;
 }
 
 function format(harm: Pick<MeasuredHarm, 'value'> | null | undefined, { unit }: Replayed): string {

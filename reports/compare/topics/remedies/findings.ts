@@ -79,6 +79,11 @@ export const finding = defineFindings({
       objectives: number;
     }) => {
       const { tried, unplayed, closest, trial, terms, objectives } = facts;
+      if (tried + unplayed === 0)
+        return [
+          'no change fits this miss, since the search neither varies a swept setting nor grows an imported cluster',
+          nameTrial(trial),
+        ];
       const others = unplayed > 0 ? `; ${unplayed} more could not be played` : '';
       const none = `none of ${countWithNoun(tried, 'change')} met ${objectives > 1 ? 'them all' : 'it'}`;
       if (!closest?.rejection) return [`${none}, or came close${others}`, nameTrial(trial)];

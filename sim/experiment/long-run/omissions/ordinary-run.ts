@@ -43,21 +43,34 @@ function holdsForMoment(figure: string): boolean {
   return !isOfWholeRun && !isAbout(figure, 'moves', 'redundancy', 'fill', 'durability');
 }
 
+interface BegunFault {
+  readonly fault: ParsedScenarioFault;
+  readonly startMs: number;
+  readonly endMs: number | null | undefined;
+}
+
 /** The faults in effect at a moment. The latest begin within the run, and the others hold from its start. */
 function faultsAt(atMs: number, played: PlayedRun): ParsedScenarioFault[] {
   const { faults } = played.run.script;
   const planned = faults.planned();
+  const incident = played.incidents.findLast((each) => each.atMs <= atMs + 1);
+  const sinceMs = incident && (incident.isUnfinished || atMs <= incident.endMs) ? incident.atMs - 1 : atMs;
   const turns = crashesOf(played).filter(({ fault }) => !played.input.scenario.faults.includes(fault));
-  const begun = faults.resolvedTargets().flatMap(({ position, groups }) => {
+  const begun = faults.resolvedTargets().flatMap(({ position, groups }): BegunFault | [] => {
     const fault = played.input.scenario.faults[position];
     const { startMs = 0, endMs } = planned[position] ?? {};
     if (fault === undefined || isOperatorQuery(fault) || startMs > atMs || (endMs ?? Infinity) <= atMs) return [];
+    const isRepaired = endMs == null && startMs < sinceMs;
+    if (isRepaired && fault.kind === 'wipe-disk') return [];
+    // Losses that were repaired one after the other must not strike at once. Their nodes only have to be gone.
+    if (isRepaired && fault.kind === 'crash')
+      return { fault: { kind: 'drain', target: groups['target'] }, startMs, endMs };
     if (fault.kind !== 'rolling-restart') return { fault: withFixedTarget(fault, groups['target']), startMs, endMs };
     const turn = turns.findLast((each) => each.startMs >= startMs && each.startMs <= atMs);
     const target = [...(turn?.dataNodes ?? []), ...(turn?.servers ?? []).map(({ id }) => id)];
     return turn ? { ...turn, fault: { ...turn.fault, target } } : [];
   });
-  const latestMs = Math.max(...begun.map(({ startMs }) => startMs));
+  const latestMs = Math.max(sinceMs, ...begun.map(({ startMs }) => startMs));
   return begun.map(({ fault: { duration: _, ...fault }, startMs, endMs }) => {
     const lengthMs = startMs < latestMs ? DURATION_MS : Math.min(MAX_FAULT_MS, (endMs ?? 0) - startMs);
     const at = startMs < latestMs ? 0 : asTime(FAULT_AT_MS);

@@ -1,4 +1,4 @@
-import type { RunRecord } from '../../../record/schema.ts';
+import type { LongRunIncident, RunRecord } from '../../../record/schema.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRunInput } from '../input.ts';
 import type { LongRun } from '../long-run.ts';
@@ -11,6 +11,7 @@ export interface PlayedRun {
   readonly run: LongRun;
   readonly windows: RunWindows;
   readonly figures: RunRecord['figures'];
+  readonly incidents: readonly LongRunIncident[];
 }
 
 /** The objectives, and the gate's budgets for the other figures. */

@@ -52,7 +52,7 @@ export function combineRecord(
     incidents: incidentsOf(run, ofMoves, measurements, named),
   };
   const figures = withValues(record.figures, { ...requests.values, ...longRunFigures(run, longRun) });
-  const ended = { ...played, figures, windows };
+  const ended = { ...played, figures, windows, incidents: longRun.incidents };
   const omissions = findOmissions(ended);
   const workLeft = unfinishedMovesOf(run, longRun);
   const { placement } = input.scenario.cluster;
