@@ -88,7 +88,9 @@ describe('causes and remedies', () => {
     const paused = await ask('run', { ...drained, faults });
     expect(paused.answer.causes.map(({ entry }: Row) => entry)).toEqual(['faults[1]']);
     const twice = await ask('run', { ...drained, faults: [faults[1], { kind: 'drain', target: 'data-4', at: '3d' }] });
-    expect(lineOf(twice, 'cause')).toMatch(/; the event on day [14], .* misses the objective too$/);
+    expect(lineOf(twice, 'cause')).toMatch(
+      /on day (1, .*; the event on day 4|4, .*; the event on day 1), .* misses the objective too$/,
+    );
   });
 
   it('adds nodes to a cluster that is too full, and keeps its data', async () => {

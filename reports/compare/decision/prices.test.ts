@@ -4,6 +4,8 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { comparingLong, type Outlays, withOutlays } from '../../testdata/comparing-long.ts';
 import { incident } from '../../testdata/incidents.ts';
 import { answerComparison } from '../answer.ts';
+import { barsOfPrices } from './bars.ts';
+import { unfinishedMoveCaveats } from './caveats.ts';
 
 type Input = ReturnType<typeof incident>;
 type Means = Record<string, Record<string, number | number[]>>;
@@ -113,6 +115,23 @@ it('lets no rebalancer win on bytes or time by leaving work undone', () => {
     }),
   );
   expect(best).not.toContain('quits');
+});
+
+it('calls a share of the moves too little only below two thirds, and below a rival’s', () => {
+  const namedAt = (a: number, b: number) =>
+    unfinishedMoveCaveats(['a'], answerOf(long('rebalancer', { bytesMovedOverLeast: { a, b } })).scorecard).length;
+  expect([namedAt(0.5, 1), namedAt(0.8, 1), namedAt(0.5, 0.4)]).toEqual([1, 0, 0]);
+});
+
+it('lets only a far fuller disk bar a lead in moves', () => {
+  const barredAt = (fullest: number) => {
+    const means = { bytesMoved: { a: 1e12, b: 3e12 }, fullestDisk: { a: fullest, b: 0.3 } };
+    const { scorecard } = answerOf(long('placement', means));
+    return scorecard.rows
+      .filter(({ figure }) => figure === 'bytesMoved')
+      .flatMap((row) => barsOfPrices(row, scorecard));
+  };
+  expect([barredAt(0.9), barredAt(0.34)]).toMatchObject([[{ variant: 'a', figure: 'fullestDisk' }], []]);
 });
 
 describe('a faster repair', () => {

@@ -53,7 +53,9 @@ it("gives an unfinished join as a lower bound if the run ends with the leader's 
     rebalancer: holding('placement-target'),
     metadata: { count: 3 },
   });
-  expect([figures['timeToBalanceMs']?.atLeast, figures['bytesMovedOverLeast']?.atLeast]).toEqual([true, true]);
+  expect([figures['timeToBalanceMs']?.atLeast, figures['bytesMoved']?.atLeast]).toEqual([true, true]);
+  // Over two thirds are done, so only a leader could say whether more is due.
+  expect(figures['bytesMovedOverLeast']).toMatchObject({ value: null, why: expect.stringContaining('no leader') });
 });
 
 it('gives the bytes for a new weight as a lower bound while any rebalancer has moves left', async () => {

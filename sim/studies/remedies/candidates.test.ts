@@ -46,7 +46,7 @@ it('gives valid arguments, which change the variant in spite of its own settings
       set.map((text) => parseSetting(text)),
     ) as ScenarioInput;
     const { digest, scenario } = variantOf(changed, 'v1.5');
-    expect(() => variantConfigOf({ scenario: scenario, raw: {} }, harmed), set.join()).not.toThrow();
+    expect(() => variantConfigOf({ scenario, raw: {} }, harmed), set.join()).not.toThrow();
     expect([digest === own, variantOf(changed, 'other').digest], set.join()).toEqual([false, other]);
   }
 });
@@ -67,7 +67,7 @@ it('undoes written settings, but none that protects data, and names no node', ()
 it('tries two choices for new data only in place of another policy', () => {
   const tried = (client: ScenarioInput['cluster']['client']) => {
     const { scenario } = variantOf(smallScenario({ cluster: { data: { count: 4 }, client } }), 'only');
-    return applicableChanges(variantConfigOf({ scenario: scenario, raw: {} }, harmed)).flatMap(
+    return applicableChanges(variantConfigOf({ scenario, raw: {} }, harmed)).flatMap(
       ({ settings }) => settings['cluster.client.newData'] ?? [],
     );
   };
@@ -76,4 +76,14 @@ it('tries two choices for new data only in place of another policy', () => {
     [],
     [],
   ]);
+});
+
+it('adds data nodes beside those on standby, but not to an imported cluster', () => {
+  const sizesFor = (data: object, faults: ScenarioInput['faults'] = []) => {
+    const { scenario } = variantOf(smallScenario({ cluster: { data: { count: 4, ...data } }, faults }), 'only');
+    const changes = applicableChanges(variantConfigOf({ scenario, raw: {} }, harmed));
+    return changes.flatMap(({ settings }) => settings['cluster.data.count'] ?? []);
+  };
+  expect(sizesFor({ standby: 1 }, [{ kind: 'add-nodes', target: 'data-5', at: 0 }])).toEqual([6, 8]);
+  expect(sizesFor({ overrides: { 'data-1': { name: 'osd.0' } } })).toEqual([]);
 });

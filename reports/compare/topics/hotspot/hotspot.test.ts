@@ -8,7 +8,7 @@ import { withDecision } from '../../decision/compared.ts';
 import { decide } from '../../decision/decide.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
 import { analyseHotspot } from './hotspot.ts';
-import { summariseHotspot } from './topic.ts';
+import { summariseHotspot, withoutToldPrices } from './topic.ts';
 
 interface Played {
   readonly settings?: Record<string, string>;
@@ -179,4 +179,12 @@ it('quotes the time and load of the key’s hotspot, and not those of the window
   } as const;
   const runs = records.map((run) => ({ ...run, hotspots: [{ ...spot, id: run.nodes[0]?.id ?? '', keys: [] }] }));
   expect(answerComparison({ comparison, records: runs }).sentence).toContain('osd.0 is 96 % busy from 20 ms to 70 ms');
+});
+
+it('leaves out a remedy’s failures over all loads only if the price tells them', () => {
+  const failing = ['', 'users'].map((load) => ({ load, share: 0.1 }));
+  const remedy = { variant: 'a', costs: [], failing } as unknown as Parameters<typeof withoutToldPrices>[0];
+  const side = { variant: 'a', value: 0.9 };
+  expect(withoutToldPrices(remedy, []).failing).toEqual(failing);
+  expect(withoutToldPrices(remedy, [{ kind: 'fails-more', ours: side, theirs: side }]).failing).toEqual([failing[1]]);
 });
