@@ -17,7 +17,8 @@ export const IMPORT_MESSAGES: Messages<ImportFacts> = {
     `the scenario’s value replaces the ${formatBytes(listedBytes)} that your cluster holds; ` +
     `to play those, use ${adviseSet('cluster.stored=imported')}`,
   'no-used-bytes': () =>
-    `the file gives no used bytes, so only the traffic’s objects move; state yours: ${adviseSet('cluster.stored=70%')}`,
+    'the file gives no used bytes, so only the traffic’s objects move; ' +
+    `state yours: ${adviseSet('cluster.stored=70%')}`,
   'fewer-nodes-than-replicas': ({ replication, writeQuorum }) =>
     `the imported cluster has fewer nodes than replicas: using ${countWithNoun(replication, 'replica')} ` +
     `and a write quorum of ${writeQuorum}`,

@@ -55,7 +55,7 @@ describe('an evener layout', () => {
     expect(answerOf(long('rebalancer', { ...even, ...means })).best).toEqual([winner]);
   });
 
-  it('wins at any price if `answeredBy` asks for it, and the price is told', () => {
+  it('wins at any price if `answeredBy` asks for it, and the answer gives the price', () => {
     const { best, line } = answerOf(
       long('rebalancer', { ...even, getP99AfterMs: { a: 533, b: 48 } }),
       ({ scenario }) => ({
@@ -230,7 +230,7 @@ describe('without a winner', () => {
     expect(answerOf(tie).headline).toBe('No clear winner on 5 seeds');
   });
 
-  it('the result is the first goal that differs widely, and failures are told', () => {
+  it('the result is the first goal that differs widely, and the price names failures', () => {
     const { best, line } = answerOf(
       long('placement', {
         ownedPeakToMean: { a: [1.1, 1.5, 1.1, 1.5, 1.1], b: [1.6, 1.1, 1.6, 1.1, 1.7], c: [1.1, 1.6, 1.1, 1.6, 1.2] },

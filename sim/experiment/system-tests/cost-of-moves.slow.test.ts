@@ -66,11 +66,12 @@ it.each(['join', 'load', 'heat'] as const)('sees a join left undone by moves lab
     joinUnder((view) =>
       followPlacement(view).flatMap((move) => (move.partition < partitions ? { ...move, cause } : [])),
     );
-  const whole = await upTo(64);
-  const part = await upTo(46);
-  expect([whole['timeToBalanceMs']?.atLeast, part['timeToBalanceMs']?.atLeast]).toEqual([undefined, true]);
-  expect(part['bytesMovedOverLeast']?.value).toBeGreaterThan(0.6);
-  expect(part['bytesMovedOverLeast']?.value).toBeLessThan(0.85);
+  const most = await upTo(52);
+  const part = await upTo(32);
+  expect([most['timeToBalanceMs']?.atLeast, part['timeToBalanceMs']?.atLeast]).toEqual([undefined, true]);
+  expect(most['bytesMovedOverLeast']?.value).toBeLessThan(0.95);
+  expect(part['bytesMovedOverLeast']?.value).toBeGreaterThan(0.4);
+  expect(part['bytesMovedOverLeast']?.value).toBeLessThan(2 / 3);
 });
 
 it('gives no time to balance while moves are held back', async () => {

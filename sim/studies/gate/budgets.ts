@@ -27,7 +27,8 @@ export function judgeBudgets(rows: readonly JudgedFigure[], runs: readonly Suite
     if (verdict !== 'not-judged' || notPlayed === undefined) return { ...row, verdict };
     const why = explainNotPlayed(notPlayed);
     notes.push(
-      `${scenario}, ${variant}: the budget on ${figure} is not judged, as \`run ${run.planned.loaded.file}\` shows. ${describeOmissionOf(figure, record) ?? why}`,
+      `${scenario}, ${variant}: the budget on ${figure} is not judged, as \`run ${run.planned.loaded.file}\` shows. ` +
+        (describeOmissionOf(figure, record) ?? why),
     );
     return { ...row, verdict, why };
   });

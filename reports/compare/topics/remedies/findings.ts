@@ -123,7 +123,10 @@ export function describeRejection(rejection: RemedyRejection, terms: Terms): str
     case 'loses-requests':
       return `${labelOf(rejection, terms)} is only ${formatChangeValue(rejection, 'after', terms)} ${onSeed}`;
     case 'not-judged':
-      return `${labelOf(rejection, terms)} is ${formatChangeValue(rejection, 'after', terms)} ${onSeed}, but not judged. ${rejection.why}`;
+      return (
+        `${labelOf(rejection, terms)} is ${formatChangeValue(rejection, 'after', terms)} ${onSeed}, ` +
+        `but not judged. ${rejection.why}`
+      );
     case 'postpones':
       return `copying is put off until the traffic has ended ${onSeed}`;
     case 'unfit':
