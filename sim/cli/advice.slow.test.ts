@@ -86,9 +86,8 @@ async function play(scenario: object, options: readonly string[]) {
   const file = join(folder, 'asked.json');
   await writeFile(file, JSON.stringify({ ...scenario, seeds: 1 }));
   const words = options.map((word) => (word.endsWith('.csv') ? join(folder, word) : word));
-  const { code, stdout, stderr } = await evenkeel(
-    ...['compare', file, '--jobs=1', '--no-causes', '--json', `--out=${join(folder, 'out')}`, ...words],
-  );
+  const usual = ['--jobs=1', '--no-causes', '--json', `--out=${join(folder, 'out')}`];
+  const { code, stdout, stderr } = await evenkeel('compare', file, ...usual, ...words);
   expect(code, stderr).toBe(0);
   return JSON.parse(stdout);
 }
