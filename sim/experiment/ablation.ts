@@ -25,7 +25,7 @@ export function withoutOmittedPhases(traffic: TrafficSpec, { phases }: Ablation)
     const isOmitted = (position: number | 'all') =>
       phases.some((each) => each.load === name && each.position === position);
     // An omitted load gets no duration instead of being removed, so that its objects are still stored.
-    if (isOmitted('all')) return { ...load, duration: 0 };
+    if (isOmitted('all')) return { ...load, duration: 0, every: undefined };
     return { ...load, phases: load.phases.flatMap((phase, i) => (isOmitted(i) ? idleStandIn(phase) : [phase])) };
   };
   return 'loads' in traffic ? { loads: mapValues(traffic.loads, omitIn) } : omitIn(traffic, '');

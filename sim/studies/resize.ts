@@ -1,7 +1,9 @@
 import { formatSizeSetting } from '../../reports/answer/format.ts';
 import { addsByCount } from '../experiment/cluster/added-nodes.ts';
+import { assumedDiskBytes, DEFAULT_DISK_BYTES } from '../experiment/cluster/assumed-disks.ts';
 import { mapFaultTargets } from '../experiment/cluster/fault-targets.ts';
 import { writtenPositionOf } from '../experiment/faults/failure.ts';
+import { writtenFaults } from '../experiment/faults/repeats.ts';
 import { storedBytesOf } from '../experiment/long-run/start/start.ts';
 import { isLongRun } from '../experiment/real-size.ts';
 import { valueAt } from '../experiment/scenario/file/set-path.ts';
@@ -33,7 +35,18 @@ export function resizedTo(subject: Resizable, count: number): Settings {
 export function sameDataOn(count: number, scenario: Resizable['scenario']): Settings {
   const { cluster } = scenario;
   const wouldChange = isLongRun(scenario) && typeof cluster.stored !== 'number' && count !== cluster.data.count;
-  return wouldChange ? { 'cluster.stored': formatSizeSetting(storedBytesOf(cluster)) } : {};
+  return {
+    ...(wouldChange && { 'cluster.stored': formatSizeSetting(storedBytesOf(cluster)) }),
+    ...(isLongRun(scenario) && sameDisksOn(count, cluster)),
+  };
+}
+
+/** The setting that keeps disks of unwritten size, where only one of the two clusters would get assumed ones. */
+function sameDisksOn(count: number, cluster: Resizable['scenario']['cluster']): Settings {
+  const now = assumedDiskBytes(cluster);
+  const then = assumedDiskBytes({ stored: storedBytesOf(cluster), data: { ...cluster.data, count } });
+  if ((now === undefined) === (then === undefined)) return {};
+  return { 'cluster.data.disk.capacity': formatSizeSetting(now ?? DEFAULT_DISK_BYTES) };
 }
 
 /** A target in a cluster of `to` instead of `from` data nodes. Standby nodes are numbered after the others. */
@@ -47,7 +60,7 @@ export function numberOf(id: string): number {
 }
 
 function renamedTargets({ scenario: { faults }, failureLogs, raw }: Resizable, rename: (id: string) => string) {
-  const renamed = mapFaultTargets(faults, rename);
+  const renamed = mapFaultTargets(writtenFaults(faults), rename);
   const changed = renamed.flatMap((fault, position) =>
     Object.entries(addsByCount(valueAt(raw, `faults.${position}`)) ? {} : fault)
       .filter(([field, value]) => JSON.stringify(value) !== JSON.stringify(faults[position]?.[field]))

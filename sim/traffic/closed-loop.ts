@@ -27,6 +27,7 @@ export function withClosedLoop(load: object, context: z.RefinementCtx): object {
   if ('phases' in load && Array.isArray(load.phases) && load.phases.some((phase) => phase?.kind !== 'hot-key'))
     refuse('phases', 'has no rate that could change; accepted: hot-key');
   if ('herd' in load) refuse('herd', 'already makes its users wait; accepted: none');
+  if ('every' in load) refuse('every', 'cannot repeat; accepted: a load with a rate');
   const { users, thinkTime } = parsed.data;
   return { ...load, rate: (1000 * users) / thinkTime };
 }

@@ -50,6 +50,8 @@ export interface NetGrowth {
   readonly most: number;
   /** The most, if generated deletes find their few keys already gone, as they do in an ordinary run. */
   readonly ifDeletesMiss?: number;
+  /** The growth if the puts of a mix without inserts were meant as new objects. */
+  readonly ifPutsAdd?: number;
 }
 
 /** One pass of a log or a profile, from which a long run plays parts. Times are those of the replay. */
@@ -65,6 +67,12 @@ export interface Recording {
   sample(fromMs: number, lengthMs: number, requests: number): LoadPlan;
 }
 
+/** The objects of a load, each key once. */
+export interface StoredObjects extends Iterable<StoredObject> {
+  /** The first `leading` objects and those with these keys, in order. It takes no pass over the others. */
+  select?(keys: ReadonlySet<string>, leading: number): Iterable<StoredObject>;
+}
+
 /** One load: validated, read from its files, and ready to be played any number of times. Immutable. */
 export interface LoadPlan {
   /** No request is issued at or after this time, in ms. */
@@ -74,7 +82,7 @@ export interface LoadPlan {
   /** Number of objects that `keySpace` lists. */
   readonly keyCount: number;
   /** The objects that must be stored before the traffic starts; each key once. */
-  readonly keySpace: Iterable<StoredObject>;
+  readonly keySpace: StoredObjects;
   /** Absent for an open loop, whose requests do not wait for answers. */
   readonly closedLoop?: ClosedLoop | undefined;
   /**
@@ -98,4 +106,15 @@ export interface LoadPlan {
 export interface RecordedLoad {
   readonly plan: LoadPlan;
   recording(warmsCaches: boolean): Recording;
+}
+
+/** The first `leading` objects, and those with these keys. */
+export function* selectObjects(
+  objects: StoredObjects,
+  keys: ReadonlySet<string>,
+  leading: number,
+): Generator<StoredObject> {
+  if (objects.select !== undefined) return yield* objects.select(keys, leading);
+  let position = 0;
+  for (const object of objects) if (position++ < leading || keys.has(object.key)) yield object;
 }

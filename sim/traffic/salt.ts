@@ -1,8 +1,9 @@
 import { seedOf } from './hash.ts';
 import { MAX_KEY_BYTES } from './limits.ts';
 import type { LoadPlan } from './load-plan.ts';
+import { selectObjects } from './load-plan.ts';
 import { previewStream } from './preview-stream.ts';
-import type { TrafficRequest, TrafficSource } from './request.ts';
+import type { StoredObject, TrafficRequest, TrafficSource } from './request.ts';
 import { TrafficError } from './traffic-error.ts';
 
 /**
@@ -28,13 +29,19 @@ export function withSalt(plan: LoadPlan, salt = 1): LoadPlan {
     notices,
     expectedRequests: plan.expectedRequests + (salt - 1) * lists,
     keySpace: {
-      *[Symbol.iterator]() {
-        for (const { key, sizeBytes } of plan.keySpace) yield { key: saltKey(key, prefixes), sizeBytes };
+      [Symbol.iterator]: () => saltedObjects(plan.keySpace, prefixes),
+      select(keys, leading) {
+        const plain = new Set(Array.from(keys, (key) => key.slice(key.indexOf('/') + 1)));
+        return saltedObjects(selectObjects(plan.keySpace, plain, leading), prefixes);
       },
     },
     source: (streams) => saltedSource(plan.source(streams), prefixes),
     describe: () => `${plan.describe()}; keys salted with ${salt} prefixes`,
   };
+}
+
+function* saltedObjects(objects: Iterable<StoredObject>, prefixes: readonly string[]): Generator<StoredObject> {
+  for (const { key, sizeBytes } of objects) yield { key: saltKey(key, prefixes), sizeBytes };
 }
 
 function saltKey(key: string, prefixes: readonly string[]): string {

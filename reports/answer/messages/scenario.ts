@@ -78,6 +78,9 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'few-partitions': ({ nodes, partitions, replicas, enough }) =>
     `${nodes} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: ` +
     `the load is uneven under any balancer; use ${adviseSet(`cluster.partitions=${enough}`)}`,
+  'fraction-of-count': ({ figure, limit }) =>
+    `\`${figure}\` is a count, so a limit of ${limit} allows none. For a share of the requests, ` +
+    'limit `availability` or a percentile',
   'objective-unreachable': ({ cause, limit, bound, op }) => {
     const why = {
       'above-max': `${limit} is above \`max\`, ${bound}`,

@@ -1,5 +1,6 @@
 import type { RunMoment } from '../../../sim/notices/comparison.ts';
 import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
+import { isRoomAssumed } from '../../../sim/record/schema.ts';
 import type { Clock } from '../../answer/format.ts';
 
 /** A p99 that rises by this factor needs an explanation, even if it misses no objective. */
@@ -40,7 +41,7 @@ export function hasExactFills(run: LongRunRecord): boolean {
 
 /** Whether the disks' fills mean anything. They do not if the run only assumed ample room. */
 export function hasMeaningfulFills({ endState, assumed }: LongRunRecord): boolean {
-  return endState !== undefined || !assumed.listing?.isRoomAssumed;
+  return endState !== undefined || !isRoomAssumed(assumed);
 }
 
 /**

@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
-import { describeOutOfMemory } from '../scenario/heap-limit.ts';
+import { describeOutOfMemory } from '../demand/heap-limit.ts';
 import { bundleForEntry } from './program.ts';
 import { V8_FLAGS } from './v8-flags.ts';
 

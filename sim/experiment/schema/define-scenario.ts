@@ -39,8 +39,12 @@ type TerseNodes<T> = {
 type TerseGroups<T, Group> = { [Name in keyof T]: Name extends Group ? TerseNodes<T[Name]> : T[Name] };
 type PlainScenario = WithUnits<Short<ScenarioDefinition>>;
 
+type NestedVariant = NonNullable<PlainScenario['variants']>[string] &
+  Pick<PlainScenario, 'faults' | 'duration' | 'warmup'> & { cluster?: object; traffic?: object };
+
 /** A scenario with short forms. */
-type TerseScenario = Omit<PlainScenario, 'cluster' | 'traffic' | 'slo'> & {
+type TerseScenario = Omit<PlainScenario, 'cluster' | 'traffic' | 'slo' | 'variants'> & {
+  variants?: Record<string, NestedVariant>;
   cluster: Widened<
     TerseGroups<PlainScenario['cluster'], 'data' | 'gateways' | 'metadata' | 'clients'>,
     'zones',
@@ -74,7 +78,7 @@ export function defineScenario(scenario: Hinted<WithUnits<ScenarioDefinition>>):
 export function defineScenario(
   scenario: Hinted<WithUnits<Short<ScenarioDefinition>>>,
 ): WithUnits<Short<ScenarioDefinition>>;
-/** Also accepts `zones: 3`, `disk: 'nvme'`, `sizes: '1mb'` and a bare limit under `slo`. */
+/** Also accepts `zones: 3`, `disk: 'nvme'`, `sizes: '1mb'`, a bare limit under `slo` and variants without `set`. */
 export function defineScenario(scenario: Hinted<TerseScenario>): TerseScenario;
 export function defineScenario(scenario: object): object {
   return scenario;

@@ -790,6 +790,16 @@ export type SettingHints = {
         min?: number | string;
       }>;
     };
+    /** as in the scenario; only the written values change */
+    cluster?: Record<string, unknown>;
+    /** as in the scenario; only the written values change */
+    traffic?: Record<string, unknown>;
+    /** in place of the scenario’s */
+    faults?: Array<Record<string, unknown>>;
+    /** in place of the scenario’s */
+    duration?: Duration;
+    /** in place of the scenario’s */
+    warmup?: Duration;
   }>;
   /** one path in the scenario with a list of values; every variant runs with each value */
   sweep?: Record<string, Array<unknown>> | null;
@@ -1797,7 +1807,7 @@ type Load = {
   rate?: number;
   arrivals?: Arrivals;
   keys?: {
-    /** number of objects */
+    /** number of objects @default 10000 */
     count?: number;
     popularity?: Popularity;
     /** start of each key’s name @default "object/" */
@@ -1824,6 +1834,8 @@ type Load = {
   salt?: number;
   /** a thundering herd: after each outage, unanswered requests are sent again within this time */
   herd?: Duration;
+  /** the load begins again at this interval, for its `duration` each time */
+  every?: Duration;
 } | {
   arrivals?: {
     kind?: "closed-loop";
@@ -1833,7 +1845,7 @@ type Load = {
     thinkTime?: Duration;
   };
   keys?: {
-    /** number of objects */
+    /** number of objects @default 10000 */
     count?: number;
     popularity?: Popularity;
     /** start of each key’s name @default "object/" */
@@ -1863,7 +1875,7 @@ type Load = {
   rate?: number;
   arrivals?: Arrivals;
   keys?: {
-    /** number of objects */
+    /** number of objects @default 10000 */
     count?: number;
     popularity?: Popularity;
     /** start of each key’s name @default "object/" */
@@ -1890,6 +1902,8 @@ type Load = {
   salt?: number;
   /** a thundering herd: after each outage, unanswered requests are sent again within this time */
   herd?: Duration;
+  /** the load begins again at this interval, for its `duration` each time */
+  every?: Duration;
   /** a published workload; fields beside it override its own */
   workload?: "ycsb-a" | "ycsb-b" | "ycsb-c" | "ycsb-d" | "ycsb-e" | "ycsb-f";
 } | {

@@ -36,7 +36,8 @@ export function fillStore(
       if (outcome.status === 'ok') return;
       const remedy =
         outcome.error === 'no-space'
-          ? '; accepted: fewer or smaller objects, or more space: cluster.data.count or cluster.data.disk.capacity'
+          ? '; accepted: fewer objects (traffic.keys.count) or smaller ones, ' +
+            'or more space: cluster.data.count or cluster.data.disk.capacity'
           : '';
       throw new UserError(`filling the store: '${key}' could not be stored (${outcome.error})${remedy}`);
     },

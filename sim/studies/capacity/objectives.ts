@@ -1,4 +1,5 @@
 import { UserError } from '../../errors.ts';
+import { assumedDiskBytes } from '../../experiment/cluster/assumed-disks.ts';
 import { metadataSettingsOf } from '../../experiment/long-run/start/settings.ts';
 import type { EarlyStopRule, ProbeRecord } from '../../experiment/observation/probe.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
@@ -45,7 +46,8 @@ export function searchedObjectives(scenario: Scenario, given: AskedObjectives, s
   if (all.length === 0)
     throw new UserError(`--slo: ${scenario.name} has no objective; accepted: one such as --slo getP99Ms=50`);
   const isAvailability = ({ figure }: Objective) => figure === DEFAULT_AVAILABILITY.figure;
-  const needsRoom = sought === 'nodes' && isLongRun(scenario) && all.every(({ figure }) => figure !== FILL);
+  const hasFills = isLongRun(scenario) && assumedDiskBytes(scenario.cluster) === undefined;
+  const needsRoom = sought === 'nodes' && hasFills && all.every(({ figure }) => figure !== FILL);
   const room = needsRoom ? [{ figure: FILL, limit: metadataSettingsOf(scenario.cluster).capacity.noBackfill }] : [];
   return [...all.filter((each) => !isAvailability(each)), ...room, all.find(isAvailability) ?? DEFAULT_AVAILABILITY];
 }

@@ -1,4 +1,5 @@
 import { UserError } from '../../errors.ts';
+import { asAvailabilityLimit } from '../../experiment/scenario/file/failed-share.ts';
 import { unknownFigureErrors } from '../../experiment/scenario/file/figure-names.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { parseQuantities } from '../../experiment/scenario/file/quantities.ts';
@@ -41,7 +42,8 @@ function parseObjective(prefix: string, text: string): Objective {
     throw new UserError(
       `--slo: found '${prefix}${text}'; accepted: figure=limit, such as getP99Ms=50 or availability=99.9%`,
     );
-  return { figure, limit, ...(sign === '=' ? {} : { bound: sign.startsWith('<') ? 'max' : 'min' }) };
+  const bound = sign.startsWith('>') ? 'min' : 'max';
+  return asAvailabilityLimit(figure, bound, written) ?? { figure, limit, ...(sign !== '=' && { bound }) };
 }
 
 /** Objectives, or texts of `--slo`, which cannot be split until the names of the loads are known. */

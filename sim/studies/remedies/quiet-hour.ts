@@ -1,6 +1,7 @@
 import { formatTimeOn } from '../../../reports/answer/format.ts';
 import { writtenPositionOf } from '../../experiment/faults/failure.ts';
 import { toFaultSpecs } from '../../experiment/faults/faults.ts';
+import { originalPositionOf } from '../../experiment/faults/repeats.ts';
 import { REBALANCING_FAULT_KINDS } from '../../experiment/real-size.ts';
 import type { ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
 import type { LongRunIncident, LongRunRecord } from '../../record/schema.ts';
@@ -28,6 +29,8 @@ export function quieterHours(
   return incidents.flatMap((incident, i) => {
     const own = [...faults.entries()].filter(([, { atMs }]) => atMs >= incident.atMs && atMs <= incident.endMs);
     if (own.length === 0 || own.some(([, { kind }]) => !PLANNED_KINDS.includes(kind))) return [];
+    // Repeats move with the fault that is written.
+    if (own.some(([position]) => originalPositionOf(position, scenario.faults) !== position)) return [];
     const lengthMs = incident.endMs - incident.atMs;
     const lastMs = Math.min((incidents[i + 1]?.atMs ?? Infinity) - lengthMs, course.endMs - 1);
     const startMs = quietestStart(incident, incidents[i - 1]?.endMs ?? 0, lastMs, course);

@@ -1,6 +1,7 @@
 import { sumOf } from '../../collections.ts';
+import { startsOf } from '../../input/repeats.ts';
 import { MINUTE_MS, SECOND_MS } from '../../units.ts';
-import { GeneratedPlan } from '../generated.ts';
+import { GeneratedPlan, pausesOf } from '../generated.ts';
 import type { LoadPlan, NetGrowth, RequestRates } from '../load-plan.ts';
 import { type DiurnalPhase, diurnalFactor, type FactorKnot, phaseKinds, type Redirect } from '../models/phases.ts';
 import { lineAt } from '../models/rate-curve.ts';
@@ -51,14 +52,15 @@ export class GeneratedCourse implements LoadCourse {
     this.#seed = seed;
     this.#durationMs = durationMs;
     this.#startMs = at;
-    this.#endMs = at + duration < durationMs ? at + duration : Infinity;
+    const lastEndMs = Math.max(...startsOf(spec, durationMs)) + duration;
+    this.#endMs = lastEndMs < durationMs || spec.every !== undefined ? lastEndMs : Infinity;
     this.#days = phases.flatMap((day) => (day.kind === 'diurnal' ? { ...day, peak: day.peak ?? day.period / 2 } : []));
-    this.#factors = effects.map(({ factor }) => heldFrom(durationMs, factor));
+    this.#factors = [...effects.map(({ factor }) => heldFrom(durationMs, factor)), pausesOf(spec, durationMs)];
     this.#redirects = effects
       .flatMap(({ redirect }) => (redirect && redirect.fromMs < durationMs ? redirect : []))
       .flatMap((redirect) => this.#heldAtEnd(redirect));
     this.#keyChangesMs = this.#findKeyChanges().sort((a, b) => a - b);
-    const rateChangesMs = this.#factors.flatMap(changesOf);
+    const rateChangesMs = new Set(this.#factors.flatMap(changesOf));
     this.#changesMs = [at, this.#endMs, ...this.#keyChangesMs, ...rateChangesMs].sort((a, b) => a - b);
     this.#meanBytes = meanBytesOfNewKeys(spec, seed);
     this.cycleMs = Math.max(0, ...this.#days.map(({ period }) => period));
@@ -186,5 +188,6 @@ function growthOf({ mix }: GeneratedSpec, meanBytes: number): NetGrowth {
     least: bytes * (inserts - deletes),
     most: bytes * (inserts - Math.max(0, deletes - overwrites)),
     ifDeletesMiss: bytes * inserts,
+    ifPutsAdd: bytes * ((inserts || overwrites) - deletes),
   };
 }

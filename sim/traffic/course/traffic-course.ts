@@ -122,7 +122,12 @@ export class TrafficCourse {
         (bytes, { course: { growth } }, load) => bytes + itemAt(requests, load) * (growth[bound] ?? growth.most),
         0,
       );
-    return { least: total('least'), most: total('most'), ifDeletesMiss: total('ifDeletesMiss') };
+    return {
+      least: total('least'),
+      most: total('most'),
+      ifDeletesMiss: total('ifDeletesMiss'),
+      ifPutsAdd: total('ifPutsAdd'),
+    };
   }
 
   /** A part of the traffic, ready to be played. */

@@ -67,6 +67,19 @@ export class KeySpace {
     for (let rank = 0; rank < this.count; rank++) yield { key: this.name(rank), sizeBytes: this.sizeBytes(rank) };
   }
 
+  /** The `leading` hottest objects and those with these keys, by rank. New and foreign keys are skipped. */
+  *select(keys: ReadonlySet<string>, leading: number): IterableIterator<StoredObject> {
+    const hottest = Array.from({ length: Math.min(leading, this.count) }, (_, rank) => rank);
+    const named = [...keys].flatMap((key) => this.#rankOf(key) ?? []).sort((a, b) => a - b);
+    for (const rank of new Set([...hottest, ...named])) yield { key: this.name(rank), sizeBytes: this.sizeBytes(rank) };
+  }
+
+  #rankOf(key: string): number | undefined {
+    const id = Number(/\d+$/.exec(key.slice(this.#prefix.length))?.[0]);
+    if (!(id < this.count) || this.#formatKey(id) !== key) return undefined;
+    return this.#naming === 'sequential' ? id : this.#order.indexOf(id);
+  }
+
   #idOf(rank: number): number {
     return rank < this.count && this.#naming !== 'sequential' ? this.#order.at(rank) : rank;
   }

@@ -30,6 +30,25 @@ export class Permutation {
     return x;
   }
 
+  /** The inverse of {@link at}. */
+  indexOf(value: number): number {
+    let x = value;
+    do x = this.#unscramble(x);
+    while (x >= this.count);
+    return x;
+  }
+
+  #unscramble(value: number): number {
+    let left = value >>> this.#halfBits;
+    let right = value & this.#mask;
+    for (const key of this.#roundKeys.toReversed()) {
+      const previous = right ^ (mix32(left ^ key) & this.#mask);
+      right = left;
+      left = previous;
+    }
+    return (left << this.#halfBits) | right;
+  }
+
   #scramble(index: number): number {
     let left = index >>> this.#halfBits;
     let right = index & this.#mask;

@@ -3,6 +3,8 @@ import { definitionOf, isAbout, isOperatorQuery, splitFigureName } from '../../.
 import type { TrafficCourse } from '../../../traffic/course/traffic-course.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
 import { formatSettingValue } from '../../../units.ts';
+import { assumedDiskBytes } from '../../cluster/assumed-disks.ts';
+import { storesAllKeys } from '../../demand/stored-keys.ts';
 import { settingText } from '../../scenario/file/set-path.ts';
 import type { ParsedScenarioFault, TrialScenario } from '../../schema/scenario-schema.ts';
 import { crashesOf } from './crashes.ts';
@@ -12,6 +14,8 @@ import { limitsOf, type PlayedRun } from './played-run.ts';
 const DURATION_MS = 30_000;
 const FAULT_AT_MS = 5_000;
 const MAX_FAULT_MS = 15_000;
+/** An ordinary run stores every key, so it gets at most this many of a load. */
+const MAX_KEYS = 100_000;
 
 /**
  * The arguments of `--set` that play one moment of a long run as a short ordinary run, with the load and the faults of
@@ -24,11 +28,14 @@ export function asOrdinaryRun(played: PlayedRun, atMs: number): string[] {
   const hasEarlier = faults.some(({ at }) => at === 0);
   const slo = Object.entries(limitsOf(played.trial)).filter(([figure]) => holdsForMoment(figure));
   const { standby } = scenario.cluster.data;
+  const assumedBytes = assumedDiskBytes(scenario.cluster);
   const settings = {
     'cluster.stored': 'none',
+    ...(assumedBytes && { 'cluster.data.disk.capacity': assumedBytes }),
     ...(!(isSample && scenario.duration >= DURATION_MS) && { duration: asTime(DURATION_MS) }),
     ...((hasEarlier || scenario.warmup > FAULT_AT_MS) && { warmup: asTime(FAULT_AT_MS) }),
     ...(!isSample && trafficAt(atMs, scenario, traffic.course)),
+    ...fewerKeys(scenario),
     ...(scenario.faults.length > 0 && { faults }),
     // The faults now name the nodes that they add.
     ...(faults.some(({ kind }) => kind === 'add-nodes') && { 'cluster.data.standby': standby }),
@@ -71,7 +78,7 @@ function faultsAt(atMs: number, played: PlayedRun): ParsedScenarioFault[] {
     return turn ? { ...turn, fault: { ...turn.fault, target } } : [];
   });
   const latestMs = Math.max(sinceMs, ...begun.map(({ startMs }) => startMs));
-  return begun.map(({ fault: { duration: _, ...fault }, startMs, endMs }) => {
+  return begun.map(({ fault: { duration: _, repeatOf: _written, ...fault }, startMs, endMs }) => {
     const lengthMs = startMs < latestMs ? DURATION_MS : Math.min(MAX_FAULT_MS, (endMs ?? 0) - startMs);
     const at = startMs < latestMs ? 0 : asTime(FAULT_AT_MS);
     return { ...fault, at, ...(endMs != null && { duration: asTime(lengthMs) }) };
@@ -94,12 +101,19 @@ function trafficAt(atMs: number, { traffic }: TrialScenario, course: TrafficCour
       ...(load.at && { at: 0 }),
       // A load cannot be taken out, so one that is silent then ends at once.
       ...((perS === 0 || load.duration !== undefined) && { duration: perS === 0 ? 1 : asTime(DURATION_MS) }),
+      ...('every' in load && { every: asTime(DURATION_MS) }),
       ...(hasPhases && { phases: hotKey }),
       ...(hasPhases && perS > 0 && load.arrivals.kind !== 'closed-loop' && { rate: Number(perS.toPrecision(3)) }),
     };
     return Object.entries(fields).map(([field, value]) => [`${path}.${field}`, value]);
   });
   return Object.fromEntries(settings);
+}
+
+function fewerKeys(scenario: TrialScenario) {
+  if (storesAllKeys(scenario)) return {};
+  const large = loadsByPath(scenario.traffic).filter(([, load]) => 'keys' in load && load.keys.count > MAX_KEYS);
+  return Object.fromEntries(large.map(([path]) => [`${path}.keys.count`, MAX_KEYS]));
 }
 
 function asTime(ms: number): string {

@@ -1,6 +1,7 @@
 import { lastOf, sumOf } from '../../../collections.ts';
 import { roundTime, roundValue } from '../../../record/round.ts';
 import type { LongRunIncident, LongRunRecord } from '../../../record/schema.ts';
+import { isRoomAssumed } from '../../../record/schema.ts';
 import type { LongRun } from '../long-run.ts';
 import type { Episode } from '../observers/episodes.ts';
 import { type Measurements, meanFirstSuccess } from '../windows/measurements.ts';
@@ -41,7 +42,7 @@ export function incidentsOf(
       ...(tookMs !== undefined && { tookMs: roundTime(tookMs) }),
       latencies: isBounded ? {} : latenciesIn(windows, named),
       worstAvailability: roundValue(Math.min(1, ...shares)),
-      ...(!assumed.listing?.isRoomAssumed && { fill: { peak: roundValue(peak), after: roundValue(last.fill.after) } }),
+      ...(!isRoomAssumed(assumed) && { fill: { peak: roundValue(peak), after: roundValue(last.fill.after) } }),
     };
   });
 }

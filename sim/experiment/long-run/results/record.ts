@@ -15,7 +15,6 @@ import {
 import { guardNotices } from '../../../topology/rules.ts';
 import { SYSTEMS } from '../../../topology/systems.ts';
 import { copiesTogetherNotices } from '../../observation/copies-apart.ts';
-import { summariseSetup } from '../../observation/setup.ts';
 import type { Trial } from '../../trial-input.ts';
 import type { LongRun } from '../long-run.ts';
 import { type FoundOmission, findOmissions } from '../omissions/omissions.ts';
@@ -26,6 +25,7 @@ import type { RunWindows } from '../windows/measurements.ts';
 import { longRunFigures } from './figures.ts';
 import { incidentsOf } from './incidents.ts';
 import { requestRateIn, summariseRequests } from './request-figures.ts';
+import { summariseLongRunSetup } from './setup.ts';
 import { unfinishedMovesOf } from './unfinished-work.ts';
 import { withoutWindowArtefacts } from './window-record.ts';
 
@@ -79,7 +79,7 @@ export function combineRecord(
     ...breakDownMoveTime(run.observed.moves.timeline, run.observed.bounds.copying),
     ...(workLeft && { workLeft }),
     ...(crowding.length > 0 && { crowding }),
-    scenario: { ...record.scenario, setup: summariseSetup(trial.variant, input.plan) },
+    scenario: { ...record.scenario, setup: summariseLongRunSetup(trial.variant, input.plan, run.servedMs) },
     fingerprint: run.kernel.fingerprint(),
     figures: mapValues(figures, (figure, name) =>
       name in limitsOf(trial)

@@ -1,7 +1,7 @@
 import { definitionOf, type RunRecord, splitFigureName } from '../../../record/schema.ts';
 import type { TrafficPart } from '../../../traffic/course/traffic-course.ts';
+import { hasClientCache } from '../../cluster/machines.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
-import { hasClientCache } from '../../workload/fill.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { hasRareEvents } from './rare-events.ts';
 import { MIN_TAIL_REQUESTS, shareOfLoad } from './thin-windows.ts';

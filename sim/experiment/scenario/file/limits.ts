@@ -62,13 +62,6 @@ export function checkSizeLimits(place: string, raw: unknown): void {
 }
 
 /**
- * The number of keys of each load, with its path. The limit on keys depends on the heap size and is checked separately.
- */
-export function keyCountsByLoad(raw: unknown): ReturnType<typeof valuesAt> {
-  return valuesAt(raw, inEachLoad('keys.count'));
-}
-
-/**
  * Refuses a value that is nested too deeply or contains itself. A key such as `a.b` counts as two levels.
  *
  * @throws UserError

@@ -6,6 +6,7 @@ import { type ClusterNode, layOutClusterNodes, roleAndConfigOf } from '../../clu
 import { DynamicTargetResolver } from '../../cluster/live-roles.ts';
 import { mergeMachineSpec } from '../../cluster/machines.ts';
 import { toFaultSpecs, validationOnlyFaultRegistry } from '../../faults/faults.ts';
+import { writtenFaults } from '../../faults/repeats.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
 
 /**
@@ -45,7 +46,7 @@ function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly Clust
       () => {},
     );
   const targets = new TargetResolver(world, new DynamicTargetResolver());
-  for (const [position, spec] of toFaultSpecs(faults).entries()) {
+  for (const [position, spec] of toFaultSpecs(writtenFaults(faults)).entries()) {
     const { selectors, acceptedTargets } = validationOnlyFaultRegistry().get(spec.kind).bind(spec);
     const groups = [['target', spec.target ?? []] as const, ...selectors];
     for (const [field, selector] of groups.flatMap(([name, group]) =>

@@ -13,6 +13,7 @@ import { placements } from '../../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../../algorithms/rebalancers/registry.ts';
 import { allCheckIds } from '../../../check/check-set.ts';
 import { UserError } from '../../../errors.ts';
+import { repeatIssueOf } from '../../../input/repeats.ts';
 import { log2 } from '../../../math.ts';
 import { MUTANTS } from '../../../mutants/mutants.ts';
 import { didYouMean } from '../../../names.ts';
@@ -47,7 +48,7 @@ export function checkCrossFieldRules(place: string, scenario: Scenario): void {
     ...customIssues('figure', 'figures', scenario.figures, () => RESERVED_FIGURES),
     ...customIssues('check', 'checks.custom', scenario.checks.custom, allCheckIds),
     ...timeIssues(scenario),
-    ...lateLoadIssues(scenario),
+    ...loadTimeIssues(scenario),
     ...longRunIssues(scenario),
     ...faultIssues(scenario),
     ...variantIssues(scenario),
@@ -195,8 +196,13 @@ function timeIssues({ warmup, duration }: Scenario): string[] {
   return warmup < duration ? [] : [`warmup: found ${warmup} ms; accepted: less than duration, ${duration} ms`];
 }
 
-function* lateLoadIssues(scenario: Scenario): Generator<string> {
-  for (const [path, { at = 0 }] of loadsByPath(scenario.traffic)) {
+function* loadTimeIssues(scenario: Scenario): Generator<string> {
+  for (const [path, load] of loadsByPath(scenario.traffic)) {
+    const { at = 0 } = load;
+    const ofRepeats = repeatIssueOf(load, scenario.duration);
+    if (ofRepeats !== undefined) yield `${path}.every: ${ofRepeats}`;
+    else if ('every' in load && load.every && load.duration === undefined)
+      yield `${path}.every: found on a load that never ends; accepted: with a \`duration\` beside it`;
     if (at >= scenario.duration) yield `${path}.at: found ${at} ms; accepted: before the end, ${scenario.duration} ms`;
   }
 }

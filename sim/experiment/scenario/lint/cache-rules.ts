@@ -1,7 +1,6 @@
 import { meanOf } from '../../../collections.ts';
-import { dataMachines } from '../../cluster/machines.ts';
+import { dataMachines, hasClientCache } from '../../cluster/machines.ts';
 import { warning } from '../../warning.ts';
-import { hasClientCache } from '../../workload/fill.ts';
 import type { Rule } from './rule.ts';
 
 /** Faults after which some node starts cold, so that even a large cache matters. */

@@ -1,8 +1,7 @@
 import type { ScenarioFacts } from '../../../notices/scenario.ts';
 import { definitionOf } from '../../../record/schema.ts';
-import { mergeMachineSpec } from '../../cluster/machines.ts';
+import { hasClientCache, mergeMachineSpec } from '../../cluster/machines.ts';
 import { type Warning, warning } from '../../warning.ts';
-import { hasClientCache } from '../../workload/fill.ts';
 import type { Rule, VariantWithLoadEstimate } from './rule.ts';
 
 /** Warns of objectives that even an idle cluster would miss. */
@@ -24,6 +23,14 @@ export const unreachableObjectives: Rule = ({ slo }, variants) =>
       return warn('min', { cause: 'demand', limit: min, bound: asked });
     return [];
   });
+
+/** Warns of a limit such as `harmedRequests: 1%`, which allows no request at all. */
+export const fractionsOfCounts: Rule = ({ slo }) =>
+  Object.entries(slo).flatMap(([figure, { max = 0 }]) =>
+    definitionOf(figure).unit === 'count' && max > 0 && max < 1
+      ? warning(`slo.${figure}.max`, 'fraction-of-count', { figure, limit: max })
+      : [],
+  );
 
 /** The access time of a variant's fastest disk, as a lower bound on latency; 0 for gets if clients have a cache. */
 function diskMs({ scenario }: VariantWithLoadEstimate, op: 'get' | 'put'): number {

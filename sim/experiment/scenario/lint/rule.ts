@@ -14,6 +14,7 @@ export interface VariantWithLoadEstimate extends ResolvedVariant {
   /** About how many requests a trial plays, or each window of a long run. */
   readonly requests: number;
   readonly sends: HasRequestPredicate;
+  /** 0 in a long run, which may have too many to count. */
   readonly keyCount: number;
   /** Undefined in a long run, whose rebalancer sees no fill. */
   readonly filledBy: PreloadMethod | undefined;

@@ -2,7 +2,6 @@ import { isObject } from '../../../input/fields.ts';
 import { isWithin, type Path, toDottedPath } from './schema-nodes.ts';
 
 const DATA = { count: 64 };
-const KEYS = { count: 100 };
 const LOAD = String.raw`traffic(\.loads\.[^.]+)?`;
 
 /** Valid placeholders for required settings, and for list items whose removal would shift later indices. */
@@ -12,8 +11,7 @@ const STAND_INS: readonly (readonly [path: string, value: unknown])[] = [
   ['cluster.data', DATA],
   ['cluster.data.count', DATA.count],
   ['cluster.(replication|writeQuorum)', 1],
-  [LOAD, { rate: 100, keys: KEYS }],
-  [`${LOAD}.keys`, KEYS],
+  [LOAD, { rate: 100 }],
   [String.raw`${LOAD}.phases.\d+`, { kind: 'hot-key', at: 0, share: 0 }],
   [String.raw`faults.\d+.at`, 0],
   [String.raw`faults.\d+.target`, 'data-1'],

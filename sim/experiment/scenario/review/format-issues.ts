@@ -9,7 +9,7 @@ import { isVariantRootPath, pathAfterVariantApplied } from './draft.ts';
 import { type Correction, hasUncertainCorrections, type NameOrShapeIssue, type NameSuggestion } from './issue.ts';
 import { mergeDuplicateIssues } from './repeats.ts';
 import type { IssueWithOriginalPath } from './review.ts';
-import { commonPrefixLength, type Path, toDottedPath } from './schema-nodes.ts';
+import { commonPrefixLength, type Path, splitPath, toDottedPath } from './schema-nodes.ts';
 import { splitLoaderError } from './value-issues.ts';
 
 /** The most names that a message lists. For more, the message refers to the documentation. */
@@ -31,7 +31,7 @@ export function formatScenarioIssues(
     const override = overrides.findLast(
       (each) => isAtOrBelow({ path }, each.path) || (isUnknown && isAtOrBelow(each, path)),
     );
-    const offset = override ? undefined : text?.offsetOf(finding.written);
+    const offset = override ? undefined : text?.offsetOf(pathInFile(finding.written, raw));
     const place = offset === undefined ? '' : text?.placeAt(offset);
     const message = finding.kind === 'refused' ? finding.message : formatNameIssue(finding, override);
     const problem = finding.kind === 'refused' ? undefined : problemAndPlaces(finding);
@@ -41,6 +41,14 @@ export function formatScenarioIssues(
   return mergeDuplicateIssues(lines, raw)
     .map(({ place, message }) => `${file}${place}: ${message}`)
     .join('\n');
+}
+
+/** Where a value stands in the file. The loader has moved the nested fields of variants under `set`. */
+function pathInFile(path: Path, raw: unknown): Path {
+  const [top, name = '', set, setting, ...rest] = path;
+  const variant = Object(Object(raw).variants?.[name]);
+  if (top !== 'variants' || set !== 'set' || setting === undefined || setting in Object(variant.set)) return path;
+  return [top, name, ...splitPath(variant, setting), ...rest];
 }
 
 /** Formats the loader's own error, for a scenario that the review cannot explain. */
@@ -110,7 +118,7 @@ function formatProblem(nameIssue: NameOrShapeIssue): string {
 
 /** Lists the accepted or nearest names, for an error without a known correction. */
 function formatAlternatives(nameIssue: NameOrShapeIssue): (string | undefined)[] {
-  if (!('accepted' in nameIssue)) return [];
+  if (!('accepted' in nameIssue)) return [nameIssue.remark];
   const { kind, nearest = [], accepted, remark } = nameIssue;
   const isListed = accepted.length > 0 && accepted.length <= MAX_LISTED;
   const list = isListed ? accepted.join(', ') : referenceFor(nameIssue);

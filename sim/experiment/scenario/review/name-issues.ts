@@ -8,6 +8,7 @@ import { ValidationStepBudget } from './budget.ts';
 import { withValue } from './draft.ts';
 import { coerceToSchema } from './forms.ts';
 import type { NameOrShapeIssue } from './issue.ts';
+import { misplacedPartsOf } from './misplaced-parts.ts';
 import {
   childOf,
   fieldsOf,
@@ -61,6 +62,7 @@ function* nameIssuesAt(
   if (Array.isArray(value)) return yield* entryNameIssues(root, place, value);
   const isByPath = toDottedPath(path) === 'sweep' || (path[0] === 'variants' && path[2] === 'set' && path.length === 3);
   if (isByPath && isObject(value)) return yield* pathNameIssues(root, place, value);
+  yield* misplacedPartsOf(place, root.value);
   if (toDottedPath(path) === 'slo') yield* misspeltFigures(root, value);
   const isClosed = isObject(value) && objectSchemaAt(place)?.additionalProperties === false;
   for (const [name, inner] of isClosed ? Object.entries(value) : [])

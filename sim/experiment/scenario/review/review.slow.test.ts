@@ -49,7 +49,7 @@ describe('an unknown name', () => {
     ['cluster: { data: { count: 9, usage: 60% } }', 'cluster/stored', '60%'],
     ['cluster: { data: { count: 9 }, used: 40TiB }', 'cluster/stored', '40TiB'],
     ['variants: { a: { hedge: true } }', 'variants/a/set/cluster.client.hedge', {}],
-    ['variants: { a: { cluster: { data: { count: 9 } } } }', 'variants/a/set/cluster.data.count', 9],
+    ['variants: { a: { data: { count: 9 } } }', 'variants/a/set/cluster.data.count', 9],
     ['variants: { a: { set: { trafic.rate: 9 } } }', 'variants/a/set/traffic.rate', 9],
     ['cluster: { metadata: { replicas: 3 } }', 'cluster/metadata/count', 3],
     ['cluster: { rebalancer: { name: none, bandwidth: 1mb } }', 'cluster/backfillRate', '1mb'],
@@ -129,7 +129,7 @@ describe('a correction', () => {
     [variant('partitions: many'), /unknown field partitions; nearest, as paths under set: cluster.partitions [^,]*/],
     [fault('kind: network-loss'), /; nearest: packet-loss/],
     ['faults: [{ kind: crash, target: data-1, time: 1s }]', /you may mean `at: 1s`.*, or `duration: 1s`/],
-    ['traffic: { rate: 5, keys: { size: 1kb } }', /traffic.keys.count: missing/],
+    ['traffic: { keys: { size: 1kb } }', /traffic.rate: missing/],
   ])('of `%s` says "write" only for the same meaning', async (line, advice) => {
     expect(await adviceOn(line)).toMatch(advice);
   });

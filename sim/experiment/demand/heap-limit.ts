@@ -1,7 +1,9 @@
 import { getHeapStatistics } from 'node:v8';
 import { UserError } from '../../errors.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { keyCountsByLoad } from './file/limits.ts';
+import { loadsByPath } from '../../traffic/schema.ts';
+import type { TrialScenario } from '../schema/scenario-schema.ts';
+import { storesAllKeys, whyWindowsStoreAll } from './stored-keys.ts';
 
 /**
  * Heap bytes per key (in metadata and checks) and per replica of a key's first block. Both are slightly below the
@@ -26,7 +28,7 @@ export function checkKeySpaceFitsHeap(
   for (const { sizeBytes } of plan.keySpace) {
     // An empty object has no block.
     if (sizeBytes > 0) bytes += replication * REPLICA_BYTES;
-    if (bytes > limitBytes) throw tooManyKeys('traffic', plan.keyCount, bytesOfKey, limitBytes);
+    if (bytes > limitBytes) throw new UserError(`traffic: ${tooManyKeys(plan.keyCount, bytesOfKey, limitBytes)}`);
   }
 }
 
@@ -34,17 +36,22 @@ export function checkKeySpaceFitsHeap(
  * Refuses key counts that are too large for the heap, without opening the traffic, which takes time.
  * @throws UserError
  */
-export function checkKeyCountsFitHeap(place: string, scenario: unknown): void {
+export function checkKeyCountsFitHeap(place: string, scenario: TrialScenario): void {
+  if (!storesAllKeys(scenario)) return;
   const limitBytes = heapLimitBytes();
-  for (const [path, count] of keyCountsByLoad(scenario))
-    if (typeof count === 'number' && count * KEY_BYTES > limitBytes)
-      throw tooManyKeys(`${place}: ${path}`, count, KEY_BYTES + 3 * REPLICA_BYTES, limitBytes);
+  const why = whyWindowsStoreAll(scenario);
+  const remark = why ? `With ${why}, every key is stored` : 'A long run (cluster.stored) takes any number';
+  for (const [path, load] of loadsByPath(scenario.traffic)) {
+    if (!('keys' in load) || load.keys.count * KEY_BYTES <= limitBytes) continue;
+    const issue = tooManyKeys(load.keys.count, KEY_BYTES + 3 * REPLICA_BYTES, limitBytes);
+    throw new UserError(`${place}: ${path}.keys.count: ${issue}. ${remark}`);
+  }
 }
 
-function tooManyKeys(place: string, count: number, bytesOfKey: number, limitBytes: number): UserError {
+function tooManyKeys(count: number, bytesOfKey: number, limitBytes: number): string {
   const fewer = `fewer than ${Math.floor(limitBytes / bytesOfKey)} keys`;
   const limit = describeLimit(limitBytes, 3 * count * bytesOfKey, fewer);
-  return new UserError(`${place}: found ${count} keys, too many for ${limit}`);
+  return `found ${count} keys, too many for ${limit}`;
 }
 
 /** Explains the error of a thread that ran out of memory; returns undefined for other errors. */

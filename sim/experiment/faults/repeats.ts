@@ -1,0 +1,62 @@
+import { UserError } from '../../errors.ts';
+import { isObject, show } from '../../input/fields.ts';
+import { repeatIssueOf, startsOf } from '../../input/repeats.ts';
+import { duration, positiveDuration } from '../../input/units.ts';
+import { DEFAULT_DURATION_MS } from '../schema/scenario-schema.ts';
+import { validationOnlyFaultRegistry } from './faults.ts';
+
+type Fault = Readonly<Record<string, unknown>>;
+
+export const everySchema = positiveDuration.optional().describe('repeats it at this interval, within `duration`');
+
+/**
+ * Replaces `every` in the faults of an unvalidated scenario with their repeats. These follow all written faults, which
+ * so keep their positions, and have the position of their own in `repeatOf`.
+ *
+ * @throws UserError if a fault cannot repeat as it is written
+ */
+export function withFaultsRepeated(raw: unknown, place: string): unknown {
+  if (!isObject(raw)) return raw;
+  const { faults } = raw;
+  if (!Array.isArray(faults) || !faults.every(isObject) || faults.every(({ every }) => every === undefined)) return raw;
+  const endMs = duration.safeParse(raw['duration'] ?? DEFAULT_DURATION_MS).data;
+  if (endMs === undefined) return raw;
+  const repeats = faults.flatMap(({ every, ...fault }, position) => {
+    const starts = every === undefined ? [] : checkedStarts(fault, every, endMs, `${place}: faults.${position}.every`);
+    return starts.slice(1).map((at) => ({ ...fault, at, repeatOf: position }));
+  });
+  return { ...raw, faults: [...faults.map(({ every: _, ...fault }) => fault), ...repeats] };
+}
+
+/** The faults without their repeats. */
+export function writtenFaults<Each extends Fault>(faults: readonly Each[]): Each[] {
+  return faults.filter(({ repeatOf }) => repeatOf === undefined);
+}
+
+/** The position of the fault that the one at this position repeats, or else its own. */
+export function originalPositionOf(position: number, faults: readonly Fault[]): number {
+  return Number(faults[position]?.['repeatOf'] ?? position);
+}
+
+function checkedStarts(fault: Fault, written: unknown, endMs: number, where: string): number[] {
+  const every = everySchema.safeParse(written).data;
+  if (every === undefined)
+    throw new UserError(`${where}: found ${show(written)}; accepted: a time such as '10s', '1d'`);
+  const at = duration.safeParse(fault['at']).data;
+  const schedule = { at, every, duration: duration.safeParse(fault['duration']).data };
+  const issue = endlessIssueOf(fault) ?? repeatIssueOf(schedule, endMs);
+  if (issue !== undefined) throw new UserError(`${where}: ${issue}`);
+  return startsOf(schedule, endMs);
+}
+
+/** A fault that never ends can happen again only to other nodes. */
+function endlessIssueOf({ kind, target, duration: lasts }: Fault): string | undefined {
+  const definition = validationOnlyFaultRegistry()
+    .kinds()
+    .find((each) => each.kind === kind);
+  if (definition === undefined || definition.duration === 'none' || lasts !== undefined) return undefined;
+  if ('everyMs' in definition.params.shape) return `found on ${kind}, which has its own interval; write \`everyMs\``;
+  if (kind === 'clock-jump' || kind === 'replace-machine') return undefined;
+  if (isObject(target) || target === 'hottest' || target === 'leader') return undefined;
+  return 'found on a fault that never ends; accepted: with a `duration`, or a target such as { random: 1, of: role:data }';
+}

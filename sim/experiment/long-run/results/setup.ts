@@ -1,0 +1,49 @@
+import { sumOf } from '../../../collections.ts';
+import type { TrialSetupSummary } from '../../../record/schema.ts';
+import { type TrafficCourse, TrafficPart } from '../../../traffic/course/traffic-course.ts';
+import type { TrafficPlan } from '../../../traffic/plan.ts';
+import { assumedDiskBytes, DEFAULT_DISK_BYTES, hasWrittenDiskSize } from '../../cluster/assumed-disks.ts';
+import { summariseSetup } from '../../observation/setup.ts';
+import { recommendedPartitionCount } from '../../real-size.ts';
+import type { ResolvedVariant } from '../../scenario/loaded-scenario.ts';
+import { redundancySchemeOf } from '../../schema/cluster-code.ts';
+import { storedBytesOf } from '../start/start.ts';
+
+/** New objects below this share of the stored ones change no answer. */
+const MIN_ADDED_SHARE = 0.01;
+
+/**
+ * The setup of a long run, with its data and the defaults that matter only at real size.
+ *
+ * @param servedMs - For how long clients send requests, which may be far longer than the scenario's duration.
+ */
+export function summariseLongRunSetup(
+  variant: ResolvedVariant,
+  plan: TrafficPlan,
+  servedMs: number,
+): TrialSetupSummary {
+  const setup = summariseSetup(variant, plan);
+  const { cluster } = variant.scenario;
+  const { partitions, replication, data } = cluster;
+  const rawBytes = Math.round(storedBytesOf(cluster));
+  const objectBytes = Math.round(rawBytes / redundancySchemeOf(cluster).overhead);
+  const enoughPartitions = recommendedPartitionCount(setup.hardware?.dataNodes ?? data.count, replication);
+  const overwrittenBytes = plan instanceof TrafficPart ? overwrittenBytesIn(plan.course, servedMs) : 0;
+  const ampleDiskBytes = assumedDiskBytes(cluster);
+  return {
+    ...setup,
+    stored: { rawBytes, objectBytes },
+    defaults: {
+      ...setup.defaults,
+      ...(!hasWrittenDiskSize(cluster) && (ampleDiskBytes ? { ampleDiskBytes } : { diskBytes: DEFAULT_DISK_BYTES })),
+      ...(variant.unwritten?.partitions && partitions < enoughPartitions && { partitions, enoughPartitions }),
+      ...(overwrittenBytes >= MIN_ADDED_SHARE * objectBytes && { overwrittenBytes }),
+    },
+  };
+}
+
+/** The bytes that puts would add in that time if they were inserts, at the traffic's mean rate. */
+function overwrittenBytesIn(course: TrafficCourse, servedMs: number): number {
+  const growths = Array.from(course.allSlices(), ({ requests }) => course.growthBy(requests));
+  return Math.round((sumOf(growths, ({ ifPutsAdd, most }) => ifPutsAdd - most) * servedMs) / course.endMs);
+}

@@ -1,0 +1,281 @@
+import { describe, expect, it } from 'vitest';
+import { setupLine } from '../../../reports/answer/setup.ts';
+import { Kernel } from '../../simulator/kernel/kernel.ts';
+import { omittableEntriesOf } from '../../studies/causes/script.ts';
+import { parseObjectives } from '../../studies/compare/objectives.ts';
+import { sameDataOn } from '../../studies/resize.ts';
+import { ROOT } from '../../testdata/trials.ts';
+import { summariseLongRunSetup } from '../long-run/results/setup.ts';
+import { HOUR_MS, longRun, playScenario, TB, withScenarioFile } from '../long-run/testdata/runs.ts';
+import { summariseSetup } from '../observation/setup.ts';
+import { isLongRun } from '../real-size.ts';
+import { trafficOf } from '../trial.ts';
+import { parseOverride } from './file/override.ts';
+import { lint } from './lint/lint.ts';
+import { loadScenario, resolveVariant } from './load.ts';
+
+const DRAFT = { cluster: { data: { count: 9 } }, traffic: { rate: 10 } };
+const SIZED = { data: { count: 9, disk: { capacity: 20 * TB } }, stored: 60 * TB };
+const UNSIZED = { data: { count: 9 }, stored: 60 * TB };
+const CRASH = { kind: 'crash', target: 'data-3', at: '1s' };
+
+const load = (fields: object, ...set: string[]) =>
+  withScenarioFile({ ...DRAFT, ...fields }, (file) => loadScenario(ROOT, file, set.map(parseOverride)));
+
+async function variantOf(...draft: Parameters<typeof load>) {
+  const loaded = await load(...draft);
+  return resolveVariant(loaded, Object.keys(loaded.scenario.variants)[0] ?? '');
+}
+
+const scenarioOf = async (...draft: Parameters<typeof load>) => (await variantOf(...draft)).scenario;
+const movesOf = (fields: object) => withScenarioFile({ ...DRAFT, ...fields }, (file) => longRun(file));
+
+async function warningsOf(fields: object, only?: string[]) {
+  const loaded = await load(fields);
+  const { warnings } = await lint(ROOT, loaded, only ?? Object.keys(loaded.scenario.variants));
+  return warnings.map(({ notice }) => notice.kind);
+}
+
+async function setupOf(fields: object) {
+  const variant = await variantOf(fields);
+  const summarise = isLongRun(variant.scenario) ? summariseLongRunSetup : summariseSetup;
+  return summarise(variant, await trafficOf(ROOT, variant, 1), variant.scenario.duration);
+}
+
+describe('a variant that is nested like the scenario', () => {
+  const sizes = { kind: 'lognormal', medianBytes: 1_000, sigma: 1 };
+  const base = { cluster: SIZED, traffic: { rate: 10, sizes, mix: { get: 9, put: 1 } }, faults: [CRASH] };
+  const balancer = { name: 'power-of-d', options: { d: 3 } };
+  const loads = { web: { rate: 5 } };
+
+  it.each([
+    [
+      { cluster: { data: { count: 12 } }, duration: '9s' },
+      { 'cluster.data.count': 12, duration: '9s' },
+    ],
+    [
+      { 'cluster.data.count': 12, set: { warmup: 5 } },
+      { 'cluster.data.count': 12, warmup: 5 },
+    ],
+    [{ cluster: {}, faults: [] }, { faults: [] }],
+    [{ cluster: { client: { hedge: {} }, balancer } }, { 'cluster.client.hedge': {}, 'cluster.balancer': balancer }],
+    [{ traffic: { mix: { get: 1 } } }, { 'traffic.mix': { get: 1 } }],
+    [{ traffic: { sizes: { sigma: 2 } } }, { 'traffic.sizes.sigma': 2 }],
+    [{ traffic: { sizes: { kind: 'fixed', bytes: 2 } } }, { 'traffic.sizes': { kind: 'fixed', bytes: 2 } }],
+    [{ traffic: { loads } }, { traffic: { loads } }],
+  ])('%j sets %j', async (a, set) => {
+    expect((await load({ ...base, variants: { a } })).scenario.variants['a']?.set).toEqual(set);
+  });
+
+  it('keeps the size of disks of another kind, and gives way to --set', async () => {
+    const a = { cluster: { data: { count: 12, disk: { kind: 'nvme' } } } };
+    const { cluster } = await scenarioOf({ ...base, variants: { a } }, 'variants.a.cluster.data.count=15');
+    expect(cluster.data).toMatchObject({ count: 15, disk: { kind: 'nvme', capacity: 20 * TB } });
+  });
+
+  it('has its errors at their own place in the file', async () => {
+    const draft = { ...DRAFT, variants: { a: { cluster: { copies: 2 } } } };
+    await expect(load(draft)).rejects.toThrow(`:1:${JSON.stringify(draft).indexOf('"copies') + 1}: `);
+  });
+
+  it('may be the one that starts the standby nodes', async () => {
+    const cluster = { data: { count: 9, standby: 1 } };
+    const variants = { stay: {}, grow: { faults: [{ kind: 'add-nodes', target: 'data-10', at: '1s' }] } };
+    expect(await warningsOf({ cluster })).toContain('unused-standby');
+    expect(await warningsOf({ cluster, variants }, ['stay'])).not.toContain('unused-standby');
+  });
+});
+
+describe('a percentage of failed requests', () => {
+  it.each([
+    [{ failed: '10%' }, { availability: { min: 0.9 } }],
+    [{ failed: '0%' }, { availability: { min: 1 } }],
+    [{ failed: { min: '7%', max: 90 } }, { failed: { max: 90 }, availability: { max: 0.93 } }],
+    [{ failed: '0.1%', availability: '99%' }, { availability: { min: 0.999 } }],
+    [{ availability: '99%', failed: '5%' }, { availability: { min: 0.99 } }],
+    [{ 'web.failed': '1%' }, { 'web.availability': { min: 0.99 } }],
+    [{ failed: 10 }, { failed: { max: 10 } }],
+  ])('%j means %j', async (slo, meant) => {
+    expect((await scenarioOf({ traffic: { loads: { web: { rate: 5 } } }, slo })).slo).toEqual(meant);
+  });
+
+  it('means the same in --slo and in a variant, and stays a count in the gate', async () => {
+    expect(parseObjectives('failed=10%,failed<=3')).toEqual([
+      { figure: 'availability', bound: 'min', limit: 0.9 },
+      { figure: 'failed', bound: 'max', limit: 3 },
+    ]);
+    const variants = { a: { set: { 'slo.failed': '10%' } } };
+    expect((await scenarioOf({ variants })).slo).toEqual({ availability: { min: 0.9 } });
+    expect((await load({ gate: { failed: { kind: 'budget', max: '10%' } } })).scenario.gate).toHaveProperty(
+      'failed.max',
+      0.1,
+    );
+  });
+
+  it('gets a warning on other counts', async () => {
+    expect(await warningsOf({ slo: { unknown: '1%' } })).toContain('fraction-of-count');
+    expect(await warningsOf({ slo: { unknown: 0, failed: 1, fullestDisk: '80%' } })).not.toContain('fraction-of-count');
+  });
+});
+
+describe('every', () => {
+  const restart = { ...CRASH, duration: '1s', every: '4s' };
+
+  it('repeats a fault within the duration, as one suspect', async () => {
+    const traffic = { rate: 10, keys: { count: 10 } };
+    const draft = { ...DRAFT, traffic, duration: '9s', faults: [restart, { ...CRASH, at: '3s', duration: '1s' }] };
+    const record = await playScenario(draft);
+    expect(record.faults.map(({ startMs }) => startMs)).toEqual([1_000, 3_000, 5_000]);
+    expect(omittableEntriesOf(await variantOf(draft), record)).toMatchObject([
+      { path: 'faults[0]', omitted: [0, 2], of: ['data-3'] },
+      { path: 'faults[1]', omitted: [1] },
+    ]);
+  });
+
+  it('adds new nodes each time, for as long as a variant lasts', async () => {
+    const faults = [{ kind: 'add-nodes', count: 1, at: '1d', every: '7d' }];
+    const played = await scenarioOf({ cluster: SIZED, duration: '8d', faults, variants: { a: { duration: '16d' } } });
+    expect(played.faults.flatMap(({ target }) => target)).toEqual(['data-10', 'data-11', 'data-12']);
+  });
+
+  it('lets a load send only in its turns', async () => {
+    const traffic = { rate: 100, at: '1s', duration: '2s', every: '4s' };
+    const plan = await trafficOf(ROOT, await variantOf({ duration: '10s', traffic }), 1);
+    const kernel = new Kernel('1');
+    const source = plan.loads((purpose) => kernel.stream(purpose))[0]?.source;
+    const seconds = new Set();
+    for (let request = source?.next(); request; request = source?.next()) seconds.add(Math.floor(request.atMs / 1_000));
+    expect([[...seconds], plan.expectedRequests]).toEqual([[1, 2, 5, 6, 9], 500]);
+  });
+
+  it('stores what each turn of a load inserts in a long run', async () => {
+    const backup = { rate: 10, sizes: 1e6, mix: { insert: 1 }, at: '2h', duration: '1h', every: '1d' };
+    const traffic = { loads: { web: { rate: 5 }, backup } };
+    const { addedBytes = 0 } = await movesOf({ cluster: SIZED, duration: '3d', traffic });
+    expect(addedBytes / (3 * 3_600 * 10 * 1e6)).toBeCloseTo(3, 2);
+  });
+
+  it.each([
+    [{ faults: [{ ...restart, every: 'daily' }] }, 'faults.0.every: found "daily"'],
+    [{ faults: [{ ...restart, every: '1d' }] }, 'repeats end with the scenario, after 30 s'],
+    [{ faults: [{ ...restart, duration: '5s' }] }, 'at least its own duration, 5 s'],
+    [{ faults: [restart], duration: '4002s' }, '1001 times'],
+    [{ faults: [{ ...CRASH, every: '4s' }] }, 'a fault that never ends'],
+    [{ faults: [{ ...CRASH, kind: 'disk-stalls', stallMs: 9, every: '4s' }] }, 'write `everyMs`'],
+    [{ traffic: { rate: 5, every: '4s' } }, 'a load that never ends'],
+    [{ traffic: { rate: 5, every: 2, duration: 1 } }, 'traffic.every: found 2 ms, which is 15000 times'],
+  ])('is refused in %j', async (fields, message) => {
+    await expect(load(fields)).rejects.toThrow(message);
+  });
+});
+
+describe('stored bytes without a size of disks', () => {
+  it('are repaired as on real disks, but give no fill', async () => {
+    const assumed = await movesOf({ cluster: UNSIZED, faults: [CRASH] });
+    const sized = await movesOf({ cluster: SIZED, faults: [CRASH] });
+    expect(assumed.timeToFullRedundancyMs).toEqual(sized.timeToFullRedundancyMs);
+    expect([assumed.fullestDisk.value, assumed.peakDiskFill.value, assumed.peak]).toEqual([null, null, undefined]);
+    expect(assumed.assumed.diskBytes).toBe(130 * TB);
+  });
+
+  it('keep the default disks where they fit, also in a search for fewer nodes', async () => {
+    const cluster = { ...UNSIZED, stored: '288GiB' };
+    expect((await movesOf({ cluster })).fullestDisk.value).toBeGreaterThan(0.5);
+    expect(sameDataOn(3, await scenarioOf({ cluster }))).toEqual({ 'cluster.data.disk.capacity': '64GiB' });
+    expect(sameDataOn(6, await scenarioOf({ cluster }))).toEqual({});
+  });
+
+  it.each([{ rebalancer: 'threshold' }, { cluster: { stored: '500GiB' } }])('are refused beside %j', async (b) => {
+    await expect(warningsOf({ cluster: UNSIZED, variants: { a: {}, b } })).rejects.toThrow('disk.capacity: missing');
+  });
+});
+
+describe('a true number of objects', () => {
+  const keys = { count: 500e6 };
+
+  it('is played by a long run, whose advice stays playable', async () => {
+    const backup = { rate: 5, keys, salt: 4, at: '1h', duration: '1h', every: '2h' };
+    const traffic = { loads: { web: { rate: 5, keys }, backup } };
+    const draft = { cluster: SIZED, duration: '2h', traffic, faults: [CRASH], slo: { getP99Ms: '1s' } };
+    await warningsOf(draft);
+    const { figures, longRun } = await playScenario(draft);
+    expect(figures['availability']?.value).toBe(1);
+    expect(figures['getP50Ms']?.value).toBeGreaterThan(4);
+    // The repair outlasts the scenario, so the next backup would meet it.
+    expect([Number(longRun?.servedMs) > 3 * HOUR_MS, figures['getP99Ms']?.notPlayed]).toEqual([true, 'late-phases']);
+    const ordinary = await scenarioOf(draft, ...(longRun?.asOrdinaryRun ?? []));
+    expect(ordinary).toHaveProperty('traffic.loads.web.keys.count', 100_000);
+  });
+
+  it.each([
+    [DRAFT.cluster, 'A long run (cluster.stored) takes any number'],
+    [{ ...SIZED, client: { cacheBytes: 1e6 } }, 'With caches, every key is stored'],
+  ])('is refused on %j', async (cluster, message) => {
+    await expect(load({ cluster, traffic: { rate: 5, keys } })).rejects.toThrow(message);
+  });
+
+  it.each([{}, { salt: 3 }, { keys: { count: 700, names: 'sequential', prefix: '7' } }])(
+    'needs no pass over all keys to select some, with %j',
+    async (fields) => {
+      const plan = await trafficOf(ROOT, await variantOf({ traffic: { rate: 5, ...fields } }), 1);
+      const all = [...plan.keySpace];
+      const some = all.filter((_, i) => i % 7 === 5);
+      const wanted = new Set(['other', 'object/10/10000', ...some.map(({ key }) => key).reverse()]);
+      expect([...plan.selectObjects(wanted, 2)]).toEqual([...all.slice(0, 2), ...some]);
+    },
+  );
+});
+
+describe('the setup', () => {
+  const puts = { rate: 20, sizes: 1e6, mix: { get: 1, put: 1 } };
+  const large = { ...SIZED, data: { ...SIZED.data, count: 24 } };
+
+  it('gives the objects beside the raw volume', async () => {
+    const setups = [await setupOf({ cluster: SIZED }), await setupOf({ cluster: { ...SIZED, code: '4+2' } })];
+    expect(setupLine(setups).text).toContain('20 TB to 40 TB of objects (60 TB raw)');
+  });
+
+  it.each([
+    ['keys', 10_000, {}],
+    ['keys', undefined, { traffic: { rate: 5, workload: 'ycsb-a' } }],
+    ['processCrashes', 1, { faults: [CRASH] }],
+    ['processCrashes', undefined, { faults: [{ ...CRASH, mode: 'process' }] }],
+    ['processCrashes', undefined, { cluster: SIZED, faults: [CRASH] }],
+    ['processCrashes', 1, { cluster: SIZED, faults: [CRASH], slo: { worstAvailability: '99%' } }],
+    ['processCrashes', 1, { cluster: SIZED, faults: [{ ...CRASH, target: 'zone:a' }] }],
+    ['overwrittenBytes', 864e9, { cluster: SIZED, duration: '1d', traffic: puts }],
+    ['overwrittenBytes', undefined, { cluster: SIZED, duration: '1h', traffic: puts }],
+    [
+      'overwrittenBytes',
+      undefined,
+      { cluster: SIZED, duration: '1d', traffic: { ...puts, mix: { put: 9, insert: 1 } } },
+    ],
+    ['enoughPartitions', 1_024, { cluster: large }],
+    ['enoughPartitions', undefined, { cluster: SIZED }],
+    ['enoughPartitions', undefined, { cluster: { ...large, partitions: 256 } }],
+    ['diskBytes', 64 * 2 ** 30, { cluster: { ...UNSIZED, stored: '50%' } }],
+    ['diskBytes', undefined, { cluster: SIZED }],
+  ])('has the default %s: %s in %j', async (part, value, fields) => {
+    expect(Reflect.get((await setupOf(fields)).defaults, part)).toBe(value);
+  });
+
+  it('keeps what decides, within three lines', async () => {
+    const cluster = { ...UNSIZED, data: { count: 24 } };
+    const draft = { cluster, duration: '30d', traffic: puts, faults: [CRASH], slo: { failed: '1%' } };
+    const { text } = setupLine([await setupOf(draft)]);
+    expect(text).toMatch(/20 TB of objects.*partitions: 1024.*50 TB disks are assumed.*insert.*mode: machine/);
+    expect(text.length).toBeLessThanOrEqual(3 * 90);
+  });
+});
+
+it.each([
+  [{ slo: { errorRate: '0.1%' } }, 'write `availability: 99.9%`'],
+  [{ slo: { failureRate: { max: 0.07 } } }, 'write `availability: 93%`'],
+  [{ traffic: { tenants: { web: { rate: 5 } } } }, 'write `loads: { web: { rate: 5 } }`'],
+  [{ traffic: { rate: 5, tenants: 3 } }, 'each tenant is a load'],
+  [{ traffic: { loads: { web: { rate: 5, slo: { getP99Ms: 50 } } } } }, '`slo: { web.getP99Ms: 50 }` at the top'],
+  [{ traffic: { loads: { web: { rate: 5, limit: 4 } } } }, 'maxInFlightPerClient'],
+  [{ cluster: { ...DRAFT.cluster, balancer: ['random', 'maglev'] } }, '`--balancers random,maglev`'],
+])('leads on from the wrong guess %j', async (fields, hint) => {
+  await expect(load(fields)).rejects.toThrow(hint);
+});

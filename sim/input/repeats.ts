@@ -1,0 +1,31 @@
+import { formatExactMs } from '../units.ts';
+
+/** A fault or a load happens at most this often. More suggest a wrong unit, and no report could show them. */
+export const MAX_REPEATS = 1_000;
+
+/** When something happens, in ms. With `every` it repeats. */
+export interface Schedule {
+  readonly at?: number | undefined;
+  readonly duration?: number | undefined;
+  readonly every?: number | undefined;
+}
+
+/** The first start, and those of the repeats that begin before `endMs`. */
+export function startsOf({ at = 0, every }: Schedule, endMs: number): number[] {
+  if (every === undefined) return [at];
+  return Array.from({ length: Math.max(1, Math.ceil((endMs - at) / every)) }, (_, i) => at + i * every);
+}
+
+/** What is wrong with `every` in a scenario that lasts until `endMs`; undefined if nothing is. */
+export function repeatIssueOf({ at = 0, duration = 0, every }: Schedule, endMs: number): string | undefined {
+  if (every === undefined) return undefined;
+  const found = `found ${formatExactMs(every)}`;
+  const end = formatExactMs(endMs);
+  if (every < duration) return `${found}; accepted: at least its own duration, ${formatExactMs(duration)}`;
+  if (every > endMs || at >= endMs)
+    return `${found}, but repeats end with the scenario, after ${end}; accepted: a longer \`duration\` at the top`;
+  const times = Math.ceil((endMs - at) / every);
+  return times > MAX_REPEATS
+    ? `${found}, which is ${times} times in ${end}; accepted: at most ${MAX_REPEATS}`
+    : undefined;
+}
