@@ -35,7 +35,8 @@ export function checkAssumedDiskSizes(
   if (variants.every(({ scenario }) => assumedDiskBytes(scenario.cluster) === undefined)) return;
   for (const { name, scenario } of variants) {
     const { cluster } = scenario;
-    if (hasWrittenDiskSize(cluster) || typeof cluster.stored !== 'number') continue;
+    if (hasWrittenDiskSize(cluster)) throw refusal(`the variant ${name} has one, so all need it`);
+    if (typeof cluster.stored !== 'number') continue;
     if (assumedDiskBytes(cluster) === undefined)
       throw refusal(
         `the default, ${formatExactBytes(DEFAULT_DISK_BYTES)}, holds the data of ${name} and not of all variants`,

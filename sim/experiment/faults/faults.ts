@@ -25,7 +25,7 @@ export function toFaultSpecs(
   registry = validationOnlyFaultRegistry(),
 ): readonly FaultSpec[] {
   const schema = faultSchema(registry);
-  return faults.map(({ at, duration, repeatOf: _, ...rest }, position) => {
+  return faults.map(({ at, duration, every: _every, repeatOf: _repeatOf, ...rest }, position) => {
     const place = `faults.${position}`;
     const times = { ...timeField(place, 'at', at), ...timeField(place, 'duration', duration) };
     const parsed = schema.safeParse({ ...rest, ...times });

@@ -2,6 +2,7 @@ import { UserError } from '../../errors.ts';
 import { isObject, show } from '../../input/fields.ts';
 import { repeatIssueOf, startsOf } from '../../input/repeats.ts';
 import { duration, positiveDuration } from '../../input/units.ts';
+import { addsByCount } from '../cluster/added-nodes.ts';
 import { DEFAULT_DURATION_MS } from '../schema/scenario-schema.ts';
 import { validationOnlyFaultRegistry } from './faults.ts';
 
@@ -10,8 +11,8 @@ type Fault = Readonly<Record<string, unknown>>;
 export const everySchema = positiveDuration.optional().describe('repeats it at this interval, within `duration`');
 
 /**
- * Replaces `every` in the faults of an unvalidated scenario with their repeats. These follow all written faults, which
- * so keep their positions, and have the position of their own in `repeatOf`.
+ * Adds the repeats of an unvalidated scenario's faults. They come last, so that written faults keep their positions,
+ * and `repeatOf` gives the position of the fault that they repeat.
  *
  * @throws UserError if a fault cannot repeat as it is written
  */
@@ -21,11 +22,15 @@ export function withFaultsRepeated(raw: unknown, place: string): unknown {
   if (!Array.isArray(faults) || !faults.every(isObject) || faults.every(({ every }) => every === undefined)) return raw;
   const endMs = duration.safeParse(raw['duration'] ?? DEFAULT_DURATION_MS).data;
   if (endMs === undefined) return raw;
-  const repeats = faults.flatMap(({ every, ...fault }, position) => {
+  // A study may hand back resolved faults, whose repeats must follow what a variant then changes.
+  const written = faults.filter(({ repeatOf }) => faults[Number(repeatOf)]?.['every'] === undefined);
+  const repeats = written.flatMap(({ every, ...fault }, position) => {
     const starts = every === undefined ? [] : checkedStarts(fault, every, endMs, `${place}: faults.${position}.every`);
     return starts.slice(1).map((at) => ({ ...fault, at, repeatOf: position }));
   });
-  return { ...raw, faults: [...faults.map(({ every: _, ...fault }) => fault), ...repeats] };
+  // Once a count has become named nodes, each repeat has its own, and cannot be made again.
+  const originals = written.map((fault) => (addsByCount(fault) ? { ...fault, every: undefined } : fault));
+  return { ...raw, faults: [...originals, ...repeats] };
 }
 
 /** The faults without their repeats. */

@@ -46,7 +46,6 @@ describe('a variant that is nested like the scenario', () => {
   const sizes = { kind: 'lognormal', medianBytes: 1_000, sigma: 1 };
   const base = { cluster: SIZED, traffic: { rate: 10, sizes, mix: { get: 9, put: 1 } }, faults: [CRASH] };
   const balancer = { name: 'power-of-d', options: { d: 3 } };
-  const loads = { web: { rate: 5 } };
 
   it.each([
     [
@@ -62,7 +61,7 @@ describe('a variant that is nested like the scenario', () => {
     [{ traffic: { mix: { get: 1 } } }, { 'traffic.mix': { get: 1 } }],
     [{ traffic: { sizes: { sigma: 2 } } }, { 'traffic.sizes.sigma': 2 }],
     [{ traffic: { sizes: { kind: 'fixed', bytes: 2 } } }, { 'traffic.sizes': { kind: 'fixed', bytes: 2 } }],
-    [{ traffic: { loads } }, { traffic: { loads } }],
+    [{ traffic: { sizes: { kind: 'lognormal', sigma: 2 } } }, { 'traffic.sizes.sigma': 2 }],
   ])('%j sets %j', async (a, set) => {
     expect((await load({ ...base, variants: { a } })).scenario.variants['a']?.set).toEqual(set);
   });
@@ -71,6 +70,12 @@ describe('a variant that is nested like the scenario', () => {
     const a = { cluster: { data: { count: 12, disk: { kind: 'nvme' } } } };
     const { cluster } = await scenarioOf({ ...base, variants: { a } }, 'variants.a.cluster.data.count=15');
     expect(cluster.data).toMatchObject({ count: 15, disk: { kind: 'nvme', capacity: 20 * TB } });
+  });
+
+  it('replaces a code with copies, and gives options to the scenario’s algorithm', async () => {
+    const cluster = { ...SIZED, code: '4+2', balancer: 'power-of-d' };
+    const a = { cluster: { replication: 3, balancer: { options: { d: 3 } } } };
+    expect((await scenarioOf({ cluster, variants: { a } })).cluster).toMatchObject({ replication: 3, balancer });
   });
 
   it('has its errors at their own place in the file', async () => {
@@ -132,6 +137,12 @@ describe('every', () => {
     ]);
   });
 
+  it('follows a change to faults that were resolved before', async () => {
+    const { faults } = await scenarioOf({ duration: '9s', faults: [restart] });
+    const changed = await scenarioOf({ duration: '10s', faults }, 'faults.0.target=data-1');
+    expect(changed.faults.map(({ target }) => target)).toEqual(['data-1', 'data-1', 'data-1']);
+  });
+
   it('adds new nodes each time, for as long as a variant lasts', async () => {
     const faults = [{ kind: 'add-nodes', count: 1, at: '1d', every: '7d' }];
     const played = await scenarioOf({ cluster: SIZED, duration: '8d', faults, variants: { a: { duration: '16d' } } });
@@ -178,6 +189,13 @@ describe('stored bytes without a size of disks', () => {
     expect(assumed.assumed.diskBytes).toBe(130 * TB);
   });
 
+  it('stop no repair, however much the data grows', async () => {
+    const traffic = { rate: 4, sizes: 1e6, mix: { insert: 1 } };
+    const draft = { cluster: { ...UNSIZED, stored: TB }, duration: '60d', traffic, faults: [{ ...CRASH, at: '50d' }] };
+    const { obstacle, repairedBytes = 0 } = await movesOf(draft);
+    expect([obstacle, repairedBytes > 4 * TB]).toEqual([undefined, true]);
+  });
+
   it('keep the default disks where they fit, also in a search for fewer nodes', async () => {
     const cluster = { ...UNSIZED, stored: '288GiB' };
     expect((await movesOf({ cluster })).fullestDisk.value).toBeGreaterThan(0.5);
@@ -185,9 +203,12 @@ describe('stored bytes without a size of disks', () => {
     expect(sameDataOn(6, await scenarioOf({ cluster }))).toEqual({});
   });
 
-  it.each([{ rebalancer: 'threshold' }, { cluster: { stored: '500GiB' } }])('are refused beside %j', async (b) => {
-    await expect(warningsOf({ cluster: UNSIZED, variants: { a: {}, b } })).rejects.toThrow('disk.capacity: missing');
-  });
+  it.each([{ rebalancer: 'threshold' }, { cluster: { stored: '500GiB' } }, { cluster: SIZED }])(
+    'are refused beside %j',
+    async (b) => {
+      await expect(warningsOf({ cluster: UNSIZED, variants: { a: {}, b } })).rejects.toThrow('disk.capacity: missing');
+    },
+  );
 });
 
 describe('a true number of objects', () => {
@@ -272,6 +293,8 @@ it.each([
   [{ slo: { errorRate: '0.1%' } }, 'write `availability: 99.9%`'],
   [{ slo: { failureRate: { max: 0.07 } } }, 'write `availability: 93%`'],
   [{ traffic: { tenants: { web: { rate: 5 } } } }, 'write `loads: { web: { rate: 5 } }`'],
+  [{ variants: { a: { cluster: { hedgeAfter: '40ms' } } } }, 'cluster.client.hedge'],
+  [{ faults: [{ ...CRASH, kind: 'add-nodes', disk: 'ssd' }] }, 'cluster.data.overrides'],
   [{ traffic: { rate: 5, tenants: 3 } }, 'each tenant is a load'],
   [{ traffic: { loads: { web: { rate: 5, slo: { getP99Ms: 50 } } } } }, '`slo: { web.getP99Ms: 50 }` at the top'],
   [{ traffic: { loads: { web: { rate: 5, limit: 4 } } } }, 'maxInFlightPerClient'],

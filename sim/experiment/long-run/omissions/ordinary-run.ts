@@ -78,7 +78,7 @@ function faultsAt(atMs: number, played: PlayedRun): ParsedScenarioFault[] {
     return turn ? { ...turn, fault: { ...turn.fault, target } } : [];
   });
   const latestMs = Math.max(sinceMs, ...begun.map(({ startMs }) => startMs));
-  return begun.map(({ fault: { duration: _, repeatOf: _written, ...fault }, startMs, endMs }) => {
+  return begun.map(({ fault: { duration: _, every: _every, repeatOf: _repeatOf, ...fault }, startMs, endMs }) => {
     const lengthMs = startMs < latestMs ? DURATION_MS : Math.min(MAX_FAULT_MS, (endMs ?? 0) - startMs);
     const at = startMs < latestMs ? 0 : asTime(FAULT_AT_MS);
     return { ...fault, at, ...(endMs != null && { duration: asTime(lengthMs) }) };

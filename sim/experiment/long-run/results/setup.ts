@@ -29,6 +29,10 @@ export function summariseLongRunSetup(
   const objectBytes = Math.round(rawBytes / redundancySchemeOf(cluster).overhead);
   const enoughPartitions = recommendedPartitionCount(setup.hardware?.dataNodes ?? data.count, replication);
   const overwrittenBytes = plan instanceof TrafficPart ? overwrittenBytesIn(plan.course, servedMs) : 0;
+  // A node that returns copies each overwritten key only once, however long it was away.
+  const hasReturns = variant.scenario.faults.some(
+    ({ kind, duration }) => duration && (kind === 'crash' || kind === 'rolling-restart'),
+  );
   const ampleDiskBytes = assumedDiskBytes(cluster);
   return {
     ...setup,
@@ -37,7 +41,7 @@ export function summariseLongRunSetup(
       ...setup.defaults,
       ...(!hasWrittenDiskSize(cluster) && (ampleDiskBytes ? { ampleDiskBytes } : { diskBytes: DEFAULT_DISK_BYTES })),
       ...(variant.unwritten?.partitions && partitions < enoughPartitions && { partitions, enoughPartitions }),
-      ...(overwrittenBytes >= MIN_ADDED_SHARE * objectBytes && { overwrittenBytes }),
+      ...(overwrittenBytes > (hasReturns ? 0 : MIN_ADDED_SHARE * objectBytes) && { overwrittenBytes }),
     },
   };
 }

@@ -20,5 +20,8 @@ export function requestedObjects({ seed, variant }: Trial, plan: TrafficPlan, pa
         hasLists ||= request.op === 'list';
         keys.add(request.key).add(request.detail?.from ?? request.key);
       }
-  return plan.selectObjects(keys, hasLists ? LISTED_OBJECTS : 0);
+  // An object that is only listed needs no blocks.
+  return Array.from(plan.selectObjects(keys, hasLists ? LISTED_OBJECTS : 0), (object) =>
+    keys.has(object.key) ? object : { ...object, sizeBytes: 0 },
+  );
 }

@@ -7,7 +7,7 @@ import { parseQuantities } from './quantities.ts';
 export function asAvailabilityLimit(figure: string, bound: string, written: unknown) {
   if (!/(^|\.)failed$/.test(figure) || typeof written !== 'string') return undefined;
   const share = parseQuantities(written, `slo.failed.${bound}`);
-  if (typeof share !== 'number') return undefined;
+  if (typeof share !== 'number' || share > 1) return undefined;
   return {
     figure: figure.replace(/failed$/, 'availability'),
     bound: bound === 'max' ? 'min' : 'max',

@@ -27,8 +27,14 @@ export function withNestedVariantsAsSettings(variants: unknown, scenario: unknow
 
 function settingsOf(path: string, value: unknown, scenario: unknown): SettingAssignment[] {
   if (value === undefined) return [];
-  if (!isObject(value) || replacesGroup(path, value, valueAt(scenario, path))) return [{ path, value }];
-  return Object.entries(value).flatMap(([field, inner]) => settingsOf(`${path}.${field}`, inner, scenario));
+  const present = valueAt(scenario, path);
+  // The scenario's code would overrule a number of copies.
+  if (path === 'cluster.replication' && valueAt(scenario, 'cluster.code')) return [{ path: 'cluster.code', value }];
+  if (!isObject(value) || replacesGroup(path, value, present)) return [{ path, value }];
+  if (ALGORITHMS.test(path) && typeof present === 'string') return [{ path, value: { name: present, ...value } }];
+  // The kind is the scenario's own, and setting that of a disk would reset its speeds.
+  const { kind: _, ...fields } = value;
+  return Object.entries(fields).flatMap(([field, inner]) => settingsOf(`${path}.${field}`, inner, scenario));
 }
 
 /** Whether a group is of another kind than the scenario's, whose other fields would then not fit. */
@@ -38,7 +44,7 @@ function replacesGroup(path: string, group: Readonly<Record<string, unknown>>, p
     WHOLE_GROUPS.test(path) ||
     (ALGORITHMS.test(path) && Object.keys(group).some((field) => field !== 'options')) ||
     ('kind' in group && group['kind'] !== valueAt(present, 'kind')) ||
-    ['trace', 'profile', 'loads'].some(introduces) ||
+    ['trace', 'profile'].some(introduces) ||
     (present === undefined && Object.keys(group).length === 0)
   );
 }

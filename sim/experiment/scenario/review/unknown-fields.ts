@@ -90,8 +90,11 @@ function searchedSettings(root: ValidationRootNode, group: SettingNode): Setting
     group.path.includes('overrides')
   )
     return settingsBelow(group);
+  const hasCode = valueAt(root.value, 'cluster.code') !== undefined;
+  const isInEffect = ({ path }: SettingNode) =>
+    hasCode || group.path.includes('settings') || !path.includes('shardReads');
   const isPartOfVariant = first === 'variants' && group.path.length >= 3;
-  return [...(isPartOfVariant ? settingsBelow(group) : []), ...settingsBelow(root)];
+  return [...(isPartOfVariant ? settingsBelow(group) : []), ...settingsBelow(root).filter(isInEffect)];
 }
 
 /**
