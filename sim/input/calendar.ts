@@ -12,7 +12,7 @@ export function daysSinceEpoch(year: number, month: number, day: number): number
 }
 
 /** Formats a time in ms since 1970 as a UTC date, such as `1995-08-01`. It inverts {@link daysSinceEpoch}. */
-export function dayOf(epochMs: number): string {
+export function isoDay(epochMs: number): string {
   const days = Math.floor(epochMs / 86_400_000) + 719468;
   const era = Math.floor(days / 146097);
   const dayOfEra = days - era * 146097;

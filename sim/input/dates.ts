@@ -1,5 +1,5 @@
 import { DAY_MS } from '../units.ts';
-import { daysSinceEpoch, dayOf as isoDay } from './calendar.ts';
+import { daysSinceEpoch, isoDay } from './calendar.ts';
 import { InputError } from './input-error.ts';
 
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];

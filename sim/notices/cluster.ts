@@ -18,6 +18,7 @@ export type RuleFacts = {
   /** `assumedBytes` is null if the disks were given unlimited room. */
   'no-capacities': { assumedBytes: number | null };
   'evenly-spread': Record<never, never>;
+  'crush-scatters': Record<never, never>;
   'shares-kept': Record<never, never>;
   'domains-differ': { names: readonly string[]; bytes: number; copies: number };
   'domain-lacks-data': { names: readonly string[]; bytes: number; copies: number };

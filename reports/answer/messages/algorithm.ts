@@ -12,6 +12,6 @@ export const ALGORITHM_MESSAGES: Messages<AlgorithmFacts> = {
   ],
   'traits-method': ({ seeds }) =>
     `Each value is the mean of ${seeds} short runs that drive the algorithm without the store, ` +
-    'from the start that is worst for it. ' +
+    'from its worst initial state. ' +
     'They show how it behaves, not what clients of your cluster would see; for that, run `compare`',
 };

@@ -117,7 +117,7 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
   'objective-open': ({ label, variants, why, isOfAll, seeds }) =>
     `your objective on ${labelInSentence(label)} is not judged${isOfAll ? '' : ` with ${formatNames(variants)}`}` +
     `${seeds ? ` on ${formatSeeds(seeds)}` : ''}: ${why}`,
-  'objective-missed': ({ objective, variants }) => `The objective ${objective} is missed by ${formatNames(variants)}`,
+  'objective-missed': ({ objective, variants }) => `The objective ${objective} is missed with ${formatNames(variants)}`,
   'moves-refused': ({ variant, seed, total, count, rule, isLongRun }) => {
     const share = count === total ? '' : `, ${formatNumber(count)} of them by one rule`;
     const kept = isLongRun ? '. A long run keeps plans, so a move may only have gone out of date' : '';

@@ -91,7 +91,8 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'shard-moves-left-out': ({ state, count }) => `the moves of ${state} shards (${count}) are left out`,
   'nodes-without-shards': messagesWithNames('these hold no shard and may be excluded, but take data in a run'),
   'sizes-cut': messagesWithNames('sizes are cut off, so save the listing with bytes=b; these may be fuller or emptier'),
-  'ring-unbalanced': ({ balance }) => `the ring's balance is ${balance}, but a run places partitions by weight`,
+  'ring-unbalanced': ({ balance }) =>
+    `the ring is unbalanced (${balance}); a run places partitions by weight, so it starts more even`,
   'ring-dispersed': ({ dispersion }) => `the ring's dispersion is ${dispersion}, but a run keeps all replicas apart`,
   'zone-redundancy-unused': ({ zones }) =>
     `a run spreads copies over all zones, whatever the zone redundancy: ${zones}`,
@@ -142,7 +143,7 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
     `the simulation numbers nodes without gaps: ${formatInputNames(nodes.map(({ name, id }) => `${name} is ${id}`))}`,
 
   'time-unit-assumed': ({ unit }) => `times are assumed to be ${unit} from the start; --time-unit changes it`,
-  'format-by-numbers': () => 'the format was recognised by numbers alone; --format names another',
+  'format-by-numbers': () => 'the format was guessed from the file’s numbers; if that is wrong, pass --format',
   'gets-assumed': () =>
     'every request is assumed to be a get, because no column is named `operation`, `op` or `method`',
   'labels-as-keys': () =>

@@ -11,14 +11,17 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
   'evenly-spread': () =>
     'Most disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
     'disks are fuller. For exact figures, give what-if a folder of dumps',
-  'domains-differ': ({ names, bytes }) =>
-    `There is less than a whole copy of the data on ${formatNames(names)}, and the figures assume that the rest ` +
-    `is elsewhere. If a disk was purged there, ${formatBytes(bytes)} must still be rebuilt: check ceph status for ` +
-    'degraded PGs',
+  'domains-differ': ({ names, bytes, copies }) =>
+    `There is less data on ${formatNames(names)} than elsewhere, and the figures assume that none is missing. If the ` +
+    `pools have ${copies} copies or shards (--code) and a disk was purged there, ${formatBytes(bytes)} must still be ` +
+    'rebuilt: check ceph status for degraded PGs',
   'domain-lacks-data': ({ names, bytes, copies }) =>
     `${formatBytes(bytes)} seem to be missing on ${formatNames(names)}, as after a disk is purged or replaced, ` +
     'and the figures include their rebuild. If ceph status shows no degraded PGs, a pool has another rule or a size ' +
     `other than ${copies}: set that size with --code, or give what-if a folder of dumps`,
+  'crush-scatters': () =>
+    'The figures hold until Ceph’s balancer has worked, and it waits while PGs are degraded. They assume Ceph’s ' +
+    'default rules. For exact figures, give what-if a folder of dumps',
   'shares-kept': () =>
     'This assumes that the disks stay as uneven as they are, and that new ones fill up by their weight. For exact ' +
     'figures, give what-if a folder of dumps',

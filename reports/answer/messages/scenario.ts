@@ -2,7 +2,7 @@ import { settingOf } from '../../../sim/notices/resources.ts';
 import type { ExposureFacts, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
 import { formatSettingValue, percent } from '../../../sim/units.ts';
 import { advise, adviseSet } from '../advice.ts';
-import { formatBytes, formatList, formatNumber, formatShortList, formatSizeSetting } from '../format.ts';
+import { formatBytes, formatList, formatName, formatNumber, formatShortList, formatSizeSetting } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeDefaultHardware, nameResourcePool } from './resources.ts';
 
@@ -95,7 +95,7 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `the objective takes at least ${needed} ${op}s after warm-up, and about ${Math.round(expected)} are expected: ` +
     `it can't be judged; run longer, or raise the request rate`,
   'equal-variants': ({ other }) =>
-    `a variant is identical to ${other}: its settings change nothing; set something else, or leave one out`,
+    `a variant is identical to ${formatName(other)}: its settings change nothing; set something else, or leave one out`,
   'equal-weights': ({ weights }) =>
     'the disks differ in capacity, but have equal weights by default, so the smaller fill first; to fill them by ' +
     'capacity, as `serve` does, write in cluster.data.overrides ' +
@@ -110,8 +110,8 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     'keys are hashed, so sequential names make no hotspot and a key salt has no effect; ' +
     `for a store of ranges use ${adviseSet('cluster.keyLayout=ordered', 'cluster.placement=ranges')}`,
   'load-sweeps-ranges': ({ variant }) =>
-    `the load of ${variant} sweeps through one range after the other, so its hotspot moves and averages out in the ` +
-    'imbalance; judge it by latency',
+    `with ${formatName(variant)}, the load sweeps through one range after the other, so its hotspot moves and ` +
+    'averages out in the imbalance; judge it by latency',
   'only-touched-keys': ({ keys }) =>
     `ranges are cut from the ${keys} stored keys that the log touches; if your store holds more, ` +
     'a hot range lies on fewer nodes there, and is hotter',
@@ -124,8 +124,8 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `a split takes about ${splitMs / 1_000} s, one \`holdMs\` for each replica, so ${variant} is measured before ` +
     'it can finish; use a `warmup` at least that long',
   'shared-processes': ({ variant }) =>
-    `max-per-client limits client processes, and the loads of ${variant} share theirs, so one load's excess gets ` +
-    `the others refused; use ${adviseSet('cluster.clients.byLoad=true')}`,
+    `with ${formatName(variant)}, all loads use the same client processes, so max-per-client refuses ` +
+    `them together; use ${adviseSet('cluster.clients.byLoad=true')}`,
   'unnoticed-restart': ({ fault, suspectAfterMs }) =>
     `a node that is back from its ${fault} within \`suspectAfterMs\` (${suspectAfterMs} ms) keeps its primaries`,
   'one-seed': () => 'one seed cannot show a significant difference, so no variant can win; use 5 or more',

@@ -94,9 +94,9 @@ function describeMissedObjectives(scorecard: Scorecard): string[] {
       .map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
     return [
       `The objective ${labelInSentence(first.label)} ${formatObjectiveLimits(first.max, first.min, first.unit)} ` +
-        `is missed by ${formatShortList(by)}` +
-        (met.length > 0 ? `; met by ${formatShortList(met)}` : '') +
-        (later.length > 0 ? `; met after the moves by ${formatShortList(later)}` : '') +
+        `is missed with ${formatShortList(by)}` +
+        (met.length > 0 ? `; met with ${formatShortList(met)}` : '') +
+        (later.length > 0 ? `; met after the moves with ${formatShortList(later)}` : '') +
         (open.length > 0 ? `; open for ${formatShortList(open)}` : ''),
     ];
   });

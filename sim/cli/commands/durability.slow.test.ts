@@ -83,8 +83,13 @@ describe('evenkeel durability', () => {
       (await durability('--nodes 24 --zones 3 --replicas 3 --repair-speed 1mb --node-data 16gb')).stdout,
     );
     const [scattered, copysets] = result.durability;
-    expect(scattered.repairMs).toBe(600_000 + 1_024_000);
-    expect(copysets.repairMs).toBeGreaterThan(1.3 * scattered.repairMs);
+    // Sixteen peers send, but only the seven other nodes of the zone may receive.
+    expect(scattered.repairMs).toBeCloseTo(600_000 + 16_384_000 / 7);
+    expect(copysets.repairMs).toBeGreaterThanOrEqual(scattered.repairMs);
+    const [anywhere, fewPeers] = JSON.parse(
+      (await durability('--nodes 48 --zones 1 --replicas 3 --repair-speed 1mb --node-data 16gb')).stdout,
+    ).durability;
+    expect(fewPeers.repairMs).toBeGreaterThan(1.3 * anywhere.repairMs);
     expect(result.notes.join()).toContain('1.69 % (--afr; Backblaze');
   });
 
@@ -120,11 +125,17 @@ describe('evenkeel durability', () => {
     const result = JSON.parse(
       (await durability(`${design} --code 3,4+2,8+3 --repair-speed 1mb --node-data 10gb`)).stdout,
     );
-    // k times the 10,240 s of one peer, shared among the other nodes of the stripe.
+    // k times the 10,240 s of one peer, shared among the other nodes of the stripe. Under 8+3 they also receive.
     expect(result.durability).toMatchObject([
       { code: '3', storageOverhead: 3, repairReadsPerByte: 1, repairMs: 5_720_000, survivesLossOf: 'zone' },
       { code: '4+2', storageOverhead: 1.5, repairReadsPerByte: 4, repairMs: 8_792_000, survivesLossOf: 'zone' },
-      { code: '8+3', storageOverhead: 1.375, repairReadsPerByte: 8, repairMs: 8_792_000, survivesLossOf: 'rack' },
+      {
+        code: '8+3',
+        storageOverhead: 1.375,
+        repairReadsPerByte: 8,
+        repairMs: expect.closeTo(600_000 + (9 * 10_240_000) / 11),
+        survivesLossOf: 'rack',
+      },
     ]);
     // Any 3 of 6 shards are 20 fatal sets, and the risk of each grows with the square of the repair time.
     expect(result.durability[1].ratioToBase).toBeCloseTo(20 * (8_792 / 5_720) ** 2, 0);

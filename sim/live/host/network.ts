@@ -25,7 +25,7 @@ export interface LiveNetworkOptions {
   readonly addressOf: (id: NodeId) => Address | undefined;
   /** Turns TLS on. Without it the network neither listens nor connects beyond loopback. */
   readonly secret?: string | undefined;
-  /** Puts a layer before the component's service, such as one that answers for the process. */
+  /** Wraps the component's service, so that the process can answer some requests itself. */
   readonly around?: (service: Service) => Service;
   /** Gets the address once connections are accepted. */
   readonly onListening?: (address: Address) => void;

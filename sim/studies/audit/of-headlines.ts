@@ -74,7 +74,7 @@ function worstEventOf(run: AuditedRun): keyof typeof MAY_LEAD | undefined {
   return isMissed ? 'slow' : undefined;
 }
 
-function falseClaimsOf(problem: Problem, run: AuditedRun): (string | false)[] {
+export function falseClaimsOf(problem: Problem, run: AuditedRun): (string | false)[] {
   const { truth, scenario } = run;
   switch (problem.kind) {
     case 'data-lost':

@@ -15,7 +15,7 @@ import { audit } from '../../search/properties/audit.ts';
 import { type AuditedRun, playWithTruth } from '../../search/properties/property.ts';
 import { Repairs } from '../../store/metadata/moves/repairs.ts';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
-import * as designs from '../durability/designs.ts';
+import * as repairTime from '../durability/repair-time.ts';
 import { PROPERTIES } from './worker.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -112,7 +112,7 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
   ],
   sweeps: [{}, alwaysWins],
   'equal-racks-capacity': [{}, inFirstRack],
-  'equal-racks-durability': [{}, changing(designs, 'repairMsOf', (ms) => 1e15 / ms)],
+  'equal-racks-durability': [{}, changing(repairTime, 'repairMsOf', (ms) => 1e15 / ms)],
 };
 
 it.each(PROPERTIES)('$name holds, and finds its planted defect', { tags: 'full' }, async (property) => {

@@ -1,5 +1,4 @@
 import { join, resolve } from 'node:path';
-import { mean } from 'simple-statistics';
 import { z } from 'zod';
 import type { Code } from '../../algorithms/codes/code.ts';
 import { domainLimitOf } from '../../algorithms/codes/domain-limit.ts';
@@ -19,7 +18,7 @@ import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { InputError } from '../../input/input-error.ts';
 import { readCluster, type Topology } from '../../topology/read.ts';
 import type { ListedStore } from '../what-if/listed-store.ts';
-import { distinctAmong, type Model, type RedundancyLayout } from './model.ts';
+import type { Model } from './model.ts';
 import { type PlacedPool, placedPools } from './pools.ts';
 
 /** The data nodes of a design, and the fields of a scenario's `cluster` that produce them. */
@@ -141,25 +140,4 @@ export async function replicaSets(design: Design, root: string): Promise<Model['
     sets.set(set.sort((a, b) => a - b).join(), set);
   }
   return [...sets.values()];
-}
-
-/**
- * The repair time of a design. A node's peers copy in parallel, so a placement with few replica sets repairs slowly. An
- * erasure code reads k shards for each shard that it rebuilds.
- */
-export function repairMsOf({ repair, code }: Design, layout: RedundancyLayout): number {
-  if ('ms' in repair) return repair.ms;
-  return repair.waitMs + (1_000 * code.dataShards * repair.bytes) / (Math.max(1, meanPeers(layout)) * repair.bytesPerS);
-}
-
-function meanPeers({ sets, scatter }: RedundancyLayout): number {
-  if (scatter) {
-    const { partitions, width, root } = scatter;
-    return (2 * distinctAmong(scatter, 2, (partitions * width * (width - 1)) / 2)) / root.holders.length;
-  }
-  const sharers = new Map<number, Set<number>>();
-  for (const set of sets)
-    for (const node of set)
-      for (const other of set) sharers.set(node, (sharers.get(node) ?? new Set<number>()).add(other));
-  return mean(Array.from(sharers.values(), ({ size }) => size - 1));
 }

@@ -5,7 +5,7 @@ import { guardNotices, waitNotice } from '../../topology/rules.ts';
 import { OPERATOR_MS } from '../../topology/systems.ts';
 import { listedPartitions } from '../what-if/listed-store.ts';
 import { withRepairDelay } from './delays.ts';
-import { type Design, repairMsOf, replicaSets } from './designs.ts';
+import { type Design, replicaSets } from './designs.ts';
 import { estimateLoss } from './estimate.ts';
 import {
   DEFAULT_AFR,
@@ -20,6 +20,7 @@ import { lossScenario } from './loss-scenario.ts';
 import { countDomains, countSets, type Model, type RedundancyLayout, survivedLevel } from './model.ts';
 import { layoutsOfPools } from './pools.ts';
 import type { DurabilityQuestion } from './question.ts';
+import { repairMsOf } from './repair-time.ts';
 import { storeLayout } from './store-layout.ts';
 import { afrAtAge } from './survival.ts';
 

@@ -148,9 +148,9 @@ function modelNotes(
       `a chance of ${formatPercent(share, 3)}`,
   );
   const repair = copying
-    ? `Repair begins after ${formatMs(copying.detectionMs)}; then all peers of a node copy its ` +
-      `${formatBytes(copying.bytes)} at ${formatBytes(base.repairBytesPerS ?? 0)}/s each, and k ` +
-      'times as much under a code k+m'
+    ? `Repair begins after ${formatMs(copying.detectionMs)}; then the peers of a node read its ` +
+      `${formatBytes(copying.bytes)}, k times as much under a code k+m, and the nodes that may hold it write it. ` +
+      `The busiest decides, at ${formatBytes(base.repairBytesPerS ?? 0)}/s`
     : timed
       ? `Repair begins after ${formatMs(timed.waitMs)} and takes ${formatMs(base.repairMs - timed.waitMs)}, as in ` +
         `what-if --lose ${timed.disk}, the disk that holds most, at ${formatBytes(base.repairBytesPerS ?? 0)}/s ` +

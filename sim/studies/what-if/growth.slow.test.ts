@@ -64,7 +64,7 @@ describe('growth', () => {
       fills.map((used) => ({ host, size: 1, used, before: used, state: 'in' as const })),
     );
     const { growth, placement } = await askListing(cephTree(disks), { growth: DAILY, backfillRate: [6e7, 6e7] });
-    expect(placement).toBe(gap ? 'evenkeel' : 'rule');
+    expect(placement).toBe('rule');
     expect(60 * 1.01 ** Number(growth?.daysToAllFull)).toBeCloseTo(90, 1);
   });
 

@@ -155,8 +155,8 @@ export type PlacementFailure =
   | { readonly tooFew: 'nodes' | 'hosts' | 'zones'; readonly found: number; readonly needed: number }
   | { readonly tooFew: 'nodes-in-zones'; readonly zones: number };
 
-/** Copies that a listing does not show: those that are missing already, of other datacenters, or being rebuilt. */
-export type UnseenCopies = 'missing' | 'elsewhere' | 'rebuilt';
+/** Copies that a listing does not show: missing already, of other datacenters, being rebuilt, or only assumed. */
+export type UnseenCopies = 'missing' | 'elsewhere' | 'rebuilt' | 'third';
 
 /** A part of the question that the listing cannot decide. */
 export type Undecided =
@@ -174,6 +174,10 @@ export type Undecided =
   | { readonly about: 'sizes'; readonly otherPercent: number }
   /** The data fits only if the CRUSH rule lets the remaining racks or zones take more copies. */
   | { readonly about: 'rule'; readonly level: string }
+  /** The data fits in some of CRUSH's possible draws, and not in others. */
+  | { readonly about: 'scatter' }
+  /** Nobody has stated the redundancy, and with this `code` the verdict differs from that for three copies. */
+  | { readonly about: 'code'; readonly code: string; readonly fits: boolean | null; readonly otherPercent: number }
   | { readonly about: 'weights' };
 
 /** A listing as it was read. Sizes are null where it gives none. */
@@ -190,7 +194,7 @@ export interface WhatIf extends Omit<Outcome, 'fits'> {
   /** Whether the data fits. Null if that is `undecided`, or if a listing gives no capacities. */
   readonly fits: boolean | null;
   readonly undecided?: readonly Undecided[];
-  /** The least and the most percent of the fullest disk, over the rings that were tried. */
+  /** The least and the most percent of the fullest disk, over the rings or CRUSH's draws that were tried. */
   readonly fullestRange?: readonly [number, number];
   /** The share of all data that is lost, by a store's rule. */
   readonly lostShare?: number;
@@ -201,7 +205,7 @@ export interface WhatIf extends Omit<Outcome, 'fits'> {
   readonly listedState?: ListedState;
   /** What has placed the data: Ceph's mapping, the rule of the listed store, or evenkeel's store. */
   readonly placement: 'ceph' | 'rule' | 'evenkeel';
-  /** Set if evenkeel's placement or a drawn ring stands in for the store's. Fills then belong to no certain disk. */
+  /** Set if evenkeel's placement or a drawn one stands in for the store's. Fills then belong to no certain disk. */
   readonly isEstimate?: true;
   /** Set if the store is known to move more than the end state needs. */
   readonly isLowerBound?: true;

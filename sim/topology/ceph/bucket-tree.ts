@@ -15,6 +15,7 @@ export interface Bucket {
   readonly deviceClass?: string | undefined;
   readonly capacityBytes?: number | undefined;
   readonly usedBytes?: number | undefined;
+  readonly otherBytes?: number | undefined;
   readonly state?: string | undefined;
 }
 
@@ -90,6 +91,7 @@ function deviceOf(leaf: Leaf, [zone, ...inner]: readonly Bucket[]): Device {
     deviceClass: device.deviceClass ?? '',
     capacityBytes: device.capacityBytes,
     usedBytes: device.usedBytes,
+    ...(device.otherBytes && { otherBytes: device.otherBytes }),
     ...(device.pgs !== undefined && { assigned: device.pgs }),
     state: device.state,
   };

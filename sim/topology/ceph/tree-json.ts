@@ -23,6 +23,8 @@ const nodeSchema = z.object({
   primary_affinity: z.number().optional(),
   kb: z.number().optional(),
   kb_used: z.number().optional(),
+  kb_used_data: z.number().optional(),
+  kb_used_omap: z.number().optional(),
   pgs: z.number().optional(),
 });
 
@@ -90,6 +92,11 @@ export function treeListing(nodes: readonly TreeNode[], notices: readonly Notice
   };
 }
 
+/** RAW USE includes BlueStore's metadata, and all of a separate DB device. Those bytes never move. */
+function otherBytesOf({ kb_used = 0, kb_used_data, kb_used_omap = 0 }: TreeNode): number {
+  return kb_used_data ? Math.max(0, Math.round(1024 * (kb_used - kb_used_data - kb_used_omap))) : 0;
+}
+
 function stateOf(status = 'up', reweight = 1): string | undefined {
   if (reweight === 0) return 'out';
   return status === 'up' ? undefined : status;
@@ -104,7 +111,7 @@ function bucketsFromTree(nodes: readonly TreeNode[]): Map<string, Bucket> {
       // Operators may rename the device type, so go by id: devices count up from 0, buckets down from -1.
       type: node.id < 0 ? node.type : 'osd',
       weight: node.status === 'destroyed' ? 0 : (node.crush_weight ?? 0) * (node.reweight ?? 1),
-      crushWeight: node.status === 'destroyed' ? 0 : node.crush_weight,
+      crushWeight: node.crush_weight,
       pgs: node.pgs,
       deviceClass: node.device_class,
       // Before Nautilus, only its size of 0 shows that a disk is down.
@@ -113,6 +120,7 @@ function bucketsFromTree(nodes: readonly TreeNode[]): Map<string, Bucket> {
       children: node.children.flatMap((id) => names.get(id) ?? []),
       capacityBytes: node.kb === undefined ? undefined : node.kb * 1024,
       usedBytes: node.kb_used === undefined ? undefined : node.kb_used * 1024,
+      otherBytes: otherBytesOf(node),
     },
   ]);
   // Plain `ceph osd df` prints only disks and no buckets, so a root is added.

@@ -88,8 +88,17 @@ function parseRow(line: string, titles: readonly string[]): Row {
     pgs: Number(cell('PGS')) || undefined,
     primary_affinity: number('PRI-AFF'),
     ...usageOf(weight, cell('SIZE'), cell('USE'), number('%USE')),
+    kb_used_data: cell('DATA') === cell('USE') ? undefined : mostKbOf(cell('DATA')),
+    kb_used_omap: mostKbOf(cell('OMAP')),
   };
   return { node, indent: line.indexOf(node.name) };
+}
+
+/** The largest size that rounds to this text. */
+function mostKbOf(size: string | undefined): number | undefined {
+  if (size === undefined || Number.parseFloat(size) === 0) return undefined;
+  const most = size.replace(/[\d.]+/, (digits) => digits + (digits.includes('.') ? '5' : '.5'));
+  return printedBytes(most, 1024) / 1024;
 }
 
 function usageOf(weight: number, size?: string, used?: string, percent?: number): Partial<TreeNode> {

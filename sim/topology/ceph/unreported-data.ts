@@ -45,8 +45,8 @@ function unreportedIn(disks: readonly Device[], copies: number, { missing }: Lis
   const domains = widest.map((own): DomainBytes => {
     const silent = own.filter(isSilent);
     const peers = [own.filter(isReporting), ordinary].find(({ length }) => length > 0) ?? reporting;
-    const usualOn = (disk: Device) => likePeers({ ...disk, weight: weightOf(disk) }, peers, 'usedBytes', 'weight');
-    const held = sumOf(own, (disk) => storedOn(disk) || likePeers(disk, reporting, 'usedBytes', 'assigned'));
+    const usualOn = (disk: Device) => likePeers({ ...disk, weight: weightOf(disk) }, peers, 'storedBytes', 'weight');
+    const held = sumOf(own, (disk) => storedOn(disk) || likePeers(disk, reporting, 'storedBytes', 'assigned'));
     return { silent, held, least: sumOf(silent.filter(isUnrebuilt), usualOn), most: sumOf(silent, usualOn) };
   });
   const lackOf = domains.length === copies ? lackBesideEquals(domains) : lackByLargest(domains, copies);

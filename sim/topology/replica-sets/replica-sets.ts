@@ -34,7 +34,7 @@ export function replicaSetsOf(balancing: Balancing, levels: readonly Level[], li
     case 'even-counts':
       return new Scatter(ownership, awareness(ownership, levels));
     case 'weight-then-spread':
-      return new Scatter(ownership, balancing.keepsHostsApart ? awareness(ownership, levels) : PLANNED_COPIES);
+      return new Scatter(ownership, balancing.crush ? awareness(ownership, levels) : PLANNED_COPIES);
     case 'random-blocks':
       return new Scatter(ownership, rackAwareness(ownership));
     case 'largest-partitions': {

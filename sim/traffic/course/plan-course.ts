@@ -1,10 +1,10 @@
 import {
+  hashedSeedOf,
   limitOf,
   namedLoads,
   openRecordedLoad,
   planOf,
   type Recordings,
-  seedIn,
   type TrafficContext,
 } from '../plan-traffic.ts';
 import type { LoadSpec, TrafficSpec } from '../schema.ts';
@@ -52,7 +52,7 @@ async function open(
 ): Promise<{ endMs: number; courseUntil(trafficEndMs: number): LoadCourse }> {
   const { at = 0 } = spec;
   if ('phases' in spec) {
-    const course = new GeneratedCourse(spec, context.durationMs, seedIn(context));
+    const course = new GeneratedCourse(spec, context.durationMs, hashedSeedOf(context));
     return { endMs: at + limitOf(spec, context), courseUntil: () => course };
   }
   const { plan, recording } = await openRecordedLoad(spec, recordings, { ...context, warmsCaches: false });

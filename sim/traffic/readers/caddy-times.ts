@@ -15,7 +15,7 @@ const DURATION_PART = /([\d.]+)(h|[mµun]?s|m)/g;
 
 const clock = new LogClock();
 
-/** The fields that read a log's times and durations, by the values in its first lines. */
+/** Chooses how to read Caddy's times and durations. Their formats are settings, which the first lines reveal. */
 export function caddyTimes(valuesOf: (field: string) => readonly unknown[]) {
   const numbers = valuesOf('duration').filter((value) => typeof value === 'number');
   const fastest = Math.min(...numbers.filter((value) => value > 0));

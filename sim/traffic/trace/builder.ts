@@ -1,4 +1,4 @@
-import { dayOf } from '../../input/calendar.ts';
+import { isoDay } from '../../input/calendar.ts';
 import { noticeIf } from '../../input/notices.ts';
 import type { TraceFormat, TraceRecord } from '../readers/format.ts';
 import { operations } from '../request.ts';
@@ -160,7 +160,7 @@ export class TraceBuilder {
     };
     const notices = noticeIf(assumed > 0 && namedBytes === undefined, 'sizes-assumed', facts);
     const startMs = this.#startMs + this.#fromMs;
-    const date = format.hasEpoch ? { date: dayOf(startMs) } : {};
+    const date = format.hasEpoch ? { date: isoDay(startMs) } : {};
     return {
       origin: { ...origin, notices: [...origin.notices, ...notices], outOfOrder: this.#outOfOrder, startMs, ...date },
       count: timeMs.length,

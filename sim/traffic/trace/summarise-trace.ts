@@ -1,4 +1,4 @@
-import { dayOf } from '../../input/calendar.ts';
+import { isoDay } from '../../input/calendar.ts';
 import type { TraceFormat, TraceRecord } from '../readers/format.ts';
 import { type FileOrigin, type ScanOptions, scanTrace } from './scan-trace.ts';
 
@@ -112,7 +112,7 @@ class TraceSummariser {
       origin,
       count: this.#count,
       startMs: this.#startMs,
-      ...(hasEpoch ? { date: dayOf(this.#startMs) } : {}),
+      ...(hasEpoch ? { date: isoDay(this.#startMs) } : {}),
       durationMs: this.#lastMs - this.#startMs + Math.max(gridMs, 1),
       bytes:
         this.#bytes +

@@ -203,6 +203,15 @@ describe('the answer of a long run', () => {
     expect(describeOutcome(full)).toContain('it does not fit; given room, 1.2 TB move');
   });
 
+  it('takes the seed whose disk fills first for the worst', () => {
+    const seeds = [7, 3, 5].map((atMs) => ({
+      ...healed,
+      seed: atMs,
+      longRun: { ...healed.longRun, addedBytes: 1, firstFull: Object({ atMs }) },
+    }));
+    expect(pickWorstRun(seeds, ['a'])?.seed).toBe(3);
+  });
+
   it('does not give the bytes of three faults the time of one', async () => {
     const faults = ['1d', '2d', '3d'].map((at) => ({ kind: 'wipe-disk', target: 'osd.0', at, duration: '1s' }));
     expect(describeOutcome(await longRecord('heal-a-terabyte.yaml', 'a', 1, { faults }))).toMatch(

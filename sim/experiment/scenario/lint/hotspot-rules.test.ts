@@ -39,7 +39,7 @@ it.each<Case>([
   ],
   ['splits into 1 at most', { ...long, cluster: { ...split, placement: 'ring' }, traffic: load }],
   ['a split takes about 30 s', { cluster: split, traffic: load }],
-  ['share theirs', { cluster: limited, traffic: tenants }],
+  ['use the same client processes', { cluster: limited, traffic: tenants }],
   ['keeps its primaries', { cluster: stay, faults: crash('1s') }],
 ])('warns: %s', async (words, changes) => expect(await warningsOf(changes)).toEqual([expect.stringContaining(words)]));
 

@@ -9,6 +9,7 @@ import {
   partitionsOf,
   replicaBytesOn,
 } from './cluster.ts';
+import { placeByCrush, type Wanted } from './crush-scatter.ts';
 import { placeEvenCounts } from './even-counts.ts';
 import { type Losses, lossesOf } from './health.ts';
 import { placeLargestPartitions } from './largest-partitions.ts';
@@ -36,13 +37,13 @@ const MAX_ROUNDS = 5;
 type Rule = (arrivingBytes: number) => PlacementOutcome;
 
 /**
- * Where a change may end: in one state, unless that turns on tokens which the listing does not show.
+ * Where a change may end: in one state, unless that turns on tokens or hashes that the listing does not show.
  *
  * @param goal - The fill to which the fullest members are relieved after the store's own rule, as a share of 1.
  */
-export function possibleEnds(cluster: ListedCluster, goal?: number): readonly EndState[] {
+export function possibleEnds(cluster: ListedCluster, goal?: number, wanted: Wanted = 'range'): readonly EndState[] {
   const losses = lossesOf(cluster);
-  return rulesOf(cluster).map((rule) => endByRule(cluster, rule, losses, goal));
+  return rulesOf(cluster, wanted).map((rule) => endByRule(cluster, rule, losses, goal));
 }
 
 /** The end that is nearest to the median, both by its fullest member and by what moves. */
@@ -56,7 +57,7 @@ export function typicalEnd(ends: readonly EndState[]): EndState {
 }
 
 export function endStateOf(cluster: ListedCluster): EndState {
-  return typicalEnd(possibleEnds(cluster));
+  return typicalEnd(possibleEnds(cluster, undefined, 'typical'));
 }
 
 export function peakFillOf({ ends }: EndState): number {
@@ -91,7 +92,7 @@ function endByRule(cluster: ListedCluster, rule: Rule, losses: Losses, goal: num
   return end;
 }
 
-function rulesOf(cluster: ListedCluster): readonly Rule[] {
+function rulesOf(cluster: ListedCluster, wanted: Wanted): readonly Rule[] {
   const { balancing, members, code } = cluster;
   const found = members.filter(({ targetState }) => targetState === 'stays').length;
   const tooFewNodes: PlacementOutcome | undefined =
@@ -100,7 +101,8 @@ function rulesOf(cluster: ListedCluster): readonly Rule[] {
     case 'largest-partitions':
       return [() => tooFewNodes ?? placeLargestPartitions(cluster, balancing.zoneRedundancy)];
     case 'weight-then-spread':
-      return [() => tooFewNodes ?? placeByWeightThenSpread(cluster, balancing)];
+      if (tooFewNodes || !balancing.crush) return [() => tooFewNodes ?? placeByWeightThenSpread(cluster, balancing)];
+      return placeByCrush(cluster, balancing, wanted).map((placement) => () => placement);
     case 'even-counts':
       return [(bytes) => ({ ...placeEvenCounts(cluster, balancing, bytes), ...tooFewNodes })];
     case 'random-blocks':

@@ -23,7 +23,7 @@ export function uncertaintyOf(
   const chance = possible.filter((end) => fitOf(fillsOf(cluster, end), end.health).fits).length / possible.length;
   const isFitOpen = hasCapacities && isEstimate && chance > 0 && chance < 1;
   const undecided: Undecided[] = first?.undecided ? [first.undecided] : [];
-  if (isFitOpen) undecided.push({ about: 'tokens', chance });
+  if (isFitOpen) undecided.push(kind === 'token-ring' ? { about: 'tokens', chance } : { about: 'scatter' });
   return {
     ...(isFitOpen && { fits: null }),
     ...(undecided.length > 0 && { undecided }),

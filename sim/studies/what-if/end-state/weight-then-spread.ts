@@ -17,12 +17,12 @@ import { type DiskShares, EPSILON, waterFill } from './water-fill.ts';
  */
 export function placeByWeightThenSpread(
   cluster: ListedCluster,
-  { overload, keepsHostsApart }: Extract<Balancing, { kind: 'weight-then-spread' }>,
+  { overload, crush }: Extract<Balancing, { kind: 'weight-then-spread' }>,
 ): PlacementOutcome {
   const partitions = partitionsOf(cluster);
   const tree = remainingTree(cluster);
   const hosts = [...groupBy(tree.disks, ({ host }) => host).values()];
-  if (keepsHostsApart && hosts.length < cluster.code.width) return placeOneCopyOnEach(hosts, cluster);
+  if (crush && hosts.length < cluster.code.width) return placeOneCopyOnEach(hosts, cluster);
   const weighted = waterFill(tree, cluster.replicas, {
     claimOf: ({ weight }) => ({ weight, keeps: 0, room: partitions }),
     ceilingOf: () => Infinity,

@@ -4,11 +4,14 @@ import { SYSTEMS } from '../../../topology/systems.ts';
 import { daysToLimitOf } from '../growth.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import { hasFills, type Undecided, type WhatIf } from '../result.ts';
-import { crowdedLevel, withEvenSpread } from './even-spread.ts';
+import { crowdedLevel, isCodeAssumed, isFilling } from './crush-rule.ts';
 
 /** Clusters in different states may print alike. A verdict holds only if the opposite extreme gets it too. */
 
 export type Extreme = 'at best' | 'at worst';
+
+/** Two copies, and a code as wide as three copies. It stands for any code, whose shards stay in their failure domain. */
+const OTHER_CODES = ['2', '2+1'];
 
 type Outcome = Omit<WhatIf, 'duration'>;
 type OutcomeAs = (extreme: Extreme) => Promise<Outcome>;
@@ -25,13 +28,41 @@ export async function overExtremes(
   const fit = await doubtAboutFit(usual, unrebuilt, topology, question, outcomeAs);
   const mayLoseData = question.lose !== undefined && usual.health.lost === 0 && unrebuilt.health.lost > 0;
   const loss: Undecided[] = mayLoseData ? [{ about: 'loss', chance: 0, unseen: 'rebuilt' }] : [];
+  return {
+    ...withDoubts(usual, loss, fit),
+    notices: [...usual.notices, ...soonerFullNotices(usual, unrebuilt, question)],
+  };
+}
+
+/** Leaves open what depends on a redundancy that nobody has stated. */
+export async function overCodes(
+  usual: Outcome,
+  topology: Topology,
+  question: WhatIfQuestion,
+  outcomeWith: (code: string) => Promise<Outcome>,
+): Promise<Outcome> {
+  if (!isCodeAssumed(topology, question) || !hasFills(usual)) return usual;
+  const others = [];
+  // A long run places the shards of a code like copies.
+  for (const code of usual.placement === 'rule' ? OTHER_CODES : OTHER_CODES.slice(0, 1))
+    others.push({ code, ...(await outcomeWith(code)) });
+  const other = others.find(({ fits }) => fits !== usual.fits);
+  const isLossOpen = usual.health.lost > 0 || usual.undecided?.some(({ about }) => about === 'loss');
+  const mayLoseData = !isLossOpen && Boolean(others[0]?.health.lost);
+  return withDoubts(
+    usual,
+    mayLoseData ? [{ about: 'loss', chance: 0, unseen: 'third' }] : [],
+    other && { about: 'code', code: other.code, fits: other.fits, otherPercent: other.fullest.percent },
+  );
+}
+
+function withDoubts(usual: Outcome, loss: readonly Undecided[], fit: Undecided | undefined): Outcome {
   const undecided = [...loss, ...(usual.undecided ?? []), ...(fit ? [fit] : [])];
   return {
     ...usual,
     ...(undecided.length > 0 && { undecided }),
     ...(fit && { fits: null }),
     ...(fit && usual.listing && { listing: { ...usual.listing, hasCapacities: hasFills(usual) } }),
-    notices: [...usual.notices, ...soonerFullNotices(usual, unrebuilt, question)],
   };
 }
 
@@ -55,14 +86,15 @@ async function doubtAboutFit(
   if (usual.fits) {
     const level = crowdedLevel(topology, question);
     if (level) return { about: 'rule', level };
-    const mostPercent = unrebuilt.unfinished ? null : unrebuilt.fullest.percent;
-    return unrebuilt.fits === false ? { about: 'recovery', mostPercent } : undefined;
+    const mostPercent = unrebuilt.unfinished ? null : (unrebuilt.fullestRange?.[1] ?? unrebuilt.fullest.percent);
+    return !unrebuilt.fits ? { about: 'recovery', mostPercent } : undefined;
   }
   const hasCounters = topology.system.balancing?.kind === 'random-blocks' && topology.state !== undefined;
-  const mayBeFilling = usual.placement === 'evenkeel' && withEvenSpread(topology, question, true).system.balancing;
+  const mayBeFilling = topology.system.name === SYSTEMS.ceph.name && isFilling(topology, true);
   if (!hasCounters && !mayBeFilling) return undefined;
   const best = await outcomeAs('at best');
-  return best.fits ? { about: hasCounters ? 'counters' : 'backfill', leastPercent: best.fullest.percent } : undefined;
+  const leastPercent = best.fullestRange?.[0] ?? best.fullest.percent;
+  return best.fits !== false ? { about: hasCounters ? 'counters' : 'backfill', leastPercent } : undefined;
 }
 
 function soonerFullNotices(usual: Outcome, unrebuilt: Outcome, { growth }: WhatIfQuestion) {

@@ -7,7 +7,7 @@ import { likePeers } from '../../../topology/state.ts';
 import { SYSTEMS } from '../../../topology/systems.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
-import { copiesOf } from './even-spread.ts';
+import { copiesOf, isCodeAssumed } from './crush-rule.ts';
 
 type Disks = readonly Device[];
 
@@ -25,7 +25,7 @@ const MAX_SHORTFALL_OF_HOST = 0.75;
 /**
  * A purged disk leaves no row in Ceph's tree. With one failure domain for each copy, however, all should hold the same
  * data. A domain that holds less gets a lost disk with the difference, which is then rebuilt like any other. If the
- * pools' rules may explain the difference as well, it gets one only at worst.
+ * pools' sizes or rules may explain the difference as well, it gets one only at worst.
  */
 export function withRemovedDisks(topology: Topology, question: WhatIfQuestion, isAtWorst: boolean): Topology {
   const { system, devices, selection, state } = topology;
@@ -37,7 +37,11 @@ export function withRemovedDisks(topology: Topology, question: WhatIfQuestion, i
   if (shortfalls.length === 0) return topology;
   // A pool may span the device classes, and a disk that is down hides its PGs from their total.
   const maySpanClasses = otherClasses.length > 0 && [...devices, ...otherClasses].some(isLost);
-  const isClear = shortfalls.length === 1 && hostsOf([...devices, ...otherClasses]).size === copies && !maySpanClasses;
+  const isClear =
+    shortfalls.length === 1 &&
+    hostsOf([...devices, ...otherClasses]).size === copies &&
+    !maySpanClasses &&
+    !isCodeAssumed(topology, question);
   const names = shortfalls.map(({ domain }) => nameOf(domain));
   const facts = { names, bytes: sumOf(shortfalls, ({ bytes }) => bytes), copies };
   const notices = [...topology.notices, notice(isClear ? 'domain-lacks-data' : 'domains-differ', 'decisive', facts)];
@@ -80,11 +84,17 @@ function shortfallsOf(domains: readonly Disks[]): readonly Shortfall[] {
 }
 
 function removedDisk({ domain, bytes: usedBytes }: Shortfall, peers: Disks): Device {
-  const disk = { ...itemAt(domain, 0), name: `a disk removed from ${nameOf(domain)}`, usedBytes, assigned: undefined };
+  const disk = {
+    ...itemAt(domain, 0),
+    name: `a disk removed from ${nameOf(domain)}`,
+    usedBytes,
+    otherBytes: 0,
+    assigned: undefined,
+  };
   return {
     ...disk,
-    weight: likePeers(disk, peers, 'weight', 'usedBytes'),
-    capacityBytes: Math.round(likePeers(disk, peers, 'capacityBytes', 'usedBytes')),
+    weight: likePeers(disk, peers, 'weight', 'storedBytes'),
+    capacityBytes: Math.round(likePeers(disk, peers, 'capacityBytes', 'storedBytes')),
     targetState: 'lost',
     isRemoved: true,
   };

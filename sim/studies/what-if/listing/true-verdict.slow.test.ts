@@ -1,81 +1,79 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { groupBy, sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../collections.ts';
 import type { WhatIf } from '../result.ts';
-import { ask } from '../testdata/ask-listing.ts';
-import { catAllocation, cephTree, type Drawn, dfsReport, disksOf, drawnClusters } from '../testdata/drawn-clusters.ts';
+import { ask as askListing } from '../testdata/ask-listing.ts';
+import {
+  catAllocation,
+  cephTree,
+  type Disk,
+  type Drawn,
+  dfsReport,
+  disksOf,
+  drawnClusters,
+} from '../testdata/drawn-clusters.ts';
+import { mappedByCrush } from '../testdata/mapped-clusters.ts';
 import { headlineAndReason } from '../words/headline.ts';
 import { describeUndecided } from '../words/undecided.ts';
 
 const MARGIN = 0.03;
 
-/** The end fills of the clusters that Ceph prints like this one: its rebuild may have just begun, or be over. */
-function endsOfTwins(drawn: Drawn): number[] {
-  const listed = disksOf(drawn).filter(({ state }) => state === 'in');
-  const { change } = drawn;
-  if (change !== 'out' && !(change === 'draining' && drawn.progress > 0.98)) return [drawn.endFill];
-  return [0, drawn.progress, 1].flatMap((progress) => {
-    const twin = disksOf({ ...drawn, progress });
-    const scales = listed.map(({ used }, i) => used / Number(twin[i]?.used));
-    return Math.max(...scales) < 1.001 * Math.min(...scales) ? drawn.endFill * Number(scales[0]) : [];
-  });
-}
-
-/** Evenly spread, such a host holds one whole copy. CRUSH gives it less, so its bytes do not bound a real cluster's. */
-function hasLargeHost(drawn: Drawn): boolean {
-  const all = disksOf(drawn);
-  const sizeOf = (disks: typeof all) => sumOf(disks, ({ size }) => size);
-  const hasOne = (disks: typeof all) =>
-    [...groupBy(disks, ({ host }) => host).values()].some((own) => 3 * sizeOf(own) > sizeOf(disks));
-  return drawn.factors.some((factor) => factor > 1) && [all, all.filter(({ state }) => state === 'in')].some(hasOne);
-}
+/** Most of these clusters have three copies, and their user says so. */
+const ask: typeof askListing = (listing, change) => askListing(listing, { code: '3', ...change });
+const hasRoom = ({ used, before, size }: Disk) => Math.max(used, before) < 0.97 * size;
+/** A weight that stays asks for the end of what is under way, even if the listing shows nothing. */
+const changeOf = ({ losesHost }: Drawn) =>
+  losesHost ? { lose: ['host:n0'] } : { reweight: [{ target: 'host:n0', factor: 1 }] };
 
 it.each([
-  ['Ceph', cephTree],
+  ['3', 'listed'],
+  ['2+1', 'listed'],
+  ['3', 'purged'],
+])('Ceph’s tree agrees with its mapping at any point of a change: code %s, disks %s', async (code, kind) => {
+  const seen = new Set<boolean | null>();
+  const property = fc.asyncProperty(drawnClusters, async (any) => {
+    const ofPurged = kind === 'purged' && ({ hosts: 3, change: 'out', losesHost: false } as const);
+    // CRUSH alone leaves the fullest disk far above an even spread.
+    const drawn = { ...any, endFill: any.endFill - 0.12, ...ofPurged };
+    fc.pre(disksOf(drawn).every(hasRoom));
+    const { disks, endFill, isPlaced } = await mappedByCrush(drawn, code !== '3');
+    fc.pre(isPlaced && disks.every(hasRoom));
+    const tree = cephTree(disks.filter(({ state }) => kind === 'listed' || state === 'in'));
+    const { fits, health, undecided = [] } = await ask(tree, { code, ...changeOf(drawn) });
+    // The mapping has a place for lost data too.
+    fc.pre(health.lost === 0 && undecided.every(({ about }) => about !== 'loss'));
+    if (Math.abs(endFill - 0.9) > 0.02) expect(fits).not.toBe(endFill > 0.9);
+    seen.add(fits);
+  });
+  await fc.assert(property, { seed: 148, numRuns: 50, endOnFailure: true });
+  expect(seen).toEqual(new Set([true, false, null]));
+});
+
+it.each([
   ['Elasticsearch', catAllocation],
   ['HDFS', dfsReport],
 ])('a listing of %s gets the true verdict at any point of a repair, drain or fill', async (store, print) => {
   const seen = new Set<boolean | null>();
   const property = fc.asyncProperty(drawnClusters, async (any) => {
     // Only Ceph fills disks by their size.
-    const drawn = store === 'Ceph' ? any : { ...any, disksPerHost: 1, factors: [] };
+    const drawn = { ...any, disksPerHost: 1, factors: [] };
     const disks = disksOf(drawn);
-    fc.pre(disks.every(({ used, before, size }) => Math.max(used, before) < 0.97 * size));
+    fc.pre(disks.every(hasRoom));
     // For Elasticsearch, the verdict is whether shards find a place, so some must need one.
     const isMoving = drawn.losesHost || disks.some(({ state, used }) => state !== 'in' && used > 0.01);
     fc.pre(store !== 'Elasticsearch' || isMoving);
     const result = await ask(print(disks), {
-      code: '3',
-      // A weight that stays asks for the end of what is under way, even if the listing shows nothing.
-      ...(drawn.losesHost ? { lose: ['host:n0'] } : { reweight: [{ target: 'host:n0', factor: 1 }] }),
+      ...changeOf(drawn),
       // These listings show neither an excluded node nor a running balancer.
       ...(store === 'Elasticsearch' && drawn.change === 'draining' && { drain: [`n${drawn.hosts - 1}`] }),
       ...(store === 'HDFS' && drawn.change === 'filling' && { balance: true }),
     });
     const limit = store === 'Elasticsearch' ? Math.max(0.85, 1 - 200 / 1024 / drawn.size) : 0.9;
     seen.add(result.fits);
-    if (result.fits !== null) {
-      if (Math.abs(drawn.endFill - limit) > MARGIN) expect(result.fits).toBe(drawn.endFill < limit);
-      return;
-    }
-    const ends = store === 'Ceph' ? endsOfTwins(drawn) : [drawn.endFill];
-    if (hasLargeHost(drawn)) return;
-    expect(Math.min(...ends)).toBeLessThan(limit + MARGIN);
-    expect(Math.max(...ends)).toBeGreaterThan(limit - MARGIN);
-    expect(result.undecided?.map((each) => describeUndecided(each, result).why).join()).toMatch(/ceph status|fsck/);
+    if (Math.abs(drawn.endFill - limit) > MARGIN) expect(result.fits).toBe(drawn.endFill < limit);
   });
   await fc.assert(property, { seed: 135, numRuns: 300, endOnFailure: true });
-  expect(seen).toEqual(new Set(store === 'Ceph' ? [true, false, null] : [true, false]));
-});
-
-it('gives three hosts the true verdict at any point of rebuilding a purged disk', async () => {
-  const property = fc.asyncProperty(drawnClusters, async (any) => {
-    const listed = disksOf({ ...any, hosts: 3, change: 'out', losesHost: false }).filter(({ state }) => state === 'in');
-    fc.pre(Math.abs(any.endFill - 0.9) > MARGIN && listed.every(({ used, size }) => used < 0.97 * size));
-    const result = await ask(cephTree(listed), { reweight: [{ target: 'host:n0', factor: 1 }] });
-    expect(result.fits).toBe(any.endFill < 0.9);
-  });
-  await fc.assert(property, { seed: 135, numRuns: 100, endOnFailure: true });
+  expect(seen).toEqual(new Set([true, false]));
 });
 
 const disk = (host: number, used: number) => ({ host, size: 1, used, before: used, state: 'in' }) as const;
@@ -109,22 +107,21 @@ it('answers for the device class that fares worst', async () => {
 });
 
 it('takes no balancer for granted where the disks are as uneven as CRUSH leaves them', async () => {
-  const tree = cephTree([0.86, 0.74, 0.84, 0.72, 0.85, 0.02, 0.03].map((used, host) => disk(host, used)));
+  const tree = cephTree([0.91, 0.74, 0.84, 0.72, 0.8, 0.02, 0.03].map((used, host) => disk(host, used)));
   expect(await ask(tree, { lose: ['n1'], backfillRate: [6e7, 6e7] })).toMatchObject({
-    placement: 'evenkeel',
     fits: null,
-    undecided: [{ about: 'backfill', leastPercent: expect.closeTo(68, -0.5) }],
+    undecided: [{ about: 'backfill', leastPercent: expect.closeTo(68, -0.8) }],
     listing: { hasCapacities: true },
   });
 });
 
-it('calls it an estimate if moves stop at uneven disks whose mean would fit', async () => {
+it('gives a range for uneven disks whose mean would fit', async () => {
   const tree = cephTree(
     [0.78, 0.62, 0.76, 0.64, 0.63, 0.77, 0.66, 0.75, 0.62, 0.77].map((used, i) => disk(i >> 1, used)),
   );
   const question = { cluster: '', drain: ['n1'], backfillRate: [6e7, 6e7] } as const;
   const { cluster, ...change } = question;
-  expect(headlineAndReason(await ask(tree, change), question).headline).toMatch(/may not fit: it stops/);
+  expect(headlineAndReason(await ask(tree, change), question).headline).toMatch(/a disk reaches 9\d to 1\d\d %/);
 });
 
 it.each([
@@ -178,7 +175,8 @@ it('forecasts growth for both ends of a rebuild that the tree does not show', as
   const daysFrom = (fill: number) => expect.closeTo((30 * Math.log(0.9 / fill)) / Math.log(1.01), -1.8);
   const result = await ask(tree, { growth });
   expect(result.growth?.daysToLimit).toEqual(daysFrom(0.6));
-  expect(result.notices.find(({ kind }) => kind === 'sooner-unless-rebuilt')?.facts).toEqual({ days: daysFrom(0.75) });
+  // The mean is 75 %. The fullest of four disks gets about one standard deviation more, 3.8 of 130 shards.
+  expect(result.notices.find(({ kind }) => kind === 'sooner-unless-rebuilt')?.facts).toEqual({ days: daysFrom(0.78) });
 });
 
 it.each([
@@ -190,13 +188,15 @@ it.each([
   const tree = inRacks(cephTree([...disks, { ...disk(6, 0), state: 'out' }]), firstHosts);
   const result = await ask(tree, { lose: ['osd.0'], backfillRate: [6e7, 6e7] });
   expect(result.fits).toBe(true);
-  expect(result.fullest.percent).toBeLessThan(56 + 200 * gap);
+  const mean = sumOf(result.disks.slice(1, 6), ({ percent, percentBefore }) => percent - percentBefore) / 5;
+  // Within its rack of six, each disk would get a fifth of the lost one.
+  expect(mean).toBeLessThan(6);
   expect(kindsOf(result)).toContain('level-not-kept-apart');
 });
 
 it('finds what one of three hosts lacks, whether its disk is out or purged', async () => {
   const disks = [0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2].map((host) => disk(host, 0.72));
-  const end = { fits: false, fullest: { percent: expect.closeTo(96, -0.5) } };
+  const end = { fits: false, fullestRange: [expect.closeTo(96, -0.5), expect.any(Number)] };
   expect(await ask(cephTree(disks), { drain: ['osd.0'] })).toMatchObject(end);
   const result = await ask(cephTree([...disks, { ...disk(2, 0), state: 'out' }]));
   expect(result).toMatchObject(end);
@@ -216,7 +216,7 @@ it.each([
   ['a host that lists it with no weight', `${hostsAt(WHOLE, WHOLE, SHORT)}\n11 hdd 0 0 0 B 0 B 0 0 down osd.11`],
 ])('finds a purged disk of %s among uneven disks', async (_, tree) => {
   const result = await ask(tree, { backfillRate });
-  expect(result).toMatchObject({ placement: 'evenkeel', fits: false });
+  expect(result).toMatchObject({ placement: 'rule', fits: false });
   // Three disks have room for 2.7 TiB of a copy's 2.88.
   expect(result.bytesMissing / 2 ** 40).toBeCloseTo(0.18, 1);
   expect(result.notices.find(({ kind }) => kind === 'domain-lacks-data')?.facts).toMatchObject({
@@ -262,7 +262,9 @@ it.each([
   expect(await ask(tree)).toMatchObject({
     fits: null,
     health: { inactive: 0 },
-    undecided: [{ about: 'recovery', mostPercent: expect.closeTo(percent, -0.4) }],
+    undecided: [
+      { about: 'recovery', mostPercent: expect.toSatisfy((most: number) => most > percent && most < 1.2 * percent) },
+    ],
   });
 });
 
@@ -342,3 +344,70 @@ it('stops no writes in HDFS for stripes that have no shard to spare', async () =
   const report = dfsReport([0, 1, 2, 3, 4, 5, 6, 7].map((host) => disk(host, 0.3)));
   expect((await ask(report, { lose: ['n0', 'n1'], code: '3+2' })).health).toMatchObject({ inactive: 0, lost: 0 });
 });
+
+it.each([
+  ['disk.avail', '450gb'],
+  ['disk.percent', '70'],
+])('has no doubt about sizes that %s narrows down', async (title, cell) => {
+  const rows = [0, 1, 2, 3, 4].map((node) => `300 1tb ${cell} 1.5tb n${node}`);
+  const result = await ask([`shards disk.used ${title} disk.total node`, ...rows].join('\n'), { lose: ['n0'] });
+  expect(kindsOf(result)).not.toContain('sizes-cut');
+});
+
+it('keeps a lost disk’s coded shards on its host, and spreads its copies', async () => {
+  const tree = evenHosts(0.6, 3, 3, 3, 3, 3, 3, 3, 3);
+  const gainOfHost = async (code: string) => {
+    const { disks } = await ask(tree, { lose: ['osd.0'], code });
+    return sumOf(disks.slice(1, 3), ({ percent, percentBefore }) => percent - percentBefore);
+  };
+  expect(await gainOfHost('4+2')).toBeGreaterThan(57);
+  expect(await gainOfHost('3')).toBeLessThan(15);
+});
+
+it('keeps the shards of a stretched cluster within their half', async () => {
+  const { disks } = await ask(inRacks(evenHosts(0.4, 1, 1, 1, 1, 1, 1, 1, 1), '04'), { lose: ['n0'], code: '4' });
+  expect(disks.slice(4).map(({ percent }) => Math.round(percent))).toEqual([40, 40, 40, 40]);
+});
+
+it('fills a new host by weight, and evens out a loss only if it is asked to', async () => {
+  const tree = evenHosts(0.6, 2, 2, 2, 2, 2, 2);
+  const replaced = await ask(tree, { drain: ['n0'], add: [{ like: 'n1', count: 1, under: undefined }] });
+  expect(replaced.disks.at(-1)?.percent).toBeCloseTo(60, -1.2);
+  expect((await ask(tree, { lose: ['n0'] })).fullest.percent).toBeGreaterThan(74);
+  expect((await ask(tree, { lose: ['n0'], balance: true })).fullest.percent).toBeCloseTo(72, -0.4);
+});
+
+it.each([
+  ['a healthy tree of unequal hosts', evenHosts(0.7, 3, 3, 2), {}, '2'],
+  ['the loss of one of three hosts', evenHosts(0.3, 2, 2, 2), { lose: ['n0'] }, '2'],
+  ['the loss of a disk', evenHosts(0.48, 2, 2, 2, 2, 2, 2, 2), { lose: ['osd.0'] }, '2+1'],
+])('asks for --code where three copies are no proof: %s', async (_, tree, change, code) => {
+  const result = await askListing(tree, change);
+  const doubt = result.undecided?.at(-1);
+  expect([result.fits, doubt]).toMatchObject([null, { about: 'code', code }]);
+  expect(doubt && describeUndecided(doubt, result).why).toContain('--code');
+});
+
+it('needs no --code where every redundancy agrees, and assumes no rebuild and no third copy', async () => {
+  const tree = evenHosts(0.2, 2, 2, 2, 2, 2, 2);
+  expect((await askListing(tree, { lose: ['n0'] })).fits).toBe(true);
+  expect((await askListing(tree, { lose: ['n0', 'n1'] })).undecided).toMatchObject([{ unseen: 'third' }]);
+  expect((await askListing(evenHosts(0.2, 3, 3, 2))).bytesToMove).toBe(0);
+});
+
+it.each(['up', 'down', 'destroyed'])(
+  'moves only the DATA of a disk that is %s, and not its DB device',
+  async (status) => {
+    const usage = '1000 GiB 500 GiB 200 GiB 50.00 100 up';
+    const rows = [0, 1, 2, 3, 4, 5].flatMap((id) => [
+      ...(id % 2 === 0 ? [`-${2 + id} 2.0 - - - - - - host n${id}`] : []),
+      `${id} hdd 1.0 1 ${id > 0 || status === 'up' ? usage : `0 B 0 B 0 B 0 0 ${status}`} osd.${id}`,
+    ]);
+    const head = [
+      'ID CLASS WEIGHT REWEIGHT SIZE RAW USE DATA %USE PGS STATUS TYPE NAME',
+      '-1 6.0 - - - - - - root default',
+    ];
+    const result = await ask([...head, ...rows].join('\n'), status === 'up' ? { lose: ['osd.0'] } : {});
+    expect(result.fullest).toEqual({ name: 'osd.1', percent: expect.closeTo(70, 0) });
+  },
+);

@@ -69,7 +69,12 @@ export function withScripts(cluster: string, scripts: readonly string[]): string
 }
 
 /** An empty cluster with this CRUSH map. Its 256 PGs of 4 shards are the inputs 0 to 255 of `crushtool --test`. */
-export function dumpsAround(crush: { readonly devices: readonly { id: number }[] }, rule: number, more = {}): string {
+export function dumpsAround(
+  crush: { readonly devices: readonly { id: number }[] },
+  rule: number,
+  more = {},
+  ofPool = {},
+): string {
   const pool = {
     pool: 0,
     pool_name: 'all',
@@ -83,7 +88,7 @@ export function dumpsAround(crush: { readonly devices: readonly { id: number }[]
   return folderWith({
     crush,
     map: {
-      pools: [{ ...pool, crush_rule: rule }],
+      pools: [{ ...pool, crush_rule: rule, ...ofPool }],
       osds: crush.devices.map(({ id }) => ({ osd: id, up: 1, weight: 1 })),
     },
     disks: { nodes: crush.devices.map(({ id }) => ({ id, kb: 1e9, kb_used: 0 })) },

@@ -5,6 +5,8 @@ import { sumOf } from '../../../collections.ts';
 
 const TIB = 2 ** 40;
 const COPIES = 3;
+/** The shards that would fill the smallest disk of Ceph's tree. */
+export const SHARDS_ON_SMALLEST = 130;
 
 export interface Disk {
   readonly host: number;
@@ -79,7 +81,7 @@ export function cephTree(disks: readonly Disk[]): string {
     const own = disks.filter((each) => each.host === host);
     const usage =
       state === 'in' ? `${sizeText(size)} ${sizeText(used)} ${((100 * used) / size).toFixed(2)}` : '0 B 0 B 0';
-    const status = isUp(disk) ? `${Math.round((130 * used) / smallest)} up` : '0 down';
+    const status = isUp(disk) ? `${Math.round((SHARDS_ON_SMALLEST * used) / smallest)} up` : '0 down';
     return [
       ...(own[0] === disk ? [`${-2 - host} ${weightOf(own)} - - - - - host n${host}`] : []),
       `${i} hdd ${weightOf([disk])} ${state === 'in' || state === 'down' ? 1 : 0} ${usage} ${status} osd.${i}`,

@@ -17,6 +17,10 @@ const RING_METHOD =
   'Tokens that the listing does not show are drawn at random, and their ranges fitted to the listed ownership. The ' +
   'figures are those of a typical ring, and a verdict holds for all rings that were tried';
 
+const CRUSH_METHOD =
+  'The shards of leaving disks are drawn anew by weight, as CRUSH does. The figures are those of a typical draw, and ' +
+  'a verdict holds for all draws that were tried';
+
 const GROWTH_METHOD =
   'All data grows alike, so each disk gets the share of new data that it has of the old. A percentage compounds, ' +
   'and a size counts all copies. Days count from now, as if the moves took no time';
@@ -24,7 +28,8 @@ const GROWTH_METHOD =
 export function describeMethod(result: WhatIf, question: WhatIfQuestion): readonly string[] {
   const methods = { ceph: describeCephMethod(result, question), rule: [RULE_METHOD], evenkeel: [LISTING_METHOD] };
   const moves = [...methods[result.placement]];
-  if (result.placement === 'rule' && result.isEstimate) moves.push(RING_METHOD);
+  if (result.placement === 'rule' && result.isEstimate)
+    moves.push(result.listing?.rule === 'token-ring' ? RING_METHOD : CRUSH_METHOD);
   if (question.growth) moves.push(GROWTH_METHOD);
   if (result.latency === undefined) return moves;
   const { pool, windowMs } = result.latency;

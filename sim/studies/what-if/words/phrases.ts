@@ -64,7 +64,7 @@ export function formatEndFill(percent: number, { isEstimate }: Pick<WhatIf, 'isE
   return isEstimate ? `about ${percent.toFixed(0)} %` : formatFill(percent);
 }
 
-/** The fill of the fullest disk over the rings that were tried, or else in the one end state. */
+/** The fill of the fullest disk over the rings or draws that were tried, or else in the one end state. */
 export function formatFullest(result: WhatIf): string {
   const range = [...new Set(result.fullestRange?.map((percent) => percent.toFixed(0)))];
   return range.length > 1 ? `${range.join(' to ')} %` : formatEndFill(result.fullest.percent, result);

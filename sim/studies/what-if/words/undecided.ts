@@ -5,6 +5,7 @@ import { formatFill } from './phrases.ts';
 const UNSEEN: Readonly<Record<UnseenCopies, string>> = {
   missing: 'the listing does not show which data lacks copies already, so its last ones may be on a lost disk',
   rebuilt: 'data is lost unless all out or purged disks have been rebuilt (ceph status then shows no degraded PGs)',
+  third: 'the figures assume three copies, and with two, data is lost (state your pools’ redundancy with --code)',
   elsewhere: 'no other datacenter is shown to own a whole copy on nodes that are up (nodetool status KEYSPACE)',
 };
 
@@ -56,8 +57,8 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
       return {
         question: 'whether the data fits',
         why:
-          'it fits if all out or purged disks have been rebuilt, and not if that has just begun' +
-          (undecided.mostPercent === null ? '' : `: a disk then ends at ${formatFill(undecided.mostPercent)}`) +
+          'it fits if all out or purged disks have been rebuilt, and may not if that has just begun' +
+          (undecided.mostPercent === null ? '' : `: a disk then ends at up to ${formatFill(undecided.mostPercent)}`) +
           ' (they are rebuilt if ceph status shows no degraded PGs)',
       };
     case 'sizes':
@@ -74,6 +75,21 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
           `the figures put more shards of a PG into one ${undecided.level}; if the CRUSH rule keeps ` +
           `${undecided.level}s apart, they find no place until you add one (ceph osd crush rule dump)`,
       };
+    case 'scatter':
+      return {
+        question: 'whether the data fits',
+        why: 'the tree does not show to which disks CRUSH sends the shards (a folder of Ceph’s dumps does)',
+      };
+    case 'code': {
+      const { code, fits, otherPercent } = undecided;
+      const verdict = fits === null ? 'may or may not fit' : fits ? 'fits' : 'does not fit';
+      return {
+        question: 'whether the data fits',
+        why:
+          `the figures assume three copies; with ${code.includes('+') ? 'an erasure code' : `${code} copies`}, the data ${verdict}, ` +
+          `at about ${otherPercent.toFixed(0)} % (state your pools’ redundancy with --code)`,
+      };
+    }
     case 'weights':
       return {
         question: 'what moves',

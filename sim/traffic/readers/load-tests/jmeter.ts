@@ -7,7 +7,7 @@ import type { TraceFormat } from '../format.ts';
 import { LoggedRequest } from '../logged-request.ts';
 import { accessLog, type LineReader } from '../shared/access-log.ts';
 import { NULL_MARKER } from '../shared/named-rows.ts';
-import { AT_THE_CLIENT, type CellLookup, Results, tableLayout } from './results.ts';
+import { AT_THE_CLIENT, type CellLookup, ResultsParser, tableLayout } from './results.ts';
 
 /** JMeter's results (JTL) as CSV: https://jmeter.apache.org/usermanual/listeners.html#csvlogformat. */
 export const jmeter: TraceFormat = {
@@ -89,7 +89,7 @@ class JmeterReader implements LineReader {
   readonly gridMs: number;
   readonly quotedBetween: string | undefined;
   readonly #layout: ReturnType<typeof tableLayout<Column>>;
-  readonly #results: Results<Column>;
+  readonly #results: ResultsParser<Column>;
   /** The samples that are held back, in the order of their rows. */
   readonly #held: Sample[] = [];
   /** The same samples by thread and label. Threads of several machines have the same names. */
@@ -102,7 +102,7 @@ class JmeterReader implements LineReader {
   constructor(first: readonly string[], unit: TimeUnit | undefined) {
     const order = first.some(isHeader) ? [] : (Object.keys(DEFAULT_TITLES) as Column[]);
     this.#layout = tableLayout<Column>(first, TITLES, order);
-    this.#results = new Results<Column>(this.#layout, first, unit);
+    this.#results = new ResultsParser<Column>(this.#layout, first, unit);
     this.#hasUrls = this.#layout.title('url') !== undefined;
     this.gridMs = this.#results.gridMs;
     this.quotedBetween = this.#layout.separator;

@@ -4,7 +4,7 @@ import type { Notice } from '../../../notices/notice.ts';
 import type { MeanSizes, TraceFormat } from '../format.ts';
 import { LoggedRequest } from '../logged-request.ts';
 import { accessLog, type LineReader } from '../shared/access-log.ts';
-import { AT_THE_CLIENT, type CellLookup, jsonLayout, Results, tableLayout } from './results.ts';
+import { AT_THE_CLIENT, type CellLookup, jsonLayout, ResultsParser, tableLayout } from './results.ts';
 
 /** `k6 run --out json` and `--out csv`: https://grafana.com/docs/k6/latest/results-output/real-time/json. */
 export const k6: TraceFormat = {
@@ -59,7 +59,7 @@ class K6Reader implements LineReader {
   readonly gridMs: number;
   readonly quotedBetween: string | undefined;
   readonly #read: (line: string) => CellLookup<Column> | undefined;
-  readonly #results: Results<Column>;
+  readonly #results: ResultsParser<Column>;
   /** The latest request, which waits for the end of its iteration. */
   #held: LoggedRequest | undefined;
   /** The end of the latest request, and that of all before it. */
@@ -74,7 +74,7 @@ class K6Reader implements LineReader {
   constructor(first: readonly string[], unit: TimeUnit | undefined) {
     const layout = first.some((line) => line.startsWith('{')) ? jsonLayout(PATHS) : tableLayout(first, TITLES, []);
     this.#read = layout.read;
-    this.#results = new Results<Column>(layout, first, unit);
+    this.#results = new ResultsParser<Column>(layout, first, unit);
     this.gridMs = this.#results.gridMs;
     this.quotedBetween = layout.separator;
   }
@@ -114,7 +114,7 @@ class K6Reader implements LineReader {
     return noticeIf(this.#grouped.count > 0, 'urls-grouped', { ...this.#grouped });
   }
 
-  /** Holds this request, and gives up the one before. */
+  /** Keeps this request until its later rows have completed it, and emits the previous one. */
   #onRequest(row: CellLookup<Column>, request: LoggedRequest): boolean {
     const next = new LoggedRequest();
     const endMs = this.#results.timeMs(row);

@@ -58,7 +58,7 @@ export function tableLayout<Column extends string>(
 }
 
 /** Parses the cells of results, whose first lines show how times and numbers are written. */
-export class Results<Column extends string> {
+export class ResultsParser<Column extends string> {
   readonly #layout: Layout<Column | 'time'>;
   readonly #samples: readonly CellLookup<Column | 'time'>[];
   readonly #unit: TimeUnit | undefined;

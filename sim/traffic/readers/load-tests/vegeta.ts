@@ -4,7 +4,7 @@ import { msPer } from '../../../units.ts';
 import { BadField } from '../format.ts';
 import { accessLog, type LineReader } from '../shared/access-log.ts';
 import { fieldNamed } from '../shared/fields.ts';
-import { AT_THE_CLIENT, type CellLookup, jsonLayout, Results, tableLayout } from './results.ts';
+import { AT_THE_CLIENT, type CellLookup, jsonLayout, ResultsParser, tableLayout } from './results.ts';
 
 /** `vegeta encode`, as JSON or as CSV, which has no header: lib/results.go of https://github.com/tsenart/vegeta. */
 export const vegeta = accessLog({
@@ -46,7 +46,7 @@ const CONTENT_RANGE = fieldNamed('contentRange');
 function vegetaReader(first: readonly string[], unit: TimeUnit | undefined): LineReader {
   const isJson = first.some((line) => line.startsWith('{'));
   const layout = isJson ? jsonLayout(PATHS) : tableLayout(first, TITLES, CSV_ORDER);
-  const results = new Results<Column>(layout, first, unit);
+  const results = new ResultsParser<Column>(layout, first, unit);
   return {
     quotedBetween: layout.separator,
     isMessage: (line) => isJson && !line.includes('"'),

@@ -13,6 +13,8 @@ import type { WhatIfQuestion } from '../question.ts';
 
 /** CRUSH alone leaves two disks about one standard deviation apart. Only a balancer keeps them within this share. */
 const MAX_BALANCED_GAP = 0.4;
+/** Ceph's target, for a listing that counts no PGs. */
+const USUAL_PGS_PER_DISK = 100;
 /** A disk with less than this share of the usual data for its weight is still filling. */
 const MAX_FILLING_SHARE = 0.5;
 /** Where data is known to be missing, a smaller shortfall is sign enough. */
@@ -31,27 +33,36 @@ export function withProvenLevels(topology: Topology, question: WhatIfQuestion): 
 }
 
 /**
- * Gives Ceph's tree the rule of Ceph's balancer, if its disks show that one is at work: an even spread by weight within
- * the failure domains. At best, that also holds where disks are still filling, whatever the others show.
+ * Gives Ceph's tree its rule: CRUSH scatters the shards of disks that leave, and the others keep theirs. Disks that
+ * are new, reweighted or still filling first get their share by weight, if the tree shows Ceph's balancer at work. At
+ * best, filling disks get it whatever the others show.
  *
- * The rule also answers for uneven disks, which then keep their shares, where a long run would be wrong: it would put
- * two copies on one of too few hosts, and spread the data of a replaced disk over its neighbours.
+ * A long run answers where uneven disks must follow new weights, unless it would be wrong: it would put two copies on
+ * one of too few hosts, and spread the data of a replaced disk over its neighbours.
  */
-export function withEvenSpread(topology: Topology, question: WhatIfQuestion, isAtBest: boolean): Topology {
+export function withCrushRule(topology: Topology, question: WhatIfQuestion, isAtBest: boolean): Topology {
   const { system, devices } = topology;
   if (system.name !== SYSTEMS.ceph.name) return topology;
+  const { add, balance, reweight = [], stored } = question;
   const pgBytes = pgBytesOf(topology, question);
   const isEven = endsEven(topology, question, isAtBest);
   const copies = copiesOf(topology, question);
   const domains = widestDomains(devices, system.levels, copies);
-  const replacements = domains.flatMap(replacementsIn);
+  const replaced = domains.filter((domain) => replacementsIn(domain).length > 0).flat();
   const { listed, remaining } = countDomains('host', topology, question);
-  if (!(remaining < copies ? listed >= copies : isEven || replacements.length > 0)) return topology;
-  const keepsShares = !isEven && question.stored === undefined && question.balance === undefined;
+  const hasNewWeights = Boolean(add ?? balance) || reweight.some(({ factor }) => factor !== 0 && factor !== 1);
+  const hasRule = isEven || replaced.length > 0 || (!hasNewWeights && stored === undefined);
+  if (!(remaining < copies ? listed >= copies : hasRule)) return topology;
+  const followsWeights = hasNewWeights || replaced.length > 0 || (isEven && isFilling(topology, isAtBest));
+  const keepsShares = (followsWeights || remaining < copies) && !isEven && stored === undefined && !balance;
   const weights = new Map(keepsShares ? domains.flatMap(weightsByUse) : []);
+  const out = balance
+    ? []
+    : leavingOf(topology, question).filter((disk) => !(disk.isRemoved && replaced.includes(disk)));
+  const crush = { followsWeights, out: out.map(({ name }) => name) };
   return {
     ...topology,
-    system: { ...system, balancing: { kind: 'weight-then-spread', overload: Infinity, keepsHostsApart: true } },
+    system: { ...system, balancing: { kind: 'weight-then-spread', overload: Infinity, crush } },
     devices: devices.map((device) => ({
       ...device,
       weight: weights.get(device) ?? device.weight,
@@ -61,15 +72,33 @@ export function withEvenSpread(topology: Topology, question: WhatIfQuestion, isA
   };
 }
 
-/** What an even spread assumes. The tree does not show whether the CRUSH rule keeps racks or zones apart. */
-export function evenSpreadNotices(topology: Topology, question: WhatIfQuestion): readonly Notice[] {
+/** What the rule assumes. The tree does not show whether the CRUSH rule keeps racks or zones apart. */
+export function crushRuleNotices(topology: Topology, question: WhatIfQuestion): readonly Notice[] {
   const { lostDevices } = resolveChanges(topology.devices, question, topology);
   const lostHosts = new Set(Array.from(lostDevices, ({ host }) => host));
   const ofLevels = levelsAboveHosts(topology, question).flatMap(({ level }) =>
     noticeIf(lostHosts.size > 1, 'level-assumed-apart', { level }),
   );
+  const { balancing } = withCrushRule(topology, question, false).system;
+  const { followsWeights = false, out = [] } = (balancing?.kind === 'weight-then-spread' && balancing.crush) || {};
   const isEven = endsEven(topology, question, false) || question.balance !== undefined;
-  return [...ofLevels, notice(isEven ? 'evenly-spread' : 'shares-kept', 'decisive', {})];
+  return [
+    ...ofLevels,
+    ...(followsWeights ? [notice(isEven ? 'evenly-spread' : 'shares-kept', 'decisive', {})] : []),
+    ...noticeIf(out.length > 0, 'crush-scatters', {}),
+  ];
+}
+
+/** Whether some disks hold so little that they are still filling. At best, that is whatever no balancer would leave. */
+export function isFilling({ devices }: Topology, isAtBest: boolean): boolean {
+  const serving = devices.filter(isServing);
+  const share = isAtBest && isBalanced(serving) ? 1 - scatterOf(serving) : MAX_FILLING_SHARE;
+  return emptierThan(share, serving).length > 0;
+}
+
+function leavingOf(topology: Topology, question: WhatIfQuestion): readonly Device[] {
+  const { devices, factors, lostDevices } = resolveChanges(topology.devices, question, topology);
+  return devices.filter((disk) => factors.get(disk) === 0 || lostDevices.has(disk));
 }
 
 /** The level whose remaining domains must each take more copies than before, which a CRUSH rule may forbid. */
@@ -86,21 +115,26 @@ function levelsAboveHosts(topology: Topology, question: WhatIfQuestion) {
     .filter(({ level, listed }) => level !== 'host' && listed > 1);
 }
 
+/** Whether Ceph's default of three copies stands in for a redundancy that neither file nor user has stated. */
+export function isCodeAssumed({ system, settings }: Topology, { code }: WhatIfQuestion): boolean {
+  return system.name === SYSTEMS.ceph.name && (code ?? settings.replication) === undefined;
+}
+
 export function copiesOf({ settings }: Topology, { code }: WhatIfQuestion): number {
   return parseCode(code ?? settings.replication ?? '')?.width ?? 3;
 }
 
-/** The mean size of a PG's shard; undefined if the listing does not show it. */
+/** The mean size of a PG's shard; undefined if the bytes are stated. */
 function pgBytesOf({ devices }: Topology, { stored }: WhatIfQuestion): number | undefined {
   const serving = devices.filter(isServing);
-  const pgs = pgsOn(serving);
+  const pgs = pgsOn(serving) || USUAL_PGS_PER_DISK * serving.length;
   return stored === undefined && pgs > 0 ? sumOf(serving, storedOn) / pgs : undefined;
 }
 
 function endsEven(topology: Topology, question: WhatIfQuestion, isAtBest: boolean): boolean {
-  if (!pgBytesOf(topology, question)) return false;
+  if (!pgBytesOf(topology, question) || pgsOn(topology.devices) === 0) return false;
   const serving = topology.devices.filter(isServing);
-  return isBalanced(serving) || (isAtBest && emptierThan(MAX_FILLING_SHARE, serving).length > 0);
+  return isBalanced(serving) || (isAtBest && isFilling(topology, true));
 }
 
 /** The new disks of a failure domain that lacks the data of a removed one. */
@@ -113,7 +147,7 @@ function weightsByUse(domain: readonly Device[]): [Device, number][] {
   const serving = domain.filter(isServing);
   const filling = new Set([...replacementsIn(domain), ...emptierThan(MAX_FILLING_SHARE, serving)]);
   const settled = serving.filter((disk) => !filling.has(disk) && storedOn(disk) > 0);
-  return settled.map((disk) => [disk, likePeers(disk, settled, 'weight', 'usedBytes')]);
+  return settled.map((disk) => [disk, likePeers(disk, settled, 'weight', 'storedBytes')]);
 }
 
 /** Compares neighbours in the listing, since a repair or a new host shifts whole groups of disks. */
@@ -121,7 +155,12 @@ function isBalanced(disks: readonly Device[]): boolean {
   const fills = disks.map(bytesPerWeight).filter((fill) => fill > 0);
   const gaps = fills.slice(1).map((fill, i) => Math.abs(1 - fill / itemAt(fills, i)));
   const usualGap = gaps.sort((a, b) => a - b)[(gaps.length - 1) >> 1] ?? Infinity;
-  return usualGap < MAX_BALANCED_GAP / Math.sqrt(pgsOn(disks) / fills.length);
+  return usualGap < MAX_BALANCED_GAP * scatterOf(disks);
+}
+
+/** The standard deviation that CRUSH alone gives a disk's data, as a share of its mean. */
+function scatterOf(disks: readonly Device[]): number {
+  return Math.sqrt(disks.filter(storedOn).length / pgsOn(disks));
 }
 
 /** The disks with less than this share of the usual data for their weight. */

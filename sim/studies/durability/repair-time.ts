@@ -1,0 +1,51 @@
+import { mean } from 'simple-statistics';
+import { sumOf } from '../../collections.ts';
+import { domainsAt } from '../../topology/domains.ts';
+import { SECOND_MS } from '../../units.ts';
+import type { Design } from './designs.ts';
+import { distinctAmong, type RedundancyLayout } from './model.ts';
+
+const LEVELS = ['zone', 'rack', 'host'] as const;
+
+/**
+ * The repair time of a design. As in `what-if`, the busiest disk decides, and its reads and writes share one rate. A
+ * node's peers send in parallel, so a placement with few replica sets repairs slowly. An erasure code reads k shards
+ * for each shard that it rebuilds.
+ */
+export function repairMsOf(design: Design, layout: RedundancyLayout): number {
+  const { repair, code } = design;
+  if ('ms' in repair) return repair.ms;
+  const senders = Math.max(1, meanPeers(layout));
+  const others = Math.max(1, design.hardware.nodes.length - 1);
+  const busiestShare = Math.max(code.dataShards / senders, receivedShare(design), (code.dataShards + 1) / others);
+  return repair.waitMs + (SECOND_MS * busiestShare * repair.bytes) / repair.bytesPerS;
+}
+
+/**
+ * The largest share of a lost node's data that one other node takes, in the mean over the nodes. Where failure domains
+ * each hold the same number of a partition's shards, only the node's own domain may take them.
+ */
+function receivedShare({ hardware: { nodes }, code }: Design): number {
+  const pinned = LEVELS.map((_, depth) => domainsAt(nodes, LEVELS.slice(0, depth + 1))).findLast(
+    ({ length }) => code.width % length === 0,
+  );
+  const shares = (pinned ?? [nodes]).flatMap((domain) => {
+    const weights = domain.map(({ weight }) => weight).sort((a, b) => b - a);
+    const whole = sumOf(domain, ({ weight }) => weight);
+    // A node that is alone in its domain is rebuilt on its replacement.
+    return weights.map((weight, i) => (weights[i === 0 ? 1 : 0] ?? 0) / (whole - weight) || 1);
+  });
+  return mean(shares);
+}
+
+function meanPeers({ sets, scatter }: RedundancyLayout): number {
+  if (scatter) {
+    const { partitions, width, root } = scatter;
+    return (2 * distinctAmong(scatter, 2, (partitions * width * (width - 1)) / 2)) / root.holders.length;
+  }
+  const sharers = new Map<number, Set<number>>();
+  for (const set of sets)
+    for (const node of set)
+      for (const other of set) sharers.set(node, (sharers.get(node) ?? new Set<number>()).add(other));
+  return mean(Array.from(sharers.values(), ({ size }) => size - 1));
+}
