@@ -62,7 +62,8 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
     '--current names another policy',
   'sign-beside': ({ isAdvised, ...facts }) => {
     const { found, remedy } = describeDiagnosis(facts);
-    return `${found}: ${isAdvised ? 'the forecast holds only if the workers share their counts of open requests' : remedy}`;
+    const condition = 'the forecast holds only if the workers share their counts of open requests';
+    return `${found}: ${isAdvised ? condition : remedy}`;
   },
   'bad-answers-counted': () => 'The table counts a 4xx, a redirect or an empty page as an answer, not as an error',
   'replay-lacks-sign': () =>

@@ -10,7 +10,7 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
     '. Give the size of a disk: --capacity 4TB in what-if, or cluster.import.capacity',
   'evenly-spread': () =>
     'Most disks are evenly filled, so this assumes that Ceph’s balancer evens them out again. Until it has, some ' +
-    'disks are fuller. For exact figures, give what-if a folder of dumps',
+    'disks are fuller, and it waits for repairs. For exact figures, give what-if a folder of dumps',
   'domains-differ': ({ names, bytes, copies }) =>
     `There is less data on ${formatNames(names)} than elsewhere, and the figures assume that none is missing. If the ` +
     `pools have ${copies} copies or shards (--code) and a disk was purged there, ${formatBytes(bytes)} must still be ` +
@@ -20,8 +20,8 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
     'and the figures include their rebuild. If ceph status shows no degraded PGs, a pool has another rule or a size ' +
     `other than ${copies}: set that size with --code, or give what-if a folder of dumps`,
   'crush-scatters': () =>
-    'The figures hold until Ceph’s balancer has worked, and it waits while PGs are degraded. They assume Ceph’s ' +
-    'default rules. For exact figures, give what-if a folder of dumps',
+    'The figures hold when the moves end, before Ceph’s balancer evens them out. They assume that --code, by default ' +
+    '3, is right for most data. For exact figures, give what-if a folder of dumps',
   'shares-kept': () =>
     'This assumes that the disks stay as uneven as they are, and that new ones fill up by their weight. For exact ' +
     'figures, give what-if a folder of dumps',

@@ -63,5 +63,5 @@ function endlessIssueOf({ kind, target, duration: lasts }: Fault): string | unde
   if ('everyMs' in definition.params.shape) return `found on ${kind}, which has its own interval; write \`everyMs\``;
   if (kind === 'clock-jump' || kind === 'replace-machine') return undefined;
   if (isObject(target) || target === 'hottest' || target === 'leader') return undefined;
-  return 'found on a fault that never ends; accepted: with a `duration`, or a target such as { random: 1, of: role:data }';
+  return 'found on a fault that never ends; accepted: with a `duration`, or the target { random: 1, of: role:data }';
 }

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { setupLine } from '../../../reports/answer/setup.ts';
+import { answerComparison } from '../../../reports/compare/answer.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
+import { comparisonOf } from '../../studies/audit/in-process.ts';
 import { omittableEntriesOf } from '../../studies/causes/script.ts';
 import { parseObjectives } from '../../studies/compare/objectives.ts';
 import { sameDataOn } from '../../studies/resize.ts';
@@ -135,6 +137,8 @@ describe('every', () => {
       { path: 'faults[0]', omitted: [0, 2], of: ['data-3'] },
       { path: 'faults[1]', omitted: [1] },
     ]);
+    const withLog = { ...(await variantOf(draft)), failureLogs: [{ file: 'log', from: 0, to: 1 }] };
+    expect(omittableEntriesOf(withLog, record).map(({ kind }) => kind)).toEqual(['failure-log', 'crash']);
   });
 
   it('follows a change to faults that were resolved before', async () => {
@@ -229,6 +233,7 @@ describe('a true number of objects', () => {
   });
 
   it.each([
+    [DRAFT.cluster, /\d: traffic.keys.count: found/],
     [DRAFT.cluster, 'A long run (cluster.stored) takes any number'],
     [{ ...SIZED, client: { cacheBytes: 1e6 } }, 'With caches, every key is stored'],
   ])('is refused on %j', async (cluster, message) => {
@@ -301,4 +306,15 @@ it.each([
   [{ cluster: { ...DRAFT.cluster, balancer: ['random', 'maglev'] } }, '`--balancers random,maglev`'],
 ])('leads on from the wrong guess %j', async (fields, hint) => {
   await expect(load(fields)).rejects.toThrow(hint);
+});
+
+it.each([
+  [{}, /^Every objective is met$/],
+  [{ popularity: { kind: 'zipf', exponent: 0.99 } }, /key/],
+])('leads with a hot key beside met objectives only if its skew is written: %j', async (skew, headline) => {
+  const traffic = { rate: 1_500, keys: { count: 100, ...skew } };
+  const records = [
+    await playScenario({ cluster: { data: { count: 24 } }, duration: '5s', traffic, slo: { getP99Ms: '1s' } }),
+  ];
+  expect(answerComparison({ comparison: comparisonOf(records, 'default'), records }).headline).toMatch(headline);
 });

@@ -1,6 +1,7 @@
 import { mean } from 'simple-statistics';
 import { sumOf } from '../../collections.ts';
 import { domainsAt } from '../../topology/domains.ts';
+import { SYSTEMS } from '../../topology/systems.ts';
 import { SECOND_MS } from '../../units.ts';
 import type { Design } from './designs.ts';
 import { distinctAmong, type RedundancyLayout } from './model.ts';
@@ -23,13 +24,16 @@ export function repairMsOf(design: Design, layout: RedundancyLayout): number {
 
 /**
  * The largest share of a lost node's data that one other node takes, in the mean over the nodes. Where failure domains
- * each hold the same number of a partition's shards, only the node's own domain may take them.
+ * each hold the same number of a partition's shards, only the node's own domain may take them. Ceph rebuilds coded
+ * shards on their own host.
  */
-function receivedShare({ hardware: { nodes }, code }: Design): number {
+function receivedShare({ hardware: { nodes, topology }, code }: Design): number {
   const pinned = LEVELS.map((_, depth) => domainsAt(nodes, LEVELS.slice(0, depth + 1))).findLast(
     ({ length }) => code.width % length === 0,
   );
-  const shares = (pinned ?? [nodes]).flatMap((domain) => {
+  const isLocal = code.striped && topology?.system.name === SYSTEMS.ceph.name;
+  const hosts = isLocal ? domainsAt(nodes, LEVELS).filter(({ length }) => length > 1) : [];
+  const shares = (hosts.length > 0 ? hosts : (pinned ?? [nodes])).flatMap((domain) => {
     const weights = domain.map(({ weight }) => weight).sort((a, b) => b - a);
     const whole = sumOf(domain, ({ weight }) => weight);
     // A node that is alone in its domain is rebuilt on its replacement.

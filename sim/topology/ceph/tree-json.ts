@@ -24,6 +24,7 @@ const nodeSchema = z.object({
   kb: z.number().optional(),
   kb_used: z.number().optional(),
   kb_used_data: z.number().optional(),
+  kb_used_meta: z.number().optional(),
   kb_used_omap: z.number().optional(),
   pgs: z.number().optional(),
 });
@@ -93,8 +94,9 @@ export function treeListing(nodes: readonly TreeNode[], notices: readonly Notice
 }
 
 /** RAW USE includes BlueStore's metadata, and all of a separate DB device. Those bytes never move. */
-function otherBytesOf({ kb_used = 0, kb_used_data, kb_used_omap = 0 }: TreeNode): number {
-  return kb_used_data ? Math.max(0, Math.round(1024 * (kb_used - kb_used_data - kb_used_omap))) : 0;
+function otherBytesOf({ kb_used = 0, kb_used_data = 0, kb_used_omap = 0, kb_used_meta }: TreeNode): number {
+  // Other object stores report neither.
+  return kb_used_data || kb_used_meta ? Math.max(0, Math.round(1024 * (kb_used - kb_used_data - kb_used_omap))) : 0;
 }
 
 function stateOf(status = 'up', reweight = 1): string | undefined {

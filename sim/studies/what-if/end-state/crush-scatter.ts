@@ -14,14 +14,15 @@ import type { DiskShares } from './water-fill.ts';
 import { placeByWeightThenSpread } from './weight-then-spread.ts';
 
 /**
- * Ceph's rule for disks that are marked out. Its balancer does nothing while PGs are degraded, so the other disks keep
- * their shards, and CRUSH draws a new disk for each displaced one, by weight and however full that disk is.
+ * Ceph's rule for disks that are marked out. Its balancer does nothing while PGs are degraded or many are misplaced,
+ * so the other disks keep their shards. CRUSH draws a new disk for each displaced one, by weight alone.
  */
 
 /** Ceph's default rule for an erasure code tries the same failure domain this often (`set_chooseleaf_tries`). */
 const LEAF_TRIES = 5;
-/** A true outcome lies beyond all of so many draws once in so many times. */
 const DRAWS = { range: 400, typical: 15 };
+/** The range leaves out this share of the draws at each end, which lie far from the rest. */
+const TAIL_SHARE = 0.01;
 /** Bounds the work on a large cluster, whose fullest disk varies little. */
 const MAX_DRAWN_SHARDS = 1_000_000;
 
@@ -36,14 +37,14 @@ interface Pools {
 
 /** A failure domain, which holds each PG at most once. */
 interface Bucket {
-  readonly disks: readonly ListedMember[];
   readonly staying: readonly ListedMember[];
-  /** The shards of its disks that are out, and the PGs of which it has no shard. */
+  /** All its shards, those of its disks that are out, and the PGs of which it has no shard. */
+  readonly held: number;
   readonly displaced: number;
   readonly lacking: number;
 }
 
-/** A typical outcome, and for a range also those with the lowest and the highest fullest disk. */
+/** A typical outcome, and for a range also those at its two ends. */
 export function placeByCrush(
   cluster: ListedCluster,
   balancing: Extract<Balancing, { kind: 'weight-then-spread' }>,
@@ -64,14 +65,14 @@ export function placeByCrush(
     const draw = scatterer(cluster, start, pools, random);
     return Array.from({ length }, draw).sort((a, b) => a.peak - b.peak);
   };
-  const stated = { codedShare: Number(code.striped), levels };
-  const usual = drawsOf(stated);
+  const usual = drawsOf({ codedShare: Number(code.striped), levels });
   const typical = itemAt(usual, usual.length >> 1);
   if (wanted === 'typical') return [typical];
   // The stated code is that of most data, so up to half may be in pools of the other kind, or kept apart only by hosts.
   const others = drawsOf({ codedShare: 0.5, levels: ['host'] });
   const all = [...usual, ...others].sort((a, b) => a.peak - b.peak);
-  return [typical, itemAt(all, 0), itemAt(all, all.length - 1)];
+  const tail = Math.floor(TAIL_SHARE * all.length);
+  return [typical, itemAt(all, tail), itemAt(all, all.length - 1 - tail)];
 }
 
 /** The shares once all disks have filled by weight, before those that are out lose theirs. */
@@ -98,7 +99,7 @@ function scatterer(cluster: ListedCluster, start: DiskShares<ListedMember>, pool
     domains.map((disks): Bucket => {
       const staying = disks.filter(stays);
       const lacking = domains.length === copies ? 0 : Math.max(0, partitionsOf(cluster) - heldOn(disks));
-      return { disks, staying, displaced: heldOn(disks) - heldOn(staying), lacking };
+      return { staying, held: heldOn(disks), displaced: heldOn(disks) - heldOn(staying), lacking };
     }),
   );
   const shardBytes = replicaBytesOn(members);
@@ -106,7 +107,7 @@ function scatterer(cluster: ListedCluster, start: DiskShares<ListedMember>, pool
   return () => {
     const shares = new Map(kept);
     for (const buckets of groups)
-      for (const [{ staying }, arrivals] of drawBuckets(buckets, partitionsOf(cluster), heldOn, pools, random)) {
+      for (const [{ staying }, arrivals] of drawBuckets(buckets, partitionsOf(cluster), pools, random)) {
         const drawDisk = weightedChoice(staying, ({ weight }) => weight, random);
         for (const shards of arrivals) {
           const disk = drawDisk();
@@ -144,7 +145,6 @@ function exchangeGroups(
 function drawBuckets(
   buckets: readonly Bucket[],
   partitions: number,
-  heldOn: (disks: readonly ListedMember[]) => number,
   { codedShare }: Pools,
   random: () => number,
 ): ReadonlyMap<Bucket, readonly number[]> {
@@ -161,9 +161,7 @@ function drawBuckets(
       const open = live.filter((bucket) => Number(room.get(bucket)) > 0 && chanceOf(bucket) > 0);
       return open.length > 0 ? weightedChoice(open, chanceOf, random) : weightedChoice(live, weightOf, random);
     };
-    const staysChance = room.has(source)
-      ? codedShare * (1 - pow(source.displaced / heldOn(source.disks), LEAF_TRIES))
-      : 0;
+    const staysChance = room.has(source) ? codedShare * (1 - pow(source.displaced / source.held, LEAF_TRIES)) : 0;
     let choose = chooser();
     for (let left = source.displaced; left > 0; left--) {
       const bucket = random() < staysChance ? source : choose();

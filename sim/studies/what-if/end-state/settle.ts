@@ -49,7 +49,7 @@ export function settleByRule(cluster: ListedCluster, end: EndState): SettledClus
   const hosts = [...groupBy(members, ({ host }) => host)];
   const bytesOn = (own: readonly ListedMember[]) => sumOf(own, ({ storedBytes }) => storedBytes);
   const isDrawn = cluster.balancing.kind === 'token-ring' && !hasListedTokens(members);
-  const settled = withSets({ ...cluster, members, mostMissing: 0 });
+  const settled = withSets({ ...cluster, balancing: atRest(cluster.balancing), members, mostMissing: 0 });
   const tried = hosts
     .sort(([, a], [, b]) => bytesOn(b) - bytesOn(a))
     .slice(0, isDrawn ? MAX_HOSTS_ON_DRAWN_RINGS : MAX_TRIED_MEMBERS / members.length);
@@ -63,6 +63,11 @@ export function settleByRule(cluster: ListedCluster, end: EndState): SettledClus
     hasBystanders: cluster.balancing.kind === 'even-counts',
     hostLoss: tried.length < hosts.length ? worst : { ...worst, share: { failing, hosts: hosts.length } },
   };
+}
+
+/** Ceph's disks have their shares by now, so a further loss is only scattered. */
+function atRest(balancing: ListedCluster['balancing']): ListedCluster['balancing'] {
+  return 'crush' in balancing ? { ...balancing, crush: { followsWeights: false, out: [] } } : balancing;
 }
 
 /** Partitions and shards grow where they are, but HDFS places each new block afresh. */

@@ -33,12 +33,12 @@ export function withProvenLevels(topology: Topology, question: WhatIfQuestion): 
 }
 
 /**
- * Gives Ceph's tree its rule: CRUSH scatters the shards of disks that leave, and the others keep theirs. Disks that
- * are new, reweighted or still filling first get their share by weight, if the tree shows Ceph's balancer at work. At
- * best, filling disks get it whatever the others show.
+ * Gives Ceph's tree its rule: CRUSH scatters the shards of disks that leave, and the others keep theirs. New and
+ * reweighted disks first get their share by weight. So do filling ones at best, or if the tree shows a balancer at
+ * work. That balancer levels all disks, unless some leave.
  *
- * A long run answers where uneven disks must follow new weights, unless it would be wrong: it would put two copies on
- * one of too few hosts, and spread the data of a replaced disk over its neighbours.
+ * A long run answers where uneven disks must only follow new weights, unless it would be wrong: it would put two copies
+ * on one of too few hosts, and spread the data of a replaced disk over its neighbours.
  */
 export function withCrushRule(topology: Topology, question: WhatIfQuestion, isAtBest: boolean): Topology {
   const { system, devices } = topology;
@@ -51,14 +51,15 @@ export function withCrushRule(topology: Topology, question: WhatIfQuestion, isAt
   const replaced = domains.filter((domain) => replacementsIn(domain).length > 0).flat();
   const { listed, remaining } = countDomains('host', topology, question);
   const hasNewWeights = Boolean(add ?? balance) || reweight.some(({ factor }) => factor !== 0 && factor !== 1);
-  const hasRule = isEven || replaced.length > 0 || (!hasNewWeights && stored === undefined);
-  if (!(remaining < copies ? listed >= copies : hasRule)) return topology;
-  const followsWeights = hasNewWeights || replaced.length > 0 || (isEven && isFilling(topology, isAtBest));
-  const keepsShares = (followsWeights || remaining < copies) && !isEven && stored === undefined && !balance;
-  const weights = new Map(keepsShares ? domains.flatMap(weightsByUse) : []);
   const out = balance
     ? []
     : leavingOf(topology, question).filter((disk) => !(disk.isRemoved && replaced.includes(disk)));
+  const hasRule = isEven || replaced.length > 0 || (stored === undefined && (out.length > 0 || !hasNewWeights));
+  if (!(remaining < copies ? listed >= copies : hasRule)) return topology;
+  const followsWeights = hasNewWeights || replaced.length > 0 || (isEven && isFilling(topology, isAtBest));
+  const isLevelled = Boolean(balance) || (isEven && (out.length === 0 || isAtBest));
+  const keepsShares = (followsWeights || remaining < copies) && !isLevelled && stored === undefined;
+  const weights = new Map(keepsShares ? (domains.length > copies ? [devices] : domains).flatMap(weightsByUse) : []);
   const crush = { followsWeights, out: out.map(({ name }) => name) };
   return {
     ...topology,
@@ -81,7 +82,7 @@ export function crushRuleNotices(topology: Topology, question: WhatIfQuestion): 
   );
   const { balancing } = withCrushRule(topology, question, false).system;
   const { followsWeights = false, out = [] } = (balancing?.kind === 'weight-then-spread' && balancing.crush) || {};
-  const isEven = endsEven(topology, question, false) || question.balance !== undefined;
+  const isEven = (out.length === 0 && endsEven(topology, question, false)) || question.balance !== undefined;
   return [
     ...ofLevels,
     ...(followsWeights ? [notice(isEven ? 'evenly-spread' : 'shares-kept', 'decisive', {})] : []),

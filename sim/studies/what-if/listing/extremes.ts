@@ -10,7 +10,7 @@ import { crowdedLevel, isCodeAssumed, isFilling } from './crush-rule.ts';
 
 export type Extreme = 'at best' | 'at worst';
 
-/** Two copies, and a code as wide as three copies. It stands for any code, whose shards stay in their failure domain. */
+/** Two copies, and a code as wide as three copies. Like those of any code, its shards stay in their failure domain. */
 const OTHER_CODES = ['2', '2+1'];
 
 type Outcome = Omit<WhatIf, 'duration'>;

@@ -411,3 +411,28 @@ it.each(['up', 'down', 'destroyed'])(
     expect(result.fullest).toEqual({ name: 'osd.1', percent: expect.closeTo(70, 0) });
   },
 );
+
+it('levels no full disk beside a loss, because of a slight reweight or a filling disk', async () => {
+  const tree = (last: number) => hostsAt(...Array(6).fill([0.6, 0.6, 0.6]), [0.6, 0.6, 0.89], [0.6, 0.6, last]);
+  const reweight = [{ target: 'osd.0', factor: 0.99 }];
+  expect((await ask(tree(0.6), { lose: ['n1'], reweight })).fits).toBe(false);
+  expect((await ask(tree(0.1), { lose: ['n1'] })).fits).not.toBe(true);
+});
+
+it('keeps the racks apart if just enough remain', async () => {
+  const tree = inRacks(evenHosts(0.5, 1, 1, 1, 1, 1, 1, 1, 1), '0246');
+  const { disks } = await ask(tree, { lose: ['r0', 'n2'] });
+  expect(disks[3]?.percent).toBeCloseTo(400 / 3, -0.5);
+});
+
+it('refuses no spread by weight over just enough hosts', async () => {
+  expect(await ask(evenHosts(0.3, 2, 2, 2), { balance: true })).toMatchObject({ fits: true });
+});
+
+it('forecasts the same loss of a host after a change that moves nearly nothing', async () => {
+  const daysAfter = async (factor: number) => {
+    const reweight = [{ target: 'osd.0', factor }];
+    return Number((await ask(evenHosts(0.5, 4, 4, 4, 4, 4, 4), { growth, reweight })).growth?.hostLoss?.days);
+  };
+  expect((await daysAfter(0.99)) / (await daysAfter(1))).toBeCloseTo(1, 0.7);
+});

@@ -19,7 +19,7 @@ const RING_METHOD =
 
 const CRUSH_METHOD =
   'The shards of leaving disks are drawn anew by weight, as CRUSH does. The figures are those of a typical draw, and ' +
-  'a verdict holds for all draws that were tried';
+  'a verdict holds for nearly all';
 
 const GROWTH_METHOD =
   'All data grows alike, so each disk gets the share of new data that it has of the old. A percentage compounds, ' +

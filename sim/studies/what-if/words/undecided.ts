@@ -10,7 +10,10 @@ const UNSEEN: Readonly<Record<UnseenCopies, string>> = {
 };
 
 /** Describes what a listing cannot decide: the question that stays open, and why. */
-export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { question: string; why: string } {
+export function describeUndecided(
+  undecided: Undecided,
+  { listing, refusal }: WhatIf,
+): { question: string; why: string } {
   switch (undecided.about) {
     case 'loss':
     case 'writes': {
@@ -78,15 +81,18 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
     case 'scatter':
       return {
         question: 'whether the data fits',
-        why: 'the tree does not show to which disks CRUSH sends the shards (a folder of Ceph’s dumps does)',
+        why:
+          'the tree shows neither where CRUSH sends each shard, nor whether some pools have another code or failure ' +
+          'domain (a folder of Ceph’s dumps does)',
       };
     case 'code': {
       const { code, fits, otherPercent } = undecided;
+      const assumed = `the figures assume three copies${refusal ? ', for which too few hosts remain' : ''}`;
       const verdict = fits === null ? 'may or may not fit' : fits ? 'fits' : 'does not fit';
       return {
         question: 'whether the data fits',
         why:
-          `the figures assume three copies; with ${code.includes('+') ? 'an erasure code' : `${code} copies`}, the data ${verdict}, ` +
+          `${assumed}; with ${code.includes('+') ? 'an erasure code' : `${code} copies`}, the data ${verdict}, ` +
           `at about ${otherPercent.toFixed(0)} % (state your pools’ redundancy with --code)`,
       };
     }
