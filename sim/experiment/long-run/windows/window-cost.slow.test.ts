@@ -133,12 +133,15 @@ describe("the throttle's window", { tags: 'full' }, () => {
     return [played, longRun?.throttled !== undefined];
   }
 
-  it.each([
-    [250, 0, false],
-    [6, 20 / 60, false],
-    [5, 35 / 60, false],
-    [0.1, 1, true],
-  ])('under a limit of %f ms is played to %f of its length', async (limitMs, share, isThrottled) => {
-    expect(await playedShare(limitMs)).toEqual([share, isThrottled]);
+  it('gets longer as the limit nears the p99, and is whole only once the limit slows the transfers', async () => {
+    const shares = new Set<unknown>();
+    // Each step is narrower than the band between a safe p99 and the limit.
+    for (let limitMs = 8; !shares.has(1) && limitMs > 1; limitMs *= 0.85) {
+      const [share, isThrottled] = await playedShare(limitMs);
+      expect(isThrottled && share !== 1).toBe(false);
+      shares.add(share);
+    }
+    expect([...shares]).toEqual([0, 20 / 60, 35 / 60, 1]);
+    expect(await playedShare(0.1)).toEqual([1, true]);
   });
 });
