@@ -20,6 +20,12 @@ export function formatPercent(share: number, digits = 2): string {
   return Number.isFinite(share) ? `${formatNumber(share * 100, digits)} %` : NO_SAMPLE;
 }
 
+/** Formats two percentages: `83 to 99 %`. Undefined if they round to the same. */
+export function formatPercentRange(percents: readonly number[] = []): string | undefined {
+  const ends = [...new Set(percents.map((percent) => percent.toFixed(0)))];
+  return ends.length > 1 ? `${ends.join(' to ')} %` : undefined;
+}
+
 /**
  * Formats a moment of a long run, which begins at midnight of day 1: `58h` is `day 3, 10:00`. In the first hour,
  * seconds count too.

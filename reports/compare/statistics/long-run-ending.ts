@@ -3,6 +3,7 @@ import {
   hasExactFills,
   hasMeaningfulFills,
   highestFinalDiskFill,
+  isFitCertain,
   isOverfull,
   lacksRoom,
   type RecordWithLongRun,
@@ -23,6 +24,8 @@ export interface PeakDiskFill {
   readonly disk: string | null;
   readonly share: number;
   readonly isEstimate: boolean;
+  /** What the store's own rule leaves to chance. */
+  readonly range?: { readonly low: number; readonly high: number };
   /** The number of seeds, if their fills differ. */
   readonly worstOf: number | null;
   /** A fill on the way that is notably higher than the first and the last. */
@@ -41,8 +44,9 @@ export function findLongRunFailure(
     return { kind: 'lost', isSure: seeds.every((each) => each.figures['lostPartitions']?.value) };
   if (longRun.firstFull && longRun.addedBytes)
     return { kind: 'full', isSure: seeds.every((each) => each.longRun.firstFull) };
-  // A computed end state is certain for this run's faults, whichever disks fail on other seeds.
-  if (endState?.isUnplaced || endState?.fits === false) return { kind: 'misfit', isSure: true };
+  // A computed end state holds for this run's faults, whichever disks fail on other seeds.
+  if (endState?.isUnplaced || endState?.fits === false)
+    return { kind: 'misfit', isSure: endState.isUnplaced || isFitCertain(longRun) };
   if (obstacle?.kind === 'space') return { kind: endState ? 'own-misfit' : 'misfit', isSure: seeds.every(lacksRoom) };
   if (obstacle !== undefined)
     return {
@@ -50,7 +54,7 @@ export function findLongRunFailure(
       isSure: seeds.every((each) => each.longRun.obstacle),
     };
   if (!seeds.some((each) => isOverfull(each.longRun))) return undefined;
-  return { kind: 'misfit', isSure: hasExactFills(longRun) && seeds.every(lacksRoom) };
+  return { kind: 'misfit', isSure: isFitCertain(longRun) && seeds.every(lacksRoom) };
 }
 
 /** Finds the fullest disk. Undefined if the run only assumed ample capacity, or if the moves got stuck. */
@@ -65,6 +69,15 @@ export function findPeakDiskFill(
     limit: endState?.limit ?? assumed.capacity.noBackfill,
     name: assumed.listing?.limitName ?? 'the limit',
   };
+  if (endState?.range)
+    return {
+      disk: null,
+      share: endState.fill,
+      range: endState.range,
+      isEstimate: true,
+      worstOf,
+      over: endState.fits ? null : over,
+    };
   if (endState?.fits === false) return { disk: endState.disk, share: endState.fill, isEstimate: false, worstOf, over };
   if (obstacle !== undefined || !hasMeaningfulFills(longRun)) return undefined;
   const share = Math.max(...runs.map(highestFinalDiskFill));

@@ -36,7 +36,13 @@ export function usesSubstitutePlacement({ assumed: { listing } }: LongRunRecord)
 
 /** Whether the run's fills are those that the user's disks would have, and not just an estimate of their range. */
 export function hasExactFills(run: LongRunRecord): boolean {
-  return run.endState !== undefined || !usesSubstitutePlacement(run) || run.bounds.length === 0;
+  return run.endState ? !run.endState.range : !usesSubstitutePlacement(run) || run.bounds.length === 0;
+}
+
+/** Whether it is certain on which side of the limit the user's disks would end. */
+export function isFitCertain(run: LongRunRecord): boolean {
+  const { endState } = run;
+  return endState?.range ? endState.fits || endState.range.low > endState.limit : hasExactFills(run);
 }
 
 /** Whether the disks' fills mean anything. They do not if the run only assumed ample room. */

@@ -97,7 +97,7 @@ function dataLegend(animations: readonly RunAnimation[]): { marks: Marks; notes:
     notes: [
       columnLegendNote(first.nodes.length, first.long ? 'disk' : 'node'),
       first.source === 'disks' && first.long === null && 'It shows disk usage, which writes raise too.',
-      first.hasEndState && 'It shows the end, as your store places the data.',
+      first.hasEndState && (first.isExample ? 'It shows the end.' : 'It shows the end, as your store places the data.'),
       first.source === 'end' && !first.hasEndState && 'This older record has only its final fill.',
       first.isExample && 'This is an example: your store picks other disks.',
       first.isStandIn && 'A small sample stands in for your data.',

@@ -134,15 +134,16 @@ function targetNames({ disks }: LongRunRecord, ids: ReadonlySet<string>, { hasPo
   });
 }
 
-function hasSameDisks({ disks, fits }: EndFills, { cluster: { data } }: TrialScenario): boolean {
+function hasSameDisks({ disks }: EndFills, { cluster: { data } }: TrialScenario): boolean {
   const capacities = new Map(disks.map(({ name, capacityBytes }) => [name, capacityBytes]));
   const listed = Object.values(data.overrides).filter(({ name }) => name !== undefined);
   const isSame = ({ name = '', disk }: (typeof listed)[number]) =>
     Math.abs((capacities.get(name) ?? 0) / (disk?.capacity ?? Number.NaN) - 1) < MAX_CAPACITY_ERROR;
-  return fits !== null && listed.every(isSame);
+  return listed.every(isSame);
 }
 
-function withFills(record: RunRecord, longRun: LongRunRecord, { disks, fits, health }: EndFills): RunRecord {
+function withFills(record: RunRecord, longRun: LongRunRecord, end: EndFills): RunRecord {
+  const { disks, fits, health, fullestRange } = end;
   const played = new Map(longRun.disks.map((disk) => [disk.name, disk]));
   const filled = disks.map(({ name, host, isIn, percentBefore, percent }) => ({
     id: played.get(name)?.id ?? name,
@@ -174,6 +175,7 @@ function withFills(record: RunRecord, longRun: LongRunRecord, { disks, fits, hea
     disk: decisiveDisk.name,
     fill: roundValue(decisiveDisk.percent / 100),
     limit: roundValue(decisiveDisk.limitPercent / 100),
+    ...(fullestRange && { range: { low: roundValue(fullestRange[0] / 100), high: roundValue(fullestRange[1] / 100) } }),
   };
   return { ...record, figures, longRun: { ...longRun, disks: filled, endState } };
 }

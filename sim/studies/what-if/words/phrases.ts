@@ -3,6 +3,7 @@ import {
   formatBytes,
   formatList,
   formatMs,
+  formatPercentRange,
   formatShortList,
 } from '../../../../reports/answer/format.ts';
 import type { NoticeKind } from '../../../notices/notice.ts';
@@ -66,8 +67,7 @@ export function formatEndFill(percent: number, { isEstimate }: Pick<WhatIf, 'isE
 
 /** The fill of the fullest disk over the rings or draws that were tried, or else in the one end state. */
 export function formatFullest(result: WhatIf): string {
-  const range = [...new Set(result.fullestRange?.map((percent) => percent.toFixed(0)))];
-  return range.length > 1 ? `${range.join(' to ')} %` : formatEndFill(result.fullest.percent, result);
+  return formatPercentRange(result.fullestRange) ?? formatEndFill(result.fullest.percent, result);
 }
 
 export function formatPartitionCount(count: number, { placement, listing }: WhatIf): string {
