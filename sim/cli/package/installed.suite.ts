@@ -84,7 +84,7 @@ async function expectGateToCatchUpgrade({ root, run, write }: Project): Promise<
     return run(`npm pack ./picks && npm install ./picks-${release}.tgz`);
   };
   mkdirSync(join(root, 'picks'));
-  write('scenarios/my-balancer.ts', `import best from 'picks';\n${BALANCER.replace('Math.min(', 'best(')}`);
+  write('scenarios/my-balancer.ts', `import choose from 'picks';\n${BALANCER.replace('Math.min(', 'choose(')}`);
   await installLibrary('1.0.0', 'module.exports = Math.min;');
   await run(COMMIT);
   await installLibrary('2.0.0', 'module.exports = Math.max;');
