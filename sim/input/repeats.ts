@@ -16,6 +16,11 @@ export function startsOf({ at = 0, every }: Schedule, endMs: number): number[] {
   return Array.from({ length: Math.max(1, Math.ceil((endMs - at) / every)) }, (_, i) => at + i * every);
 }
 
+/** The first repeat that no longer begins before `endMs`; undefined if nothing repeats. */
+export function nextStartOf(schedule: Schedule, endMs: number): number | undefined {
+  return schedule.every && Math.max(...startsOf(schedule, endMs)) + schedule.every;
+}
+
 /** What is wrong with `every` in a scenario that lasts until `endMs`; undefined if nothing is. */
 export function repeatIssueOf({ at = 0, duration = 0, every }: Schedule, endMs: number): string | undefined {
   if (every === undefined) return undefined;

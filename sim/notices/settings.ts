@@ -6,6 +6,8 @@ export type SettingNeed =
 export type SettingFacts = {
   /** `option` gave the value, or else the scenario's file. `by` is the path that the variants set. */
   'replaced-by-variant': { setting: string; option: string | null; by: string; variants: readonly string[] };
+  /** A variant has its own `faults`, and so lacks the scenario's faults of these kinds. */
+  'faults-replaced': { kinds: readonly string[] };
   /** `--set` gave the value. `by` is the path of the sweep, or of a later `--set`. */
   'replaced-by-option': { setting: string; option: 'sweep' | '--set'; by: string };
   /** In these variants the setting `by` takes precedence. */

@@ -6,9 +6,9 @@ import { IMPORT_ASSUMPTION_MESSAGES } from './rules.ts';
 
 export const IMPORT_MESSAGES: Messages<ImportFacts> = {
   ...IMPORT_ASSUMPTION_MESSAGES,
-  'own-placement': ({ system = 'Ceph', hasEndState }) =>
+  'own-placement': ({ system = 'Ceph', hasEndState, isDrawn }) =>
     hasEndState
-      ? `Fills are as ${system} places the data. ` +
+      ? `Fills are ${isDrawn ? 'one typical draw of how' : 'as'} ${system} places the data. ` +
         `Times and losses are on evenkeel’s own placement; \`what-if\` gives ${system}’s`
       : `This is evenkeel’s own placement. ${system || 'Your store'} picks other disks, ` +
         `so losses, fills and times differ${system === 'Ceph' ? ': run `what-if`' : ''}`,

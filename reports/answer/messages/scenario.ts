@@ -56,9 +56,8 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `the store is filled by the clients for ${byClients}, but in bulk for ${inBulk}, ` +
     `so their balancers and rebalancers start differently; use ${adviseSet('fill=clients')}`,
   'fill-as-heat': ({ variant, puts }) =>
-    `the rebalancer of ${variant} counts the ${puts} puts that preload the store as traffic, ` +
-    `and may move data for them; ` +
-    `use ${adviseSet('fill=bulk')}`,
+    `with ${formatName(variant)}, the rebalancer counts the ${puts} puts that preload the store as traffic, ` +
+    `and may move data for them; use ${adviseSet('fill=bulk')}`,
   'fault-in-warmup': ({ fault, isOver, warmupMs }) =>
     `${fault} ${isOver ? 'ends' : 'starts'} within the warm-up: ` +
     `no figure shows ${isOver ? 'it' : 'the state before it'}; start it after ${warmupMs} ms`,
@@ -118,11 +117,11 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'blocks-together': () =>
     'the blocks of a large object lie in the range of its key; a store that spreads them has cooler nodes',
   'too-few-parts': ({ variant, parts, share }) =>
-    `a range of ${variant} splits into ${parts} at most, and one part keeps ${percent(share)} ` +
+    `with ${formatName(variant)}, a range splits into ${parts} at most, and one part keeps ${percent(share)} ` +
     'of the requests; raise the partitions per range (`length` of `ranges`), and `partitions` by the same factor',
   'split-unfinished': ({ variant, splitMs }) =>
-    `a split takes about ${splitMs / 1_000} s, one \`holdMs\` for each replica, so ${variant} is measured before ` +
-    'it can finish; use a `warmup` at least that long',
+    `a split takes about ${splitMs / 1_000} s, one \`holdMs\` for each replica, so ` +
+    `${formatName(variant)} is measured before it can finish; use a \`warmup\` at least that long`,
   'shared-processes': ({ variant }) =>
     `with ${formatName(variant)}, all loads use the same client processes, so max-per-client refuses ` +
     `them together; use ${adviseSet('cluster.clients.byLoad=true')}`,

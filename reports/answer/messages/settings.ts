@@ -1,7 +1,7 @@
 import { formatSuggestion } from '../../../sim/names.ts';
 import type { SettingFacts, SettingNeed } from '../../../sim/notices/settings.ts';
 import { formatExactMs } from '../../../sim/units.ts';
-import { formatBytes, formatShortList } from '../format.ts';
+import { formatBytes, formatList, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 const UNMET: Record<SettingNeed, string> = {
@@ -29,6 +29,8 @@ export const SETTING_MESSAGES: Messages<SettingFacts> = {
     if (by === setting) return `${given} is replaced by ${names}, whose own \`${by}\` takes precedence`;
     return `${given} is replaced by ${names}, whose \`${by}\` replaces all fields; to keep it, set single fields there`;
   },
+  'faults-replaced': ({ kinds }) =>
+    `its \`faults\` replace the scenario's, so it plays no ${formatList(kinds, 'or')}; to keep one, write it there too`,
   'replaced-by-option': ({ setting, option, by }) =>
     `--set ${setting} is replaced by ${option === 'sweep' ? 'the sweep of' : 'the later --set'} ${by}`,
   'replaced-by-setting': ({ setting, by, variants }) =>

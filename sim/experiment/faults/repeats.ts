@@ -1,6 +1,6 @@
 import { UserError } from '../../errors.ts';
 import { isObject, show } from '../../input/fields.ts';
-import { repeatIssueOf, startsOf } from '../../input/repeats.ts';
+import { nextStartOf, repeatIssueOf, startsOf } from '../../input/repeats.ts';
 import { duration, positiveDuration } from '../../input/units.ts';
 import { addsByCount } from '../cluster/added-nodes.ts';
 import { DEFAULT_DURATION_MS } from '../schema/scenario-schema.ts';
@@ -41,6 +41,14 @@ export function writtenFaults<Each extends Fault>(faults: readonly Each[]): Each
 /** The position of the fault that the one at this position repeats, or else its own. */
 export function originalPositionOf(position: number, faults: readonly Fault[]): number {
   return Number(faults[position]?.['repeatOf'] ?? position);
+}
+
+/** When each repeating fault would next strike, if the scenario went on after `endMs`. */
+export function nextRepeatsOf(faults: readonly Fault[], endMs: number): number[] {
+  return faults.flatMap(
+    ({ at, every }) =>
+      nextStartOf({ at: duration.safeParse(at).data, every: everySchema.safeParse(every).data }, endMs) ?? [],
+  );
 }
 
 function checkedStarts(fault: Fault, written: unknown, endMs: number, where: string): number[] {

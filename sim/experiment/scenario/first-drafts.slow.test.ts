@@ -80,6 +80,33 @@ describe('a variant that is nested like the scenario', () => {
     expect((await scenarioOf({ cluster, variants: { a } })).cluster).toMatchObject({ replication: 3, balancer });
   });
 
+  it('keeps a kind that the command line takes from the scenario', async () => {
+    const cluster = { data: { count: 9, disk: 'hdd' } };
+    const variants = { a: { cluster: { data: { disk: { kind: 'hdd', capacity: TB } }, replication: 2 } } };
+    const played = await scenarioOf({ cluster, variants }, 'cluster.data.disk=nvme', 'cluster.code=4+2');
+    expect(played.cluster).toMatchObject({ data: { disk: { kind: 'hdd', capacity: TB } }, replication: 2 });
+  });
+
+  it('gives way to its own `set`, and gives options to its own algorithm', async () => {
+    const a = { balancer: 'power-of-d', cluster: { partitions: 8, balancer: { options: { d: 3 } } } };
+    const { cluster } = await scenarioOf({ variants: { a } }, 'variants.a.set.cluster.partitions=16');
+    expect(cluster).toMatchObject({ partitions: 16, balancer });
+  });
+
+  it('may replace one load with several', async () => {
+    const { traffic } = await scenarioOf({ variants: { a: { traffic: { loads: { web: { rate: 7 } } } } } });
+    expect(traffic).toMatchObject({ loads: { web: { rate: 7 } } });
+  });
+
+  it.each([
+    [true, [{ ...CRASH, kind: 'drain' }]],
+    [false, [CRASH, { ...CRASH, kind: 'drain' }]],
+    [false, []],
+  ])('may have meant to add its faults: %s for %j', async (isWarned, faults) => {
+    const warnings = await warningsOf({ faults: [CRASH], variants: { a: {}, b: { faults } } });
+    expect(warnings.includes('faults-replaced')).toBe(isWarned);
+  });
+
   it('has its errors at their own place in the file', async () => {
     const draft = { ...DRAFT, variants: { a: { cluster: { copies: 2 } } } };
     await expect(load(draft)).rejects.toThrow(`:1:${JSON.stringify(draft).indexOf('"copies') + 1}: `);
@@ -168,6 +195,17 @@ describe('every', () => {
     const traffic = { loads: { web: { rate: 5 }, backup } };
     const { addedBytes = 0 } = await movesOf({ cluster: SIZED, duration: '3d', traffic });
     expect(addedBytes / (3 * 3_600 * 10 * 1e6)).toBeCloseTo(3, 2);
+  });
+
+  it.each([
+    ['1h', 'late-phases'],
+    ['3d', undefined],
+  ])('leaves a repair unjudged if it outlasts the repeats: %s', async (duration, notPlayed) => {
+    const slow = { kind: 'slow-disk', target: 'data-1', factor: 2, at: '2s', duration: '1s', every: '1h' };
+    const faults = [CRASH, duration === '1h' ? slow : { ...slow, every: '2d' }];
+    const traffic = { rate: 1, keys: { count: 10 } };
+    const draft = { cluster: SIZED, traffic, duration, faults, slo: { timeToFullRedundancyMs: '9d' } };
+    expect((await playScenario(draft)).figures['timeToFullRedundancyMs']?.notPlayed).toBe(notPlayed);
   });
 
   it.each([
@@ -276,6 +314,9 @@ describe('the setup', () => {
       undefined,
       { cluster: SIZED, duration: '1d', traffic: { ...puts, mix: { put: 9, insert: 1 } } },
     ],
+    ['overwrittenKeys', 10_000, { cluster: SIZED, traffic: puts, faults: [{ ...CRASH, duration: '1s' }] }],
+    ['overwrittenKeys', undefined, { cluster: SIZED, faults: [{ ...CRASH, duration: '1s' }] }],
+    ['overwrittenKeys', undefined, { cluster: SIZED, duration: '1d', traffic: puts, faults: [CRASH] }],
     ['enoughPartitions', 1_024, { cluster: large }],
     ['enoughPartitions', undefined, { cluster: SIZED }],
     ['enoughPartitions', undefined, { cluster: { ...large, partitions: 256 } }],
@@ -300,6 +341,7 @@ it.each([
   [{ traffic: { tenants: { web: { rate: 5 } } } }, 'write `loads: { web: { rate: 5 } }`'],
   [{ variants: { a: { cluster: { hedgeAfter: '40ms' } } } }, 'cluster.client.hedge'],
   [{ faults: [{ ...CRASH, kind: 'add-nodes', disk: 'ssd' }] }, 'cluster.data.overrides'],
+  [{ cluster: { data: { count: 9, overrides: [{ target: 'data-1' }] } } }, '`overrides: { data-13: {'],
   [{ traffic: { rate: 5, tenants: 3 } }, 'each tenant is a load'],
   [{ traffic: { loads: { web: { rate: 5, slo: { getP99Ms: 50 } } } } }, '`slo: { web.getP99Ms: 50 }` at the top'],
   [{ traffic: { loads: { web: { rate: 5, limit: 4 } } } }, 'maxInFlightPerClient'],

@@ -1,14 +1,16 @@
 import { join } from 'node:path';
-import { groupBy } from '../../collections.ts';
+import { groupBy, mapValues } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
 import type { ClusterSource } from '../../experiment/cluster/source.ts';
+import { limitsOf } from '../../experiment/long-run/omissions/played-run.ts';
 import { disksOf } from '../../experiment/long-run/start/disks.ts';
 import type { BatchResult } from '../../experiment/runner/run-batch.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
-import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
+import type { LoadedScenario, ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
 import { rawVariantScenario } from '../../experiment/scenario/variant.ts';
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
+import { notice } from '../../notices/notice.ts';
 import { exactOrLowerBound } from '../../record/figure-value.ts';
 import { checkRecord } from '../../record/read.ts';
 import { roundValue } from '../../record/round.ts';
@@ -49,13 +51,14 @@ export async function correctFinalDiskFills(
   const all: RunRecord[] = [];
   for (const record of records) {
     const { longRun, variant, seed } = record;
-    const { scenario } = resolveVariant(loaded, variant.name);
+    const resolved = resolveVariant(loaded, variant.name);
+    const { scenario } = resolved;
     const question =
       longRun && !studiesPlacement(loaded, variant.name) ? questionOf(longRun, scenario, source) : undefined;
     const end = longRun && question && (await ask(question, joiningDisks(longRun, scenario)));
     const ended =
       longRun && end && hasSameDisks(end, scenario) && !losesOnlyAtOnce(end, longRun)
-        ? checkRecord(withFills(record, longRun, end), variant.name)
+        ? checkRecord(withOpenObjectives(withFills(record, longRun, end), resolved), variant.name)
         : record;
     const trial = comparison.trials.find((each) => each.variant === variant.name && each.seed === seed);
     if (trial && ended !== record) await writePrecheckedRecord(join(folder, trial.file), ended);
@@ -166,8 +169,8 @@ function withFills(record: RunRecord, longRun: LongRunRecord, end: EndFills): Ru
     const { why: _, onTheWay: _own, ...figure } = figures[name];
     figures[name] = { ...figure, value };
   }
-  const ends = filled.flatMap(({ before, after }) => [before ?? 0, after ?? 0]);
-  const peak = exactOrLowerBound(Math.max(...ends), 'only the first and the last fills of your store are known');
+  const leastPeak = Math.max(...filled.map(({ before }) => before ?? 0), (fullestRange?.[0] ?? fullest.percent) / 100);
+  const peak = exactOrLowerBound(leastPeak, 'only the first and the last fills of your store are known');
   if (figures['peakDiskFill']) figures['peakDiskFill'] = { ...figures['peakDiskFill'], ...peak };
   const endState = {
     fits: fits === true,
@@ -178,4 +181,24 @@ function withFills(record: RunRecord, longRun: LongRunRecord, end: EndFills): Ru
     ...(fullestRange && { range: { low: roundValue(fullestRange[0] / 100), high: roundValue(fullestRange[1] / 100) } }),
   };
   return { ...record, figures, longRun: { ...longRun, disks: filled, endState } };
+}
+
+/** A typical draw meets no objective that another draw may miss. */
+function withOpenObjectives(record: RunRecord, variant: ResolvedVariant): RunRecord {
+  const range = record.longRun?.endState?.range;
+  if (range === undefined) return record;
+  const { fullestDisk, nearlyFullDisks } = limitsOf({ variant });
+  const decidingFills = { fullestDisk: fullestDisk?.max, nearlyFullDisks: nearlyFullDisks && NEARLY_FULL };
+  const open = Object.entries(decidingFills).flatMap(([name, fill = Infinity]) =>
+    range.low <= fill && fill < range.high ? name : [],
+  );
+  if (open.length === 0) return record;
+  const what = 'drawn-fills';
+  return {
+    ...record,
+    figures: mapValues(record.figures, (figure, name) =>
+      open.includes(name) ? { ...figure, notPlayed: what } : figure,
+    ),
+    notices: [...(record.notices ?? []), notice('not-played', 'decisive', { what, ...range })],
+  };
 }

@@ -1,9 +1,9 @@
-import { mean } from 'simple-statistics';
+import { mean, probit } from 'simple-statistics';
 import { sumOf } from '../../collections.ts';
 import { domainsAt } from '../../topology/domains.ts';
 import { SYSTEMS } from '../../topology/systems.ts';
 import { SECOND_MS } from '../../units.ts';
-import type { Design } from './designs.ts';
+import type { Design, Hardware } from './designs.ts';
 import { distinctAmong, type RedundancyLayout } from './model.ts';
 
 const LEVELS = ['zone', 'rack', 'host'] as const;
@@ -18,8 +18,29 @@ export function repairMsOf(design: Design, layout: RedundancyLayout): number {
   if ('ms' in repair) return repair.ms;
   const senders = Math.max(1, meanPeers(layout));
   const others = Math.max(1, design.hardware.nodes.length - 1);
-  const busiestShare = Math.max(code.dataShards / senders, receivedShare(design), (code.dataShards + 1) / others);
+  const shards = drawnShardsOnNode(design);
+  const busiestShare = Math.max(
+    code.dataShards / senders,
+    busiestByChance(receivedShare(design), shards),
+    code.dataShards / others + busiestByChance(1 / others, shards),
+  );
   return repair.waitMs + (SECOND_MS * busiestShare * repair.bytes) / repair.bytesPerS;
+}
+
+/** The shards of a node for which CRUSH draws new places. Other stores spread theirs evenly. */
+function drawnShardsOnNode({ hardware, partitions, code }: Design): number {
+  return isCeph(hardware) ? (partitions * code.width) / hardware.nodes.length : Infinity;
+}
+
+/** What the busiest of equal receivers gets, by Blom's estimate for the largest of normal samples (1958). */
+function busiestByChance(share: number, shards: number): number {
+  const receivers = 1 / share;
+  const deviation = Math.sqrt((share * (1 - share)) / shards);
+  return Math.min(1, share + deviation * probit((receivers - 0.375) / (receivers + 0.25)));
+}
+
+function isCeph({ topology }: Hardware): boolean {
+  return topology?.system.name === SYSTEMS.ceph.name;
 }
 
 /**
@@ -27,11 +48,12 @@ export function repairMsOf(design: Design, layout: RedundancyLayout): number {
  * each hold the same number of a partition's shards, only the node's own domain may take them. Ceph rebuilds coded
  * shards on their own host.
  */
-function receivedShare({ hardware: { nodes, topology }, code }: Design): number {
+function receivedShare({ hardware, code }: Design): number {
+  const { nodes } = hardware;
   const pinned = LEVELS.map((_, depth) => domainsAt(nodes, LEVELS.slice(0, depth + 1))).findLast(
     ({ length }) => code.width % length === 0,
   );
-  const isLocal = code.striped && topology?.system.name === SYSTEMS.ceph.name;
+  const isLocal = code.striped && isCeph(hardware);
   const hosts = isLocal ? domainsAt(nodes, LEVELS).filter(({ length }) => length > 1) : [];
   const shares = (hosts.length > 0 ? hosts : (pinned ?? [nodes])).flatMap((domain) => {
     const weights = domain.map(({ weight }) => weight).sort((a, b) => b - a);

@@ -1,4 +1,4 @@
-import { startsOf } from '../../../input/repeats.ts';
+import { nextStartOf } from '../../../input/repeats.ts';
 import { phaseKinds } from '../../../traffic/models/phases.ts';
 import type { GeneratedSpec } from '../../../traffic/schema.ts';
 
@@ -28,7 +28,7 @@ export function changesAfter(endMs: number, load: GeneratedSpec, isSample: boole
     return [...ofRate, { atMs: redirect.fromMs, isRise: true }, { atMs: redirect.untilMs, isRise: false }];
   });
   const end = { atMs: (load.at ?? 0) + (load.duration ?? Infinity), isRise: false };
-  const repeat = { atMs: Math.max(...startsOf(load, endMs)) + (load.every ?? 0), isRise: true };
-  const ofLoad = load.every === undefined || isSample ? end : repeat;
+  const repeatMs = isSample ? undefined : nextStartOf(load, endMs);
+  const ofLoad = repeatMs === undefined ? end : { atMs: repeatMs, isRise: true };
   return [...ofPhases, ofLoad].filter(({ atMs, isRise }) => atMs >= endMs && (isRise || !isSample));
 }

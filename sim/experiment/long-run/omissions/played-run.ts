@@ -15,6 +15,6 @@ export interface PlayedRun {
 }
 
 /** The objectives, and the gate's budgets for the other figures. */
-export function limitsOf({ variant }: Trial): Trial['variant']['scenario']['slo'] {
+export function limitsOf({ variant }: Pick<Trial, 'variant'>): Trial['variant']['scenario']['slo'] {
   return { ...variant.budgets, ...variant.scenario.slo };
 }

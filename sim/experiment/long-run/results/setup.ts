@@ -33,6 +33,7 @@ export function summariseLongRunSetup(
   const hasReturns = variant.scenario.faults.some(
     ({ kind, duration }) => duration && (kind === 'crash' || kind === 'rolling-restart'),
   );
+  const { keys } = setup.defaults;
   const ampleDiskBytes = assumedDiskBytes(cluster);
   return {
     ...setup,
@@ -42,6 +43,7 @@ export function summariseLongRunSetup(
       ...(!hasWrittenDiskSize(cluster) && (ampleDiskBytes ? { ampleDiskBytes } : { diskBytes: DEFAULT_DISK_BYTES })),
       ...(variant.unwritten?.partitions && partitions < enoughPartitions && { partitions, enoughPartitions }),
       ...(overwrittenBytes > (hasReturns ? 0 : MIN_ADDED_SHARE * objectBytes) && { overwrittenBytes }),
+      ...(overwrittenBytes > 0 && hasReturns && keys && { overwrittenKeys: keys }),
     },
   };
 }

@@ -14,6 +14,7 @@ type Explain = (field: Field, scenario: unknown) => NameOrShapeIssue[];
 const EXPLANATIONS: readonly (readonly [path: RegExp, Explain])[] = [
   [/^(traffic\.)?tenants$|^loads$/, asLoads],
   [/^traffic\.loads\.[^.]+\.slo$/, asObjectivesOfLoad],
+  [/^cluster\.data\.overrides$/, asNodesByName],
   [/^slo\.(.+\.)?(max)?(error|fail(ure|ed)?)[-_]?(rate|ratio|share)$/i, asAvailability],
   [new RegExp(`^(cluster\\.)?(${families.join('|')})s?$`), asListOfAlgorithms],
 ];
@@ -44,6 +45,11 @@ function asObjectivesOfLoad({ path, value }: Field): NameOrShapeIssue[] {
     accepted: [],
     corrections: [{ path: ['slo', `${path.at(-2)}.${figure}`], value: limit }],
   }));
+}
+
+function asNodesByName({ path, value }: Field): NameOrShapeIssue[] {
+  const remark = 'each node has its own entry: `overrides: { data-13: { disk: ssd }, data-14: … }`';
+  return Array.isArray(value) ? [{ kind: 'wrong-form', path, found: value, corrections: [], remark }] : [];
 }
 
 function asAvailability({ path, value }: Field, scenario: unknown): NameOrShapeIssue[] {

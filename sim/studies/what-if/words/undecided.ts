@@ -12,7 +12,7 @@ const UNSEEN: Readonly<Record<UnseenCopies, string>> = {
 /** Describes what a listing cannot decide: the question that stays open, and why. */
 export function describeUndecided(
   undecided: Undecided,
-  { listing, refusal }: WhatIf,
+  { listing, refusal, fullest }: WhatIf,
 ): { question: string; why: string } {
   switch (undecided.about) {
     case 'loss':
@@ -82,8 +82,8 @@ export function describeUndecided(
       return {
         question: 'whether the data fits',
         why:
-          'the tree shows neither where CRUSH sends each shard, nor whether some pools have another code or failure ' +
-          'domain (a folder of Ceph’s dumps does)',
+          `if all pools are alike, the fullest disk typically ends at ${fullest.percent.toFixed(0)} %; but the tree ` +
+          'shows neither their codes and failure domains, nor where CRUSH sends each shard (a folder of Ceph’s dumps does)',
       };
     case 'code': {
       const { code, fits, otherPercent } = undecided;
