@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { setupLine } from '../../../reports/answer/setup.ts';
 import { answerComparison } from '../../../reports/compare/answer.ts';
@@ -278,6 +279,16 @@ describe('a true number of objects', () => {
     await expect(load({ cluster, traffic: { rate: 5, keys } })).rejects.toThrow(message);
   });
 
+  it('takes no pass over the keys to fit a list of outages into a long run', async () => {
+    const faults = [{ kind: 'failure-log', file: join(ROOT, 'scenarios/examples/outages.csv'), timeScale: 'fit' }];
+    expect((await scenarioOf({ cluster: SIZED, traffic: { rate: 5, keys }, faults })).outages).toBeDefined();
+  });
+
+  it('is refused for a closed loop', async () => {
+    const traffic = { arrivals: { kind: 'closed-loop', users: 4, thinkTime: '1s' }, keys };
+    await expect(load({ cluster: SIZED, traffic })).rejects.toThrow('With a closed loop, every key is stored');
+  });
+
   it.each([{}, { salt: 3 }, { keys: { count: 700, names: 'sequential', prefix: '7' } }])(
     'needs no pass over all keys to select some, with %j',
     async (fields) => {
@@ -307,6 +318,7 @@ describe('the setup', () => {
     ['processCrashes', undefined, { cluster: SIZED, faults: [CRASH] }],
     ['processCrashes', 1, { cluster: SIZED, faults: [CRASH], slo: { worstAvailability: '99%' } }],
     ['processCrashes', 1, { cluster: SIZED, faults: [{ ...CRASH, target: 'zone:a' }] }],
+    ['processCrashes', 2, { cluster: SIZED, faults: [CRASH, { ...CRASH, target: 'data-4' }] }],
     ['overwrittenBytes', 864e9, { cluster: SIZED, duration: '1d', traffic: puts }],
     ['overwrittenBytes', undefined, { cluster: SIZED, duration: '1h', traffic: puts }],
     [
@@ -324,6 +336,16 @@ describe('the setup', () => {
     ['diskBytes', undefined, { cluster: SIZED }],
   ])('has the default %s: %s in %j', async (part, value, fields) => {
     expect(Reflect.get((await setupOf(fields)).defaults, part)).toBe(value);
+  });
+
+  it('says that a node which returns copies only the default keys', async () => {
+    const setup = await setupOf({ cluster: SIZED, traffic: puts, faults: [{ ...CRASH, duration: '1s' }] });
+    expect(setupLine([setup]).text).toMatch(/copies, skewed keys.*puts only overwrite 10.000 keys \(set keys.count/);
+  });
+
+  it('gives the users of a closed loop that only one variant has', async () => {
+    const closed = await setupOf({ traffic: { arrivals: { kind: 'closed-loop', users: 4, thinkTime: '1s' } } });
+    expect(setupLine([await setupOf({}), closed]).text).toContain('4 users in a closed loop');
   });
 
   it('keeps what decides, within three lines', async () => {

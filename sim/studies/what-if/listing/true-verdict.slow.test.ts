@@ -237,6 +237,11 @@ it.each([0, 0.2, 0.5])('refills a replaced disk from %d, and leaves its uneven n
   expect(kindsOf(result)).toContain('shares-kept');
 });
 
+it('scatters the shards of a lost disk on a host that also refills a replaced one', async () => {
+  const { fullestRange = [0, 0] } = await ask(hostsAt(WHOLE, WHOLE, [...SHORT, 0.2]), { lose: ['osd.8'] });
+  expect(fullestRange[1] - fullestRange[0]).toBeGreaterThan(3);
+});
+
 it('evens out no uneven disks if too few hosts remain, unless it is asked to', async () => {
   const tree = hostsAt(WHOLE, WHOLE, WHOLE);
   expect((await ask(tree, { drain: ['n2'] })).bytesToMove).toBe(0);
@@ -385,6 +390,7 @@ it.each([
   const result = await askListing(tree, change);
   const doubt = result.undecided?.at(-1);
   expect([result.fits, doubt]).toMatchObject([null, { about: 'code', code }]);
+  expect(doubt).toHaveProperty('fits', (await askListing(tree, { ...change, code })).fits);
   expect(doubt && describeUndecided(doubt, result).why).toContain('--code');
 });
 
@@ -412,11 +418,26 @@ it.each(['up', 'down', 'destroyed'])(
   },
 );
 
+it('moves all that a rounded DATA may stand for', async () => {
+  const rows = [0, 1, 2, 3].flatMap((id) => [
+    `-${2 + id} 4.0 - - - - - - host n${id}`,
+    `${id} hdd 4.0 1 4 TiB 1.2 TiB 1.0 TiB 30.00 100 up osd.${id}`,
+  ]);
+  const head = [
+    'ID CLASS WEIGHT REWEIGHT SIZE RAW USE DATA %USE PGS STATUS TYPE NAME',
+    '-1 16.0 - - - - - - root default',
+  ];
+  const { bytesToMove } = await ask([...head, ...rows].join('\n'), { lose: ['osd.0'] });
+  expect(bytesToMove / 2 ** 40).toBeCloseTo(1.05);
+});
+
 it('levels no full disk beside a loss, because of a slight reweight or a filling disk', async () => {
   const tree = (last: number) => hostsAt(...Array(6).fill([0.6, 0.6, 0.6]), [0.6, 0.6, 0.89], [0.6, 0.6, last]);
   const reweight = [{ target: 'osd.0', factor: 0.99 }];
   expect((await ask(tree(0.6), { lose: ['n1'], reweight })).fits).toBe(false);
   expect((await ask(tree(0.1), { lose: ['n1'] })).fits).not.toBe(true);
+  // No balancer leaves a disk this far behind, so it may still be filling.
+  expect((await ask(tree(0.4), { lose: ['n1'] })).undecided).toMatchObject([{ about: 'backfill' }]);
 });
 
 it('keeps the racks apart if just enough remain', async () => {

@@ -83,7 +83,8 @@ export function describeUndecided(
         question: 'whether the data fits',
         why:
           `if all pools are alike, the fullest disk typically ends at ${fullest.percent.toFixed(0)} %; but the tree ` +
-          'shows neither their codes and failure domains, nor where CRUSH sends each shard (a folder of Ceph’s dumps does)',
+          'shows neither their codes and failure domains, nor where CRUSH sends each shard ' +
+          '(a folder of Ceph’s dumps does)',
       };
     case 'code': {
       const { code, fits, otherPercent } = undecided;
