@@ -65,6 +65,8 @@ export interface Recording {
   part(fromMs: number, lengthMs: number): LoadPlan;
   /** A part with about so many requests, or with all that a log has. */
   sample(fromMs: number, lengthMs: number, requests: number): LoadPlan;
+  /** How many different keys are written by so many requests from this time on. */
+  writtenKeys(fromMs: number, requests: number): number;
 }
 
 /** The objects of a load, each key once. */

@@ -36,6 +36,18 @@ describe('a node that returns', () => {
     expect(obstacle).toBeUndefined();
   });
 
+  it.each([
+    // The sum of 1 − exp(−puts × chance) over all keys.
+    ['hdd', 100, 2_000_000, 49_286],
+    ['nvme', 5_000, 224_000_000, 2_254_076],
+  ])('on %s copies each of the skewed keys that %i puts/s wrote, of %i', async (kind, rate, count, written) => {
+    const cluster = { data: { count: 9, disk: { kind, capacity: 40 * TB } } };
+    const traffic = { rate, sizes: 64_000, mix: { put: 1 }, keys: { count } };
+    const { bytesMoved, held, run } = await flows({ faults: [REBOOT], traffic, cluster });
+    const missedBytes = (written * 64_000 * held('data-2')) / run.start.replicaBytes / 64;
+    expect(Number(bytesMoved.value) / missedBytes).toBeCloseTo(1, 1.3);
+  });
+
   it('lacks redundancy until it has caught up', async () => {
     const cluster = { backfillRate: 10 * MB };
     const { bytesMoved, timeToFullRedundancyMs } = await flows({
@@ -57,6 +69,11 @@ describe('a node that returns', () => {
   it('with an empty disk is refused at first, and registers at its next try', async () => {
     const { moves } = await flows({ faults: [{ kind: 'wipe-disk', target: 'data-2', at: '1s', duration: '2s' }] });
     expect(Math.floor(Number(moves?.entries[0]?.startMs) / 1_000)).toBe(1 + 2 + 5);
+  });
+
+  it.each([{}, { code: '4+2' }])('copies blocks as large as the objects: %j', async (cluster) => {
+    const record = await playScenario(scenario({ faults: [REBOOT], cluster, traffic: { mix: { put: 1 } } }));
+    expect(Number(record.longRun?.assumed.missedBlockBytes) / MB).toBeCloseTo(1, 3);
   });
 
   it('leaves the objectives judged', async () => {

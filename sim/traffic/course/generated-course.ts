@@ -4,6 +4,7 @@ import { MINUTE_MS, SECOND_MS } from '../../units.ts';
 import { GeneratedPlan, pausesOf } from '../generated.ts';
 import type { LoadPlan, NetGrowth, RequestRates } from '../load-plan.ts';
 import { type DiurnalPhase, diurnalFactor, type FactorKnot, phaseKinds, type Redirect } from '../models/phases.ts';
+import { popularityKinds } from '../models/popularity.ts';
 import { lineAt } from '../models/rate-curve.ts';
 import { type RequestShape, shapeNames, shapes } from '../models/shapes.ts';
 import type { GeneratedSpec } from '../schema.ts';
@@ -103,6 +104,24 @@ export class GeneratedCourse implements LoadCourse {
     return planAt(requests / planAt(1).expectedRequests);
   }
 
+  writtenKeys(fromMs: number, lengthMs: number, requests: number): number {
+    const { keys, mix } = this.#spec;
+    const inserts = (requests * weightIn(mix, isInsert)) / weightIn(mix);
+    const share = weightIn(mix, isOverwrite) / weightIn(mix);
+    let hotShare = 0;
+    // Each move of the popular keys brings another key to the top.
+    let movedTo = lengthMs / (keys.drift ?? Infinity);
+    for (const hot of this.#redirects) {
+      const hotMs = Math.min(hot.untilMs, fromMs + lengthMs) - Math.max(hot.fromMs, fromMs);
+      if (hotMs <= 0) continue;
+      hotShare += (hot.share * hotMs) / lengthMs;
+      movedTo += 1 + hotMs / hot.moveEveryMs;
+    }
+    const draws = { count: requests * Math.max(0, 1 - hotShare), share, added: inserts };
+    const drawn = popularityKinds.build(keys.popularity, keys.count).distinctIn(draws);
+    return inserts + Math.min(drawn + movedTo, keys.count, requests * share);
+  }
+
   #partOf(spec: GeneratedSpec, days: readonly Day[], fromMs: number, lengthMs: number): LoadPart {
     const at = Math.max(0, this.#startMs - fromMs);
     const durationMs = Math.min(lengthMs, this.#endMs - fromMs);
@@ -176,14 +195,19 @@ function meanBytesOfNewKeys(spec: GeneratedSpec, seed: number): number {
   return bytes / SAMPLED_SIZES;
 }
 
+const isInsert = ({ fresh }: RequestShape) => fresh === true;
+const isOverwrite = ({ op, fresh }: RequestShape) => op === 'put' && !fresh;
+
+function weightIn(mix: GeneratedSpec['mix'], counts = (_shape: RequestShape) => true): number {
+  return sumOf(shapeNames, (name) => (counts(shapes[name]) ? (mix[name] ?? 0) : 0));
+}
+
 /** An insert adds an object and a delete removes one. Any other put adds one only if a delete has removed its key. */
 function growthOf({ mix }: GeneratedSpec, meanBytes: number): NetGrowth {
-  const weightOf = (counts: (shape: RequestShape) => unknown) =>
-    sumOf(shapeNames, (name) => (counts(shapes[name]) ? (mix[name] ?? 0) : 0));
-  const bytes = meanBytes / weightOf(() => true);
-  const inserts = weightOf(({ fresh }) => fresh);
-  const deletes = weightOf(({ op }) => op === 'delete');
-  const overwrites = weightOf(({ op, fresh }) => op === 'put' && !fresh);
+  const bytes = meanBytes / weightIn(mix);
+  const inserts = weightIn(mix, isInsert);
+  const deletes = weightIn(mix, ({ op }) => op === 'delete');
+  const overwrites = weightIn(mix, isOverwrite);
   return {
     least: bytes * (inserts - deletes),
     most: bytes * (inserts - Math.max(0, deletes - overwrites)),

@@ -20,6 +20,8 @@ export interface LoadCourse {
   part(fromMs: number, lengthMs: number): LoadPart;
   /** About so many requests that show which keys a period asks for. Their times mean nothing. */
   sample(fromMs: number, lengthMs: number, requests: number): LoadPlan;
+  /** How many different keys are written in a period with so many requests. */
+  writtenKeys(fromMs: number, lengthMs: number, requests: number): number;
 }
 
 export interface LoadPart {

@@ -62,6 +62,10 @@ export class RecordedCourse implements LoadCourse {
     return this.#recording.sample(offsetMs, sampledMs, requests);
   }
 
+  writtenKeys(fromMs: number, _lengthMs: number, requests: number): number {
+    return this.#recording.writtenKeys(Math.max(0, fromMs - this.#passAt(fromMs).fromMs), requests);
+  }
+
   part(fromMs: number, lengthMs: number): LoadPart {
     const pass = this.#passAt(fromMs);
     const startMs = Math.max(0, pass.fromMs - fromMs);

@@ -126,6 +126,74 @@ describe('a log of ten minutes with a burst in its seventh', () => {
   });
 });
 
+describe('the different keys that a period writes', () => {
+  const FROM_MS = 2 * MINUTE_MS;
+
+  async function countedOverPlayed(traffic: object, fromMs = FROM_MS, lengthMs = 5 * MINUTE_MS) {
+    const course = await courseOf(traffic);
+    const requests = requestsOf(course.part(fromMs, lengthMs));
+    const played = new Set(requests.flatMap(({ op, key }) => (op === 'put' ? key : []))).size;
+    return course.writtenKeys(0, fromMs, lengthMs, requests.length) / played;
+  }
+
+  const ZIPF = { kind: 'zipf', exponent: 0.99 };
+  const FEW_HOT = { kind: 'hot-set', keys: 0.001, share: 1 };
+  const HOT_KEY = { kind: 'hot-key', at: '3m', duration: '3m', share: 0.9 };
+
+  it.each([
+    [200_000_000, ZIPF, {}],
+    [5_000, ZIPF, {}],
+    [1_000_000, { kind: 'zipf', exponent: 1.3 }, {}],
+    [10_000, { kind: 'uniform' }, {}],
+    [20_000, { kind: 'hot-set' }, {}],
+    [20_000, { kind: 'scan' }, {}],
+    [50_000, { kind: 'scan' }, { mix: { put: 1 } }],
+    [50_000, { kind: 'scrambled-zipf' }, {}],
+    [1_000_000, { kind: 'latest' }, { mix: { put: 4, insert: 1 } }],
+    [5_000, ZIPF, { mix: { get: 5, readModifyWrite: 4, insert: 1 } }],
+    [1_000_000, ZIPF, { phases: [HOT_KEY] }],
+    [1_000_000, ZIPF, { phases: [{ ...HOT_KEY, at: 0, duration: '1m' }] }],
+  ])('are those that generated traffic writes: %i keys, %j, %j', async (count, popularity, fields) => {
+    const traffic = { ...BASE, mix: { get: 1, put: 1 }, keys: { count, popularity }, ...fields };
+    expect(await countedOverPlayed(traffic)).toBeCloseTo(1, 1);
+  });
+
+  it('include the keys to which popularity moves', async () => {
+    const traffic = { ...BASE, mix: { put: 1 }, keys: { count: 10_000, popularity: FEW_HOT } };
+    expect(await countedOverPlayed({ ...traffic, keys: { ...traffic.keys, drift: '1s' } })).toBeCloseTo(1, 1);
+    expect(await countedOverPlayed({ ...traffic, phases: [{ ...HOT_KEY, moveEvery: '1s' }] })).toBeCloseTo(1, 0.6);
+  });
+
+  describe('in a log', () => {
+    const trace = join(folder, 'writes.csv');
+    const lines = Array.from({ length: 6_000 }, (_, i) => {
+      const key = i < 3_000 ? `upload-${i}` : `index-${i % 7}`;
+      return `${1_700_000_000 + i / 10},${i % 3 === 0 ? 'GET' : 'PUT'},${key},1000\n`;
+    });
+    writeFileSync(trace, `time,op,key,size\n${lines.join('')}`);
+
+    it.each([0, 2, 5, 8, 12])('are those of that very period, from minute %i', async (minutes) => {
+      expect(await countedOverPlayed({ trace }, minutes * MINUTE_MS, 4 * MINUTE_MS)).toBeCloseTo(1, 2);
+    });
+
+    it('follow its speed and its sampling', async () => {
+      // The played sample keeps 600 of 1,200 uploads, with a standard deviation of 3 %.
+      const ratio = await countedOverPlayed({ trace, timeScale: 2, sample: 0.5 }, MINUTE_MS, 2 * MINUTE_MS);
+      expect(Math.abs(ratio - 1)).toBeLessThan(0.1);
+    });
+
+    it('go on beyond its end as it wrote them: new uploads, and the same indexes', async () => {
+      expect((await courseOf({ trace })).writtenKeys(0, 0, 30 * MINUTE_MS, 18_000)).toBe(3 * 2_000 + 7);
+    });
+  });
+
+  it('are those that a profile writes in one pass', async () => {
+    const traffic = { profile: 'cloudphysics-vm' };
+    const { endMs } = await courseOf(traffic);
+    expect(await countedOverPlayed(traffic, 0, endMs)).toBeCloseTo(1, 1);
+  });
+});
+
 it('a profile has its recorded rate in every part, also in a later pass', async () => {
   const course = await courseOf({ profile: 'nasa-web-day', rate: 200 });
   const slices = [...course.allSlices()];

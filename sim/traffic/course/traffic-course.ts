@@ -130,6 +130,12 @@ export class TrafficCourse {
     };
   }
 
+  /** How many different keys one load writes in a period in which it sends so many requests. */
+  writtenKeys(load: number, fromMs: number, lengthMs: number, requests: number): number {
+    const { course } = itemAt(this.loads, load);
+    return course.writtenKeys(this.sampleMs === undefined ? fromMs : 0, this.sampleMs ?? lengthMs, requests);
+  }
+
   /** A part of the traffic, ready to be played. */
   part(fromMs: number, lengthMs: number): TrafficPart {
     return new TrafficPart(this, fromMs, lengthMs);
@@ -171,5 +177,6 @@ export function playedWhole(whole: LoadPart, inParts: LoadCourse, sampleMs: numb
     keyPatternIn: () => '',
     part: (fromMs, lengthMs) => (isSteady && lengthMs < sampleMs ? inParts.part(fromMs, lengthMs) : whole),
     sample: () => whole.plan,
+    writtenKeys: (_fromMs, _lengthMs, requests) => inParts.writtenKeys(0, sampleMs, requests),
   };
 }

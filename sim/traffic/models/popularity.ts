@@ -1,9 +1,17 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
 import { fraction, notNegative, numberField, strict } from '../../input/fields.ts';
+import { expm1, pow } from '../../math.ts';
 import { mix32 } from '../hash.ts';
 import { kindsFor } from './kinds.ts';
 import { ZipfPopularity } from './zipf.ts';
+
+/** Draws of keys, of which a random `share` is of interest. Meanwhile the traffic adds `added` new keys. */
+interface Draws {
+  readonly count: number;
+  readonly share: number;
+  readonly added: number;
+}
 
 /** Draws the object that a request is for. It may be stateful, so each source needs its own instance. */
 export interface Popularity {
@@ -13,6 +21,8 @@ export interface Popularity {
    * @param newest - The key that was added last, or `count - 1` before the first is added; only `latest` uses it.
    */
   rank(stream: RandomStream, newest: number): number;
+  /** How many of the keys that existed before the draws get a draw of interest, on average. */
+  distinctIn(draws: Draws): number;
   /** A short label: `Zipf 0.99`. */
   describe(): string;
 }
@@ -66,10 +76,24 @@ const YCSB_ITEMS = 10_000_000_000;
 
 /** The kinds of popularity distribution. Each is built with the number of keys. */
 export const popularityKinds = kindsFor<number, Popularity>()(
-  { schema: zipfSchema, build: ({ exponent }, count) => new ZipfPopularity(count, exponent) },
+  {
+    schema: zipfSchema,
+    build({ exponent }, count) {
+      const zipf = new ZipfPopularity(count, exponent);
+      return {
+        rank: (stream) => zipf.rank(stream),
+        distinctIn: (draws) => distinctOfSkewed(count, draws, (ranks) => zipf.shareOfHottest(ranks)),
+        describe: () => zipf.describe(),
+      };
+    },
+  },
   {
     schema: uniformSchema,
-    build: (_, count) => ({ rank: (stream) => stream.below(count), describe: () => 'uniform' }),
+    build: (_, count) => ({
+      rank: (stream) => stream.below(count),
+      distinctIn: (draws) => distinctOfEven(count, draws, 1),
+      describe: () => 'uniform',
+    }),
   },
   {
     schema: hotSetSchema,
@@ -78,6 +102,7 @@ export const popularityKinds = kindsFor<number, Popularity>()(
       const share = hot === count ? 1 : spec.share;
       return {
         rank: (stream) => (stream.next() < share ? stream.below(hot) : hot + stream.below(count - hot)),
+        distinctIn: (draws) => distinctOfEven(hot, draws, share) + distinctOfEven(count - hot, draws, 1 - share),
         describe: () => `${Math.round(share * 100)} % for ${hot} of them`,
       };
     },
@@ -89,6 +114,7 @@ export const popularityKinds = kindsFor<number, Popularity>()(
       const age = new ZipfPopularity(count, exponent);
       return {
         rank: (stream, newest) => newest - age.rank(stream),
+        distinctIn: (draws) => distinctOfSkewed(count, draws, (ranks) => age.shareOfHottest(ranks), draws.added),
         describe: () => `the latest first, ${age.describe()}`,
       };
     },
@@ -103,6 +129,10 @@ export const popularityKinds = kindsFor<number, Popularity>()(
           next = (rank + 1) % count;
           return rank;
         },
+        distinctIn({ count: draws, share }) {
+          const rounds = draws / count;
+          return count * (1 - pow(1 - share, Math.floor(rounds)) * (1 - share * (rounds % 1)));
+        },
         describe: () => 'one after the other',
       };
     },
@@ -111,14 +141,37 @@ export const popularityKinds = kindsFor<number, Popularity>()(
     schema: scrambledZipfSchema,
     build({ exponent }, count) {
       const items = new ZipfPopularity(YCSB_ITEMS, exponent);
+      const shareOfHottest = (ranks: number) =>
+        items.shareOfHottest(ranks) + ((1 - items.shareOfHottest(count)) * ranks) / count;
       return {
         // The first items need no hash: the key space already scatters ranks over keys.
         rank(stream) {
           const item = items.rank(stream);
           return item < count ? item : mix32(item) % count;
         },
+        distinctIn: (draws) => distinctOfSkewed(count, draws, shareOfHottest),
         describe: () => `${items.describe()}, scrambled`,
       };
     },
   },
 );
+
+/** How many of some equally popular keys are drawn, if each draw is for one of them with this chance. */
+function distinctOfEven(keys: number, { count, share }: Draws, chance: number): number {
+  return keys === 0 ? 0 : -keys * expm1((-count * share * chance) / keys);
+}
+
+/** Keys are taken as equally popular if their ranks differ by less than this factor. */
+const RANK_STEP = 1.02;
+
+/** The same for keys by rank. During the draws, every key slides down by `slide` ranks. */
+function distinctOfSkewed(keys: number, draws: Draws, shareOfHottest: (ranks: number) => number, slide = 0): number {
+  let distinct = 0;
+  for (let from = 0; from < keys; ) {
+    const to = Math.min(keys, Math.floor(from * RANK_STEP) + 1);
+    const chanceOfEach = (shareOfHottest(to + slide) - shareOfHottest(from)) / (to + slide - from);
+    distinct += distinctOfEven(to - from, draws, (to - from) * chanceOfEach);
+    from = to;
+  }
+  return distinct;
+}

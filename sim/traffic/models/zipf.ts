@@ -36,6 +36,12 @@ export class ZipfPopularity {
     }
   }
 
+  /** About the share of the draws that are for so many of the hottest ranks. */
+  shareOfHottest(ranks: number): number {
+    if (ranks === 0) return 0;
+    return (this.#integral(Math.min(ranks, this.#count) + 0.5) - this.#from) / (this.#to - this.#from);
+  }
+
   describe(): string {
     return `Zipf ${this.#exponent}`;
   }

@@ -1,6 +1,6 @@
-import { sumOf } from '../../collections.ts';
+import { itemAt, sumOf } from '../../collections.ts';
 import type { RandomStream } from '../../host.ts';
-import { exp, log1p } from '../../math.ts';
+import { exp, log1p, pow } from '../../math.ts';
 import { mixPair, toUnit } from '../hash.ts';
 import type { LoadPlan, NetGrowth, Recording } from '../load-plan.ts';
 import { folderOf, KeySpace } from '../models/keys.ts';
@@ -9,6 +9,7 @@ import { RateCurve, type RatePiece } from '../models/rate-curve.ts';
 import type { SizeModel } from '../models/sizes.ts';
 import type { StoredObject, Streams, TrafficRequest, TrafficSource } from '../request.ts';
 import type { ProfileSpec } from '../schema.ts';
+import { keysWrittenIn, type WrittenKeys } from '../written-keys.ts';
 import { countsOf } from './popularity-curve.ts';
 import { Quantiles } from './quantiles.ts';
 import { ReferenceProcess } from './references.ts';
@@ -43,6 +44,20 @@ class ProfileKeys implements SizeModel {
   /** True if the key's first request is a put. All other keys are stored before the traffic starts. */
   isBornByPut(rank: number): boolean {
     return toUnit(mixPair(this.#birthSeed, rank)) < this.#class(rank).bornByPut;
+  }
+
+  /** How often one pass writes its keys, on average. */
+  writes(): WrittenKeys[] {
+    const keysByCount = new Map<number, number>();
+    for (const count of this.counts) keysByCount.set(count, 1 + (keysByCount.get(count) ?? 0));
+    const { classes } = this.#profile;
+    return [...keysByCount].flatMap(([count, keys]) => {
+      const { bornByPut, mix = { put: 1 } } = itemAt(classes, classOf(classes, count));
+      const later = (mix.put ?? 0) / sumOf(Object.values(mix), (weight) => weight ?? 0);
+      const first = bornByPut + (1 - bornByPut) * later;
+      const written = 1 - (1 - first) * pow(1 - later, count - 1);
+      return written > 0 ? { keys: keys * written, times: (first + (count - 1) * later) / written } : [];
+    });
   }
 
   sizeBytes(hash: number, rank: number): number {
@@ -129,6 +144,7 @@ export class ProfilePlan implements LoadPlan {
       part,
       sample: (fromMs, lengthMs, requests) =>
         part(fromMs, lengthMs, requests / part(fromMs, lengthMs).expectedRequests),
+      writtenKeys: (_fromMs, requests) => keysWrittenIn(requests / profile.requests, this.#keys.writes()),
     };
   }
 

@@ -2,6 +2,7 @@ import { SECOND_MS } from '../../units.ts';
 import type { NetGrowth, Recording, RequestRates } from '../load-plan.ts';
 import { operations } from '../request.ts';
 import type { TraceSpec } from '../schema.ts';
+import { keysWrittenIn, type WrittenKeys } from '../written-keys.ts';
 import { neededUntilMs } from './measured-part.ts';
 import { MAX_WARMING_REQUESTS, splitTrace } from './split-trace.ts';
 import type { Trace } from './trace.ts';
@@ -45,7 +46,25 @@ export function recordingOf({ trace, spec, replay }: TracePlan, warmsCaches: boo
     growth: growthOf(pass),
     part: warmsCaches ? cutWithEarlierRequests : cut,
     sample: (fromMs, lengthMs, requests) => cut(fromMs, lengthMs, requests / spec.sample),
+    writtenKeys(fromMs, requests) {
+      // A sampled log skips requests at random, so it writes its keys like a fraction of a pass.
+      const logged = requests / spec.sample;
+      const length = Math.min(count, Math.ceil(logged));
+      return keysWrittenIn(requests / length, writesOf(pass, countBefore(trace.timeMs, fromMs * timeScale), length));
+    },
   };
+}
+
+/** How often some consecutive requests of a repeating trace write their keys. */
+function writesOf({ count, op, key, keys }: Trace, first: number, length: number): WrittenKeys[] {
+  const timesByKey = new Uint32Array(keys.length);
+  const keysByTimes = new Map<number, number>();
+  for (let i = first; i < first + length; i++) {
+    const written = key[i % count] ?? 0;
+    if (operations[op[i % count] ?? 0] === 'put') timesByKey[written] = (timesByKey[written] ?? 0) + 1;
+  }
+  for (const times of timesByKey) if (times > 0) keysByTimes.set(times, 1 + (keysByTimes.get(times) ?? 0));
+  return Array.from(keysByTimes, ([times, keys]) => ({ keys, times }));
 }
 
 function findFirstPuts({ storedBefore, count, op, key }: Trace): Float64Array {

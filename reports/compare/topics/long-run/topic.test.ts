@@ -88,6 +88,13 @@ describe('the answer of a long run', () => {
     expect(describeAssumptions(healed.longRun)).toContain('9.6 TB on the disks, as 3 replicas of 50 GB');
   });
 
+  it('names the size of the blocks in which missed writes move', () => {
+    const longRun = { ...healed.longRun, assumed: { ...healed.longRun.assumed, missedBlockBytes: 64_000 } };
+    expect(answerTo(healed)).toContain('1.2 TB move in blocks of 8.39 MB');
+    expect(answerTo({ ...healed, longRun })).toContain('1.2 TB move, missed writes in blocks of 64 kB');
+    expect(describeAssumptions(longRun)).toContain('(blockBytes), but missed writes in blocks of 64 kB');
+  });
+
   it('has a headline of the worst seed', () => {
     const changed = (change: Partial<typeof healed.longRun>) => ({
       ...healed,

@@ -1,6 +1,6 @@
 import { itemAt, sumOf } from '../../../collections.ts';
 import { SECOND_MS } from '../../../units.ts';
-import type { KeyPattern, TrafficStep } from './client-traffic.ts';
+import type { ClientTraffic, TrafficStep, WrittenObjects } from './client-traffic.ts';
 import type { PartitionOutages } from './outages.ts';
 
 /** The blocks or shards of one partition that were written while its node was away. */
@@ -9,16 +9,25 @@ export interface MissedWrites {
   readonly pieceBytes: number;
 }
 
+/** What one load has sent, and the objects of the samples that stand for it. */
+interface Sent extends WrittenObjects {
+  requests: number;
+  writtenBytes: number;
+}
+
 /** Counts what clients write while one node is away. Like new data, that spreads evenly over the partitions. */
 export class Absence {
   readonly #replicaBytes: Float64Array;
   /** For each of the node's partitions: its size at the stop, and the part of `#writtenBytes` that it refused. */
   readonly #held: readonly { readonly partition: number; readonly firstBytes: number; refusedBytes: number }[];
-  readonly #requests = new Map<KeyPattern['distinctWrites'], number>();
+  readonly #sentByLoad = new Map<number, Sent>();
+  readonly #fromMs: number;
+  #lengthMs = 0;
   #writtenBytes = 0;
 
   /** @param replicaBytes - The size of each partition's replicas, which goes on changing. */
-  constructor(held: Iterable<number>, replicaBytes: Float64Array) {
+  constructor(held: Iterable<number>, replicaBytes: Float64Array, fromMs: number) {
+    this.#fromMs = fromMs;
     this.#replicaBytes = replicaBytes;
     this.#held = Array.from(held, (partition) => ({
       partition,
@@ -30,23 +39,34 @@ export class Absence {
   /** Counts a period in which neither the traffic nor the outages change. */
   pass(ms: number, { loads, writtenBytesPerS }: TrafficStep, outages: PartitionOutages): void {
     const seconds = ms / SECOND_MS;
-    if (writtenBytesPerS === 0) return;
+    this.#lengthMs += ms;
     this.#writtenBytes += seconds * writtenBytesPerS;
-    for (const { perS, pattern } of loads) {
-      const writes = pattern?.distinctWrites;
-      if (writes !== undefined) this.#requests.set(writes, (this.#requests.get(writes) ?? 0) + seconds * perS);
+    for (const [load, { perS, pattern }] of loads.entries()) {
+      if (pattern === undefined) continue;
+      const sent = this.#sentByLoad.get(load) ?? { requests: 0, writtenBytes: 0, count: 0, blocks: 0, bytes: 0 };
+      const requests = seconds * perS;
+      this.#sentByLoad.set(load, sent);
+      sent.requests += requests;
+      sent.writtenBytes += requests * pattern.writtenBytes;
+      for (const sum of ['count', 'blocks', 'bytes'] as const) sent[sum] += requests * pattern.writtenObjects[sum];
     }
     for (const each of this.#held)
       if (!outages.takesWrites(each.partition)) each.refusedBytes += seconds * writtenBytesPerS;
   }
 
   /** The partitions that have missed a whole block at least. Fractions carry over to the next partition. */
-  missedWrites(dataShards: number): Map<number, MissedWrites> {
+  missedWrites(traffic: ClientTraffic, dataShards: number): Map<number, MissedWrites> {
     const missed = new Map<number, MissedWrites>();
-    const loads = Array.from(this.#requests, ([writes, requests]) => ({ writes, blocks: writes.blocksIn(requests) }));
+    const loads = [...this.#sentByLoad].flatMap(([load, sent]) => {
+      if (sent.bytes === 0) return [];
+      // An overwritten version needs no copy, and neither does the rest of an object of which a range was written.
+      const keys = traffic.writtenKeys(load, this.#fromMs, this.#lengthMs, sent.requests);
+      const bytes = Math.min((keys * sent.bytes) / sent.count, sent.writtenBytes);
+      return { bytes, blocks: (bytes * sent.blocks) / sent.bytes };
+    });
     const blocks = sumOf(loads, (load) => load.blocks);
     if (blocks === 0) return missed;
-    const pieceBytes = Math.ceil(sumOf(loads, (load) => load.blocks * load.writes.blockBytes) / blocks / dataShards);
+    const pieceBytes = Math.ceil(sumOf(loads, (load) => load.bytes) / blocks / dataShards);
     let owed = 1 / 2;
     for (const { partition, firstBytes, refusedBytes } of this.#held) {
       const sizeBytes = itemAt(this.#replicaBytes, partition);

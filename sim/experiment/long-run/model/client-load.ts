@@ -21,6 +21,8 @@ export function noLoad(): ClientLoad {
 export interface RequestWithBlocks {
   readonly atMs: number;
   readonly op: string;
+  readonly key: string;
+  readonly sizeBytes: number;
   readonly blocks: readonly { readonly name: string; readonly partition: number; readonly bytes: number }[];
 }
 
@@ -49,7 +51,7 @@ function requestsOf({ source }: Load, { partitions, blockBytes }: Sampling): Req
       const bytes = Math.min(blockBytes, lengthBytes - i * blockBytes);
       return { name, partition: partitionOf(name, partitions), bytes };
     });
-    requests.push({ atMs, op, blocks });
+    requests.push({ atMs, op, key, sizeBytes, blocks });
     sampled += Math.max(1, length);
   }
   return requests;

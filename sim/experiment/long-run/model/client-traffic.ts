@@ -18,19 +18,25 @@ import {
   type Sampling,
   sampleRequests,
 } from './client-load.ts';
-import { DistinctWrites } from './distinct-writes.ts';
 
 const MIN_SAMPLED_REQUESTS = 30_000;
 const SAMPLED_PER_PARTITION = 5;
 /** Enough for each hour of a day's log. */
 const MAX_KEPT_PATTERNS = 32;
 
+export interface WrittenObjects {
+  count: number;
+  blocks: number;
+  bytes: number;
+}
+
 /** How a load spreads over the partitions, at one request a second. */
 export interface KeyPattern {
   readonly name: string;
   readonly byPartition: ReadonlyMap<number, ClientLoad>;
   readonly writtenBytes: number;
-  readonly distinctWrites: DistinctWrites;
+  /** Sums over the different objects that are written. Their ratios give the mean size of an object and a block. */
+  readonly writtenObjects: WrittenObjects;
   /** The sampled requests. They take much memory and are seldom needed, so they are drawn again. */
   requests(): readonly RequestWithBlocks[];
 }
@@ -59,6 +65,8 @@ export class ClientTraffic {
   readonly #scenario: TrialScenario;
   readonly #hitRatios = new Map<string, number>();
   readonly #patterns = new LRUCache<string, KeyPattern>({ max: MAX_KEPT_PATTERNS });
+  /** Nodes that are away together ask the same, and a log's answer takes a pass over its requests. */
+  readonly #writtenKeys = new LRUCache<string, number>({ max: MAX_KEPT_PATTERNS });
 
   constructor(course: TrafficCourse, scenario: TrialScenario, seed: number) {
     const { cluster } = scenario;
@@ -96,6 +104,12 @@ export class ClientTraffic {
     };
   }
 
+  writtenKeys(...period: Parameters<TrafficCourse['writtenKeys']>): number {
+    const keys = this.#writtenKeys.get(period.join()) ?? this.course.writtenKeys(...period);
+    this.#writtenKeys.set(period.join(), keys);
+    return keys;
+  }
+
   #hitRatioOf(loads: TrafficStep['loads'], { atMs }: TrafficSlice): number {
     const scenario = this.#scenario;
     if (!hasReadCache(scenario.cluster)) return 0;
@@ -125,12 +139,22 @@ export class ClientTraffic {
       name,
       byPartition,
       writtenBytes: sumOf([...byPartition.values()], (each) => each.writtenBytes),
-      distinctWrites: new DistinctWrites(sample, sampledRequests),
+      writtenObjects: writtenObjectsOf(sample, 1 / sampledRequests, this.sampling.blockBytes),
       requests,
     };
     this.#patterns.set(name, pattern);
     return pattern;
   }
+}
+
+function writtenObjectsOf(sample: readonly RequestWithBlocks[], perS: number, blockBytes: number): WrittenObjects {
+  const puts = sample.filter(({ op }) => op === 'put');
+  const sizes = [...new Map(puts.map(({ key, sizeBytes }) => [key, sizeBytes])).values()];
+  return {
+    count: perS * sizes.length,
+    blocks: perS * sumOf(sizes, (bytes) => Math.ceil(bytes / blockBytes)),
+    bytes: perS * sumOf(sizes, (bytes) => bytes),
+  };
 }
 
 /** The load of all clients on one partition; undefined if it gets no request. */
