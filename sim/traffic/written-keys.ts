@@ -15,10 +15,11 @@ export interface WrittenKeys {
 export function keysWrittenIn(passes: number, recorded: readonly WrittenKeys[]): number {
   const missChance = Math.max(0, 1 - passes);
   const seen = sumOf(recorded, ({ keys, times }) => keys * (1 - pow(missChance, times)));
-  const keysWritten = (count: number) =>
+  // A mean of 1.3 times stands for keys of which 70 % are written once and 30 % twice.
+  const keysWithWrites = (count: number) =>
     sumOf(recorded, ({ keys, times }) => keys * Math.max(0, 1 - Math.abs(times - count)));
-  const once = keysWritten(1);
+  const once = keysWithWrites(1);
   if (passes <= 1 || once === 0) return seen;
-  const fading = (2 * keysWritten(2)) / once;
+  const fading = (2 * keysWithWrites(2)) / once;
   return seen + once * (fading === 0 ? passes - 1 : -expm1(-fading * (passes - 1)) / fading);
 }

@@ -73,7 +73,10 @@ describe('a node that returns', () => {
 
   it.each([{}, { code: '4+2' }])('copies blocks as large as the objects: %j', async (cluster) => {
     const record = await playScenario(scenario({ faults: [REBOOT], cluster, traffic: { mix: { put: 1 } } }));
-    expect(Number(record.longRun?.assumed.missedBlockBytes) / MB).toBeCloseTo(1, 3);
+    expect(record.longRun?.assumed.movedBlockBytes).toEqual({
+      least: expect.closeTo(MB, -1),
+      most: expect.closeTo(MB, -1),
+    });
   });
 
   it('leaves the objectives judged', async () => {

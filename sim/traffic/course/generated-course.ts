@@ -8,15 +8,7 @@ import { popularityKinds } from '../models/popularity.ts';
 import { lineAt } from '../models/rate-curve.ts';
 import { type RequestShape, shapeNames, shapes } from '../models/shapes.ts';
 import type { GeneratedSpec } from '../schema.ts';
-import {
-  type LoadCourse,
-  type LoadPart,
-  NO_REQUESTS,
-  nextTick,
-  ROUNDING_MS,
-  SILENCE,
-  stepOfCycle,
-} from './load-course.ts';
+import { type LoadCourse, type LoadPart, nextTick, ROUNDING_MS, SILENCE, stepOfCycle } from './load-course.ts';
 
 const SLICES_PER_PERIOD = 48;
 const STEPS_PER_SLOPE = 24;
@@ -70,10 +62,7 @@ export class GeneratedCourse implements LoadCourse {
   }
 
   ratesAt(atMs: number): RequestRates {
-    if (atMs < this.#startMs || atMs >= this.#endMs) return NO_REQUESTS;
-    let perS = this.#spec.rate;
-    for (const knots of this.#factors) perS *= lineAt(knots, atMs).factor;
-    for (const day of this.#days) perS *= diurnalFactor(day, atMs);
+    const perS = this.#rateAt(atMs, this.#days);
     const hotShare = Math.max(0, ...this.#redirectsAt(atMs).map(({ share }) => share));
     return { perS, hotKeyPerS: perS * hotShare, bytesPerS: perS * this.#meanBytes };
   }
@@ -107,19 +96,37 @@ export class GeneratedCourse implements LoadCourse {
   writtenKeys(fromMs: number, lengthMs: number, requests: number): number {
     const { keys, mix } = this.#spec;
     const inserts = (requests * weightIn(mix, isInsert)) / weightIn(mix);
-    const share = weightIn(mix, isOverwrite) / weightIn(mix);
-    let hotShare = 0;
-    // Each move of the popular keys brings another key to the top.
-    let movedTo = lengthMs / (keys.drift ?? Infinity);
-    for (const hot of this.#redirects) {
-      const hotMs = Math.min(hot.untilMs, fromMs + lengthMs) - Math.max(hot.fromMs, fromMs);
-      if (hotMs <= 0) continue;
-      hotShare += (hot.share * hotMs) / lengthMs;
-      movedTo += 1 + hotMs / hot.moveEveryMs;
+    const writeShare = weightIn(mix, isOverwrite) / weightIn(mix);
+    const { drawnShare, promotedKeys } = this.#keyChangesIn(fromMs, fromMs + lengthMs);
+    const popularity = popularityKinds.build(keys.popularity, keys.count);
+    const drawnKeys = popularity.writtenKeys({ requests: requests * drawnShare, writeShare, inserts });
+    return inserts + Math.min(drawnKeys + promotedKeys, keys.count, requests * writeShare);
+  }
+
+  /** The share of a period's requests that no hot key takes, and how many keys phases and drift bring to the top. */
+  #keyChangesIn(fromMs: number, toMs: number) {
+    const slowDays = this.#days.filter(({ period }) => stepOfCycle(period) < Infinity);
+    const hotKeys = new Set<Redirect>();
+    const sum = { sent: 0, drawn: 0, moves: 0 };
+    for (let atMs = fromMs; atMs < toMs; atMs = this.stepEndMs(atMs)) {
+      const ms = Math.min(toMs, this.stepEndMs(atMs)) - atMs;
+      const sent = ms * this.#rateAt(atMs + ms / 2, slowDays);
+      if (sent === 0) continue;
+      const hot = this.#redirectsAt(atMs + ms / 2);
+      for (const each of hot) hotKeys.add(each);
+      sum.sent += sent;
+      sum.drawn += hot.reduce((left, { share }) => left * (1 - share), sent);
+      sum.moves += ms / (this.#spec.keys.drift ?? Infinity) + sumOf(hot, ({ moveEveryMs }) => ms / moveEveryMs);
     }
-    const draws = { count: requests * Math.max(0, 1 - hotShare), share, added: inserts };
-    const drawn = popularityKinds.build(keys.popularity, keys.count).distinctIn(draws);
-    return inserts + Math.min(drawn + movedTo, keys.count, requests * share);
+    return { drawnShare: sum.sent > 0 ? sum.drawn / sum.sent : 1, promotedKeys: hotKeys.size + sum.moves };
+  }
+
+  #rateAt(atMs: number, days: readonly Day[]): number {
+    if (atMs < this.#startMs || atMs >= this.#endMs) return 0;
+    let perS = this.#spec.rate;
+    for (const knots of this.#factors) perS *= lineAt(knots, atMs).factor;
+    for (const day of days) perS *= diurnalFactor(day, atMs);
+    return perS;
   }
 
   #partOf(spec: GeneratedSpec, days: readonly Day[], fromMs: number, lengthMs: number): LoadPart {

@@ -153,6 +153,13 @@ describe('the different keys that a period writes', () => {
     [5_000, ZIPF, { mix: { get: 5, readModifyWrite: 4, insert: 1 } }],
     [1_000_000, ZIPF, { phases: [HOT_KEY] }],
     [1_000_000, ZIPF, { phases: [{ ...HOT_KEY, at: 0, duration: '1m' }] }],
+    [1_000_000, ZIPF, { phases: [1, 3].map((rank) => ({ ...HOT_KEY, at: 0, duration: '1h', share: 0.5, rank })) }],
+    [1_000_000, ZIPF, { at: '4m', rate: 500, phases: [{ ...HOT_KEY, at: '4m' }] }],
+    [
+      1_000_000,
+      ZIPF,
+      { phases: [{ kind: 'flash-crowd', at: '3m', duration: '1m', rateFactor: 10, hotKey: { share: 0.9 } }] },
+    ],
   ])('are those that generated traffic writes: %i keys, %j, %j', async (count, popularity, fields) => {
     const traffic = { ...BASE, mix: { get: 1, put: 1 }, keys: { count, popularity }, ...fields };
     expect(await countedOverPlayed(traffic)).toBeCloseTo(1, 1);

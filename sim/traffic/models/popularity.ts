@@ -6,11 +6,11 @@ import { mix32 } from '../hash.ts';
 import { kindsFor } from './kinds.ts';
 import { ZipfPopularity } from './zipf.ts';
 
-/** Draws of keys, of which a random `share` is of interest. Meanwhile the traffic adds `added` new keys. */
+/** Requests whose keys are drawn. A random share of them writes, and meanwhile `inserts` new keys are added. */
 interface Draws {
-  readonly count: number;
-  readonly share: number;
-  readonly added: number;
+  readonly requests: number;
+  readonly writeShare: number;
+  readonly inserts: number;
 }
 
 /** Draws the object that a request is for. It may be stateful, so each source needs its own instance. */
@@ -21,8 +21,8 @@ export interface Popularity {
    * @param newest - The key that was added last, or `count - 1` before the first is added; only `latest` uses it.
    */
   rank(stream: RandomStream, newest: number): number;
-  /** How many of the keys that existed before the draws get a draw of interest, on average. */
-  distinctIn(draws: Draws): number;
+  /** How many of the keys that existed before these requests are written, on average. */
+  writtenKeys(draws: Draws): number;
   /** A short label: `Zipf 0.99`. */
   describe(): string;
 }
@@ -82,7 +82,7 @@ export const popularityKinds = kindsFor<number, Popularity>()(
       const zipf = new ZipfPopularity(count, exponent);
       return {
         rank: (stream) => zipf.rank(stream),
-        distinctIn: (draws) => distinctOfSkewed(count, draws, (ranks) => zipf.shareOfHottest(ranks)),
+        writtenKeys: (draws) => writtenOfSkewed(count, draws, (ranks) => zipf.shareOfHottest(ranks)),
         describe: () => zipf.describe(),
       };
     },
@@ -91,7 +91,7 @@ export const popularityKinds = kindsFor<number, Popularity>()(
     schema: uniformSchema,
     build: (_, count) => ({
       rank: (stream) => stream.below(count),
-      distinctIn: (draws) => distinctOfEven(count, draws, 1),
+      writtenKeys: (draws) => writtenOfEven(count, draws, 1),
       describe: () => 'uniform',
     }),
   },
@@ -102,7 +102,7 @@ export const popularityKinds = kindsFor<number, Popularity>()(
       const share = hot === count ? 1 : spec.share;
       return {
         rank: (stream) => (stream.next() < share ? stream.below(hot) : hot + stream.below(count - hot)),
-        distinctIn: (draws) => distinctOfEven(hot, draws, share) + distinctOfEven(count - hot, draws, 1 - share),
+        writtenKeys: (draws) => writtenOfEven(hot, draws, share) + writtenOfEven(count - hot, draws, 1 - share),
         describe: () => `${Math.round(share * 100)} % for ${hot} of them`,
       };
     },
@@ -114,7 +114,7 @@ export const popularityKinds = kindsFor<number, Popularity>()(
       const age = new ZipfPopularity(count, exponent);
       return {
         rank: (stream, newest) => newest - age.rank(stream),
-        distinctIn: (draws) => distinctOfSkewed(count, draws, (ranks) => age.shareOfHottest(ranks), draws.added),
+        writtenKeys: (draws) => writtenOfSkewed(count, draws, (ranks) => age.shareOfHottest(ranks), draws.inserts),
         describe: () => `the latest first, ${age.describe()}`,
       };
     },
@@ -129,9 +129,9 @@ export const popularityKinds = kindsFor<number, Popularity>()(
           next = (rank + 1) % count;
           return rank;
         },
-        distinctIn({ count: draws, share }) {
-          const rounds = draws / count;
-          return count * (1 - pow(1 - share, Math.floor(rounds)) * (1 - share * (rounds % 1)));
+        writtenKeys({ requests, writeShare }) {
+          const rounds = requests / count;
+          return count * (1 - pow(1 - writeShare, Math.floor(rounds)) * (1 - writeShare * (rounds % 1)));
         },
         describe: () => 'one after the other',
       };
@@ -149,29 +149,29 @@ export const popularityKinds = kindsFor<number, Popularity>()(
           const item = items.rank(stream);
           return item < count ? item : mix32(item) % count;
         },
-        distinctIn: (draws) => distinctOfSkewed(count, draws, shareOfHottest),
+        writtenKeys: (draws) => writtenOfSkewed(count, draws, shareOfHottest),
         describe: () => `${items.describe()}, scrambled`,
       };
     },
   },
 );
 
-/** How many of some equally popular keys are drawn, if each draw is for one of them with this chance. */
-function distinctOfEven(keys: number, { count, share }: Draws, chance: number): number {
-  return keys === 0 ? 0 : -keys * expm1((-count * share * chance) / keys);
+/** How many of some equally popular keys are written, if each request is for one of them with this chance. */
+function writtenOfEven(keys: number, { requests, writeShare }: Draws, chance: number): number {
+  return keys === 0 ? 0 : -keys * expm1((-requests * writeShare * chance) / keys);
 }
 
 /** Keys are taken as equally popular if their ranks differ by less than this factor. */
 const RANK_STEP = 1.02;
 
 /** The same for keys by rank. During the draws, every key slides down by `slide` ranks. */
-function distinctOfSkewed(keys: number, draws: Draws, shareOfHottest: (ranks: number) => number, slide = 0): number {
-  let distinct = 0;
+function writtenOfSkewed(keys: number, draws: Draws, shareOfHottest: (ranks: number) => number, slide = 0): number {
+  let written = 0;
   for (let from = 0; from < keys; ) {
     const to = Math.min(keys, Math.floor(from * RANK_STEP) + 1);
     const chanceOfEach = (shareOfHottest(to + slide) - shareOfHottest(from)) / (to + slide - from);
-    distinct += distinctOfEven(to - from, draws, (to - from) * chanceOfEach);
+    written += writtenOfEven(to - from, draws, (to - from) * chanceOfEach);
     from = to;
   }
-  return distinct;
+  return written;
 }

@@ -58,12 +58,18 @@ export function recordingOf({ trace, spec, replay }: TracePlan, warmsCaches: boo
 /** How often some consecutive requests of a repeating trace write their keys. */
 function writesOf({ count, op, key, keys }: Trace, first: number, length: number): WrittenKeys[] {
   const timesByKey = new Uint32Array(keys.length);
+  const written: number[] = [];
   const keysByTimes = new Map<number, number>();
   for (let i = first; i < first + length; i++) {
-    const written = key[i % count] ?? 0;
-    if (operations[op[i % count] ?? 0] === 'put') timesByKey[written] = (timesByKey[written] ?? 0) + 1;
+    if (operations[op[i % count] ?? 0] !== 'put') continue;
+    const index = key[i % count] ?? 0;
+    if (timesByKey[index] === 0) written.push(index);
+    timesByKey[index] = (timesByKey[index] ?? 0) + 1;
   }
-  for (const times of timesByKey) if (times > 0) keysByTimes.set(times, 1 + (keysByTimes.get(times) ?? 0));
+  for (const index of written) {
+    const times = timesByKey[index] ?? 0;
+    keysByTimes.set(times, 1 + (keysByTimes.get(times) ?? 0));
+  }
   return Array.from(keysByTimes, ([times, keys]) => ({ keys, times }));
 }
 

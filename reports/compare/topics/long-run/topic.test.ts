@@ -89,10 +89,14 @@ describe('the answer of a long run', () => {
   });
 
   it('names the size of the blocks in which missed writes move', () => {
-    const longRun = { ...healed.longRun, assumed: { ...healed.longRun.assumed, missedBlockBytes: 64_000 } };
+    const moving = (least: number, most: number) => {
+      const assumed = { ...healed.longRun.assumed, movedBlockBytes: { least, most } };
+      return { ...healed, longRun: { ...healed.longRun, assumed } };
+    };
     expect(answerTo(healed)).toContain('1.2 TB move in blocks of 8.39 MB');
-    expect(answerTo({ ...healed, longRun })).toContain('1.2 TB move, missed writes in blocks of 64 kB');
-    expect(describeAssumptions(longRun)).toContain('(blockBytes), but missed writes in blocks of 64 kB');
+    expect(answerTo(moving(64_000, 64_001))).toMatch(/1.2 TB move in blocks of 64 kB(?! to)/);
+    expect(answerTo(moving(64_000, 8e6))).toContain('1.2 TB move in blocks of 64 kB to 8 MB');
+    expect(describeAssumptions(moving(64_000, 8e6).longRun)).toContain('but missed writes in their own size');
   });
 
   it('has a headline of the worst seed', () => {

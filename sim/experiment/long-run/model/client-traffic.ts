@@ -66,7 +66,7 @@ export class ClientTraffic {
   readonly #hitRatios = new Map<string, number>();
   readonly #patterns = new LRUCache<string, KeyPattern>({ max: MAX_KEPT_PATTERNS });
   /** Nodes that are away together ask the same, and a log's answer takes a pass over its requests. */
-  readonly #writtenKeys = new LRUCache<string, number>({ max: MAX_KEPT_PATTERNS });
+  readonly #writtenKeys = new Map<string, number>();
 
   constructor(course: TrafficCourse, scenario: TrialScenario, seed: number) {
     const { cluster } = scenario;
