@@ -79,6 +79,20 @@ describe('a node that returns', () => {
     });
   });
 
+  it('copies large objects block by block, and of rare writes of ranges only the ranges', async () => {
+    const traffic = {
+      rate: 1,
+      sizes: 20 * MB,
+      mix: { putRange: 1 },
+      keys: { count: 1e6, popularity: { kind: 'uniform' } },
+    };
+    const { bytesMoved, held, run } = await flows({ faults: [REBOOT], traffic });
+    // A range begins anywhere and ends anywhere after that, so on average it is a quarter of its object.
+    const missedBytes = (20 * 60 * 5 * MB * held('data-2')) / run.start.replicaBytes / 64;
+    expect(Number(bytesMoved.value) / missedBytes).toBeCloseTo(1, 1);
+    expect([...run.cluster.pieceSizes]).toEqual([expect.closeTo((20 * MB) / 3, -1)]);
+  });
+
   it('leaves the objectives judged', async () => {
     const faults = [
       { kind: 'drain', target: 'data-4', at: '1h' },
