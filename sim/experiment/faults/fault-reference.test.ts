@@ -24,7 +24,7 @@ network fault, and the fault's own fields. YAML and JSON have the same as plain 
 \`{ at: 10s, kind: crash, target: data-3, duration: 6s }\`. Without a \`duration\`, a fault lasts to the end of the run.
 
 \`every: 1d\` repeats a fault from its \`at\` on, within the scenario's \`duration\` and at most 1,000 times. A random
-target is drawn anew each time, and may be a node that is already down. A replay leaves out all repeats together.
+target is drawn anew each time, among the nodes that it has hit least. A replay leaves out all repeats together.
 
 | target | strikes |
 | --- | --- |

@@ -25,11 +25,11 @@ export function toFaultSpecs(
   registry = validationOnlyFaultRegistry(),
 ): readonly FaultSpec[] {
   const schema = faultSchema(registry);
-  return faults.map(({ at, duration, every: _every, repeatOf: _repeatOf, ...rest }, position) => {
+  return faults.map(({ at, duration, every: _every, repeatOf, ...rest }, position) => {
     const place = `faults.${position}`;
     const times = { ...timeField(place, 'at', at), ...timeField(place, 'duration', duration) };
     const parsed = schema.safeParse({ ...rest, ...times });
-    if (parsed.success) return parsed.data;
+    if (parsed.success) return typeof repeatOf === 'number' ? { ...parsed.data, repeatOf } : parsed.data;
     const lines = parsed.error.issues.map(
       ({ path, message }) => `${[place, ...path.map(scenarioFieldName)].join('.')}: ${message}`,
     );

@@ -169,6 +169,23 @@ describe('every', () => {
     expect(omittableEntriesOf(withLog, record).map(({ kind }) => kind)).toEqual(['failure-log', 'crash']);
   });
 
+  it('hits each random node once before it hits any again', async () => {
+    const target = { random: 2, of: ['data-1', 'data-2', 'data-3', 'data-4', 'data-5'] };
+    const faults = [{ kind: 'slow-cpu', factor: 2, target, at: 0, duration: '1s', every: '1s' }];
+    const traffic = { rate: 100, keys: { count: 10 } };
+    const record = await playScenario({ ...DRAFT, traffic, duration: '5s', faults });
+    const hit = record.faults.flatMap(({ targets }) => targets);
+    expect(new Set(hit.slice(0, 4)).size).toBe(4);
+    expect(hit.sort()).toEqual(target.of.flatMap((id) => [id, id]));
+  });
+
+  it.each(['crash', 'drain'])('loses another node with each random %s at real size', async (kind) => {
+    const of = ['data-1', 'data-2', 'data-3', 'data-4'];
+    const faults = [{ kind, target: { random: 1, of }, at: '1h', every: '2d' }];
+    const { longRun } = await playScenario({ ...DRAFT, cluster: { ...SIZED, stored: 9 * TB }, duration: '7d', faults });
+    expect(longRun?.incidents?.map(({ movedBytes }) => movedBytes > TB / 2)).toEqual([true, true, true, true]);
+  });
+
   it('follows a change to faults that were resolved before', async () => {
     const { faults } = await scenarioOf({ duration: '9s', faults: [restart] });
     const changed = await scenarioOf({ duration: '10s', faults }, 'faults.0.target=data-1');

@@ -69,6 +69,8 @@ export interface FaultSpec {
   /** When the fault starts, in ms of virtual time. */
   readonly atMs: number;
   readonly durationMs?: number | undefined;
+  /** The position of the fault that this one repeats. */
+  readonly repeatOf?: number | undefined;
   readonly [param: string]: unknown;
 }
 

@@ -60,9 +60,10 @@ export class FaultInjector {
   constructor(world: World, registry: FaultRegistry, faults: readonly FaultSpec[], options: FaultInjectorOptions = {}) {
     const targets = new TargetResolver(world, options.dynamic);
     const pinned = new Map(options.pinned?.map(({ position, groups }) => [position, groups]));
+    const hitsByOriginal = new Map<number, Map<NodeId, number>>();
     let active = 0;
     this.#omitted = new Set(options.omitted);
-    this.#faults = faults.map((spec, index) => {
+    this.#faults = faults.map(({ repeatOf, ...spec }, index) => {
       const where = `faults[${index}] (${spec.kind})`;
       const bound = explain(where, () => registry.get(spec.kind).bind(spec));
       const selectors = [...bound.selectors.values()];
@@ -71,7 +72,9 @@ export class FaultInjector {
         explain(where, () => targets.check(selector, options.futureNodes ?? [], bound.acceptedTargets));
       explain(where, () => targets.checkApart(selectors));
       const stream = bound.isPassive ? `passive faults:${index}` : `faults:${active++}`;
-      return new ScheduledFault(world, targets, bound, world.kernel.stream(stream), pinned.get(index));
+      const hits = hitsByOriginal.get(repeatOf ?? index) ?? new Map<NodeId, number>();
+      hitsByOriginal.set(repeatOf ?? index, hits);
+      return new ScheduledFault(world, targets, bound, world.kernel.stream(stream), hits, pinned.get(index));
     });
   }
 
@@ -113,17 +116,27 @@ class ScheduledFault implements EventHandler {
   readonly #targets: TargetResolver;
   readonly #bound: BoundFault;
   readonly #random: RandomStream;
+  /** How often this fault and its repeats have hit each node. */
+  readonly #hits: Map<NodeId, number>;
   #affected: readonly SimulatedNode[] | undefined;
   #active: ActiveFault | undefined;
   #endMs: number | null = null;
   #originMs = 0;
 
-  constructor(world: World, targets: TargetResolver, bound: BoundFault, random: RandomStream, pinned = {}) {
+  constructor(
+    world: World,
+    targets: TargetResolver,
+    bound: BoundFault,
+    random: RandomStream,
+    hits: Map<NodeId, number>,
+    pinned = {},
+  ) {
     this.#pinned = pinned;
     this.#world = world;
     this.#targets = targets;
     this.#bound = bound;
     this.#random = random;
+    this.#hits = hits;
     this.atMs = bound.spec.atMs;
   }
 
@@ -178,6 +191,7 @@ class ScheduledFault implements EventHandler {
     this.#affected = targets;
     const groups = new Map<string, readonly SimulatedNode[]>();
     for (const [field, selector] of selectors) groups.set(field, this.#choose(field, selector));
+    for (const { id } of targets) this.#hits.set(id, (this.#hits.get(id) ?? 0) + 1);
     // No node has the role at the moment, so the window shows no effect.
     if (spec.target !== undefined && targets.length === 0) return;
     this.#active = this.#bound.start({
@@ -192,7 +206,7 @@ class ScheduledFault implements EventHandler {
 
   #choose(field: string, selector: TargetSelector): readonly SimulatedNode[] {
     // A pinned selector is resolved too, so that the fault's later draws stay the same.
-    const resolved = this.#targets.resolve(selector, this.#random);
+    const resolved = this.#targets.resolve(selector, this.#random, this.#hits);
     const nodes = this.#pinned[field]?.map((id) => this.#world.node(id)) ?? resolved;
     this.groups[field] = nodes.map(({ id }) => id);
     return nodes;
