@@ -65,6 +65,8 @@ export interface Recording {
   part(fromMs: number, lengthMs: number): LoadPlan;
   /** A part with about so many requests, or with all that a log has. */
   sample(fromMs: number, lengthMs: number, requests: number): LoadPlan;
+  /** For how long it tells which keys are written when: one pass of a log, and not at all in a profile. */
+  readonly knownWritesMs: number;
   /** How many different keys are written by so many requests from this time on. */
   writtenKeys(fromMs: number, requests: number): number;
 }

@@ -20,6 +20,11 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
     'Latencies leave out what others would have waited then (coordinated omission)',
   'not-played': describeOmission,
   'never-struck': ({ fault }) => `This fault was never injected: ${fault}`,
+  'already-lost': () =>
+    'A fault hits only nodes that are already lost, so fewer nodes are lost than the events suggest',
+  'missed-writes-estimated': ({ logMs }) =>
+    'A returning node can have more to copy than shown, and take longer: its missed writes are estimated ' +
+    (logMs > 0 ? `from a log of ${formatMs(logMs)}, and it is away for longer` : 'from the averages of a profile'),
   'outages-sped-up': ({ timeScale, replacedMs, loggedRepairMs }) => {
     const both = (ms: number) => `${formatMs(ms)} (${formatMs(ms * timeScale)} of the log)`;
     const copied =

@@ -1,4 +1,6 @@
+import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { RECORD_MESSAGES } from '../../../reports/answer/messages/record.ts';
 import { judgeObjective } from '../../record/schema.ts';
 import { isLongRun } from '../real-size.ts';
 import { HOUR_MS, longRun, playScenario, TB, trialOf, withScenarioFile } from './testdata/runs.ts';
@@ -46,6 +48,24 @@ describe('a node that returns', () => {
     const { bytesMoved, held, run } = await flows({ faults: [REBOOT], traffic, cluster });
     const missedBytes = (written * 64_000 * held('data-2')) / run.start.replicaBytes / 64;
     expect(Number(bytesMoved.value) / missedBytes).toBeCloseTo(1, 1.3);
+  });
+
+  it.each([
+    ['every second request', 2, (i: number) => i % 2 === 1],
+    ['every third request', 3, (i: number) => i % 3 === 1],
+    ['the second half', 2, (i: number) => i >= 30_000],
+  ])('copies the writes of a long log whose puts are %s', async (_name, period, isPut) => {
+    const lines = Array.from(
+      { length: 30_000 * period },
+      (_, i) => `${1_700_000_000 + i / 50},${isPut(i) ? 'PUT' : 'GET'},key-${i},1000`,
+    );
+    const { bytesMoved, held, run } = await withScenarioFile({}, (file) => {
+      writeFileSync(`${file}.csv`, ['time,op,key,size', ...lines].join('\n'));
+      const traffic = { trace: `${file}.csv`, timeScale: 1 };
+      return withScenarioFile({ ...scenario({ faults: [REBOOT] }), traffic }, (draft) => longRun(draft));
+    });
+    const missedBytes = (((20 * 60 * 50) / period) * 1_000 * held('data-2')) / run.start.replicaBytes / 64;
+    expect(Number(bytesMoved.value) / missedBytes).toBeCloseTo(1, 1);
   });
 
   it('lacks redundancy until it has caught up', async () => {
@@ -104,6 +124,52 @@ describe('a node that returns', () => {
       'met',
       'met',
     ]);
+  });
+});
+
+describe('the notices about faults', () => {
+  const noticesOf = async (draft: object, kind: string) =>
+    (await playScenario(draft)).notices?.filter((each) => each.kind === kind).map(({ facts }) => facts) ?? [];
+
+  it.each([
+    ['PUT', '20m', [{ logMs: expect.closeTo(600_000, -4) }]],
+    ['PUT', '5m', []],
+    ['PUT', undefined, []],
+    ['GET', '20m', []],
+  ])('say whether missed writes are estimated: a log of 10 min with %s, away for %s', async (op, duration, facts) => {
+    const lines = Array.from({ length: 600 }, (_, i) => `${1_700_000_000 + i},${op},key-${i % 400},1000`);
+    const found = await withScenarioFile({}, (file) => {
+      writeFileSync(`${file}.csv`, ['time,op,key,size', ...lines].join('\n'));
+      const traffic = { trace: `${file}.csv`, timeScale: 1 };
+      return noticesOf({ ...scenario({ faults: [{ ...REBOOT, duration }] }), traffic }, 'missed-writes-estimated');
+    });
+    expect(found).toEqual(facts);
+  });
+
+  it.each([
+    [{ profile: 'cloudphysics-vm', rate: 2 }, [{ logMs: 0 }]],
+    [{ rate: 10, mix: { put: 1 } }, []],
+  ])('say that a profile’s missed writes are estimated: %j', async (traffic, facts) => {
+    expect(await noticesOf({ ...scenario({ faults: [REBOOT] }), traffic }, 'missed-writes-estimated')).toEqual(facts);
+  });
+
+  it.each([
+    [600_000, 'estimated from a log of 10 min'],
+    [0, 'estimated from the averages of a profile'],
+  ])('name the source of the estimate: %i ms', (logMs, words) => {
+    expect(RECORD_MESSAGES['missed-writes-estimated']({ logMs })).toContain(words);
+  });
+
+  it.each([
+    [{}, 'data-1', 1],
+    [{}, ['data-1', 'data-2'], 0],
+    [{ duration: '1m' }, 'data-1', 0],
+  ])('say whether a crash %j of data-1 leaves nothing for one of %j', async (first, target, count) => {
+    const faults = [
+      { kind: 'crash', target, at: '2d' },
+      { kind: 'crash', target: 'data-1', at: '1h', ...first },
+    ];
+    expect(await noticesOf(scenario({ faults }), 'already-lost')).toHaveLength(count);
   });
 });
 

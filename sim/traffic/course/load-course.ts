@@ -11,6 +11,8 @@ export interface LoadCourse {
   /** The same within one step. */
   readonly quickCycleMs: number;
   readonly growth: NetGrowth;
+  /** Set for a log or a profile. For a longer period, {@link writtenKeys} is an estimate that can be too low. */
+  readonly knownWritesMs?: number | undefined;
   ratesAt(atMs: number): RequestRates;
   sliceEndMs(atMs: number): number;
   stepEndMs(atMs: number): number;

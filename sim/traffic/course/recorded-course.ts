@@ -33,6 +33,10 @@ export class RecordedCourse implements LoadCourse {
     return this.cycleMs;
   }
 
+  get knownWritesMs(): number {
+    return this.#recording.knownWritesMs;
+  }
+
   ratesAt(atMs: number): RequestRates {
     const { bins, binMs } = this.#recording;
     const { fromMs } = this.#passAt(atMs);

@@ -171,6 +171,7 @@ export function playedWhole(whole: LoadPart, inParts: LoadCourse, sampleMs: numb
     cycleMs: 0,
     quickCycleMs: 0,
     growth: inParts.growth,
+    knownWritesMs: inParts.knownWritesMs,
     ratesAt: () => rates,
     sliceEndMs: () => Infinity,
     stepEndMs: () => Infinity,

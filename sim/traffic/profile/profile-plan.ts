@@ -144,6 +144,7 @@ export class ProfilePlan implements LoadPlan {
       part,
       sample: (fromMs, lengthMs, requests) =>
         part(fromMs, lengthMs, requests / part(fromMs, lengthMs).expectedRequests),
+      knownWritesMs: 0,
       writtenKeys: (_fromMs, requests) => keysWrittenIn(requests / profile.requests, this.#keys.writes()),
     };
   }

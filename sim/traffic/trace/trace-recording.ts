@@ -1,4 +1,5 @@
 import { SECOND_MS } from '../../units.ts';
+import { mix32 } from '../hash.ts';
 import type { NetGrowth, Recording, RequestRates } from '../load-plan.ts';
 import { operations } from '../request.ts';
 import type { TraceSpec } from '../schema.ts';
@@ -46,6 +47,7 @@ export function recordingOf({ trace, spec, replay }: TracePlan, warmsCaches: boo
     growth: growthOf(pass),
     part: warmsCaches ? cutWithEarlierRequests : cut,
     sample: (fromMs, lengthMs, requests) => cut(fromMs, lengthMs, requests / spec.sample),
+    knownWritesMs: passMs,
     writtenKeys(fromMs, requests) {
       // A sampled log skips requests at random, so it writes its keys like a fraction of a pass.
       const logged = requests / spec.sample;
@@ -139,7 +141,9 @@ function partOf(trace: Pass, fromMs: number, durationMs: number, maxRequests = I
   const first = positionAt(fromMs);
   const all = positionAt(fromMs + durationMs) - first;
   const length = Math.floor(Math.min(all, maxRequests));
-  const positions = Array.from({ length }, (_, i) => first + Math.floor((i * all) / length));
+  const startOf = (stretch: number) => first + Math.floor((stretch * all) / length);
+  // One request from anywhere in each stretch: every nth could miss all puts of a log with a regular rhythm.
+  const positions = Array.from({ length }, (_, i) => startOf(i) + (mix32(i) % (startOf(i + 1) - startOf(i))));
   const pick = (column: ArrayLike<number>) => positions.map((position) => column[position % count] ?? 0);
   const timeOf = (at: number) => (timeMs[at % count] ?? 0) + trace.durationMs * Math.floor(at / count) - fromMs;
   const op = Uint8Array.from(pick(trace.op));

@@ -22,6 +22,7 @@ import { asOrdinaryRun } from '../omissions/ordinary-run.ts';
 import { limitsOf, type PlayedRun } from '../omissions/played-run.ts';
 import { nodeRenamer } from '../start/disks.ts';
 import type { RunWindows } from '../windows/measurements.ts';
+import { faultNoticesOf } from './fault-notices.ts';
 import { longRunFigures } from './figures.ts';
 import { incidentsOf } from './incidents.ts';
 import { requestRateIn, summariseRequests } from './request-figures.ts';
@@ -65,6 +66,7 @@ export function combineRecord(
       roomOf: ({ id }) => roomOn(id, run),
     }),
     ...guardNoticesOf(run, trial),
+    ...faultNoticesOf(ended),
     ...omissions.map(({ facts }) => notice('not-played', 'decisive', facts)),
   ];
   const crowding = findDomainCrowding(run.observed.firstMap, run.metadata.state.map);
