@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { UserError } from '../../errors.ts';
 import { type Difference, differences } from '../../store/change-settings.ts';
+import type { NodeStatus } from '../../store/messages/admin.ts';
 import type { MetadataRequest } from '../../store/messages/metadata.ts';
 import { type ClusterConfig, checkFixed, shown, withRole } from './config.ts';
 import { isClaimed } from './folders.ts';
@@ -35,13 +36,13 @@ export function checkWhileRunning(current: Machine, next: Machine): void {
   if (change !== undefined) throw new UserError(`${change.path}: this change needs a restart of evenkeel serve`);
 }
 
-/** @throws UserError if a data node is removed that still holds replicas. */
-export function checkRemovals(map: ClusterMap, next: ClusterConfig): void {
+/** @throws UserError if a data node is removed whose disk is still needed. */
+export function checkRemovals(nodes: readonly NodeStatus[], next: ClusterConfig): void {
   const names = withRole(next, 'data').map(({ name }) => name);
-  const missing = map.nodes.find(({ id, membership }) => membership !== 'left' && !names.includes(id));
+  const missing = nodes.find(({ node, membership }) => membership !== 'left' && !names.includes(node));
   if (missing !== undefined)
     throw new UserError(
-      `dataNodes: ${missing.id} is missing and has not left the cluster: give it drain: true, and remove it once it has left`,
+      `dataNodes: ${missing.node} is missing and has not left the cluster: give it drain: true, and remove it once it has left`,
     );
 }
 

@@ -10,6 +10,15 @@ it('counts moves, and logs the reason for the first', () => {
   expect(lines).toEqual(['moves started (repair): 2 (first for partition 4: b lacks 2 blocks)']);
 });
 
+it('counts the copies that it adopts or drops', () => {
+  const lines: string[] = [];
+  const notices = new Notices((line) => lines.push(line));
+  const decision = { kind: 'decision', by: 'inventory', partition: 1, subject: 's', why: 'w', rejected: [] } as const;
+  for (const chose of ['adopt', 'drop', 'drop']) notices.onEvent({ ...decision, chose });
+  notices.flush();
+  expect(lines).toEqual(['inventory (adopt): 1 (s: w), inventory (drop): 2 (first for s: w)']);
+});
+
 it('leaves out decisions about one partition, and a rebalancer at rest, however they are worded', () => {
   const lines: string[] = [];
   const notices = new Notices((line) => lines.push(line));

@@ -18,7 +18,8 @@ export class Notices {
       case 'node-state':
         return this.#log(`${event.node} is ${event.liveness}, ${event.membership}: ${event.why}`);
       case 'decision':
-        if (event.partition === undefined && !event.isAtRest)
+        if (event.by === 'inventory') this.#count(`inventory (${event.chose})`, `${event.subject}: ${event.why}`);
+        else if (event.partition === undefined && !event.isAtRest)
           this.#log(`${event.by} (${event.subject}): ${event.chose}; ${event.why}`);
         return;
       case 'move-started':

@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Code, codeOf } from '../../../algorithms/codes/code.ts';
-import { bytesOf } from '../../testdata/test-blocks.ts';
-import { WholeStore } from '../../testdata/whole-store.ts';
+import { ModelledStore, PUTS } from '../../testdata/modelled-store.ts';
 import { breakSector } from '../testdata/bad-sectors.ts';
 import { segmentFile, segmentNumber } from './segment.ts';
 
@@ -10,33 +9,7 @@ const NODE = 'data-1';
 const ONE_COPY = codeOf(1, 0);
 const SETTLE_MS = 40_000;
 
-/** A put of so many bytes, or else a delete. */
-type Write = readonly [key: number, lengthBytes: number | null];
-const PUTS = Array.from({ length: 20 }, (_, key): Write => [key, 100]);
-
-/** A store with small segments and short timers, and what it must return. */
-class ModelledStore extends WholeStore {
-  readonly #expected = new Map<string, Uint8Array | undefined>();
-
-  constructor(code: Code, writes: readonly Write[]) {
-    const ofMetadata = { garbageGraceMs: 500, orphans: { graceMs: 8_000, mismatchMs: 1_000, everyMs: 1_000 } };
-    super('sectors', 0, {}, {}, code, ofMetadata, { segmentBytes: 4_096, unreadableMs: 1_000, scrubPassMs: 2_000 });
-    this.write(writes);
-  }
-
-  write(writes: readonly Write[]): void {
-    for (const [number, sizeBytes] of writes) {
-      const key = `k${number}`;
-      const body = sizeBytes === null ? undefined : { sizeBytes, bytes: bytesOf(`${this.kernel.nowMs}`, sizeBytes) };
-      const { status } = this.perform((client, handler, tag) =>
-        body === undefined ? client.delete(key, handler, tag) : client.put(key, body, handler, tag),
-      );
-      expect(status).toBe('ok');
-      this.#expected.set(key, body?.bytes);
-      this.run(100);
-    }
-  }
-
+class StoreWithSegments extends ModelledStore {
   restart(thenMs: number): void {
     this.world.crash(NODE, { mode: 'machine' });
     this.world.restart(NODE);
@@ -51,10 +24,6 @@ class ModelledStore extends WholeStore {
   has(file: string): boolean {
     return this.segments().some(({ name }) => name === file);
   }
-
-  verify(): void {
-    for (const [key, bytes] of this.#expected) expect(this.read(key)?.join(), key).toBe(bytes?.join());
-  }
 }
 
 describe('a bad sector anywhere in a log of puts, deletes and compactions', () => {
@@ -68,9 +37,9 @@ describe('a bad sector anywhere in a log of puts, deletes and compactions', () =
     restartMs: fc.nat(12_000),
   });
 
-  function forAllTrials(code: Code, check: (store: ModelledStore, file: string, heal: () => void) => void): void {
+  function forAllTrials(code: Code, check: (store: StoreWithSegments, file: string, heal: () => void) => void): void {
     const property = fc.property(trial, ({ before, after, segment, offset, sectorBytes, restartMs }) => {
-      const store = new ModelledStore(code, [...PUTS, ...before]);
+      const store = new StoreWithSegments(code, [...PUTS, ...before]);
       const file = store.segments()[segment % store.segments().length];
       if (file === undefined) throw new Error('no segment');
       const heal = breakSector(store.world.node(NODE), file.name, offset % file.lengthBytes, sectorBytes);
@@ -108,16 +77,11 @@ describe('a bad sector anywhere in a log of puts, deletes and compactions', () =
 
 describe('an only copy that a bad sector hides', () => {
   function hide() {
-    const store = new ModelledStore(ONE_COPY, PUTS);
+    const store = new StoreWithSegments(ONE_COPY, PUTS);
     const heal = breakSector(store.world.node(NODE), segmentFile(1), 0);
     store.restart(SETTLE_MS);
     expect(store.eventsOf('lost')).not.toEqual([]);
     return { store, heal };
-  }
-
-  function nodeStatus(store: ModelledStore) {
-    const reply = store.ask({ kind: 'admin.status' });
-    return reply?.kind === 'admin.state' ? reply.nodes.find(({ node }) => node === NODE) : undefined;
   }
 
   it('returns after its partition has moved away', () => {
@@ -135,7 +99,7 @@ describe('an only copy that a bad sector hides', () => {
     store.ask({ kind: 'admin.drain', node: NODE, epoch: 'any' });
     // Either shortly before the drop is due, or long after: a new leader must wait for the node's heartbeat.
     store.run(state === 'runs' ? 9_000 : SETTLE_MS);
-    expect(nodeStatus(store)?.next).toContain('lost blocks');
+    expect(store.statusOf(NODE)?.next).toContain('lost blocks');
     const stopped = state === 'restarts' ? ['metadata-1', NODE] : [];
     for (const id of stopped) store.world.crash(id, { mode: 'machine' });
     heal();
@@ -145,14 +109,30 @@ describe('an only copy that a bad sector hides', () => {
     }
     store.run(SETTLE_MS);
     store.verify();
-    expect(nodeStatus(store)?.membership).toBe('left');
+    expect(store.statusOf(NODE)?.membership).toBe('left');
+  });
+
+  it.each([['metadata-1', NODE], [NODE]])('holds up its drain while it is down, after a crash of %s', (...crashed) => {
+    const { store, heal } = hide();
+    store.ask({ kind: 'admin.drain', node: NODE, epoch: 'any' });
+    store.run(SETTLE_MS);
+    for (const id of crashed) store.world.crash(id, { mode: 'machine' });
+    store.world.start('metadata-1');
+    store.run(5 * SETTLE_MS);
+    const next = expect.stringContaining('lost blocks');
+    expect(store.statusOf(NODE)).toMatchObject({ liveness: 'down', membership: 'draining', next });
+    heal();
+    store.world.start(NODE);
+    store.run(SETTLE_MS);
+    store.verify();
+    expect(store.statusOf(NODE)?.membership).toBe('left');
   });
 
   it.each(['deleted', 'gone with its file', 'given up with the disk'])('holds up a drain until it is %s', (wayOut) => {
     const { store } = hide();
     store.ask({ kind: 'admin.drain', node: NODE, epoch: 'any' });
     store.run(SETTLE_MS);
-    expect(nodeStatus(store)?.membership).toBe('draining');
+    expect(store.statusOf(NODE)?.membership).toBe('draining');
     if (wayOut === 'deleted') store.write(PUTS.map(([key]) => [key, null]));
     else if (wayOut === 'gone with its file') {
       store.world.node(NODE).disk.remove(segmentFile(1), { onDisk: () => {} }, 0);
@@ -178,7 +158,7 @@ describe('an only copy that a bad sector hides', () => {
 
 describe('a bad sector outside the segments', () => {
   it.each(['served-a', 'scrub'])('does not stop a data node if it is in %s', (file) => {
-    const store = new ModelledStore(ONE_COPY, PUTS);
+    const store = new StoreWithSegments(ONE_COPY, PUTS);
     store.run(5_000);
     breakSector(store.world.node(NODE), file, 0, 4_096);
     store.restart(5_000);
@@ -187,7 +167,7 @@ describe('a bad sector outside the segments', () => {
   });
 
   it('stops a member of metadata', () => {
-    const store = new ModelledStore(ONE_COPY, PUTS);
+    const store = new StoreWithSegments(ONE_COPY, PUTS);
     const member = store.world.node('metadata-1');
     for (const { name } of member.disk.files()) breakSector(member, name, 512);
     store.world.crash(member.id, { mode: 'process' });

@@ -53,7 +53,7 @@ export class Collector {
   }
 
   #orderDrops(): void {
-    const { state, outbox, ids } = this.#leader;
+    const { state, outbox, ids, clock } = this.#leader;
     const ordered = new Map<NodeId, ReadonlySet<number>>();
     for (const partition of state.unsettled()) {
       if (partition.dropping.size === 0) continue;
@@ -61,8 +61,25 @@ export class Collector {
         const drops = ordered.get(node) ?? dropsIn(outbox.waiting(node));
         ordered.set(node, drops);
         if (!state.nodes.isUp(node) || drops.has(partition.number)) continue;
-        const { epoch } = state.map;
-        outbox.add(node, { kind: 'drop-partition', commandId: ids.next(), partition: partition.number, epoch });
+        const { number } = partition;
+        if (partition.lost.size > 0) {
+          // Blocks were lost since this drop was decided. It ends undone, and the copy is found again as a stray.
+          this.#leader.propose({
+            kind: 'node.report',
+            atMs: clock.nowMs(),
+            node,
+            held: [],
+            lacking: [],
+            dropped: [number],
+          });
+        } else {
+          outbox.add(node, {
+            kind: 'drop-partition',
+            commandId: ids.next(),
+            partition: number,
+            epoch: state.map.epoch,
+          });
+        }
       }
     }
   }

@@ -45,7 +45,8 @@ export class Judge implements ProposalHandler<CommandResult> {
     const nodes = state.nodes.all();
     if (this.#found.length === 0) {
       const atMs = clock.nowMs();
-      const changes = detector.judge(nodes, { nowMs, clusterMs: atMs, mayMarkDown: !safeMode.active });
+      const watched = nodes.filter((record) => state.membershipOf(record) !== 'left');
+      const changes = detector.judge(watched, { nowMs, clusterMs: atMs, mayMarkDown: !safeMode.active });
       this.#found = changes;
       if (changes.length > 0) this.#leader.propose({ kind: 'nodes.liveness', atMs, changes }, this, tagLiveness);
     }

@@ -47,12 +47,13 @@ export class Retention {
   }
 
   /**
-   * Whether a former owner may have a lost block: behind a bad sector, or back in its index without an inventory yet.
-   * Dropping its copy would then delete the last one.
+   * Whether a node that is no owner may have a block that the owners lack: behind a bad sector, or in its index without
+   * an inventory yet. That may be the last copy, so the node must neither drop it nor leave.
    */
   mayHaveLostBlock({ node, partition: number }: PartitionCopy): boolean {
-    const partition = this.#leader.state.partition(number);
-    if (partition === undefined || partition.lost.size === 0) return false;
+    const { state, clock } = this.#leader;
+    const partition = state.partitions[number];
+    if (partition === undefined || !partition.lacksBlocks(clock.nowMs())) return false;
     return this.#reviews.has(node) || !this.#watch.agrees(node, partition);
   }
 

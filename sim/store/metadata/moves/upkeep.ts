@@ -2,6 +2,7 @@ import type { ServingChange } from '../../../algorithms/cluster-map.ts';
 import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts';
 import type { NodeId } from '../../../host.ts';
 import type { BlockAt } from '../../model.ts';
+import type { Inventories } from '../leader/inventories.ts';
 import type { Leader } from '../leader/leader.ts';
 import { isLost, isSuperseded } from '../state/apply-partitions.ts';
 import type { PartitionCopy } from '../state/commands.ts';
@@ -14,6 +15,7 @@ import type { MetadataState } from '../state/state.ts';
  */
 export class Upkeep {
   readonly #leader: Leader;
+  readonly #inventories: Inventories;
   /** Replicas that were reported as incomplete, by partition. */
   readonly #incomplete: Set<NodeId>[] = [];
   /** The partitions in which a holder lacked blocks in the last round. */
@@ -22,8 +24,9 @@ export class Upkeep {
   /** By draining node: a partition that kept it from leaving. Looking there first spares a search in most rounds. */
   readonly #lastHeld = new Map<NodeId, Partition>();
 
-  constructor(leader: Leader) {
+  constructor(leader: Leader, inventories: Inventories) {
     this.#leader = leader;
+    this.#inventories = inventories;
   }
 
   /**
@@ -93,18 +96,23 @@ export class Upkeep {
 
   /** Former owners' copies that are old enough, and whose equivalent replicas are all alive, complete and readable. */
   copiesToDrop(): PartitionCopy[] {
-    const { state, clock, settings, unreadable } = this.#leader;
+    const { state, clock, settings } = this.#leader;
     const drops: PartitionCopy[] = [];
     for (const partition of state.unsettled()) {
       for (const [node, sinceMs] of partition.former) {
-        if (clock.nowMs() - sinceMs < settings.dropGraceMs || !state.nodes.isUp(node)) continue;
-        const isUnusable = (replica: NodeId) =>
-          state.nodes.get(replica)?.liveness === 'down' || unreadable.sinceMs(partition, replica) !== undefined;
-        if (partition.equivalentReplicas(node).some(isUnusable)) continue;
-        if (isSuperseded(partition, node)) drops.push({ partition: partition.number, node });
+        if (clock.nowMs() - sinceMs < settings.dropGraceMs || !state.nodes.canGiveUpCopies(node)) continue;
+        if (partition.equivalentReplicas(node).some((replica) => this.#isUnusable(partition, replica))) continue;
+        if (!isSuperseded(partition, node) || this.#inventories.isInDoubt(partition.number)) continue;
+        const copy = { partition: partition.number, node };
+        if (!this.#inventories.retention.mayHaveLostBlock(copy)) drops.push(copy);
       }
     }
     return drops;
+  }
+
+  #isUnusable(partition: Partition, replica: NodeId): boolean {
+    const { state, unreadable } = this.#leader;
+    return state.nodes.get(replica)?.liveness === 'down' || unreadable.sinceMs(partition, replica) !== undefined;
   }
 
   /**
@@ -138,7 +146,7 @@ export class Upkeep {
     });
   }
 
-  /** Joining nodes that have their share are active; draining nodes that own nothing have left. */
+  /** Joining nodes that have their share are active; draining nodes whose disks are not needed have left. */
   settleMembers(remaining: readonly PlannedMove[] | undefined): void {
     const { state } = this.#leader;
     for (const { description, membership, liveness } of state.nodes.all()) {
@@ -148,19 +156,25 @@ export class Upkeep {
           remaining.some((move) => move.to === id) || [...state.moves.values()].some((move) => move.to === id);
         if (!wanted) this.#setMembership(id, 'active', 'has its share');
       } else if (membership === 'draining') {
-        const holds = (partition: Partition) => {
-          const { replicas, joining, readers } = partition;
-          if (replicas.includes(id) || joining.includes(id) || readers.includes(id)) return true;
-          if (liveness !== 'down') return partition.former.has(id) || partition.dropping.has(id);
-          // A node that has left is never copied from, and one that is down may return with the only copy of a block.
-          return partition.former.has(id) && hasWhatReplicasLack(partition, id);
-        };
+        const holds = (partition: Partition) => this.#needsDisk(partition, id, liveness === 'down');
         const last = this.#lastHeld.get(id);
         const held = last !== undefined && holds(last) ? last : state.partitions.findLast(holds);
         if (held === undefined) this.#setMembership(id, 'left', 'owns nothing any more');
         else this.#lastHeld.set(id, held);
       }
     }
+  }
+
+  #needsDisk(partition: Partition, node: NodeId, isDown: boolean): boolean {
+    const { number, former, dropping } = partition;
+    const isFormer = former.has(node);
+    if (partition.isHolder(node) && !isFormer) return true;
+    const mayHaveLostBlock = () => this.#inventories.retention.mayHaveLostBlock({ partition: number, node });
+    if (!isDown) return isFormer || dropping.has(node) || mayHaveLostBlock();
+    // A node that is down drops nothing, so it stays only if it may return with the only copy of a block.
+    if (!isFormer) return false;
+    const isLastCopy = partition.equivalentReplicas(node).every((replica) => this.#isUnusable(partition, replica));
+    return isLastCopy || hasWhatReplicasLack(partition, node) || mayHaveLostBlock();
   }
 
   #setMembership(node: NodeId, membership: 'active' | 'left', why: string): void {

@@ -89,6 +89,12 @@ export class NodeTable {
     return this.#byId.get(id)?.liveness === 'up';
   }
 
+  /** Whether the node's former copies may be dropped now. Nothing waits for a node that has left to come up again. */
+  canGiveUpCopies(id: NodeId): boolean {
+    const record = this.#byId.get(id);
+    return record?.liveness === 'up' || record?.membership === 'left';
+  }
+
   toMap(): MapNode[] {
     return this.all().map((record) => {
       const { id, zone, rack, host } = record.description;

@@ -49,6 +49,6 @@ export class UnsettledPartitions {
 
   #hasWork({ suspectLoss, missing, dropping, garbage, readers, former }: Partition): boolean {
     if (suspectLoss || missing.size + dropping.size + garbage.size + readers.length > 0) return true;
-    return former.size > 0 && [...former.keys()].some((node) => this.#nodes.isUp(node));
+    return former.size > 0 && [...former.keys()].some((node) => this.#nodes.canGiveUpCopies(node));
   }
 }

@@ -1,0 +1,165 @@
+import { describe, expect, it } from 'vitest';
+import { type Code, codeOf } from '../../algorithms/codes/code.ts';
+import type { NodeId } from '../../host.ts';
+import { ModelledStore, PUTS } from '../testdata/modelled-store.ts';
+
+const SETTLE_MS = 30_000;
+
+/** A store with one partition, whose first owner is `node`. */
+class OnePartition extends ModelledStore {
+  readonly node: NodeId;
+
+  constructor(code: Code, ofMetadata: object = {}) {
+    super(code, PUTS, { partitions: 1, replaceAfterMs: 10_000, dropGraceMs: 2_000, ...ofMetadata });
+    this.node = this.owners()[0] ?? '';
+  }
+
+  owners(): readonly NodeId[] {
+    return this.status().map.partitions[0]?.replicas ?? [];
+  }
+
+  crash(nodes: readonly NodeId[]): void {
+    for (const id of nodes) this.world.crash(id, { mode: 'process' });
+    this.run(6_000);
+  }
+
+  start(nodes: readonly NodeId[], thenMs = SETTLE_MS): void {
+    for (const id of nodes) this.world.start(id);
+    this.run(thenMs);
+  }
+
+  wipe(nodes: readonly NodeId[]): void {
+    this.crash(nodes);
+    for (const id of nodes) this.world.wipeDisk(id);
+    this.start(nodes, 5_000);
+  }
+
+  drain(): void {
+    expect(this.ask({ kind: 'admin.drain', node: this.node, epoch: 'any' })?.kind).toBe('admin.done');
+  }
+
+  runUntil(isReached: () => boolean): void {
+    for (let steps = 0; !isReached(); steps++, this.run(50)) if (steps > 2_000) throw new Error('never reached');
+  }
+
+  choices(): string[] {
+    return this.events.flatMap((event) => (event.kind === 'decision' && event.by === 'inventory' ? event.chose : []));
+  }
+}
+
+/** A store whose drained node has left while it was down, so its disk still has the partition. */
+function afterLeaving(code = codeOf(1, 1), ofMetadata: object = {}): OnePartition {
+  const store = new OnePartition(code, ofMetadata);
+  store.crash([store.node]);
+  store.drain();
+  store.run(SETTLE_MS);
+  expect(store.statusOf(store.node)?.membership).toBe('left');
+  return store;
+}
+
+describe('an old disk that is put back after its partition has moved away', () => {
+  it.each([
+    ['one copy', codeOf(1, 0)],
+    ['two copies', codeOf(1, 1)],
+  ])('gives back the lost objects, but no deleted one, under %s', (_, code) => {
+    const store = new OnePartition(code);
+    const oldDisk = store.world.imageOf(store.node);
+    store.wipe(store.owners());
+    store.ask({ kind: 'admin.weight', node: store.node, weight: 0.001, epoch: 'any' });
+    store.run(SETTLE_MS);
+    store.write([[3, null]]);
+    expect([store.status().lostBlocks, store.owners().includes(store.node)]).toEqual([PUTS.length - 1, false]);
+    store.crash([store.node]);
+    store.world.swapDisk(oldDisk, 'original');
+    store.start([store.node]);
+    store.verify();
+    expect(store.status().lostBlocks).toBe(0);
+  });
+});
+
+describe('a node that has left and starts again', () => {
+  it('drops its copy unseen if the owners are whole', () => {
+    const store = afterLeaving();
+    store.start([store.node]);
+    expect(store.choices()).toEqual(['drop']);
+  });
+
+  it('gives back lost blocks, and counts as draining until the owners have them', () => {
+    const store = afterLeaving();
+    store.wipe(store.owners());
+    store.start([store.node], 0);
+    store.runUntil(() => store.status().lostBlocks === 0);
+    expect(store.statusOf(store.node)?.membership).toBe('draining');
+    store.run(SETTLE_MS);
+    expect(store.statusOf(store.node)?.membership).toBe('left');
+    store.crash([store.node]);
+    store.verify();
+  });
+
+  it('gives back a shard that the others need', () => {
+    const store = afterLeaving(codeOf(2, 1));
+    store.wipe(store.owners().slice(0, 2));
+    expect(store.status().lostBlocks).toBe(PUTS.length);
+    store.start([store.node]);
+    store.verify();
+  });
+
+  it('keeps its copy while the owners are down', () => {
+    const store = afterLeaving();
+    const owners = store.owners();
+    store.crash(owners);
+    store.start([store.node]);
+    store.wipe(owners);
+    store.run(SETTLE_MS);
+    store.verify();
+  });
+
+  it('is found down if it stops with blocks that only it has, and these count as lost again', () => {
+    const store = afterLeaving();
+    store.wipe(store.owners());
+    store.ask({ kind: 'admin.pause', what: 'repair', paused: true, epoch: 'any' });
+    store.start([store.node]);
+    expect(store.status().lostBlocks).toBe(0);
+    store.crash([store.node]);
+    store.run(SETTLE_MS);
+    expect(store.statusOf(store.node)).toMatchObject({ liveness: 'down', membership: 'draining' });
+    expect(store.status().lostBlocks).toBe(PUTS.length);
+  });
+
+  it('has left again if it stops after the owners have their blocks', () => {
+    const store = afterLeaving(codeOf(1, 1), { dropGraceMs: 20_000 });
+    store.wipe(store.owners());
+    store.start([store.node], 10_000);
+    store.crash([store.node]);
+    expect(store.statusOf(store.node)?.membership).toBe('draining');
+    store.run(SETTLE_MS);
+    expect(store.statusOf(store.node)?.membership).toBe('left');
+  });
+});
+
+describe('a former owner that is down', () => {
+  function afterMove(change: (store: OnePartition) => void, dropGraceMs: number): OnePartition {
+    const store = new OnePartition(codeOf(1, 0), { dropGraceMs });
+    change(store);
+    store.runUntil(() => !store.owners().includes(store.node));
+    return store;
+  }
+
+  it('does not leave while the new owner is down too', () => {
+    const store = afterMove((made) => made.drain(), 60_000);
+    store.crash(store.owners());
+    store.crash([store.node]);
+    expect(store.statusOf(store.node)).toMatchObject({ liveness: 'down', membership: 'draining' });
+  });
+
+  it('does not carry out a drop that was decided before blocks were lost', () => {
+    const lighten = (store: OnePartition) =>
+      store.ask({ kind: 'admin.weight', node: store.node, weight: 0.001, epoch: 'any' });
+    const store = afterMove(lighten, 200);
+    store.crash([store.node]);
+    store.wipe(store.owners());
+    expect(store.status().lostBlocks).toBe(PUTS.length);
+    store.start([store.node]);
+    store.verify();
+  });
+});
