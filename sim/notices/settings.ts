@@ -1,6 +1,14 @@
 /** What a setting needs in order to act. `reads` are gets and heads. */
 export type SettingNeed =
-  'gets' | 'reads' | 'puts' | 'cacheable-gets' | 'figure-of-gets' | 'second-replica' | 'read-cache' | 'erasure-code';
+  | 'gets'
+  | 'reads'
+  | 'puts'
+  | 'cacheable-gets'
+  | 'figure-of-gets'
+  | 'second-replica'
+  | 'read-cache'
+  | 'erasure-code'
+  | 'long-run';
 
 /** The facts of each kind of notice about a setting that the user gave, and that does nothing, or more than it says. */
 export type SettingFacts = {
@@ -12,6 +20,8 @@ export type SettingFacts = {
   'replaced-by-option': { setting: string; option: 'sweep' | '--set'; by: string };
   /** In these variants the setting `by` takes precedence. */
   'replaced-by-setting': { setting: string; by: string; variants: readonly string[] };
+  /** Each imported node has its own value for this setting of all data nodes. */
+  'replaced-by-listing': { setting: string };
   'setting-cannot-act': { setting: string; need: SettingNeed };
   /** `kinds` are the requests that the node does get. */
   'unknown-cost': { kind: string; nearest: string | null; kinds: readonly string[] };

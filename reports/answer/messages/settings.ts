@@ -12,8 +12,15 @@ const UNMET: Record<SettingNeed, string> = {
   'figure-of-gets': 'acts only on get requests, and the answer is decided by the latency of puts',
   'second-replica': 'cannot get past a slow data node, since each block has only one replica',
   'read-cache': 'does nothing without a read cache: set cluster.data.cacheBytes',
+  'long-run': 'acts only in a long run; in this run, none of a disk’s used bytes move',
   'erasure-code': 'does nothing without an erasure code: set cluster.code',
 };
+
+function wayOn(setting: string): string {
+  if (setting === 'cluster.data.count') return '; to add nodes, use the fault add-nodes';
+  if (setting === 'cluster.data.disk.capacity') return '; to resize all disks, set it in a variant or with --set';
+  return `; to change one node, set ${setting.replace('cluster.data', 'cluster.data.overrides.data-1')}`;
+}
 
 export const SETTING_MESSAGES: Messages<SettingFacts> = {
   'backfill-beyond-disk': ({ backfillRate, diskBytesPerS }) =>
@@ -35,6 +42,7 @@ export const SETTING_MESSAGES: Messages<SettingFacts> = {
     `--set ${setting} is replaced by ${option === 'sweep' ? 'the sweep of' : 'the later --set'} ${by}`,
   'replaced-by-setting': ({ setting, by, variants }) =>
     `${setting} is replaced by ${by} under ${formatShortList(variants, 3)}; give only one of the two`,
+  'replaced-by-listing': ({ setting }) => `${setting} is not played, because your listing gives it${wayOn(setting)}`,
   'setting-cannot-act': ({ setting, need }) => `${setting} ${UNMET[need]}`,
   'unknown-cost': ({ kind, nearest, kinds }) =>
     `these nodes get no message of the kind ${kind}, so its cost is ignored; ` +

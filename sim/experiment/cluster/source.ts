@@ -7,4 +7,8 @@ export interface ClusterSource {
   readonly hasPools: boolean;
   /** The erasure code or number of replicas that the file gives; '' if it gives none. */
   readonly code: string;
+  /** The data nodes as the file lists them, by id: the overrides before the scenario's own are merged in. */
+  readonly nodes: Readonly<Record<string, object>>;
+  /** The paths below `cluster.data` that the scenario writes for this cluster, and not for one that it replaces. */
+  readonly writtenPaths: readonly string[];
 }

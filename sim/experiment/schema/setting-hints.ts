@@ -56,7 +56,7 @@ export type SettingHints = {
         rack?: string;
         /** its machine; by default each node has its own */
         host?: string;
-        /** the part of disk.used that is not the store’s, and stays in a long run */
+        /** the part of an imported disk’s used bytes that is not the store’s, and never moves */
         otherBytes?: ByteSize;
         /** what a listing says about its disk: evenkeel writes it when it reads one */
         listed?: {
@@ -925,7 +925,7 @@ type Disk = "hdd" | "ssd" | "nvme" | {
   kind?: "hdd" | "ssd" | "nvme";
   /** size of the disk */
   capacity?: ByteSize;
-  /** space used by data outside the simulation, which never moves */
+  /** space that other data takes, also beside `stored`; on an imported disk, all used bytes */
   used?: ByteSize;
   /** access time of a read, a cut and a removal */
   seek?: Duration | Distribution;

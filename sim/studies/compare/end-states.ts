@@ -4,6 +4,7 @@ import { UserError } from '../../errors.ts';
 import type { ClusterSource } from '../../experiment/cluster/source.ts';
 import { limitsOf } from '../../experiment/long-run/omissions/played-run.ts';
 import { disksOf } from '../../experiment/long-run/start/disks.ts';
+import { otherBytesOn } from '../../experiment/real-size.ts';
 import type { BatchResult } from '../../experiment/runner/run-batch.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
@@ -54,7 +55,9 @@ export async function correctFinalDiskFills(
     const resolved = resolveVariant(loaded, variant.name);
     const { scenario } = resolved;
     const question =
-      longRun && !studiesPlacement(loaded, variant.name) ? questionOf(longRun, scenario, source) : undefined;
+      longRun && !studiesPlacement(loaded, variant.name) && isAsListed(scenario, source)
+        ? questionOf(longRun, scenario, source)
+        : undefined;
     const end = longRun && question && (await ask(question, joiningDisks(longRun, scenario)));
     const ended =
       longRun && end && hasSameDisks(end, scenario) && !losesOnlyAtOnce(end, longRun)
@@ -69,6 +72,18 @@ export async function correctFinalDiskFills(
 
 function ignoreUserError(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;
+}
+
+/** The settings of a node that decide how full it ends, beside its capacity. */
+const LISTED_FIELDS = ['weight', 'zone', 'rack', 'host', 'otherBytes', 'disk.used'];
+
+/** Whether the first data nodes are those of the listing, which is all that `what-if` reads. */
+function isAsListed({ cluster: { data } }: TrialScenario, { nodes }: ClusterSource): boolean {
+  const listed = Object.entries(nodes);
+  const isSame = ([id, node]: [string, object]) =>
+    LISTED_FIELDS.every((field) => valueAt(data.overrides[id], field) === valueAt(node, field)) &&
+    otherBytesOn(data, id) === (valueAt(node, 'otherBytes') ?? 0);
+  return listed.length === data.count && listed.every(isSame);
 }
 
 /** Whether a variant sets its own placement or rebalancer, in which case its simulated disk fills are kept. */

@@ -24,6 +24,7 @@ export function clusterAtMoment(cluster: ClusterSpec, { owners, down, transfers 
   while (count > data.count && isAbsent(`data-${count}`)) count--;
   const empty = <Node extends Pick<typeof data, 'disk'>>(node: Node) => ({
     ...node,
+    otherBytes: undefined,
     disk: { ...node.disk, used: 0, capacity: Number.MAX_SAFE_INTEGER },
   });
   const open = transfers.length + 1;

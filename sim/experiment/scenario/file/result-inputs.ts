@@ -1,5 +1,6 @@
 import type { Mutant } from '../../../mutants/mutant.ts';
 import { pluginsOf } from '../../custom/plugins.ts';
+import { otherBytesOn } from '../../real-size.ts';
 import type { ClusterSpec, TrialScenario } from '../../schema/scenario-schema.ts';
 
 /**
@@ -19,8 +20,11 @@ export function inputsAffectingResults(scenario: TrialScenario, defect: Mutant |
   return { cluster, traffic, faults, duration, warmup, convergeWithin, step, defect: defect?.edits, ...custom };
 }
 
-/** Removes the data nodes' display names, such as `osd.5`, which affect no result. */
+/** Removes the data nodes' display names, such as `osd.5`, which only decide whose a disk's used bytes are. */
 function withoutNames(cluster: ClusterSpec): ClusterSpec {
-  const overrides = Object.entries(cluster.data.overrides).map(([id, { name, ...rest }]) => [id, rest] as const);
+  const overrides = Object.entries(cluster.data.overrides).map(([id, { name, ...rest }]) => {
+    const otherBytes = otherBytesOn(cluster.data, id);
+    return [id, rest.disk?.used && otherBytes ? { ...rest, otherBytes } : rest] as const;
+  });
   return { ...cluster, data: { ...cluster.data, overrides: Object.fromEntries(overrides) } };
 }
