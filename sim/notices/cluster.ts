@@ -9,6 +9,8 @@ export type StoreRule =
   /** `by` says who starts a repair that this rule keeps the store from starting by itself. */
   | { rule: 'guard'; minInShare: number; by: 'nobody' | 'operator' | 'late-operator' }
   | { rule: 'quorum'; needed: number; copies: number }
+  /** `isPlayed` is false in a run, since evenkeel's store writes only to a partition's owners. */
+  | { rule: 'handoff'; isPlayed: boolean }
   | { rule: 'sender' }
   | { rule: 'primary' }
   | { rule: 'rate'; bytesPerS: number };

@@ -71,6 +71,11 @@ export function guardNotices(system: System, by: Extract<StoreRule, { rule: 'gua
   return system.guard ? [ruleNotice(system, { rule: 'guard', ...system.guard, by }, severity)] : [];
 }
 
+/** A notice on the store's handoff disks; empty if the store has none. */
+export function handoffNotices(system: System, isPlayed: boolean, severity: Severity): Notice[] {
+  return system.handsOff ? [ruleNotice(system, { rule: 'handoff', isPlayed }, severity)] : [];
+}
+
 /** Notices on the store's rules that determine how long a change takes. */
 export function paceNotices(system: System, isDraining: boolean, hasRate: boolean): Notice[] {
   const bytesPerS = hasRate ? undefined : throttleOf(system, isDraining);

@@ -91,6 +91,9 @@ export const INPUT_MESSAGES: Messages<InputFacts> = {
   'shard-moves-left-out': ({ state, count }) => `the moves of ${state} shards (${count}) are left out`,
   'nodes-without-shards': messagesWithNames('these hold no shard and may be excluded, but take data in a run'),
   'sizes-cut': messagesWithNames('sizes are cut off, so save the listing with bytes=b; these may be fuller or emptier'),
+  'indices-unlisted': () =>
+    'without disk.indices, all used bytes count as shards, so the data to move is an upper bound; ' +
+    'save _cat/allocation?v with all its columns',
   'ring-unbalanced': ({ balance }) =>
     `the ring is unbalanced (${balance}); a run places partitions by weight, so it starts more even`,
   'ring-dispersed': ({ dispersion }) => `the ring's dispersion is ${dispersion}, but a run keeps all replicas apart`,

@@ -76,6 +76,10 @@ function describeStoreRule(facts: RuleFacts['store-rule']): string {
       );
     case 'quorum':
       return `${store} takes writes with ${facts.needed} of ${facts.copies} copies`;
+    case 'handoff':
+      return facts.isPlayed
+        ? `${store} writes to a handoff disk in place of one that is down, so writes stop only if too few disks remain`
+        : `A run has no handoff disks, so it may fail writes that ${store} takes while disks are down`;
     case 'sender':
       return `In ${store} a leaving node sends all its data itself`;
     case 'primary':

@@ -146,6 +146,7 @@ function newDevices(domains: ReturnType<typeof domainsOf>, { add = [] }: WhatIfQ
       otherBytes: undefined,
       token: undefined,
       targetState: undefined,
+      hasZeroCrushWeight: undefined,
       isJoining: true,
     })),
   );

@@ -84,6 +84,7 @@ function deviceOf(leaf: Leaf, [zone, ...inner]: readonly Bucket[]): Device {
     name: device.name,
     weight: weightOf(device),
     ...(weightOf(device) === 0 && device.crushWeight && { formerWeight: device.crushWeight }),
+    ...(device.crushWeight === 0 && { hasZeroCrushWeight: true }),
     root: rootOf(leaf)?.name ?? '',
     zone: isRack ? '' : zone.name,
     rack: rack?.name ?? '',

@@ -12,8 +12,8 @@ const DOMAIN_NOISE = 0.02;
  */
 export function withUnreportedData(listing: Listing, options: ListingReadOptions): Listing {
   const copies = options.code?.width ?? listing.settings?.replication ?? 3;
-  const weighted = listing.devices.filter(weightOf);
-  const classes = groupBy(weighted, ({ root, deviceClass }) => `${root} ${deviceClass}`);
+  const holders = listing.devices.filter((disk) => weightOf(disk) > 0 || isEmptying(disk));
+  const classes = groupBy(holders, ({ root, deviceClass }) => `${root} ${deviceClass}`);
   const found = new Map([...classes.values()].flatMap((disks) => unreportedIn(disks, copies, options)));
   const out = [...found.keys()].flatMap(({ name, state }) => (state === 'out' ? name : []));
   return {
@@ -39,7 +39,8 @@ function unreportedIn(disks: readonly Device[], copies: number, { missing }: Lis
   // Ceph rebuilds a disk only once it is out, and the tree does not show how far that has come.
   const isUnrebuilt = ({ state }: Device) => state !== 'out' || missing === 'most';
   const mostPerWeight = Math.max(...reporting.map((disk) => storedOn(disk) / disk.weight));
-  const mostOn = (disk: Device) => (isReporting(disk) ? storedOn(disk) : mostPerWeight * weightOf(disk));
+  const mostOn = (disk: Device) =>
+    isReporting(disk) || isEmptying(disk) ? storedOn(disk) : mostPerWeight * weightOf(disk);
   const widest = widestDomains(disks, levelsKeptApart(disks, copies, mostOn), copies);
   const ordinary = withoutOversized(widest, copies).flat().filter(isReporting);
   const domains = widest.map((own): DomainBytes => {
@@ -99,6 +100,11 @@ function holding(bytes: number, silent: readonly Device[], peers: readonly Devic
 
 function isReporting({ weight, usedBytes }: Device): boolean {
   return weight > 0 && usedBytes !== undefined;
+}
+
+/** A disk of CRUSH weight 0 that still has a part of its failure domain's data. */
+function isEmptying({ hasZeroCrushWeight, assigned = 0, usedBytes = 0 }: Device): boolean {
+  return hasZeroCrushWeight === true && assigned > 0 && usedBytes > 0;
 }
 
 function isSilent({ capacityBytes, formerWeight, assigned, state }: Device): boolean {

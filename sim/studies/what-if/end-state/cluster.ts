@@ -24,7 +24,7 @@ export interface ListedMember extends Holder {
 }
 
 /** A cluster of a store whose rule is known. */
-export interface ListedCluster extends Pick<System, 'sender' | 'levels'> {
+export interface ListedCluster extends Pick<System, 'sender' | 'levels' | 'handsOff'> {
   readonly balancing: Balancing;
   readonly members: readonly ListedMember[];
   readonly code: Code;

@@ -10,12 +10,15 @@ import {
   partitionsOf,
   replicaBytesOn,
 } from './cluster.ts';
+import { type ExchangeGroup, emptier } from './crush-zero-weight.ts';
 import type { DiskShares } from './water-fill.ts';
 import { placeByWeightThenSpread } from './weight-then-spread.ts';
+import { weightedChoice } from './weighted-draws.ts';
 
 /**
  * Ceph's rule for disks that are marked out. Its balancer does nothing while PGs are degraded or many are misplaced,
- * so the other disks keep their shards. CRUSH draws a new disk for each displaced one, by weight alone.
+ * so the other disks keep their shards. CRUSH draws a new disk for each displaced one, by weight alone. Disks of
+ * weight 0 are emptied first, by a rule of their own.
  */
 
 /** Ceph's default rule for an erasure code tries the same failure domain this often (`set_chooseleaf_tries`). */
@@ -38,8 +41,9 @@ interface Pools {
 /** A failure domain, which holds each PG at most once. */
 interface Bucket {
   readonly staying: readonly ListedMember[];
-  /** All its shards, those of its disks that are out, and the PGs of which it has no shard. */
-  readonly held: number;
+  /** The share of its CRUSH weight that is on disks which are out. */
+  readonly outShare: number;
+  /** The shards of those disks, and the PGs of which it has no shard. */
   readonly displaced: number;
   readonly lacking: number;
 }
@@ -55,14 +59,14 @@ export function placeByCrush(
   const hosts = groupBy(members.filter(stays), ({ host }) => host);
   if (crush === undefined || hosts.size < code.width) return [placeByWeightThenSpread(cluster, balancing)];
   const start = crush.followsWeights
-    ? sharesByWeight(cluster, balancing, new Set(crush.out))
+    ? sharesByWeight(cluster, balancing, new Set([...crush.out, ...crush.zeroWeight]))
     : new Map(members.map((member) => [member, member.held]));
   const displaced = sumOf([...start], ([member, shards]) => (stays(member) ? 0 : shards));
   if (displaced === 0) return [{ shares: start }];
   const random = seedrandom.alea('crush');
   const length = Math.max(DRAWS.typical, Math.min(DRAWS[wanted], MAX_DRAWN_SHARDS / (displaced + members.length)));
   const drawsOf = (pools: Pools) => {
-    const draw = scatterer(cluster, start, pools, random);
+    const draw = scatterer(cluster, start, new Set(crush.zeroWeight), pools, random);
     return Array.from({ length }, draw).sort((a, b) => a.peak - b.peak);
   };
   const usual = drawsOf({ codedShare: Number(code.striped), levels });
@@ -75,39 +79,61 @@ export function placeByCrush(
   return [typical, itemAt(all, tail), itemAt(all, all.length - 1 - tail)];
 }
 
-/** The shares once all disks have filled by weight, before those that are out lose theirs. */
+/** The shares once all disks have filled by weight, before those that leave lose theirs. */
 function sharesByWeight(
   cluster: ListedCluster,
   balancing: Parameters<typeof placeByCrush>[1],
-  out: ReadonlySet<string>,
+  leaving: ReadonlySet<string>,
 ): DiskShares<ListedMember> {
-  const holders = cluster.members.filter((member) => stays(member) && member.held > 0);
-  const weightPerByte = sumOf(holders, ({ weight }) => weight) / sumOf(holders, ({ capacityBytes }) => capacityBytes);
-  const members = cluster.members.map((member): ListedMember => {
-    const weight = member.weight || member.capacityBytes * weightPerByte || 1;
-    return out.has(member.name) ? { ...member, weight, targetState: 'stays' } : member;
-  });
+  const formerWeightOf = formerWeights(cluster);
+  const members = cluster.members.map(
+    (member): ListedMember =>
+      leaving.has(member.name) ? { ...member, weight: formerWeightOf(member), targetState: 'stays' } : member,
+  );
   const { shares } = placeByWeightThenSpread({ ...cluster, members }, balancing);
   return new Map(cluster.members.map((member, i) => [member, shares?.get(itemAt(members, i)) ?? 0]));
 }
 
+/** A drained member has no weight, so it gets the one that the others have for their size. */
+function formerWeights({ members }: ListedCluster): (member: ListedMember) => number {
+  const holders = members.filter((member) => stays(member) && member.held > 0);
+  const weightPerByte = sumOf(holders, ({ weight }) => weight) / sumOf(holders, ({ capacityBytes }) => capacityBytes);
+  return ({ weight, capacityBytes }) => weight || capacityBytes * weightPerByte || 1;
+}
+
 /** Returns a function that draws one outcome, with the fill of its fullest disk. */
-function scatterer(cluster: ListedCluster, start: DiskShares<ListedMember>, pools: Pools, random: () => number) {
+function scatterer(
+  cluster: ListedCluster,
+  start: DiskShares<ListedMember>,
+  zeroWeight: ReadonlySet<string>,
+  pools: Pools,
+  random: () => number,
+) {
   const { members, code } = cluster;
-  const heldOn = (disks: readonly ListedMember[]) => sumOf(disks, (disk) => start.get(disk) ?? 0);
-  const groups = exchangeGroups(members, pools.levels, code.width).map(({ domains, copies }) =>
-    domains.map((disks): Bucket => {
+  const partitions = partitionsOf(cluster);
+  const groups = exchangeGroups(members, pools.levels, code.width);
+  const formerWeightOf = formerWeights(cluster);
+  const crushWeightOf = (disk: ListedMember) => (stays(disk) || start.get(disk) ? formerWeightOf(disk) : 0);
+  const isEmptied = (disk: ListedMember) => zeroWeight.has(disk.name) && crushWeightOf(disk) > 0;
+  const drawEmptied = emptier(groups, { start, partitions, isEmptied, weightOf: crushWeightOf }, random);
+  const bucketsOf = ({ domains, copies }: ExchangeGroup, held: DiskShares<ListedMember>) =>
+    domains.map((all): Bucket => {
+      const heldOn = (some: readonly ListedMember[]) => sumOf(some, (disk) => held.get(disk) ?? 0);
+      const disks = all.filter((disk) => !isEmptied(disk));
       const staying = disks.filter(stays);
-      const lacking = domains.length === copies ? 0 : Math.max(0, partitionsOf(cluster) - heldOn(disks));
-      return { staying, held: heldOn(disks), displaced: heldOn(disks) - heldOn(staying), lacking };
-    }),
-  );
+      return {
+        staying,
+        outShare: 1 - sumOf(staying, crushWeightOf) / sumOf(disks, crushWeightOf),
+        displaced: heldOn(disks) - heldOn(staying),
+        lacking: domains.length === copies ? 0 : Math.max(0, partitions - heldOn(disks)),
+      };
+    });
   const shardBytes = replicaBytesOn(members);
-  const kept = [...start].filter(([member]) => stays(member));
   return () => {
-    const shares = new Map(kept);
-    for (const buckets of groups)
-      for (const [{ staying }, arrivals] of drawBuckets(buckets, partitionsOf(cluster), pools, random)) {
+    const emptied = drawEmptied();
+    const shares = new Map([...emptied].filter(([member]) => stays(member)));
+    for (const buckets of groups.map((group) => bucketsOf(group, emptied)))
+      for (const [{ staying }, arrivals] of drawBuckets(buckets, partitions, pools, random)) {
         const drawDisk = weightedChoice(staying, ({ weight }) => weight, random);
         for (const shards of arrivals) {
           const disk = drawDisk();
@@ -125,11 +151,7 @@ function scatterer(cluster: ListedCluster, start: DiskShares<ListedMember>, pool
  * The failure domains between which shards can move. Zones or racks that each hold the same several copies, as in a
  * stretched cluster, keep theirs.
  */
-function exchangeGroups(
-  disks: readonly ListedMember[],
-  levels: readonly Level[],
-  copies: number,
-): { readonly domains: readonly (readonly ListedMember[])[]; readonly copies: number }[] {
+function exchangeGroups(disks: readonly ListedMember[], levels: readonly Level[], copies: number): ExchangeGroup[] {
   const hostsIn = (own: readonly ListedMember[]) => new Set(own.filter(stays).map(({ host }) => host)).size;
   for (const depth of levels.keys()) {
     const domains = domainsAt(disks, levels.slice(0, depth + 1));
@@ -156,12 +178,13 @@ function drawBuckets(
     const lackingElsewhere = sumOf(buckets, (bucket) => (bucket === source ? 0 : bucket.lacking));
     const scale = (lackingElsewhere + source.lacking) / (lackingElsewhere * partitions) || 0;
     const chanceOf = (bucket: Bucket) =>
-      weightOf(bucket) * (bucket === source ? 1 : Math.min(1, bucket.lacking * scale || 0));
+      pullOf(bucket, codedShare) * (bucket === source ? 1 : Math.min(1, bucket.lacking * scale || 0));
     const chooser = () => {
       const open = live.filter((bucket) => Number(room.get(bucket)) > 0 && chanceOf(bucket) > 0);
       return open.length > 0 ? weightedChoice(open, chanceOf, random) : weightedChoice(live, weightOf, random);
     };
-    const staysChance = room.has(source) ? codedShare * (1 - pow(source.displaced / source.held, LEAF_TRIES)) : 0;
+    // The first try is the one that found the disk which is now out.
+    const staysChance = room.has(source) ? codedShare * (1 - pow(source.outShare, LEAF_TRIES - 1)) : 0;
     let choose = chooser();
     for (let left = source.displaced; left > 0; left--) {
       const bucket = random() < staysChance ? source : choose();
@@ -174,16 +197,11 @@ function drawBuckets(
   return taken;
 }
 
-/** Returns a function that draws an item by its weight. */
-function weightedChoice<Item>(items: readonly Item[], weigh: (item: Item) => number, random: () => number) {
-  const weights = items.map(weigh);
-  const highest = Math.max(...weights);
-  return (): Item => {
-    for (;;) {
-      const i = Math.floor(random() * items.length);
-      if (random() * highest <= itemAt(weights, i)) return itemAt(items, i);
-    }
-  };
+/** A domain's CRUSH weight, times the chance that a shard finds a disk there. A copy has one try. */
+function pullOf(bucket: Bucket, codedShare: number): number {
+  const { outShare } = bucket;
+  const codedGain = (1 - pow(outShare, LEAF_TRIES)) / (1 - outShare);
+  return weightOf(bucket) * (1 + codedShare * (codedGain - 1));
 }
 
 function weightOf({ staying }: Bucket): number {

@@ -24,7 +24,7 @@ export function lossesOf(cluster: ListedCluster): Losses {
   const { width, losing } = overlapOf(cluster, ({ targetState }) => targetState === 'lost');
   const fatal = Math.max(1, width - code.dataShards + 1);
   const lost = copyElsewhere === 'whole' ? NO_OVERLAP : losing(fatal);
-  const stopped = losing(Math.max(1, width - writeQuorum + 1));
+  const stopped = hasQuorumByHandoff(cluster) ? NO_OVERLAP : losing(Math.max(1, width - writeQuorum + 1));
   const whole = (partitions: number) => Math.max(0, Math.ceil(partitions - EPSILON));
   const copiesFrom = (least: number) => {
     const more = Array.from({ length: width - least }, (_, i) => losing(least + i + 1));
@@ -48,6 +48,12 @@ export function lossesOf(cluster: ListedCluster): Losses {
     survivingShare: lost.share > 0 && !unseen ? 1 - copiesFrom(fatal) / copiesFrom(1) : 1,
     undecided: isOpen ? open : undefined,
   };
+}
+
+/** Whether every write finds enough disks, its own or others. A disk without partitions is never a handoff. */
+function hasQuorumByHandoff({ handsOff, members, writeQuorum }: ListedCluster): boolean {
+  const live = members.filter(({ targetState, held }) => targetState !== 'lost' && held > 0);
+  return handsOff === true && live.length >= writeQuorum;
 }
 
 /** The copies on which the loss of data turns, if the listing does not show them. */

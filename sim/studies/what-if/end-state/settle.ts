@@ -67,7 +67,7 @@ export function settleByRule(cluster: ListedCluster, end: EndState): SettledClus
 
 /** Ceph's disks have their shares by now, so a further loss is only scattered. */
 function atRest(balancing: ListedCluster['balancing']): ListedCluster['balancing'] {
-  return 'crush' in balancing ? { ...balancing, crush: { followsWeights: false, out: [] } } : balancing;
+  return 'crush' in balancing ? { ...balancing, crush: { followsWeights: false, out: [], zeroWeight: [] } } : balancing;
 }
 
 /** Partitions and shards grow where they are, but HDFS places each new block afresh. */

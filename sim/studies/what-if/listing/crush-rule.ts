@@ -51,16 +51,20 @@ export function withCrushRule(topology: Topology, question: WhatIfQuestion, isAt
   const replaced = domains.filter((domain) => replacementsIn(domain).length > 0).flat();
   const { listed, remaining } = countDomains('host', topology, question);
   const hasNewWeights = Boolean(add ?? balance) || reweight.some(({ factor }) => factor !== 0 && factor !== 1);
-  const out = balance
+  const leaving = balance
     ? []
     : leavingOf(topology, question).filter((disk) => !(disk.isRemoved && replaced.includes(disk)));
-  const hasRule = isEven || replaced.length > 0 || (stored === undefined && (out.length > 0 || !hasNewWeights));
+  const hasRule = isEven || replaced.length > 0 || (stored === undefined && (leaving.length > 0 || !hasNewWeights));
   if (!(remaining < copies ? listed >= copies : hasRule)) return topology;
   const followsWeights = hasNewWeights || replaced.length > 0 || (isEven && isFilling(topology, isAtBest));
-  const isLevelled = Boolean(balance) || (isEven && (out.length === 0 || isAtBest));
+  const isLevelled = Boolean(balance) || (isEven && (leaving.length === 0 || isAtBest));
   const keepsShares = (followsWeights || remaining < copies) && !isLevelled && stored === undefined;
   const weights = new Map(keepsShares ? (domains.length > copies ? [devices] : domains).flatMap(weightsByUse) : []);
-  const crush = { followsWeights, out: out.map(({ name }) => name) };
+  const crush = {
+    followsWeights,
+    out: leaving.flatMap(({ name, hasZeroCrushWeight }) => (hasZeroCrushWeight ? [] : name)),
+    zeroWeight: leaving.flatMap(({ name, hasZeroCrushWeight }) => (hasZeroCrushWeight ? name : [])),
+  };
   return {
     ...topology,
     system: { ...system, balancing: { kind: 'weight-then-spread', overload: Infinity, crush } },
@@ -81,12 +85,14 @@ export function crushRuleNotices(topology: Topology, question: WhatIfQuestion): 
     noticeIf(lostHosts.size > 1, 'level-assumed-apart', { level }),
   );
   const { balancing } = withCrushRule(topology, question, false).system;
-  const { followsWeights = false, out = [] } = (balancing?.kind === 'weight-then-spread' && balancing.crush) || {};
-  const isEven = (out.length === 0 && endsEven(topology, question, false)) || question.balance !== undefined;
+  const crush = balancing?.kind === 'weight-then-spread' ? balancing.crush : undefined;
+  const { followsWeights = false, out = [], zeroWeight = [] } = crush ?? {};
+  const isScattered = out.length + zeroWeight.length > 0;
+  const isEven = (!isScattered && endsEven(topology, question, false)) || question.balance !== undefined;
   return [
     ...ofLevels,
     ...(followsWeights ? [notice(isEven ? 'evenly-spread' : 'shares-kept', 'decisive', {})] : []),
-    ...noticeIf(out.length > 0, 'crush-scatters', {}),
+    ...noticeIf(isScattered, 'crush-scatters', {}),
   ];
 }
 

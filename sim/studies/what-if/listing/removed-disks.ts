@@ -86,6 +86,7 @@ function shortfallsOf(domains: readonly Disks[]): readonly Shortfall[] {
 function removedDisk({ domain, bytes: usedBytes }: Shortfall, peers: Disks): Device {
   const disk = {
     ...itemAt(domain, 0),
+    hasZeroCrushWeight: undefined,
     name: `a disk removed from ${nameOf(domain)}`,
     usedBytes,
     otherBytes: 0,

@@ -25,6 +25,21 @@ export async function mappedByCrush(drawn: Drawn, isCoded: boolean) {
   };
 }
 
+/** The bytes on each disk before and after these get the CRUSH weight 0, and those are marked out. */
+export async function emptiedByCrush(
+  disks: readonly Disk[],
+  isCoded: boolean,
+  change: { readonly remove: readonly string[]; readonly drain: readonly string[] },
+) {
+  const shardSize = 1 / (4 * SHARDS_ON_SMALLEST);
+  const cluster = dumpsWith(disks, Math.round(sumOf(disks, ({ used }) => used) / shardSize / 3), isCoded);
+  const bytesAfter = async (made: Partial<typeof change>) => {
+    const shards = Object.values(await mappingOf({ cluster, ...made })).flat();
+    return disks.map((_, i) => shardSize * shards.filter((osd) => osd === i).length);
+  };
+  return { before: await bytesAfter({}), after: await bytesAfter(change) };
+}
+
 function dumpsWith(disks: readonly Disk[], pgs: number, isCoded: boolean): string {
   const osds = disks.map(({ host, size }, id) => ({ id, host, name: `osd.${id}`, weight: Math.round(65_536 * size) }));
   const { types, tunables, rules } = dumpsOf(SMALL)['crush-dump'];
