@@ -9,6 +9,6 @@ export interface ClusterSource {
   readonly code: string;
   /** The data nodes as the file lists them, by id: the overrides before the scenario's own are merged in. */
   readonly nodes: Readonly<Record<string, object>>;
-  /** The paths below `cluster.data` that the scenario writes for this cluster, and not for one that it replaces. */
-  readonly writtenPaths: readonly string[];
+  /** What the scenario writes under `cluster.data` for this cluster, and not for one that it replaces. */
+  readonly written: object;
 }

@@ -21,7 +21,7 @@ export function withListedDisksResized(
   const written = valueAt(raw, DISK_CAPACITY);
   const bytes = typeof written === 'string' ? parseByteSize(written) : written;
   if (!source || !given.includes(DISK_CAPACITY) || !isObject(nodes) || typeof bytes !== 'number') return raw;
-  const kept = new Set([...source.writtenPaths, ...given]);
+  const kept = new Set([...leafPaths('cluster.data', source.written), ...given]);
   const resized = Object.entries(nodes).map(([id, node]) => {
     const value = bytes * Number(valueAt(node, 'listed.disks') ?? 1);
     return [id, kept.has(`${NODES}.${id}.disk.capacity`) ? node : withSetting(node, { path: 'disk.capacity', value })];

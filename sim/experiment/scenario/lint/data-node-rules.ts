@@ -41,7 +41,7 @@ function unplayedIn(loaded: LoadedScenario, { name: variant, scenario }: Resolve
   const { data, stored = 'imported' } = scenario.cluster;
   const sets = loaded.overrides.filter(({ origin }) => origin === '--set');
   const chosen = [...sets, ...settingsOfVariant(loaded, variant)].flatMap(({ path, value }) => leafPaths(path, value));
-  const written = source?.writtenPaths ?? leafPaths(ALL_NODES, valueAt(loaded.raw, ALL_NODES));
+  const written = leafPaths(ALL_NODES, source?.written ?? valueAt(loaded.raw, ALL_NODES));
   const given = new Set([...written, ...chosen].filter((path) => isAtOrBelow({ path }, ALL_NODES)));
   const ids = dataNodeIds(scenario);
 
