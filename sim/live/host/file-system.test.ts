@@ -5,6 +5,6 @@ const describeCode = (code: string) => describeHandleShortage(Object.assign(new 
 
 it("tells the machine's lack of file handles from that of the process, and from other errors", () => {
   expect(describeCode('ENFILE')).toContain('fs.file-max');
-  expect(describeCode('EMFILE')).toContain('ulimit -n');
+  expect(describeCode('EMFILE')).toContain('hard limit');
   expect(describeCode('EIO')).toBeUndefined();
 });

@@ -26,16 +26,28 @@ export function describeHandleShortage(error: unknown): string | undefined {
   const code = codeOf(error);
   if (code === 'ENFILE') return "out of file handles (ENFILE): raise the machine's limit, fs.file-max on Linux";
   if (code !== 'EMFILE') return undefined;
-  const remedy = 'raise it with ulimit -n, or LimitNOFILE under systemd';
-  return `out of file handles (EMFILE): the limit for this process is ${openFileLimit()}; ${remedy}`;
+  const { soft, hard } = openFileLimits();
+  // Node raises its soft limit to the hard one when it starts, so they differ only where the system caps a process.
+  const remedy =
+    soft === hard
+      ? 'raise the hard limit, since Node has raised the soft one to it: ulimit -Hn as root, ' +
+        'nofile in /etc/security/limits.conf, or LimitNOFILE under systemd'
+      : `its hard limit is ${hard}, so raise the system's cap on a process: kern.maxfilesperproc on macOS, ` +
+        'or prlimit --nofile on Linux';
+  return `out of file handles (EMFILE): the limit for this process is ${soft}; ${remedy}`;
+}
+
+interface FileLimits {
+  readonly soft: number | string;
+  readonly hard: number | string;
 }
 
 /** Taken from Node's diagnostic report, since no file under /proc can be opened any more. */
-function openFileLimit(): number | string {
+function openFileLimits(): FileLimits {
   // The report would otherwise look up the name of each socket's peer.
   Object.assign(process.report, { excludeNetwork: true });
-  const report: { userLimits?: { open_files?: { soft: number | string } } } = process.report.getReport();
-  return report.userLimits?.open_files?.soft ?? 'unknown';
+  const report: { userLimits?: { open_files?: FileLimits } } = process.report.getReport();
+  return report.userLimits?.open_files ?? { soft: 'unknown', hard: 'unknown' };
 }
 
 function codeOf(error: unknown): unknown {
