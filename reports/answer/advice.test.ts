@@ -2,8 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { notice } from '../../sim/notices/notice.ts';
 import { bullet } from '../export/terminal.ts';
-import { adviceIn, advise, adviseSet, withAdviceSpelt } from './advice.ts';
-import { noticesOfRuns } from './notices.ts';
+import { adviceIn, advise, adviseSet, spellAdvice, withAdviceSpelt } from './advice.ts';
+import { assembleAnswer } from './answer.ts';
+import { commandsOfLine } from './lines.ts';
+import { adviceOf, commandsOfNotice, formatNotice, noticesOfRuns } from './notices.ts';
 
 it('keeps arguments as data, and quotes them for a shell', () => {
   const faults = 'faults=[{"kind":"crash","target":["a b"]}]';
@@ -15,9 +17,23 @@ it('keeps arguments as data, and quotes them for a shell', () => {
   expect(withAdviceSpelt(message)).toBe(`try --set '${faults}' --set fill=bulk, or --rate 5`);
 });
 
-it('is never wrapped in a note', () => {
-  const options = withAdviceSpelt(adviseSet(...Array.from({ length: 9 }, (_, i) => `cluster.some.path${i}=["a b"]`)));
-  expect(bullet(`To see it, use ${options}`).split('\n')).toEqual(['- To see it, use', `  ${options}`]);
+it.each(["Bob's rack of old disks", 'a "b" c', 'plain words $& more'])('is never wrapped in a note: %s', (called) => {
+  const set = Array.from({ length: 5 }, (_, i) => `faults.${i}=${JSON.stringify({ called })}`);
+  const note = notice('not-played', 'decisive', { what: 'overload', set, variant: called });
+  const [advice = []] = adviceOf(note);
+  expect(advice).toHaveLength(12);
+  expect(bullet(formatNotice(note), commandsOfNotice(note)).split('\n').at(-1)).toBe(`  ${spellAdvice(advice)}`);
+});
+
+it('is not wrapped after a shorter piece of advice with which it begins', () => {
+  const long = `--rate 5 ${'--set a=1 '.repeat(12)}--quiet`;
+  expect(bullet(`use --rate 5 or ${long}`, ['--rate 5', long]).split('\n')).toEqual(['- use --rate 5 or', `  ${long}`]);
+});
+
+it('is a command in the lines of a notice that voids the answer', () => {
+  const voiding = notice('not-played', 'voids', { what: 'overload', set: ["faults.0.called=Bob's rack"] });
+  const { lines } = assembleAnswer({ headline: '', lines: [], notices: [voiding] });
+  expect(lines.flatMap(commandsOfLine)).toEqual(adviceOf(voiding).map(spellAdvice));
 });
 
 it.each([

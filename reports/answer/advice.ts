@@ -21,7 +21,12 @@ export function adviceIn(message: string): string[][] {
   return Array.from(message.matchAll(MARKED), ([, args = '[]']): string[] => JSON.parse(args));
 }
 
-/** A message with its advice ready to paste into a shell. */
-export function withAdviceSpelt(message: string): string {
-  return message.replace(MARKED, (marked) => adviceIn(marked).flat().map(quoteForShell).join(' '));
+/** The arguments of a piece of advice, ready to paste into a shell. */
+export function spellAdvice(args: readonly string[]): string {
+  return args.map(quoteForShell).join(' ');
+}
+
+/** A message with its advice ready to paste into a shell. `mark` sets each piece off. */
+export function withAdviceSpelt(message: string, mark: (options: string) => string = String): string {
+  return message.replace(MARKED, (marked) => mark(spellAdvice(adviceIn(marked).flat())));
 }

@@ -1,6 +1,6 @@
 import type { Notice } from '../../sim/notices/notice.ts';
 import { MAX_HEADLINE_LENGTH } from './headline.ts';
-import { inOrderOfLabels, type Line, line, lineAsSentence } from './lines.ts';
+import { inOrderOfLabels, type Line, line, lineAsSentence, markCommand } from './lines.ts';
 import { type FormattedNotice, formatAndRankNotices, noticeSentences } from './notices.ts';
 
 export const MAX_NOTES = 3;
@@ -62,10 +62,11 @@ export function assembleAnswer(
 }
 
 function noticeAsAnswer(notice: Notice): Omit<Draft, 'notices'> {
-  const [headline, ...rest] = noticeSentences(notice);
+  const [headline] = noticeSentences(notice);
+  const [marked, ...rest] = noticeSentences(notice, markCommand);
   const lines = rest.map((words) => (typeof words === 'string' ? line('remedy', words) : words));
   if (headline.length <= MAX_HEADLINE_LENGTH) return { headline, lines };
-  return { headline: 'No answer', lines: [line('alarm', headline), ...lines] };
+  return { headline: 'No answer', lines: [line('alarm', marked), ...lines] };
 }
 
 /** The headline and its lines as one text, for the key `sentence` of `--json`. */

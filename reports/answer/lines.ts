@@ -59,6 +59,24 @@ export function markCommand(command: string): string {
   return COMMAND + unmarked(command) + COMMAND;
 }
 
+/** Replaces each of these commands in a text, in one pass. The longest wins, since it may begin with a shorter one. */
+export function replaceCommands(
+  text: string,
+  commands: readonly string[],
+  change: (command: string) => string,
+): string {
+  const [longest, ...others] = commands.toSorted((a, b) => b.length - a.length);
+  if (!longest) return text;
+  return text
+    .split(longest)
+    .map((part) => replaceCommands(part, others, change))
+    .join(change(longest));
+}
+
+export function commandsOfLine({ spans }: Line): string[] {
+  return spans.flatMap(({ text, kind }) => (kind === 'command' ? text : []));
+}
+
 /** Lists as many variants as fit into `room` characters, but at least one, and counts the others. */
 export function markVariantList(variants: readonly string[], word: 'and' | 'or' = 'and', room = 90): string {
   const listOf = (count: number) => {

@@ -9,9 +9,9 @@ import {
 } from '../../sim/notices/notice.ts';
 import type { OrdinaryRunFacts } from '../../sim/notices/record.ts';
 import type { RunRecord, SweepAxis } from '../../sim/record/schema.ts';
-import { adviceIn, withAdviceSpelt } from './advice.ts';
+import { adviceIn, spellAdvice, withAdviceSpelt } from './advice.ts';
 import { capitalised } from './format.ts';
-import { lineAsSentence } from './lines.ts';
+import { commandsOfLine, lineAsSentence } from './lines.ts';
 import { ALGORITHM_MESSAGES } from './messages/algorithm.ts';
 import { BACKENDS_MESSAGES } from './messages/backends.ts';
 import { CACHE_MESSAGES } from './messages/cache.ts';
@@ -63,10 +63,17 @@ export type FormattedNotice = Notice & {
   readonly advice?: readonly (readonly string[])[];
 };
 
-/** The sentences of a notice, without full stops. */
-export function noticeSentences(notice: Notice): NoticeSentences {
+/** The sentences of a notice, without full stops. `mark` sets each piece of advice off. */
+export function noticeSentences(notice: Notice, mark?: (options: string) => string): NoticeSentences {
   const [first, ...others] = messageOf(notice);
-  return [withAdviceSpelt(first), ...others.map((each) => (typeof each === 'string' ? withAdviceSpelt(each) : each))];
+  const spell = (words: string) => withAdviceSpelt(words, mark);
+  return [spell(first), ...others.map((each) => (typeof each === 'string' ? spell(each) : each))];
+}
+
+/** The parts of a notice's text that are to be copied: its advice, and any commands in its lines. */
+export function commandsOfNotice(notice: Notice): string[] {
+  const lines = messageOf(notice).filter((each) => typeof each !== 'string');
+  return [...adviceOf(notice).map(spellAdvice), ...lines.flatMap(commandsOfLine)];
 }
 
 /** The arguments of each piece of advice that a notice gives. */
@@ -164,10 +171,7 @@ export function noticesOfRuns(records: readonly NotedRun[], sweep?: SweepAxis): 
 }
 
 /** What a long run left out that could turn a figure, and how to find out; undefined if nothing. */
-export function describeOmissionOf(figure: string, record: RunRecord): string | undefined {
+export function omissionNoticeOf(figure: string, record: RunRecord): Notice | undefined {
   const omitted = record.figures[figure]?.notPlayed;
-  const found = scopedNotices(record, [record]).find(
-    (each) => each.kind === 'not-played' && each.facts.what === omitted,
-  );
-  return found && formatNotice(found);
+  return scopedNotices(record, [record]).find((each) => each.kind === 'not-played' && each.facts.what === omitted);
 }

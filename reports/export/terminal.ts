@@ -3,7 +3,7 @@ import Table from 'cli-table3';
 import pc from 'picocolors';
 import wrapAnsi from 'wrap-ansi';
 import { withNoBreakUnits } from '../answer/format.ts';
-import type { Line } from '../answer/lines.ts';
+import { type Line, replaceCommands } from '../answer/lines.ts';
 
 type Rows = readonly (readonly (string | number)[])[];
 
@@ -37,12 +37,9 @@ export function wrapText(text: string, width = MAX_COLUMNS, prefix = '', hard = 
   return prefix + lines.replaceAll('\u00a0', ' ').replaceAll('\n', `\n${' '.repeat(widthOf(prefix))}`);
 }
 
-/** Advised options, one after the other. */
-const OPTIONS = /(?:--(?:set|variants) (?:'[^']*'|"[^"]*"|\S)+(?: (?=--))?)+/g;
-
-/** Formats a note. Long lines wrap, but never within advised options, which are to be copied. */
-export function bullet(text: string, mark = '-'): string {
-  const unbroken = text.replace(OPTIONS, SPAN_STYLES.command);
+/** Formats a note. Long lines wrap, but never within these commands or options, which are to be copied. */
+export function bullet(text: string, commands: readonly string[] = [], mark = '-'): string {
+  const unbroken = replaceCommands(text, commands, SPAN_STYLES.command);
   return wrapText(unbroken, MAX_COLUMNS, `${mark} `, unbroken === text);
 }
 

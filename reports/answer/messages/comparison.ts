@@ -17,6 +17,7 @@ import {
   quantileName,
   shorten,
 } from '../format.ts';
+import { line, markCommand } from '../lines.ts';
 import { formatHotSpan } from './hotspot.ts';
 import type { Messages } from './messages.ts';
 import { describeValidityWarning } from './validity-warning.ts';
@@ -32,9 +33,11 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
       ({ op, quantile, loggedMs, simulatedMs }) =>
         `${op} ${quantileName(quantile)} is ${formatMs(loggedMs)} in your log and ${formatMs(simulatedMs)} here`,
     );
-    const remedy = options.length === 0 ? '' : `. ${options.join(' or ')} brings them together`;
     const chance = isSure ? '' : ', which may be noise';
-    return `This answer may not hold for your cluster: ${formatList(apart.slice(0, 2))}${chance}${remedy}`;
+    const gap = `This answer may not hold for your cluster: ${formatList(apart.slice(0, 2))}${chance}`;
+    // The options are stored with their quotes, and not as arguments.
+    const remedy = line('remedy', `${options.map(markCommand).join(' or ')} brings them together`);
+    return options.length === 0 ? gap : [gap, remedy];
   },
   'stand-in-data': ({ simulatedBytes, realBytes, why, hasOutages }) =>
     `${formatBytes(simulatedBytes)} was simulated instead of your ${formatBytes(realBytes)}, because ${why}: ` +

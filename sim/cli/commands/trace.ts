@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { Command } from 'commander';
-import { formatAndRankNotices } from '../../../reports/answer/notices.ts';
+import { commandsOfNotice, formatAndRankNotices } from '../../../reports/answer/notices.ts';
 import { bullet } from '../../../reports/export/terminal.ts';
 import { resolveLogFormat } from '../../experiment/custom/load-plugins.ts';
 import { checkOutputFolder, STUDY_FILES, writeAtomically } from '../../files.ts';
@@ -88,8 +88,8 @@ function profileCommand(): Command {
         ...(await resolveReadOptions(file, options)),
       });
       // Notices go to stderr, because the profile itself may go to stdout.
-      for (const { text, severity } of formatAndRankNotices(notices))
-        if (severity !== 'detail') process.stderr.write(`${bullet(text)}\n`);
+      for (const note of formatAndRankNotices(notices))
+        if (note.severity !== 'detail') process.stderr.write(`${bullet(note.text, commandsOfNotice(note))}\n`);
       const text = serializeProfile(profile);
       if (out === undefined) process.stdout.write(text);
       else {

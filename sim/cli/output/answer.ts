@@ -1,6 +1,7 @@
 import pc from 'picocolors';
 import type { FormattedAnswer } from '../../../reports/answer/answer.ts';
 import { countWithNoun } from '../../../reports/answer/format.ts';
+import { commandsOfNotice } from '../../../reports/answer/notices.ts';
 import { bullet, labelledLine, wrapText } from '../../../reports/export/terminal.ts';
 
 /** The table and the further lines that the terminal prints with an answer. */
@@ -29,7 +30,7 @@ export function answerText(answer: FormattedAnswer, evidence: AnswerDetails, ver
     events,
     table,
     ...always,
-    ...notes.map(({ text }) => bullet(text)),
+    ...notes.map((note) => bullet(note.text, commandsOfNotice(note))),
     hidden > 0 ? pc.dim(`- ${countWithNoun(hidden, 'more note')}: --verbose`) : '',
     ...(verbose ? more : []),
     ...paths,

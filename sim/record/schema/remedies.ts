@@ -29,6 +29,7 @@ const rejectionSchema = z.discriminatedUnion('kind', [
     seed,
     ...figureChangeSchema.shape,
     why: z.string().describe('what a long run left out, and how to find out'),
+    commands: z.array(z.string()).optional().describe('the options in `why` that are to be copied'),
   }),
   z.strictObject({ kind: z.literal('postpones'), seed }),
   z.strictObject({ kind: z.literal('violates'), seed, check: z.string() }),

@@ -1,4 +1,4 @@
-import { describeOmissionOf, explainNotPlayed } from '../../../reports/answer/notices.ts';
+import { explainNotPlayed, formatNotice, omissionNoticeOf } from '../../../reports/answer/notices.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
 import { judgeObjective } from '../../record/schema.ts';
 import type { SuiteTrials } from './suite.ts';
@@ -26,9 +26,10 @@ export function judgeBudgets(rows: readonly JudgedFigure[], runs: readonly Suite
     if (verdict === 'met-after-moves') return { ...row, verdict, why: 'it is met only once the moves are done' };
     if (verdict !== 'not-judged' || notPlayed === undefined) return { ...row, verdict };
     const why = explainNotPlayed(notPlayed);
+    const omission = omissionNoticeOf(figure, record);
     notes.push(
       `${scenario}, ${variant}: the budget on ${figure} is not judged, as \`run ${run.planned.loaded.file}\` shows. ` +
-        (describeOmissionOf(figure, record) ?? why),
+        (omission === undefined ? why : formatNotice(omission)),
     );
     return { ...row, verdict, why };
   });

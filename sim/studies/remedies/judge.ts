@@ -1,5 +1,5 @@
 import { mean, sampleStandardDeviation, sum } from 'simple-statistics';
-import { describeOmissionOf } from '../../../reports/answer/notices.ts';
+import { commandsOfNotice, formatNotice, omissionNoticeOf } from '../../../reports/answer/notices.ts';
 import {
   availabilityFigureOf,
   harmedRequests,
@@ -49,14 +49,15 @@ export function findRejection(
   const unmet = objectives.filter((objective) => isMissed(run, objective, untreated));
   const whyUnjudged = (objective: RecordedObjective) =>
     'ledger' in run && judgeObjective(run.figures[objective.figure], objective) === 'not-judged'
-      ? describeOmissionOf(objective.figure, run)
+      ? omissionNoticeOf(objective.figure, run)
       : undefined;
   const missed =
     unmet.find(({ figure }) => figure === stopOf(run)) ?? unmet.find((each) => !whyUnjudged(each)) ?? unmet[0];
   if (missed !== undefined) {
     const why = whyUnjudged(missed);
     const facts = { seed: run.seed, ...figureChangeOf(missed.figure, [untreated], [run]) };
-    return why === undefined ? { kind: 'misses', ...facts } : { kind: 'not-judged', ...facts, why };
+    if (why === undefined) return { kind: 'misses', ...facts };
+    return { kind: 'not-judged', ...facts, why: formatNotice(why), commands: commandsOfNotice(why) };
   }
   // A load that sent no request has no availability, and has lost nothing.
   const lossy = objectives

@@ -15,7 +15,7 @@ import {
   formatValue,
   labelInSentence,
 } from '../../../answer/format.ts';
-import { markCommand, markVariant } from '../../../answer/lines.ts';
+import { markCommand, markVariant, replaceCommands } from '../../../answer/lines.ts';
 import { ROLE_NOUNS } from '../../../answer/messages/resources.ts';
 
 /** The labels and units of figures, by name. */
@@ -125,7 +125,7 @@ export function describeRejection(rejection: RemedyRejection, terms: Terms): str
     case 'not-judged':
       return (
         `${labelOf(rejection, terms)} is ${formatChangeValue(rejection, 'after', terms)} ${onSeed}, ` +
-        `but not judged. ${rejection.why}`
+        `but not judged. ${replaceCommands(rejection.why, rejection.commands ?? [], markCommand)}`
       );
     case 'postpones':
       return `copying is put off until the traffic has ended ${onSeed}`;
