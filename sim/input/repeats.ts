@@ -10,10 +10,15 @@ export interface Schedule {
   readonly every?: number | undefined;
 }
 
+/** How often something begins before `endMs`. The first start always counts. */
+export function timesOf({ at = 0, every }: Schedule, endMs: number): number {
+  return every === undefined ? 1 : Math.max(1, Math.ceil((endMs - at) / every));
+}
+
 /** The first start, and those of the repeats that begin before `endMs`. */
-export function startsOf({ at = 0, every }: Schedule, endMs: number): number[] {
-  if (every === undefined) return [at];
-  return Array.from({ length: Math.max(1, Math.ceil((endMs - at) / every)) }, (_, i) => at + i * every);
+export function startsOf(schedule: Schedule, endMs: number): number[] {
+  const { at = 0, every = 0 } = schedule;
+  return Array.from({ length: timesOf(schedule, endMs) }, (_, i) => at + i * every);
 }
 
 /** The first repeat that no longer begins before `endMs`; undefined if nothing repeats. */
@@ -29,7 +34,7 @@ export function repeatIssueOf({ at = 0, duration = 0, every }: Schedule, endMs: 
   if (every < duration) return `${found}; accepted: at least its own duration, ${formatExactMs(duration)}`;
   if (every > endMs || at >= endMs)
     return `${found}, but repeats end with the scenario, after ${end}; accepted: a longer \`duration\` at the top`;
-  const times = Math.ceil((endMs - at) / every);
+  const times = timesOf({ at, every }, endMs);
   return times > MAX_REPEATS
     ? `${found}, which is ${times} times in ${end}; accepted: at most ${MAX_REPEATS}`
     : undefined;

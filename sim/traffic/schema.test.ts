@@ -86,7 +86,7 @@ describe('the traffic of a scenario', () => {
       'rate: found beside timeScale, which follows from it; accepted: one of them',
     ],
     [{ trace: 'x', from: 'noon' }, /from: found "noon"; accepted: a time from the trace's first request/],
-    [{ trace: 'x', profile: 'y' }, /: unknown field profile; accepted: trace/],
+    [{ trace: 'x', profile: 'y' }, 'profile: found in a load with `trace`, but belongs to a load with `profile`'],
     [{ profile: '' }, 'profile: found ""; accepted: a text that is not empty'],
     [7, /: found 7; accepted: \{ rate, keys/],
   ])('refuses %o', (input, message) => {

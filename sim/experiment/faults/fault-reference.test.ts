@@ -25,6 +25,7 @@ network fault, and the fault's own fields. YAML and JSON have the same as plain 
 
 \`every: 1d\` repeats a fault from its \`at\` on, within the scenario's \`duration\` and at most 1,000 times. A random
 target is drawn anew each time, among the nodes that it has hit least. A replay leaves out all repeats together.
+All faults together have further limits, which [commands.md](commands.md) lists.
 
 | target | strikes |
 | --- | --- |

@@ -1,12 +1,16 @@
+import { z } from 'zod';
 import { UserError } from '../../errors.ts';
 import { isObject, show } from '../../input/fields.ts';
-import { nextStartOf, repeatIssueOf, startsOf } from '../../input/repeats.ts';
+import { nextStartOf, repeatIssueOf, type Schedule, startsOf, timesOf } from '../../input/repeats.ts';
 import { duration, positiveDuration } from '../../input/units.ts';
 import { addsByCount } from '../cluster/added-nodes.ts';
 import { DEFAULT_DURATION_MS } from '../schema/scenario-schema.ts';
 import { validationOnlyFaultRegistry } from './faults.ts';
+import { checkFaultTotals } from './totals.ts';
 
 type Fault = Readonly<Record<string, unknown>>;
+
+const dataCountSchema = z.object({ cluster: z.object({ data: z.object({ count: z.int() }) }) });
 
 export const everySchema = positiveDuration.optional().describe('repeats it at this interval, within `duration`');
 
@@ -14,20 +18,27 @@ export const everySchema = positiveDuration.optional().describe('repeats it at t
  * Adds the repeats of an unvalidated scenario's faults. They come last, so that written faults keep their positions,
  * and `repeatOf` gives the position of the fault that they repeat.
  *
- * @throws UserError if a fault cannot repeat as it is written
+ * @throws UserError if a fault cannot repeat as it is written, or all faults together exceed a limit
  */
 export function withFaultsRepeated(raw: unknown, place: string): unknown {
   if (!isObject(raw)) return raw;
   const { faults } = raw;
-  if (!Array.isArray(faults) || !faults.every(isObject) || faults.every(({ every }) => every === undefined)) return raw;
+  if (!Array.isArray(faults) || !faults.every(isObject)) return raw;
   const endMs = duration.safeParse(raw['duration'] ?? DEFAULT_DURATION_MS).data;
-  if (endMs === undefined) return raw;
   // A study may hand back resolved faults, whose repeats must follow what a variant then changes.
   const written = faults.filter(({ repeatOf }) => faults[Number(repeatOf)]?.['every'] === undefined);
-  const repeats = written.flatMap(({ every, ...fault }, position) => {
-    const starts = every === undefined ? [] : checkedStarts(fault, every, endMs, `${place}: faults.${position}.every`);
-    return starts.slice(1).map((at) => ({ ...fault, at, repeatOf: position }));
+  const scheduled = written.map((fault, position) => {
+    const isRepeated = fault['every'] !== undefined && endMs !== undefined;
+    const schedule = isRepeated ? checkedSchedule(fault, endMs, `${place}: faults.${position}.every`) : {};
+    return { fault, schedule, times: timesOf(schedule, endMs ?? 0) };
   });
+  checkFaultTotals(scheduled, dataCountSchema.safeParse(raw).data?.cluster.data.count ?? 0, place);
+  if (endMs === undefined || faults.every(({ every }) => every === undefined)) return raw;
+  const repeats = scheduled.flatMap(({ fault: { every: _, ...fault }, schedule }, position) =>
+    startsOf(schedule, endMs)
+      .slice(1)
+      .map((at) => ({ ...fault, at, repeatOf: position })),
+  );
   // Once a count has become named nodes, each repeat has its own, and cannot be made again.
   const originals = written.map((fault) => (addsByCount(fault) ? { ...fault, every: undefined } : fault));
   return { ...raw, faults: [...originals, ...repeats] };
@@ -51,7 +62,8 @@ export function nextRepeatsOf(faults: readonly Fault[], endMs: number): number[]
   );
 }
 
-function checkedStarts(fault: Fault, written: unknown, endMs: number, where: string): number[] {
+function checkedSchedule(fault: Fault, endMs: number, where: string): Schedule {
+  const written = fault['every'];
   const every = everySchema.safeParse(written).data;
   if (every === undefined)
     throw new UserError(`${where}: found ${show(written)}; accepted: a time such as '10s', '1d'`);
@@ -59,7 +71,7 @@ function checkedStarts(fault: Fault, written: unknown, endMs: number, where: str
   const schedule = { at, every, duration: duration.safeParse(fault['duration']).data };
   const issue = endlessIssueOf(fault) ?? repeatIssueOf(schedule, endMs);
   if (issue !== undefined) throw new UserError(`${where}: ${issue}`);
-  return startsOf(schedule, endMs);
+  return schedule;
 }
 
 /** A fault that never ends can happen again only to other nodes. */

@@ -147,10 +147,43 @@ describe('a percentage of failed requests', () => {
     );
   });
 
+  it.each([
+    [{ slo: { failed: '200%' } }, 'slo.failed.max: found "200%"'],
+    [{ slo: { failed: '1%', availability: 99.9 } }, 'slo.availability.min: found 99.9'],
+    [{ slo: { fullestDisk: { max: '101%' } } }, 'slo.fullestDisk.max: found "101%"'],
+    [{ slo: { worstAvailability: -0.1 } }, 'slo.worstAvailability.min: found -0.1'],
+    [{ gate: { availability: { kind: 'budget', min: 99 } } }, 'gate.availability.min: found 99'],
+    [{ variants: { a: { set: { 'slo.unknown': '150%' } } } }, 'variants.a: slo.unknown.max: found "150%"'],
+  ])('is refused beyond 0 to 100 %%, like any share: %j', async (fields, found) => {
+    await expect(load(fields)).rejects.toThrow(`${found}; accepted: a share from 0 to 100%`);
+  });
+
+  it('has the same range in --slo, which a ratio may exceed', async () => {
+    expect(() => parseObjectives('failed=200%')).toThrow('--slo: failed: found "200%"; accepted: a share');
+    expect(parseObjectives('peakToMean=120%,failed=200').map(({ limit }) => limit)).toEqual([1.2, 200]);
+    const { slo } = await scenarioOf({ slo: { peakToMean: '120%', failed: '100%' } });
+    expect(slo).toEqual({ peakToMean: { max: 1.2 }, availability: { min: 0 } });
+  });
+
   it('gets a warning on other counts', async () => {
     expect(await warningsOf({ slo: { unknown: '1%' } })).toContain('fraction-of-count');
     expect(await warningsOf({ slo: { unknown: 0, failed: 1, fullestDisk: '80%' } })).not.toContain('fraction-of-count');
   });
+});
+
+it.each([
+  [{ traffic: { profile: 'a', sample: 0.5 } }, ['traffic.sample']],
+  [{ traffic: { trace: 'a', keys: { count: 5 }, mix: { get: 1 } } }, ['traffic.keys', 'traffic.mix']],
+  [{ traffic: { trace: 'a', workload: 'ycsb-a' } }, ['traffic.workload']],
+  [{ traffic: { rate: 5, keys: {}, loops: 2, from: 0 } }, ['traffic.loops', 'traffic.from']],
+  [{ traffic: { loads: { a: { profile: 'a', loops: 2 } } } }, ['traffic.loads.a.loops']],
+  [{ traffic: { profile: 'a' }, variants: { a: { traffic: { sample: 0.5 } } } }, ['traffic.sample']],
+])('blames only the fields of another form of load in %j', async (fields, paths) => {
+  const lines = await load(fields).then(
+    () => [],
+    (error: Error) => error.message.split('\n'),
+  );
+  expect(lines).toEqual(paths.map((path) => expect.stringContaining(`${path}: found in a`)));
 });
 
 describe('every', () => {

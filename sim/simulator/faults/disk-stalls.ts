@@ -19,6 +19,7 @@ export const diskStalls = defineFault({
     everyMs: z.number().positive().describe('mean time from the end of a stall to the next'),
     stallMs: z.number().positive().describe('mean length of a stall'),
   },
+  cycleFields: ['everyMs', 'stallMs'],
   describe: ({ target, params }) => `disk of ${target} stalls ${params.stallMs} ms, every ${params.everyMs} ms or so`,
   start: ({ world, targets, params, random, endMs }) =>
     applyOverlays(

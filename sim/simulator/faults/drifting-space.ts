@@ -21,6 +21,7 @@ export const driftingSpace = defineFault({
   target: 'nodes',
   duration: 'optional',
   params: { everyMs: z.number().positive().default(1_000).describe('time from one change to the next') },
+  cycleFields: ['everyMs'],
   describe: ({ target }) => `drifting free space on ${target}`,
   start: ({ world, targets, params, random, endMs }) => {
     const drift = new Drift(world, targets, params.everyMs, random, endMs);

@@ -57,6 +57,8 @@ export interface FaultDefinition<
   readonly params: Shape;
   /** Names of optional fields that select further nodes, disjoint from the target. */
   readonly selectors?: readonly (keyof Shape & string)[];
+  /** For a kind that repeats by itself: the fields, in ms, that add up to one cycle. */
+  readonly cycleFields?: readonly (keyof Shape & string)[];
   /** The fault in a few words, such as "slow disk × 20 on data-3". When it starts and how long it lasts is added. */
   describe(fault: { readonly target: string; readonly params: z.infer<z.ZodObject<Shape>> }): string;
   start(context: FaultContext<z.infer<z.ZodObject<Shape>>>): ActiveFault;
@@ -105,6 +107,7 @@ export interface FaultKind<
   /** The schema of all the fault's fields, which rejects unknown ones. */
   readonly schema: z.ZodType<FaultSpec>;
   readonly fields: readonly string[];
+  readonly cycleFields: readonly string[];
   /**
    * @throws z.ZodError if the fields are not acceptable.
    * @internal It would draw the whole simulator into the package's declarations.
@@ -153,6 +156,7 @@ export function defineFault<
     params,
     schema: schema.transform((fault) => faultSpec.parse(fault)),
     fields: Object.keys(schema.shape),
+    cycleFields: definition.cycleFields ?? [],
     bind,
   };
 }

@@ -20,6 +20,7 @@ export const flap = defineFault({
     downMs: z.number().positive().describe('length of each outage'),
     upMs: z.number().positive().describe('time between outages'),
   },
+  cycleFields: ['downMs', 'upMs'],
   describe: ({ target, params }) => `links of ${target} flap, ${params.downMs} ms down, ${params.upMs} ms up`,
   start: ({ world, targets, params }) => {
     const group = new Set(targets);

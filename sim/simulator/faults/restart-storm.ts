@@ -15,6 +15,7 @@ export const restartStorm = defineFault({
     upMs: z.number().positive().default(1_000).describe('mean time between a restart and the next crash'),
     downMs: z.number().positive().default(200).describe('mean time between a crash and its restart'),
   },
+  cycleFields: ['upMs', 'downMs'],
   describe: ({ target, params }) => `restart storm on ${target}, every ${params.upMs + params.downMs} ms`,
   start: ({ world, targets, params, random }) => {
     const loops = targets.map(

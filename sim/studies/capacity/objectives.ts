@@ -13,7 +13,7 @@ import {
   splitFigureName,
   wholeRunQuantileLevelOf,
 } from '../../record/schema.ts';
-import { type AskedObjectives, type Objective, parseAskedObjectives } from '../compare/objectives.ts';
+import { type AskedObjectives, checkShare, type Objective, parseAskedObjectives } from '../compare/objectives.ts';
 import type { ObjectiveResult, Sought } from './estimate.ts';
 
 /**
@@ -90,8 +90,7 @@ export function objectiveResultsOf(
       throw new UserError(`--slo: found '${figure}'${didYouMean(figure, known)}; accepted: ${known.join(', ')}`);
     const { label, unit, value, better } = found;
     const bound = given ?? (better === 'higher' ? 'min' : 'max');
-    if (unit === 'fraction' && limit > 1)
-      throw new UserError(`--slo: ${figure}: found ${limit}; accepted: a share such as 0.999 or 99.9%`);
+    checkShare(figure, unit, limit);
     if (unit === 'per-second' && bound === 'min')
       throw new UserError(
         `--slo: ${figure} gets better with more load; accepted: figures that get worse, such as getP99Ms`,

@@ -3,6 +3,7 @@ import { asAvailabilityLimit } from '../../experiment/scenario/file/failed-share
 import { unknownFigureErrors } from '../../experiment/scenario/file/figure-names.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { parseQuantities } from '../../experiment/scenario/file/quantities.ts';
+import { shareIssueOf } from '../../experiment/scenario/file/share-limits.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { firstToken } from '../../names.ts';
 import { allFigureLabels } from '../../record/loads.ts';
@@ -42,8 +43,16 @@ function parseObjective(prefix: string, text: string): Objective {
     throw new UserError(
       `--slo: found '${prefix}${text}'; accepted: figure=limit, such as getP99Ms=50 or availability=99.9%`,
     );
+  // Only here is a percentage still a text. Other limits wait for the units of the custom figures.
+  if (written.endsWith('%')) checkShare(figure, definitionOf(figure).unit, written);
   const bound = sign.startsWith('>') ? 'min' : 'max';
   return asAvailabilityLimit(figure, bound, written) ?? { figure, limit, ...(sign !== '=' && { bound }) };
+}
+
+/** @throws UserError if a limit of `--slo` is a share beyond 0 to 100 % */
+export function checkShare(figure: string, unit: string | undefined, limit: number | string): void {
+  const issue = shareIssueOf(unit, limit);
+  if (issue !== undefined) throw new UserError(`--slo: ${figure}: ${issue}`);
 }
 
 /** Objectives, or texts of `--slo`, which cannot be split until the names of the loads are known. */
@@ -61,8 +70,7 @@ export function objectiveOverrides(scenario: Scenario, asked: AskedObjectives): 
   const limits: Record<string, object> = {};
   for (const { figure, limit, bound } of parseAskedObjectives(scenario, asked)) {
     const { unit, better } = custom.find(({ name }) => name === figure) ?? definitionOf(figure);
-    if (unit === 'fraction' && limit > 1)
-      throw new UserError(`--slo: ${figure}: found ${limit}; accepted: a share such as 0.999 or 99.9%`);
+    checkShare(figure, unit, limit);
     limits[figure] = { ...limits[figure], [bound ?? (better === 'higher' ? 'min' : 'max')]: limit };
   }
   return overrides('--slo', { slo: { ...slo, ...limits } });

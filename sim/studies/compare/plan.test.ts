@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { withScenarioFile } from '../../experiment/long-run/testdata/runs.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { HOME } from '../../installation.ts';
 import { parseObjectives } from './objectives.ts';
@@ -26,4 +27,29 @@ it.each<[Partial<ComparisonOptions>, string[]]>([
 ])("knows which parts of a shipped scenario are not the user's: %j", async (options, borrowed) => {
   const trace = 'scenarios/examples/nginx.log.gz';
   expect((await planComparison(HOME, 'web-day', { ...USUAL, trace, ...options })).replay).toMatchObject({ borrowed });
+});
+
+describe('--trace on a scenario whose traffic has no requests', () => {
+  const trace = 'scenarios/examples/nginx.log.gz';
+  const load = (traffic: unknown, options: Partial<ComparisonOptions> = { trace }) =>
+    withScenarioFile({ cluster: { data: { count: 6 } }, traffic }, (file) =>
+      loadScenarioWithOptions(HOME, file, { set: [], cache: false, out: '', ...options }),
+    );
+
+  it.each([
+    [undefined, {}],
+    [null, {}],
+    [{ sizes: '1mb' }, {}],
+    [
+      { clients: 7, sample: '50%', timeScale: 3 },
+      { clients: 7, sample: 0.5, timeScale: 3 },
+    ],
+  ])('plays the log, and keeps what applies of %j', async (traffic, kept) => {
+    expect((await load(traffic)).scenario.traffic).toMatchObject({ trace, ...kept });
+  });
+
+  it('still refuses a misspelt field, and the scenario without --trace', async () => {
+    await expect(load({ clints: 7 })).rejects.toThrow('unknown field clints');
+    await expect(load(undefined, {})).rejects.toThrow('traffic: missing; accepted');
+  });
 });

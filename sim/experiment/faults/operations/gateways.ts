@@ -39,6 +39,7 @@ export function defineReloadGateways(cluster: ClusterGetter) {
     params: {
       everyMs: z.number().positive().optional().describe('interval between reloads; by default there is only one'),
     },
+    cycleFields: ['everyMs'],
     describe: ({ target, params: { everyMs } }) =>
       `reload ${target}${everyMs === undefined ? '' : `, every ${everyMs} ms`}`,
     start({ world: { kernel }, targets, params: { everyMs } }) {

@@ -1,5 +1,6 @@
 import { isObject } from '../../../input/fields.ts';
 import { parseQuantities } from './quantities.ts';
+import { checkSharesInLimits } from './share-limits.ts';
 
 /** `failed` counts requests, so an objective of `failed: 1%` can only mean their share. Availability judges that. */
 
@@ -15,8 +16,13 @@ export function asAvailabilityLimit(figure: string, bound: string, written: unkn
   } as const;
 }
 
-/** Rewrites such objectives in an unvalidated scenario. If availability has its own limit, the stricter one holds. */
-export function withFailedSharesAsAvailability(raw: unknown): unknown {
+/**
+ * Rewrites such objectives in an unvalidated scenario. If availability has its own limit, the stricter one holds.
+ *
+ * @throws UserError for a share beyond 0 to 100 %, which the rewriting would hide
+ */
+export function withFailedSharesAsAvailability(raw: unknown, place: string): unknown {
+  checkSharesInLimits(place, raw);
   if (!isObject(raw) || !isObject(raw['slo'])) return raw;
   const slo = new Map(Object.entries(raw['slo']));
   for (const [name, written] of Object.entries(raw['slo'])) {

@@ -31,7 +31,6 @@ const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
   [10_000, 'traffic.loads', ...inEachLoad('phases')],
   [10_000_000, ...inEachLoad('arrivals.users')],
   [1_000_000, 'faults'],
-  [10_000_000, 'faults.*.flips', 'faults.*.writes'],
 ];
 
 /**

@@ -24,6 +24,7 @@ import { clientConfigSchema } from '../../../store/client/config.ts';
 import { MAX_PARTITIONS, metadataConfigSchema } from '../../../store/metadata/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
 import { toFaultSpecs } from '../../faults/faults.ts';
+import { cycleIssuesOf } from '../../faults/totals.ts';
 import { isLongRun, longRunIssues } from '../../real-size.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
@@ -210,11 +211,13 @@ function* loadTimeIssues(scenario: Scenario): Generator<string> {
 function faultIssues(scenario: Scenario): string[] {
   const { faults, duration } = scenario;
   try {
-    return toFaultSpecs(faults).flatMap(({ atMs }, position) =>
-      atMs < duration || isLongRun(scenario)
-        ? []
-        : [`faults.${position}.at: found ${atMs} ms; accepted: before the end, ${duration} ms`],
+    const specs = toFaultSpecs(faults);
+    // A long run goes on until its last fault is over, and plays no fault that has a cycle.
+    if (isLongRun(scenario)) return [];
+    const late = specs.flatMap(({ atMs }, position) =>
+      atMs < duration ? [] : [`faults.${position}.at: found ${atMs} ms; accepted: before the end, ${duration} ms`],
     );
+    return [...late, ...cycleIssuesOf(specs, duration)];
   } catch (error) {
     if (error instanceof UserError) return error.message.split('\n');
     throw error;

@@ -16,8 +16,6 @@ export const unreachableObjectives: Rule = ({ slo }, variants) =>
       return warn('min', { cause: 'above-max', limit: min, bound: max });
     if (max !== undefined && max < least) return warn('max', { cause: 'disk', limit: max, bound: least, op });
     if (max !== undefined && max < 1 && isPeak) return warn('max', { cause: 'peak', limit: max, bound: 1 });
-    if (min !== undefined && min > 1 && figure === 'availability')
-      return warn('min', { cause: 'availability', limit: min, bound: 1 });
     const asked = Math.max(...variants.map(({ demand }) => demand.requestsPerS));
     if (min !== undefined && min > asked * 1.1 && figure === 'goodputPerS')
       return warn('min', { cause: 'demand', limit: min, bound: asked });

@@ -12,6 +12,7 @@ import { misplacedPartsOf } from './misplaced-parts.ts';
 import {
   childOf,
   fieldsOf,
+  isKnownInLoads,
   nameOf,
   objectSchemaAt,
   rootNodeOf,
@@ -66,7 +67,11 @@ function* nameIssuesAt(
   if (toDottedPath(path) === 'slo') yield* misspeltFigures(root, value);
   const isClosed = isObject(value) && objectSchemaAt(place)?.additionalProperties === false;
   for (const [name, inner] of isClosed ? Object.entries(value) : [])
-    if (childOf(place, name) === undefined && !UNLISTED_FIELD.test(toDottedPath([...path, name])))
+    if (
+      childOf(place, name) === undefined &&
+      !isKnownInLoads(place, name) &&
+      !UNLISTED_FIELD.test(toDottedPath([...path, name]))
+    )
       yield explainUnknownField(root, place, name, inner);
   // In the schema's order, cluster and traffic are corrected before the faults and variants that refer to them.
   const children = isClosed ? fieldsOf(place) : Object.keys(value).flatMap((name) => childOf(place, name) ?? []);
@@ -181,7 +186,7 @@ function follow(place: SettingNode, [step, ...rest]: readonly string[]): Setting
   )
     return { ...place, schema: {} };
   const child = childOf(place, step);
-  if (child === undefined) return undefined;
+  if (child === undefined) return isKnownInLoads(place, step) ? { ...place, schema: {} } : undefined;
   // A name that the user chooses may have dots, as the kinds under `costs` do.
   return nameOf(child) === 'costs' ? { ...child, schema: {} } : follow(child, rest);
 }

@@ -1,5 +1,6 @@
 import { isObject } from '../../../input/fields.ts';
 import { firstToken } from '../../../names.ts';
+import { isLoadField, loadFormOf } from '../../../traffic/schema.ts';
 import { scenarioJsonSchema } from '../reference/json-schema.ts';
 import {
   alternativesOf,
@@ -111,9 +112,25 @@ export function objectSchemaAt(place: SettingNode): Schema | undefined {
   if (taggedUnionMembers(place.schema).length > 0) return selectedUnionMember(place)?.form;
   const written = isObject(place.value) ? Object.keys(place.value) : [];
   const known = ({ properties = {} }: Schema) => written.filter((name) => Object.hasOwn(properties, name)).length;
-  return expandAlternatives(place.schema)
-    .filter(({ type }) => type === 'object')
-    .sort((a, b) => known(b) - known(a))[0];
+  const forms = expandAlternatives(place.schema).filter(({ type }) => type === 'object');
+  const identified = isObject(place.value) ? formsOfTraffic(forms, place.value) : [];
+  return (identified.length > 0 ? identified : forms).sort((a, b) => known(b) - known(a))[0];
+}
+
+/** The forms that the loader would try on this traffic. There are none if the value is no traffic. */
+function formsOfTraffic(forms: readonly Schema[], value: object): Schema[] {
+  if ('loads' in value) return forms.filter(({ required }) => required?.includes('loads'));
+  const form = loadFormOf(value);
+  // A name that no load has may be a misspelt `trace` or `profile`.
+  const isOpen = form === 'generated' && !Object.keys(value).every(isLoadField);
+  return isOpen ? [] : forms.filter(({ title }) => title === form);
+}
+
+/** Whether a field of a load is known, if perhaps only in another form of load. The loader explains such a mix. */
+export function isKnownInLoads(place: SettingNode, name: string): boolean {
+  const load = isObject(place.value) ? place.value : {};
+  const forms = expandAlternatives(place.schema);
+  return isLoadField(name) && !('loads' in load) && forms.some(({ title }) => title === loadFormOf(load));
 }
 
 /** The field or list item of that name; undefined if the schema allows none. */

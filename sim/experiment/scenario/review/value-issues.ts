@@ -19,6 +19,7 @@ const DEPENDENCIES: readonly (readonly [dependent: RegExp, basis: RegExp])[] = [
     /^faults\.\d+\.(target|other)|^cluster\.(data$|data\.(count|overrides)|\w+\.racks|stored)/,
     /^cluster(\.(import|zones|racksPerZone|(data|gateways|metadata|clients)(\.(count|standby|overrides.*))?))?$/,
   ],
+  [/^faults\.\d+\.(target|other)/, /^faults\.\d+\.count$/],
   [/^cluster\.(replication|writeQuorum|balancer\.options)/, /^cluster(\.(replication|code))?$/],
   [/^(slo|gate|answeredBy|predictions)\b|\.expect\./, /^(figures|checks(\.custom)?|traffic\.loads)$/],
   [/^(baseline|predictions)/, /^variants$/],
