@@ -40,6 +40,12 @@ export function mapValues<T, R>(record: Readonly<Record<string, T>>, make: (valu
   return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, make(value, key)]));
 }
 
+/** A value of unknown type, ready to have its properties read. A primitive has none. */
+export function propertiesOf(value: unknown): Readonly<Record<PropertyKey, unknown>> {
+  const hasProperties = (typeof value === 'object' && value !== null) || typeof value === 'function';
+  return hasProperties ? (value as Record<PropertyKey, unknown>) : {};
+}
+
 /** The mean of the values that are present; null if none is. */
 export function meanOf(values: readonly (number | null)[]): number | null {
   const present = values.filter((value) => value !== null);

@@ -29,6 +29,12 @@ const RULES = [
     bad: ['const [a, b] = [x, y];', 'let [a, b = 0] = [x[0], y] as const;', 'const [a, b] = [\n  x,\n  y,\n];'],
     good: ['const [a, b] = [x, y].map(f);', 'const [a, b] = pair;', 'const [a, ...b] = [x, y];'],
   },
+  {
+    rule: 'nothing calls Object, which returns `any`: use propertiesOf',
+    pattern: /(?<![\w$]|\w\.)Object\(.*/g,
+    bad: ['Object(value).kind', '{ ...Object(value) }'],
+    good: ['Object.keys(value)', 'isObject(value)', 'z.looseObject({})'],
+  },
 ];
 
 const sources = ['sim', 'scenarios', 'reports']

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { propertiesOf } from '../collections.ts';
 import { type AlgorithmDefinition, parseOptions } from './algorithm.ts';
 
 const TIMEOUT_MS = 60_000;
@@ -24,7 +25,7 @@ export function algorithmSuite<Options, Context, Instance>(
     });
 
     it('has a default for every option, and refuses unknown or invalid ones', () => {
-      const defaults = Object(parseOptions(family, definition, {}));
+      const defaults = propertiesOf(parseOptions(family, definition, {}));
       expect(() => parseOptions(family, definition, { noSuchOption: 1 })).toThrow('noSuchOption');
       for (const option of Object.keys(defaults)) {
         const refused = `${family} "${name}": options.${option}: found NaN, accepted: `;

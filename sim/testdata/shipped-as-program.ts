@@ -6,6 +6,7 @@ import { seededStream } from '../algorithms/balancers/shared/seeded-stream.ts';
 import type { Placement } from '../algorithms/placements/placement.ts';
 import { createPlacement } from '../algorithms/placements/registry.ts';
 import { createRebalancer } from '../algorithms/rebalancers/registry.ts';
+import { propertiesOf } from '../collections.ts';
 
 /** Serves a shipped algorithm over the protocol, and exits at a line that the JSON Schema refuses. */
 export function serve(name: string, description: { family: string }, schema: z.core.JSONSchema.JSONSchema): void {
@@ -43,7 +44,7 @@ export function serve(name: string, description: { family: string }, schema: z.c
       serve: () => ({ changes: createRebalancer(name, {}).serve?.(call.view) }),
       whyNone: () => createRebalancer(name, {}).whyNone?.(call.view),
     };
-    const answer = JSON.stringify({ id: call.id, ...Object(methods[call.call]?.()) });
+    const answer = JSON.stringify({ id: call.id, ...propertiesOf(methods[call.call]?.()) });
     if (call.id === undefined) return;
     validator.parse(JSON.parse(answer));
     process.stdout.write(`${answer}\n`);

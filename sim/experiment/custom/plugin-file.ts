@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { basename, isAbsolute } from 'node:path';
 import { z } from 'zod';
 import { isDefinition } from '../../algorithms/algorithm.ts';
+import { propertiesOf } from '../../collections.ts';
 import { messageOf, UserError } from '../../errors.ts';
 import { accepted, isObject, notNegative, strict, text, wholeFromOne } from '../../input/fields.ts';
 import { checkResultSchema, figureSchema } from '../../record/schema/verdicts.ts';
@@ -21,7 +22,7 @@ const oneOf = ({ options }: { readonly options: readonly string[] }) => z.enum(o
 const name = text.regex(/^[a-z][a-z0-9-]*$/i, accepted('a letter, then letters, digits and hyphens'));
 const create = z.function();
 const options = z
-  .custom((value) => 'safeParse' in Object(value), {
+  .custom((value) => 'safeParse' in propertiesOf(value), {
     error: ({ input }) => `found ${typeof input}; accepted: a schema, made with z of evenkeel`,
   })
   .optional();

@@ -1,3 +1,5 @@
+import { propertiesOf } from '../../collections.ts';
+
 /** Makes dates and their texts independent of the machine's time zone and language. */
 
 type Method = (this: Date, ...args: never[]) => unknown;
@@ -45,7 +47,7 @@ export function utcArguments(args: readonly unknown[]): readonly unknown[] {
 
 /** The locales and options of a format, with UTC and English as their defaults. */
 export function utcFormatArguments([locales = 'en-US', options]: readonly unknown[]): readonly unknown[] {
-  const { timeZone = 'UTC', ...others } = Object(options);
+  const { timeZone = 'UTC', ...others } = propertiesOf(options);
   return [locales, { ...others, timeZone }];
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { propertiesOf } from '../../collections.ts';
 import { judgeObjective, type RunRecord } from '../../record/schema.ts';
 import { BASE, ROWS } from './testdata/both-engines.ts';
 import { drawBusyDisks } from './testdata/busy-disks.ts';
@@ -80,7 +81,7 @@ describe('a long run against an ordinary run on the same bytes', () => {
   for (const [name, row] of Object.entries({ ...ROWS, ...DRAWN }))
     it(name, SAMPLE.includes(name) ? {} : { tags: 'full' }, async () => {
       const notes = new Set<string>();
-      for (const variant of 'variants' in row ? Object.keys(Object(row.variants)) : ['default']) {
+      for (const variant of 'variants' in row ? Object.keys(propertiesOf(row.variants)) : ['default']) {
         const ordinary = await playScenario(scenarioOf(row, false), variant);
         const long = await playScenario(scenarioOf(row, true), variant);
         // The default sole metadata member is the one omission that leaves an objective met.

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { propertiesOf } from '../../collections.ts';
 import { judgeObjective, type RunRecord } from '../../record/schema.ts';
 import { HOUR_MS, longRun, playScenario, TB, withScenarioFile } from './testdata/runs.ts';
 
@@ -15,11 +16,11 @@ const slowDisk = (at: string, duration: string, factor: number) => ({
 });
 
 function scenario({ cluster, data, traffic, ...rest }: Record<string, unknown>) {
-  const disks = { count: 9, disk: { kind: 'hdd', capacity: 4 * TB }, ...Object(data) };
+  const disks = { count: 9, disk: { kind: 'hdd', capacity: 4 * TB }, ...propertiesOf(data) };
   return {
     duration: '24h',
-    cluster: { data: disks, partitions: 64, stored: '40%', ...Object(cluster) },
-    traffic: { rate: 20, sizes: '4MiB', keys: KEYS, ...Object(traffic) },
+    cluster: { data: disks, partitions: 64, stored: '40%', ...propertiesOf(cluster) },
+    traffic: { rate: 20, sizes: '4MiB', keys: KEYS, ...propertiesOf(traffic) },
     ...rest,
   };
 }

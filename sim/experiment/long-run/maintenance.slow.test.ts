@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { RECORD_MESSAGES } from '../../../reports/answer/messages/record.ts';
+import { propertiesOf } from '../../collections.ts';
 import { judgeObjective } from '../../record/schema.ts';
 import { isLongRun } from '../real-size.ts';
 import { HOUR_MS, longRun, playScenario, TB, trialOf, withScenarioFile } from './testdata/runs.ts';
@@ -16,9 +17,9 @@ function scenario({ cluster, traffic, replaceAfterMs = '1h', ...rest }: Record<s
       partitions: 64,
       stored: '40%',
       settings: { metadata: { replaceAfterMs } },
-      ...Object(cluster),
+      ...propertiesOf(cluster),
     },
-    traffic: { rate: 10, sizes: MB, keys: { count: 200, popularity: { kind: 'uniform' } }, ...Object(traffic) },
+    traffic: { rate: 10, sizes: MB, keys: { count: 200, popularity: { kind: 'uniform' } }, ...propertiesOf(traffic) },
     ...rest,
   };
 }

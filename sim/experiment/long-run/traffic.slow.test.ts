@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { propertiesOf } from '../../collections.ts';
 import { judgeObjective, type RunRecord } from '../../record/schema.ts';
 import { HOUR_MS, longRun, playScenario, TB, withScenarioFile } from './testdata/runs.ts';
 
@@ -8,11 +9,11 @@ const drain = (at: string) => ({ kind: 'drain', target: 'data-2', at });
 
 /** Nine disks that each serve about ten reads a second. */
 function scenario({ cluster, data, traffic, ...rest }: Record<string, unknown>) {
-  const disks = { count: 9, disk: { seek: '100ms', capacity: 4 * TB }, ...Object(data) };
+  const disks = { count: 9, disk: { seek: '100ms', capacity: 4 * TB }, ...propertiesOf(data) };
   return {
     duration: '24h',
-    cluster: { data: disks, partitions: 64, stored: '25%', ...Object(cluster) },
-    traffic: { rate: 10, sizes: '16kb', keys: KEYS, ...Object(traffic) },
+    cluster: { data: disks, partitions: 64, stored: '25%', ...propertiesOf(cluster) },
+    traffic: { rate: 10, sizes: '16kb', keys: KEYS, ...propertiesOf(traffic) },
     ...rest,
   };
 }

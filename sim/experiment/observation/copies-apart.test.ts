@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
+import { propertiesOf } from '../../collections.ts';
 import { copiesTogetherNotices } from './copies-apart.ts';
 
 /** A node's name is its rack, its host and its disk. */
@@ -15,13 +16,13 @@ function found(
     id,
     rack: id[0],
     host: id[1],
-    ...(id[0] === 'c' && Object(inRackC)),
+    ...(id[0] === 'c' && propertiesOf(inRackC)),
   }));
   const partitions = [{ replicas: replicas.split(' ') }];
-  const map = { nodes, partitions, replication: replicas.split(' ').length, ...Object(code) };
+  const map = { nodes, partitions, replication: replicas.split(' ').length, ...propertiesOf(code) };
   const placement = { name: 'crush', options: {} };
   const first = { ...map, nodes: nodes.filter(({ rack }) => !isRackCNew || rack !== 'c') };
-  return copiesTogetherNotices({ placement, first, last: map, workLeft: undefined, ...ending }).map(
+  return copiesTogetherNotices({ placement, first, last: map, workLeft: undefined, ...ending } as never).map(
     ({ facts }) => facts,
   );
 }

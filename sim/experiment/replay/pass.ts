@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
 import type { ClusterInterceptors } from '../cluster/tap.ts';
 import { PluginError } from '../custom/plugin-error.ts';
@@ -15,7 +16,7 @@ export interface ReplayHooks extends Pick<TrialWatcher, 'onProgress'> {
 
 /** The author's own function for a method of an algorithm, without the wrapper that checks custom code. */
 export function unwrapPluginMethod<Part extends object>(part: Part, method: keyof Part): unknown {
-  return Reflect.get('unguarded' in part ? Object(part.unguarded) : part, method);
+  return Reflect.get('unguarded' in part ? propertiesOf(part.unguarded) : part, method);
 }
 
 /**

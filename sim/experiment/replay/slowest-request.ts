@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { OutcomeHandler } from '../../store/client/outcome.ts';
@@ -41,7 +42,7 @@ type Send = (onEnd?: () => void) => void;
 
 /** Wraps a client so that each operation (a method that takes a handler) goes through `onOperation`. */
 function tappedClient(client: StoreClient, onOperation: (send: Send) => void): StoreClient {
-  const isHandler = (value: unknown): value is OutcomeHandler => 'onOutcome' in Object(value);
+  const isHandler = (value: unknown): value is OutcomeHandler => 'onOutcome' in propertiesOf(value);
   return new Proxy(client, {
     get(_client, name) {
       const member: unknown = Reflect.get(client, name);

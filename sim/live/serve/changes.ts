@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import { propertiesOf } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
 import { type Difference, differences } from '../../store/change-settings.ts';
 import type { NodeStatus } from '../../store/messages/admin.ts';
@@ -65,7 +66,7 @@ export function* corrections(
  */
 export function checkUpToDate(stored: ClusterConfig, original: ClusterConfig, next: ClusterConfig): void {
   const originalAt = (path: string) =>
-    path.split('.').reduce<unknown>((group, field) => Reflect.get(Object(group), field), byName(original));
+    path.split('.').reduce<unknown>((group, field) => Reflect.get(propertiesOf(group), field), byName(original));
   const lacking = differences(byName(next), byName(stored)).filter(
     ({ path, after }) => differences(originalAt(path), after).length > 0,
   );

@@ -1,4 +1,5 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import { propertiesOf } from '../../collections.ts';
 import { figuresWhere, isAbout } from '../../record/schema.ts';
 import { DAY_MS, drawRebalancer } from './draw.ts';
 import {
@@ -95,7 +96,7 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
       // Reordering faults changes their random streams, and so which packets are lost.
       if (faults.some(({ kind }) => kind === 'packet-loss')) set.faults = faults;
       const figures = Object.keys(run.record.figures).filter((name) => !COUNTS_WITH_NAMES.test(name));
-      return checkSameFigures(run, await run.followUp(hasJoin ? set : Object(renamed(set))), figures);
+      return checkSameFigures(run, await run.followUp(hasJoin ? set : propertiesOf(renamed(set))), figures);
     },
   },
   {

@@ -6,6 +6,6 @@ it.each([
   [4_000, true],
 ])('holds a total outage of %i ms against the longest time between two successes', (ms, isFalse) => {
   const requests = [2_000, 5_000].map((calledMs) => ({ isOk: true, calledMs, latencyMs: 10 }));
-  const run = Object({ truth: { requests }, scenario: { duration: 6_000 } });
-  expect(falseClaimsOf(Object({ kind: 'outage', isTotal: true, ms }), run).some(Boolean)).toBe(isFalse);
+  const run = { truth: { requests }, scenario: { duration: 6_000 } } as never;
+  expect(falseClaimsOf({ kind: 'outage', isTotal: true, ms } as never, run).some(Boolean)).toBe(isFalse);
 });

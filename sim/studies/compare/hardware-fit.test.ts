@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { propertiesOf } from '../../collections.ts';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { summariseLoggedLatencies } from '../../record/operations.ts';
@@ -46,7 +47,7 @@ async function fittingOptions(other: Partial<Machines>, { largestMib = 0.1, ops 
     tried.push(settingText(set));
     const { path, value } = set;
     const field = path.endsWith('seek') ? 'seekMs' : path.includes('latency') ? 'networkMs' : 'mibPerS';
-    const given = typeof value === 'string' ? Number.parseFloat(value) : Number(Object(value).meanMs);
+    const given = typeof value === 'string' ? Number.parseFloat(value) : Number(propertiesOf(value)['meanMs']);
     return compare({ ...SIMULATED, [field]: given });
   });
   expect(tried).toEqual(expect.arrayContaining(found.map(({ option }) => option.replace(/^--set |'/g, ''))));

@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../collections.ts';
 import { isUserError } from '../../errors.ts';
 import type { BatchPlan } from '../../experiment/runner/batch-plan.ts';
 import { runBatch } from '../../experiment/runner/run-batch.ts';
@@ -100,9 +101,9 @@ function settingsForLoggedPace(
 ): readonly Override[] {
   const slowed = { traffic, faults: [], duration: traffic.duration, warmup };
   // Variants' overrides of faults are dropped, since the faults that they refer to are removed.
-  const variants = Object.keys(Object(valueAt(raw, 'variants'))).flatMap((name): Override[] => {
+  const variants = Object.keys(propertiesOf(valueAt(raw, 'variants'))).flatMap((name): Override[] => {
     const path = `variants.${name}.set`;
-    const own = Object.entries(Object(valueAt(raw, path)));
+    const own = Object.entries(propertiesOf(valueAt(raw, path)));
     const kept = own.filter(([path]) => !isAtOrBelow({ path }, 'faults'));
     return kept.length < own.length ? [{ path, value: Object.fromEntries(kept), origin: 'study' }] : [];
   });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { answerComparison, findHotHours } from '../../../reports/compare/answer.ts';
 import { wholeRunHotspotsSection } from '../../../reports/page/sections/hotspot-table.ts';
+import { propertiesOf } from '../../collections.ts';
 import { HOUR_MS, playScenario, TB } from '../../experiment/long-run/testdata/runs.ts';
 import { comparisonOf } from '../audit/in-process.ts';
 
@@ -11,8 +12,8 @@ const slow = { kind: 'slow-disk', target: 'data-5', factor: 5, at: '1h' };
 async function play({ cluster, traffic, ...rest }: Record<string, unknown>) {
   const record = await playScenario({
     duration: '4s',
-    cluster: { data: { count: 9, disk: DISK }, partitions: 64, stored: '25%', ...Object(cluster) },
-    traffic: { rate: 9, sizes: 1_000, keys: { count: 500, popularity: { kind: 'uniform' } }, ...Object(traffic) },
+    cluster: { data: { count: 9, disk: DISK }, partitions: 64, stored: '25%', ...propertiesOf(cluster) },
+    traffic: { rate: 9, sizes: 1_000, keys: { count: 500, popularity: { kind: 'uniform' } }, ...propertiesOf(traffic) },
     ...rest,
   });
   const run = record.longRun ?? expect.fail('no long run');

@@ -8,7 +8,7 @@ import { repairMsOf } from './repair-time.ts';
 function busiestShareOf(hosts: number, code: string, system: System, partitions: number): number {
   const nodes = Array.from({ length: 48 }, (_, i) => ({ weight: 1, zone: '', rack: '', host: `h${i % hosts}` }));
   const repair = { bytes: 1, bytesPerS: 1_000, waitMs: 0 };
-  const design = Object({ hardware: { nodes, topology: { system } }, code: parseCode(code), partitions, repair });
+  const design = { hardware: { nodes, topology: { system } }, code: parseCode(code), partitions, repair } as never;
   return repairMsOf(design, { sets: [[...nodes.keys()]] });
 }
 

@@ -1,6 +1,7 @@
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
+import { propertiesOf } from '../../collections.ts';
 import { isUserError } from '../../errors.ts';
 import { metadataSettings } from '../../experiment/cluster/settings.ts';
 import { containsFunction } from '../../experiment/custom/modules/import-module.ts';
@@ -87,22 +88,23 @@ function toWrittenScenario(
   variants: readonly ResolvedVariant[],
   files: PluginFiles,
 ): WrittenScenario {
-  const { variants: own, sweep, predictions, ...rest } = Object(loaded.raw);
-  const top = Object(files.replacePluginsWithPaths(rest));
+  const { variants: own, sweep, predictions, ...rest } = propertiesOf(loaded.raw);
+  const top = propertiesOf(files.replacePluginsWithPaths(rest));
   const variantOf = ({ name, scenario }: ResolvedVariant) => {
     const axis = loaded.sweep?.axis;
     const line = axis?.lines.find((each) => each.variants.includes(name));
     const base = line?.name ?? name;
-    const variant = Object(files.replacePluginsWithPaths(own[base], ['variants', base]));
+    const variant = propertiesOf(files.replacePluginsWithPaths(propertiesOf(own)[base], ['variants', base]));
     if (axis === undefined || line === undefined) return variant;
     // Sweeping an algorithm's option needs the algorithm written as `{ name, options }`, so the whole choice is set.
     const algorithm = families.map((family) => `cluster.${family}`).find((path) => isAtOrBelow(axis, path));
     if (algorithm !== undefined)
       return withValue(variant, algorithm, files.replacePluginsWithPaths(valueAt(scenario, algorithm)));
-    return withValue(variant, axis.path, sweep[axis.path][line.variants.indexOf(name)]);
+    const values = propertiesOf(propertiesOf(sweep)[axis.path]);
+    return withValue(variant, axis.path, values[line.variants.indexOf(name)]);
   };
   const entries = variants.map((variant) => [variant.name, variantOf(variant)]);
-  return { ...top, variants: Object.fromEntries(entries), baseline: variants[0]?.name };
+  return { ...top, name: loaded.scenario.name, variants: Object.fromEntries(entries), baseline: variants[0]?.name };
 }
 
 /** Whether reading the YAML back gives the same variant that the comparison ran. Other variants are not offered. */

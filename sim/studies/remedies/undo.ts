@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { formatList } from '../../../reports/answer/format.ts';
+import { propertiesOf } from '../../collections.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
@@ -50,7 +51,7 @@ const MAX_SINGLE_SETTINGS = 10;
 /** Lists the changes that reset the scenario's settings to their defaults: one at a time, then group by group. */
 export function resetsToDefaults(written: unknown): ConfigChange[] {
   const groups = GROUPS.map((group) => {
-    const values: Settings = Object(valueAt(written, group.path));
+    const values: Settings = propertiesOf(valueAt(written, group.path));
     const fields = Object.keys(values).filter((field) => group.fields.test(field));
     const undo = (chosen: readonly string[]): ConfigChange => ({
       words: `the default ${formatList(chosen)} of ${group.owner}`,

@@ -218,7 +218,7 @@ describe('the answer of a long run', () => {
     const seeds = [7, 3, 5].map((atMs) => ({
       ...healed,
       seed: atMs,
-      longRun: { ...healed.longRun, addedBytes: 1, firstFull: Object({ atMs }) },
+      longRun: { ...healed.longRun, addedBytes: 1, firstFull: { atMs } as never },
     }));
     expect(pickWorstRun(seeds, ['a'])?.seed).toBe(3);
   });

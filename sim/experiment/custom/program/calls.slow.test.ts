@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { seededStream } from '../../../algorithms/balancers/shared/seeded-stream.ts';
+import { propertiesOf } from '../../../collections.ts';
 import { needsPosix } from '../../../testdata/posix.ts';
 import { balancerProgram, programFolder, survivorsOf } from '../../../testdata/programs.ts';
+import { valueAt } from '../../scenario/file/set-path.ts';
 import { timeLimit } from '../../watchdog/time-budget.ts';
 import { withPluginsLoaded } from '../load-plugins.ts';
 import { programAsDefinition } from './definitions.ts';
@@ -131,7 +133,7 @@ describe('the file of a program', () => {
       '.',
       'here',
     );
-    expect('namesNodes' in Object(loaded).cluster.placement).toBe(names);
+    expect('namesNodes' in propertiesOf(valueAt(loaded, 'cluster.placement'))).toBe(names);
   });
 
   it('is never TypeScript or JavaScript', () => {

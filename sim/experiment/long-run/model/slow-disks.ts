@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../../collections.ts';
 import type { NodeId } from '../../../host.ts';
 import type { FaultKind } from '../../../simulator/faults/fault.ts';
 
@@ -14,7 +15,7 @@ export function modelledSlowDisk(kind: FaultKind, onChange: (node: NodeId, slowd
     bind: (spec) => ({
       ...kind.bind(spec),
       start({ targets }) {
-        const fault = { ids: targets.map(({ id }) => id), factor: Number(Object(spec).factor) };
+        const fault = { ids: targets.map(({ id }) => id), factor: Number(propertiesOf(spec)['factor']) };
         const report = () => {
           for (const id of fault.ids) onChange(id, slowdownOf(id));
         };

@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../../collections.ts';
 import type { NodeId } from '../../../host.ts';
 import type { OmissionFacts } from '../../../notices/record.ts';
 import { rackSpellings } from '../../../simulator/faults/targets.ts';
@@ -47,7 +48,7 @@ export function crashesOf({ input: { scenario }, run }: PlayedRun): Crash[] {
 
 /** A rolling restart as one crash for each node. */
 function inTurn({ fault, startMs, endMs, dataNodes, servers }: Crash): Crash[] {
-  const duration = Number(Object(toFaultSpecs([fault])[0]).downMs);
+  const duration = Number(propertiesOf(toFaultSpecs([fault])[0])['downMs']);
   const turns = [
     ...servers.map((server) => ({ dataNodes: [], servers: [server] })),
     ...dataNodes.map((id) => ({ dataNodes: [id], servers: [] })),

@@ -1,4 +1,4 @@
-import { mapValues } from '../../../collections.ts';
+import { mapValues, propertiesOf } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { type Warning, warning } from '../../warning.ts';
 import { isAtOrBelow } from './override.ts';
@@ -24,7 +24,7 @@ export function withNestedVariantsAsSettings(scenario: unknown): unknown {
 /** Other nested fields merge, so a variant with a new kind of fault may mean to add it to those of the scenario. */
 export function replacedFaultWarnings(scenario: unknown): Warning[] {
   const shared = faultKindsOf(scenario);
-  return Object.entries(Object(valueAt(scenario, 'variants'))).flatMap(([name, variant]) => {
+  return Object.entries(propertiesOf(valueAt(scenario, 'variants'))).flatMap(([name, variant]) => {
     const own = faultKindsOf(variant);
     const kinds = shared.filter((kind) => !own.includes(kind));
     const isAddition = kinds.length > 0 && own.some((kind) => !shared.includes(kind));

@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../../collections.ts';
 import { UserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { firstToken } from '../../../names.ts';
@@ -109,7 +110,7 @@ export function valueAt(root: unknown, path: string): unknown {
   let node = root;
   for (let at = 0; at <= path.length; ) {
     const field = firstField(node, parents, path.slice(at));
-    node = Reflect.get(Object(node), field);
+    node = Reflect.get(propertiesOf(node), field);
     parents.push(field);
     at += field.length + 1;
   }

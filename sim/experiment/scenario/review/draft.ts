@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { isWithin, type Path, toDottedPath } from './schema-nodes.ts';
 
@@ -35,7 +36,7 @@ export class ScenarioWorkingCopy {
 
   at(path: Path): unknown {
     return path.reduce<unknown>(
-      (node, step) => (Object.hasOwn(Object(node), step) ? Object(node)[step] : undefined),
+      (node, step) => (Object.hasOwn(propertiesOf(node), step) ? propertiesOf(node)[step] : undefined),
       this.#value,
     );
   }
@@ -107,8 +108,10 @@ export class ScenarioWorkingCopy {
     const items = this.at(path);
     if (!isObject(group) || !(Array.isArray(items) || 'loads' in group)) return;
     const holder = 'loads' in group ? [...path, 'loads'] : path;
-    for (const [key, item] of Object.entries(Object(items)))
-      this.#moves.push({ from: [...path, key], to: [...holder, Array.isArray(items) ? Object(item).name : key] });
+    for (const [key, item] of Object.entries(propertiesOf(items))) {
+      const name = Array.isArray(items) ? String(propertiesOf(item)['name']) : key;
+      this.#moves.push({ from: [...path, key], to: [...holder, name] });
+    }
   }
 
   #put(path: Path, value: unknown): void {
@@ -139,7 +142,7 @@ function standInFor(path: Path, written: unknown): unknown {
 /** A copy with one value replaced, or removed if it is undefined. */
 export function withValue(node: unknown, [step, ...rest]: Path, value: unknown): unknown {
   if (step === undefined) return value;
-  const inner = withValue(Object(node)[step], rest, value);
+  const inner = withValue(propertiesOf(node)[step], rest, value);
   if (Array.isArray(node) || (node === undefined && step === '0'))
     return Object.assign([...(node ?? [])], { [step]: inner });
   const fields = Object.entries({ ...(isObject(node) && node), [step]: inner });

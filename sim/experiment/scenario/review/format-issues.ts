@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import { mapValues } from '../../../collections.ts';
+import { mapValues, propertiesOf } from '../../../collections.ts';
 import { isObject, show } from '../../../input/fields.ts';
 import { commandLine } from '../../../installation.ts';
 import { isAtOrBelow, type Override } from '../file/override.ts';
@@ -46,8 +46,9 @@ export function formatScenarioIssues(
 /** Where a value stands in the file. The loader has moved the nested fields of variants under `set`. */
 function pathInFile(path: Path, raw: unknown): Path {
   const [top, name = '', set, setting, ...rest] = path;
-  const variant = Object(Object(raw).variants?.[name]);
-  if (top !== 'variants' || set !== 'set' || setting === undefined || setting in Object(variant.set)) return path;
+  const variant = propertiesOf(propertiesOf(propertiesOf(raw)['variants'])[name]);
+  if (top !== 'variants' || set !== 'set' || setting === undefined || setting in propertiesOf(variant['set']))
+    return path;
   return [top, name, ...splitPath(variant, setting), ...rest];
 }
 

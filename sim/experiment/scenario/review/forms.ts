@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { EFFECTIVELY_UNLIMITED } from '../../schema/backfill-rate.ts';
 import { numericUnitAt } from '../file/quantities.ts';
@@ -27,7 +28,7 @@ export function coerceToSchema(place: SettingNode): unknown {
   const items = expandAlternatives(schema).find((form) => form.items)?.items;
   if (isObject(items)) return acceptsType(items, typeof value) ? [value] : value;
   if (typeof value === 'string' && taggedUnionMembers(schema).length > 0 && /^[a-z][\w-]*$/i.test(value)) {
-    const usual = expandAlternatives(schema).find((form) => Object(form.default).kind === value)?.default;
+    const usual = expandAlternatives(schema).find((form) => propertiesOf(form.default)['kind'] === value)?.default;
     return usual ?? { kind: value };
   }
   const group = objectSchemaAt({ ...place, value: {} });

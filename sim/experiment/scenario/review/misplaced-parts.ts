@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { families } from '../../schema/scenario-schema.ts';
 import { asAvailabilityLimit } from '../file/failed-share.ts';
@@ -21,7 +22,7 @@ const EXPLANATIONS: readonly (readonly [path: RegExp, Explain])[] = [
 
 /** The issues of each such field of a group. */
 export function* misplacedPartsOf(group: SettingNode, scenario: unknown): Generator<NameOrShapeIssue[]> {
-  for (const [name, value] of Object.entries(Object(group.value))) {
+  for (const [name, value] of Object.entries(propertiesOf(group.value))) {
     const path = [...group.path, name];
     const explain = EXPLANATIONS.find(([pattern]) => pattern.test(toDottedPath(path)))?.[1];
     const issues = explain?.({ path, value }, scenario) ?? [];
@@ -30,7 +31,7 @@ export function* misplacedPartsOf(group: SettingNode, scenario: unknown): Genera
 }
 
 function asLoads({ path, value }: Field): NameOrShapeIssue[] {
-  const loads = Object(coerceToSchema({ path: ['traffic'], schema: {}, value })).loads;
+  const loads = propertiesOf(coerceToSchema({ path: ['traffic'], schema: {}, value }))['loads'];
   if (isObject(loads))
     return [{ kind: 'unknown-field', path, accepted: [], corrections: [{ path: ['traffic', 'loads'], value: loads }] }];
   const remark = 'each tenant is a load with its own rate: `traffic: { loads: { web: { rate: 100 }, … } }`';

@@ -1,4 +1,5 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
+import { propertiesOf } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { allFigureLabels } from '../../../record/loads.ts';
 import { isArrayOrPlainObject, isPluginPath } from '../../custom/load-plugins.ts';
@@ -139,7 +140,7 @@ function* choiceNameIssues(
  */
 function* misspeltFigures({ value: scenario, budget }: ValidationRootNode, slo: object): Generator<NameOrShapeIssue[]> {
   if (valueAt(scenario, 'figures') !== undefined) return;
-  const figures = [...allFigureLabels(Object.keys(Object(valueAt(scenario, 'traffic.loads')))).keys()];
+  const figures = [...allFigureLabels(Object.keys(propertiesOf(valueAt(scenario, 'traffic.loads')))).keys()];
   for (const [name, limit] of Object.entries(slo).filter(([name]) => !figures.includes(name))) {
     // The figures of a load or an operation may be written as a group.
     const inner = isObject(limit) ? Object.entries(limit).map(([key, value]) => ({ steps: [name, key], value })) : [];

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../collections.ts';
+import { groupBy, propertiesOf } from '../../../collections.ts';
 import { firstToken } from '../../../names.ts';
 import { valueAt } from '../file/set-path.ts';
 import { USER_KEYED_PATHS } from './schema-nodes.ts';
@@ -32,7 +32,7 @@ export function mergeDuplicateIssues<T extends Reported>(issues: readonly T[], s
 
 /** The names of variants and loads that contain a separator, such as `v1.2`, and so make a path ambiguous. */
 function namesWithSeparators(scenario: unknown): string[] {
-  const names = USER_KEYED_PATHS.flatMap((path) => Object.keys(Object(valueAt(scenario, path))));
+  const names = USER_KEYED_PATHS.flatMap((path) => Object.keys(propertiesOf(valueAt(scenario, path))));
   return names.filter((name) => /\.|:\S/.test(name));
 }
 

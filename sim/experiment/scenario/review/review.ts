@@ -1,5 +1,5 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
-import { mapValues } from '../../../collections.ts';
+import { mapValues, propertiesOf } from '../../../collections.ts';
 import { isUserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { isArrayOrPlainObject } from '../../custom/load-plugins.ts';
@@ -138,7 +138,7 @@ async function valueIssuesOf(
     }));
   const valueIssues = lines.map((line) => valueIssueOf(line, draft));
   // A failure log expands to many faults, which shifts the indices in errors about later faults.
-  const log = [draft.at(['faults'])].flat().findIndex((fault) => Object(fault).kind === 'failure-log');
+  const log = [draft.at(['faults'])].flat().findIndex((fault) => propertiesOf(fault)['kind'] === 'failure-log');
   if (log < 0 || !valueIssues.some(({ path: [list, position] }) => list === 'faults' && Number(position) > log))
     return valueIssues;
   draft.setAside(['faults', String(log)]);
@@ -150,8 +150,8 @@ async function errorsOf(
   { file, check }: RejectedScenario,
   budget: ValidationStepBudget,
 ): Promise<string[]> {
-  const { variants, sweep, ...shared } = Object(scenario);
-  const loads = (1 + Object.keys(Object(variants)).length) * countValues(sweep);
+  const { variants, sweep, ...shared } = propertiesOf(scenario);
+  const loads = (1 + Object.keys(propertiesOf(variants)).length) * countValues(sweep);
   budget.spend('load the scenario');
   budget.spend('load a variant', loads);
   budget.spend('load a value', loads * countValues(shared));

@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { firstToken } from '../../../names.ts';
 import { isLoadField, loadFormOf } from '../../../traffic/schema.ts';
@@ -140,7 +141,7 @@ export function childOf(place: SettingNode, name: string): SettingNode | undefin
   const schema = items ?? (Object.hasOwn(properties, name) ? properties[name] : additionalProperties);
   if (!isSchema(schema)) return undefined;
   const isWritten = typeof place.value === 'object' && Object.hasOwn(place.value ?? {}, name);
-  return { path: [...place.path, name], schema, value: isWritten ? Object(place.value)[name] : undefined };
+  return { path: [...place.path, name], schema, value: isWritten ? propertiesOf(place.value)[name] : undefined };
 }
 
 /** The named fields that a group may have. */
@@ -182,5 +183,5 @@ export function isWithin(path: Path, outer: Path): boolean {
 export function splitPath(value: unknown, path: string): Path {
   if (path === '') return [];
   const step = firstToken(path, '.', typeof value === 'object' ? Object.keys(value ?? {}) : []);
-  return [step, ...splitPath(Object(value)[step], path.slice(step.length + 1))];
+  return [step, ...splitPath(propertiesOf(value)[step], path.slice(step.length + 1))];
 }

@@ -1,3 +1,4 @@
+import { propertiesOf } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { firstToken } from '../../../names.ts';
 import { isAtOrBelow } from '../file/override.ts';
@@ -32,7 +33,7 @@ export function splitLoaderError(error: Error, file: string): string[] {
 
 /** Finds the place in the draft that a line of the loader's error is about. */
 export function valueIssueOf(message: string, draft: ScenarioWorkingCopy): ValueIssue {
-  const names = Object.keys(Object(draft.at(['variants'])));
+  const names = Object.keys(propertiesOf(draft.at(['variants'])));
   const variant = names.find((name) => message.startsWith(`variants.${name}: `));
   const inner = variant === undefined ? undefined : readPlace(message.slice(`variants.${variant}: `.length), draft);
   const { setting = '', key } = inner ?? readPlace(message, draft) ?? {};
@@ -52,7 +53,7 @@ function readPlace(
   draft: ScenarioWorkingCopy,
 ): { setting: string; key: string | undefined } | undefined {
   const entries = USER_KEYED_PATHS.filter((group) => message.startsWith(group)).flatMap((group) =>
-    Object.keys(Object(draft.at(group.split('.')))).map((name) => `${group}.${name}`),
+    Object.keys(propertiesOf(draft.at(group.split('.')))).map((name) => `${group}.${name}`),
   );
   const entry = entries.length > 0 ? firstToken(message, '.: ', entries) : '';
   const [, rest, key] = PLACE.exec(message.slice(entry.length)) ?? [];
@@ -75,7 +76,7 @@ export function isFollowOnError({ path, setting }: ValueIssue, { gaps }: Scenari
 /** The field of a variant that gives a setting its value, or else the variant as a whole. */
 function placeInVariant(draft: ScenarioWorkingCopy, name: string, setting: string): Path {
   const variant = ['variants', name];
-  const keysAt = (path: Path) => Object.keys(Object(draft.at(path))).map((key) => [...path, key]);
+  const keysAt = (path: Path) => Object.keys(propertiesOf(draft.at(path))).map((key) => [...path, key]);
   const fields = [...keysAt(variant), ...keysAt([...variant, 'set'])];
   const field = fields.findLast((each) => isAtOrBelow({ path: setting }, pathAfterVariantApplied(each)));
   if (field === undefined)

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { propertiesOf } from '../../../collections.ts';
 import { messageOf } from '../../../errors.ts';
 import { type Address, hostAndPort } from '../../host/connection.ts';
 import { metricsOf } from './metrics.ts';
@@ -56,7 +57,7 @@ export class MetricsServer {
       this.#place = place;
       this.#tell(`metrics at http://${place}/metrics, health at /health`);
     } catch (error) {
-      refuse(Reflect.get(Object(error), 'code') === 'EADDRINUSE' ? 'the port is in use' : messageOf(error));
+      refuse(Reflect.get(propertiesOf(error), 'code') === 'EADDRINUSE' ? 'the port is in use' : messageOf(error));
     }
   }
 

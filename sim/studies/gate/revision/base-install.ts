@@ -4,6 +4,7 @@ import { readFile, realpath } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { promisify } from 'node:util';
 import { formatList } from '../../../../reports/answer/format.ts';
+import { propertiesOf } from '../../../collections.ts';
 import { messageOf, UserError } from '../../../errors.ts';
 import { filesInImportGraph } from '../../../experiment/custom/modules/loaded-code.ts';
 import { tryImportInWorker } from '../../../experiment/custom/modules/test-load.ts';
@@ -138,7 +139,7 @@ async function install({ folder, manager }: Lock, { root, interrupt: signal }: W
 }
 
 function describeFailedInstall(error: unknown): string {
-  const { cmd = 'the install', stdout = '', stderr = '' }: Record<string, string | undefined> = Object(error);
+  const { cmd = 'the install', stdout = '', stderr = '' } = propertiesOf(error);
   const lines = `${stderr}\n${stdout}`.split('\n').filter((line) => /err|ENOENT|YN0(?!000)/i.test(line));
   return `\`${cmd}\` failed (${lines.slice(0, 3).join(' ') || messageOf(error).split('\n')[0]})`;
 }

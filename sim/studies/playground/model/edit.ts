@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import { mapValues } from '../../../collections.ts';
+import { mapValues, propertiesOf } from '../../../collections.ts';
 import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
 import { parseScenarioQuantities } from '../../../experiment/scenario/file/quantities.ts';
 import { valueAt } from '../../../experiment/scenario/file/set-path.ts';
@@ -63,8 +63,8 @@ function applyEdits(config: PlaygroundConfig, choices: readonly MenuChoice[], ed
 const REPLACE_AFTER = 'cluster.settings.metadata.replaceAfterMs';
 
 function startMsOf(fault: unknown): number {
-  const { at = 0 } = Object(fault);
-  return typeof at === 'string' ? (parseDuration(at) ?? 0) : at;
+  const { at = 0 } = propertiesOf(fault);
+  return typeof at === 'string' ? (parseDuration(at) ?? 0) : Number(at);
 }
 
 function setInEachVariant(scenario: WrittenScenario, path: string, value: unknown): WrittenScenario {

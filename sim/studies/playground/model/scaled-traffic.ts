@@ -1,4 +1,4 @@
-import { mapValues } from '../../../collections.ts';
+import { mapValues, propertiesOf } from '../../../collections.ts';
 import { recordedRate } from '../../../traffic/profile/profile-plan.ts';
 import { scaledFields } from '../../../traffic/scaled-fields.ts';
 import { type LoadSpec, trafficSchema } from '../../../traffic/schema.ts';
@@ -12,8 +12,12 @@ export function scaledTraffic(written: unknown, factor: number, config: Pick<Pla
     return scaledFields({ ...load, rate: load.rate ?? recordedRate(findProfile(config, load.profile), load) }, factor);
   };
   const traffic = trafficSchema.parse(written);
-  if (!('loads' in traffic)) return { ...Object(written), ...scaledRateFields(traffic) };
+  if (!('loads' in traffic)) return { ...propertiesOf(written), ...scaledRateFields(traffic) };
+  const writtenLoads = propertiesOf(propertiesOf(written)['loads']);
   return {
-    loads: mapValues(traffic.loads, (load, name) => ({ ...Object(written).loads[name], ...scaledRateFields(load) })),
+    loads: mapValues(traffic.loads, (load, name) => ({
+      ...propertiesOf(writtenLoads[name]),
+      ...scaledRateFields(load),
+    })),
   };
 }

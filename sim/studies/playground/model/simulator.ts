@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
+import { propertiesOf } from '../../../collections.ts';
 import { messageOf } from '../../../errors.ts';
 import { guardedPlugin } from '../../../experiment/custom/plugins.ts';
 import type { TrialProgressLabel } from '../../../experiment/observation/activity.ts';
@@ -97,8 +98,8 @@ function progressWatcher({ wantsPartialRecords }: TrialRequest, send: (message: 
 
 /** The scenario loader has already checked that the default export, or exactly one other export, is a definition. */
 function loadPlugin({ namesNodes, ...origin }: PluginInfo, module: CustomModules[number] = {}): object {
-  const main = Object(module['default']);
-  const definition = [main, main.default, ...Object.values(module), ...Object.values(main)].find(isDefinition);
+  const main = propertiesOf(module['default']);
+  const definition = [main, main['default'], ...Object.values(module), ...Object.values(main)].find(isDefinition);
   if (definition === undefined) throw new Error(`${origin.file} exports no definition in a browser`);
   return { ...guardedPlugin(definition, origin), ...(namesNodes && { namesNodes }) };
 }
