@@ -1,5 +1,6 @@
 import { redundancySchemeOf } from '../experiment/schema/cluster-code.ts';
 import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/schema/scenario-schema.ts';
+import { hasTag } from '../record/schema.ts';
 
 /**
  * How much data faults may destroy. `promise`: W − k replicas, so durability must hold. `no limit`: any number of
@@ -135,21 +136,17 @@ export function withinTolerance(input: ScenarioInput): boolean {
 function chargeFor(tolerance: Tolerance, kind: string, isPermanent: boolean): ((id: string) => boolean) | undefined {
   const isData = (id: string) => tolerance.dataNodes.includes(id);
   const isMember = (id: string) => tolerance.members.includes(id);
+  if (hasTag(kind, 'departs')) return (id) => isData(id) && tolerance.tryDrain(id);
+  if (hasTag(kind, 'corrupts'))
+    return (id) => (isMember(id) ? tolerance.tryLoseLog() : isData(id) && tolerance.tryCorruptDisk(id));
+  if (hasTag(kind, 'new-disk')) {
+    const ofMember = kind === 'replace-machine' ? 'tryReplaceMember' : 'tryLoseLog';
+    return (id) => (isMember(id) ? tolerance[ofMember]() : isData(id) && tolerance.tryDestroyDisk(id));
+  }
   switch (kind) {
     case 'crash':
     case 'read-errors':
       return isPermanent ? (id) => isData(id) && tolerance.tryLoseNode(id) : undefined;
-    case 'drain':
-    case 'leave':
-      return (id) => isData(id) && tolerance.tryDrain(id);
-    case 'replace-machine':
-      return (id) => (isMember(id) ? tolerance.tryReplaceMember() : isData(id) && tolerance.tryDestroyDisk(id));
-    case 'wipe-disk':
-    case 'foreign-disk':
-      return (id) => (isMember(id) ? tolerance.tryLoseLog() : isData(id) && tolerance.tryDestroyDisk(id));
-    case 'bit-rot':
-    case 'misdirected-write':
-      return (id) => (isMember(id) ? tolerance.tryLoseLog() : isData(id) && tolerance.tryCorruptDisk(id));
     case 'roll-back-disk':
       return (id) => (id === 'role:metadata' ? !isPermanent : isData(id) && tolerance.tryDestroyDisk(id));
     case 'lying-sync':

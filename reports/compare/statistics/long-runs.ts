@@ -1,6 +1,5 @@
 import type { RunMoment } from '../../../sim/notices/comparison.ts';
-import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
-import { isRoomAssumed } from '../../../sim/record/schema.ts';
+import { isRoomAssumed, isSlowdown, type LongRunRecord, type RunRecord } from '../../../sim/record/schema.ts';
 import type { Clock } from '../../answer/format.ts';
 
 /** A p99 that rises by this factor needs an explanation, even if it misses no objective. */
@@ -133,7 +132,7 @@ export function placeInRun<Span extends object>(span: Span, { longRun }: Pick<Ru
 /** Whether anything happens to a long run's data: it moves, changes its size, or lacks a copy. */
 export function concernsData({ longRun, figures }: RecordWithLongRun): boolean {
   const { bounds, obstacle, addedBytes, firstFull, events } = longRun;
-  const hasFault = events.some(({ fault }) => fault !== undefined && fault.kind !== 'slow-disk');
+  const hasFault = events.some(({ fault }) => fault !== undefined && !isSlowdown(fault.kind));
   return Boolean(
     hasFault || bounds.length > 0 || obstacle || addedBytes || firstFull || figures['timeToFullRedundancyMs']?.value,
   );

@@ -1,4 +1,4 @@
-import type { LongRunRecord, PartialRecord } from '../../../sim/record/schema.ts';
+import { isSlowdown, type LongRunRecord, type PartialRecord } from '../../../sim/record/schema.ts';
 import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
@@ -35,7 +35,7 @@ export function buildLongRunClip(
       objectiveMs: record.scenario.slo.find(({ figure }) => figure === `${op}P99Ms`)?.max ?? null,
     },
     faults: run.events.map(({ atMs, what, fault }) => {
-      const slow = fault?.kind === 'slow-disk' ? fault : undefined;
+      const slow = isSlowdown(fault?.kind) ? fault : undefined;
       return {
         startMs: atMs,
         endMs: slow ? (slow.endMs ?? durationMs) : atMs,

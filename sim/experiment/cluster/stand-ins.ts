@@ -1,3 +1,4 @@
+import { hasTag } from '../../record/schema.ts';
 import { type RawScenarioWithWarnings, type Warning, warning } from '../warning.ts';
 import { mapFaultTargets, targetsIn } from './fault-targets.ts';
 
@@ -51,7 +52,7 @@ export function withSubstituteTargets(
 
 /** The node that the faults slow down, if there is exactly one and no other fault names it. */
 function soleSlowNode(faults: Faults): string | undefined {
-  const [slowed, ...others] = targetsIn(faults.filter(({ kind }) => kind === 'slow-disk' || kind === 'slow-cpu'));
+  const [slowed, ...others] = targetsIn(faults.filter(({ kind }) => hasTag(kind, 'slows')));
   return others.length === 0 && targetsIn(faults).filter((name) => name === slowed).length === 1 ? slowed : undefined;
 }
 

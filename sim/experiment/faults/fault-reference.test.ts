@@ -76,7 +76,7 @@ plays the log at its real pace, unless you set \`repairTime\`.
 
 it('the manual lists exactly the registered faults', async () => {
   const kinds = faultRegistry(() => undefined).kinds();
-  const operations = kinds.filter((kind) => !WORLD_FAULTS.includes(kind));
+  const operations = kinds.filter((kind) => !WORLD_FAULTS.some(({ kind: name }) => name === kind.kind));
   const tables = `## Faults\n\n${table(WORLD_FAULTS)}\n## Operations\n\n${table(operations)}`;
   const text = `${HEAD}\n${tables}\n${LOG}${fieldLines(failureLogSchema)}${PACE}`;
   expect(text).not.toContain('undefined');

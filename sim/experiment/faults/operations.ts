@@ -1,3 +1,5 @@
+import type { FaultKindName } from '../../record/schema.ts';
+import type { FaultKind } from '../../simulator/faults/fault.ts';
 import { FaultRegistry, WORLD_FAULTS } from '../../simulator/faults/registry.ts';
 import { defineDisableBackends, defineReloadGateways } from './operations/gateways.ts';
 import { defineAcceptMetadataRollback, definePauseMoves, defineScrub } from './operations/maintenance.ts';
@@ -36,5 +38,10 @@ export type OperationKind = ReturnType<(typeof OPERATIONS)[number]>;
 
 /** The simulator's faults, together with the operator actions on `cluster`. */
 export function faultRegistry(cluster: ClusterGetter): FaultRegistry {
-  return new FaultRegistry([...WORLD_FAULTS, ...OPERATIONS.map((define) => define(cluster))]);
+  // A kind does not compile here until it has a row in sim/record/schema/fault-kinds.ts.
+  const kinds: readonly (FaultKind & { readonly kind: FaultKindName })[] = [
+    ...WORLD_FAULTS,
+    ...OPERATIONS.map((define) => define(cluster)),
+  ];
+  return new FaultRegistry(kinds);
 }

@@ -1,7 +1,7 @@
 import type { ClusterMap, PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import { absent, exactOrLowerBound, type FigureValue } from '../figure-value.ts';
-import type { FaultRecord } from '../schema.ts';
+import { type FaultRecord, hasTag } from '../schema.ts';
 
 export type StartedFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
 
@@ -32,7 +32,7 @@ export class DrainDurationTracker {
    */
   longest(untilMs: number, whyUnfinished = 'a drained node still owned data when the traffic ended'): FigureValue {
     const drains = this.#faults()
-      .filter(({ kind }) => kind === 'drain' || kind === 'leave')
+      .filter(({ kind }) => hasTag(kind, 'departs'))
       .flatMap(({ targets, startMs, endMs: cancelledMs }) =>
         targets.map((id) => {
           const times = this.#emptiedMs.get(id) ?? [];

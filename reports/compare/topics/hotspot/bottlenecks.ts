@@ -13,6 +13,7 @@ import {
   type ResourceRecord,
   type RunRecord,
   SATURATED_UTILISATION,
+  slows,
 } from '../../../../sim/record/schema.ts';
 import type { HotSpan } from '../../../answer/messages/hotspot.ts';
 import type { ResourcesWithOwners } from '../../../answer/messages/resources.ts';
@@ -206,7 +207,7 @@ function worstOwners<Each extends Scored>(all: readonly Each[], minShare: number
 
 function ownersOf({ resource, role, owners }: ResourceRecord, chosen: readonly Scored[], { faults }: PartialRecord) {
   const nodes = chosen.flatMap((each) => each.resource.nodes);
-  const throttled = faults.flatMap(({ kind, targets }) => (kind === 'bandwidth-limit' ? targets : []));
+  const throttled = faults.flatMap(({ kind, targets }) => (slows(kind, 'network') ? targets : []));
   return {
     resource,
     role,

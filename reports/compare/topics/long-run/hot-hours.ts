@@ -1,6 +1,7 @@
 import { groupBy, mapValues, meanOf, sumOf } from '../../../../sim/collections.ts';
 import {
   HIGH_UTILISATION,
+  isSlowdown,
   type LongRunRecord,
   type ModelledLoad,
   nonZeroSpans,
@@ -71,7 +72,7 @@ export function findHotHours({ load, events }: LongRunRecord): HotHours[] {
   if (load === undefined) return [];
   const { widthMs, requestsPerS, hotKeyPerS } = load;
   const meanPerS = meanOf(requestsPerS) ?? 0;
-  const slowdowns = events.flatMap(({ atMs, fault }) => (fault?.kind === 'slow-disk' ? { atMs, ...fault } : []));
+  const slowdowns = events.flatMap(({ atMs, fault }) => (fault && isSlowdown(fault.kind) ? { atMs, ...fault } : []));
   const devices = modelledDevices(load);
   const meanOfKind = mapValues(Object.fromEntries(groupBy(devices, ({ resource }) => resource)), (kind) =>
     requestsPerS.map((_, i) => meanOf(kind.map(({ clients }) => clients[i] ?? 0)) ?? 0),

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../host.ts';
 import type { FaultKind } from '../../../simulator/faults/fault.ts';
 
 /**
- * Turns the fault `slow-disk` into one that only reports how slow each disk is, since modelled disks have no operations
+ * Turns a fault like `slow-disk` into one that only reports how slow each disk is, since modelled disks have no operations
  * to slow. Of several such faults the worst counts, as in an ordinary run.
  */
 export function modelledSlowDisk(kind: FaultKind, onChange: (node: NodeId, slowdown: number) => void): FaultKind {

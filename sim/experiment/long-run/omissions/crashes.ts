@@ -1,6 +1,7 @@
 import { propertiesOf } from '../../../collections.ts';
 import type { NodeId } from '../../../host.ts';
 import type { OmissionFacts } from '../../../notices/record.ts';
+import { hasTag } from '../../../record/schema.ts';
 import { rackSpellings } from '../../../simulator/faults/targets.ts';
 import { type ClusterNode, layOutClusterNodes } from '../../cluster/components.ts';
 import { targetsIn } from '../../cluster/fault-targets.ts';
@@ -8,8 +9,6 @@ import { estimateUtilisation, UTILISATION_TARGETS } from '../../demand/demand.ts
 import { toFaultSpecs } from '../../faults/faults.ts';
 import type { ParsedScenarioFault } from '../../schema/scenario-schema.ts';
 import type { PlayedRun } from './played-run.ts';
-
-const STOPPING_FAULTS = ['crash', 'rolling-restart', 'wipe-disk'];
 
 export interface Crash {
   readonly fault: ParsedScenarioFault;
@@ -25,7 +24,7 @@ export function crashesOf({ input: { scenario }, run }: PlayedRun): Crash[] {
   const planned = run.script.faults.planned();
   return run.script.faults.resolvedTargets().flatMap(({ position, groups: { target: dataNodes } }) => {
     const fault = scenario.faults[position];
-    if (fault === undefined || !STOPPING_FAULTS.includes(fault.kind) || dataNodes === undefined) return [];
+    if (fault === undefined || !hasTag(fault.kind, 'restarts') || dataNodes === undefined) return [];
     const targets = targetsIn([fault]);
     const servers = all.filter((node) =>
       ['servers', `zone:${node.zone}`, ...rackSpellings(node).map((rack) => `rack:${rack}`)].some((name) =>

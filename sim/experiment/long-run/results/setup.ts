@@ -1,5 +1,5 @@
 import { sumOf } from '../../../collections.ts';
-import type { TrialSetupSummary } from '../../../record/schema.ts';
+import { hasTag, type TrialSetupSummary } from '../../../record/schema.ts';
 import { type TrafficCourse, TrafficPart } from '../../../traffic/course/traffic-course.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';
 import { assumedDiskBytes, DEFAULT_DISK_BYTES, hasWrittenDiskSize } from '../../cluster/assumed-disks.ts';
@@ -31,7 +31,7 @@ export function summariseLongRunSetup(
   const overwrittenBytes = plan instanceof TrafficPart ? overwrittenBytesIn(plan.course, servedMs) : 0;
   // A node that returns copies each overwritten key only once, however long it was away.
   const hasReturns = variant.scenario.faults.some(
-    ({ kind, duration }) => duration && (kind === 'crash' || kind === 'rolling-restart'),
+    ({ kind, duration }) => duration && hasTag(kind, 'restarts') && !hasTag(kind, 'new-disk'),
   );
   const { keys } = setup.defaults;
   const ampleDiskBytes = assumedDiskBytes(cluster);
