@@ -188,7 +188,7 @@ describe('a rolling restart', () => {
   it('dates each node’s wait from its own turn', async () => {
     const { balanceLongestStepMs, events } = await flows({ faults, traffic: { mix: { put: 1 } } });
     expect(Number(balanceLongestStepMs.value) / 60_000).toBeCloseTo(20, 0);
-    expect(events[0]?.what).toBe('all 9 disks restarted in turn');
+    expect(events[0]?.what).toBe('all 9 disks restarted in turn (each down for 20 min)');
   });
 
   it('stays an ordinary run unless cluster.stored is written', async () => {

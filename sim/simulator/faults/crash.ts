@@ -20,8 +20,9 @@ export const crash = defineFault({
     lost: z.number().min(0).max(1).default(0).describe('probability that a target stays down, as after a power loss'),
     cause: z.string().optional().describe('shown in the report'),
   },
-  describe: ({ target, params: { mode, lost, cause } }) => {
-    const forGood = lost > 0 ? `, ${percent(lost)} for good` : '';
+  detail: ({ lost }) => (lost > 0 ? `${percent(lost)} for good` : ''),
+  describe: ({ target, params: { mode, cause }, detail }) => {
+    const forGood = detail && `, ${detail}`;
     const why = cause === undefined ? '' : ` (${cause})`;
     return `crash ${mode === 'machine' ? 'the machine of ' : ''}${target}${forGood}${why}`;
   },

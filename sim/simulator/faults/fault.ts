@@ -59,8 +59,17 @@ export interface FaultDefinition<
   readonly selectors?: readonly (keyof Shape & string)[];
   /** For a kind that repeats by itself: the fields, in ms, that add up to one cycle. */
   readonly cycleFields?: readonly (keyof Shape & string)[];
+  /**
+   * The parameters that decide what the fault does, such as "× 20". A long run's events have these words beside the
+   * verb from the table of kinds, and `describe` gets them too.
+   */
+  detail?(params: z.infer<z.ZodObject<Shape>>): string;
   /** The fault in a few words, such as "slow disk × 20 on data-3". When it starts and how long it lasts is added. */
-  describe(fault: { readonly target: string; readonly params: z.infer<z.ZodObject<Shape>> }): string;
+  describe(fault: {
+    readonly target: string;
+    readonly params: z.infer<z.ZodObject<Shape>>;
+    readonly detail: string;
+  }): string;
   start(context: FaultContext<z.infer<z.ZodObject<Shape>>>): ActiveFault;
 }
 
@@ -83,6 +92,8 @@ export interface BoundFault {
   readonly selectors: ReadonlyMap<string, TargetSelector>;
   readonly acceptedTargets: string | undefined;
   readonly isPassive: boolean;
+  /** Empty if no parameter decides what the fault does. */
+  readonly detail: string;
   describe(target: string): string;
   start(context: Omit<FaultContext<unknown>, 'params'>): ActiveFault;
 }
@@ -138,12 +149,14 @@ export function defineFault<
     const selectors = new Map<string, TargetSelector>();
     for (const field of definition.selectors ?? [])
       if (spec[field] !== undefined) selectors.set(field, targetSchema.parse(spec[field]));
+    const detail = definition.detail?.(own) ?? '';
     return {
       spec,
+      detail,
       selectors,
       acceptedTargets: definition.acceptedTargets,
       isPassive: definition.isPassive === true,
-      describe: (targetText) => definition.describe({ target: targetText, params: own }),
+      describe: (targetText) => definition.describe({ target: targetText, params: own, detail }),
       start: (context) => definition.start({ ...context, params: own }),
     };
   };

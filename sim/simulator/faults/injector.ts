@@ -96,6 +96,14 @@ export class FaultInjector {
     return this.#faults.flatMap((fault) => fault.window() ?? []);
   }
 
+  /** The same, each with the parameters that decide it. */
+  detailedWindows(): (InjectedFaultSummary & { readonly detail: string })[] {
+    return this.#faults.flatMap((fault) => {
+      const window = fault.window();
+      return window === undefined ? [] : { ...window, detail: fault.detail };
+    });
+  }
+
   resolvedTargets(): ResolvedTargets[] {
     return this.#faults.map(({ groups }, position) => ({ position, groups }));
   }
@@ -138,6 +146,10 @@ class ScheduledFault implements EventHandler {
     this.#random = random;
     this.#hits = hits;
     this.atMs = bound.spec.atMs;
+  }
+
+  get detail(): string {
+    return this.#bound.detail;
   }
 
   arm(originMs: number): void {

@@ -18,7 +18,8 @@ export const slowDisk = defineFault({
     factor: z.number().gt(1).describe('times slower'),
     called: z.string().min(1).max(40).optional().describe('its name in reports; "slow disk" by default'),
   },
-  describe: ({ target, params }) => `${params.called ?? 'slow disk'} × ${params.factor} on ${target}`,
+  detail: ({ factor }) => `× ${factor}`,
+  describe: ({ target, params, detail }) => `${params.called ?? 'slow disk'} ${detail} on ${target}`,
   start: ({ world, targets, params, endMs }) =>
     applyOverlays(
       targets,

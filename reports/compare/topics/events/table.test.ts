@@ -6,7 +6,13 @@ import { HOUR, MODELLED_DAY } from '../../../testdata/modelled-day.ts';
 import { answerComparison, formatEventTable } from '../../answer.ts';
 
 const TB = 1e12;
-const VERBS = { crash: 'lost', 'slow-disk': 'slow', drain: 'drained', 'add-nodes': 'added' };
+const VERBS = {
+  crash: 'lost',
+  'slow-disk': 'slow',
+  drain: 'drained',
+  'add-nodes': 'added',
+  'rolling-restart': 'restarted',
+};
 
 type Fault = [kind: keyof typeof VERBS, node: string, forHours?: number];
 type Incident = [hour: number, faults: Fault[], cost?: Partial<LongRunIncident>];
@@ -105,6 +111,11 @@ describe('the table of events', () => {
       ['day 1, 02:00', 'data-2 lost for 30 min', '1 TB', '3 h', '40 ms', '50 %'],
       ['day 1, 09:00', 'data-1 drained and data-3 slow for 2 h', '5 TB', '3 h', '40 ms', '100 %'],
     ]);
+  });
+
+  it('does not give the length of a rolling restart as a downtime', () => {
+    const round: Incident = [90, [['rolling-restart', 'data-1', 2]]];
+    expect(tableOf([...WEEK, round])?.rows[3]?.[1]).toBe('data-1 restarted over 2 h');
   });
 
   it('keeps a repeat apart that is much slower', () => {

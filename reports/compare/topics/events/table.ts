@@ -1,4 +1,4 @@
-import { definitionOf, wholeRunQuantileLevelOf } from '../../../../sim/record/schema.ts';
+import { definitionOf, faultKindRow, wholeRunQuantileLevelOf } from '../../../../sim/record/schema.ts';
 import { nameTrial } from '../../../answer/findings.ts';
 import {
   countWithNoun,
@@ -20,6 +20,7 @@ import { chooseRows, type EventRow, type EventTable, type RunEvent, tabulateEven
 
 /** The terminal and the first screen show this many rows. */
 const MAX_ROWS = 6;
+const MAX_EVENT_LENGTH = 80;
 /** A row names this many of the events that overlap in it. */
 const MAX_NAMED = 2;
 
@@ -81,7 +82,10 @@ export function formatEventTable(table: EventTable, { variants, rows: figures }:
 
 /** Names the events of a row: `data-2 lost and data-7 slow for 6 h`. */
 export function nameEvents({ events, times }: EventRow, form?: 'with-length'): string {
-  const nameOf = ({ what, forMs }: RunEvent) => `${shorten(what, 60)}${form && forMs ? ` for ${formatMs(forMs)}` : ''}`;
+  const nameOf = ({ what, kind, forMs }: RunEvent) => {
+    const span = faultKindRow(kind)?.longRun?.verbs?.span ?? 'for';
+    return `${shorten(what, MAX_EVENT_LENGTH)}${form && forMs ? ` ${span} ${formatMs(forMs)}` : ''}`;
+  };
   const named = events.length > MAX_NAMED ? events.slice(0, 1) : events;
   const others = named.length < events.length ? [`${events.length - named.length} more`] : [];
   const repeats = times > 1 ? [`${times - 1} like it`] : [];

@@ -27,6 +27,7 @@ export function definePauseMoves(cluster: ClusterGetter) {
     params: {
       what: z.enum(['rebalance', 'repair', 'all']).default('all').describe('`rebalance`, `repair` or `all`'),
     },
+    detail: ({ what }) => (what === 'all' ? '' : `${what} only`),
     describe: ({ params }) => `pause ${params.what === 'all' ? 'moves and repairs' : params.what}`,
     start: ({ params }) => {
       const orders = new AdminCommandSender(cluster());
