@@ -170,4 +170,23 @@ export const METADATA_MUTANTS: readonly Mutant[] = [
     because: 'a commit may follow whose blocks are gone',
     focus: 'orphans',
   },
+  {
+    id: 'metadata-drops-strays-unseen',
+    description: 'a drained node leaves while it is down, and the lost blocks that it returns with are dropped unseen',
+    edits: [
+      {
+        file: 'sim/store/metadata/moves/upkeep.ts',
+        find: 'return isLastCopy || hasWhatReplicasLack(partition, node) || mayHaveLostBlock();',
+        replace: 'return hasWhatReplicasLack(partition, node);',
+      },
+      {
+        file: 'sim/store/metadata/leader/inventories.ts',
+        find: 'if (!partition.isHolder(id) && !this.#mayNeedStrays(partition)) strays',
+        replace: 'if (!partition.isHolder(id)) strays',
+      },
+    ],
+    expects: ['I1'],
+    because: 'a sector that reads again has destroyed nothing, so it excuses no loss',
+    focus: 'bad-sectors',
+  },
 ];

@@ -49,6 +49,7 @@ export type FocusName =
   | 'late-moves'
   | 'codes'
   | 'rot-and-rebuilds'
+  | 'bad-sectors'
   | 'older-metadata'
   | 'older-disks'
   | 'long-faults'

@@ -74,6 +74,19 @@ const DISK_FAULTS: readonly FaultSource[] = [
       return { kind, target, duration: drawDuration(context), rate: random.pick([0.05, 0.5, 0.9, 1]) };
     },
   },
+  {
+    kind: 'bad-sectors',
+    // Data nodes only: a member with a bad sector in its log stops, as `read-errors` makes it do.
+    draw: (context) => {
+      const { random, tolerance } = context;
+      const fault = { kind: 'bad-sectors', sectors: random.logUniform(1, 8), sectorBytes: random.pick([512, 4_096]) };
+      const [victim, ...others] = random.sample(tolerance.dataNodes, random.integer(1, 3));
+      if (victim === undefined) return undefined;
+      if (random.flipCoin(0.3) && tolerance.tryCorruptDisk(victim))
+        return { ...fault, target: victim, files: 'segment' };
+      return { ...fault, target: [victim, ...others], duration: drawDuration(context) };
+    },
+  },
   timedFault('write-errors', drawNodesWithDisks, drawDuration, (random) => ({ rate: random.pick([0.001, 0.02, 0.5]) })),
   {
     kind: 'lying-sync',

@@ -148,6 +148,28 @@ export const ROTTEN_DISK: FaultSource = {
   },
 };
 
+/**
+ * A node restarts on bad sectors, and so without the blocks that they hide. It is drained, and may be away for a while,
+ * before the sectors read again.
+ */
+export const HIDDEN_BLOCKS: FaultSource = {
+  kind: 'bad-sectors',
+  draw: ({ random, tolerance, leftMs }) => {
+    const [target] = random.sample(tolerance.dataNodes, 1);
+    if (target === undefined) return undefined;
+    const badMs = random.integer(leftMs >> 1, leftMs);
+    const sectors = { sectors: random.logUniform(1, 4), sectorBytes: random.pick([512, 4_096]), files: 'segment' };
+    const crash = { kind: 'crash', target, mode: random.pick(['process', 'machine']) };
+    const awayAt = random.integer(badMs >> 2, badMs);
+    return [
+      { kind: 'bad-sectors', target, duration: badMs, ...sectors },
+      { ...crash, duration: random.logUniform(20, 200), at: random.integer(1, 200) },
+      ...(tolerance.tryDrain(target) ? [{ kind: 'drain', target, at: random.integer(0, badMs >> 2) }] : []),
+      ...(random.flipCoin(0.7) ? [{ ...crash, duration: random.integer(20, leftMs), at: awayAt }] : []),
+    ];
+  },
+};
+
 /** One metadata node after another comes back with an empty disk: at most a minority in all, so nothing may be lost. */
 export const LOST_MEMBER: FaultSource = {
   kind: 'wipe-disk',

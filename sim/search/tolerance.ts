@@ -147,6 +147,8 @@ function chargeFor(tolerance: Tolerance, kind: string, isPermanent: boolean): ((
     case 'crash':
     case 'read-errors':
       return isPermanent ? (id) => isData(id) && tolerance.tryLoseNode(id) : undefined;
+    case 'bad-sectors':
+      return isPermanent ? (id) => isData(id) && tolerance.tryCorruptDisk(id) : undefined;
     case 'roll-back-disk':
       return (id) => (id === 'role:metadata' ? !isPermanent : isData(id) && tolerance.tryDestroyDisk(id));
     case 'lying-sync':

@@ -28,6 +28,8 @@ export type ProcessLifecycleEvent = TraceEvent &
 export type SilentDiskFaultEvent = TraceEvent &
   (
     | ({ readonly kind: 'disk-corrupted' } & DamagedRange)
+    /** Sectors have become unreadable, or read again. */
+    | { readonly kind: 'disk-sectors' }
     /** The disk lost all its files. */
     | { readonly kind: 'disk-wiped'; readonly files: number }
     /** The disk was replaced by an earlier copy of itself, or the original was put back. */

@@ -252,6 +252,10 @@ export class World {
     this.#report(node, { kind: 'process-ended', incarnation, mode, cause, reason, ...(forGood && { forGood }) });
   }
 
+  reportChangedSectors(node: SimulatedNode): void {
+    this.#report(node, { kind: 'disk-sectors' });
+  }
+
   reportRefusal(node: SimulatedNode, request: Message): void {
     this.#report(node, { kind: 'request-refused', request });
   }

@@ -19,6 +19,8 @@ interface WatchedBlock extends DamagedBlock {
 /** Follows the damage that faults do to the data nodes' disks, from the fault until a good copy replaces it. */
 export class DiskDamageTracker implements InjectedDamage {
   readonly failingDisks = new Map<NodeId, DiskReadFailureSeverity>();
+  /** The blocks with a copy whose bad sectors read again. A node that started without it finds it only later. */
+  readonly healed: BlockAt[] = [];
   readonly #cluster: Cluster;
   readonly #onChange: (partition?: number) => void;
   /** The blocks that have a damaged copy, by partition and block id. */
@@ -27,6 +29,8 @@ export class DiskDamageTracker implements InjectedDamage {
   readonly #ended = new Map<NodeId, DataNode>();
   /** The nodes whose disks a fault has changed, so that their indexes may be wrong. */
   readonly #touched = new Set<NodeId>();
+  /** By node: the copies that are on bad sectors. A node that starts without them no longer knows their places. */
+  readonly #onBadSectors = new Map<NodeId, readonly (FileRange & BlockAt)[]>();
   /**
    * Caches the locations of one node's blocks for one kernel event, since a fault may flip thousands of bits at once.
    */
@@ -61,6 +65,27 @@ export class DiskDamageTracker implements InjectedDamage {
     }
   }
 
+  /** A copy counts as damaged while it is on a bad sector. Afterwards it excuses no loss, even if the node misses it. */
+  onSectorsChanged(node: NodeId): void {
+    const { disk } = this.#cluster.world.node(node);
+    const before = this.#onBadSectors.get(node) ?? [];
+    const hit = this.#placesOn(node).filter((place) => disk.hasBadSector(place));
+    this.#touched.add(node);
+    this.#onBadSectors.set(node, [...before.filter((place) => disk.hasBadSector(place)), ...hit]);
+    for (const place of hit) this.#inspect(node, place);
+    for (const place of before) if (!disk.hasBadSector(place)) this.#onHealed(node, place);
+  }
+
+  #onHealed(node: NodeId, place: FileRange & BlockAt): void {
+    const process = this.#processOf(node);
+    if (!this.blockAt(place.partition, place.id)?.damaged.has(node)) return;
+    if (process?.locate(place) !== undefined) return this.#inspect(node, place);
+    const bytes = this.#cluster.world.node(node).disk.peek(place);
+    if (bytes !== undefined && process?.isRecordOf(place, bytes) !== true) return;
+    this.healed.push(place);
+    this.#noteCopy(node, place, true);
+  }
+
   /**
    * Notes that a node's process has ended.
    *
@@ -77,6 +102,7 @@ export class DiskDamageTracker implements InjectedDamage {
   /** Notes that a node's disk was replaced by an empty, an older or a foreign disk. */
   onDiskReplaced(node: NodeId): void {
     this.#touched.add(node);
+    this.#onBadSectors.delete(node);
     for (const block of this.#all())
       if (!this.#isIntact(node, block) && block.spared.delete(node)) this.#onChange(block.partition);
   }
@@ -120,8 +146,11 @@ export class DiskDamageTracker implements InjectedDamage {
   }
 
   /** Reads from the disk whether a node's copy is damaged. */
-  #inspect(node: NodeId, { partition, id }: BlockAt): void {
-    const isIntact = this.#isIntact(node, { partition, id });
+  #inspect(node: NodeId, block: BlockAt): void {
+    this.#noteCopy(node, block, this.#isIntact(node, block));
+  }
+
+  #noteCopy(node: NodeId, { partition, id }: BlockAt, isIntact: boolean): void {
     const blocks = this.#blocks.get(partition) ?? new Map<string, WatchedBlock>();
     if (isIntact && !blocks.has(id)) return;
     const block = blocks.get(id) ?? this.#watch({ partition, id });
@@ -147,7 +176,8 @@ export class DiskDamageTracker implements InjectedDamage {
   #isIntact(node: NodeId, block: BlockAt): boolean {
     const process = this.#processOf(node);
     const place = process?.locate(block);
-    const bytes = place && this.#cluster.world.node(node).disk.peek(place);
+    const { disk } = this.#cluster.world.node(node);
+    const bytes = place && !disk.hasBadSector(place) ? disk.peek(place) : undefined;
     return bytes !== undefined && process?.isRecordOf(block, bytes) === true;
   }
 

@@ -52,6 +52,15 @@ export function misdirectedWriteCorrupter(sectorBytes: number): DiskCorrupter {
   };
 }
 
+/** The durable bytes of one sector, which is drawn evenly over all files; undefined if nothing is durable. */
+export function drawSector(files: readonly NamedFile[], sectorBytes: number, random: RandomStream) {
+  const place = drawPlace(files, random);
+  if (place === undefined) return undefined;
+  const { name, file } = place;
+  const offset = place.offset - (place.offset % sectorBytes);
+  return { file, range: { file: name, offset, lengthBytes: Math.min(sectorBytes, file.syncedBytes - offset) } };
+}
+
 function drawPlace(
   files: readonly NamedFile[],
   random: RandomStream,

@@ -12,6 +12,8 @@ export interface DiskOverlay {
   apply(operation: DiskOperation): void;
   /** Set if the fault makes a share of the reads fail. */
   readonly failedReads?: { readonly share: number; readonly isPermanent: boolean } | undefined;
+  /** Whether every read of these bytes fails. */
+  hasBadSector?(file: SimulatedFile, offset: number, lengthBytes: number): boolean;
   /** When the fault first made an operation fail. */
   readonly firstFailureMs?: number | undefined;
 }
@@ -54,6 +56,10 @@ export class DiskOperation implements EventHandler {
   /** The part of `accessMs` that is only a wait, as for the end of a stall. A slow disk does not stretch it. */
   heldMs = 0;
   result: DiskResult;
+  /** Where a read begins, or a truncation cuts. */
+  offset = 0;
+  /** For a read: how many bytes it asks for. */
+  lengthBytes = 0;
   /** For a sync: the prefix that it makes durable. */
   syncedBytes = 0;
   /** For a truncation: what it cut off. */
@@ -85,6 +91,12 @@ export class DiskOperation implements EventHandler {
     this.result = result;
     this.#handler = handler;
     this.#tag = tag;
+  }
+
+  at(offset: number, lengthBytes = 0): this {
+    this.offset = offset;
+    this.lengthBytes = lengthBytes;
+    return this;
   }
 
   hold(ms: number): void {

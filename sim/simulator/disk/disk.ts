@@ -8,7 +8,7 @@ import type { SharedHost } from '../shared-host.ts';
 import type { DiskSpec, Distribution } from '../spec.ts';
 import { CachedReads } from './cached-reads.ts';
 import { DiskContent } from './disk-content.ts';
-import type { DamagedRange, DiskCorrupter, FileRange } from './disk-damage.ts';
+import type { DamagedRange, DiskCorrupter, FileRange, NamedFile } from './disk-damage.ts';
 import { DiskOperation, type DiskOperationKind, type DiskOverlay, ERROR_RESULTS, OK_RESULT } from './disk-operation.ts';
 import { ReadCache } from './read-cache.ts';
 import type { SimulatedFile } from './simulated-file.ts';
@@ -113,14 +113,15 @@ export class SimulatedDisk {
     const bypassesCache = handler.bypassesCache || (handler.isScrub && this.cache?.isUnderLog);
     if (this.#cachedReads === undefined || !result.ok || bypassesCache) {
       if (inside) this.work.readBytes += chargedBytes;
-      this.#submit('read', name, file, this.#seek, transferMs, result, handler, tag);
+      this.#submit('read', name, file, this.#seek, transferMs, result, handler, tag, offset, lengthBytes);
       return;
     }
     const { requestBytes } = handler;
     this.#cachedReads.read(
       { file: name, offset, lengthBytes, chargedBytes, chargedFromBytes, requestBytes },
       handler,
-      (onEnd) => new DiskOperation(this.#service, 'read', name, file, 0, transferMs, result, onEnd, tag),
+      (onEnd) =>
+        new DiskOperation(this.#service, 'read', name, file, 0, transferMs, result, onEnd, tag).at(offset, lengthBytes),
     );
   }
 
@@ -137,7 +138,7 @@ export class SimulatedDisk {
     const file = this.#content.file(name);
     const inside = file !== undefined && lengthBytes <= file.lengthBytes;
     const result = inside ? OK_RESULT : ERROR_RESULTS[file === undefined ? 'not-found' : 'out-of-range'];
-    const operation = this.#submit('truncate', name, file, this.#seek, 0, result, handler, tag);
+    const operation = this.#submit('truncate', name, file, this.#seek, 0, result, handler, tag, lengthBytes);
     if (inside) this.#content.truncate(operation, file, lengthBytes);
   }
 
@@ -163,10 +164,21 @@ export class SimulatedDisk {
     return file && offset + lengthBytes <= file.lengthBytes ? file.read(offset, lengthBytes) : undefined;
   }
 
+  /** Whether a fault makes every read of these bytes fail: for checks. */
+  hasBadSector({ file: name, offset, lengthBytes }: FileRange): boolean {
+    const file = this.#content.file(name);
+    return file !== undefined && this.overlays.active.some((each) => each.hasBadSector?.(file, offset, lengthBytes));
+  }
+
+  /** The files themselves: for faults. */
+  namedFiles(): readonly NamedFile[] {
+    return this.#content.namedFiles();
+  }
+
   /** Damages durable data in the files that `wanted` accepts. The store is not notified; a checksum may show it. */
   damage(damage: DiskCorrupter, random: RandomStream, wanted: (file: string) => boolean): readonly DamagedRange[] {
     return damage(
-      this.#content.namedFiles().filter(({ name }) => wanted(name)),
+      this.namedFiles().filter(({ name }) => wanted(name)),
       random,
     );
   }
@@ -216,10 +228,12 @@ export class SimulatedDisk {
     result: DiskResult,
     handler: DiskHandler,
     tag: number,
+    offset = 0,
+    lengthBytes = 0,
   ): DiskOperation {
     const accessMs = this.#sample(access);
     const operation = new DiskOperation(this.#service, kind, name, file, accessMs, transferMs, result, handler, tag);
-    this.#service.submit(operation);
+    this.#service.submit(operation.at(offset, lengthBytes));
     return operation;
   }
 
