@@ -147,6 +147,26 @@ describe('I1 durability', () => {
     expect(finish().get('I1')?.verdict).toBe(expected);
   });
 
+  it.each([
+    [['a', 'b'], 'not-judged'],
+    [['a'], 'violated'],
+  ])('puts a failed read down to bad sectors only if they are under W copies: %s', (nodes, expected) => {
+    const block = {
+      partition: 1,
+      id: 'k',
+      damaged: new Set(nodes),
+      unreadable: new Set(nodes),
+      spared: new Set(['c']),
+    };
+    const { checker, put, map, finish } = checkerFixture({
+      damage: { ...NO_DAMAGE, blocksIn: () => [block], blockAt: () => block },
+    });
+    map(0, 1, [ABC, ABC]);
+    put(100, 1, 11);
+    checker.verifyReadBack('k', undefined, 'bad-gateway');
+    expect(finish().get('I1')?.verdict).toBe(expected);
+  });
+
   it('looks for the lost blocks of a copy in the partitions of its source, and waits until the end for the report', () => {
     for (const [op, expected] of [
       ['copy', 'held'],

@@ -7,6 +7,14 @@ const rot = (target: unknown, flips: number, at = 1_000) => ({ kind: 'bit-rot', 
 const unreadable = (target: unknown, more = {}) => ({ kind: 'read-errors', rate: 1, target, at: 1_000, ...more });
 const crash = (target: unknown, at: number, more = {}) => ({ kind: 'crash', mode: 'machine', target, at, ...more });
 const wipe = (target: unknown, at: number) => ({ kind: 'wipe-disk', target, at, duration: 100 });
+const sectors = (target: unknown, more = {}) => ({
+  kind: 'bad-sectors',
+  files: 'seg',
+  sectors: 99,
+  target,
+  at: 1_000,
+  ...more,
+});
 const scrub = { kind: 'scrub', target: ALL, at: 2_000 };
 
 /** Eight seconds on one partition, which nothing reads or scrubs unless a test says so. */
@@ -29,6 +37,23 @@ async function play(faults: object[], { cluster = {}, traffic = {} } = {}) {
   };
 }
 
+describe.each([
+  ['one copy', { replication: 1 }],
+  ['2+1', { code: '2+1' }],
+])('blocks that nodes start without, under %s', (_, redundancy) => {
+  const cluster = { ...redundancy, data: { count: 'code' in redundancy ? 3 : 1 } };
+  const hide = (more: object) => [sectors(ALL, { sectors: 4, ...more }), crash(ALL, 1_500, { duration: 100 })];
+  const traffic = { keys: { count: 20 } };
+
+  it('are unavailable, and not lost, if their sectors read again', async () => {
+    expect(await play(hide({ duration: 3_000 }), { cluster, traffic })).toMatchObject({ unavailable: 7, lost: 0 });
+  });
+
+  it('are lost if they never do', async () => {
+    expect(await play(hide({}), { cluster, traffic })).toMatchObject({ unavailable: 7, lost: 1 });
+  });
+});
+
 describe('damage that the store has not noticed', () => {
   it.each([
     ['an unreadable disk', [unreadable('data-1')], [7, 0, 0]],
@@ -38,6 +63,10 @@ describe('damage that the store has not noticed', () => {
     ['disks that fail every other read', [unreadable(ALL, { rate: 0.5, duration: 2_000 })], [2, 0, 0]],
     ['a disk that fails few reads', [unreadable('data-1', { rate: 0.1 })], [0, 0, 0]],
     ['a disk that fails writes', [unreadable('data-1', { kind: 'write-errors', duration: 1 })], [0, 0, 0]],
+    ['bad sectors on one disk', [sectors('data-1')], [7, 0, 0]],
+    ['bad sectors on one disk, for a while', [sectors('data-1', { duration: 2_000 })], [2, 0, 0]],
+    ['bad sectors under all copies', [sectors(ALL)], [7, 7, 1]],
+    ['bad sectors under all copies, for a while', [sectors(ALL, { duration: 2_000 })], [2, 2, 0]],
     ['rot in different blocks of all replicas', [rot(ALL, 1)], [7, 0, 0]],
     ['rot in all copies of a block', [rot(ALL, 200)], [7, 7, 1]],
     ['rot in the last copy', [rot('data-1', 1), wipe(['data-2', 'data-3'], 3_000)], [7, 5, 1]],

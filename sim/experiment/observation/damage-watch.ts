@@ -9,9 +9,16 @@ import type { Cluster } from '../cluster/cluster.ts';
 /** A disk counts as failing from this share of failed reads. Below it, a retry is likely to read a good copy. */
 const MIN_FAILED_SHARE = 0.5;
 
+/** A good record, and its place. A node that has started on a bad sector knows neither. */
+interface HiddenCopy extends FileRange {
+  readonly bytes: Uint8Array;
+}
+
 interface WatchedBlock extends DamagedBlock {
   readonly damaged: Set<NodeId>;
   readonly spared: Set<NodeId>;
+  readonly unreadable: Set<NodeId>;
+  readonly hidden: Map<NodeId, HiddenCopy>;
   /** Whether an object refers to the block. Garbage and uncommitted uploads do not count as data. */
   isLive: boolean;
 }
@@ -19,8 +26,6 @@ interface WatchedBlock extends DamagedBlock {
 /** Follows the damage that faults do to the data nodes' disks, from the fault until a good copy replaces it. */
 export class DiskDamageTracker implements InjectedDamage {
   readonly failingDisks = new Map<NodeId, DiskReadFailureSeverity>();
-  /** The blocks with a copy whose bad sectors read again. A node that started without it finds it only later. */
-  readonly healed: BlockAt[] = [];
   readonly #cluster: Cluster;
   readonly #onChange: (partition?: number) => void;
   /** The blocks that have a damaged copy, by partition and block id. */
@@ -29,8 +34,6 @@ export class DiskDamageTracker implements InjectedDamage {
   readonly #ended = new Map<NodeId, DataNode>();
   /** The nodes whose disks a fault has changed, so that their indexes may be wrong. */
   readonly #touched = new Set<NodeId>();
-  /** By node: the copies that are on bad sectors. A node that starts without them no longer knows their places. */
-  readonly #onBadSectors = new Map<NodeId, readonly (FileRange & BlockAt)[]>();
   /**
    * Caches the locations of one node's blocks for one kernel event, since a fault may flip thousands of bits at once.
    */
@@ -65,25 +68,17 @@ export class DiskDamageTracker implements InjectedDamage {
     }
   }
 
-  /** A copy counts as damaged while it is on a bad sector. Afterwards it excuses no loss, even if the node misses it. */
+  /** Notes that some of a node's sectors have become unreadable, or read again. */
   onSectorsChanged(node: NodeId): void {
     const { disk } = this.#cluster.world.node(node);
-    const before = this.#onBadSectors.get(node) ?? [];
-    const hit = this.#placesOn(node).filter((place) => disk.hasBadSector(place));
     this.#touched.add(node);
-    this.#onBadSectors.set(node, [...before.filter((place) => disk.hasBadSector(place)), ...hit]);
-    for (const place of hit) this.#inspect(node, place);
-    for (const place of before) if (!disk.hasBadSector(place)) this.#onHealed(node, place);
+    for (const place of this.#placesOn(node)) if (disk.badSectorIn(place)) this.#inspect(node, place);
+    this.#inspectHidden(node);
   }
 
-  #onHealed(node: NodeId, place: FileRange & BlockAt): void {
-    const process = this.#processOf(node);
-    if (!this.blockAt(place.partition, place.id)?.damaged.has(node)) return;
-    if (process?.locate(place) !== undefined) return this.#inspect(node, place);
-    const bytes = this.#cluster.world.node(node).disk.peek(place);
-    if (bytes !== undefined && process?.isRecordOf(place, bytes) !== true) return;
-    this.healed.push(place);
-    this.#noteCopy(node, place, true);
+  /** Whether metadata counts a block as lost of which a bad sector only hides a copy. */
+  get hidesLostBlock(): boolean {
+    return [...this.#all()].some((block) => block.hidden.size > 0 && this.#countsAsLost(block));
   }
 
   /**
@@ -102,9 +97,10 @@ export class DiskDamageTracker implements InjectedDamage {
   /** Notes that a node's disk was replaced by an empty, an older or a foreign disk. */
   onDiskReplaced(node: NodeId): void {
     this.#touched.add(node);
-    this.#onBadSectors.delete(node);
-    for (const block of this.#all())
+    for (const block of this.#all()) {
+      block.hidden.delete(node);
       if (!this.#isIntact(node, block) && block.spared.delete(node)) this.#onChange(block.partition);
+    }
   }
 
   onEvent(node: NodeId, event: StoreEvent): void {
@@ -112,6 +108,11 @@ export class DiskDamageTracker implements InjectedDamage {
     if (event.kind === 'block-accepted' || event.kind === 'block-removed') {
       const block = this.blockAt(event.partition, event.id);
       if (block === undefined) return;
+      if (event.kind === 'block-removed' && block.hidden.delete(node)) {
+        block.damaged.delete(node);
+        block.spared.delete(node);
+        return this.#store(block);
+      }
       if (block.damaged.has(node)) return this.#inspect(node, block);
       if (event.kind === 'block-accepted') block.spared.add(node);
       else if (event.why === 'dropped') block.spared.delete(node);
@@ -121,6 +122,7 @@ export class DiskDamageTracker implements InjectedDamage {
       // Blocks are rechecked at each lease: a write may commit unanswered, and a restart may find a good record
       // elsewhere.
       this.#noteLiveBlocks();
+      this.#inspectHidden(node);
       if (!this.#ended.delete(node)) return;
       for (const block of this.#all()) if (this.#isIntact(node, block)) this.#inspect(node, block);
     }
@@ -146,16 +148,25 @@ export class DiskDamageTracker implements InjectedDamage {
   }
 
   /** Reads from the disk whether a node's copy is damaged. */
-  #inspect(node: NodeId, block: BlockAt): void {
-    this.#noteCopy(node, block, this.#isIntact(node, block));
+  #inspect(node: NodeId, { partition, id }: BlockAt): void {
+    const known = this.blockAt(partition, id);
+    if (known === undefined && this.#isIntact(node, { partition, id })) return;
+    const block = known ?? this.#watch({ partition, id });
+    const hidden = this.#hiddenCopyOn(node, block);
+    const isIntact = hidden === undefined && this.#isIntact(node, block);
+    // The store answers for a copy that has outlasted its bad sector, so deleting that copy excuses no loss.
+    const isDeleted = block.hidden.has(node) && !hidden && !isIntact && this.#isDeleted(node, block);
+    setMember(block.damaged, node, !isIntact && !isDeleted);
+    setMember(block.spared, node, isIntact || hidden !== undefined);
+    setMember(block.unreadable, node, this.#isOnBadSector(node, block));
+    if (hidden === undefined) block.hidden.delete(node);
+    else block.hidden.set(node, hidden);
+    this.#store(block);
   }
 
-  #noteCopy(node: NodeId, { partition, id }: BlockAt, isIntact: boolean): void {
+  #store(block: WatchedBlock): void {
+    const { partition, id } = block;
     const blocks = this.#blocks.get(partition) ?? new Map<string, WatchedBlock>();
-    if (isIntact && !blocks.has(id)) return;
-    const block = blocks.get(id) ?? this.#watch({ partition, id });
-    (isIntact ? block.spared : block.damaged).add(node);
-    (isIntact ? block.damaged : block.spared).delete(node);
     if (block.damaged.size > 0) blocks.set(id, block);
     else blocks.delete(id);
     if (blocks.size > 0) this.#blocks.set(partition, blocks);
@@ -163,10 +174,54 @@ export class DiskDamageTracker implements InjectedDamage {
     this.#onChange(partition);
   }
 
-  #watch(block: BlockAt): WatchedBlock {
+  #inspectHidden(node: NodeId): void {
+    for (const block of this.#all()) if (block.hidden.has(node)) this.#inspect(node, block);
+  }
+
+  /** The node's good copy that the store cannot use yet; undefined if it has none. */
+  #hiddenCopyOn(node: NodeId, block: WatchedBlock): HiddenCopy | undefined {
+    const { disk } = this.#cluster.world.node(node);
+    const process = this.#processOf(node);
+    const indexed = process?.locate(block);
+    const known = block.hidden.get(node);
+    const place = indexed ?? known;
+    const bytes = place && disk.peek(place);
+    if (place === undefined || bytes === undefined) return undefined;
+    const isGood = indexed ? process?.isRecordOf(block, bytes) : known?.bytes.every((byte, i) => byte === bytes[i]);
+    const badSector = disk.badSectorIn(place);
+    const isUnfound = known !== undefined && (indexed === undefined || this.#countsAsLost(block));
+    const isHidden = badSector === undefined ? isUnfound : badSector === 'for-now';
+    return isGood && isHidden ? { ...place, bytes: bytes.slice() } : undefined;
+  }
+
+  #isOnBadSector(node: NodeId, block: BlockAt): boolean {
+    const place = this.#processOf(node)?.locate(block);
+    return place !== undefined && this.#cluster.world.node(node).disk.badSectorIn(place) !== undefined;
+  }
+
+  #isDeleted(node: NodeId, block: WatchedBlock): boolean {
+    const place = block.hidden.get(node);
+    return place !== undefined && this.#cluster.world.node(node).disk.peek(place) === undefined;
+  }
+
+  #countsAsLost({ partition, id }: BlockAt): boolean {
+    return this.#cluster.newestMetadata?.contentsOf(partition)?.lost.has(id) === true;
+  }
+
+  #watch(at: BlockAt): WatchedBlock {
     const { dataNodes, newestMetadata } = this.#cluster;
-    const spared = new Set([...dataNodes.keys()].filter((node) => this.#isIntact(node, block)));
-    return { ...block, damaged: new Set(), spared, isLive: newestMetadata?.refersTo(block) === true };
+    const isLive = newestMetadata?.refersTo(at) === true;
+    const block: WatchedBlock = {
+      ...at,
+      damaged: new Set(),
+      spared: new Set(),
+      unreadable: new Set(),
+      hidden: new Map(),
+      isLive,
+    };
+    for (const node of dataNodes.keys())
+      if (this.#isIntact(node, at) || this.#hiddenCopyOn(node, block)) block.spared.add(node);
+    return block;
   }
 
   *#all(): Generator<WatchedBlock> {
@@ -177,7 +232,7 @@ export class DiskDamageTracker implements InjectedDamage {
     const process = this.#processOf(node);
     const place = process?.locate(block);
     const { disk } = this.#cluster.world.node(node);
-    const bytes = place && !disk.hasBadSector(place) ? disk.peek(place) : undefined;
+    const bytes = place && !disk.badSectorIn(place) ? disk.peek(place) : undefined;
     return bytes !== undefined && process?.isRecordOf(block, bytes) === true;
   }
 
@@ -197,4 +252,9 @@ export class DiskDamageTracker implements InjectedDamage {
     const process = this.#cluster.dataNodes.get(node);
     return process?.hasOpenedDisk ? process : this.#ended.get(node);
   }
+}
+
+function setMember<T>(set: Set<T>, item: T, isMember: boolean): void {
+  if (isMember) set.add(item);
+  else set.delete(item);
 }

@@ -11,6 +11,13 @@ export interface DamagedBlock {
   readonly damaged: ReadonlySet<NodeId>;
   /** The nodes with a copy that no fault has damaged, whether they run or not. */
   readonly spared: ReadonlySet<NodeId>;
+  /**
+   * The nodes whose copy is on a sector that will read again, or that the store has not found again since. Such a copy
+   * serves nobody but is not lost, so its node is among both the damaged and the spared.
+   */
+  readonly hidden?: { readonly size: number };
+  /** The damaged nodes whose copy is on a bad sector. The store keeps such a copy, so reads go on failing there. */
+  readonly unreadable?: ReadonlySet<NodeId>;
 }
 
 /** What faults have done to the data nodes' disks, whether the store has noticed it or not. */

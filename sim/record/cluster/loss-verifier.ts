@@ -18,11 +18,15 @@ export class ReportedLossVerifier {
   readonly #wiped = new Set<NodeId>();
   #damage = NO_DAMAGE;
   readonly #isLive: (report: LossReport) => boolean;
+  readonly #blocks: LiveBlocks | undefined;
+  /** The ids of the reported blocks of which a bad sector hides a copy. */
+  readonly #hidden = new Set<string>();
   /** Blocks that were lost, and whose objects have since been overwritten or deleted. */
   #lostAndObsolete = 0;
 
   constructor(truth: ActualReplicaState, blocks?: LiveBlocks) {
     this.#truth = truth;
+    this.#blocks = blocks;
     this.#isLive = (report) => blocks?.has(report) ?? true;
   }
 
@@ -41,6 +45,7 @@ export class ReportedLossVerifier {
     const report = { ...event, holders: (event.holders ?? []).filter(({ node }) => !this.#wiped.has(node)) };
     const { partition } = report;
     this.#reports.report(report);
+    this.#retractIfFound(report);
     if (!this.#isIntact(report)) this.#truth.reportLost(partition);
     else if (!this.#truth.isReportedLost(partition)) this.#truth.reportLost(partition, 'intact');
   }
@@ -83,9 +88,18 @@ export class ReportedLossVerifier {
 
   #verify(partitions = this.#reports.partitions): void {
     for (const partition of partitions) {
+      for (const report of this.#reports.in(partition)) this.#retractIfFound(report);
       const isIntact = this.#reports.in(partition).every((report) => this.#isIntact(report));
-      this.#truth.reportLost(partition, isIntact ? 'intact' : 'gone');
+      if (this.#reports.hasAnyIn(partition)) this.#truth.reportLost(partition, isIntact ? 'intact' : 'gone');
+      else this.#truth.retractLost(partition);
     }
+  }
+
+  /** Metadata takes back a block whose sector reads again, and has no event for that. */
+  #retractIfFound(report: LossReport): void {
+    const { partition, id } = report;
+    if (this.#damage.blockAt(partition, id)?.hidden?.size) this.#hidden.add(id);
+    else if (this.#hidden.delete(id) && this.#blocks?.heldBy(partition, () => true)(id)) this.#reports.retract(report);
   }
 
   /** Whether nodes that run or may restart have a good copy of the block, or k distinct shards of it. */
@@ -95,6 +109,6 @@ export class ReportedLossVerifier {
       ({ node }) =>
         !this.#dead.has(node) && this.#damage.failingDisks.get(node) !== 'for-good' && !rot?.damaged.has(node),
     );
-    return new Set(left.map(({ position }) => position)).size >= this.#truth.dataShards;
+    return new Set(left.map(({ position }) => position)).size + (rot?.hidden?.size ?? 0) >= this.#truth.dataShards;
   }
 }

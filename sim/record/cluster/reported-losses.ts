@@ -30,6 +30,12 @@ export class ReportedLostBlocks {
     this.#partitions.set(partition, (this.#partitions.get(partition) ?? new Map()).set(id, report));
   }
 
+  retract({ partition, id }: LossReport): void {
+    const blocks = this.#partitions.get(partition);
+    if (blocks?.delete(id)) this.#retracted++;
+    if (blocks?.size === 0) this.#partitions.delete(partition);
+  }
+
   /** Removes and returns a partition's oldest reports, up to the first whose block an object still refers to. */
   takeObsolete(partition: number, isLive: (block: LossReport) => boolean): LossReport[] {
     const blocks = this.#partitions.get(partition);

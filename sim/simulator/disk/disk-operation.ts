@@ -12,8 +12,11 @@ export interface DiskOverlay {
   apply(operation: DiskOperation): void;
   /** Set if the fault makes a share of the reads fail. */
   readonly failedReads?: { readonly share: number; readonly isPermanent: boolean } | undefined;
-  /** Whether every read of these bytes fails. */
-  hasBadSector?(file: SimulatedFile, offset: number, lengthBytes: number): boolean;
+  /** Set if the fault makes every read of some places fail. */
+  readonly badSectors?: {
+    readonly isPermanent: boolean;
+    includes(file: SimulatedFile, offset: number, lengthBytes: number): boolean;
+  };
   /** When the fault first made an operation fail. */
   readonly firstFailureMs?: number | undefined;
 }

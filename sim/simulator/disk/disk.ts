@@ -164,10 +164,14 @@ export class SimulatedDisk {
     return file && offset + lengthBytes <= file.lengthBytes ? file.read(offset, lengthBytes) : undefined;
   }
 
-  /** Whether a fault makes every read of these bytes fail: for checks. */
-  hasBadSector({ file: name, offset, lengthBytes }: FileRange): boolean {
+  /** For how long faults make every read of these bytes fail; undefined if none does. For checks. */
+  badSectorIn({ file: name, offset, lengthBytes }: FileRange): 'for-now' | 'for-good' | undefined {
     const file = this.#content.file(name);
-    return file !== undefined && this.overlays.active.some((each) => each.hasBadSector?.(file, offset, lengthBytes));
+    const faults = this.overlays.active.flatMap(({ badSectors }) =>
+      file && badSectors?.includes(file, offset, lengthBytes) ? badSectors : [],
+    );
+    if (faults.length === 0) return undefined;
+    return faults.some(({ isPermanent }) => isPermanent) ? 'for-good' : 'for-now';
   }
 
   /** The files themselves: for faults. */

@@ -27,7 +27,11 @@ it('fails every read that touches its sector, and no other, until it ends', () =
   const { run, fails, bad, effects } = staged();
   const [offset = Number.NaN, ...others] = bad();
   expect([others, bad(), effects()]).toEqual([[], [offset], 1]);
-  expect([fails('a', 0, FILE_BYTES), fails('a', offset + 511, 1), fails('b', 0, FILE_BYTES)]).toEqual([true, true, false]);
+  expect([fails('a', 0, FILE_BYTES), fails('a', offset + 511, 1), fails('b', 0, FILE_BYTES)]).toEqual([
+    true,
+    true,
+    false,
+  ]);
   run(1_000);
   expect(bad()).toEqual([]);
 });

@@ -13,13 +13,13 @@ import { AbortedProcessRestarter, planRestarts } from './shared/restarter.ts';
 export const badSectors = defineFault({
   kind: 'bad-sectors',
   summary:
-    'makes every read fail that touches some fixed sectors, drawn evenly over the durable bytes; they read again after the duration, and a process that aborted restarts',
+    'makes every read fail that touches some fixed sectors, drawn evenly over the durable bytes; they read again after the duration, and a process that aborted restarts. A simulated block is about 100 bytes long whatever its size, so a sector holds more blocks than a real one',
   counts: 'sectors made unreadable',
   target: 'nodes',
   duration: 'optional',
   params: {
     sectors: z.int().min(1).max(1_000).default(1).describe('sectors on each target, up to 1,000'),
-    sectorBytes: z.literal([512, 4_096]).default(4_096).describe('size of a sector: 512 or 4096'),
+    sectorBytes: z.literal([512, 4_096]).default(512).describe('size of a sector: 512 or 4096'),
     files: z.string().default('').describe('only in files with this prefix; all by default'),
   },
   describe: ({ target, params }) => `bad sectors × ${params.sectors} on ${target}`,
@@ -29,9 +29,8 @@ export const badSectors = defineFault({
       ({ disk }) => disk.overlays,
       ({ disk }) => {
         const wanted = disk.namedFiles().filter(({ name }) => name.startsWith(files));
-        return new BadSectors(
-          Array.from({ length: sectors }, () => drawSector(wanted, sectorBytes, random) ?? []).flat(),
-        );
+        const drawn = Array.from({ length: sectors }, () => drawSector(wanted, sectorBytes, random) ?? []).flat();
+        return new BadSectors(drawn, endMs === Number.POSITIVE_INFINITY);
       },
     );
     for (const node of targets) world.reportChangedSectors(node);
@@ -55,9 +54,12 @@ interface Sector {
 
 class BadSectors implements DiskOverlay {
   readonly touched: number;
+  readonly isPermanent: boolean;
+  readonly badSectors = this;
   readonly #byFile = new Map<SimulatedFile, FileRange[]>();
 
-  constructor(sectors: readonly Sector[]) {
+  constructor(sectors: readonly Sector[], isPermanent: boolean) {
+    this.isPermanent = isPermanent;
     for (const { file, range } of sectors) {
       const others = this.#byFile.get(file) ?? [];
       if (others.every(({ offset }) => offset !== range.offset)) this.#byFile.set(file, [...others, range]);
@@ -65,7 +67,7 @@ class BadSectors implements DiskOverlay {
     this.touched = [...this.#byFile.values()].flat().length;
   }
 
-  hasBadSector(file: SimulatedFile, offset: number, lengthBytes: number): boolean {
+  includes(file: SimulatedFile, offset: number, lengthBytes: number): boolean {
     const ranges = this.#byFile.get(file) ?? [];
     return ranges.some((bad) => offset < bad.offset + bad.lengthBytes && bad.offset < offset + lengthBytes);
   }
@@ -73,7 +75,7 @@ class BadSectors implements DiskOverlay {
   apply(operation: DiskOperation): void {
     const { kind, file, offset, lengthBytes, result } = operation;
     if (file === undefined || !result.ok) return;
-    if (kind === 'read' && this.hasBadSector(file, offset, lengthBytes)) operation.result = ERROR_RESULTS['io-error'];
+    if (kind === 'read' && this.includes(file, offset, lengthBytes)) operation.result = ERROR_RESULTS['io-error'];
     else if (kind === 'truncate') this.#forgetFrom(file, offset);
   }
 
