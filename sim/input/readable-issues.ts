@@ -1,9 +1,16 @@
 import type { z } from 'zod';
+import { type FieldIssue, formatIssue } from '../errors.ts';
 import { closestName, formatSuggestion } from '../names.ts';
+import { show } from './fields.ts';
+
+/** What an issue says, without its place. A custom zod issue may carry it as `params.wording`. */
+type Wording = Omit<FieldIssue, 'path'>;
 
 export interface ReadableIssue {
   readonly path: PropertyKey[];
   readonly message: string;
+  /** The parts of the message. */
+  readonly wording: Wording;
   /** The path and the message joined into one line. */
   readonly line: string;
 }
@@ -14,12 +21,16 @@ export interface ReadableIssue {
  */
 export function readableIssues(error: z.ZodError, knownFields: readonly string[] = []): ReadableIssue[] {
   return error.issues.map((issue) => {
-    const message =
+    const wording =
       issue.code === 'unrecognized_keys'
-        ? `unknown field ${issue.keys.join(', ')}${knownNames(issue.keys[0] ?? '', knownFields)}`
-        : issueText(issue);
+        ? {
+            problem: `unknown field ${issue.keys.join(', ')}${knownNames(issue.keys[0] ?? '', knownFields)}`,
+            key: issue.keys[0],
+          }
+        : wordingOf(issue);
+    const message = formatIssue({ ...wording, path: '' });
     const path = issue.path.map(String).join('.');
-    return { path: issue.path, message, line: path === '' ? message : `${path}: ${message}` };
+    return { path: issue.path, message, wording, line: path === '' ? message : `${path}: ${message}` };
   });
 }
 
@@ -33,11 +44,37 @@ const TYPES: Readonly<Record<string, string>> = {
   record: 'an object',
 };
 
-/** Words a zod issue as the value found and the values accepted. Custom messages are kept unchanged. */
-export function issueText(issue: z.core.$ZodIssue): string {
-  if (issue.code === 'custom' || /accepted/.test(issue.message)) return issue.message;
-  const found = issue.input === undefined ? 'missing' : `found ${JSON.stringify(issue.input)}`;
-  return `${found}; accepted: ${describeAccepted(issue)}`;
+/**
+ * Words a zod issue as the value found and the values accepted. Custom messages are kept unchanged.
+ *
+ * @param whole - What to call the parsed value itself, whose path is empty.
+ */
+export function fieldIssueOf(issue: z.core.$ZodIssue, whole = ''): FieldIssue {
+  return { ...wordingOf(issue), path: issue.path.join('.') || whole };
+}
+
+function wordingOf(issue: z.core.$ZodIssue): Wording {
+  if (issue.code === 'custom' || hasOwnMessage(issue)) return schemaWordingOf(issue);
+  const accepted = describeAccepted(issue);
+  return issue.input === undefined
+    ? { problem: 'missing', accepted }
+    : { found: JSON.stringify(issue.input), accepted };
+}
+
+function hasOwnMessage({ message }: z.core.$ZodIssue): boolean {
+  return message.includes('accepted');
+}
+
+/**
+ * The schema's own message. Zod passes on only the text of an error function, so the value that `reportInput` gives is
+ * taken off its front.
+ */
+export function schemaWordingOf(issue: z.core.$ZodIssue): Wording {
+  const { message, input } = issue;
+  if (issue.code === 'custom' && issue.params?.['wording']) return issue.params['wording'];
+  if (issue.code === 'unrecognized_keys' && hasOwnMessage(issue)) return { problem: message, key: issue.keys[0] };
+  const found = [show(input), JSON.stringify(input)].find((value) => message.startsWith(`found ${value}; `));
+  return found === undefined ? { problem: message } : { found, advice: message.slice(`found ${found}; `.length) };
 }
 
 function describeAccepted(issue: z.core.$ZodIssue): string {

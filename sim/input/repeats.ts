@@ -1,3 +1,4 @@
+import type { FieldIssue } from '../errors.ts';
 import { formatExactMs } from '../units.ts';
 
 /** A fault or a load happens at most this often. More suggest a wrong unit, and no report could show them. */
@@ -27,15 +28,19 @@ export function nextStartOf(schedule: Schedule, endMs: number): number | undefin
 }
 
 /** What is wrong with `every` in a scenario that lasts until `endMs`; undefined if nothing is. */
-export function repeatIssueOf({ at = 0, duration = 0, every }: Schedule, endMs: number): string | undefined {
+export function repeatIssueOf(schedule: Schedule, endMs: number): Omit<FieldIssue, 'path'> | undefined {
+  const { at = 0, duration = 0, every } = schedule;
   if (every === undefined) return undefined;
-  const found = `found ${formatExactMs(every)}`;
+  const found = formatExactMs(every);
   const end = formatExactMs(endMs);
-  if (every < duration) return `${found}; accepted: at least its own duration, ${formatExactMs(duration)}`;
+  if (every < duration) return { found, accepted: `at least its own duration, ${formatExactMs(duration)}` };
   if (every > endMs || at >= endMs)
-    return `${found}, but repeats end with the scenario, after ${end}; accepted: a longer \`duration\` at the top`;
+    return {
+      found: `${found}, but repeats end with the scenario, after ${end}`,
+      accepted: 'a longer `duration` at the top',
+    };
   const times = timesOf({ at, every }, endMs);
   return times > MAX_REPEATS
-    ? `${found}, which is ${times} times in ${end}; accepted: at most ${MAX_REPEATS}`
+    ? { found: `${found}, which is ${times} times in ${end}`, accepted: `at most ${MAX_REPEATS}` }
     : undefined;
 }

@@ -20,9 +20,9 @@ export function withHotterKey(plan: LoadPlan, factor = 1, isPart = false): LoadP
   const hottest = plan.closedLoop === undefined ? mostReadKey(plan.source(previewStream)) : undefined;
   if (hottest === undefined && isPart && plan.closedLoop === undefined) return plan;
   if (hottest === undefined)
-    throw new TrafficError(
-      'traffic.hottestKeyFactor: found a closed loop or no gets; accepted: an open loop with gets',
-    );
+    throw new TrafficError('found a closed loop or no gets; accepted: an open loop with gets', {
+      path: 'traffic.hottestKeyFactor',
+    });
   const { durationMs, keyCount, keySpace, replay, notices = [] } = plan;
   return {
     durationMs,

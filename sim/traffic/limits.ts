@@ -17,7 +17,8 @@ export function checkRequests(loads: readonly LoadPlan[]): void {
   const seconds = Math.max(0, ...open.map(({ durationMs }) => durationMs / 1_000));
   if (requests <= MAX_REQUESTS && requests <= MAX_REQUESTS_PER_S * Math.max(1, seconds)) return;
   throw new TrafficError(
-    `traffic: found ${requests} requests in ${seconds} s, a rate of ${Math.round(requests / seconds)}; ` +
+    `found ${requests} requests in ${seconds} s, a rate of ${Math.round(requests / seconds)}; ` +
       `accepted: a rate of at most ${MAX_REQUESTS_PER_S}, and at most ${MAX_REQUESTS} requests in a trial`,
+    { path: 'traffic' },
   );
 }

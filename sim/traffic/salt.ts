@@ -17,10 +17,14 @@ export function withSalt(plan: LoadPlan, salt = 1): LoadPlan {
   const roomBytes = MAX_KEY_BYTES - `${salt - 1}/`.length;
   const { lists, keyBytes } = scanListsAndKeys(plan.source(previewStream), roomBytes);
   if (lists > 0 && closedLoop !== undefined)
-    throw new TrafficError('traffic.salt: found a closed loop with lists; accepted: an open loop, or no lists');
+    throw new TrafficError('found a closed loop with lists; accepted: an open loop, or no lists', {
+      path: 'traffic.salt',
+    });
   const prefixes = Array.from({ length: salt }, (_, i) => `${String(i).padStart(String(salt - 1).length, '0')}/`);
   if (keyBytes > roomBytes)
-    throw new TrafficError(`traffic.salt: found a key of ${keyBytes} bytes; accepted with this salt: ${roomBytes}`);
+    throw new TrafficError(`found a key of ${keyBytes} bytes; accepted with this salt: ${roomBytes}`, {
+      path: 'traffic.salt',
+    });
   return {
     durationMs,
     keyCount,

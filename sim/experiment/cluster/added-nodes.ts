@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { UserError } from '../../errors.ts';
+import { FieldError } from '../../errors.ts';
 import { isObject, show } from '../../input/fields.ts';
 import { MAX_DISKS } from '../../topology/too-large.ts';
 import { targetsIn } from './fault-targets.ts';
@@ -34,7 +34,7 @@ export function standbyNeededBy(written: unknown): number {
  *
  * @throws UserError if a count is invalid, or stands beside a target
  */
-export function withAddedNodesNamed(raw: unknown, place: string): unknown {
+export function withAddedNodesNamed(raw: unknown, file: string): unknown {
   const scenario = partsSchema.safeParse(raw).data;
   if (scenario === undefined || !scenario.faults.some(addsByCount)) return raw;
   const { data } = scenario.cluster;
@@ -45,10 +45,11 @@ export function withAddedNodesNamed(raw: unknown, place: string): unknown {
     if (!addsByCount(fault)) return fault;
     const { count, ...rest } = fault;
     const wanted = addedCountSchema.safeParse(count).data;
-    const where = `${place}: faults.${position}.count`;
+    const path = `faults.${position}.count`;
     if (wanted === undefined)
-      throw new UserError(`${where}: found ${show(count)}; accepted: a whole number from 1 to ${MAX_DISKS}`);
-    if (rest['target'] !== undefined) throw new UserError(`${where}: found a target too; accepted: one of the two`);
+      throw new FieldError([{ file, path, found: show(count), accepted: `a whole number from 1 to ${MAX_DISKS}` }]);
+    if (rest['target'] !== undefined)
+      throw new FieldError([{ file, path, found: 'a target too', accepted: 'one of the two' }]);
     return { ...rest, target: free.splice(0, wanted) };
   });
   return { ...scenario, cluster: { ...scenario.cluster, data: { ...data, standby } }, faults };

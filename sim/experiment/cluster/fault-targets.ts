@@ -1,4 +1,4 @@
-import { UserError } from '../../errors.ts';
+import { FieldError } from '../../errors.ts';
 import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
 import { NodeNames } from '../../topology/node-names.ts';
@@ -46,7 +46,7 @@ const GENERIC = new RegExp(
  *
  * @throws UserError if the disks have names, and a fault's target is not in the cluster.
  */
-export function withFaultTargetsResolved(scenario: Scenario, place: string): Scenario {
+export function withFaultTargetsResolved(scenario: Scenario, file: string): Scenario {
   const nodes = Object.entries(scenario.cluster.data.overrides).map(([id, node]) => ({ id, ...node }));
   const names = new NodeNames(nodes);
   const rackCalled = (name: string) => {
@@ -65,9 +65,9 @@ export function withFaultTargetsResolved(scenario: Scenario, place: string): Sce
       name,
       nodes.flatMap((node) => [node.name ?? node.id, node.host ?? node.id]),
     );
-    throw new UserError(
-      `${place}: ${path}: found '${written}'${hint}; accepted: an imported disk, host or rack, such as ${example}`,
-    );
+    throw new FieldError([
+      { file, path, found: `'${written}'${hint}`, accepted: `an imported disk, host or rack, such as ${example}` },
+    ]);
   };
   return { ...scenario, faults: mapFaultTargets(scenario.faults, resolved) };
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../algorithms/algorithm.ts';
+import { FieldError, type FieldIssue, issuesOf } from '../../errors.ts';
 import { isObject } from '../../input/fields.ts';
 import type { TraceFormat } from '../../traffic/readers/format.ts';
 import type { CustomLogFormat } from '../schema/custom-parts.ts';
@@ -40,32 +41,36 @@ export function isLogFormatFile(format: string): boolean {
  * @throws UserError if a file can't be loaded or exports no definition.
  */
 export function withPluginsLoaded(raw: unknown, file: string, root: string, place: string): Promise<unknown> {
-  return partLoader(file, root, (path) => `${place}: ${path.join('.')}`)(raw, []);
+  return partLoader(file, root, (path) => ({ file: place, path: path.join('.') }))(raw, []);
 }
 
 /** Loads the plugins of a file whose top level holds the fields that a scenario has under `cluster`. */
 export function withClusterPluginsLoaded(cluster: unknown, file: string, root: string): Promise<unknown> {
-  return partLoader(file, root, (path) => path.slice(1).join('.'))(cluster, ['cluster']);
+  return partLoader(file, root, (path) => ({ path: path.slice(1).join('.') }))(cluster, ['cluster']);
 }
 
-function partLoader(file: string, root: string, placeOf: (path: readonly string[]) => string) {
-  const pluginAt = async (kind: PluginKind, value: unknown, where: string): Promise<unknown> => {
-    if (kind === 'log format') return typeof value === 'string' ? resolveLogFormat(value, root, where) : value;
+function partLoader(file: string, root: string, placeOf: (path: readonly string[]) => FieldIssue) {
+  const pluginAt = async (kind: PluginKind, value: unknown): Promise<unknown> => {
+    if (kind === 'log format') return typeof value === 'string' ? resolveLogFormat(value, root, '') : value;
     if (isDefinition(value)) {
       if ('toJSON' in value) return value;
-      checkDefinition(kind, value, where);
+      checkDefinition(kind, value);
       return asLoadedPlugin(value, { kind, name: value.name, file, label: value.name }, String(value.create));
     }
     if (typeof value !== 'string' || !isPluginPath(value)) return undefined;
     const beside = resolve(dirname(file), value);
     const found = [beside, resolve(root, value)].find(existsSync) ?? beside;
-    const { definition, source, label, program } = await importPlugin(kind, found, value, where);
+    const { definition, source, label, program } = await importPlugin(kind, found, value, '');
     return asLoadedPlugin(definition, { kind, name: definition.name, file: found, label, program }, source);
   };
   const withPartsLoaded = async (value: unknown, path: readonly string[]): Promise<unknown> => {
     const field = fieldAt(path);
     const [kind] = PLACES.find(([, pattern]) => pattern.test(field)) ?? [];
-    const plugin = kind && (await pluginAt(kind, value, placeOf(path).replace(/\.name$/, '')));
+    const plugin =
+      kind &&
+      (await pluginAt(kind, value).catch((error: unknown) => {
+        throw new FieldError(issuesOf(error), placeOf(path.at(-1) === 'name' ? path.slice(0, -1) : path));
+      }));
     // The gateway accepts a layer only in the form `{ name }`.
     if (plugin !== undefined) return kind === 'layer' && !field.endsWith('.name') ? { name: plugin } : plugin;
     if (!isArrayOrPlainObject(value) || path.at(-1) === 'options') return value;

@@ -5,7 +5,7 @@ import { basename, isAbsolute } from 'node:path';
 import { z } from 'zod';
 import { isDefinition } from '../../algorithms/algorithm.ts';
 import { propertiesOf } from '../../collections.ts';
-import { messageOf, UserError } from '../../errors.ts';
+import { FieldError, issuesOf, messageOf, UserError } from '../../errors.ts';
 import { accepted, isObject, notNegative, strict, text, wholeFromOne } from '../../input/fields.ts';
 import { checkResultSchema, figureSchema } from '../../record/schema/verdicts.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
@@ -57,12 +57,16 @@ const FIELDS: Readonly<Record<PluginKind, z.ZodObject>> = {
 /**
  * Validates the fields of a plugin's definition. The result of `create` is checked later, when it runs.
  *
- * @throws UserError with a line for each field that is missing or wrong
+ * @throws FieldError with an issue for each field that is missing or wrong
  */
-export function checkDefinition(kind: PluginKind, definition: object, where: string): void {
-  const issues = FIELDS[kind].safeParse(definition).error?.issues;
-  const lines = issues?.map(({ path, message }) => [where, ...path, message].join(': '));
-  if (lines) throw new UserError(appendMinimalExample(kind, lines.join('\n')));
+export function checkDefinition(kind: PluginKind, definition: object, where = ''): void {
+  const issues = FIELDS[kind].safeParse(definition).error?.issues ?? [];
+  const worded = issues.map(({ path, message }, i) => ({
+    path: '',
+    part: [where, ...path].filter(Boolean).join(': '),
+    problem: i === issues.length - 1 ? appendMinimalExample(kind, message) : message,
+  }));
+  if (worded.length > 0) throw new FieldError(worded);
 }
 
 /**
@@ -71,11 +75,10 @@ export function checkDefinition(kind: PluginKind, definition: object, where: str
  * @param written - The path as the user wrote it.
  * @throws UserError if the file can't be loaded, or exports no valid definition.
  */
-export async function importPlugin(kind: PluginKind, file: string, written: string, place: string) {
-  const where = `${place}: '${written}'`;
-  const family = families.find((each) => each === kind);
-  const { definition, source, program } =
-    family && isProgramPath(file) ? programPlugin(family, file, where) : await modulePlugin(kind, file, where);
+export async function importPlugin(kind: PluginKind, file: string, written: string, path: string) {
+  const { definition, source, program } = await pluginIn(kind, file, `'${written}'`).catch((error: unknown) => {
+    throw new FieldError(issuesOf(error), { path });
+  });
   const digest = createHash('sha256').update(source).digest('hex').slice(0, 16);
   // The digest must not depend on the project's location.
   const shownPath = isAbsolute(written) ? basename(written) : written;
@@ -88,7 +91,9 @@ function programPlugin(family: Family, file: string, where: string) {
   return { definition, source: readProgramAndSource(file, where), program };
 }
 
-async function modulePlugin(kind: PluginKind, file: string, where: string) {
+async function pluginIn(kind: PluginKind, file: string, where: string) {
+  const family = families.find((each) => each === kind);
+  if (family && isProgramPath(file)) return programPlugin(family, file, where);
   const { source, module } = await importWithSource(kind, file, where);
   const definition = findExportedDefinition(module, kind, where);
   checkDefinition(kind, definition, where);

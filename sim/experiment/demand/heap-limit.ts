@@ -1,5 +1,5 @@
 import { getHeapStatistics } from 'node:v8';
-import { UserError } from '../../errors.ts';
+import { FieldError, UserError } from '../../errors.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
@@ -36,7 +36,7 @@ export function checkKeySpaceFitsHeap(
  * Refuses key counts that are too large for the heap, without opening the traffic, which takes time.
  * @throws UserError
  */
-export function checkKeyCountsFitHeap(place: string, scenario: TrialScenario): void {
+export function checkKeyCountsFitHeap(file: string, scenario: TrialScenario): void {
   if (!storesAllKeys(scenario)) return;
   const limitBytes = heapLimitBytes();
   const why = whyWindowsStoreAll(scenario);
@@ -44,7 +44,7 @@ export function checkKeyCountsFitHeap(place: string, scenario: TrialScenario): v
   for (const [path, load] of loadsByPath(scenario.traffic)) {
     if (!('keys' in load) || load.keys.count * KEY_BYTES <= limitBytes) continue;
     const issue = tooManyKeys(load.keys.count, KEY_BYTES + 3 * REPLICA_BYTES, limitBytes);
-    throw new UserError(`${place}: ${path}.keys.count: ${issue}. ${remark}`);
+    throw new FieldError([{ file, path: `${path}.keys.count`, problem: `${issue}. ${remark}` }]);
   }
 }
 

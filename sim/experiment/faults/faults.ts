@@ -1,5 +1,6 @@
-import { UserError } from '../../errors.ts';
+import { FieldError } from '../../errors.ts';
 import { show } from '../../input/fields.ts';
+import { schemaWordingOf } from '../../input/readable-issues.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { type FaultRegistry, faultSchema } from '../../simulator/faults/registry.ts';
 import { parseDuration } from '../../units.ts';
@@ -30,10 +31,8 @@ export function toFaultSpecs(
     const times = { ...timeField(place, 'at', at), ...timeField(place, 'duration', duration) };
     const parsed = schema.safeParse({ ...rest, ...times });
     if (parsed.success) return typeof repeatOf === 'number' ? { ...parsed.data, repeatOf } : parsed.data;
-    const lines = parsed.error.issues.map(
-      ({ path, message }) => `${[place, ...path.map(scenarioFieldName)].join('.')}: ${message}`,
-    );
-    throw new UserError(lines.join('\n'));
+    const pathOf = (fields: readonly PropertyKey[]) => [place, ...fields.map(scenarioFieldName)].join('.');
+    throw new FieldError(parsed.error.issues.map((issue) => ({ ...schemaWordingOf(issue), path: pathOf(issue.path) })));
   });
 }
 
@@ -41,9 +40,9 @@ function timeField(place: string, name: string, value: unknown): Record<string, 
   if (value === undefined && name !== 'at') return {};
   const ms = typeof value === 'string' ? parseDuration(value) : value;
   if (typeof ms === 'number' && ms >= 0 && ms < Number.POSITIVE_INFINITY) return { [`${name}Ms`]: ms };
-  throw new UserError(
-    `${place}.${name}: ${value === undefined ? 'missing' : `found ${show(value)}`}; accepted: ms from 0, or a text such as '250ms', '10s', '1m'`,
-  );
+  const wrong = value === undefined ? { problem: 'missing' } : { found: show(value) };
+  const accepted = "ms from 0, or a text such as '250ms', '10s', '1m'";
+  throw new FieldError([{ path: `${place}.${name}`, ...wrong, accepted }]);
 }
 
 /** Maps a simulator field to its name in scenarios. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { UserError } from '../../errors.ts';
+import { FieldError, type FieldIssue } from '../../errors.ts';
 import { isObject, show } from '../../input/fields.ts';
 import { nextStartOf, repeatIssueOf, type Schedule, startsOf, timesOf } from '../../input/repeats.ts';
 import { duration, positiveDuration } from '../../input/units.ts';
@@ -20,7 +20,7 @@ export const everySchema = positiveDuration.optional().describe('repeats it at t
  *
  * @throws UserError if a fault cannot repeat as it is written, or all faults together exceed a limit
  */
-export function withFaultsRepeated(raw: unknown, place: string): unknown {
+export function withFaultsRepeated(raw: unknown, file: string): unknown {
   if (!isObject(raw)) return raw;
   const { faults } = raw;
   if (!Array.isArray(faults) || !faults.every(isObject)) return raw;
@@ -29,10 +29,10 @@ export function withFaultsRepeated(raw: unknown, place: string): unknown {
   const written = faults.filter(({ repeatOf }) => faults[Number(repeatOf)]?.['every'] === undefined);
   const scheduled = written.map((fault, position) => {
     const isRepeated = fault['every'] !== undefined && endMs !== undefined;
-    const schedule = isRepeated ? checkedSchedule(fault, endMs, `${place}: faults.${position}.every`) : {};
+    const schedule = isRepeated ? checkedSchedule(fault, endMs, { file, path: `faults.${position}.every` }) : {};
     return { fault, schedule, times: timesOf(schedule, endMs ?? 0) };
   });
-  checkFaultTotals(scheduled, dataCountSchema.safeParse(raw).data?.cluster.data.count ?? 0, place);
+  checkFaultTotals(scheduled, dataCountSchema.safeParse(raw).data?.cluster.data.count ?? 0, file);
   if (endMs === undefined || faults.every(({ every }) => every === undefined)) return raw;
   const repeats = scheduled.flatMap(({ fault: { every: _, ...fault }, schedule }, position) =>
     startsOf(schedule, endMs)
@@ -62,26 +62,30 @@ export function nextRepeatsOf(faults: readonly Fault[], endMs: number): number[]
   );
 }
 
-function checkedSchedule(fault: Fault, endMs: number, where: string): Schedule {
+function checkedSchedule(fault: Fault, endMs: number, place: FieldIssue): Schedule {
   const written = fault['every'];
   const every = everySchema.safeParse(written).data;
   if (every === undefined)
-    throw new UserError(`${where}: found ${show(written)}; accepted: a time such as '10s', '1d'`);
+    throw new FieldError([{ ...place, found: show(written), accepted: "a time such as '10s', '1d'" }]);
   const at = duration.safeParse(fault['at']).data;
   const schedule = { at, every, duration: duration.safeParse(fault['duration']).data };
   const issue = endlessIssueOf(fault) ?? repeatIssueOf(schedule, endMs);
-  if (issue !== undefined) throw new UserError(`${where}: ${issue}`);
+  if (issue !== undefined) throw new FieldError([{ ...place, ...issue }]);
   return schedule;
 }
 
 /** A fault that never ends can happen again only to other nodes. */
-function endlessIssueOf({ kind, target, duration: lasts }: Fault): string | undefined {
+function endlessIssueOf({ kind, target, duration: lasts }: Fault): Omit<FieldIssue, 'path'> | undefined {
   const definition = validationOnlyFaultRegistry()
     .kinds()
     .find((each) => each.kind === kind);
   if (definition === undefined || definition.duration === 'none' || lasts !== undefined) return undefined;
-  if ('everyMs' in definition.params.shape) return `found on ${kind}, which has its own interval; write \`everyMs\``;
+  if ('everyMs' in definition.params.shape)
+    return { problem: `found on ${kind}, which has its own interval`, advice: 'write `everyMs`' };
   if (kind === 'clock-jump' || kind === 'replace-machine') return undefined;
   if (isObject(target) || target === 'hottest' || target === 'leader') return undefined;
-  return 'found on a fault that never ends; accepted: with a `duration`, or the target { random: 1, of: role:data }';
+  return {
+    found: 'on a fault that never ends',
+    accepted: 'with a `duration`, or the target { random: 1, of: role:data }',
+  };
 }

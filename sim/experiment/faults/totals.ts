@@ -1,5 +1,5 @@
 import { sumOf } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { FieldError, type FieldIssue } from '../../errors.ts';
 import { show } from '../../input/fields.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { MAX_DISKS } from '../../topology/too-large.ts';
@@ -57,14 +57,18 @@ function totalsOf(dataNodes: number): Total[] {
  * @param dataNodes - Those of the cluster, before any are added.
  * @throws UserError that names the fault with the largest part in a total beyond its limit
  */
-export function checkFaultTotals(faults: readonly RepeatedFault[], dataNodes: number, place: string): void {
+export function checkFaultTotals(faults: readonly RepeatedFault[], dataNodes: number, file: string): void {
   const repeating = faults.filter(({ times }) => times > 1);
   const strikes = sumOf(repeating, ({ times }) => times);
   if (strikes > MAX_REPEATS_IN_ALL)
-    throw new UserError(
-      `${place}: faults: found ${repeating.length} faults with \`every\`, which strike ${strikes} times within ` +
-        `\`duration\`; accepted: at most ${MAX_REPEATS_IN_ALL} times in all`,
-    );
+    throw new FieldError([
+      {
+        file,
+        path: 'faults',
+        found: `${repeating.length} faults with \`every\`, which strike ${strikes} times within \`duration\``,
+        accepted: `at most ${MAX_REPEATS_IN_ALL} times in all`,
+      },
+    ]);
   for (const { field, noun, most, start = 0, amountOf } of totalsOf(dataNodes)) {
     const parts = faults.map(({ fault, times }, position) => ({ fault, times, position, amount: amountOf(fault) }));
     const total = start + sumOf(parts, ({ amount, times }) => amount * times);
@@ -79,15 +83,19 @@ export function checkFaultTotals(faults: readonly RepeatedFault[], dataNodes: nu
       ...(total > start + amount * times ? ['the other faults'] : []),
     ];
     const beside = others.length === 0 ? '' : ` with ${others.join(' and ')}`;
-    throw new UserError(
-      `${place}: faults.${position}.${field}: found ${show(fault[field])}${repeats}, ` +
-        `which makes ${total} ${noun}${beside}; accepted: at most ${most} in all`,
-    );
+    throw new FieldError([
+      {
+        file,
+        path: `faults.${position}.${field}`,
+        found: `${show(fault[field])}${repeats}, which makes ${total} ${noun}${beside}`,
+        accepted: `at most ${most} in all`,
+      },
+    ]);
   }
 }
 
 /** Finds the faults, such as `flap`, whose own interval is so short that a trial which ends at `endMs` would hang. */
-export function cycleIssuesOf(faults: readonly FaultSpec[], endMs: number): string[] {
+export function cycleIssuesOf(faults: readonly FaultSpec[], endMs: number): FieldIssue[] {
   const kinds = validationOnlyFaultRegistry().kinds();
   const activeMs = new Map<number, number>();
   for (const [position, { repeatOf = position, atMs, durationMs = Infinity }] of faults.entries())
@@ -98,7 +106,10 @@ export function cycleIssuesOf(faults: readonly FaultSpec[], endMs: number): stri
     const cycles = cycleMs > 0 ? Math.round((activeMs.get(position) ?? 0) / cycleMs) : 0;
     if (cycles <= MAX_CYCLES) return [];
     const found = fields.map((field) => `${field}: ${show(fault[field])}`).join(' and ');
-    const issue = `found ${found}, which makes ${cycles} cycles while it lasts; accepted: at most ${MAX_CYCLES}`;
-    return `faults.${position}: ${issue}`;
+    return {
+      path: `faults.${position}`,
+      found: `${found}, which makes ${cycles} cycles while it lasts`,
+      accepted: `at most ${MAX_CYCLES}`,
+    };
   });
 }

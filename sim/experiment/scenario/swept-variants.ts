@@ -2,8 +2,8 @@ import { type AlgorithmRegistry, findAlgorithm } from '../../algorithms/algorith
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
-import { groupBy } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { groupBy, itemAt } from '../../collections.ts';
+import { FieldError } from '../../errors.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
 import { selectsDiskPreset } from './file/named-disks.ts';
 import { formatWithUnit } from './file/quantities.ts';
@@ -38,21 +38,21 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
   const [swept] = Object.entries(base.scenario.sweep ?? {});
   if (swept === undefined) return base;
   const [path, written] = swept;
-  const refusal = (problem: string) => new UserError(`${base.file}: sweep: ${problem}`);
+  const refusal = (found: string, accepted: string, key?: string) =>
+    new FieldError([{ file: base.file, path: 'sweep', key, found, accepted }]);
   const values = written.map((value) =>
     (typeof value === 'string' ? value : JSON.stringify(value)).replaceAll(',', ' '),
   );
   const labels = values.map((text, i) => formatWithUnit({ path, value: written[i] }) ?? text);
   const repeated = labels.find((label, i) => labels.indexOf(label) < i);
-  if (repeated !== undefined) throw refusal(`found ${repeated} twice; accepted: distinct values`);
+  if (repeated !== undefined) throw refusal(`${repeated} twice`, 'distinct values');
   if (['name', 'variants', ...families.map((family) => `${family}s`)].includes(path))
-    throw refusal(`found '${path}'; accepted: a setting, such as cluster.partitions or cluster.balancer`);
+    throw refusal(`'${path}'`, 'a setting, such as cluster.partitions or cluster.balancer', path);
 
   const family = families.find((each) => path.startsWith(`cluster.${each}.options.`));
   const settings = written.map((value) => ({ path, value }));
   const all = family ? sweepOption(base, family, settings, loader) : await sweepSetting(base, settings, loader);
-  if (all.every(isUnaffected))
-    throw refusal(`found '${path}', whose values all give the same trials; accepted: a setting`);
+  if (all.every(isUnaffected)) throw refusal(`'${path}', whose values all give the same trials`, 'a setting', path);
   // Merges variants that differed only in the swept setting, since they have become identical.
   const lines = [...groupBy(all, ({ points }) => points.map(identityOf).join()).values()].flatMap(([one]) => one ?? []);
 
@@ -63,7 +63,7 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
       : `${lines.length > 1 ? `${line.name} ` : ''}${setting}=${value}`;
   const named = lines.map((line) => ({ ...line, variants: values.map((value) => nameOf(line, value)) }));
   const variants = named.flatMap(({ name: line, points, variants }) =>
-    points.map((point, i) => ({ line, resolved: { ...point, name: variants[i] ?? '' } })),
+    points.map((point, i) => ({ line, resolved: { ...point, name: itemAt(variants, i) } })),
   );
   const { scenario } = base;
   return {

@@ -1,4 +1,4 @@
-import { UserError } from '../../errors.ts';
+import { FieldError, UserError } from '../../errors.ts';
 import { asAvailabilityLimit } from '../../experiment/scenario/file/failed-share.ts';
 import { unknownFigureErrors } from '../../experiment/scenario/file/figure-names.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
@@ -52,7 +52,7 @@ function parseObjective(prefix: string, text: string): Objective {
 /** @throws UserError if a limit of `--slo` is a share beyond 0 to 100 % */
 export function checkShare(figure: string, unit: string | undefined, limit: number | string): void {
   const issue = shareIssueOf(unit, limit);
-  if (issue !== undefined) throw new UserError(`--slo: ${figure}: ${issue}`);
+  if (issue !== undefined) throw new FieldError([{ option: '--slo', path: figure, ...issue }]);
 }
 
 /** Objectives, or texts of `--slo`, which cannot be split until the names of the loads are known. */

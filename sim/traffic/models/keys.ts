@@ -37,7 +37,9 @@ export class KeySpace {
     this.#naming = naming;
     const keyBytes = new TextEncoder().encode(this.#formatKey(count - 1)).length;
     if (keyBytes > MAX_KEY_BYTES)
-      throw new TrafficError(`traffic.keys.prefix: found keys of ${keyBytes} bytes; accepted: up to ${MAX_KEY_BYTES}`);
+      throw new TrafficError(`found keys of ${keyBytes} bytes; accepted: up to ${MAX_KEY_BYTES}`, {
+        path: 'traffic.keys.prefix',
+      });
     this.#sizes = sizes;
     this.#sizeSeed = mixPair(seed, 1);
     this.#order = new Permutation(count, mixPair(seed, 2));

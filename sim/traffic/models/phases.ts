@@ -172,9 +172,9 @@ export const phaseKinds = kindsFor<PhaseContext, PhaseEffect>()(
       const { period } = spec;
       const days = Math.ceil(durationMs / period);
       if (days > MAX_DAYS)
-        throw new TrafficError(
-          `traffic.phases: found ${days} periods of a diurnal phase; accepted: at most ${MAX_DAYS}`,
-        );
+        throw new TrafficError(`found ${days} periods of a diurnal phase; accepted: at most ${MAX_DAYS}`, {
+          path: 'traffic.phases',
+        });
       const factor = Array.from({ length: days * DAY_PIECES + 1 }, (_, i) => {
         const atMs = (i * period) / DAY_PIECES;
         return { atMs, factor: diurnalFactor(spec, atMs) };

@@ -99,7 +99,9 @@ export function customFormat(text: string): TraceFormat {
   const names = known.map((name = '-', i) => (hasBetterAlternative(variables, i) ? '-' : name));
   const hasTarget = names.includes('request') || names.includes('url');
   if (!hasTarget || !names.some((name) => /time$/i.test(name)))
-    throw new TrafficError(`traffic.format: found '${text}'; accepted: a log format with a time and a request`);
+    throw new TrafficError(`found '${text}'; accepted: a log format with a time and a request`, {
+      path: 'traffic.format',
+    });
   const fields = names.flatMap((name) => fieldsOf(name));
   const line = new RegExp(`^${pattern.join('')}$`);
   return accessLog({

@@ -74,7 +74,9 @@ export function formatNamed(name: string): TraceFormat {
   if (isCustomFormat(name)) return customFormat(name);
   const format = traceFormats.find((candidate) => candidate.name === name);
   if (format) return format;
-  throw new TrafficError(`traffic.format: found "${name}"${didYouMean(name, known)}; accepted: ${known.join(', ')}`);
+  throw new TrafficError(`found "${name}"${didYouMean(name, known)}; accepted: ${known.join(', ')}`, {
+    path: 'traffic.format',
+  });
 }
 
 /**

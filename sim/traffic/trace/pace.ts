@@ -62,9 +62,10 @@ export class TracePacing {
     const part = partOf(summary, fromMs, untilMs);
     if (part.count === 0)
       throw new TrafficError(
-        `traffic: trace ${path} has no request from ${formatMoment(from ?? 0)} ` +
+        `trace ${path} has no request from ${formatMoment(from ?? 0)} ` +
           `until ${formatMoment(until ?? summary.durationMs)}; ` +
           `accepted: a part with requests of its ${formatMoment(summary.durationMs)}`,
+        { path: 'traffic' },
       );
     const bounds = { fromMs, ...(until === undefined ? {} : { untilMs }), startsThere: from !== undefined };
     return new TracePacing(

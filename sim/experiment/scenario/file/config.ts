@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { messageOf, UserError } from '../../../errors.ts';
+import { FieldError, messageOf, UserError } from '../../../errors.ts';
 import { accepted, strict, text, wholeFromOne } from '../../../input/fields.ts';
-import { issueText } from '../../../input/readable-issues.ts';
+import { fieldIssueOf } from '../../../input/readable-issues.ts';
 import { importDataModule, inputFileChannel } from '../../custom/modules/import-module.ts';
 import { ScenarioDocument } from './scenario-text.ts';
 
@@ -55,7 +55,7 @@ export async function readConfig(root: string): Promise<Config> {
   if (other !== undefined) throw new UserError(`found both ${file} and ${other}; accepted: one of them`);
   const { data, error } = configSchema.safeParse(await contentOf(join(root, file), file), { reportInput: true });
   if (data !== undefined) return data;
-  throw new UserError(error.issues.map((issue) => [file, ...issue.path, issueText(issue)].join(': ')).join('\n'));
+  throw new FieldError(error.issues.map((issue) => ({ ...fieldIssueOf(issue), file, path: issue.path.join(': ') })));
 }
 
 async function contentOf(path: string, file: string): Promise<unknown> {

@@ -1,26 +1,31 @@
 import { AlgorithmError } from '../../../algorithms/algorithm.ts';
 import { createRebalancer, rebalancers } from '../../../algorithms/rebalancers/registry.ts';
+import type { FieldIssue } from '../../../errors.ts';
 import { externalProgramOf } from '../../custom/fresh-programs.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 
 type Coded = Pick<ClusterSpec, 'code' | 'replication' | 'writeQuorum' | 'rebalancer'>;
 
-/** Lists the cluster settings that conflict with its erasure code. Each line begins with the name of the field. */
-export function* erasureCodeIssues(cluster: Coded, dataNodes: number): Generator<string, void> {
+/** Lists the cluster settings that conflict with its erasure code. The paths are relative to the cluster. */
+export function* erasureCodeIssues(cluster: Coded, dataNodes: number): Generator<FieldIssue, void> {
   const { writeQuorum, rebalancer } = cluster;
   const { name, striped, dataShards, width } = redundancySchemeOf(cluster);
   if (width > dataNodes) {
     const accepted = `at most ${dataNodes} shards or copies, one for each data node`;
-    yield `code: found ${name}, which needs ${width} data nodes; accepted: ${accepted}`;
+    yield { path: 'code', found: `${name}, which needs ${width} data nodes`, accepted };
   }
   const minQuorum = striped ? dataShards + 1 : 1;
   if (writeQuorum < minQuorum || writeQuorum > width)
-    yield `writeQuorum: found ${writeQuorum}; accepted with code ${name}: ${minQuorum} to ${width}`;
+    yield { path: 'writeQuorum', found: writeQuorum, advice: `accepted with code ${name}: ${minQuorum} to ${width}` };
   if (striped && needsFullReplicas(rebalancer)) {
     const title = typeof rebalancer.name === 'string' ? rebalancer.name : rebalancer.name.name;
     const cause = 'which chooses the copies that serve reads, and no shard can serve one alone';
-    yield `rebalancer: found ${title}, ${cause}; accepted with code ${name}: ${erasureCodeRebalancers().join(', ')}`;
+    yield {
+      path: 'rebalancer',
+      found: `${title}, ${cause}`,
+      advice: `accepted with code ${name}: ${erasureCodeRebalancers().join(', ')}`,
+    };
   }
 }
 

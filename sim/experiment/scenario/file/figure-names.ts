@@ -1,4 +1,4 @@
-import { UserError } from '../../../errors.ts';
+import { FieldError, type FieldIssue, formatIssue } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { closestName } from '../../../names.ts';
 import { allFigureLabels } from '../../../record/loads.ts';
@@ -30,9 +30,9 @@ const WORDS_FOR_SPACE = ['storage', 'space', 'capacity', 'fill', 'utilization'];
  * Refuses unknown figure names in limits before the limits are parsed, since a limit takes its figure's unit. Custom
  * figures are not loaded yet, so a scenario that has some is checked later.
  *
- * @throws UserError
+ * @throws FieldError
  */
-export function checkFigureNamesInLimits(place: string, raw: unknown): void {
+export function checkFigureNamesInLimits(file: string, raw: unknown): void {
   if (valueAt(raw, 'figures') !== undefined) return;
   const keysAt = (path: string) => {
     const value = valueAt(raw, path);
@@ -40,27 +40,35 @@ export function checkFigureNamesInLimits(place: string, raw: unknown): void {
   };
   const labels = allFigureLabels(keysAt('traffic.loads'));
   const paths = ['slo', 'gate', ...keysAt('variants').map((name) => `variants.${name}.expect.figures`)];
-  const issues = paths.flatMap((path) => unknownFigureErrors(`${place}: ${path}`, keysAt(path), labels));
-  if (issues.length > 0) throw new UserError(issues.join('\n'));
+  const issues = paths.flatMap((path) => unknownFigureIssues(path, keysAt(path), labels));
+  if (issues.length > 0) throw new FieldError(issues, { file });
 }
 
 /**
- * An error message for each name that is not a figure.
+ * An issue for each name that is not a figure.
  *
  * @param labels - The label of each known figure, by name.
  */
-export function unknownFigureErrors(
-  place: string,
-  found: readonly string[],
+export function unknownFigureIssues(
+  path: string,
+  names: readonly string[],
   labels: ReadonlyMap<string, string>,
-): string[] {
-  return found.flatMap((name) => {
+): FieldIssue[] {
+  return names.flatMap((name): FieldIssue[] => {
     if (labels.has(name)) return [];
     const [best, ...others] = similarFigures(name, labels).map((each) => `'${each}' (${labels.get(each)})`);
-    const issue = `${place}: found '${name}', which is no figure`;
-    if (best === undefined) return [`${issue}; accepted: ${USUAL_FIGURES}`];
-    return [`${issue}; did you mean ${best}?${others.length === 0 ? '' : ` Also accepted: ${others.join(', ')}`}`];
+    const issue = { path, key: name };
+    const found = `'${name}', which is no figure`;
+    if (best === undefined) return [{ ...issue, found, accepted: USUAL_FIGURES }];
+    const advice = `did you mean ${best}?${others.length === 0 ? '' : ` Also accepted: ${others.join(', ')}`}`;
+    // The suggestion is for this name alone, so the name is part of the problem.
+    return [{ ...issue, problem: `found ${found}`, advice }];
   });
+}
+
+/** The same as lines, for a name that an option gives. */
+export function unknownFigureErrors(...given: Parameters<typeof unknownFigureIssues>): string[] {
+  return unknownFigureIssues(...given).map(formatIssue);
 }
 
 /** Suggestions for an unknown figure name: the figures that share the most words with it, or the closest spelling. */

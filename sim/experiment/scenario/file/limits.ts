@@ -1,5 +1,5 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
-import { UserError } from '../../../errors.ts';
+import { FieldError } from '../../../errors.ts';
 import { show } from '../../../input/fields.ts';
 import { MAX_CORES, MAX_DISK_QUEUE_DEPTH } from '../../../simulator/spec.ts';
 import { MAX_OBJECT_BYTES } from '../../../store/client/validate.ts';
@@ -36,11 +36,11 @@ const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
 /**
  * Checks a raw scenario's sizes. Values of a wrong type are left to the schema.
  *
- * @throws UserError for the first size beyond its limit
+ * @throws FieldError for the first size beyond its limit
  */
-export function checkSizeLimits(place: string, raw: unknown): void {
+export function checkSizeLimits(file: string, raw: unknown): void {
   const refuse = (path: string, found: unknown, most: unknown) => {
-    throw new UserError(`${place}: ${path}: found ${show(found)}; accepted: at most ${most}`);
+    throw new FieldError([{ file, path, found: show(found), accepted: `at most ${most}` }]);
   };
   for (const [most, ...paths] of MAX_COUNTS) {
     for (const [path, value] of valuesAt(raw, paths)) {
@@ -63,16 +63,17 @@ export function checkSizeLimits(place: string, raw: unknown): void {
 /**
  * Refuses a value that is nested too deeply or contains itself. A key such as `a.b` counts as two levels.
  *
- * @throws UserError
+ * @throws FieldError
  */
-export function checkNesting(place: string, value: unknown, above: readonly string[] = []): void {
-  if (above.length > MAX_NESTING) throw nestingDepthError(`${place}: ${above.slice(0, 3).join('.')}`);
+export function checkNesting(file: string, value: unknown, above: readonly string[] = []): void {
+  if (above.length > MAX_NESTING) throw nestingDepthError(file, above.slice(0, 3).join('.'));
   if (!isNested(value) || isDefinition(value)) return;
-  for (const [key, inner] of Object.entries(value)) checkNesting(place, inner, above.concat(key.split('.')));
+  for (const [key, inner] of Object.entries(value)) checkNesting(file, inner, above.concat(key.split('.')));
 }
 
-export function nestingDepthError(place: string): UserError {
-  return new UserError(`${place}: found more than ${MAX_NESTING} levels of nesting; accepted: at most ${MAX_NESTING}`);
+export function nestingDepthError(file: string, path = ''): FieldError {
+  const found = `more than ${MAX_NESTING} levels of nesting`;
+  return new FieldError([{ file, path, found, accepted: `at most ${MAX_NESTING}` }]);
 }
 
 function valuesAt(root: unknown, paths: readonly string[]): (readonly [path: string, value: unknown])[] {

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
-import { messageOf, UserError } from '../../../errors.ts';
+import { type FieldIssue, messageOf, UserError } from '../../../errors.ts';
 import { isLogFormatFile } from '../../custom/load-plugins.ts';
 import { importDataModule, inputFileChannel, mayExportDefault } from '../../custom/modules/import-module.ts';
 import { displayPath, isYamlOrJson } from './find.ts';
+import { isAtOrBelow } from './override.ts';
 import { ScenarioDocument } from './scenario-text.ts';
 import type { SettingAssignment } from './set-path.ts';
 
@@ -47,24 +48,20 @@ export async function readScenario(path: string, file: string, load = importData
   throw new NoScenarioExportError(`${file}: no scenario; accepted: export default defineScenario({ … })`);
 }
 
-/** Runs `work`, and adds line numbers to its errors, except for values that the command line set. */
-export async function withErrorLineNumbers<T>(
-  { file, text }: RawScenarioFile,
-  settings: readonly SettingAssignment[],
-  work: () => Promise<T>,
-): Promise<T> {
-  try {
-    return await work();
-  } catch (error) {
-    if (!(error instanceof UserError) || text === undefined) throw error;
-    const lines = error.message.split('\n').map((line) => {
-      if (!line.startsWith(`${file}: `)) return line;
-      const message = line.slice(file.length + 2);
-      const isSet = settings.some(({ path }) => [':', '.'].some((end) => message.startsWith(path + end)));
-      return `${file}${isSet ? '' : text.placeOf(message)}: ${message}`;
-    });
-    throw new UserError(lines.join('\n'));
-  }
+/** Adds line numbers to the issues of this file, except for values that the command line set. */
+export function withLineNumbers(
+  issues: readonly FieldIssue[],
+  { file, text }: Omit<RawScenarioFile, 'raw'>,
+  settings: readonly SettingAssignment[] = [],
+): FieldIssue[] {
+  return issues.map((issue) => {
+    const { variant, option, set, key } = issue;
+    const path = variant === undefined ? issue.path : `variants.${variant}`;
+    const isSet =
+      (variant === undefined && (option ?? set) !== undefined) ||
+      settings.some((setting) => isAtOrBelow({ path }, setting.path));
+    return issue.file !== file || isSet ? issue : { ...issue, position: text?.positionOf(path, key) };
+  });
 }
 
 /** Fields of a scenario that name a file. */

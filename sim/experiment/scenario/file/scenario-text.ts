@@ -62,14 +62,9 @@ export class ScenarioDocument {
     return isMap(node) ? node.items.map(({ key }) => String(key)) : [];
   }
 
-  /**
-   * The line and column, such as `:12:5`, of the path with which an error message begins, or of the unknown key that
-   * the message names.
-   */
-  placeOf(message: string): string {
-    const [path = ''] = message.split(': ');
+  /** The line and column, such as `:12:5`, of the value at a path, or of this key if the value has it. */
+  positionOf(path: string, key = ''): string {
     const { node, at: groupAt } = this.#follow(path);
-    const [, key = ''] = /: (?:unknown field|found) '?([\w.-]+)/.exec(message) ?? [];
     const at = (isMap(node) ? stepInto(node, key)?.at : undefined) ?? groupAt;
     return at === undefined ? '' : this.placeAt(at);
   }

@@ -1,5 +1,5 @@
 import { propertiesOf } from '../../../collections.ts';
-import { UserError } from '../../../errors.ts';
+import { FieldError, UserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { firstToken } from '../../../names.ts';
 
@@ -149,9 +149,8 @@ function withValueAt(node: unknown, parents: readonly string[], steps: readonly 
     const items: unknown[] = [...node];
     const place = Number(step);
     if (!/^\d+$/.test(step) || place > items.length) {
-      throw new UserError(
-        `--set: ${parents.join('.')}: found '${step}'; accepted: the number of an item, 0 to ${items.length} (a new one)`,
-      );
+      const accepted = `the number of an item, 0 to ${items.length} (a new one)`;
+      throw new FieldError([{ option: '--set', path: parents.join('.'), found: `'${step}'`, accepted }]);
     }
     items[place] = changed(step, items[place]);
     return items;

@@ -1,4 +1,4 @@
-import { messageOf, UserError } from '../../../errors.ts';
+import { type FieldIssue, issuesOf } from '../../../errors.ts';
 import { TargetResolver } from '../../../simulator/faults/targets.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { World } from '../../../simulator/world.ts';
@@ -11,9 +11,9 @@ import type { TrialScenario } from '../../schema/scenario-schema.ts';
 
 /**
  * Finds the errors that show only once the nodes are laid out: in the store's settings, and in the targets of faults.
- * Each line begins with its path. No component starts, so no custom code runs.
+ * No component starts, so no custom code runs.
  */
-export function settingAndFaultTargetIssues(scenario: TrialScenario): string[] {
+export function settingAndFaultTargetIssues(scenario: TrialScenario): readonly FieldIssue[] {
   return orRefusal(() => {
     const nodes = layOutClusterNodes(scenario.cluster);
     const oneOfEachRole = new Map(nodes.map((node) => [node.role, node])).values();
@@ -27,16 +27,15 @@ export function settingAndFaultTargetIssues(scenario: TrialScenario): string[] {
   });
 }
 
-function orRefusal(findIssues: () => string[]): string[] {
+function orRefusal(findIssues: () => FieldIssue[]): readonly FieldIssue[] {
   try {
     return findIssues();
   } catch (error) {
-    if (error instanceof UserError) return error.message.split('\n');
-    throw error;
+    return issuesOf(error);
   }
 }
 
-function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly ClusterNode[]): Generator<string> {
+function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly ClusterNode[]): Generator<FieldIssue> {
   if (faults.length === 0) return;
   const { latency, bandwidthPerS } = cluster.network;
   const world = new World(new Kernel('targets'), { latency, bandwidthBytesPerS: bandwidthPerS, lossRate: 0 }, () => {});
@@ -52,11 +51,8 @@ function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly Clust
     for (const [field, selector] of groups.flatMap(([name, group]) =>
       [group].flat().map((part) => [name, part] as const),
     )) {
-      try {
-        targets.check(selector, [], acceptedTargets);
-      } catch (error) {
-        yield `faults.${position}.${field}: ${messageOf(error)}`;
-      }
+      const issue = targets.issueOf(selector, [], acceptedTargets);
+      if (issue !== undefined) yield { ...issue, path: `faults.${position}.${field}` };
     }
   }
 }

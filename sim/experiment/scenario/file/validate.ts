@@ -12,7 +12,7 @@ import { balancers } from '../../../algorithms/balancers/registry.ts';
 import { placements } from '../../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../../algorithms/rebalancers/registry.ts';
 import { allCheckIds } from '../../../check/check-set.ts';
-import { UserError } from '../../../errors.ts';
+import { FieldError, type FieldIssue, issuesOf } from '../../../errors.ts';
 import { repeatIssueOf } from '../../../input/repeats.ts';
 import { log2 } from '../../../math.ts';
 import { MUTANTS } from '../../../mutants/mutants.ts';
@@ -31,14 +31,14 @@ import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
 import { hasNewDataPolicy } from '../../schema/new-data.ts';
 import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
 import { erasureCodeIssues } from './erasure-code-issues.ts';
-import { unknownFigureErrors } from './figure-names.ts';
+import { unknownFigureIssues } from './figure-names.ts';
 
 /**
  * Validates rules that span several fields.
  *
- * @throws UserError with one line for each error: place, path, found, accepted.
+ * @throws FieldError with all their issues
  */
-export function checkCrossFieldRules(place: string, scenario: Scenario): void {
+export function checkCrossFieldRules(file: string, scenario: Scenario): void {
   const issues = [
     ...clusterIssues(scenario),
     ...uploadIssues(scenario),
@@ -56,29 +56,37 @@ export function checkCrossFieldRules(place: string, scenario: Scenario): void {
     ...unknownMeasures(scenario),
     ...harmWithoutLimit(scenario),
   ];
-  if (issues.length > 0) throw new UserError(issues.map((issue) => `${place}: ${issue}`).join('\n'));
+  if (issues.length > 0) throw new FieldError(issues, { file });
 }
 
-function clusterIssues({ cluster, ...rest }: Scenario): string[] {
+function clusterIssues({ cluster, ...rest }: Scenario): FieldIssue[] {
   const { partitions, data, zones } = cluster;
   const dropped = data.overrides[`data-${data.count + data.standby + 1}`]?.name;
   // A scenario fitted to a proxy's log names every backend in its faults and its hash, so none may be dropped.
   if (partitions === 1 && dropped !== undefined)
     return [
-      `cluster.data.count: found ${data.count}; accepted: all ${Object.keys(data.overrides).length} backends. ` +
-        `To take one out, add the fault ${JSON.stringify({ kind: 'disable', target: dropped, at: 0 })}`,
+      {
+        path: 'cluster.data.count',
+        found: data.count,
+        accepted:
+          `all ${Object.keys(data.overrides).length} backends. ` +
+          `To take one out, add the fault ${JSON.stringify({ kind: 'disable', target: dropped, at: 0 })}`,
+      },
     ];
   const issues = redundancyIssues(cluster);
   if (!Number.isInteger(log2(partitions)) || partitions > MAX_PARTITIONS)
-    issues.push(`cluster.partitions: found ${partitions}; accepted: a power of two up to ${MAX_PARTITIONS}`);
+    issues.push({ path: 'cluster.partitions', found: partitions, accepted: `a power of two up to ${MAX_PARTITIONS}` });
   if (new Set(zones).size !== zones.length)
-    issues.push(`cluster.zones: found a name twice in ${zones.join(', ')}; accepted: distinct names`);
+    issues.push({ path: 'cluster.zones', found: `a name twice in ${zones.join(', ')}`, accepted: 'distinct names' });
   const nodes = dataNodeIds({ cluster, ...rest });
   for (const [id, override] of Object.entries(data.overrides)) {
     if (!nodes.includes(id))
-      issues.push(
-        `cluster.data.overrides: found '${id}'; accepted: data-1 to data-${nodes.length}${didYouMean(id, nodes)}`,
-      );
+      issues.push({
+        path: 'cluster.data.overrides',
+        key: id,
+        found: `'${id}'`,
+        accepted: `data-1 to data-${nodes.length}${didYouMean(id, nodes)}`,
+      });
     // A node on standby may open a new zone.
     if (override.zone !== undefined && nodes.indexOf(id) < data.count)
       issues.push(...unknownNames(`cluster.data.overrides.${id}.zone`, [override.zone], zones));
@@ -86,66 +94,90 @@ function clusterIssues({ cluster, ...rest }: Scenario): string[] {
   return issues;
 }
 
-function redundancyIssues(cluster: Scenario['cluster']): string[] {
+function redundancyIssues(cluster: Scenario['cluster']): FieldIssue[] {
   const { code, replication, writeQuorum, data } = cluster;
-  if (code !== undefined) return Array.from(erasureCodeIssues(cluster, data.count), (issue) => `cluster.${issue}`);
-  const issues: string[] = [];
+  if (code !== undefined)
+    return Array.from(erasureCodeIssues(cluster, data.count), (issue) => ({ ...issue, path: `cluster.${issue.path}` }));
+  const issues: FieldIssue[] = [];
   if (replication > data.count)
-    issues.push(`cluster.replication: found ${replication}; accepted: at most cluster.data.count, ${data.count}`);
+    issues.push({
+      path: 'cluster.replication',
+      found: replication,
+      accepted: `at most cluster.data.count, ${data.count}`,
+    });
   if (writeQuorum > replication)
-    issues.push(`cluster.writeQuorum: found ${writeQuorum}; accepted: at most cluster.replication, ${replication}`);
+    issues.push({
+      path: 'cluster.writeQuorum',
+      found: writeQuorum,
+      accepted: `at most cluster.replication, ${replication}`,
+    });
   return issues;
 }
 
 /** Unreferenced blocks are deleted after a grace period, so a longer upload could never commit. */
-function uploadIssues({ cluster: { settings } }: Scenario): string[] {
+function uploadIssues({ cluster: { settings } }: Scenario): FieldIssue[] {
   const deadline = clientConfigSchema.shape.deadlineMs.safeParse(settings.client['deadlineMs']);
   const orphans = metadataConfigSchema.shape.orphans.safeParse(settings.metadata['orphans']);
   // Invalid settings are reported when the component is built.
   if (!deadline.success || !orphans.success || deadline.data < orphans.data.graceMs) return [];
   const accepted = `less than cluster.settings.metadata.orphans.graceMs, ${orphans.data.graceMs}`;
-  return [`cluster.settings.client.deadlineMs: found ${deadline.data}; accepted: ${accepted}`];
+  return [{ path: 'cluster.settings.client.deadlineMs', found: deadline.data, accepted }];
 }
 
-function* newDataIssues(scenario: Scenario): Generator<string> {
+function* newDataIssues(scenario: Scenario): Generator<FieldIssue> {
   if (!hasNewDataPolicy(scenario.cluster)) return;
   if (isLongRun(scenario))
-    yield 'cluster.client.newData: found in a long run, which writes no single blocks; accepted: cluster.stored: none';
+    yield {
+      path: 'cluster.client.newData',
+      found: 'in a long run, which writes no single blocks',
+      accepted: 'cluster.stored: none',
+    };
   if (scenario.cluster.keyLayout === 'ordered')
-    yield "cluster.client.newData: found with ordered keys, where a key's range decides its nodes; " +
-      'accepted: cluster.keyLayout: hashed';
+    yield {
+      path: 'cluster.client.newData',
+      found: "with ordered keys, where a key's range decides its nodes",
+      accepted: 'cluster.keyLayout: hashed',
+    };
 }
 
-function* keyLayoutIssues(scenario: Scenario): Generator<string> {
+function* keyLayoutIssues(scenario: Scenario): Generator<FieldIssue> {
   if (scenario.cluster.keyLayout !== 'ordered') return;
   if (isLongRun(scenario))
-    yield 'cluster.keyLayout: found ordered in a long run; accepted: hashed, or cluster.stored: none';
+    yield { path: 'cluster.keyLayout', found: 'ordered in a long run', accepted: 'hashed, or cluster.stored: none' };
   for (const [path, load] of loadsByPath(scenario.traffic)) {
     if ('mix' in load && load.mix.putMultipart)
-      yield `${path}.mix.putMultipart: found with ordered keys, where all parts would lie in one range, .uploads/; ` +
-        'accepted: put, or cluster.keyLayout: hashed';
+      yield {
+        path: `${path}.mix.putMultipart`,
+        found: 'with ordered keys, where all parts would lie in one range, .uploads/',
+        accepted: 'put, or cluster.keyLayout: hashed',
+      };
   }
 }
 
-function* servingIssues({ cluster, traffic }: Scenario): Generator<string> {
+function* servingIssues({ cluster, traffic }: Scenario): Generator<FieldIssue> {
   const { clients, code, settings } = cluster;
   const loads = loadsByPath(traffic).length;
   if (clients.byLoad && clients.count < loads)
-    yield `cluster.clients.count: found ${clients.count} with byLoad; accepted: at least one for each load, ${loads}`;
+    yield {
+      path: 'cluster.clients.count',
+      found: `${clients.count} with byLoad`,
+      accepted: `at least one for each load, ${loads}`,
+    };
   if (settings.metadata['primaries'] === 'stay' && redundancySchemeOf(cluster).striped)
-    yield `cluster.settings.metadata.primaries: found stay, but the code ${code} has no primary; accepted: return`;
+    yield {
+      path: 'cluster.settings.metadata.primaries',
+      found: `stay, but the code ${code} has no primary`,
+      accepted: 'return',
+    };
 }
 
 /** Checks the scenario's algorithms even if every variant overrides them. */
-function algorithmIssues({ cluster: { balancer, placement, rebalancer, replication } }: Scenario): string[] {
+function algorithmIssues({ cluster: { balancer, placement, rebalancer, replication } }: Scenario): FieldIssue[] {
   const chosen = <C, I>(
     family: string,
     registry: AlgorithmRegistry<C, I>,
     { name, options }: { readonly name: string | AlgorithmDefinition<unknown, C, I>; readonly options: unknown },
-  ) =>
-    algorithmErrorsOf(() => parseOptions(family, findAlgorithm(family, registry, name), options)).map(
-      (line) => `cluster.${family}: ${line}`,
-    );
+  ) => optionIssues(`cluster.${family}`, () => parseOptions(family, findAlgorithm(family, registry, name), options));
   return [
     ...chosen('balancer', balancers, balancer),
     ...chosen('placement', placements, placement),
@@ -154,12 +186,12 @@ function algorithmIssues({ cluster: { balancer, placement, rebalancer, replicati
   ];
 }
 
-function algorithmErrorsOf(choose: () => unknown): string[] {
+function optionIssues(path: string, choose: () => unknown): FieldIssue[] {
   try {
     choose();
     return [];
   } catch (error) {
-    if (error instanceof AlgorithmError) return [error.message];
+    if (error instanceof AlgorithmError) return [{ path, problem: error.message }];
     throw error;
   }
 }
@@ -171,60 +203,75 @@ function namesOf(measures: Measures = []): string[] {
   return measures.map(({ name }) => (typeof name === 'string' ? name : name.name));
 }
 
-function customIssues(kind: string, path: string, measures: Measures, shipped: () => readonly string[]): string[] {
+function customIssues(kind: string, path: string, measures: Measures, shipped: () => readonly string[]): FieldIssue[] {
   return (measures ?? []).flatMap(({ name: definition, options }, i) => {
     if (typeof definition === 'string')
-      return [`${path}.${i}: found '${definition}'; accepted: the path of a file, such as ./my-${kind}.ts`];
+      return [
+        { path: `${path}.${i}`, found: `'${definition}'`, accepted: `the path of a file, such as ./my-${kind}.ts` },
+      ];
     if ([...shipped(), ...namesOf(measures).slice(0, i)].includes(definition.name))
-      return [`${path}.${i}: name: found '${definition.name}'; accepted: a name that no other ${kind} has`];
-    return algorithmErrorsOf(() => parseOptions(kind, completed(definition), options)).map(
-      (line) => `${path}.${i}: ${line}`,
-    );
+      return [
+        {
+          path: `${path}.${i}`,
+          part: 'name',
+          found: `'${definition.name}'`,
+          accepted: `a name that no other ${kind} has`,
+        },
+      ];
+    return optionIssues(`${path}.${i}`, () => parseOptions(kind, completed(definition), options));
   });
 }
 
 /** A balancer cannot sample more choices than there are replicas. */
-function choiceIssues({ name, options }: Scenario['cluster']['balancer'], replication: number): string[] {
+function choiceIssues({ name, options }: Scenario['cluster']['balancer'], replication: number): FieldIssue[] {
   const option = name === powerOfD.name ? 'd' : name === powerOfTwo.name ? 'choices' : undefined;
   const choices = option === undefined ? undefined : options[option];
   if (typeof choices !== 'number' || choices <= replication) return [];
   return [
-    `cluster.balancer.options.${option}: found ${choices}; accepted: at most cluster.replication, ${replication}`,
+    {
+      path: `cluster.balancer.options.${option}`,
+      found: choices,
+      accepted: `at most cluster.replication, ${replication}`,
+    },
   ];
 }
 
-function timeIssues({ warmup, duration }: Scenario): string[] {
-  return warmup < duration ? [] : [`warmup: found ${warmup} ms; accepted: less than duration, ${duration} ms`];
+function timeIssues({ warmup, duration }: Scenario): FieldIssue[] {
+  return warmup < duration
+    ? []
+    : [{ path: 'warmup', found: `${warmup} ms`, accepted: `less than duration, ${duration} ms` }];
 }
 
-function* loadTimeIssues(scenario: Scenario): Generator<string> {
+function* loadTimeIssues(scenario: Scenario): Generator<FieldIssue> {
   for (const [path, load] of loadsByPath(scenario.traffic)) {
     const { at = 0 } = load;
     const ofRepeats = repeatIssueOf(load, scenario.duration);
-    if (ofRepeats !== undefined) yield `${path}.every: ${ofRepeats}`;
+    if (ofRepeats !== undefined) yield { path: `${path}.every`, ...ofRepeats };
     else if ('every' in load && load.every && load.duration === undefined)
-      yield `${path}.every: found on a load that never ends; accepted: with a \`duration\` beside it`;
-    if (at >= scenario.duration) yield `${path}.at: found ${at} ms; accepted: before the end, ${scenario.duration} ms`;
+      yield { path: `${path}.every`, found: 'on a load that never ends', accepted: 'with a `duration` beside it' };
+    if (at >= scenario.duration)
+      yield { path: `${path}.at`, found: `${at} ms`, accepted: `before the end, ${scenario.duration} ms` };
   }
 }
 
-function faultIssues(scenario: Scenario): string[] {
+function faultIssues(scenario: Scenario): FieldIssue[] {
   const { faults, duration } = scenario;
   try {
     const specs = toFaultSpecs(faults);
     // A long run goes on until its last fault is over, and plays no fault that has a cycle.
     if (isLongRun(scenario)) return [];
     const late = specs.flatMap(({ atMs }, position) =>
-      atMs < duration ? [] : [`faults.${position}.at: found ${atMs} ms; accepted: before the end, ${duration} ms`],
+      atMs < duration
+        ? []
+        : [{ path: `faults.${position}.at`, found: `${atMs} ms`, accepted: `before the end, ${duration} ms` }],
     );
     return [...late, ...cycleIssuesOf(specs, duration)];
   } catch (error) {
-    if (error instanceof UserError) return error.message.split('\n');
-    throw error;
+    return [...issuesOf(error)];
   }
 }
 
-function variantIssues({ baseline, variants }: Scenario): string[] {
+function variantIssues({ baseline, variants }: Scenario): FieldIssue[] {
   const known = MUTANTS.map(({ id }) => id);
   const defects = Object.entries(variants).flatMap(([name, { defect }]) =>
     defect === undefined ? [] : unknownNames(`variants.${name}.defect`, [defect], known),
@@ -232,14 +279,14 @@ function variantIssues({ baseline, variants }: Scenario): string[] {
   return [...unknownNames('baseline', baseline === undefined ? [] : [baseline], Object.keys(variants)), ...defects];
 }
 
-function unknownNames(place: string, found: readonly string[], known: readonly string[]): string[] {
+function unknownNames(path: string, found: readonly string[], known: readonly string[]): FieldIssue[] {
   return found.flatMap((name) =>
-    known.includes(name) ? [] : [`${place}: found '${name}'; accepted: ${known.join(', ')}${didYouMean(name, known)}`],
+    known.includes(name) ? [] : [{ path, found: `'${name}'`, accepted: known.join(', ') + didYouMean(name, known) }],
   );
 }
 
 /** Finds limits on `harmedRequests` that could never be judged, because nothing says which requests are slow. */
-function harmWithoutLimit({ slo, gate, slowAbove, traffic, figures }: Scenario): string[] {
+function harmWithoutLimit({ slo, gate, slowAbove, traffic, figures }: Scenario): FieldIssue[] {
   const written = { slowAboveMs: slowAbove, slo: Object.entries(slo).map(([figure, { max }]) => ({ figure, max })) };
   const loads = 'loads' in traffic ? Object.keys(traffic.loads) : [];
   const uncounted = [
@@ -249,36 +296,36 @@ function harmWithoutLimit({ slo, gate, slowAbove, traffic, figures }: Scenario):
   return Object.entries({ slo, gate }).flatMap(([place, limits]) =>
     uncounted
       .filter((figure) => figure in limits && !namesOf(figures).includes(figure))
-      .map(
-        (figure) =>
-          `${place}.${figure}: found no limit over which a request is slow; ` +
-          'add a setting such as `slowAbove: 100ms`, or an objective on a p99',
-      ),
+      .map((figure) => ({
+        path: `${place}.${figure}`,
+        found: 'no limit over which a request is slow',
+        advice: 'add a setting such as `slowAbove: 100ms`, or an objective on a p99',
+      })),
   );
 }
 
 /**
  * Finds names of figures and checks that do not exist. An objective, policy or expectation for them would never apply.
  */
-function unknownMeasures(scenario: Scenario): string[] {
+function unknownMeasures(scenario: Scenario): FieldIssue[] {
   const { answeredBy = [], predictions = [], slo, gate, variants, traffic, figures, checks } = scenario;
   const known = new Map([
     ...namesOf(figures).map((name) => [name, name] as const),
     ...allFigureLabels('loads' in traffic ? Object.keys(traffic.loads) : []),
   ]);
   return [
-    ...unknownFigureErrors('answeredBy', answeredBy, known),
+    ...unknownFigureIssues('answeredBy', answeredBy, known),
     ...predictions.flatMap(({ figure, best = [], worst = [] }, i) => [
-      ...unknownFigureErrors(`predictions.${i}.figure`, [figure], known),
+      ...unknownFigureIssues(`predictions.${i}.figure`, [figure], known),
       // A resolved variant is validated alone, so the names of the other variants cannot be checked.
       ...(Object.keys(variants).length === 1
         ? []
         : unknownNames(`predictions.${i}`, [...best, ...worst], Object.keys(variants))),
     ]),
-    ...unknownFigureErrors('slo', Object.keys(slo), known),
-    ...unknownFigureErrors('gate', Object.keys(gate), known),
+    ...unknownFigureIssues('slo', Object.keys(slo), known),
+    ...unknownFigureIssues('gate', Object.keys(gate), known),
     ...Object.entries(variants).flatMap(([name, { expect }]) => [
-      ...unknownFigureErrors(`variants.${name}.expect.figures`, Object.keys(expect?.figures ?? {}), known),
+      ...unknownFigureIssues(`variants.${name}.expect.figures`, Object.keys(expect?.figures ?? {}), known),
       ...unknownNames(`variants.${name}.expect.violates`, expect?.violates ?? [], [
         ...namesOf(checks.custom),
         ...allCheckIds(),

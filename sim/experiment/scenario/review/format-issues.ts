@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
 import { mapValues, propertiesOf } from '../../../collections.ts';
+import type { FieldIssue } from '../../../errors.ts';
 import { isObject, show } from '../../../input/fields.ts';
 import { commandLine } from '../../../installation.ts';
 import { isAtOrBelow, type Override } from '../file/override.ts';
@@ -7,10 +8,9 @@ import type { RawScenarioFile } from '../file/read.ts';
 import { settingText } from '../file/set-path.ts';
 import { isVariantRootPath, pathAfterVariantApplied } from './draft.ts';
 import { type Correction, hasUncertainCorrections, type NameOrShapeIssue, type NameSuggestion } from './issue.ts';
-import { mergeDuplicateIssues } from './repeats.ts';
+import { mergeDuplicateIssues, type Reported } from './repeats.ts';
 import type { IssueWithOriginalPath } from './review.ts';
 import { commonPrefixLength, type Path, splitPath, toDottedPath } from './schema-nodes.ts';
-import { splitLoaderError } from './value-issues.ts';
 
 /** The most names that a message lists. For more, the message refers to the documentation. */
 const MAX_LISTED = 10;
@@ -19,28 +19,25 @@ const MAX_VALUE_LENGTH = 110;
 
 const HOMES: Readonly<Record<string, string>> = { phases: 'phase of traffic', faults: 'fault' };
 
-/** Formats one line for each error, in the order of the file. */
-export function formatScenarioIssues(
+/** Words each error and gives it its line, in the order of the file. */
+export function toFieldIssues(
   findings: readonly IssueWithOriginalPath[],
   { file, raw, text }: RawScenarioFile,
   overrides: readonly Override[],
-): string {
-  const lines = findings.map((finding) => {
+): FieldIssue[] {
+  const placed = findings.map((finding) => {
     const path = toDottedPath(finding.written);
     const isUnknown = finding.kind === 'unknown-field';
     const override = overrides.findLast(
       (each) => isAtOrBelow({ path }, each.path) || (isUnknown && isAtOrBelow(each, path)),
     );
     const offset = override ? undefined : text?.offsetOf(pathInFile(finding.written, raw));
-    const place = offset === undefined ? '' : text?.placeAt(offset);
-    const message = finding.kind === 'refused' ? finding.message : formatNameIssue(finding, override);
-    const problem = finding.kind === 'refused' ? undefined : problemAndPlaces(finding);
-    return { offset: offset ?? Number.MAX_SAFE_INTEGER, place, message, problem };
+    const position = offset === undefined ? '' : text?.placeAt(offset);
+    const issue = finding.kind === 'refused' ? finding.issue : wordNameIssue(finding, override);
+    return { offset: offset ?? Number.MAX_SAFE_INTEGER, issue: { ...issue, file, position } };
   });
-  lines.sort((a, b) => a.offset - b.offset);
-  return mergeDuplicateIssues(lines, raw)
-    .map(({ place, message }) => `${file}${place}: ${message}`)
-    .join('\n');
+  const issues = placed.sort((a, b) => a.offset - b.offset).map(({ issue }) => issue);
+  return mergeDuplicateIssues(issues, raw);
 }
 
 /** Where a value stands in the file. The loader has moved the nested fields of variants under `set`. */
@@ -52,29 +49,17 @@ function pathInFile(path: Path, raw: unknown): Path {
   return [top, name, ...splitPath(variant, setting), ...rest];
 }
 
-/** Formats the loader's own error, for a scenario that the review cannot explain. */
-export function formatLoaderError(error: Error, { file, raw }: RawScenarioFile): string {
-  if (!error.message.startsWith(`${file}: `)) return error.message;
-  const lines = splitLoaderError(error, file).map((message) => ({ message }));
-  return mergeDuplicateIssues(lines, raw)
-    .map(({ message }) => `${file}: ${message}`)
-    .join('\n');
+/** The same wrong name counts as two errors if it needs different corrections, as in two kinds of fault. */
+function distinguishingCorrections(nameIssue: NameOrShapeIssue): NonNullable<Reported['corrections']> {
+  const { corrections } = nameIssue;
+  if ('owner' in nameIssue && corrections.length === 0) return [{ path: '', value: nameIssue.owner?.name }];
+  return corrections.map(({ path, value, changes, isRevised }) => ({
+    path: toDottedPath(path),
+    value: isRevised && flowOf(changes ?? shortened(value)),
+  }));
 }
 
-/**
- * The key by which repeated errors are merged. The same wrong name counts as two errors if it needs different
- * corrections, as in two kinds of fault.
- */
-function problemAndPlaces(nameIssue: NameOrShapeIssue): string {
-  const owner = 'owner' in nameIssue && nameIssue.corrections.length === 0 ? nameIssue.owner?.name : '';
-  const places = nameIssue.corrections.map(({ path, value, changes, isRevised }) => [
-    toDottedPath(path),
-    isRevised && flowOf(changes ?? shortened(value)),
-  ]);
-  return [formatProblem(nameIssue), ...places.flat(), owner].join(': ');
-}
-
-function formatNameIssue(nameIssue: NameOrShapeIssue, override: Override | undefined): string {
+function wordNameIssue(nameIssue: NameOrShapeIssue, override: Override | undefined): Reported {
   const { corrections, remark } = nameIssue;
   const isSure = !hasUncertainCorrections(nameIssue);
   const offers = corrections.map((each) =>
@@ -85,8 +70,12 @@ function formatNameIssue(nameIssue: NameOrShapeIssue, override: Override | undef
   );
   const offer = `${isSure ? 'write' : 'you may mean'} ${offers.join(', or ')}`;
   const advice = offers.length > 0 ? [offer, remark] : formatAlternatives(nameIssue);
-  const source = override === undefined || override.origin === 'study' ? '' : `${override.origin}: `;
-  return source + [formatProblem(nameIssue), ...advice].filter(Boolean).join('; ');
+  return {
+    ...problemOf(nameIssue),
+    option: override?.origin === 'study' ? undefined : override?.origin,
+    advice: advice.filter(Boolean).join('; '),
+    corrections: distinguishingCorrections(nameIssue),
+  };
 }
 
 /**
@@ -100,20 +89,20 @@ function groupOf(nameIssue: NameOrShapeIssue): Path {
   return ('group' in nameIssue && nameIssue.group) || nameIssue.path.slice(0, -1);
 }
 
-function formatProblem(nameIssue: NameOrShapeIssue): string {
-  const { path } = nameIssue;
+function problemOf(nameIssue: NameOrShapeIssue): FieldIssue {
+  const path = toDottedPath(nameIssue.path);
   switch (nameIssue.kind) {
-    case 'unknown-field':
-      return (
-        `${toDottedPath(groupOf(nameIssue)) || 'scenario'}: ` +
-        `unknown field ${toDottedPath(path.slice(groupOf(nameIssue).length))}`
-      );
+    case 'unknown-field': {
+      const group = groupOf(nameIssue);
+      const field = toDottedPath(nameIssue.path.slice(group.length));
+      return { path: toDottedPath(group) || 'scenario', problem: `unknown field ${field}` };
+    }
     case 'unknown-choice':
-      return `${toDottedPath(path)}: unknown ${subjectAt(path)} ${show(nameIssue.found)}`;
+      return { path, problem: `unknown ${subjectAt(nameIssue.path)} ${show(nameIssue.found)}` };
     case 'misplaced-choice':
-      return `${toDottedPath(path)}: ${show(nameIssue.found)} is a ${HOMES[nameIssue.home] ?? nameIssue.home}`;
+      return { path, problem: `${show(nameIssue.found)} is a ${HOMES[nameIssue.home] ?? nameIssue.home}` };
     case 'wrong-form':
-      return `${toDottedPath(path)}: found ${Array.isArray(nameIssue.found) ? 'a list' : show(nameIssue.found)}`;
+      return { path, problem: `found ${Array.isArray(nameIssue.found) ? 'a list' : show(nameIssue.found)}` };
   }
 }
 

@@ -1,3 +1,4 @@
+import type { FieldIssue } from '../../../errors.ts';
 import type { Path } from './schema-nodes.ts';
 
 /**
@@ -51,14 +52,13 @@ export type NameOrShapeIssue = UnknownNameAdvice & { readonly path: Path } & (
     | { readonly kind: 'wrong-form'; readonly found: unknown }
   );
 
-/** A value that one of the loader's checks rejected, with that check's message. */
+/** A value that one of the loader's checks rejected, with that check's issue. */
 export interface ValueIssue {
   readonly kind: 'refused';
   /** Where the value is written; empty if the check does not say. */
   readonly path: Path;
-  /** The value's path once its variant is applied. */
-  readonly setting: string;
-  readonly message: string;
+  /** Its path is the value's once the variant is applied. */
+  readonly issue: FieldIssue;
 }
 
 export type ValidationIssue = NameOrShapeIssue | ValueIssue;

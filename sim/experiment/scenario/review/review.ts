@@ -1,6 +1,6 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { mapValues, propertiesOf } from '../../../collections.ts';
-import { isUserError } from '../../../errors.ts';
+import { type FieldIssue, formatIssue, issuesOf } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { isArrayOrPlainObject } from '../../custom/load-plugins.ts';
 import { ValidationStepBudget } from './budget.ts';
@@ -8,7 +8,7 @@ import { ScenarioWorkingCopy, withValue } from './draft.ts';
 import { hasUncertainCorrections, type NameOrShapeIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
 import { findNextNameOrShapeIssues } from './name-issues.ts';
 import { isWithin, type Path, toDottedPath } from './schema-nodes.ts';
-import { isFollowOnError, splitLoaderError, valueIssueOf } from './value-issues.ts';
+import { isFollowOnError, valueIssueOf } from './value-issues.ts';
 
 /**
  * Finds all independent errors of a scenario that the loader has rejected. The review corrects the names in a draft,
@@ -130,13 +130,13 @@ async function valueIssuesOf(
   budget: ValidationStepBudget,
 ): Promise<ValueIssue[]> {
   const isSwept = draft.at(['sweep']) !== undefined;
-  const lines = await errorsOf(isSwept ? withValue(draft.value, ['sweep'], undefined) : draft.value, refused, budget);
-  if (lines.length === 0 && isSwept)
-    return (await errorsOf(draft.value, refused, budget)).map((line) => ({
-      ...valueIssueOf(line, draft),
+  const issues = await errorsOf(isSwept ? withValue(draft.value, ['sweep'], undefined) : draft.value, refused, budget);
+  if (issues.length === 0 && isSwept)
+    return (await errorsOf(draft.value, refused, budget)).map((issue) => ({
+      ...valueIssueOf(issue, draft),
       path: ['sweep'],
     }));
-  const valueIssues = lines.map((line) => valueIssueOf(line, draft));
+  const valueIssues = issues.map((issue) => valueIssueOf(issue, draft));
   // A failure log expands to many faults, which shifts the indices in errors about later faults.
   const log = [draft.at(['faults'])].flat().findIndex((fault) => propertiesOf(fault)['kind'] === 'failure-log');
   if (log < 0 || !valueIssues.some(({ path: [list, position] }) => list === 'faults' && Number(position) > log))
@@ -149,7 +149,7 @@ async function errorsOf(
   scenario: unknown,
   { file, check }: RejectedScenario,
   budget: ValidationStepBudget,
-): Promise<string[]> {
+): Promise<FieldIssue[]> {
   const { variants, sweep, ...shared } = propertiesOf(scenario);
   const loads = (1 + Object.keys(propertiesOf(variants)).length) * countValues(sweep);
   budget.spend('load the scenario');
@@ -159,8 +159,10 @@ async function errorsOf(
     await check(scenario);
     return [];
   } catch (error) {
-    if (!isUserError(error)) throw error;
-    return splitLoaderError(error, file);
+    // The path of an issue in another file, such as a machine file, is no path in the scenario.
+    return issuesOf(error).map((issue) =>
+      (issue.file ?? file) === file ? issue : { path: '', problem: formatIssue(issue) },
+    );
   }
 }
 
