@@ -50,8 +50,7 @@ it('knows the unit of every setting and figure that has one', () => {
     expect(parseQuantities(texts[unit] ?? '700%', `slo.${name}.max`), name).toBe(7);
 });
 
-it('takes a percentage for every setting and every field of a fault that ends at 1', () => {
-  expect(allSettings().filter(({ unit }) => unit.includes('0 to 1'))).toEqual([]);
+it('takes a percentage for every field of a fault that ends at 1', () => {
   const shares = faultRegistry(() => undefined)
     .kinds()
     .flatMap(({ params }) => Object.entries(params.shape))

@@ -18,6 +18,20 @@ describe('the reference of settings', () => {
     expect(settings.filter(({ meaning }) => meaning === '').map(({ path, of }) => `${path} ${of}`)).toEqual([]);
   });
 
+  it('knows the unit of every share, time and size', () => {
+    const hasUnit = /^(an? |the )?((share|fraction|size) of|time (after|within|between|until)|how long|bytes)\b/i;
+    const plain = settings.filter(
+      ({ unit, meaning }) => unit.includes('0 to 1') || (/^(whole )?number$/.test(unit) && hasUnit.test(meaning)),
+    );
+    const advice =
+      'These settings would refuse 10%, 1s or 16mb. End each name in Share, Ratio, Ms or Bytes, or add it to ' +
+      'sim/experiment/scenario/file/quantities.ts and sim/experiment/schema/with-units.ts';
+    expect(
+      plain.map(({ path }) => path),
+      advice,
+    ).toEqual([]);
+  });
+
   it.each([
     ['cluster.settings.gateway.attemptTimeoutMs', 'time', '1s'],
     ['cluster.settings.metadata.transfers.bytesPerSecond', 'size/s', '32mb'],
