@@ -1,5 +1,5 @@
 import { roundValue } from '../../../record/round.ts';
-import { definitionOf, isAbout, isOperatorQuery, splitFigureName } from '../../../record/schema.ts';
+import { definitionOf, isOperatorQuery, splitFigureName } from '../../../record/schema.ts';
 import type { TrafficCourse } from '../../../traffic/course/traffic-course.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
 import { formatSettingValue } from '../../../units.ts';
@@ -47,7 +47,7 @@ export function asOrdinaryRun(played: PlayedRun, atMs: number): string[] {
 /** Seconds with a few objects say nothing about moves and fills, or about the availability of a whole day. */
 function holdsForMoment(figure: string): boolean {
   const isOfWholeRun = splitFigureName(figure).name === 'availability' || definitionOf(figure).span === 'calm';
-  return !isOfWholeRun && !isAbout(figure, 'moves', 'redundancy', 'fill', 'durability');
+  return !isOfWholeRun && definitionOf(figure).inLongRun !== 'flows';
 }
 
 interface BegunFault {

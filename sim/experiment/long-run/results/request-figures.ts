@@ -2,7 +2,9 @@ import { itemAt, mapValues, sumOf } from '../../../collections.ts';
 import { absent, exact, exactOrLowerBound, type FigureValue } from '../../../record/figure-value.ts';
 import { roundTime, roundValue } from '../../../record/round.ts';
 import {
+  definitionOf,
   type Figure,
+  type FigureFrom,
   isAbout,
   isLatency,
   type LongRunRecord,
@@ -40,28 +42,31 @@ export function summariseRequests(
     (moment) => measurements.all.find((each) => each.moment === moment)?.firstSuccess ?? successAt(moment),
   );
   const counts = countRequests(levels, 'inRun', loads, successAt, failedUntilThrottled(moments, measurements));
-  const availability = { ...availabilityIn(counts), worstAvailability: lowest.share };
   const all = [judged, ...measurements.all];
   const sources = mapValues(judged.figures, (figure, name) => {
     // What chance gives is shown beside the imbalance, so it must come from the same window.
     if (name === 'randomPeakToMean') return worstIn('peakToMean', all);
-    return isAbout(name, 'latency', 'load') || figure.value === null ? worstIn(name, all) : judged;
+    return definitionOf(name).inLongRun === 'worst-window' || figure.value === null ? worstIn(name, all) : judged;
   });
-  const values: Values = {
-    ...mapValues(sources, (window, name) =>
-      // Counts and times of harm would be those of the window's few seconds, and grow with its length.
-      isAbout(name, 'harm')
-        ? absent('a long run plays requests only in short windows')
-        : withThinWindows(name, readingIn(window, name), all),
-    ),
-    ...mapValues(availability, (value) => ({ value })),
-    ...failureCounts(counts, judged),
+  // Availability is added below, with that of each load.
+  const combined: Record<Exclude<FigureFrom<'combined'>, 'availability'>, FigureValue> = {
+    worstAvailability: { value: lowest.share },
     hotspotSeconds: hotTimeOf(levels, measurements),
     getP99BeforeMs: readingIn(before, 'getP99Ms'),
     getP99AfterMs: readingIn(after, 'getP99Ms'),
     putP99BeforeMs: readingIn(before, 'putP99Ms'),
     putP99AfterMs: readingIn(after, 'putP99Ms'),
     peakToMeanAfter: readingIn(after, 'peakToMean'),
+  };
+  const values: Values = {
+    ...mapValues(sources, (window, name) =>
+      definitionOf(name).inLongRun === 'absent'
+        ? absent('a long run plays requests only in short windows')
+        : withThinWindows(name, readingIn(window, name), all),
+    ),
+    ...mapValues(availabilityIn(counts), (value) => ({ value })),
+    ...failureCounts(counts, judged),
+    ...combined,
   };
   // Under changing traffic, a window's goodput would only be the rate of its hour.
   if (!judged.plan.course.isSteady && !judged.plan.isClosed)
