@@ -35,6 +35,13 @@ const RULES = [
     bad: ['Object(value).kind', '{ ...Object(value) }'],
     good: ['Object.keys(value)', 'isObject(value)', 'z.looseObject({})'],
   },
+  {
+    rule: 'tests get temporary folders from sim/testdata/folders.ts',
+    files: /\.(test|suite|pages|theory|conformance)\.ts$|testdata.(?!folders\.ts$)/,
+    pattern: /\bmkdtemp\w*\(.*/g,
+    bad: ['await mkdtemp(prefix)', 'fs.mkdtempSync(prefix)'],
+    good: ['folderForTest()', '/^(rm|mkdtemp)(Sync)?$/'],
+  },
 ];
 
 const sources = ['sim', 'scenarios', 'reports']
@@ -42,13 +49,15 @@ const sources = ['sim', 'scenarios', 'reports']
   .filter((file) => /\.(ts|mjs)$/.test(file) && !EXEMPT.test(file))
   .map((file) => ({ file, text: readFileSync(join(ROOT, file), 'utf8') }));
 
-describe.each(RULES)('$rule', ({ pattern, bad, good }) => {
+describe.each(RULES)('$rule', ({ files = /./, pattern, bad, good }) => {
   it('matches only the bad examples', () => {
     expect([...bad, ...good].filter((example) => example.match(pattern))).toEqual(bad);
   });
 
   it('holds in every file', () => {
-    const broken = sources.flatMap(({ file, text }) => (text.match(pattern) ?? []).map((code) => `${file}: ${code}`));
+    const broken = sources
+      .filter(({ file }) => files.test(file))
+      .flatMap(({ file, text }) => (text.match(pattern) ?? []).map((code) => `${file}: ${code}`));
     expect(broken).toEqual([]);
   });
 });

@@ -1,10 +1,9 @@
-import { mkdtemp, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { AxeResults } from 'axe-core';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { folderForFile } from '../../sim/testdata/folders.ts';
 import { CHROMIUM, HAS_CHROMIUM, launch, open } from '../testdata/chromium.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { writeReport } from './report.ts';
@@ -33,14 +32,12 @@ describe.skipIf(!HAS_CHROMIUM)(
   `every reader (skipped where there is no browser at ${CHROMIUM}; set CHROMIUM_PATH)`,
   () => {
     let browser: Browser;
-    let folder = '';
+    const folder = folderForFile();
     beforeAll(async () => {
-      folder = await mkdtemp(join(tmpdir(), 'pages-'));
       browser = await launch();
     });
     afterAll(async () => {
       await browser?.close();
-      await rm(folder, { recursive: true, force: true });
     });
 
     describe.each(Object.entries(SIZES))('of %s', (name, options) => {

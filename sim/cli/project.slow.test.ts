@@ -1,6 +1,6 @@
-import { mkdir, mkdtemp, readFile, rm, symlink } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, symlink } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { folderForTest } from '../testdata/folders.ts';
 // esbuild keeps the working directory at which it was first imported, and these tests delete theirs.
 import 'esbuild';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -13,13 +13,12 @@ import { COMMANDS } from './command-list.ts';
 /** The command line in a user's project. `installed.suite.ts` installs it there for real. */
 
 let root = '';
-beforeEach(async () => {
-  root = await mkdtemp(join(tmpdir(), 'evenkeel-project-'));
+beforeEach(() => {
+  root = folderForTest();
   vi.spyOn(process, 'cwd').mockReturnValue(root);
 });
-afterEach(async () => {
+afterEach(() => {
   vi.restoreAllMocks();
-  await rm(root, { recursive: true });
 });
 
 const write = (file: string, text: string) => writeAtomically(join(root, file), text);

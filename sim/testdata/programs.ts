@@ -1,16 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll } from 'vitest';
 import { loadScenario, resolveVariant } from '../experiment/scenario/load.ts';
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { runTrial } from '../experiment/trial.ts';
+import { folderForFile } from './folders.ts';
 import { ROOT, smallScenario, trialOf } from './trials.ts';
 
 /** A folder for the programs and scenarios of one test file. */
 export function programFolder() {
-  const folder = mkdtempSync(join(tmpdir(), 'evenkeel programs $é-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = folderForFile({ prefix: 'evenkeel programs $é-' });
   const write = (name: string, text: string, mode = 0o755) => {
     writeFileSync(join(folder, name), text, { mode });
     return join(folder, name);

@@ -1,11 +1,9 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { readdir } from 'node:fs/promises';
+import { describe, expect, it } from 'vitest';
 import { evenkeel } from '../../testdata/command-line.ts';
+import { folderForFile } from '../../testdata/folders.ts';
 
-const folder = mkdtemp(join(tmpdir(), 'evenkeel-cli-fuzz-'));
-afterAll(async () => rm(await folder, { recursive: true, force: true }));
+const folder = folderForFile();
 
 describe('evenkeel fuzz', () => {
   it('runs trials of each focus and prints a summary; writes nothing if none failed', async () => {
@@ -20,14 +18,14 @@ describe('evenkeel fuzz', () => {
       '--jobs',
       '1',
       '--out',
-      await folder,
+      folder,
     );
     expect(stdout).toMatch(/trials +│ 2, 0 failed/);
     expect(stdout).toMatch(/checks violated +│ none/);
     expect(stdout).toMatch(/I2-linearizable 2/);
     expect(stderr).toContain('fuzz: 2/2');
     expect(code).toBe(0);
-    expect(await readdir(await folder)).toEqual([]);
+    expect(await readdir(folder)).toEqual([]);
   });
 
   it.each([

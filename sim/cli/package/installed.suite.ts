@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import { HOME, version } from '../../installation.ts';
 import { shell } from '../../testdata/command-line.ts';
+import { folderForFile } from '../../testdata/folders.ts';
 import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
 import { BALANCER } from '../commands/init/init-files.ts';
 
@@ -16,8 +16,7 @@ import { BALANCER } from '../commands/init/init-files.ts';
  * file the working tree. The tests use the npm on the PATH, where `.ci/run` puts npm 12.
  */
 
-const scratch = mkdtempSync(join(tmpdir(), 'evenkeel-installed-'));
-afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+const scratch = folderForFile();
 
 const EVENKEEL = 'npx --no-install evenkeel';
 const COMMIT = 'git add -A && git -c user.name=test -c user.email=test@example.com commit -qm test';
@@ -27,8 +26,11 @@ const NPM_MAJOR = Number.parseInt((await shell('npm --version')).stdout, 10);
 /** At its usual log level, npm 12 adds notices to the output of each command. */
 const NPM_SETTINGS = 'npm_config_loglevel=error npm_config_prefer_offline=true npm_config_audit=false';
 
+let projects = 0;
+
 function emptyProject(name: string) {
-  const root = mkdtempSync(join(scratch, `${name} project `));
+  const root = join(scratch, `${name} project ${++projects}`);
+  mkdirSync(root);
   const write = (file: string, text: string) => writeFileSync(join(root, file), text);
   const run = async (line: string, code = 0) => {
     const ended = await shell(`cd '${root}' && export ${NPM_SETTINGS} && ${line}`);

@@ -1,20 +1,19 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { writeTables } from '../../../reports/export/tables.ts';
 import * as files from '../../files.ts';
 import { RECORD_VERSION } from '../../record/schema.ts';
+import { folderForTest } from '../../testdata/folders.ts';
 import { StagedFolder } from './staged-folder.ts';
 
 let out = '';
 beforeEach(() => {
-  out = fs.mkdtempSync(join(tmpdir(), 'evenkeel-out-'));
+  out = folderForTest();
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  fs.rmSync(out, { recursive: true });
 });
 
 const PAGE = '<title>tiny · evenkeel</title>';

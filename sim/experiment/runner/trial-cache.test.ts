@@ -1,8 +1,8 @@
-import { copyFile, mkdtemp, readdir, readFile, rm, truncate, utimes, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { copyFile, readdir, readFile, truncate, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { folderForTest } from '../../testdata/folders.ts';
 import { TrialCache } from './trial-cache.ts';
 
 const TEXT = `{"figures":${JSON.stringify(Array.from({ length: 500 }, (_, i) => i * 7))}}\n`;
@@ -10,11 +10,10 @@ const TEXT = `{"figures":${JSON.stringify(Array.from({ length: 500 }, (_, i) => 
 let folder = '';
 let warnings: string[] = [];
 const open = (maxBytes?: number) => new TrialCache(folder, (text) => warnings.push(text), maxBytes);
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'evenkeel-cache-'));
+beforeEach(() => {
+  folder = folderForTest();
   warnings = [];
 });
-afterEach(() => rm(folder, { recursive: true, force: true }));
 
 describe('the cache of trials', () => {
   it('gives back the text of a key, and nothing for another', async () => {

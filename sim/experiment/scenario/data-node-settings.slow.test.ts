@@ -1,8 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { UserError } from '../../errors.ts';
+import { folderForFile } from '../../testdata/folders.ts';
 import { layOutClusterNodes, machineSpecOfNode } from '../cluster/components.ts';
 import { initialState, MisfitError } from '../long-run/start/start.ts';
 import { clusterAtMoment } from '../long-run/windows/staging.ts';
@@ -58,8 +58,7 @@ const below = (group: string, values: object) =>
   Object.entries(values).map(([field, value]) => ({ path: `${group}.${field}`, value }));
 const SETTINGS = [...below('cluster.data', OF_ALL), ...below('cluster.data.overrides.data-2', OF_ONE)];
 
-const folder = mkdtempSync(join(tmpdir(), 'settings-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = folderForFile();
 const rows = [1, 2, 3, 4, 5, 6].map((n) => `d${n},h${n},${1_000 * GB},${300 * GB}`);
 writeFileSync(join(folder, 'disks.csv'), ['name,host,capacity,used', ...rows].join('\n'));
 

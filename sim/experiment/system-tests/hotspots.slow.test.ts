@@ -1,11 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { sum } from 'simple-statistics';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { partitionOf } from '../../algorithms/hashes/hash.ts';
 import { type HotspotCause, type RunRecord, recordSchema } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
+import { folderForFile } from '../../testdata/folders.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
@@ -38,7 +38,7 @@ function play({ cluster, ...changes }: Changes, seed = 1): Promise<RunRecord> {
 const hotNodes = ({ hotspots }: RunRecord) => hotspots.filter(({ subject }) => subject === 'node');
 
 /** A tenant whose many keys all hash to one node. */
-const tenantLog = join(mkdtempSync(join(tmpdir(), 'evenkeel-tenant-')), 'batch.csv');
+const tenantLog = join(folderForFile(), 'batch.csv');
 const tenantKeys = Array.from({ length: 4_000 }, (_, i) => `batch/${i}`).filter(
   (key) => partitionOf(key, 256) % 9 === 0,
 );
@@ -46,7 +46,6 @@ writeFileSync(
   tenantLog,
   ['time_ms,op,key,size', ...tenantKeys.map((key, i) => `${16 * i},get,${key},4096`)].join('\n'),
 );
-afterAll(() => rmSync(dirname(tenantLog), { recursive: true }));
 
 const PLANTED: [string, HotspotCause, Changes][] = [
   ['a key', { kind: 'key' }, { traffic: { rate: 240, keys: hotSet(0.001) } }],

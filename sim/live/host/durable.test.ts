@@ -1,11 +1,11 @@
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderForTest } from '../../testdata/folders.ts';
 import { LiveHost } from './host.ts';
 
 it('syncs folders, the renamed incarnation and the files that it finds, before the component starts', async () => {
-  const root = fs.mkdtempSync(join(tmpdir(), 'evenkeel-durable-'));
+  const root = folderForTest();
   const directory = join(root, 'a/b');
   fs.mkdirSync(join(directory, 'disk'), { recursive: true });
   fs.writeFileSync(join(directory, 'disk/f-log'), 'left by a killed process');
@@ -13,10 +13,7 @@ it('syncs folders, the renamed incarnation and the files that it finds, before t
   const spy = vi.spyOn(fs, 'fsyncSync').mockImplementation((descriptor) => {
     synced.push({ inode: fs.fstatSync(descriptor).ino, renamed: fs.existsSync(join(directory, 'incarnation')) });
   });
-  onTestFinished(() => {
-    spy.mockRestore();
-    fs.rmSync(root, { recursive: true });
-  });
+  onTestFinished(() => spy.mockRestore());
   const listen = { host: '127.0.0.1', port: 0 };
   await new LiveHost({ id: 'a', directory, capacityBytes: 100, listen, addressOf: () => undefined }).close();
   const sync = (path: string, renamed: boolean) => ({ inode: fs.statSync(join(root, path)).ino, renamed });

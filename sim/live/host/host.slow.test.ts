@@ -1,9 +1,8 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Boot, NodeId, TraceEvent } from '../../host.ts';
 import { hostConformance } from '../../simulator/host.conformance.ts';
 import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from '../../simulator/testdata/host-bench.ts';
+import { folderForTest } from '../../testdata/folders.ts';
 import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
 import { limitFileSystem } from '../testdata/small-file-system.ts';
 import type { Address } from './connection.ts';
@@ -12,7 +11,7 @@ import { type LiveHost, startLive } from './host.ts';
 hostConformance('live host', liveHarness);
 
 async function liveHarness(): Promise<HostHarness> {
-  const directory = await mkdtemp(join(tmpdir(), 'evenkeel-live-'));
+  const directory = folderForTest();
   const addresses = new Map<NodeId, Address>();
   const nodes = new Map<NodeId, { boot: Boot; serves: boolean; host: LiveHost; traced: TraceEvent[] }>();
 
@@ -50,7 +49,6 @@ async function liveHarness(): Promise<HostHarness> {
     traced: (id) => nodes.get(id)?.traced ?? [],
     close: async () => {
       await Promise.all([...nodes.values()].map(({ host }) => host.close()));
-      await rm(directory, { recursive: true });
     },
   };
 }

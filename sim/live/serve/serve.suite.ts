@@ -1,16 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { buildSync } from 'esbuild';
 import { beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import { HOME } from '../../installation.ts';
+import { folderForTest } from '../../testdata/folders.ts';
 import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
 import { freePorts } from './free-ports.ts';
 
@@ -446,20 +437,21 @@ function isRunning(pid: number): boolean {
 }
 
 class Project {
-  readonly folder = mkdtempSync(join(tmpdir(), 'evenkeel-serve-'));
+  readonly folder: string;
   readonly #port = ports.pop();
-  readonly data = join(this.folder, 'evenkeel-data');
+  readonly data: string;
   #env = {};
   readonly #cluster: object;
   readonly #started: Serving[] = [];
 
-  constructor({ onTestFinished }: TestContext, cluster: object) {
+  constructor(context: TestContext, cluster: object) {
+    this.folder = folderForTest({ context });
+    this.data = join(this.folder, 'evenkeel-data');
     this.#cluster = { gateways: nodes(1), partitions: 4, metrics: { enabled: false }, ...cluster };
     this.save({});
-    onTestFinished(async ({ task }) => {
+    context.onTestFinished(async ({ task }) => {
       await Promise.all(this.#started.map((each) => each.stop('SIGTERM')));
       if (task.result?.state === 'fail') for (const { output } of this.#started) process.stderr.write(`${output}\n`);
-      rmSync(this.folder, { recursive: true });
     });
   }
 

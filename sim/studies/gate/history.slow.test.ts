@@ -1,14 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { writeBaseline } from '../../../reports/gate/baseline.ts';
 import { historyPage, historyTable } from '../../../reports/gate/output/history.ts';
+import { folderForFile } from '../../testdata/folders.ts';
 import { readHistory } from './history.ts';
 import { git } from './revision/git.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'gate history '));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = folderForFile({ prefix: 'gate history ' });
 
 function accept(value: number, model: number, digest = 'd') {
   const p99 = { label: 'p99', unit: 'ms' as const, better: 'lower' as const, values: [value] };

@@ -1,6 +1,5 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { AxeResults } from 'axe-core';
@@ -9,6 +8,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { HAS_CHROMIUM, launch, open, type Reader } from '../../../reports/testdata/chromium.ts';
 import type { Comparison } from '../../record/schema.ts';
 import { evenkeel, shell } from '../../testdata/command-line.ts';
+import { folderForFile } from '../../testdata/folders.ts';
 
 const OWN_PARTS = 'sim/studies/playground/testdata/own-parts.ts';
 const sets = (...settings: string[]) => settings.flatMap((setting) => ['--set', setting]);
@@ -16,15 +16,13 @@ const SHORT = sets('duration=4s', 'warmup=1s', 'faults.0.at=1s');
 
 describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
   let browser: Browser;
-  let out = '';
+  const out = folderForFile();
   beforeAll(async () => {
-    out = await mkdtemp(join(tmpdir(), 'playground-'));
     browser = await launch();
   });
   afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
   afterAll(async () => {
     await browser?.close();
-    await rm(out, { recursive: true, force: true });
   });
 
   const compare = (words: readonly string[]) =>

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { folderForTest } from '../../testdata/folders.ts';
 import { describeTrace, zipfExponent } from './describe-trace.ts';
 import { readTrace } from './read-trace.ts';
 
@@ -19,28 +19,23 @@ describe('the Zipf exponent', () => {
 
 describe('the description of a trace', () => {
   it('sums up requests, keys, sizes and time', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'evenkeel-describe-'));
-    try {
-      const lines = ['0 PUT a 10', '500 GET a 10', '900 GET b 30', '3200 GET a 10', '3999 HEAD c 20'];
-      writeFileSync(join(folder, 't'), lines.map((line) => line.replace(/ (\w+) /, ' REST.$1.OBJECT ')).join('\n'));
-      expect(describeTrace(await readTrace(join(folder, 't')), 2)).toMatchObject({
-        requests: 5,
-        durationMs: 4000,
-        keys: 3,
-        onceShare: 2 / 3,
-        mix: { get: 3, put: 1, head: 1 },
-        objectBytes: { median: 20, p99: 30, max: 30, sum: 60 },
-        hottest: [{ key: 'a', requests: 3, sizeBytes: 10 }, { key: 'b' }, { key: 'c' }],
-        rate: { binMs: 2000, requests: [3, 2] },
-      });
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+    const folder = folderForTest();
+    const lines = ['0 PUT a 10', '500 GET a 10', '900 GET b 30', '3200 GET a 10', '3999 HEAD c 20'];
+    writeFileSync(join(folder, 't'), lines.map((line) => line.replace(/ (\w+) /, ' REST.$1.OBJECT ')).join('\n'));
+    expect(describeTrace(await readTrace(join(folder, 't')), 2)).toMatchObject({
+      requests: 5,
+      durationMs: 4000,
+      keys: 3,
+      onceShare: 2 / 3,
+      mix: { get: 3, put: 1, head: 1 },
+      objectBytes: { median: 20, p99: 30, max: 30, sum: 60 },
+      hottest: [{ key: 'a', requests: 3, sizeBytes: 10 }, { key: 'b' }, { key: 'c' }],
+      rate: { binMs: 2000, requests: [3, 2] },
+    });
   });
 
-  it('does not take the prefix of a listing for an object', async ({ onTestFinished }) => {
-    const folder = mkdtempSync(join(tmpdir(), 'evenkeel-describe-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+  it('does not take the prefix of a listing for an object', async () => {
+    const folder = folderForTest();
     writeFileSync(join(folder, 't'), 'time,op,key,size\n1,get,a/x,10\n2,list,a/,90000\n3,list,b/,\n4,put,a/y,30\n');
     expect(describeTrace(await readTrace(join(folder, 't')), 2)).toMatchObject({
       objectBytes: { max: 30, sum: 40 },

@@ -1,42 +1,34 @@
-import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { folderForTest } from '../../testdata/folders.ts';
 import { readTraceOnce } from './trace-cache.ts';
 
 it('reads a trace once, until its file or the options change', async () => {
-  const root = mkdtempSync(join(tmpdir(), 'evenkeel-cache-'));
-  try {
-    writeFileSync(join(root, 't.txt'), '0 REST.GET.OBJECT a 5\n');
-    const first = await readTraceOnce('t.txt', { root });
-    expect(await readTraceOnce('t.txt', { root })).toBe(first);
-    expect(await readTraceOnce('t.txt', { root, unknownSizeBytes: 1 })).not.toBe(first);
-    writeFileSync(join(root, 't.txt'), '0 REST.GET.OBJECT a 5\n1 REST.GET.OBJECT b 5\n');
-    expect((await readTraceOnce('t.txt', { root })).count).toBe(2);
-  } finally {
-    rmSync(root, { recursive: true });
-  }
+  const root = folderForTest();
+  writeFileSync(join(root, 't.txt'), '0 REST.GET.OBJECT a 5\n');
+  const first = await readTraceOnce('t.txt', { root });
+  expect(await readTraceOnce('t.txt', { root })).toBe(first);
+  expect(await readTraceOnce('t.txt', { root, unknownSizeBytes: 1 })).not.toBe(first);
+  writeFileSync(join(root, 't.txt'), '0 REST.GET.OBJECT a 5\n1 REST.GET.OBJECT b 5\n');
+  expect((await readTraceOnce('t.txt', { root })).count).toBe(2);
 });
 
 it('sends a trace that was read to threads that start later', async () => {
-  const root = mkdtempSync(join(tmpdir(), 'evenkeel-cache-'));
-  try {
-    const file = join(root, 't.txt');
-    writeFileSync(file, '0 REST.GET.OBJECT a 5\n');
-    utimesSync(file, 1_000, 1_000);
-    const first = await readTraceOnce('t.txt', { root });
-    // A thread has modules of its own. What it would read is another key now, in a file that seems unchanged.
-    // `vi.resetModules` would make the test files after this one load all their modules again.
-    const copy = './trace-cache.ts?thread';
-    const thread: typeof import('./trace-cache.ts') = await import(copy);
-    expect(thread.readTraceOnce).not.toBe(readTraceOnce);
-    writeFileSync(file, '0 REST.GET.OBJECT b 5\n');
-    utimesSync(file, 1_000, 1_000);
-    const received = await thread.readTraceOnce('t.txt', { root });
-    expect([...received.keys]).toEqual(['a']);
-    expect({ ...received, keys: [] }).toEqual({ ...first, keys: [] });
-    expect([...(await thread.readTraceOnce('t.txt', { root, untilMs: 9 })).keys]).toEqual(['b']);
-  } finally {
-    rmSync(root, { recursive: true });
-  }
+  const root = folderForTest();
+  const file = join(root, 't.txt');
+  writeFileSync(file, '0 REST.GET.OBJECT a 5\n');
+  utimesSync(file, 1_000, 1_000);
+  const first = await readTraceOnce('t.txt', { root });
+  // A thread has modules of its own. What it would read is another key now, in a file that seems unchanged.
+  // `vi.resetModules` would make the test files after this one load all their modules again.
+  const copy = './trace-cache.ts?thread';
+  const thread: typeof import('./trace-cache.ts') = await import(copy);
+  expect(thread.readTraceOnce).not.toBe(readTraceOnce);
+  writeFileSync(file, '0 REST.GET.OBJECT b 5\n');
+  utimesSync(file, 1_000, 1_000);
+  const received = await thread.readTraceOnce('t.txt', { root });
+  expect([...received.keys]).toEqual(['a']);
+  expect({ ...received, keys: [] }).toEqual({ ...first, keys: [] });
+  expect([...(await thread.readTraceOnce('t.txt', { root, untilMs: 9 })).keys]).toEqual(['b']);
 });

@@ -1,7 +1,7 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { folderForTest } from '../../../testdata/folders.ts';
 import { ROOT } from '../../../testdata/trials.ts';
 import { loadScenario } from '../load.ts';
 
@@ -12,16 +12,12 @@ it('the scenario in the manual loads, and is the same in YAML', async () => {
       .split(`\`\`\`${language}\n`)
       .find((text) => text.startsWith(start))
       ?.split('```')[0] ?? '';
-  const folder = await mkdtemp(join(tmpdir(), 'evenkeel-manual-'));
-  try {
-    await writeFile(join(folder, 'restart.ts'), example('ts', 'import { at, defineScenario }'));
-    await writeFile(join(folder, 'restart.yaml'), example('yaml', 'name: restart'));
-    const [first, second] = await Promise.all(
-      ['restart.ts', 'restart.yaml'].map((file) => loadScenario(ROOT, join(folder, file), [])),
-    );
-    expect(first?.scenario.name).toBe('restart');
-    expect(second?.scenario).toEqual(first?.scenario);
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+  const folder = folderForTest();
+  await writeFile(join(folder, 'restart.ts'), example('ts', 'import { at, defineScenario }'));
+  await writeFile(join(folder, 'restart.yaml'), example('yaml', 'name: restart'));
+  const [first, second] = await Promise.all(
+    ['restart.ts', 'restart.yaml'].map((file) => loadScenario(ROOT, join(folder, file), [])),
+  );
+  expect(first?.scenario.name).toBe('restart');
+  expect(second?.scenario).toEqual(first?.scenario);
 });

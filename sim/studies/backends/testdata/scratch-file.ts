@@ -1,12 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { onTestFinished } from 'vitest';
+import { folderForTest } from '../../../testdata/folders.ts';
 
 /** A path in a temporary folder that is removed after the test. If text is given, the file is written. */
 export function scratchFile(name: string, text?: string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'evenkeel-backends-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = folderForTest();
   if (text !== undefined) writeFileSync(join(folder, name), text);
   return join(folder, name);
 }

@@ -1,7 +1,7 @@
-import { mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { folderForTest } from '../../../testdata/folders.ts';
 import { baselineCommit } from './baseline-commit.ts';
 import { git } from './git.ts';
 
@@ -21,7 +21,7 @@ async function commit(text: string, file = FILE): Promise<string> {
 
 // A project in a subfolder, amid the merge of two branches that have both renewed the baseline.
 beforeEach(async () => {
-  top = await realpath(await mkdtemp(join(tmpdir(), 'evenkeel-commit-')));
+  top = folderForTest();
   root = join(top, 'my café');
   await mkdir(root);
   await git(top, 'init');
@@ -31,7 +31,6 @@ beforeEach(async () => {
   written.ours = await commit('ours');
   await run('merge', '--no-commit', '-s', 'ours', written.theirs);
 });
-afterEach(() => rm(top, { recursive: true }));
 
 it.each(['ours', 'theirs'] as const)('finds the side whose baseline a merge kept: %s', async (side) => {
   await commit(side);

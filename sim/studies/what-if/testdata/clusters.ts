@@ -1,8 +1,7 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { onTestFinished } from 'vitest';
+import { folderForTest } from '../../../testdata/folders.ts';
 import { assessCeph } from '../ceph/assess.ts';
 import { loadCluster } from '../pgs/load.ts';
 import type { WhatIfQuestion } from '../question.ts';
@@ -37,8 +36,7 @@ export async function mappingOf(question: WhatIfQuestion): Promise<Record<string
 }
 
 export function folderWith(files: Readonly<Record<string, unknown>> = {}): string {
-  const folder = mkdtempSync(join(tmpdir(), 'evenkeel-what-if-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = folderForTest();
   for (const [name, content] of Object.entries(files))
     if (content !== undefined)
       writeFileSync(join(folder, name), typeof content === 'string' ? content : JSON.stringify(content));

@@ -1,12 +1,12 @@
 import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { vi } from 'vitest';
+import { folderForFile } from '../../../testdata/folders.ts';
 import { WAIT_LIMIT_MS } from '../../../testdata/time-limit.ts';
 import { folderWith } from './clusters.ts';
 
@@ -32,7 +32,7 @@ export function eventually<T>(holds: () => Promise<T>): Promise<T> {
 
 /** A throw-away cluster on 127.0.0.1: hosts h0 to h5 of two OSDs in memory, a pool of 3 copies and one of 2+2. */
 export class LoopbackCeph {
-  readonly #folder = mkdtempSync(join(tmpdir(), 'evenkeel-ceph-'));
+  readonly #folder = folderForFile();
   /** Nothing else of the environment is passed on, so that no command reaches a cluster of the user's. */
   readonly #options = {
     cwd: this.#folder,
@@ -94,7 +94,6 @@ export class LoopbackCeph {
 
   async stop(): Promise<void> {
     await Promise.all([...this.#daemons.keys()].map((name) => this.stopDaemon(name, 'SIGKILL')));
-    rmSync(this.#folder, { recursive: true, force: true });
   }
 
   /** Runs lines of shell until one fails. */
