@@ -5,7 +5,7 @@ import { bullet } from '../export/terminal.ts';
 import { adviceIn, advise, adviseSet, spellAdvice, withAdviceSpelt } from './advice.ts';
 import { assembleAnswer } from './answer.ts';
 import { commandsOfLine } from './lines.ts';
-import { adviceOf, commandsOfNotice, formatNotice, noticesOfRuns } from './notices.ts';
+import { adviceOf, commandsOfNotice, formatNotice, noticeSentences, noticesOfRuns } from './notices.ts';
 
 it('keeps arguments as data, and quotes them for a shell', () => {
   const faults = 'faults=[{"kind":"crash","target":["a b"]}]';
@@ -23,6 +23,13 @@ it.each(["Bob's rack of old disks", 'a "b" c', 'plain words $& more'])('is never
   const [advice = []] = adviceOf(note);
   expect(advice).toHaveLength(12);
   expect(bullet(formatNotice(note), commandsOfNotice(note)).split('\n').at(-1)).toBe(`  ${spellAdvice(advice)}`);
+});
+
+it('is spelt out in a later sentence of a notice too', () => {
+  const [, ...later] = noticeSentences(
+    notice('sole-metadata-struck', 'decisive', { domains: ['zone a'], variants: [] }),
+  );
+  expect(later.join()).toContain('--set cluster.metadata.count=3');
 });
 
 it('is not wrapped after a shorter piece of advice with which it begins', () => {

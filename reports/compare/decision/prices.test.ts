@@ -244,3 +244,12 @@ describe('without a winner', () => {
     expect(line('price')).toMatch(/^more requests fail: availability is 98 % with c/);
   });
 });
+
+it('marks a narrow price that only the runner-up spares', () => {
+  const pricesAt = (getP99AfterMs: Record<string, number>) =>
+    answerOf(long('balancer', { getP99Ms: { a: 100, b: 50, c: 70 }, getP99AfterMs })).decision.caveats.flatMap(
+      (each) => (each.kind === 'price' ? [[each.variant, each.instead, each.isOfRunnerUp]] : []),
+    );
+  expect(pricesAt({ a: 40, b: 40, c: 28 })).toEqual([['b', 'c', true]]);
+  expect(pricesAt({ a: 28, b: 40, c: 40 })).toEqual([['b', 'a', undefined]]);
+});

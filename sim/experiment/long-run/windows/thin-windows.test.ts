@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { mapValues } from '../../../collections.ts';
+import { partial } from '../testdata/made-up.ts';
 import { RepeatedRequests } from './repeated-requests.ts';
-import { lengthenedFigures } from './thin-windows.ts';
+import { lengthenedFigures, lowerBoundOf, shareOfLoad } from './thin-windows.ts';
 
 /** Lengthens a window of so many gets. In its further passes, every get takes `laterMs`. */
 function lengthen(gets: number, values: Record<string, number | null>, slo: object, laterMs: number) {
@@ -35,4 +36,25 @@ it.each([
   ['meets narrowly with enough requests', 5_000, 100, 120, [0, 80, 90]],
 ])('lengthens a window only where chance may decide: it %s', (_name, gets, max, laterMs, expected) => {
   expect(lengthen(gets, { getP99Ms: 80, getP999Ms: 90 }, { getP99Ms: { max } }, laterMs)).toEqual(expected);
+});
+
+it('plays as many passes as give 50 slower requests, but no more than four', () => {
+  const values = { getP99Ms: 80, getP999Ms: 90 };
+  expect(lengthen(2_000, values, { getP99Ms: { max: 80 } }, 10)[0]).toBe(3);
+  expect(lengthen(500, values, { getP99Ms: { max: 80 } }, 10)[0]).toBe(4);
+});
+
+it('bounds a percentile by the commoner ones of the same load and operation', () => {
+  const values = { getP50Ms: 2, getP99Ms: 8, getP999Ms: 30, putP99Ms: 50, 'users.getP99Ms': 70 };
+  const bounds = Object.keys(values).map((name) =>
+    lowerBoundOf(name, partial(mapValues(values, (value) => ({ value })))),
+  );
+  expect(bounds).toEqual([undefined, 2, 8, undefined, undefined]);
+});
+
+it('takes a load’s share from the middle of the window', () => {
+  const course = { loads: [{ name: 'users' }], intensityAt: (atMs: number) => ({ byLoad: [atMs], perS: 100 }) };
+  expect(['users', ''].map((load) => shareOfLoad(load, partial({ course, fromMs: 10, limitMs: 30 })))).toEqual([
+    0.25, 1,
+  ]);
 });

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { conditionWith, partial, periodOf } from '../testdata/made-up.ts';
+import { FullDiskWatch } from './full-disks.ts';
+
+/** The fullest disk begins at 80 %, and then has one fill in each millisecond. Disk b refuses writes. */
+function watched(fills: number[], { objective = 0.9, underReplicated = 0, writtenBytesPerS = 0 } = {}) {
+  const nodes = new Map(['a', 'b'].map((name) => [name, { refusesWrites: name === 'b', disk: { name } }]));
+  const watch = new FullDiskWatch(partial({ fullest: { fill: 0.8 }, step: { writtenBytesPerS }, nodes }), objective);
+  for (const [ms, fill] of fills.entries())
+    watch.onPeriod(periodOf(ms, ms + 1), conditionWith({ fullest: { disk: 'a', fill }, underReplicated }));
+  return watch;
+}
+
+it('keeps the first moment of the peak', () => {
+  expect(watched([0.8, 0.9, 0.9, 0.7]).peak).toEqual({ atMs: 1, disk: 'a', fill: 0.9 });
+});
+
+it.each([
+  ['the first fill', [0.8, 0.7], {}, 0],
+  ['a rise', [0.82, 0.81], {}, 0.82],
+  ['a rise after a fall', [0.6, 0.7], {}, 0.7],
+  ['a fall while nodes are away', [0.6, 0.7], { underReplicated: 1 }, 0],
+  ['a small rise above the objective', [0.81], { objective: 0.7 }, 0],
+  ['a large rise above the objective', [0.83], { objective: 0.7 }, 0.83],
+])('tells what the cluster rose to after %s', (_name, fills, options, risenTo) => {
+  expect(watched(fills, options).risenTo).toBe(risenTo);
+});
+
+it('names the first disk that refuses writes, if clients send any', () => {
+  expect(watched([0.8, 0.8], { writtenBytesPerS: 1 }).firstFull).toEqual({ atMs: 0, disk: 'b' });
+  expect(watched([0.8]).firstFull).toBeUndefined();
+});

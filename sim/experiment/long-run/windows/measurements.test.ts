@@ -1,0 +1,107 @@
+import { expect, it } from 'vitest';
+import { itemAt } from '../../../collections.ts';
+import { levelOf, momentWith, NO_COPYING } from '../testdata/made-up.ts';
+import { episodeOf, measurementsOf, trackerWith } from '../testdata/made-up-windows.ts';
+import { type Measurements, meanSuccess } from './measurements.ts';
+
+const playedAt = ({ all }: Measurements) => all.map(({ moment }) => moment.atMs);
+const episodesAt = (rates: number[]) => rates.map((perS, atMs) => episodeOf(momentWith({ atMs, sinceMs: atMs, perS })));
+
+it('gives an episode an earlier window only if that is alike and as hard', () => {
+  const measurements = measurementsOf(() => ({}));
+  const episodes = episodesAt([100, 90, 110, 50]);
+  measurements.cover(trackerWith({ episodes }));
+  expect(episodes.map((episode) => measurements.of(episode).map(({ moment }) => moment.atMs))).toEqual([
+    [0],
+    [0],
+    [2],
+    [3],
+  ]);
+  expect(episodes.flatMap((episode) => measurements.boundsOf(episode))).toEqual([]);
+});
+
+it.each([
+  [1, 12, 1],
+  [0.9, 13, 0],
+])('lets a harder window stand in after twelve, if none of its requests failed: %d', (availability, count, bounds) => {
+  const measurements = measurementsOf(() => ({ availability }));
+  const episodes = episodesAt(Array.from({ length: 13 }, (_, i) => 1e6 / (1 << i)));
+  measurements.cover(trackerWith({ episodes }));
+  expect([measurements.all.length, measurements.boundsOf(itemAt(episodes, 12)).length]).toEqual([count, bounds]);
+});
+
+it('plays an episode of under 4 s only for a peak of the traffic', () => {
+  const measurements = measurementsOf(() => ({}));
+  const episodes = [
+    episodeOf(momentWith({ atMs: 0 }), 4),
+    episodeOf(momentWith({ atMs: 1, slowdown: 9 }), 3.9),
+    episodeOf(momentWith({ atMs: 2, perS: 200 }), 3.9),
+  ];
+  measurements.cover(trackerWith({ episodes }));
+  expect(playedAt(measurements)).toEqual([0, 2]);
+  expect(episodes.map((episode) => measurements.of(episode).length)).toEqual([1, 0, 0]);
+});
+
+it('probes only copying that gets in the clients’ way', () => {
+  const episodes = [0, 0.2].map((contention, atMs) =>
+    episodeOf(momentWith({ atMs, isDisturbed: true, copying: { ...NO_COPYING, contention } })),
+  );
+  const probes = measurementsOf(() => ({})).probe(trackerWith({ episodes }));
+  expect(probes.map(({ moment }) => moment.atMs)).toEqual([1]);
+});
+
+it.each([
+  [{ availability: 1, allP99Ms: 109 }, 0],
+  [{ availability: 1, allP99Ms: 111 }, 1],
+  [{ availability: 0.99, allP99Ms: 5 }, 1],
+])('shows a later window only if more fails, or p99 is a tenth higher: %j', (later, atMs) => {
+  const measurements = measurementsOf((ms) => (ms === 0 ? { availability: 1, allP99Ms: 100 } : later));
+  for (const ms of [0, 1]) measurements.measure(momentWith({ atMs: ms }));
+  expect(measurements.worst.moment.atMs).toBe(atMs);
+});
+
+it.each([
+  [20, 0, 0],
+  [20, 1, undefined],
+  [80, 30, 3],
+])(
+  'at %d requests a second, makes %d hot seconds of a window at 100 into %s hot nodes',
+  (perS, hotspotSeconds, nodes) => {
+    const measurements = measurementsOf(() => ({ hotspotSeconds }));
+    measurements.measure(momentWith());
+    expect(measurements.hotNodesAt(momentWith({ perS }))).toBe(nodes);
+  },
+);
+
+it.each([
+  [{}, [0, 2]],
+  [{ slo: { hotspotSeconds: { max: 1 } } }, [0, 2, 1]],
+  [{ answeredBy: ['hotspotSeconds'] }, [0, 2, 1]],
+])('plays the longest time of unknown heat, and all of them if asked: %j', (changes, times) => {
+  const measurements = measurementsOf(() => ({ hotspotSeconds: 10 }), changes);
+  const levels = [100, 50, 10].map((perS, atMs) => levelOf(momentWith({ atMs, perS }), 10 + atMs));
+  measurements.cover(trackerWith({ levels }));
+  expect(playedAt(measurements)).toEqual(times);
+});
+
+it.each([
+  [0.5, 0.9, 0.9],
+  [0.5, 0.4, 0.5],
+  [0.5, undefined, 0.5],
+])('counts a window in which %d succeed at first, and %s once throttled, with %d', (availability, settled, share) => {
+  const { success, firstSuccess } = measurementsOf(() => ({ availability }), {}, settled).measure(momentWith());
+  expect([firstSuccess, success]).toEqual([[availability], [share]]);
+});
+
+it('plays a layout again only under other rates', () => {
+  const measurements = measurementsOf(() => ({}));
+  const { snapshot } = measurements.measure(momentWith());
+  const fromMsOf = (perS: number, down: string[]) =>
+    measurements.playUnderTrafficOf(momentWith({ atMs: 7, perS }), { ...snapshot, down }).plan.fromMs;
+  expect([fromMsOf(102, []), fromMsOf(110, []), fromMsOf(102, ['a'])]).toEqual([0, 7, 7]);
+});
+
+it('weights the success of loads by their rates', () => {
+  const moment = momentWith({ intensity: { ...momentWith().intensity, byLoad: [75, 25] } });
+  expect(meanSuccess({ moment, success: [1, 0.5] })).toBe(0.875);
+});
