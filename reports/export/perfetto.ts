@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { nodeStateSpans } from '../charts/data/heat-rows.ts';
+import { nodeStateSpans } from '../charts/data/node-states.ts';
 
 /** An event of the Trace Event Format, which Perfetto and Chrome's tracing open. Times are µs. */
 interface TraceEvent {

@@ -1,11 +1,23 @@
-import type { ResourceRecord } from '../../../sim/record/schema.ts';
+import type { PartialRecord } from '../../../sim/record/schema.ts';
+import { findNotableBottlenecks } from '../../compare/answer.ts';
 
-/** A link's utilisation in each bin, in whichever direction is busier there. */
-export function linkUtilisationSeries(
-  directions: readonly ResourceRecord[],
-  bins: number,
-  meansOf: (values: readonly number[]) => readonly (number | null)[],
-): number[] {
-  const means = directions.map(({ utilisation }) => meansOf(utilisation));
-  return Array.from({ length: bins }, (_, bin) => Math.max(0, ...means.map((values) => values[bin] ?? 0)));
+/** The links and uplinks that were saturated, each with the utilisation of its two directions. */
+export function fullLinks(record: PartialRecord) {
+  const { resources = [] } = record;
+  return findNotableBottlenecks(record).flatMap(({ resource: role, names }) => {
+    if (role !== 'link' && role !== 'uplink') return [];
+    return names.map((name) => ({
+      id: `${role} of ${name}`,
+      name,
+      role,
+      directions: resources
+        .filter(({ resource, owner }) => resource === role && owner === name)
+        .map(({ utilisation }) => utilisation),
+    }));
+  });
+}
+
+/** A link's utilisation at each time, in whichever direction is busier then. */
+export function busierDirection(directions: readonly (readonly number[])[]): number[] {
+  return (directions[0] ?? []).map((_, i) => Math.max(...directions.map((values) => values[i] ?? 0)));
 }

@@ -4,13 +4,7 @@ import type { PageData } from './model.ts';
 
 /** The notes that tell the reader which seed the charts show, and which data they merge or leave out. */
 export function omittedDataNotes(page: PageData, trials: Trials): string[] {
-  return [
-    ...seedNotes(page),
-    ...page.roles.flatMap((role) => heatmapNotes(page, role)),
-    ...omittedTransferNotes(page),
-    ...faultTargetNotes(page),
-    ...missingTrialNotes(trials),
-  ];
+  return [...seedNotes(page), ...omittedTransferNotes(page), ...faultTargetNotes(page), ...missingTrialNotes(trials)];
 }
 
 function seedNotes({ seed, seeds, sharedSeeds, isWorstSeed }: PageData): string[] {
@@ -21,18 +15,6 @@ function seedNotes({ seed, seeds, sharedSeeds, isWorstSeed }: PageData): string[
     `Charts over time, lists and tables show seed ${seed} of ${among}, the one ${which}; ` +
       'the scorecard and the percentiles take all seeds that a variant ran.',
   ];
-}
-
-function heatmapNotes({ variants }: PageData, role: string): string[] {
-  const heat = variants[0]?.heat[role];
-  if (heat === undefined) return [];
-  const notes: string[] = [];
-  if (heat.shown < heat.nodes)
-    notes.push(
-      `The heatmap shows ${heat.shown} of ${heat.nodes} ${role} nodes: those that a fault struck or that left, ` +
-        `then the busiest; the rows below them are quantiles over all ${heat.nodes}.`,
-    );
-  return notes;
 }
 
 function omittedTransferNotes({ variants }: PageData): string[] {

@@ -1,7 +1,8 @@
-import type { RunRecord } from '../../../sim/record/schema.ts';
+import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
-import { type Clock, formatRunClock } from '../../answer/format.ts';
-import { type Bins, binAxis, chooseBins } from './bins.ts';
+import { type Clock, formatNumber, formatRunClock } from '../../answer/format.ts';
+import { seriesClockOf } from '../../compare/statistics/long-runs.ts';
+import { type Bins, binAxis, chooseBins, MAX_TIME_BINS } from './bins.ts';
 
 /** The distances between ticks that read well on a clock. */
 export const CLOCK_STEPS_MS = [
@@ -10,12 +11,13 @@ export const CLOCK_STEPS_MS = [
   ...[1, 2, 3, 6, 12].map((n) => n * HOUR_MS),
   ...[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000].map((n) => n * DAY_MS),
 ];
+const SUBSECOND_STEPS_MS = [1, 2, 5, 10, 20, 50, 100, 200, 500];
 const TICK_LABEL_PX = { character: 6.4, gap: 20 };
 
 export type TimeAxis = ReturnType<typeof timeAxis>;
 
 /** The time axis that all charts share. Its times are in `unit`, not in milliseconds. */
-export function timeAxis(
+function timeAxis(
   record: { scenario: Pick<RunRecord['scenario'], 'durationMs' | 'warmupMs'>; buckets: { widthMs: number } },
   bins: Bins,
   clock: Clock,
@@ -37,21 +39,43 @@ export function timeAxis(
   };
 }
 
-/** The axis over the whole of a long run. */
-export function wholeRunAxis(durationMs: number): TimeAxis {
-  return timeAxis({ scenario: { durationMs, warmupMs: 0 }, buckets: { widthMs: durationMs } }, chooseBins(1, 1), 'run');
+/** The axis of a record's own series. Those of a long run cover only its worst window. */
+export function seriesAxis(record: RunRecord): TimeAxis {
+  return timeAxis(record, chooseBins(record.buckets.count, MAX_TIME_BINS), seriesClockOf(record));
 }
 
-/** As many ticks of a long run's axis as fit. A label begins at its tick, so `day 3` stands over that day. */
-export function runClockTicks(endMs: number, widthPx: number): { atMs: number; label: string }[] {
-  const labelOf = (atMs: number, stepMs: number) =>
-    stepMs < DAY_MS ? formatRunClock(atMs) : formatRunClock(atMs).replace(/,.*/, '');
-  const msPerPx = endMs / widthPx;
+/** The axis over the whole of these long runs. */
+export function longRunAxis(runs: readonly LongRunRecord[]): TimeAxis {
+  const durationMs = Math.max(...runs.map(longRunEndMs));
+  const buckets = { widthMs: durationMs / MAX_TIME_BINS };
+  return timeAxis({ scenario: { durationMs, warmupMs: 0 }, buckets }, { count: MAX_TIME_BINS, merged: 1 }, 'run');
+}
+
+export function longRunEndMs({ load, endMs, servedMs = 0 }: LongRunRecord): number {
+  return load?.endMs ?? Math.max(SECOND_MS, endMs, servedMs);
+}
+
+/** As many ticks as fit between two times. A label begins at its tick, so `day 3` stands over that day. */
+export function clockTicks(clock: Clock, fromMs: number, toMs: number, widthPx: number) {
+  const labelOf = (atMs: number, stepMs: number) => {
+    if (clock !== 'run') return atMs === 0 ? '0' : formatElapsed(atMs, stepMs);
+    return stepMs < DAY_MS ? formatRunClock(atMs) : formatRunClock(atMs).replace(/,.*/, '');
+  };
+  const msPerPx = (toMs - fromMs) / widthPx;
   const lengthMs = (label: string) => label.length * TICK_LABEL_PX.character * msPerPx;
   const fits = (stepMs: number) =>
-    [stepMs, endMs].every((atMs) => lengthMs(labelOf(atMs, stepMs)) + TICK_LABEL_PX.gap * msPerPx <= stepMs);
-  const stepMs = CLOCK_STEPS_MS.find(fits) ?? endMs;
-  return Array.from({ length: Math.ceil(endMs / stepMs) }, (_, i) => i * stepMs)
+    [stepMs, toMs].every((atMs) => lengthMs(labelOf(atMs, stepMs)) + TICK_LABEL_PX.gap * msPerPx <= stepMs);
+  // A long run's clock shows no seconds after its first hour.
+  const finestMs = clock !== 'run' ? 0 : toMs <= HOUR_MS ? SECOND_MS : MINUTE_MS;
+  const stepMs = [...SUBSECOND_STEPS_MS, ...CLOCK_STEPS_MS].find((ms) => ms >= finestMs && fits(ms)) ?? toMs;
+  const first = Math.ceil(fromMs / stepMs);
+  return Array.from({ length: Math.ceil(toMs / stepMs) - first }, (_, i) => (first + i) * stepMs)
     .map((atMs) => ({ atMs, label: labelOf(atMs, stepMs) }))
-    .filter(({ atMs, label }) => atMs + lengthMs(label) <= endMs);
+    .filter(({ atMs, label }) => atMs + lengthMs(label) <= toMs);
+}
+
+/** A time in the largest unit in which the distance between ticks is a whole number, or else in seconds. */
+function formatElapsed(atMs: number, stepMs: number): string {
+  const [unit, ms] = stepMs >= HOUR_MS ? ['h', HOUR_MS] : stepMs >= MINUTE_MS ? ['min', MINUTE_MS] : ['s', SECOND_MS];
+  return `${formatNumber((stepMs * Math.round(atMs / stepMs)) / ms, 7)} ${unit}`;
 }

@@ -6,7 +6,9 @@ const CAUSES = ['repair', 'join', 'leave', 'drain', 'load', 'heat'];
 
 /** The causes for which any variant moved data, in stacking order. */
 export function moveCausesOf(page: PageData): string[] {
-  return CAUSES.filter((cause) => page.variants.some(({ moved }) => moved[cause]?.some((bytes) => bytes > 0)));
+  return CAUSES.filter((cause) =>
+    page.variants.some(({ lanes }) => lanes.copying?.some((point) => point.cause === cause)),
+  );
 }
 
 export function causeColour(cause: string): string {

@@ -7,7 +7,7 @@ import type { ChartRow } from '../chart.ts';
 import { binStart } from '../data/bins.ts';
 import { placeLabels } from '../data/event-labels.ts';
 import type { EventBand, PageData, ViewSelection } from '../data/model.ts';
-import { runClockTicks, type TimeAxis } from '../data/time-axis.ts';
+import type { TimeAxis } from '../data/time-axis.ts';
 
 /**
  * The building blocks of all charts: colours, axes, the time window, fault bands and the hover line. Colours are CSS
@@ -97,14 +97,11 @@ export function timeParameters(page: PageData): TopLevelParameter[] {
   ];
 }
 
-/**
- * Encodes virtual time on the x axis. With `windowed`, the axis follows the reader's zoom. Without `labels`, it has no
- * tick labels, which suits a plot that has another plot below it. A long run's axis is {@link runClockLayers}.
- */
-export function timeEncoding(page: PageData, field: string, windowed = true, labels = true): PositionDef<Field> {
+/** Encodes virtual time on the x axis, which follows the reader's zoom. */
+export function timeEncoding(page: PageData, field: string): PositionDef<Field> {
   return {
     ...quantitativeField(field),
-    scale: { domain: windowed ? [{ expr: 'from' }, { expr: 'to' }] : [0, page.time.end], nice: false, zero: false },
+    scale: { domain: [{ expr: 'from' }, { expr: 'to' }], nice: false, zero: false },
     axis: {
       title: null,
       grid: false,
@@ -113,51 +110,27 @@ export function timeEncoding(page: PageData, field: string, windowed = true, lab
       labelOverlap: 'parity',
       labelSeparation: 16,
       labelFlush: true,
-      ...(labels && page.time.clock !== 'run' ? {} : { labels: false }),
     },
   };
 }
 
-/** The ticks and labels of a long run's clock, which Vega cannot format. The rows come from {@link runClockRows}. */
-export function runClockLayers(
-  page: PageData,
-  source: Pick<Layer, 'data' | 'transform'>,
-  heightSignal = 'height',
-): Layer[] {
-  const x = timeEncoding(page, 'x', false);
-  const y = { expr: `${heightSignal} + 6` };
-  return [
-    { ...source, mark: { type: 'tick', orient: 'vertical', y, size: 12, color: 'var(--muted)' }, encoding: { x } },
-    {
-      ...source,
-      mark: { type: 'text', align: 'left', baseline: 'top', y, dx: 4, fill: 'var(--muted)' },
-      encoding: { x, text: nominalField('label') },
-    },
-  ];
-}
-
-export function runClockRows({ end, msPerUnit }: TimeAxis, widthPx: number): ChartRow[] {
-  return runClockTicks(end * msPerUnit, widthPx).map(({ atMs, label }) => ({ x: atMs / msPerUnit, label }));
-}
-
 /** Shades the warm-up and the duration of each fault. The rows come from the data set `bands`. */
-export function eventBandLayer(page: PageData, windowed = true, labels = true): Layer {
+export function eventBandLayer(page: PageData): Layer {
   return {
     data: { name: 'bands' },
     mark: { type: 'rect', fill: { expr: 'datum.fill' }, clip: true },
-    encoding: { x: timeEncoding(page, 'start', windowed, labels), x2: { field: 'end' } },
+    encoding: { x: timeEncoding(page, 'start'), x2: { field: 'end' } },
   };
 }
 
 /** Writes the names of faults above the plot, on several lines (lanes). The rows come from {@link placeEventLabels}. */
-export function eventLabelLayer(page: PageData, windowed = true, filter?: string, abovePx = 5): Layer {
-  const source = filter === undefined ? { data: { name: 'bandLabels' } } : { transform: [{ filter }] };
+export function eventLabelLayer(page: PageData): Layer {
   const align = { expr: 'datum.align' };
-  const y = { expr: `-${abovePx} - 13 * datum.lane` };
+  const y = { expr: '-21 - 13 * datum.lane' };
   return {
-    ...source,
+    transform: filterByKind('label'),
     mark: { type: 'text', align, baseline: 'bottom', dx: 1, y, fill: 'var(--fault)', fontSize: 10.5 },
-    encoding: { x: timeEncoding(page, 'x', windowed), text: nominalField('label') },
+    encoding: { x: timeEncoding(page, 'x'), text: nominalField('label') },
   };
 }
 

@@ -61,7 +61,7 @@ export function stripChartSpec(
           mark: { type: 'text', align: 'right', baseline: 'bottom', x: 'width', y: -4, fontSize: 11 },
           encoding: { text: nominalField('readout') },
         },
-        eventLabelLayer(page, true, "datum.kind === 'label'", 21),
+        eventLabelLayer(page),
       ],
     },
   };

@@ -8,9 +8,16 @@ import { readCompressedPayload } from './payload.ts';
 const root = document.documentElement;
 const [, chosen] = /[#&]theme=(dark|light)/.exec(location.hash) ?? [];
 root.dataset['theme'] = chosen ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
+// Without this class all views show at once, which would last until the application is unpacked.
+root.classList.add('script');
 
 document.addEventListener('DOMContentLoaded', async () => {
-  const script = document.createElement('script');
-  script.textContent = await readCompressedPayload('application');
-  document.body.append(script);
+  try {
+    const script = document.createElement('script');
+    script.textContent = await readCompressedPayload('application');
+    document.body.append(script);
+  } catch (error) {
+    root.classList.remove('script');
+    throw error;
+  }
 });

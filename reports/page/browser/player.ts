@@ -1,6 +1,7 @@
 import {
   ANIMATION_MODES,
   type AnimationMode,
+  type ClipSpan,
   clipForMode,
   longestDurationMs,
   type PlayerPosition,
@@ -25,9 +26,8 @@ export interface NodeSelectEvent extends SelectedNode {
 /** Callbacks for the reader's actions. They do not fire when the page's own code seeks or selects. */
 export interface PlayerHooks {
   onSelect?(selection: NodeSelectEvent | null): void;
-  /** Called when the reader seeks to a time. It is not called on the separate time axis of a long run's data. */
+  /** Called when the reader seeks to a time. It is not called inside the window of a long run. */
   onTime?(atMs: number): void;
-  onDraw?(): void;
   onSubject?(subject: AnimationMode): void;
   /** Returns extra controls for the card of the selected node. */
   actions?(selection: NodeSelectEvent): Node;
@@ -39,8 +39,8 @@ export class Player {
   readonly #hooks: PlayerHooks;
   #panels: readonly AnimationPanel[] = [];
   #subject: AnimationMode = 'load';
-  /** The current time on each axis: `run` for the recorded time series, and `long` for the whole of a long run. */
-  readonly #times: { run?: number; long?: number } = {};
+  /** The current time on each axis: that of the run, which the charts share, and that of a long run's window. */
+  readonly #times: { run?: number; window?: number } = {};
   #widthPx = 0;
   #selected: SelectedNode | null = null;
   #timer: ReturnType<typeof setInterval> | undefined;
@@ -71,16 +71,11 @@ export class Player {
     };
   }
 
-  /** Whether the position is a moment of a whole long run. */
-  get isOnRunClock(): boolean {
-    return this.#axis === 'long';
-  }
-
   /** Shows these animations. The subject and the time stay as they are, unless the second argument sets them. */
   show(panels: readonly AnimationPanel[], { subject = this.#subject, atMs }: Partial<PlayerPosition> = {}): void {
     this.stop();
     this.#panels = panels;
-    this.#subject = panels.every(({ film }) => (subject === 'hours' ? film.hours : film.data)) ? subject : 'load';
+    this.#subject = panels.every(({ film }) => film.data) ? subject : 'load';
     if (atMs !== undefined) this.#times[this.#axis] = atMs;
     this.#element.innerHTML = clusterPlayerHtml(panels, this.position).text;
     this.#draw();
@@ -93,15 +88,21 @@ export class Player {
     this.seek(atMs);
   }
 
-  /** Seeks to a time on the axis of the recorded time series, which the charts share. */
+  /** Seeks to a time of the run. */
   seek(atMs: number): void {
     this.#times.run = atMs;
     this.#draw();
   }
 
-  /** Switches from a long run's data, which has its own time axis, to the load, which shares the charts' axis. */
+  /** Switches from the window of a long run to its data, which is on the run's clock. */
   showRunAxis(): void {
-    if (this.#axis === 'long') this.#switchTo('load');
+    if (this.#axis === 'window') this.#switchTo('data');
+  }
+
+  /** Seeks to the moment that shows most of an event. */
+  showEvent(event: ClipSpan): void {
+    this.showRunAxis();
+    if (this.#axis === 'run') this.#goTo(defaultPlayheadMs(this.#animations, this.#subject, event));
   }
 
   stop(): void {
@@ -114,8 +115,8 @@ export class Player {
     return this.#panels.map(({ film }) => film);
   }
 
-  get #axis(): 'run' | 'long' {
-    return this.#animations.some((animation) => clipForMode(animation, this.#subject) !== animation) ? 'long' : 'run';
+  get #axis(): 'run' | 'window' {
+    return this.#animations.some((each) => clipForMode(each, this.#subject).clock === 'window') ? 'window' : 'run';
   }
 
   get #clock() {
@@ -130,9 +131,7 @@ export class Player {
     if (this.#selected === null) return null;
     const { side, id } = this.#selected;
     const animation = this.#panels[side]?.film;
-    const node = (this.#subject === 'load' ? animation : animation?.[this.#subject])?.nodes.find(
-      (each) => each.id === id,
-    );
+    const node = (this.#subject === 'load' ? animation : animation?.data)?.nodes.find((each) => each.id === id);
     return node === undefined ? null : { side, id, name: node.name, atMs: this.position.atMs };
   }
 
@@ -214,7 +213,6 @@ export class Player {
   }
 
   #draw(): void {
-    this.#hooks.onDraw?.();
     // A hidden element has no width but may still be printed, so the last known width is kept.
     this.#widthPx = this.#element.clientWidth || this.#widthPx;
     if (this.#panels.length === 0 || this.#widthPx === 0) return;

@@ -15,8 +15,8 @@ export interface ChartTable {
 export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): ChartTable {
   const rows = (chart.data(page, { ...choice, isTable: true })[chart.table.from] ?? []).filter((row) => {
     if ('kind' in row && row['kind'] !== 'point') return false;
-    const time = row['t'] ?? row['from'];
-    return !chart.timed || typeof time !== 'number' || (time >= choice.from && time <= choice.to);
+    const [from, to] = [row['t'] ?? row['from'], row['t'] ?? row['to']];
+    return !chart.timed || typeof from !== 'number' || (Number(to) >= choice.from && from <= choice.to);
   });
   const columns = Object.entries(chart.table.columns);
   return {
@@ -26,10 +26,9 @@ export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): Ch
 }
 
 /** The table for a reader, with the moments of a long run on its clock. Files keep them as numbers. */
-export function withRunClock({ columns, rows }: ChartTable, { table, wholeRun }: Chart, page: PageData): ChartTable {
-  const msPerUnit = wholeRun?.axis(page)?.msPerUnit ?? 1;
-  const titles = wholeRun?.fields.flatMap((field) => table.columns[field] ?? []) ?? [];
-  const clocksOf = (row: ChartRow) => recordOf(titles, (title) => formatRunClock(Number(row[title]) * msPerUnit));
+export function withRunClock({ columns, rows }: ChartTable, { timed }: Chart, { time }: PageData): ChartTable {
+  const titles = timed && time.clock === 'run' ? ['from', 'to'] : [];
+  const clocksOf = (row: ChartRow) => recordOf(titles, (title) => formatRunClock(Number(row[title]) * time.msPerUnit));
   return { columns, rows: rows.map((row) => ({ ...row, ...clocksOf(row) })) };
 }
 

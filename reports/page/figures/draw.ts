@@ -1,6 +1,6 @@
 import { logger, None, parse, type Spec, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
-import { type Chart, totalMarginPx } from '../../charts/chart.ts';
+import type { Chart } from '../../charts/chart.ts';
 import { defaultViewSelection, type PageData } from '../../charts/data/model.ts';
 import { CHART_CONFIG, STATIC_WIDTH_PX, widthSignalName } from '../../charts/parts/layers.ts';
 import { shrinkSvg } from './shrink-svg.ts';
@@ -20,11 +20,12 @@ export interface RenderedChart {
 
 /** Compiles a chart's Vega-Lite to Vega and draws its static picture. */
 export async function drawChart(chart: Chart, page: PageData): Promise<RenderedChart> {
-  const choice = defaultViewSelection(page, STATIC_WIDTH_PX - totalMarginPx(chart, page));
+  const choice = defaultViewSelection(page, (chart.staticWidthPx ?? STATIC_WIDTH_PX) - chart.marginPx);
   const { spec } = compile(chart.spec(page), { logger: SILENT });
   hideFromScreenReaders(spec);
   const view = new View(parse(spec), { renderer: 'none' }).signal(widthSignalName(spec), choice.widthPx);
   for (const [name, rows] of Object.entries(chart.data(page, choice))) view.data(name, [...rows]);
+  for (const [name, value] of Object.entries(chart.signals?.(page, choice) ?? {})) view.signal(name, value);
   return { chart, spec, svg: await renderSvg(view, chart.title(page, choice)) };
 }
 

@@ -3,9 +3,9 @@ import type { SlowRequestThreshold } from '../../compare/statistics/harm/slow-li
 
 /**
  * The modes of the cluster animation: how busy the nodes are, or how much data they hold. In a long run, `load` is the
- * measured window, and `hours` the modelled load of the whole run.
+ * worst window.
  */
-export const ANIMATION_MODES = ['hours', 'load', 'data'] as const;
+export const ANIMATION_MODES = ['load', 'data'] as const;
 export type AnimationMode = (typeof ANIMATION_MODES)[number];
 
 /** The player's position: whether it shows load or data, and the time on the matching axis. */

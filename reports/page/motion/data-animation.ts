@@ -6,10 +6,10 @@ import {
 } from '../../../sim/record/schema.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
 import { naturalOrder, zoneName } from '../../charts/data/names.ts';
+import { estimateDataPerNode, estimateFinalDataPerDisk } from '../../charts/data/ownership.ts';
 import { hasExactFills, hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
 import type { AnimationClip } from './clip.ts';
 import { buildLongRunClip } from './long-clip.ts';
-import { estimateDataPerNode, estimateFinalDataPerDisk } from './older-ownership.ts';
 
 /** The data that each node holds in each frame, in bytes or as a share of its capacity. */
 export type DataAnimation = NonNullable<ReturnType<typeof dataAnimationOf>>;

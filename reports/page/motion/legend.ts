@@ -7,7 +7,7 @@ import { columnLegendEntries, columnLegendNote } from './columns.ts';
 import { columnHeightsInFrame } from './data-panel.ts';
 import { BUSY_COLOUR_LEVELS_PERCENT } from './load-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
-import { type AnimationPanel, loadAnimationFor, panelColourClass } from './scene.ts';
+import { type AnimationPanel, panelColourClass } from './scene.ts';
 
 /** The legend text of each mark, by the mark's CSS class; false for a mark that does not occur. */
 type Marks = Readonly<Record<string, string | false>>;
@@ -19,7 +19,7 @@ const IN_VARIANT_COLOUR = ['kept', 'gained', 'done'];
 export function playerLegend(panels: readonly AnimationPanel[], subject: AnimationMode): Html {
   const animations = panels.map(({ film }) => film);
   const clips = animations.map((animation) => clipForMode(animation, subject));
-  const { marks, notes } = { hours: hoursLegend, load: loadLegend, data: dataLegend }[subject](animations);
+  const { marks, notes } = { load: loadLegend, data: dataLegend }[subject](animations);
   const shared = {
     objective: marks['objective'] || (clips.some(({ clients }) => clients.objectiveMs !== null) && 'objective'),
     ...requestMarks(clips),
@@ -69,16 +69,6 @@ function loadLegend(animations: readonly RunAnimation[]): { marks: Marks; notes:
       windowAtMs !== null &&
         `Measured in a short window ${formatWhen('run', windowAtMs)} under ${animations[0]?.variant}.`,
     ],
-  };
-}
-
-function hoursLegend(animations: readonly RunAnimation[]): { marks: Marks; notes: (string | false)[] } {
-  const { marks, notes } = loadLegend(
-    animations.map((each) => ({ ...loadAnimationFor(each, 'hours'), windowAtMs: null })),
-  );
-  return {
-    marks: { ...marks, queue: false, moves: false, hot: Boolean(marks['hot']) && 'hotspot' },
-    notes: [...notes, 'Modelled as flows. Window shows measured requests.'],
   };
 }
 

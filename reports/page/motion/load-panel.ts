@@ -1,6 +1,5 @@
 import { formatMs, formatNumber, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationMode, frameIndexAt } from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
 import {
   busiestNode,
@@ -10,7 +9,6 @@ import {
   type FrameNode,
   isLink,
   isRunning,
-  loadAnimationFor,
   nodesOfTile,
 } from './scene.ts';
 import { type Box, layOutTiles } from './tile-layout.ts';
@@ -28,19 +26,11 @@ interface PanelOptions {
 }
 
 /** The panel of one variant's load at one time: client latency and failures above a tile for each node. */
-export function loadPanelHtml(run: RunAnimation, options: PanelOptions, subject: AnimationMode = 'load'): Html {
-  const animation = loadAnimationFor(run, subject);
+export function loadPanelHtml(animation: RunAnimation, options: PanelOptions): Html {
   if (options.atMs > Math.max(animation.durationMs, animation.frames * animation.frameMs))
     return html`<p class="felt">This run ended at ${formatMs(animation.durationMs)}.</p>`;
   const scene = clusterFrameAt(animation, options.atMs);
-  const requestsPerS = run.hours?.requestsPerS[frameIndexAt(animation, options.atMs)] ?? 0;
-  const summary = subject === 'hours' ? formatModelledLoad(scene, requestsPerS) : formatClientImpact(scene);
-  return html`<p class="felt">${summary}</p>${nodesSvg(animation, scene, options)}`;
-}
-
-function formatModelledLoad({ nodes }: ClusterFrame, requestsPerS: number): Html {
-  return html`<span>requests now <b>${formatNumber(requestsPerS)}/s</b></span>
-<span>busiest <b>${busiestNode(nodes)?.busyPercent ?? 0}\u202f%</b></span>`;
+  return html`<p class="felt">${formatClientImpact(scene)}</p>${nodesSvg(animation, scene, options)}`;
 }
 
 function formatClientImpact({ p99Ms, failed, slow, nodes }: ClusterFrame): Html {

@@ -2,7 +2,8 @@ import { isSlowdown, type LongRunRecord, type PartialRecord } from '../../../sim
 import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
-import { measuredLatencies } from '../../charts/data/windows.ts';
+import { courseBetween } from '../../charts/data/course.ts';
+import { measuredLatencies } from '../../charts/data/latency-series.ts';
 import { type AnimationClip, truncateMoves } from './clip.ts';
 
 /** The clip's duration as a multiple of the run's. The extra time lets the reader see the final state. */
@@ -22,7 +23,10 @@ export function buildLongRunClip(
   const isAfterEnd = run.windowAtMs > durationMs;
   const windowMs = isAfterEnd ? durationMs / OVERRUN : run.windowAtMs;
   const label = `worst window${isAfterEnd ? ', after the end' : ''}`;
-  const course = courseByFrame(run.course, axis);
+  const course = courseBetween(
+    run.course,
+    Array.from({ length: frames + 1 }, (_, frame) => frame * axis.frameMs),
+  );
   const clip: AnimationClip = {
     ...axis,
     clock: 'run',
@@ -53,35 +57,4 @@ export function buildLongRunClip(
     lost: course.map(({ lost }) => lost),
   };
   return { clip, leftBytes: course.map(({ leftBytes }) => leftBytes) };
-}
-
-/**
- * For each frame: the bytes left to move at its end, the bytes moved in it, and the peak counts of damaged partitions.
- */
-function courseByFrame(
-  course: LongRunRecord['course'],
-  { frames, frameMs }: Pick<AnimationClip, 'frames' | 'frameMs'>,
-) {
-  const pointAt = (atMs: number) => {
-    const i = course.findLastIndex((point) => point.atMs <= atMs);
-    const last = course[i] ?? { atMs, leftBytes: 0, underReplicated: 0 };
-    const next = course[i + 1];
-    // The backlog is interpolated linearly while it shrinks, but grows in a single step.
-    const doneBytes =
-      next && (Math.max(0, last.leftBytes - next.leftBytes) * (atMs - last.atMs)) / (next.atMs - last.atMs || 1);
-    return { ...last, atMs, leftBytes: last.leftBytes - (doneBytes ?? 0) };
-  };
-  return Array.from({ length: frames }, (_, frame) => {
-    const first = pointAt(frame * frameMs);
-    const last = pointAt((frame + 1) * frameMs);
-    const points = [first, ...course.filter(({ atMs }) => atMs > first.atMs && atMs <= last.atMs), last];
-    const falls = points.map(({ leftBytes }, i) => Math.max(0, (points[i - 1]?.leftBytes ?? 0) - leftBytes));
-    return {
-      leftBytes: last.leftBytes,
-      movedBytes: falls.reduce((sum, bytes) => sum + bytes, 0),
-      degraded: Math.max(...points.map(({ underReplicated }) => underReplicated)),
-      unavailable: Math.max(...points.map(({ unavailable = 0 }) => unavailable)),
-      lost: Math.max(...points.map(({ lost = 0 }) => lost)),
-    };
-  });
 }

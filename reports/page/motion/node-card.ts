@@ -14,7 +14,7 @@ import { type AnimationClip, clipForMode, frameIndexAt, type PlayerPosition } fr
 import type { DataAnimation } from './data-animation.ts';
 import { columnsInFrame, nodeMovesSoFar } from './data-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
-import { clusterFrameAt, describeStateAndLoad, type FrameNode, loadAnimationFor } from './scene.ts';
+import { clusterFrameAt, describeStateAndLoad, type FrameNode } from './scene.ts';
 
 const MAX_DECISIONS = 2;
 const MAX_PARTNERS = 5;
@@ -25,12 +25,11 @@ const MAX_PARTNERS = 5;
  */
 export function nodeCard(animation: RunAnimation, id: string, { subject, atMs }: PlayerPosition): Html | null {
   const clip = clipForMode(animation, subject);
-  const loaded = loadAnimationFor(animation, subject);
-  const node = clusterFrameAt(loaded, atMs).nodes.find((each) => each.id === id);
+  const node = clusterFrameAt(animation, atMs).nodes.find((each) => each.id === id);
   const details =
     subject === 'data' && animation.data
       ? dataFacts(animation.data, clip, id, atMs)
-      : node && loadFacts(loaded, node, atMs);
+      : node && loadFacts(animation, node, atMs);
   if (details === undefined) return null;
   const stopMs = clip === animation ? (animation.windowAtMs ?? atMs) : Math.round(atMs);
   return html`<p><b>${shorten(details.name)}</b> under ${shorten(animation.variant)}: ${details.facts}.</p>

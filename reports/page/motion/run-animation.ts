@@ -16,17 +16,15 @@ import {
   maxPerBin,
   meanPerBin,
 } from '../../charts/data/bins.ts';
-import { nodeStateSpans } from '../../charts/data/heat-rows.ts';
-import { linkUtilisationSeries } from '../../charts/data/link-series.ts';
+import { busierDirection, fullLinks } from '../../charts/data/link-series.ts';
 import { trafficPhaseLabel } from '../../charts/data/names.ts';
-import { findNotableBottlenecks } from '../../compare/answer.ts';
+import { nodeStateSpans } from '../../charts/data/node-states.ts';
 import type { Incident } from '../../compare/statistics/harm/incident.ts';
 import { seriesClockOf } from '../../compare/statistics/long-runs.ts';
 import { type MainOperation, mainOperationOf } from '../../compare/statistics/main-operation.ts';
 import { clientSeries } from './client-series.ts';
 import { type AnimationClip, truncateMoves } from './clip.ts';
 import { dataAnimationOf } from './data-animation.ts';
-import { hoursAnimationOf } from './hours-animation.ts';
 import { groupNodesIntoTiles } from './tiles.ts';
 
 const MIN_FRAMES = 25;
@@ -112,7 +110,6 @@ export function animationOf(
     leaders: leadersOf(record, nodes),
     states: nodeStateSpans(nodes, bins),
     data,
-    hours: longRun && data?.long ? hoursAnimationOf(longRun, data.long) : null,
     hotspots: hotspots
       .filter(isBusyNodeHotspot)
       .map((spot) => ({ ...spanOf(spot), node: indexOf(spot.id), cause: spot.cause ? describeCause(spot.cause) : '' })),
@@ -155,27 +152,9 @@ function nodeSeries({ id, name = id, role, series }: NodeRecord, bins: Bins, coa
   };
 }
 
-function linkSeries({ name, role, directions }: ReturnType<typeof fullLinks>[number], bins: Bins, coarse: Bins) {
-  const shares = linkUtilisationSeries(directions, bins.count, (values) => meansByFrame(values, bins, coarse));
-  return {
-    id: `${role} of ${name}`,
-    name,
-    role,
-    busyPercent: shares.map((share) => Math.round(100 * share)),
-    queue: [],
-  };
-}
-
-function fullLinks(record: PartialRecord) {
-  const { resources = [] } = record;
-  return findNotableBottlenecks(record).flatMap(({ resource: role, names }) => {
-    if (role !== 'link' && role !== 'uplink') return [];
-    return names.map((name) => ({
-      name,
-      role,
-      directions: resources.filter(({ resource, owner }) => resource === role && owner === name),
-    }));
-  });
+function linkSeries({ directions, ...link }: ReturnType<typeof fullLinks>[number], bins: Bins, coarse: Bins) {
+  const shares = meansByFrame(busierDirection(directions), bins, coarse);
+  return { ...link, busyPercent: shares.map((share) => Math.round(100 * share)), queue: [] };
 }
 
 /** The rate at which data moves in each frame, summed over all causes. */

@@ -1,5 +1,5 @@
 import { BLUE_INDEX, colourClass, SIDE_BY_SIDE_COLOUR_INDEXES } from '../colours.ts';
-import { type AnimationMode, frameIndexAt, frameOverlapFilter } from './clip.ts';
+import { frameIndexAt, frameOverlapFilter } from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
 import type { TileMembers } from './tiles.ts';
 
@@ -17,12 +17,6 @@ export function panelColourClass({ colour }: AnimationPanel, side: number): stri
 
 export type ClusterFrame = ReturnType<typeof clusterFrameAt>;
 export type FrameNode = ClusterFrame['nodes'][number];
-
-/** The animation whose nodes show the load in this mode. Flows have no queues, keys or leaders. */
-export function loadAnimationFor(animation: RunAnimation, subject: AnimationMode): RunAnimation {
-  if (subject !== 'hours') return animation;
-  return { ...animation, ...animation.data?.long, ...animation.hours, warmupMs: 0, leaders: [], keys: [] };
-}
 
 /** The load of the cluster in the frame that contains this time. */
 export function clusterFrameAt(animation: RunAnimation, atMs: number) {

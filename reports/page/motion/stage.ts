@@ -21,12 +21,11 @@ const PANEL_GAP_PX = 28;
 const STACKED_BELOW_PX = 560;
 /** The height available for a panel's nodes, chosen so that the whole picture fits on one screen. */
 const ROOM_PX = {
-  hours: { beside: 220, stacked: 200 },
   load: { beside: 292, stacked: 240 },
   data: { beside: 150, stacked: 120 },
 };
 /** The height taken from a panel's nodes when the timeline also shows the stacked charts of requests. */
-const GIVEN_TO_STACKS_PX = { hours: 0, load: 54, data: 40 };
+const GIVEN_TO_STACKS_PX = { load: 54, data: 40 };
 
 /** The selected node's id, and the index of the panel that shows it. */
 export interface SelectedNode {
@@ -39,9 +38,8 @@ export interface SelectedNode {
  */
 export function clusterPlayerHtml(panels: readonly AnimationPanel[], position: PlayerPosition): Html {
   const parts = timeDependentParts(panels, position, STATIC_WIDTH_PX, null);
-  const hasHours = panels.every(({ film }) => film.hours);
-  const labels = { hours: hasHours && 'Load', load: hasHours ? 'Window' : 'Load', data: 'Data' };
-  const subjects = ANIMATION_MODES.filter((subject) => labels[subject]).map(
+  const labels = { load: panels.some(({ film }) => film.clock === 'window') ? 'Worst window' : 'Load', data: 'Data' };
+  const subjects = ANIMATION_MODES.map(
     (subject) => html`<button type="button" data-subject="${subject}"
  aria-pressed="${String(subject === position.subject)}">${labels[subject]}</button>`,
   );
@@ -81,7 +79,7 @@ export function timeDependentParts(
     const body =
       scale && animation.data
         ? dataPanelHtml(animation.data, clip, animation.variant, { ...options, scale })
-        : loadPanelHtml(animation, options, subject);
+        : loadPanelHtml(animation, options);
     const name = shorten(animation.variant, 40);
     return html`<div class="panel ${panelColourClass(panel, side)}" data-side="${side}">
 <p class="who"><b>${name}</b><span>${role}</span>${formatDataMovement(clip, atMs)}</p>${body}</div>`;

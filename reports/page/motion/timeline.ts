@@ -1,7 +1,7 @@
 import { formatMs, shorten } from '../../answer/format.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { placeLabels } from '../../charts/data/event-labels.ts';
-import { CLOCK_STEPS_MS, runClockTicks } from '../../charts/data/time-axis.ts';
+import { CLOCK_STEPS_MS, clockTicks } from '../../charts/data/time-axis.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, type AnimationMode, clipForMode, longestDurationMs, shouldChartOutcomes } from './clip.ts';
 import { type TimelineChart, timelineCharts } from './lanes.ts';
@@ -15,7 +15,7 @@ const MAX_LABEL_ROWS = 3;
 /** The width of the lanes' labels at the left, which must match the style sheet. */
 const MARGIN_PX = 50;
 /** The approximate total height of the timeline's lanes, including their titles. */
-const LANES_PX = { hours: 184, load: 112, data: 216 };
+const LANES_PX = { load: 112, data: 216 };
 /** In an incident, the request charts are `stacks` pixels high, and the other lanes shrink by `given` pixels in all. */
 const INCIDENT_PX = { stacks: 96, given: 36 };
 const MIN_LANE_PX = 38;
@@ -145,7 +145,7 @@ function timeLabels({ endMs, x }: Axis, widthPx: number, bottom: number): Html[]
 }
 
 function runClockLabels({ endMs, x }: Axis, widthPx: number, bottom: number): Html[] {
-  return runClockTicks(endMs, widthPx).map(
+  return clockTicks('run', 0, endMs, widthPx).map(
     ({ atMs, label }) => html`<line class="tick" x1="${x(atMs)}" x2="${x(atMs)}" y1="${bottom}" y2="${bottom + 22}"/>
 <text x="${x(atMs)}" dx="4" y="${bottom + 22}">${label}</text>`,
   );

@@ -10,6 +10,7 @@ import { nameSafeguards } from '../../answer/messages/store.ts';
 import type { StudyChart } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
 import { curveOf, plottedMetricForCause, plottedMetricLabel } from '../../charts/data/curves.ts';
+import { seriesAxis } from '../../charts/data/time-axis.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import {
   areHarmless,
@@ -83,7 +84,7 @@ function causePicture(finding: CauseFinding, replays: CauseReplays, parts: Repor
     real: { name: 'as it ran', colour: variantColour(parts.colourOf(variant)), values: curveOf(record, subject) },
     changed: { name: `without ${finding.curveWithout ? 'the causes' : omitted}`, values: curve },
     bucketMs: record.buckets.widthMs,
-    time: parts.page.time,
+    time: seriesAxis(record),
     limitMs,
   };
   if (isEmptyPair(pair)) return undefined;

@@ -9,6 +9,7 @@ import { capitalised, countWithNoun, formatList, labelInSentence, shorten } from
 import type { StudyChart } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
 import { curveOf, plottedMetricForRemedy, plottedMetricLabel } from '../../charts/data/curves.ts';
+import { seriesAxis } from '../../charts/data/time-axis.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import { describeRejection, describeRemedyCost, formatChangeValue } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
@@ -57,7 +58,7 @@ function remedyPicture(
     real: { name: 'as it ran', colour: variantColour(parts.colourOf(record.variant.name)), values: real },
     changed: { name: 'with the remedy', values },
     bucketMs: record.buckets.widthMs,
-    time: parts.page.time,
+    time: seriesAxis(record),
     limitMs,
   };
   if (isEmptyPair(pair)) return undefined;

@@ -7,11 +7,59 @@ import {
   type OwnershipSeries,
   type PartialRecord,
 } from '../../../sim/record/schema.ts';
+import { hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
 
-/** Estimates of each node's data over time, for older records and those of real processes, which lack that series. */
+/** The data of each node over time. It is estimated for older records and those of real processes. */
 
 const UP = NODE_STATES.indexOf('up');
 const DOWN = NODE_STATES.indexOf('down');
+
+/** A node's data when the run starts, when it ends, and at its highest: in bytes, or as shares of its capacity. */
+export type HeldData = Readonly<Record<'start' | 'end' | 'peak', number>>;
+
+/** Whether {@link heldData} gives shares of each disk's capacity. */
+export function hasFills({ longRun }: PartialRecord): boolean {
+  return longRun !== undefined && hasMeaningfulFills(longRun);
+}
+
+/** The data of each node, by its id. It is empty if the nodes store nothing. */
+export function heldData(record: PartialRecord): Map<string, HeldData> {
+  const { longRun, holdings } = record;
+  const { nodes = [] } = (longRun ? longRun.holdings : (holdings ?? estimateDataPerNode(record))) ?? {};
+  const inBytes = nodes.map((node) => {
+    const bytes = bytesHeld(node);
+    return [
+      node.id,
+      { start: bytes[0] ?? 0, end: bytes.at(-1) ?? 0, peak: Math.max(...bytesInService(node)) },
+    ] as const;
+  });
+  if (!longRun || !hasFills(record)) return new Map(inBytes.some(([, { peak }]) => peak > 0) ? inBytes : []);
+  // The simulated course says nothing about the way to an end that the real store's placement gives.
+  const peaks = new Map(
+    (longRun.endState ? [] : nodes).map((node) => [
+      node.id,
+      Math.max(...bytesInService(node)) / (node.capacityBytes ?? 1),
+    ]),
+  );
+  return new Map(
+    longRun.disks.map(({ id, before, after }) => [
+      id,
+      { start: before ?? 0, end: after ?? 0, peak: peaks.get(id) ?? 0 },
+    ]),
+  );
+}
+
+type OwnedData = OwnershipSeries['nodes'][number];
+
+function bytesHeld({ keptBytes, gainedBytes }: OwnedData): number[] {
+  return keptBytes.map((kept, i) => kept + (gainedBytes[i] ?? 0));
+}
+
+/** A node's data at each time, or 0 while the node is out of service. */
+export function bytesInService(node: OwnedData): number[] {
+  const isServing = (state = UP) => ['up', 'draining'].includes(NODE_STATES[state] ?? '');
+  return bytesHeld(node).map((bytes, i) => (isServing(node.state[i]) ? bytes : 0));
+}
 
 /** Estimates each node's data over time from its disk usage in each time bucket. */
 export function estimateDataPerNode({ nodes, buckets, imbalance, ledger, faults }: PartialRecord): OwnershipSeries {

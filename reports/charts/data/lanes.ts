@@ -1,0 +1,136 @@
+import { groupBy, sumOf } from '../../../sim/collections.ts';
+import {
+  type LongRunRecord,
+  NEARLY_FULL,
+  type PartialRecord,
+  type RunRecord,
+  requestScopeOf,
+  wholeRunQuantileLevelOf,
+} from '../../../sim/record/schema.ts';
+import { SECOND_MS } from '../../../sim/units.ts';
+import { requestTalliesIn } from '../../compare/statistics/harm/incident.ts';
+import {
+  countRequests,
+  outcomesByBucket,
+  outcomesOfTally,
+  sumOutcomes,
+} from '../../compare/statistics/harm/outcomes.ts';
+import { hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
+import { type Bins, reduceBins, sumPerBin } from './bins.ts';
+import { courseBetween } from './course.ts';
+import { latencySeries, measuredLatencies } from './latency-series.ts';
+import { bytesInService } from './ownership.ts';
+import { longRunEndMs } from './time-axis.ts';
+
+/** The series that the run map draws below its rows, from the top. */
+export const LANE_KINDS = ['copying', 'latency', 'failed', 'unavailable', 'fullest'] as const;
+export type LaneKind = (typeof LANE_KINDS)[number];
+
+/** The number of steps into which a long run is cut, apart from its events. */
+const LONG_RUN_STEPS = 160;
+
+/** A value that holds from one time to another. If both are equal, it was measured at that moment alone. */
+export interface LanePoint {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly value: number;
+  /** Why data was copied. */
+  readonly cause?: string;
+}
+
+export type Lanes = { readonly [kind in LaneKind]?: readonly LanePoint[] };
+
+/** The figures whose course the lanes show. */
+export interface LaneFigures {
+  readonly latency: string;
+  readonly availability: string;
+}
+
+/** The lanes of an ordinary run. Requests count at the time at which they were sent. */
+export function measuredLanes(record: RunRecord, bins: Bins, figures: LaneFigures): Lanes {
+  const widthMs = bins.merged * record.buckets.widthMs;
+  const points = (values: readonly (number | null)[]) =>
+    values.flatMap((value, i) => (value === null ? [] : point(i * widthMs, (i + 1) * widthMs, value)));
+  const { op, load } = requestScopeOf(figures.latency);
+  return {
+    copying: Object.entries(record.ledger.movedBytes).flatMap(([cause, bytes]) =>
+      points(sumPerBin(bytes, bins).map((sum) => (sum * SECOND_MS) / widthMs || null)).map((each) => ({
+        ...each,
+        cause,
+      })),
+    ),
+    latency: points(latencySeries(record, op, wholeRunQuantileLevelOf(figures.latency) ?? 0.99, bins, load)),
+    failed: points(failedShares(record, bins, figures.availability)),
+  };
+}
+
+/** The lanes of a long run. Requests were played only in its windows. */
+export function modelledLanes(record: RunRecord, run: LongRunRecord, figures: LaneFigures): Lanes {
+  const endMs = longRunEndMs(run);
+  // A step begins at each event, so that no bar rises before its cause.
+  const events = run.events.length < LONG_RUN_STEPS ? run.events.map(({ atMs }) => atMs) : [];
+  const even = Array.from({ length: LONG_RUN_STEPS + 1 }, (_, i) => (i * endMs) / LONG_RUN_STEPS);
+  const edgesMs = [...new Set([...even, ...events.filter((ms) => ms < endMs)])].sort((a, b) => a - b);
+  const steps = courseBetween(run.course, edgesMs);
+  const { leastAvailableAtMs: worstMs } = run;
+  const leastAvailable = record.figures['worstAvailability']?.value ?? 1;
+  return {
+    copying: steps.flatMap(({ fromMs, toMs, movedBytes }) =>
+      sharesOfCauses(run, fromMs, toMs)
+        .filter(() => movedBytes >= 1)
+        .map(({ cause, share }) => ({
+          ...point(fromMs, toMs, (share * movedBytes * SECOND_MS) / (toMs - fromMs)),
+          cause,
+        })),
+    ),
+    latency: measuredLatencies(record, run, figures.latency).map(({ atMs, ms }) => point(atMs, atMs, ms)),
+    failed: worstMs === undefined || leastAvailable === 1 ? [] : [point(worstMs, worstMs, 1 - leastAvailable)],
+    unavailable: steps.flatMap(({ fromMs, toMs, unavailable }) =>
+      unavailable > 0 ? point(fromMs, toMs, unavailable) : [],
+    ),
+    fullest: fullestDisk(record, run),
+  };
+}
+
+function point(fromMs: number, toMs: number, value: number): LanePoint {
+  return { fromMs: Math.round(fromMs), toMs: Math.round(toMs), value: Number(value.toPrecision(3)) };
+}
+
+/** The share of the requests of a figure that failed in each bin; null where none did. */
+function failedShares(record: PartialRecord, bins: Bins, figure: string): (number | null)[] {
+  const scope = requestScopeOf(figure);
+  const ofLoad = (bucket: number) =>
+    sumOutcomes(requestTalliesIn(record, [bucket], scope).map((tally) => outcomesOfTally(tally, undefined)));
+  const outcomes = outcomesByBucket(record).map((all, bucket) => (scope.load === '' ? all : ofLoad(bucket)));
+  return reduceBins(outcomes, bins, sumOutcomes).map((each) => each.lost / countRequests(each) || null);
+}
+
+/** Divides the copying of a time among the causes of the moves that ran then. A record may list only the first moves. */
+function sharesOfCauses({ moves }: LongRunRecord, fromMs: number, toMs: number) {
+  const running = (moves?.entries ?? []).flatMap(({ cause, bytes, startMs, endMs }) => {
+    const sharedMs = Math.min(toMs, endMs) - Math.max(fromMs, startMs);
+    return sharedMs > 0 && bytes > 0 ? { cause, bytes: (bytes * sharedMs) / (endMs - startMs) } : [];
+  });
+  const bytesOf = (some: typeof running) => sumOf(some, ({ bytes }) => bytes);
+  if (running.length === 0 && moves?.omitted !== 0) return [{ cause: 'moves', share: 1 }];
+  return Array.from(
+    groupBy(running, ({ cause }) => cause),
+    ([cause, own]) => ({ cause, share: bytesOf(own) / bytesOf(running) }),
+  );
+}
+
+/**
+ * The fill of whichever disk is fullest, if data grows or room is short. It is left out if the answer takes its fills
+ * from the real store's placement, which the simulated course would contradict.
+ */
+function fullestDisk({ scenario }: RunRecord, run: LongRunRecord): LanePoint[] {
+  const { holdings, endState, addedBytes = 0, obstacle, peak } = run;
+  const isShort = obstacle?.kind === 'space' || (peak?.fill ?? 0) >= NEARLY_FULL;
+  const isAsked = scenario.slo.some(({ figure }) => figure === 'fullestDisk');
+  if (!holdings || endState || !hasMeaningfulFills(run) || !(addedBytes > 0 || isShort || isAsked)) return [];
+  const disks = holdings.nodes.map((node) => ({ bytes: bytesInService(node), capacity: node.capacityBytes ?? 1 }));
+  return holdings.atMs.map((atMs, i) => {
+    const fills = disks.map(({ bytes, capacity }) => (bytes[i] ?? 0) / capacity);
+    return point(atMs, atMs, Math.max(0, ...fills));
+  });
+}

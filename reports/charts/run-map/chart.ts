@@ -1,0 +1,194 @@
+import { countWithNoun, shorten } from '../../answer/format.ts';
+import { type Chart, type ChartRow, type ChartToggle, type LegendEntry, legendEntryIf } from '../chart.ts';
+import { type PageData, sideBySideVariants, type ViewSelection } from '../data/model.ts';
+import { moveCausesOf } from '../parts/causes.ts';
+import { clockMarks, eventMarks, warmupMarks } from './events.ts';
+import type { Frame } from './frame.ts';
+import { heatSteps, MEASURES } from './heat-scale.ts';
+import { formatHeld, hasPeak, heldDataMarks, heldScale } from './held-data.ts';
+import { LANES, laneMarks, lanePoints, nameCopying } from './lanes.ts';
+import { type Block, layOutMap, type MapLayout, rowAt } from './layout.ts';
+import { joinMarks, type Marks, marksSpec, text, widthOf } from './marks.ts';
+import { causeMarks, cellsOf, rowMarks, STATE_FILL } from './rows.ts';
+
+/**
+ * One picture of the whole run. Each node has a row with its load over time and its data before and after. The events,
+ * the copying and the clients' latency stand on the same axis.
+ */
+export const runMap: Chart = {
+  id: 'heatmap',
+  timed: true,
+  windowed: true,
+  marginPx: 0,
+  staticWidthPx: 1320,
+  absent: 'The records hold no loads of nodes.',
+  title: () => 'What got hot, and where did the data go?',
+  look: describeMap,
+  legend: legendOfMap,
+  switches: (page) => [
+    toggle(
+      'heat',
+      'Colour',
+      page.metrics.filter((metric) => !page.isProxy || metric !== 'bytes'),
+    ),
+    ...(page.roles.length > 1 && !page.isProxy ? [toggle('role', 'Nodes', page.roles)] : []),
+  ],
+  variants: (page, { variant }) => sideBySideVariants(page, variant),
+  drawable: (page) => page.roles.length > 0,
+  table: {
+    from: 'table',
+    columns: { variant: 'variant', id: 'node', measure: 'measure', from: 'from', to: 'to', value: 'value' },
+  },
+  spec: marksSpec,
+  signals: (page, choice) => {
+    const { frame, height } = layOutMap(page, choice);
+    return { left: frame.left, right: frame.right, height };
+  },
+  data: (page, choice) => {
+    const { frame, blocks } = layOutMap(page, choice);
+    const steps = heatSteps(page, choice);
+    if (choice.isTable) return { table: blocks.flatMap((block) => tableRows(page, block, choice, steps)) };
+    const scale = heldScale(page, blocks);
+    const ofBlocks = blocks.flatMap((block) => {
+      const { variant, events, top, rowsY, bottom } = block;
+      const rowsTop = rowsY[0] ?? top;
+      return [
+        warmupMarks(page.time, frame, rowsTop, bottom),
+        rowMarks(block, frame, choice.heat, steps),
+        laneMarks(page, block, blocks, frame),
+        eventMarks(variant.bands, events, frame, { top, rowsTop, bottom }),
+        causeMarks(block, blocks, frame),
+        heldDataMarks(page, block, frame, scale),
+        page.variants.length > 1 ? headingMarks(block, frame) : {},
+      ];
+    });
+    return joinMarks([...ofBlocks, clockMarks(page.time, frame, blocks.at(-1)?.bottom ?? 0)]);
+  },
+};
+
+function toggle(name: ChartToggle['name'], label: string, values: readonly string[]): ChartToggle {
+  return { name, label, options: values.map((value) => ({ value, label: value })) };
+}
+
+function headingMarks({ variant: { name, colour, standing }, headingY }: Block, { isNarrow }: Frame): Marks {
+  const label = shorten(name, isNarrow ? 24 : 60);
+  return {
+    texts: [
+      text(0, headingY, label, { colour: `v${colour % 8}`, size: 13, weight: 700 }),
+      text(1.35 * widthOf(label) + 14, headingY, standing, { size: 12 }),
+    ],
+  };
+}
+
+/** Says how to read the rows, and what they merge or lack. */
+function describeMap(page: PageData, choice: ViewSelection): string {
+  const { time, isProxy, seed, seeds } = page;
+  const { level = null, nodes = 0, rows = [] } = page.variants[choice.variant]?.heat[choice.role] ?? {};
+  const noun = isProxy ? 'backend' : time.clock === 'run' ? 'disk' : 'node';
+  const hasLoad = rows.some(({ load }) => load.utilisation.length > 0);
+  return [
+    hasLoad && `A row is a ${noun}; its colour shows ${MEASURES[choice.heat].meaning}.`,
+    !hasLoad && 'This older record holds no load over time.',
+    level !== null &&
+      `Of ${countWithNoun(nodes, noun)}, the hottest, the fullest and those that a fault hit have their own rows. ` +
+        `A row with × stands for the others of a ${level}: the busiest at each time, and their mean data.`,
+    time.clock === 'run' && 'Load is modelled; requests were measured at the dots.',
+    seeds > 1 && `Seed ${seed}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** The legend lists only the marks that occur. */
+function legendOfMap(page: PageData, choice: ViewSelection): LegendEntry[] {
+  const { blocks } = layOutMap(page, choice);
+  const rows = blocks.flatMap(({ heat }) => heat.rows);
+  const held = rows.flatMap(({ data }) => data ?? []);
+  const scale = heldScale(page, blocks);
+  const causes = moveCausesOf({ ...page, variants: blocks.map(({ variant }) => variant) });
+  return [
+    ['ramp', '', MEASURES[choice.heat].format(heatSteps(page, choice).at(-1) ?? 1)],
+    ...Object.keys(STATE_FILL).flatMap((name) =>
+      legendEntryIf(
+        rows.some(({ states }) => states.some(({ state }) => state === name)),
+        'pattern',
+        name,
+        name,
+      ),
+    ),
+    ...causes.map((cause): LegendEntry => ['area', cause, nameCopying(cause)]),
+    ...legendEntryIf(page.time.warmup > 0, 'area', 'grid', 'warm-up, not counted'),
+    ...legendEntryIf(
+      held.some(({ start, end }) => end > start),
+      'area',
+      'accent',
+      'data gained',
+    ),
+    ...legendEntryIf(
+      held.some(({ start, end }) => end < start),
+      'outline',
+      'muted',
+      'given up',
+    ),
+    ...legendEntryIf(
+      held.some((data) => hasPeak(data, scale)),
+      'tick',
+      'bad',
+      'peak on the way',
+    ),
+  ];
+}
+
+/** All that a block shows, as rows of the table behind the map. */
+function tableRows(
+  page: PageData,
+  block: Block,
+  { heat: metric }: ViewSelection,
+  steps: readonly number[],
+): ChartRow[] {
+  const { variant, heat, lanes } = block;
+  const held = page.hasFills ? 'fill' : 'bytes held';
+  return [
+    ...heat.rows.flatMap((row) =>
+      cellsOf(heat, row, metric, steps).map(({ from, to, value }) => ({
+        id: row.name,
+        measure: metric,
+        from,
+        to,
+        value,
+      })),
+    ),
+    ...heat.rows.flatMap(({ name: id, data }) =>
+      (data
+        ? ([
+            [0, data.start],
+            [page.time.end, data.end],
+          ] as const)
+        : []
+      ).map(([at, value]) => ({ id, measure: held, from: at, to: at, value })),
+    ),
+    ...lanes.flatMap(({ kind }) =>
+      lanePoints(page, variant, kind).map(({ from, to, value, cause }) => {
+        const measure = `${LANES[kind].title(page)}${cause ? ` (${cause})` : ''}, ${LANES[kind].unit}`;
+        return { id: 'all', measure, from, to, value };
+      }),
+    ),
+  ].map((row) => ({ ...row, variant: variant.name }));
+}
+
+/** Describes the row at a height of the picture, at one time. Undefined if there is no row. */
+export function readMapAt(page: PageData, layout: MapLayout, y: number, time: number) {
+  const found = rowAt(layout, y);
+  if (found === undefined) return undefined;
+  const { block, row } = found;
+  const bin = Math.min(block.heat.starts.length - 1, Math.floor(time / block.heat.width));
+  const state = row.states.find(({ from, to }) => from <= time && time < to)?.state;
+  const loads = page.metrics.flatMap((metric) => {
+    const value = row.load[metric][bin];
+    return value == null ? [] : MEASURES[metric].format(value);
+  });
+  const held = row.data && `; data ${formatHeld(page, row.data.start)} → ${formatHeld(page, row.data.end)}`;
+  const place = row.section === '' ? '' : ` (${row.section})`;
+  const description = `${row.name}${place}: ${[...(state ? [state] : []), ...loads].join(', ')}${held ?? ''}`;
+  return { variant: block.index, node: row.name, description };
+}

@@ -1,0 +1,262 @@
+import { groupBy } from '../../../sim/collections.ts';
+import {
+  formatBytes,
+  formatMs,
+  formatNumber,
+  formatPercent,
+  formatTimeOn,
+  formatValue,
+  shorten,
+} from '../../answer/format.ts';
+import type { LaneKind, LanePoint } from '../data/lanes.ts';
+import type { PageData, VariantData } from '../data/model.ts';
+import { causeColour } from '../parts/causes.ts';
+import { type Frame, isInFrame, xOf } from './frame.ts';
+import { SIDE_GAP_PX } from './held-data.ts';
+import type { Block } from './layout.ts';
+import { CHARACTER_PX, joinMarks, type Marks, text, widthOf } from './marks.ts';
+
+/** The lanes below the rows of the run map. */
+
+interface Lane {
+  title(page: PageData): string;
+  /** The unit of the values in the table. */
+  readonly unit: string;
+  format(value: number): string;
+  readonly shape: 'bars' | 'curve';
+  /** The value that an objective allows. */
+  limit?(page: PageData): number | undefined;
+  /** The values at the bottom and at the top of the lane, if not 0 and the highest. */
+  range?(values: readonly number[]): readonly [number, number];
+  readonly isLogarithmic?: true;
+}
+
+const MIN_MS = 0.01;
+/** The axis of latency spans at least this factor, so that noise does not look dramatic. */
+const MIN_LATENCY_SPAN = 5;
+
+export const LANES: Readonly<Record<LaneKind, Lane>> = {
+  copying: { title: () => 'copying', unit: 'bytes/s', format: (perS) => `${formatBytes(perS)}/s`, shape: 'bars' },
+  latency: {
+    title: ({ figures }) => figures.latencyLabel,
+    unit: 'ms',
+    format: formatMs,
+    shape: 'curve',
+    limit: (page) => limitOf(page, page.figures.latency),
+    range: (values) => {
+      const high = Math.max(MIN_MS, ...values);
+      return [Math.max(MIN_MS, Math.min(high / MIN_LATENCY_SPAN, ...values)) / 1.2, 1.1 * high];
+    },
+    isLogarithmic: true,
+  },
+  failed: {
+    title: ({ figures }) =>
+      figures.availability.replace(/\.availability$/, ' failed').replace('availability', 'failed'),
+    unit: 'share of requests',
+    format: (share) => formatPercent(share),
+    shape: 'bars',
+    limit: (page) => {
+      const least = limitOf(page, page.figures.availability);
+      return least === undefined ? undefined : 1 - least;
+    },
+  },
+  unavailable: {
+    title: () => 'unavailable',
+    unit: 'partitions',
+    format: (count) => `${formatNumber(count, 9)} partitions`,
+    shape: 'bars',
+  },
+  fullest: {
+    title: () => 'fullest disk',
+    unit: 'share of its capacity',
+    format: (share) => formatPercent(share, 3),
+    shape: 'curve',
+    limit: (page) => limitOf(page, 'fullestDisk'),
+    range: (values) => [Math.min(...values) - 0.05, Math.max(...values) + 0.01],
+  },
+};
+
+export function laneTitle(page: PageData, kind: LaneKind): string {
+  return LANES[kind].title(page);
+}
+
+export function nameCopying(cause: string): string {
+  return cause === 'repair' || cause === 'moves' ? cause : `${cause} moves`;
+}
+
+function limitOf({ objectives }: PageData, wanted: string): number | undefined {
+  return objectives.find(({ figure }) => figure === wanted)?.limits[0];
+}
+
+/** A point on the time axis of the page. The points of one time are stacked, each from `base` to `top`. */
+type StackedPoint = LanePoint & Readonly<Record<'from' | 'to' | 'base' | 'top', number>>;
+
+export function lanePoints({ time }: PageData, { lanes }: VariantData, kind: LaneKind): StackedPoint[] {
+  // A window may be measured after the run, at the next peak of the traffic. It stands at the end.
+  const at = (ms: number) => Math.min(time.end, ms / time.msPerUnit);
+  const stacks = groupBy(lanes[kind] ?? [], (point) => (kind === 'copying' ? point.fromMs : point));
+  return [...stacks.values()].flatMap((stack) => {
+    let top = 0;
+    return stack.map((point) => {
+      top += point.value;
+      return { ...point, from: at(point.fromMs), to: at(point.toMs), base: top - point.value, top };
+    });
+  });
+}
+
+/** The lanes of one block, on the scales that all blocks share. */
+export function laneMarks(page: PageData, block: Block, blocks: readonly Block[], frame: Frame): Marks {
+  return joinMarks(
+    block.lanes.flatMap(({ kind, y, y2 }) => {
+      const lane = LANES[kind];
+      const limit = lane.limit?.(page);
+      const values = blocks.flatMap(({ variant }) => lanePoints(page, variant, kind).map(({ top }) => top));
+      const yOf = scaleOf(lane, limit === undefined ? values : [...values, limit], y, y2);
+      const all = lanePoints(page, block.variant, kind);
+      const shown = all.filter((point) =>
+        point.from === point.to ? point.from >= frame.from && point.to <= frame.to : isInFrame(frame, point),
+      );
+      const colour = kind === 'latency' ? `v${block.variant.colour % 8}` : kind === 'fullest' ? 'accent' : 'bad';
+      const place = { frame, yOf, colour, y, y2 };
+      const rule = (atY: number, style: string, dash: number) => ({
+        x: frame.left,
+        x2: frame.right,
+        y: atY,
+        y2: atY,
+        colour: style,
+        dash,
+      });
+      const title = shorten(lane.title(page), Math.floor((frame.left - 6) / CHARACTER_PX));
+      const areMoments = kind !== 'fullest' && all.every(({ fromMs, toMs }) => fromMs === toMs);
+      return [
+        {
+          rules: [rule(y2, 'rule', 0), ...(limit === undefined ? [] : [rule(yOf(limit), 'bad', 3)])],
+          texts: [text(frame.left - 6, (y + y2) / 2, title, { align: 'right', colour: 'ink' })],
+        },
+        areMoments
+          ? dotMarks(page, lane, shown, place)
+          : lane.shape === 'bars'
+            ? barMarks(shown, place)
+            : curveMarks(shown, `${block.index} ${kind}`, place),
+        noteMarks(describeLane(page, block.variant, kind, shown, frame), place),
+      ];
+    }),
+  );
+}
+
+interface Place {
+  readonly frame: Frame;
+  yOf(value: number): number;
+  readonly colour: string;
+  readonly y: number;
+  readonly y2: number;
+}
+
+function scaleOf({ range, isLogarithmic }: Lane, values: readonly number[], y: number, y2: number): Place['yOf'] {
+  const [low, high] = range?.(values) ?? [0, Math.max(...values)];
+  const warp = (value: number) => (isLogarithmic ? Math.log(Math.max(low, value)) : value);
+  return (value) => y2 - ((y2 - y) * (warp(value) - warp(low))) / (warp(high) - warp(low));
+}
+
+/** Bars, of which the lowest are still visible. Those of copying are named by their cause. */
+function barMarks(points: readonly StackedPoint[], { frame, yOf, colour, y, y2 }: Place): Marks {
+  const fillOf = ({ cause }: StackedPoint) => (cause === undefined ? `var(--${colour})` : causeColour(cause));
+  // Bars that only touch would show a seam.
+  const overlap = (0.6 * (frame.to - frame.from)) / (frame.right - frame.left);
+  const spans = points.map((point) => {
+    const { from, to, base, top } = point;
+    return { from, to: to + overlap, y: Math.min(yOf(top), y2 - 1.5), y2: yOf(base), fill: fillOf(point) };
+  });
+  const taken = points.map(({ from, to }) => ({ x: xOf(frame, from), x2: xOf(frame, to) }));
+  const texts = [...groupBy(points, ({ cause }) => cause)].flatMap(([cause, own]) => {
+    if (cause === undefined) return [];
+    const name = nameCopying(cause);
+    const widthPx = widthOf(name);
+    const isFree = (px: number) =>
+      px >= frame.left && px + widthPx <= frame.right && taken.every(({ x, x2 }) => x > px + widthPx || x2 < px);
+    const x = [
+      ...own.map(({ to }) => xOf(frame, to) + 4),
+      ...own.map(({ from }) => xOf(frame, from) - 4 - widthPx),
+    ].find(isFree);
+    if (x === undefined) return [];
+    taken.push({ x, x2: x + widthPx });
+    return text(x, (y + y2) / 2 + 1, name, { colour: 'ink' });
+  });
+  return { spans, texts };
+}
+
+/** A line that breaks where nothing was measured. */
+function curveMarks(points: readonly StackedPoint[], name: string, { yOf, colour }: Place): Marks {
+  let part = 0;
+  return {
+    curves: points.flatMap(({ from, to, fromMs, toMs, value }, i) => {
+      const isStart = toMs > fromMs && points[i - 1]?.toMs !== fromMs;
+      if (isStart) part++;
+      const times = isStart && points[i + 1]?.fromMs !== toMs ? [from, to] : [(from + to) / 2];
+      return times.map((at) => ({ at, y: yOf(value), curve: `${name} ${part}`, colour }));
+    }),
+  };
+}
+
+/** Values that were measured at single moments. Of those that stand close together, the highest is written out. */
+function dotMarks({ time }: PageData, { format }: Lane, points: readonly StackedPoint[], place: Place): Marks {
+  const { frame, yOf, colour, y, y2 } = place;
+  const written: { x: number; x2: number }[] = [];
+  const texts = points
+    .toSorted((a, b) => b.value - a.value)
+    .flatMap(({ from, value }) => {
+      const label = format(value);
+      const widthPx = widthOf(label) + 6;
+      const dotPx = xOf(frame, from);
+      const x = dotPx + widthPx <= frame.right ? dotPx : dotPx - widthPx - 6;
+      if (written.some((other) => other.x < x + widthPx + 8 && other.x2 > x)) return [];
+      written.push({ x, x2: x + widthPx + 8 });
+      return text(x + 6, Math.max(y + 4, Math.min(y2 - 6, yOf(value))), label, { colour: 'ink' });
+    });
+  const dots = points.map(({ from, fromMs, value }) => {
+    return { at: from, y: yOf(value), colour, tooltip: `${formatTimeOn(time.clock, fromMs)}: ${format(value)}` };
+  });
+  return { dots, texts };
+}
+
+/** The lines beside a lane: its highest value after warm-up, its total or end, and the limit that its dashes mark. */
+function describeLane(
+  page: PageData,
+  variant: VariantData,
+  kind: LaneKind,
+  points: readonly StackedPoint[],
+  frame: Frame,
+) {
+  const { format, limit } = LANES[kind];
+  const counted = points.filter(({ to }) => to > page.time.warmup || page.time.warmup === 0 || kind === 'copying');
+  if (counted.length === 0) return [kind === 'latency' ? 'not measured' : 'none'].filter(() => !frame.isNarrow);
+  const highest = format(Math.max(...counted.map(({ top }) => top)));
+  if (frame.isNarrow) return LANES[kind].shape === 'curve' ? ['up to', highest] : kind === 'failed' ? [highest] : [];
+  const isWhole = frame.from === 0 && frame.to === page.time.end;
+  const { movedBytes, isUnfinished } = variant.rebalancing;
+  const total = kind === 'copying' && isWhole ? `${formatValue(movedBytes, 'bytes', isUnfinished)} in all, ` : '';
+  const allowed = limit?.(page);
+  // The curve of an ordinary run may cross the dashes although the run meets its objective.
+  const scope = page.time.clock === 'trial' ? ' over the whole run' : '';
+  const dashes =
+    allowed === undefined
+      ? []
+      : [kind === 'failed' ? `limit ${format(allowed)}` : `dashes: your ${format(allowed)}${scope}`];
+  const last = points.at(-1)?.value ?? 0;
+  const end = kind === 'fullest' && isWhole && format(last) !== highest ? `, ends at ${format(last)}` : '';
+  const lines = [`${total}up to ${highest}${end}`, ...dashes];
+  return kind === 'failed' ? [lines.join('; ')] : lines;
+}
+
+function noteMarks(lines: readonly string[], { frame, y, y2 }: Place): Marks {
+  const x = frame.right + (frame.isNarrow ? 3 : SIDE_GAP_PX);
+  const top = (y + y2) / 2 - 6 * (lines.length - 1);
+  return {
+    texts: lines.map((line, i) =>
+      text(x, top + 12 * i, line, {
+        ...(i === 0 && !frame.isNarrow && { colour: 'ink' }),
+        ...(frame.isNarrow && { size: 9.5 }),
+      }),
+    ),
+  };
+}

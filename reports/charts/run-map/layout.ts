@@ -1,0 +1,122 @@
+import { LANE_KINDS, type LaneKind } from '../data/lanes.ts';
+import {
+  type HeatmapData,
+  type PageData,
+  sideBySideVariants,
+  type VariantData,
+  type ViewSelection,
+} from '../data/model.ts';
+import { EVENT_LINE_PX, type EventLabel, placeEvents } from './events.ts';
+import type { Frame } from './frame.ts';
+import { laneTitle } from './lanes.ts';
+import { widthOf } from './marks.ts';
+
+/** Where each part of the run map stands, in pixels. */
+
+/** Below this width there is no room for the names of zones, or for figures beside the bars of data. */
+const NARROW_PX = 700;
+const SIDE_PX = { wide: 236, narrow: 44 };
+const MAX_NAME_PX = { wide: 150, narrow: 84 };
+const ZONE_PX = 52;
+const SECTION_GAP_PX = 4;
+const HEADING_PX = 17;
+const LANE_PX: Readonly<Record<LaneKind, number>> = {
+  copying: 16,
+  latency: 28,
+  failed: 14,
+  unavailable: 14,
+  fullest: 26,
+};
+const LANE_GAP_PX = 4;
+const TICKS_PX = 17;
+
+/** One variant's part of the map: its events, its heading, its rows and its lanes. */
+export interface Block {
+  readonly index: number;
+  readonly variant: VariantData;
+  readonly heat: HeatmapData;
+  /** Empty if the block above has the same events. */
+  readonly events: readonly EventLabel[];
+  readonly top: number;
+  readonly headingY: number;
+  /** The top of each row. */
+  readonly rowsY: readonly number[];
+  readonly rowPx: number;
+  readonly lanes: readonly { readonly kind: LaneKind; readonly y: number; readonly y2: number }[];
+  readonly bottom: number;
+}
+
+export interface MapLayout {
+  readonly frame: Frame;
+  readonly blocks: readonly Block[];
+  readonly height: number;
+}
+
+export function layOutMap(page: PageData, choice: ViewSelection): MapLayout {
+  const shown = sideBySideVariants(page, choice.variant).flatMap((index) => {
+    const variant = page.variants[index];
+    const heat = variant?.heat[choice.role];
+    return variant && heat ? { index, variant, heat } : [];
+  });
+  const kinds = LANE_KINDS.filter((kind) => shown.some(({ variant }) => variant.lanes[kind]?.length));
+  const names = shown.flatMap(({ heat }) => heat.rows.map(({ name }) => name));
+  const frame = frameOf(
+    choice,
+    names,
+    kinds.map((kind) => laneTitle(page, kind)),
+  );
+  const rowPx = names.length <= 12 ? 17 : names.length <= 20 ? 13 : 11;
+  const blocks: Block[] = [];
+  for (const { index, variant, heat } of shown) {
+    const above = blocks.at(-1);
+    const isRepeated = JSON.stringify(above?.variant.bands) === JSON.stringify(variant.bands);
+    const events = isRepeated ? [] : placeEvents(variant.bands, frame);
+    const top = above ? above.bottom + LANE_GAP_PX : 0;
+    const eventsPx = EVENT_LINE_PX * (1 + Math.max(-1, ...events.map(({ line }) => line)));
+    // A single variant needs no name, so the heading of its data stands beside the events.
+    const rowsTop = top + (page.variants.length > 1 ? eventsPx + HEADING_PX : Math.max(eventsPx + 2, HEADING_PX));
+    let y = rowsTop;
+    const rowsY = heat.rows.map(({ section }, i) => {
+      if (i > 0) y += rowPx + (section === heat.rows[i - 1]?.section ? 0 : SECTION_GAP_PX);
+      return y;
+    });
+    y += rowPx;
+    const lanes = kinds.map((kind) => {
+      y += LANE_GAP_PX + LANE_PX[kind];
+      return { kind, y: y - LANE_PX[kind], y2: y };
+    });
+    blocks.push({
+      index,
+      variant,
+      heat,
+      events,
+      top,
+      headingY: rowsTop - HEADING_PX / 2,
+      rowsY,
+      rowPx,
+      lanes,
+      bottom: y,
+    });
+  }
+  return { frame, blocks, height: (blocks.at(-1)?.bottom ?? 0) + TICKS_PX };
+}
+
+function frameOf({ from, to, widthPx }: ViewSelection, names: readonly string[], titles: readonly string[]): Frame {
+  const isNarrow = widthPx < NARROW_PX;
+  const size = isNarrow ? 'narrow' : 'wide';
+  const namesPx = Math.min(MAX_NAME_PX[size], Math.max(...names.map(widthOf))) + (isNarrow ? 0 : ZONE_PX);
+  const left = Math.ceil(Math.max(namesPx, Math.min(MAX_NAME_PX[size], Math.max(...titles.map(widthOf))))) + 8;
+  return { from, to, left, right: widthPx - SIDE_PX[size], widthPx, isNarrow };
+}
+
+/** The width that a row's name may take. */
+export function nameRoomPx({ left, isNarrow }: Frame): number {
+  return left - 6 - (isNarrow ? 0 : ZONE_PX);
+}
+
+/** The block and the row at a height of the picture. */
+export function rowAt({ blocks }: MapLayout, y: number) {
+  const block = blocks.find(({ bottom }) => y < bottom);
+  const row = block?.heat.rows[block.rowsY.findIndex((top) => y >= top && y < top + block.rowPx)];
+  return block && row && { block, row };
+}
