@@ -2,6 +2,7 @@ import {
   type Answer,
   formatEventTable,
   formatMeanWithSeedCount,
+  hasSeveralEvents,
   remarkOnVariant,
   tableFootnotes,
 } from '../compare/answer.ts';
@@ -20,7 +21,7 @@ export function comparisonMarkdown(answer: Answer, report: string): string {
   ]);
   const head = ['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)];
   const table = leads.find((lead) => lead.table !== undefined)?.table ?? { head, rows };
-  const events = answer.events && formatEventTable(answer.events, scorecard);
+  const events = answer.events && hasSeveralEvents(answer.events) && formatEventTable(answer.events, scorecard);
   return joinParagraphs([
     `## ${escapeMarkdown(scorecard.scenario)}`,
     `**${escapeMarkdown(headline)}**`,

@@ -8,7 +8,6 @@ import { incident } from '../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { shownPanels } from './motion/playlist.ts';
 import { selectReportContent } from './parts.ts';
-import { phaseByVariantTable } from './sections/run-tables.ts';
 
 function partsWith(change: (record: RunRecord) => Partial<RunRecord>, options: SyntheticOptions = {}) {
   const { comparison, records } = syntheticComparison({
@@ -67,21 +66,10 @@ it('has one name for a fault, and a row for each phase', () => {
       effects: 1,
     },
   ];
-  const {
-    film: animation,
-    page,
-    shown,
-  } = partsWith(({ phases }) => ({
-    faults,
-    phases: phases.slice(0, 2).map((phase) => ({ ...phase, name: 'during power loss of data-3' })),
-  }));
+  const { film: animation, page } = partsWith(() => ({ faults }));
   expect([animation?.faults[0]?.label, page.variants[0]?.bands[0]?.label]).toEqual([
     'crash of data-3',
     'crash of data-3',
-  ]);
-  expect(phaseByVariantTable(shown, page).text.match(/during[^<]*/g)).toEqual([
-    'during crash of data-3',
-    'during crash of data-3 (2nd time)',
   ]);
 });
 

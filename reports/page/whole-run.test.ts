@@ -45,7 +45,8 @@ it('dates the decisions and moves of a long run by its clock', () => {
   expect(operatorQueryAndDecisionTables(record).text).toContain('2.42 days');
   expect(operatorQueryAndDecisionTables({ ...record, longRun: MODELLED_DAY }).text).toContain('day 3, 10:00');
   const { events } = listRunEvents({ ...calm, longRun: MODELLED_DAY }, 10);
-  expect(events.at(-1)?.text).toMatch(/^day 1, [\d:]+, repair/);
+  const starts = MODELLED_DAY.moves?.entries.map(({ startMs }) => Math.round(startMs)).sort((a, b) => a - b);
+  expect(events.filter(({ kind }) => kind === 'move').map(({ atMs }) => atMs)).toEqual(starts);
 });
 
 it('plays the whole run on its clock, and the window on its own', async () => {
@@ -67,5 +68,5 @@ it('writes each label of the timeline at its own line, however close the events 
 it('lists the faults of a long run, and finds them by a node that its window lacks', () => {
   const { events } = listRunEvents({ ...calm, nodes: [], longRun: MODELLED_DAY }, 10);
   const found = events.filter(parseEventFilter('kind:fault node:data-3'));
-  expect(found.map(({ text }) => text)).toEqual(['day 1, 18:00, data-3 slow']);
+  expect(found.map(({ atMs, text }) => [atMs, text])).toEqual([[18 * HOUR, 'data-3 slow']]);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { HOUR, MODELLED_DAY } from '../../testdata/modelled-day.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { listRunEvents, parseEventFilter } from './events.ts';
 
@@ -26,6 +27,15 @@ describe('events', () => {
     const witness = { timeMs, node: '', key: '', event: 'put' };
     const checks = record.checks.slice(0, 1).map((check) => ({ ...check, verdict: 'violated' as const, witness }));
     expect(listRunEvents({ ...record, checks }, 1_000).events[0]).toMatchObject({ kind: 'violation', atMs: null });
+  });
+
+  it('are all on the clock of a long run, without the faults that its window stages', () => {
+    const { events } = listRunEvents({ ...record, longRun: MODELLED_DAY }, 1_000);
+    const timesOf = (wanted: string) => events.flatMap(({ kind, atMs }) => (kind === wanted ? [atMs] : []));
+    expect(timesOf('fault')).toEqual([18 * HOUR]);
+    const starts = record.hotspots.map(({ startMs }) => 12 * HOUR + startMs);
+    expect(timesOf('hotspot')).toEqual(starts.sort((a, b) => a - b));
+    expect(events.filter(({ atMs }) => atMs === null)).toEqual([]);
   });
 
   it('are picked by node, kind and words', () => {

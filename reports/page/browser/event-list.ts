@@ -1,4 +1,4 @@
-import { formatMs, formatNumber } from '../../answer/format.ts';
+import { formatNumber, formatTimeOn } from '../../answer/format.ts';
 import { parseEventFilter } from '../../charts/data/events.ts';
 import type { PageController } from './page-controls.ts';
 
@@ -34,13 +34,21 @@ export class EventList {
 
   show(): void {
     const { choice, filter } = this.#app.view;
-    const { msPerUnit, end } = this.#app.page.time;
+    const { msPerUnit, end, clock } = this.#app.page.time;
     if (this.#input.value !== filter) this.#input.value = filter;
+    for (const steps of this.#section.querySelectorAll<HTMLElement>('[data-steps-of]'))
+      steps.hidden = steps.dataset['stepsOf'] !== String(choice.variant);
     const { events, omitted } = this.#app.page.variants[choice.variant]?.events ?? { events: [], omitted: 0 };
     const fromMs = choice.from * msPerUnit;
     const toMs = choice.to >= end ? Number.POSITIVE_INFINITY : choice.to * msPerUnit;
+    // The log is on the run's clock, which says nothing about the axis of a window.
+    const isOnAxis = clock !== 'window';
+    const timeCell = (atMs: number) => {
+      const text = formatTimeOn(clock === 'trial' ? 'trial' : 'run', atMs);
+      return isOnAxis ? timeButton(text, Math.min(atMs / msPerUnit, end)) : text;
+    };
     const picked = events
-      .filter(({ atMs }) => atMs === null || (atMs >= fromMs && atMs <= toMs))
+      .filter(({ atMs }) => atMs === null || !isOnAxis || (atMs >= fromMs && atMs <= toMs))
       .filter(parseEventFilter(filter));
     const listed = filter === '' ? picked.slice(0, MAX_ROWS) : picked;
     const body = this.#section.querySelector('tbody');
@@ -54,7 +62,7 @@ export class EventList {
     body?.replaceChildren(
       ...listed.map(({ atMs, kind, text }) => {
         const row = document.createElement('tr');
-        row.insertCell().append(atMs === null ? '–' : timeButton(atMs, Math.min(atMs / msPerUnit, end)));
+        row.insertCell().append(atMs === null ? '–' : timeCell(atMs));
         Object.assign(row.insertCell(), { className: 'text', textContent: kind });
         Object.assign(row.insertCell(), { className: 'long', textContent: text });
         return row;
@@ -64,10 +72,10 @@ export class EventList {
 }
 
 /** A button that shows the cluster at an event's time. `at` is that time in the unit of the time axis. */
-function timeButton(atMs: number, at: number): HTMLButtonElement {
+function timeButton(text: string, at: number): HTMLButtonElement {
   const button = document.createElement('button');
   button.type = 'button';
-  button.textContent = formatMs(atMs);
+  button.textContent = text;
   button.dataset['at'] = String(at);
   return button;
 }

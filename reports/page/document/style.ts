@@ -3,7 +3,13 @@ import { readSource } from '../../../sim/packed-sources.ts';
 import { type Html, html, rawHtml } from '../html.ts';
 import { topBar } from './top-bar.ts';
 
-const SHEETS = ['document/style.css', 'motion/motion.css', 'first-screen/first-screen.css', 'document/study.css'];
+const SHEETS = [
+  'document/style.css',
+  'motion/motion.css',
+  'first-screen/first-screen.css',
+  'first-screen/events.css',
+  'document/study.css',
+];
 
 /**
  * The style sheet of all pages. `style.css` defines the dark colours for readers who choose the dark theme. They are

@@ -1,10 +1,12 @@
-import { eventsOfVariant, formatEventTable } from '../../compare/answer.ts';
+import { type EventTable, eventsOfVariant, formatEventTable } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
-import { studyTable } from '../study-table.ts';
 
-/** What each event of a long run cost. The rows that do not fit, and those of the other variants, are folded. */
-export function eventTables({ answer, drawn }: ReportContent): Html | null {
+type FormattedTable = ReturnType<typeof formatEventTable>;
+
+/** What each event cost. The rows that do not fit, and those of the other variants, are folded. */
+export function eventTables(parts: ReportContent): Html | null {
+  const { answer, drawn } = parts;
   const { events, scorecard } = answer;
   if (events === null) return null;
   const shown = formatEventTable(events, scorecard);
@@ -12,12 +14,28 @@ export function eventTables({ answer, drawn }: ReportContent): Html | null {
   const rest = drawn.variants
     .filter((variant) => isShortened || variant !== events.variant)
     .flatMap((variant) => eventsOfVariant(variant, answer) ?? [])
-    .map((table) => captioned(formatEventTable(table, scorecard, Infinity)));
+    .map((table) => eventTable(table, formatEventTable(table, scorecard, Infinity), parts));
   const title = isShortened ? 'All events' : 'The events of the other variants';
-  return html`<div class="event-table">${captioned(shown)}
-${rest.length > 0 && html`<details><summary>${title}</summary>${rest}</details>`}</div>`;
+  return html`<div class="event-table">${eventTable(events, shown, parts)}
+${rest.length > 0 && html`<details class="more-events"><summary>${title}</summary>${rest}</details>`}</div>`;
 }
 
-function captioned(table: ReturnType<typeof formatEventTable>): Html {
-  return html`${table.caption && html`<p class="key">${table.caption}</p>`}${studyTable(table)}`;
+/** A link that zooms all charts to an event and its effects. `variant` is an index into the page's variants. */
+export function eventLink(text: string, { atMs, untilMs }: FormattedTable['spans'][number], variant: number): Html {
+  const fromMs = Math.floor(atMs);
+  const toMs = Math.max(fromMs + 1, Math.ceil(untilMs));
+  return html`<a href="#from-ms=${fromMs}&amp;to-ms=${toMs}" data-event data-from-ms="${fromMs}" data-to-ms="${toMs}"
+ data-of-variant="${variant}">${text}</a>`;
+}
+
+function eventTable({ variant }: EventTable, table: FormattedTable, { page }: ReportContent): Html {
+  const index = page.variants.findIndex(({ name }) => name === variant);
+  const rows = table.rows.map(([when, event = '', ...figures], i) => {
+    const span = table.spans[i];
+    const cells = figures.map((text, column) => html`<td data-label="${table.head[column + 2]}">${text}</td>`);
+    const name = span && index >= 0 ? eventLink(event, span, index) : event;
+    return html`<tr><td>${when}</td><th scope="row">${name}</th>${cells}</tr>`;
+  });
+  return html`${table.caption && html`<p class="key">${table.caption}</p>`}<div class="scroll" tabindex="0"><table>
+<thead><tr>${table.head.map((title) => html`<th>${title}</th>`)}</tr></thead><tbody>${rows}</tbody></table></div>`;
 }

@@ -6,7 +6,7 @@ import { bullet, labelledLine, wrapText } from '../../../reports/export/terminal
 
 /** The table and the further lines that the terminal prints with an answer. */
 export interface AnswerDetails {
-  /** The table of a long run's events. */
+  /** The table of a run's events. */
   readonly events?: string;
   readonly table: string;
   /** Lines that are never shortened: evidence of violated checks, replies to operator queries, commands to copy. */

@@ -1,7 +1,6 @@
-import { max, mean } from 'simple-statistics';
+import { max, mean, sum } from 'simple-statistics';
 import { groupBy, itemAt, sumOf } from '../../../../sim/collections.ts';
-import type { LongRunIncident, LongRunRecord } from '../../../../sim/record/schema.ts';
-import type { RecordWithLongRun } from '../../statistics/long-runs.ts';
+import { type BusyNode, keepBusiest } from './busiest.ts';
 
 /** From this many on, events of one kind count as repeated although they strike different nodes. */
 const MIN_REPEATS = 3;
@@ -9,7 +8,7 @@ const MIN_REPEATS = 3;
 const MAX_REPEAT_RATIO = 2;
 
 export interface RunEvent {
-  /** The fault, by the user's names: `data-7 slow`. */
+  /** The fault or phase of traffic, by the user's names: `data-7 slow`. */
   readonly what: string;
   readonly kind: string;
   readonly targets: number;
@@ -17,14 +16,18 @@ export interface RunEvent {
   readonly forMs: number | null;
 }
 
-/** What one event cost. Events that overlap share a row, and so do repeated ones. */
+/** What one event cost. Events that the run cannot tell apart share a row, and so do repeated ones. */
 export interface EventRow {
   readonly atMs: number;
+  /** When the effects of its last time were over. */
+  readonly untilMs: number;
   /** The events of its first time. */
   readonly events: readonly RunEvent[];
   readonly times: number;
-  /** Over all its times. The other figures are those of the worst time. */
-  readonly movedBytes: number;
+  /** Empty if the record has no load for its time. */
+  readonly busiest: readonly BusyNode[];
+  /** Over all its times; null if the record lists too few moves. The other figures are those of the worst time. */
+  readonly movedBytes: number | null;
   /** The longest time from one of its faults to the last byte; null if nothing moved. */
   readonly tookMs: number | null;
   /** Whether the run ends before its moves do. */
@@ -32,46 +35,59 @@ export interface EventRow {
   /** By the name of the figure; absent if the event had too few requests, or no window of its own. */
   readonly latencies: Readonly<Record<string, number>>;
   readonly worstAvailability: number;
-  /** The fill of the fullest disk; null if the user's store would fill its disks otherwise. */
+  /** The fill of the fullest disk; null in an ordinary trial, or if the user's store would fill otherwise. */
   readonly fill: { readonly peak: number; readonly after: number } | null;
 }
 
-/** The events of one variant's long runs. */
+/** The events of one variant's runs. */
 export interface EventTable {
   readonly variant: string;
   /** Set if the seeds had different events, so that the rows are of this seed alone. */
   readonly seed: number | null;
+  /** The seed that `busiest` and `untilMs` are of, if the other figures are means over several. */
+  readonly busiestSeed: number | null;
+  readonly clock: 'trial' | 'run';
+  /** Whether an event begins before an earlier one is over. Requests and load then count for the later one. */
+  readonly hasOverlaps: boolean;
   /** The latencies worth showing. The first says which event was worst. */
   readonly latencies: readonly string[];
   readonly rows: readonly EventRow[];
 }
 
-/** Whether a run has several events, and knows what each did. Older records do not. */
-function hasSeveralEvents({ incidents = [] }: LongRunRecord): boolean {
-  return sumOf(incidents, ({ events }) => events.length) > 1;
+/** The rows of one run, before repeats are merged. */
+export interface RowsOfSeed {
+  readonly seed: number;
+  readonly rows: readonly EventRow[];
+}
+
+export function hasSeveralEvents({ rows }: EventTable): boolean {
+  return sumOf(rows, ({ events, times }) => events.length * times) > 1;
 }
 
 /**
- * The rows of a variant: means over its seeds, and for fill the worst seed. Null for a single event.
+ * The rows of a variant: means over its seeds, and for fill the worst seed. Null without events.
  *
- * @param worst - The seed that stands for all if they differ in their events.
+ * @param stand - `worst` stands for all seeds if they differ in their events. Otherwise `shown` names the nodes, since
+ *   each seed has its own layout, and the names must be those that the pictures show.
  */
 export function tabulateEvents(
-  worst: RecordWithLongRun,
-  seeds: readonly RecordWithLongRun[],
-  latencies: readonly string[],
+  about: Pick<EventTable, 'variant' | 'clock' | 'latencies'>,
+  seeds: readonly RowsOfSeed[],
+  stand: { readonly worst: number; readonly shown: number },
 ): EventTable | null {
-  if (!hasSeveralEvents(worst.longRun)) return null;
-  const own = rowsOf(worst.longRun);
-  const all = seeds.map(({ longRun }) => rowsOf(longRun));
-  const scriptOf = (rows: readonly EventRow[]) => JSON.stringify(rows.map(({ atMs, events }) => [atMs, events]));
-  const areAlike = all.every((rows) => scriptOf(rows) === scriptOf(own));
-  const rows = areAlike ? own.map((_, i) => meanOverSeeds(all.map((each) => itemAt(each, i)))) : own;
+  const worst = seeds.find(({ seed }) => seed === stand.worst);
+  if (worst === undefined || worst.rows.length === 0) return null;
+  const scriptOf = ({ rows }: RowsOfSeed) => JSON.stringify(rows.map(({ atMs, events }) => [atMs, events]));
+  const areAlike = seeds.every((each) => scriptOf(each) === scriptOf(worst));
+  const shown = seeds.find(({ seed }) => seed === stand.shown) ?? worst;
+  const sameAs = (i: number) => seeds.map(({ rows }) => itemAt(rows, i));
+  const rows = areAlike ? shown.rows.map((row, i) => meanOverSeeds(row, sameAs(i))) : worst.rows;
   return {
-    variant: worst.variant.name,
+    ...about,
     seed: areAlike ? null : worst.seed,
-    latencies,
-    rows: mergeRepeats(rows, latencies),
+    busiestSeed: areAlike && seeds.length > 1 ? shown.seed : null,
+    hasOverlaps: rows.some(({ atMs }, i) => atMs < (rows[i - 1]?.untilMs ?? 0)),
+    rows: mergeRepeats(rows, about.latencies),
   };
 }
 
@@ -86,44 +102,19 @@ export function chooseRows({ rows, latencies: [latency = ''] }: EventTable, coun
     (a, b) => a.worstAvailability - b.worstAvailability || (b.latencies[latency] ?? 0) - (a.latencies[latency] ?? 0),
   );
   const [fullest] = rows.filter(({ fill }) => fill).sort((a, b) => (b.fill?.peak ?? 0) - (a.fill?.peak ?? 0));
-  const byBytes = rows.toSorted((a, b) => b.movedBytes - a.movedBytes);
+  const byBytes = rows.toSorted((a, b) => (b.movedBytes ?? 0) - (a.movedBytes ?? 0));
   const ranked = new Set([worst, longestRowOf(rows), fullest, ...byBytes]);
   const chosen = [...ranked].filter(Boolean).slice(0, count);
   return rows.filter((row) => chosen.includes(row));
 }
 
-function rowsOf(run: LongRunRecord): EventRow[] {
-  const { incidents = [], endState } = run;
-  return incidents.map((incident) => {
-    const { atMs, movedBytes, tookMs = null, latencies, worstAvailability, fill } = incident;
-    return {
-      atMs,
-      events: eventsOf(incident, run),
-      times: 1,
-      movedBytes,
-      tookMs,
-      isUnfinished: incident.isUnfinished === true,
-      latencies,
-      worstAvailability,
-      fill: fill && !endState ? fill : null,
-    };
-  });
-}
-
-function eventsOf(incident: LongRunIncident, run: LongRunRecord): RunEvent[] {
-  return incident.events.flatMap((position) => {
-    const { atMs, what, fault } = itemAt(run.events, position);
-    const forMs = fault?.endMs === undefined ? null : fault.endMs - atMs;
-    return fault ? { what, kind: fault.kind, targets: fault.targets.length, forMs } : [];
-  });
-}
-
-function meanOverSeeds(rows: readonly EventRow[]): EventRow {
+function meanOverSeeds(shown: EventRow, rows: readonly EventRow[]): EventRow {
+  const movedBytes = combineBytes(rows, mean);
   const hasMoved = rows.some(({ tookMs }) => tookMs !== null);
   return {
-    ...itemAt(rows, 0),
-    movedBytes: mean(rows.map(({ movedBytes }) => movedBytes)),
-    tookMs: hasMoved ? mean(rows.map(({ tookMs }) => tookMs ?? 0)) : null,
+    ...shown,
+    movedBytes,
+    tookMs: hasMoved && movedBytes !== null ? mean(rows.map(({ tookMs }) => tookMs ?? 0)) : null,
     isUnfinished: rows.some(({ isUnfinished }) => isUnfinished),
     latencies: combineLatencies(rows, mean),
     worstAvailability: mean(rows.map(({ worstAvailability }) => worstAvailability)),
@@ -166,13 +157,20 @@ function mergeRows(rows: readonly EventRow[]): EventRow {
   return {
     ...itemAt(rows, 0),
     times: rows.length,
-    movedBytes: sumOf(rows, ({ movedBytes }) => movedBytes),
+    untilMs: Math.max(...rows.map(({ untilMs }) => untilMs)),
+    busiest: keepBusiest(rows.flatMap(({ busiest }) => busiest)),
+    movedBytes: combineBytes(rows, sum),
     tookMs: highestOf(rows.map(({ tookMs }) => tookMs)),
     isUnfinished: rows.some(({ isUnfinished }) => isUnfinished),
     latencies: combineLatencies(rows, max),
     worstAvailability: Math.min(...rows.map(({ worstAvailability }) => worstAvailability)),
     fill: highestFill(rows),
   };
+}
+
+function combineBytes(rows: readonly EventRow[], combine: (values: number[]) => number): number | null {
+  const known = rows.flatMap(({ movedBytes }) => movedBytes ?? []);
+  return known.length < rows.length ? null : combine(known);
 }
 
 function combineLatencies(rows: readonly EventRow[], combine: (values: number[]) => number): EventRow['latencies'] {

@@ -60,19 +60,31 @@ function tableOf(...seeds: Incident[][]) {
 describe('the table of events', () => {
   it('says what each event cost', () => {
     expect(tableOf(WEEK)).toEqual({
-      head: ['when', 'event', 'moved', 'took', 'get p99', 'fullest disk'],
+      head: ['when', 'event', 'moved', 'took', 'get p99', 'fullest disk → after the moves'],
       rows: [
         ['day 2, 09:00', 'data-2 lost', '6.7 TB', '6.4 h', '79 ms', '86 %'],
         ['day 3, 10:00', 'data-7 slow for 6 h', '', '', '44 ms', '88 %'],
         ['day 4, 08:00', 'data-19 added', '29 TB', '27.5 h', '66 ms', '89 % → 79 %'],
       ],
+      spans: [33, 58, 80].map((hour) => ({ atMs: hour * HOUR, untilMs: hour * HOUR })),
       caption: '',
     });
     expect(comparisonMarkdown(answerTo([WEEK]), 'report.html')).toContain('| day 2, 09:00 | data-2 lost | 6.7 TB |');
   });
 
-  it('is left out for one event, and for an older record', () => {
-    expect(tableOf(WEEK.slice(0, 1))).toBeNull();
+  it('names the busiest disks of each event', () => {
+    const day: Incident[] = [
+      [2, [['crash', 'data-4']], { endMs: 4.5 * HOUR }],
+      [11, [['drain', 'data-5']], { endMs: 13 * HOUR }],
+    ];
+    const { events, scorecard } = answerTo([day], {}, { load: MODELLED_DAY.load });
+    expect(events?.rows[0]?.busiest).toEqual([{ node: 'data-2', utilisation: 0.9 }]);
+    expect(events && formatEventTable(events, scorecard).rows[1]?.[2]).toBe('data-1 90 %, 1 more');
+  });
+
+  it('is left out of Markdown for one event, and everywhere for an older record', () => {
+    expect(tableOf(WEEK.slice(0, 1))?.rows).toHaveLength(1);
+    expect(comparisonMarkdown(answerTo([WEEK.slice(0, 1)]), 'report.html')).not.toContain('| when |');
     expect(answerTo([WEEK], {}, { incidents: undefined }).events).toBeNull();
   });
 

@@ -1,4 +1,4 @@
-import { definitionOf, faultKindRow, wholeRunQuantileLevelOf } from '../../../../sim/record/schema.ts';
+import { definitionOf, faultKindRow, type RunRecord, wholeRunQuantileLevelOf } from '../../../../sim/record/schema.ts';
 import { nameTrial } from '../../../answer/findings.ts';
 import {
   countWithNoun,
@@ -6,7 +6,7 @@ import {
   formatList,
   formatMs,
   formatPercent,
-  formatRunClock,
+  formatTimeOn,
   formatValue,
   labelInSentence,
   shorten,
@@ -16,7 +16,9 @@ import { findLongRunFailure, MIN_NOTABLE_PEAK } from '../../statistics/long-run-
 import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import type { DecidedComparison } from '../topic.ts';
-import { chooseRows, type EventRow, type EventTable, type RunEvent, tabulateEvents } from './rows.ts';
+import { rowsOfLongRun } from './of-long-run.ts';
+import { rowsOfTrial } from './of-trial.ts';
+import { chooseRows, type EventRow, type EventTable, hasSeveralEvents, type RunEvent, tabulateEvents } from './rows.ts';
 
 /** The terminal and the first screen show this many rows. */
 const MAX_ROWS = 6;
@@ -26,20 +28,41 @@ const MAX_NAMED = 2;
 
 type Column = [title: string, cellOf: (row: EventRow) => string];
 
-/** The events of a variant's long runs; null for ordinary trials, and for a single event. */
-export function eventsOfVariant(variant: string, { records, scorecard }: DecidedComparison): EventTable | null {
-  const seeds = longRunRecords(records).filter((record) => record.variant.name === variant);
-  const [fullest] = seeds.toSorted((a, b) => (b.longRun.peak?.fill ?? 0) - (a.longRun.peak?.fill ?? 0));
-  const featured = pickWorstRun(seeds, [variant]);
-  const worst = featured && findLongRunFailure(featured, seeds) ? featured : fullest;
-  return worst ? tabulateEvents(worst, seeds, latenciesToShow(variant, scorecard)) : null;
+/** The events of a variant over all its seeds; null if it has none. */
+export function eventsOfVariant(variant: string, compared: DecidedComparison): EventTable | null {
+  const runs = compared.records.filter((record) => record.variant.name === variant);
+  const long = longRunRecords(runs);
+  const [fullest] = long.toSorted((a, b) => (b.longRun.peak?.fill ?? 0) - (a.longRun.peak?.fill ?? 0));
+  const featured = pickWorstRun(long, [variant]);
+  const failed = featured && findLongRunFailure(featured, long) ? featured : undefined;
+  const worst = failed ?? fullest ?? runs.find(({ seed }) => seed === compared.seed) ?? runs[0];
+  return worst ? eventsOfRuns(worst, runs, compared) : null;
+}
+
+/** The events of these runs of one variant. `worst` stands for all if they differ in their events. */
+export function eventsOfRuns(worst: RunRecord, runs: readonly RunRecord[], compared: DecidedComparison) {
+  const variant = worst.variant.name;
+  const latencies = latenciesToShow(variant, compared.scorecard);
+  const isProxy = compared.comparison.backends !== undefined;
+  const seeds = runs.map((run) => ({
+    seed: run.seed,
+    rows: run.longRun ? rowsOfLongRun(run.longRun) : rowsOfTrial(run, latencies, isProxy),
+  }));
+  const clock = worst.longRun ? 'run' : 'trial';
+  return tabulateEvents({ variant, clock, latencies }, seeds, { worst: worst.seed, shown: compared.seed });
+}
+
+/** The events that a headline can choose from: those of a long run with several. */
+export function severalEventsOfLongRun(variant: string, compared: DecidedComparison): EventTable | null {
+  const table = compared.featuredLongRun && eventsOfVariant(variant, compared);
+  return table?.clock === 'run' && hasSeveralEvents(table) ? table : null;
 }
 
 /** The events of the variant that the answer recommends or finds ahead, or else of the one that it describes. */
 export function eventsOfAnswer(compared: DecidedComparison): EventTable | null {
-  const { decision, featuredLongRun } = compared;
+  const { decision, featuredLongRun, scorecard } = compared;
   const variant = decision.best[0] ?? decision.front?.leaders[0] ?? featuredLongRun?.variant.name;
-  return variant === undefined ? null : eventsOfVariant(variant, compared);
+  return eventsOfVariant(variant ?? scorecard.baseline, compared);
 }
 
 /** The percentile of a missed objective, or else of any objective, and p99 of the main operation. */
@@ -58,23 +81,27 @@ export function formatEventTable(table: EventTable, { variants, rows: figures }:
   ];
   const hasFailures = rows.some(({ worstAvailability }) => worstAvailability < 1);
   const all: Column[] = [
-    ['when', ({ atMs, times }) => `${times > 1 ? 'from ' : ''}${formatRunClock(atMs)}`],
+    ['when', ({ atMs, times }) => `${times > 1 ? 'from ' : ''}${formatTimeOn(table.clock, atMs)}`],
     ['event', (row) => nameEvents(row, 'with-length')],
-    ['moved', ({ movedBytes }) => (movedBytes > 0 ? formatBytes(movedBytes) : '')],
+    [table.busiestSeed === null ? 'busiest' : `busiest (seed ${table.busiestSeed})`, formatBusiest],
+    ['moved', (row) => formatMoved(row, table.clock)],
     ['took', (row) => (row.isUnfinished ? 'did not finish' : formatTimeOfMoves(row))],
     ...table.latencies.map(latencyColumn),
     ['worst availability', (row) => (hasFailures ? formatValue(row.worstAvailability, 'fraction') : '')],
-    ['fullest disk', formatFill],
+    [rows.some(hasPassingPeak) ? 'fullest disk → after the moves' : 'fullest disk', formatFill],
   ];
   const columns = all.filter(([, cellOf]) => rows.some((row) => cellOf(row) !== ''));
   const omitted = table.rows.length - rows.length;
   const remarks = [
     nameTrial({ variant: variants.length > 1 ? table.variant : null, seed: table.seed }),
+    table.hasOverlaps && 'where they overlap, load and requests count for the later one',
     omitted > 0 && `${countWithNoun(omitted, 'more row')} in the report`,
   ].filter(Boolean);
   return {
     head: columns.map(([title]) => title),
     rows: rows.map((row) => columns.map(([, cellOf]) => cellOf(row))),
+    /** The time that each row spans. */
+    spans: rows.map(({ atMs, untilMs }) => ({ atMs, untilMs })),
     /** Says whose events these are, and what is left out; '' if that is plain. */
     caption: remarks.length === 0 ? '' : line('result', `Events (${remarks.join('; ')})`).text,
   };
@@ -96,7 +123,23 @@ export function formatTimeOfMoves({ tookMs, times }: EventRow): string {
   return tookMs === null ? '' : `${times > 1 ? 'up to ' : ''}${formatMs(tookMs)}`;
 }
 
-function formatFill({ fill }: EventRow): string {
-  const texts = fill === null ? [] : [fill.peak, fill.after].map((share) => formatPercent(share, 3));
-  return fill && fill.peak - fill.after >= MIN_NOTABLE_PEAK ? texts.join(' → ') : (texts[0] ?? '');
+function formatBusiest({ busiest: [first, ...others] }: EventRow): string {
+  if (first === undefined) return '';
+  const more = others.length > 0 ? `, ${others.length} more` : '';
+  return `${shorten(first.node, 24)} ${Math.round(100 * first.utilisation)} %${more}`;
+}
+
+function formatMoved({ movedBytes, isUnfinished }: EventRow, clock: EventTable['clock']): string {
+  if (movedBytes === null) return 'not recorded';
+  // A long run goes on until its moves are stuck, whereas a trial ends with its traffic.
+  return movedBytes > 0 ? `${isUnfinished && clock === 'trial' ? '≥ ' : ''}${formatBytes(movedBytes)}` : '';
+}
+
+function hasPassingPeak({ fill }: EventRow): boolean {
+  return fill !== null && fill.peak - fill.after >= MIN_NOTABLE_PEAK;
+}
+
+function formatFill(row: EventRow): string {
+  const texts = row.fill === null ? [] : [row.fill.peak, row.fill.after].map((share) => formatPercent(share, 3));
+  return hasPassingPeak(row) ? texts.join(' → ') : (texts[0] ?? '');
 }

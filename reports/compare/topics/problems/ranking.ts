@@ -14,7 +14,7 @@ import { failedReadsIn, harmedRequests, isHarmedRequestsFigure } from '../../sta
 import { findLastCopy, findLongRunFailure, type LastCopy } from '../../statistics/long-run-ending.ts';
 import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
 import type { EventRow } from '../events/rows.ts';
-import { eventsOfVariant } from '../events/table.ts';
+import { severalEventsOfLongRun } from '../events/table.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { findIncidentImpact, findLongOutage, type LongOutage, MIN_SLOW_REQUESTS } from './incident-impact.ts';
 
@@ -167,7 +167,7 @@ function findLackOfRoom(variant: string, runs: readonly RunRecord[]): Problem | 
 
 /** Names no event if clients fare worse at a calm time, such as a peak of the traffic. */
 function duringEvent(requests: 'slow' | 'failed', variant: string, compared: DecidedComparison): DuringEvent {
-  const { rows = [], latencies = [], seed = null } = eventsOfVariant(variant, compared) ?? {};
+  const { rows = [], latencies = [], seed = null } = severalEventsOfLongRun(variant, compared) ?? {};
   const [latency = ''] = latencies;
   const runs = compared.records.filter((run) => run.variant.name === variant && (seed ?? run.seed) === run.seed);
   const harmOf =

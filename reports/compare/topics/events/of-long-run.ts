@@ -1,0 +1,47 @@
+import { itemAt } from '../../../../sim/collections.ts';
+import type { LongRunIncident, LongRunRecord } from '../../../../sim/record/schema.ts';
+import { type BusyNode, keepBusiest, peakOver } from './busiest.ts';
+import type { EventRow, RunEvent } from './rows.ts';
+
+/** A row for each incident that a long run has recorded. Older records have none. */
+export function rowsOfLongRun(run: LongRunRecord): EventRow[] {
+  const { incidents = [], endState } = run;
+  return incidents.map((incident, i) => {
+    const { atMs, endMs, movedBytes, tookMs = null, latencies, worstAvailability, fill } = incident;
+    return {
+      atMs,
+      untilMs: Math.max(atMs, endMs),
+      events: eventsOf(incident, run),
+      times: 1,
+      busiest: busiestDisksOf(incident, incidents[i + 1]?.atMs ?? Infinity, run),
+      movedBytes,
+      tookMs,
+      isUnfinished: incident.isUnfinished === true,
+      latencies,
+      worstAvailability,
+      fill: fill && !endState ? fill : null,
+    };
+  });
+}
+
+function eventsOf(incident: LongRunIncident, run: LongRunRecord): RunEvent[] {
+  return incident.events.flatMap((position) => {
+    const { atMs, what, fault } = itemAt(run.events, position);
+    const forMs = fault?.endMs === undefined ? null : fault.endMs - atMs;
+    return fault ? { what, kind: fault.kind, targets: fault.targets.length, forMs } : [];
+  });
+}
+
+/** Each disk counts with its busiest bucket. The bucket in which the next incident begins is that incident's. */
+function busiestDisksOf({ atMs, endMs }: LongRunIncident, nextMs: number, { load }: LongRunRecord): BusyNode[] {
+  if (load === undefined) return [];
+  const from = Math.floor(atMs / load.widthMs);
+  const to = Math.min(Math.max(from + 1, Math.ceil(endMs / load.widthMs)), Math.floor(nextMs / load.widthMs));
+  const buckets = Array.from({ length: to - from }, (_, i) => from + i);
+  return keepBusiest(
+    load.disks.map(({ name, clients, copying }) => {
+      const shares = clients.map((percent, i) => Math.min(100, percent + (copying[i] ?? 0)) / 100);
+      return { node: name, utilisation: peakOver(shares, buckets, 1) };
+    }),
+  );
+}

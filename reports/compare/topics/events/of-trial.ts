@@ -1,0 +1,140 @@
+import { groupBy, itemAt, sumOf } from '../../../../sim/collections.ts';
+import { definitionOf, type RunRecord, requestScopeOf, SATURATED_UTILISATION } from '../../../../sim/record/schema.ts';
+import { SECOND_MS } from '../../../../sim/units.ts';
+import { latencyQuantileMs } from '../../statistics/harm/incident.ts';
+import { countRequests, outcomesByBucket, type RequestOutcomes } from '../../statistics/harm/outcomes.ts';
+import { MIN_P99_SAMPLE_SIZE } from '../../statistics/harm/slow-limits.ts';
+import { keepBusiest, peakOver } from './busiest.ts';
+import type { EventRow } from './rows.ts';
+import { chargeMoves, listScriptedEvents, type MovesOfEvent, type ScriptedEvent } from './script.ts';
+
+/** With fewer requests, one failure would pass for an outage. The figure `worstAvailability` needs as many. */
+const MIN_AVAILABILITY_SAMPLES = 100;
+
+/** The events of an ordinary trial that begin in one time bucket, so that no series can tell them apart. */
+export interface TrialIncident {
+  readonly events: readonly (ScriptedEvent & { readonly moves: MovesOfEvent })[];
+  readonly atMs: number;
+  /** When its events, its moves and the queues that it left were over, or else the traffic. */
+  readonly untilMs: number;
+}
+
+export function findTrialIncidents(record: RunRecord, isProxy: boolean): TrialIncident[] {
+  const { durationMs } = record.scenario;
+  const charged = chargeMoves(record, listScriptedEvents(record, isProxy));
+  const all = Array.from(charged, ([event, moves]) => ({ ...event, moves }));
+  const groups = [...groupBy(all, ({ startMs }) => Math.floor(startMs / record.buckets.widthMs)).values()];
+  const outcomes = groups.length === 0 ? [] : outcomesByBucket(record);
+  return groups.map((events, i) => {
+    const atMs = itemAt(events, 0).startMs;
+    const ends = events.map(({ endMs, moves: { bytes, doneMs, transfers } }) => {
+      const isCopying = doneMs === null && (bytes === null || transfers.some((move) => move.bytes > 0));
+      const movedMs = isCopying ? durationMs : doneMs;
+      // An event without an end is over with its moves. If it has none, the next event takes over.
+      return Math.max(endMs ?? movedMs ?? groups[i + 1]?.[0]?.startMs ?? durationMs, movedMs ?? 0);
+    });
+    const endMs = Math.max(...ends);
+    const nextMs = groups.slice(i + 1).find(([next]) => next && next.startMs >= endMs)?.[0]?.startMs ?? durationMs;
+    return { events, atMs, untilMs: roundMs(Math.min(nextMs, findCalmMs(record, outcomes, atMs, endMs))) };
+  });
+}
+
+/** The first time from `endMs` on at which no request fails, and no node is saturated that was not before `atMs`. */
+function findCalmMs({ nodes, buckets }: RunRecord, outcomes: readonly RequestOutcomes[], atMs: number, endMs: number) {
+  const isSaturated = (utilisation: readonly number[], bucket: number) =>
+    (utilisation[bucket] ?? 0) > SATURATED_UTILISATION;
+  const before = Math.floor(atMs / buckets.widthMs) - 1;
+  const series = nodes.map((node) => node.series.utilisation).filter((each) => !isSaturated(each, before));
+  const first = Math.ceil(endMs / buckets.widthMs);
+  let bucket = first;
+  while (outcomes[bucket]?.lost || series.some((each) => isSaturated(each, bucket))) bucket++;
+  return bucket === first ? endMs : bucket * buckets.widthMs;
+}
+
+/**
+ * A row for each incident of an ordinary trial. Where incidents overlap, the requests and the load of that time count
+ * for the one that began later, so that a long repair does not take the blame for a slow disk in its midst.
+ */
+export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isProxy: boolean): EventRow[] {
+  const { widthMs, count } = record.buckets;
+  const incidents = findTrialIncidents(record, isProxy);
+  if (incidents.length === 0) return [];
+  const all = Array.from({ length: count }, (_, bucket) => bucket);
+  const bucketsOf = groupBy(all, (bucket) =>
+    incidents.findLast(
+      ({ atMs, untilMs }) =>
+        bucket === Math.floor(atMs / widthMs) || (atMs < bucket * widthMs && bucket * widthMs < untilMs),
+    ),
+  );
+  const outcomes = outcomesByBucket(record);
+  const nodes = record.nodes.filter(({ role }) => (isProxy ? role === 'data' : role !== 'client'));
+  return incidents.map((incident) => {
+    const { events, atMs, untilMs } = incident;
+    const buckets = bucketsOf.get(incident) ?? [];
+    const times = events.flatMap(({ startMs, moves: { doneMs } }) => (doneMs === null ? [] : doneMs - startMs));
+    const isCounted = events.every(({ moves }) => moves.bytes !== null);
+    return {
+      atMs,
+      untilMs,
+      events: events.map(({ what, kind, targets, startMs, endMs }) => ({
+        what,
+        kind,
+        targets: targets.length,
+        forMs: endMs === null || endMs === startMs ? null : endMs - startMs,
+      })),
+      times: 1,
+      // In a bucket of a few requests any node is busy by chance, so each counts with its busiest second.
+      busiest: keepBusiest(
+        nodes.map(({ id, name = id, series }) => ({
+          node: name,
+          utilisation: peakOver(series.utilisation, buckets, Math.ceil(SECOND_MS / widthMs)),
+        })),
+      ),
+      movedBytes: isCounted ? sumOf(events, ({ moves }) => moves.bytes ?? 0) : null,
+      tookMs: isCounted && times.length > 0 ? roundMs(Math.max(...times)) : null,
+      isUnfinished: events.some(({ moves }) => moves.isUnfinished),
+      latencies: latenciesIn(record, buckets, latencies),
+      worstAvailability: worstAvailabilityIn(outcomes, buckets, widthMs),
+      fill: null,
+    };
+  });
+}
+
+/** To the microsecond, as records have their times. */
+function roundMs(ms: number): number {
+  return Math.round(1000 * ms) / 1000;
+}
+
+/** Older records keep no histogram for each bucket, and so get no latencies. */
+function latenciesIn(record: RunRecord, buckets: readonly number[], names: readonly string[]): EventRow['latencies'] {
+  const entries = names.flatMap((name): [string, number][] => {
+    const { quantile } = definitionOf(name);
+    if (quantile === undefined) return [];
+    const minRequests = Math.max(MIN_P99_SAMPLE_SIZE, Math.round(1 / (1 - quantile)));
+    const ms = latencyQuantileMs(record, buckets, requestScopeOf(name), quantile, minRequests);
+    return ms === null ? [] : [[name, ms]];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Like the figure of the whole run, it is over whole seconds. Only the failures in these buckets count. */
+function worstAvailabilityIn(outcomes: readonly RequestOutcomes[], buckets: readonly number[], widthMs: number) {
+  const own = new Set(buckets);
+  const counts = outcomes.map((each, bucket) => ({
+    second: Math.floor((bucket * widthMs) / SECOND_MS),
+    sent: countRequests(each),
+    lost: own.has(bucket) ? each.lost : 0,
+  }));
+  const total = (some: typeof counts, part: 'sent' | 'lost') => sumOf(some, (each) => each[part]);
+  if (total(counts, 'lost') === 0) return 1;
+  const seconds = [...groupBy(counts, ({ second }) => second).values()];
+  let worst = total(counts, 'lost') / total(counts, 'sent');
+  for (const from of seconds.keys()) {
+    const span: typeof counts = [];
+    for (let to = from; to < seconds.length && total(span, 'sent') < MIN_AVAILABILITY_SAMPLES; to++)
+      span.push(...itemAt(seconds, to));
+    const sent = total(span, 'sent');
+    if (sent >= MIN_AVAILABILITY_SAMPLES) worst = Math.max(worst, total(span, 'lost') / sent);
+  }
+  return 1 - worst;
+}
