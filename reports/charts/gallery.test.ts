@@ -6,24 +6,14 @@ import { indexTrials } from '../compare/statistics/trials.ts';
 import { pageStyle } from '../page/document/style.ts';
 import { drawChart } from '../page/figures/draw.ts';
 import { NODE_STATE_PATTERNS } from '../page/figures/figure.ts';
-import { MEASURED_DAY, MODELLED_DAY } from '../testdata/modelled-day.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
 import { defaultViewSelection } from './data/model.ts';
 import { pageData } from './data/page-data.ts';
-import { wholeRunData } from './data/whole-run.ts';
-import { windowsData } from './data/windows.ts';
 import { standaloneSvg } from './standalone.ts';
 
 const { comparison, records } = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 3, buckets: 50 });
-const page = {
-  ...pageData(indexTrials(comparison, records), buildScorecard(comparison, records)),
-  wholeRun: wholeRunData([{ longRun: MODELLED_DAY }, { longRun: MODELLED_DAY }]),
-  windows: windowsData(
-    records.slice(0, 2).map(({ figures }) => ({ figures, longRun: MEASURED_DAY })),
-    [],
-  ),
-};
+const page = pageData(indexTrials(comparison, records), buildScorecard(comparison, records));
 
 /** `npm run generate -- gallery` rewrites the pictures and the last section of reports/README.md. */
 describe('gallery', async () => {

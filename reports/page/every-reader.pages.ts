@@ -62,9 +62,10 @@ describe.skipIf(!HAS_CHROMIUM)(
         if (reader.width >= 1400) {
           const bottomOf = (part: string) =>
             page.evaluate(`document.querySelector('${part}').getBoundingClientRect().bottom`);
-          for (const part of ['.ranking', '.stage']) expect(await bottomOf(part), part).toBeLessThanOrEqual(900);
+          expect(await bottomOf('.run-map .plot')).toBeLessThanOrEqual(900);
           expect(await bottomOf('footer')).toBeLessThanOrEqual(2_700);
         }
+        await page.click('nav [href="#hotspots"]');
         await page.locator('.tile').first().click();
         await page.evaluate(SHOW_ALL_VIEWS);
         expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(reader.width);
@@ -106,6 +107,7 @@ describe.skipIf(!HAS_CHROMIUM)(
       );
       const fragment = new URLSearchParams({ events: HOSTILE, variant: HOSTILE }).toString();
       const { page, complaints } = await open(browser, path, { fragment });
+      await page.click('nav [href="#hotspots"]');
       await page.locator('.tile').first().click();
       await page.evaluate(SHOW_ALL_VIEWS);
       expect(await page.evaluate('globalThis.hacked')).toBeUndefined();

@@ -41,7 +41,7 @@ it.each([
   const { film: animation, page } = partsWith(({ hotspots }) => ({
     hotspots: hotspots.map((spot) => ({ ...spot, busy })),
   }));
-  expect([animation?.hotspots, page.variants[0]?.hotNodes].map((marks) => marks?.length !== 0)).toEqual([
+  expect([animation?.hotspots, page.variants[0]?.heat['data']?.hot].map((marks) => marks?.length !== 0)).toEqual([
     isMarked,
     isMarked,
   ]);

@@ -35,7 +35,7 @@ it.skipIf(!HAS_CHROMIUM)('shows one p99 for one instant in every view', async ()
     [2.13, 's'],
     [2.4, 's'],
   ] as const) {
-    await page.click('nav [href="#answer"]');
+    await page.click('nav [href="#hotspots"]');
     await page.evaluate(`evenkeel.moveTo(${at})`);
     await soon('#motion .clock p b').toEqual([`${at} s`]);
     const p99 = await page.textContent('#motion .felt b');
@@ -43,14 +43,7 @@ it.skipIf(!HAS_CHROMIUM)('shows one p99 for one instant in every view', async ()
 
     await page.click('nav [href="#latency"]');
     await soon('[data-chart="latency"] text:has-text(", p99")').toEqual([expect.stringContaining(`p99 ${p99}`)]);
-
-    await page.click('nav [href="#moves"]');
-    await soon('#filling .clock p b').toEqual([`${at} s`]);
     await soon('.zoom output').toEqual([`at ${at} s`]);
   }
-  const inAnswer = await page.textContent('#motion .felt b');
-  await page.dispatchEvent('#filling [data-subject="load"]', 'click');
-  await page.evaluate('evenkeel.moveTo(2.4)');
-  expect(await page.textContent('#filling .felt b')).toBe(inAnswer);
   expect(complaints).toEqual([]);
 });

@@ -41,14 +41,9 @@ export class EventList {
     const { events, omitted } = this.#app.page.variants[choice.variant]?.events ?? { events: [], omitted: 0 };
     const fromMs = choice.from * msPerUnit;
     const toMs = choice.to >= end ? Number.POSITIVE_INFINITY : choice.to * msPerUnit;
-    // The log is on the run's clock, which says nothing about the axis of a window.
-    const isOnAxis = clock !== 'window';
-    const timeCell = (atMs: number) => {
-      const text = formatTimeOn(clock === 'trial' ? 'trial' : 'run', atMs);
-      return isOnAxis ? timeButton(text, Math.min(atMs / msPerUnit, end)) : text;
-    };
+    const timeCell = (atMs: number) => timeButton(formatTimeOn(clock, atMs), Math.min(atMs / msPerUnit, end));
     const picked = events
-      .filter(({ atMs }) => atMs === null || !isOnAxis || (atMs >= fromMs && atMs <= toMs))
+      .filter(({ atMs }) => atMs === null || (atMs >= fromMs && atMs <= toMs))
       .filter(parseEventFilter(filter));
     const listed = filter === '' ? picked.slice(0, MAX_ROWS) : picked;
     const body = this.#section.querySelector('tbody');

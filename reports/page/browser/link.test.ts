@@ -31,3 +31,8 @@ it('ignores invalid values', () => {
   for (const odd of ['window=90-60', 'window=0-9999', 'at=-1', 'at=x', 'variant=none', 'heat=cold', 'theme=<b>'])
     expect(fromFragment(page, `#${odd}`, 600)).toEqual({ name: '', choice: usual, filter: '', theme: '' });
 });
+
+it('zooms to the event of a link, with some time around it', () => {
+  expect(fromFragment(page, '#from-ms=100000&to-ms=150000', 600).choice).toMatchObject({ from: 55, to: 195 });
+  expect(fromFragment(page, '#from-ms=290000&to-ms=900000', 600).choice).toMatchObject({ from: 245, to: 300 });
+});

@@ -24,8 +24,7 @@ ${rest.length > 0 && html`<details class="more-events"><summary>${title}</summar
 export function eventLink(text: string, { atMs, untilMs }: FormattedTable['spans'][number], variant: number): Html {
   const fromMs = Math.floor(atMs);
   const toMs = Math.max(fromMs + 1, Math.ceil(untilMs));
-  return html`<a href="#from-ms=${fromMs}&amp;to-ms=${toMs}" data-event data-from-ms="${fromMs}" data-to-ms="${toMs}"
- data-of-variant="${variant}">${text}</a>`;
+  return html`<a href="#from-ms=${fromMs}&amp;to-ms=${toMs}" data-event data-of-variant="${variant}">${text}</a>`;
 }
 
 function eventTable({ variant }: EventTable, table: FormattedTable, { page }: ReportContent): Html {

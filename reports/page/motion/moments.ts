@@ -26,7 +26,7 @@ export function initialPlayerPosition(animations: readonly RunAnimation[], figur
 
 /**
  * The time at which the player stands until the reader moves it, within an event or else the whole run. For data it is
- * the end, since any earlier state misleads. For load it is the frame with the longest queue.
+ * the end, since any earlier state misleads. For load it is the frame in which clients fare worst.
  */
 export function defaultPlayheadMs(
   animations: readonly RunAnimation[],
@@ -36,13 +36,14 @@ export function defaultPlayheadMs(
   const durationMs = longestDurationMs(animations.map((animation) => clipForMode(animation, subject)));
   const endMs = Math.min(durationMs, event?.endMs ?? durationMs);
   if (subject === 'data') return endMs;
-  const frames = animations.flatMap(({ frames: length, frameMs, warmupMs, nodes }) =>
+  const frames = animations.flatMap(({ frames: length, frameMs, warmupMs, clients }) =>
     Array.from({ length }, (_, frame) => ({
       atMs: (frame + 0.5) * frameMs,
-      queue: Math.max(0, ...nodes.map(({ queue }) => queue[frame] ?? 0)),
+      failed: clients.failed[frame] ?? 0,
+      p99Ms: clients.p99Ms[frame] ?? 0,
     })).filter(({ atMs }) => atMs >= (event?.startMs ?? warmupMs) && atMs <= endMs),
   );
-  return frames.sort((a, b) => b.queue - a.queue)[0]?.atMs ?? endMs;
+  return frames.sort((a, b) => b.failed - a.failed || b.p99Ms - a.p99Ms)[0]?.atMs ?? endMs;
 }
 
 /**

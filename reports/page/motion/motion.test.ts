@@ -163,19 +163,10 @@ describe('the moment at which it rests', () => {
     clients: { ...animation.clients, p99Ms: animation.clients.p99Ms.map((_, frame) => peaks[frame] ?? 10) },
   });
 
-  it('is the lasting gap: not the warm-up, a stray peak, or what both suffer', () => {
-    const slow = withP99({ 1: 9_000, 10: 900, 20: 5_000, 38: 400, 39: 400, 40: 500, 41: 400, 42: 400 });
-    const fast = withP99({ 20: 5_000 });
-    expect([defaultPlayheadMs([slow, fast], 'load'), defaultPlayheadMs([fast, slow], 'load')]).toEqual([
-      202_500, 202_500,
-    ]);
-    expect(defaultPlayheadMs([fast, fast], 'load')).toBe(102_500);
-  });
-
-  it('is in a long period of slow answers, rather than in a short one that is a little slower', () => {
-    const period = (from: number, length: number, ms: number) => Array.from({ length }, (_, i) => [from + i, ms]);
-    const slow = withP99(Object.fromEntries([...period(10, 6, 1_000), ...period(30, 20, 800)]));
-    expect(defaultPlayheadMs([slow, withP99({})], 'load')).toBe(162_500);
+  it('is the slowest moment after warm-up, or within the selected event', () => {
+    const slow = withP99({ 1: 9_000, 10: 900, 40: 500 });
+    expect(defaultPlayheadMs([withP99({}), slow], 'load')).toBe(52_500);
+    expect(defaultPlayheadMs([slow], 'load', { startMs: 100_000, endMs: 250_000 })).toBe(202_500);
   });
 
   it('follows the figure that decides', () => {
@@ -189,10 +180,9 @@ describe('the moment at which it rests', () => {
     expect(initialPlayerPosition([failing], 'availability')).toEqual({ subject: 'load', atMs: 252_500 });
   });
 
-  it('is, for data, the end of the stretch in which most is moving', () => {
-    const rates: Record<number, number> = { 10: 100, 11: 95, 12: 90, 13: 30, 40: 20 };
-    const moving = { ...animation, movedBytesPerS: animation.movedBytesPerS.map((_, frame) => rates[frame] ?? 0) };
-    expect(initialPlayerPosition([moving], 'bytesMoved')).toEqual({ subject: 'data', atMs: 62_500 });
+  it('is, for data, the end of the run or of the selected event', () => {
+    expect(initialPlayerPosition([animation], 'bytesMoved')).toEqual({ subject: 'data', atMs: 300_000 });
+    expect(defaultPlayheadMs([animation], 'data', { startMs: 60_000, endMs: 90_000 })).toBe(90_000);
   });
 });
 

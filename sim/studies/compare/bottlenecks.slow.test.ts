@@ -147,11 +147,14 @@ it.each(['get', 'put'])('measures what the estimate of demand foresees, under %s
   }
 });
 
-it('shows full links in the picture and the heatmap, and tries faster ones', async () => {
+it('shows full links in the picture and the run map, and tries faster ones', async () => {
   const { variant, record, input } = await play(links(8e6, 9, 2, 9));
   const { page, programme } = selectReportContent(input);
-  expect(page.heatmap).toEqual({ heat: 'link', role: 'gateway' });
-  expect(page.variants[0]?.heat['gateway']?.metrics.link.map((row) => row.at(-1))).toEqual([1, 1]);
+  const linkRows = page.variants[0]?.heat['data']?.rows.filter(({ section }) => section === 'links');
+  expect(linkRows?.map(({ name, load }) => [name, load.utilisation.at(-1)])).toEqual([
+    ['link of gateway-1', 1],
+    ['link of gateway-2', 1],
+  ]);
   const animation = programme.reels[0]?.film;
   const tiles = animation?.blocks
     .at(-1)

@@ -3,8 +3,8 @@ import type { NodeId } from '../../../host.ts';
 import type { FaultKind } from '../../../simulator/faults/fault.ts';
 
 /**
- * Turns a fault like `slow-disk` into one that only reports how slow each disk is, since modelled disks have no operations
- * to slow. Of several such faults the worst counts, as in an ordinary run.
+ * Turns a fault like `slow-disk` into one that only reports how slow each disk is, since modelled disks have no
+ * operations to slow. Of several such faults the worst counts, as in an ordinary run.
  */
 export function modelledSlowDisk(kind: FaultKind, onChange: (node: NodeId, slowdown: number) => void): FaultKind {
   const active = new Set<{ readonly ids: readonly NodeId[]; readonly factor: number }>();

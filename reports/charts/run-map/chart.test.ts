@@ -1,0 +1,183 @@
+import { sum } from 'simple-statistics';
+import { describe, expect, it } from 'vitest';
+import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
+import { buildScorecard } from '../../compare/statistics/scorecard.ts';
+import { indexTrials } from '../../compare/statistics/trials.ts';
+import { longRecord } from '../../testdata/long-record.ts';
+import { HOUR, hours, MEASURED_DAY, modelledDisk } from '../../testdata/modelled-day.ts';
+import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
+import { defaultViewSelection, type ViewSelection } from '../data/model.ts';
+import { pageData } from '../data/page-data.ts';
+import { readMapAt, runMap } from './chart.ts';
+import { layOutMap } from './layout.ts';
+import { type Marks, widthOf } from './marks.ts';
+
+function mapOf(options: SyntheticOptions, change: (record: RunRecord) => Partial<RunRecord> = () => ({})) {
+  const { comparison, records } = syntheticComparison({ variants: ['ring-hash'], seeds: 1, buckets: 60, ...options });
+  const changed = records.map((record) => ({ ...record, ...change(record) }));
+  const rival = records.length > 1 ? 1 : -1;
+  const page = pageData(indexTrials(comparison, changed), buildScorecard(comparison, records), { rival });
+  const choose = (more: Partial<ViewSelection> = {}) => ({ ...defaultViewSelection(page, 1_320), ...more });
+  const marks = (more?: Partial<ViewSelection>) => runMap.data(page, choose(more)) as unknown as Required<Marks>;
+  return {
+    page,
+    records: changed,
+    choose,
+    marks,
+    rows: page.variants[0].heat['data'].rows,
+    texts: (more?: Partial<ViewSelection>) => marks(more).texts.map(({ text }) => text.replace(/\s/g, ' ')),
+    table: (measure: RegExp, more?: Partial<ViewSelection>) =>
+      runMap.data(page, choose({ ...more, isTable: true }))['table'].filter((row) => measure.test(`${row['measure']}`)),
+  };
+}
+
+/** The map of a made-up day, whose disks go from 50 % full to these fills. */
+function dayOf(more: Partial<LongRunRecord> = {}, after = (_id: string): number | null => 0.5) {
+  const load = 'load' in more ? more.load : MEASURED_DAY.load;
+  const disks = (load ?? MEASURED_DAY.load).disks.map(({ id, host }) => {
+    return { id, name: id, host, before: 0.5, after: after(id) };
+  });
+  return mapOf({ calm: true, buckets: 2 }, () => ({ longRun: { ...MEASURED_DAY, disks, ...more } }));
+}
+
+describe('the map of an ordinary run', () => {
+  const map = mapOf({ variants: ['ring-hash', 'p2c'] });
+
+  it('has a row for each node of both variants, by zone', () => {
+    expect(map.rows.slice(0, 5).map(({ name }) => name)).toEqual(['data-1', 'data-4', 'data-7', 'data-10', 'data-2']);
+    expect(map.texts().filter((text) => /^data-\d+$/.test(text))).toHaveLength(24);
+    expect(layOutMap(map.page, map.choose()).height).toBeLessThan(540);
+  });
+
+  it('hatches a node while it is down, and gives it no load then', () => {
+    const [down] = map.rows.find(({ name }) => name === 'data-3').states;
+    expect(down).toMatchObject({ state: 'down', from: 60 });
+    expect(map.marks().spans).toContainEqual(expect.objectContaining({ from: 60, fill: 'url(#state-down)' }));
+    const cells = map.table(/utilisation/).filter(({ id }) => id === 'data-3');
+    expect(cells.filter(({ from, to }) => Number(from) < down.to && Number(to) > down.from)).toEqual([]);
+  });
+
+  it('draws as many copied bytes as the record has', () => {
+    const bars = map.table(/^copying/).filter(({ variant }) => variant === 'ring-hash');
+    const drawn = sum(bars.map(({ from, to, value }) => Number(value) * (Number(to) - Number(from))));
+    expect(drawn / sum(Object.values(map.records[0].ledger.movedBytes).flat())).toBeCloseTo(1, 2);
+  });
+
+  it('reads out the row under the pointer, in the variant under it', () => {
+    const layout = layOutMap(map.page, map.choose());
+    const y = layout.blocks[1].rowsY[map.rows.findIndex(({ name }) => name === 'data-3')] + 1;
+    expect(readMapAt(map.page, layout, y, 70)).toMatchObject({ variant: 1, description: /^data-3 \(zone c\): down/ });
+    expect(readMapAt(map.page, layout, layout.height, 70)).toBeUndefined();
+  });
+
+  it('shades the warm-up, and leaves it out of the highest latency', () => {
+    const { marks, texts } = mapOf({}, ({ operations }) => ({
+      operations: operations.map((each) => {
+        const p99Ms = each.series.p99Ms.map((_, i) => (i === 0 ? 900 : 40));
+        return { ...each, series: { ...each.series, p99Ms } };
+      }),
+    }));
+    expect(marks().spans).toContainEqual(expect.objectContaining({ from: 0, fill: 'var(--grid)' }));
+    expect(texts()).toContain('up to 40 ms');
+  });
+
+  it('has a lane of failed requests only if any failed', () => {
+    const failing = (count: number) =>
+      mapOf({}, ({ operations }) => ({
+        operations: operations.map(({ series, ...each }) => {
+          const requests = series.requests.map(() => 1_000);
+          const failed = requests.map((_, i) => (i === 20 ? count : 0));
+          return { ...each, series: { ...series, requests, failed, unknown: requests.map(() => 0) } };
+        }),
+      }));
+    expect(failing(250).table(/^failed/)).toMatchObject([{ from: 100, to: 105, value: 0.25 }]);
+    expect(failing(0).texts()).not.toContain('failed');
+  });
+
+  it.each([368, 1_320])('keeps its texts inside a picture of %i px, also when zoomed', (widthPx) => {
+    for (const zoom of [{}, { from: 100, to: 140 }]) {
+      const outside = map.marks({ widthPx, ...zoom }).texts.filter(({ x, text, align }) => {
+        const left = align === 'left' ? x : x - widthOf(text);
+        return left < 0 || left + widthOf(text) > widthPx + 4;
+      });
+      expect(outside).toEqual([]);
+    }
+  });
+
+  it('keeps the nodes that a fault hit among 300, and says what the other rows are', () => {
+    const { rows, page, choose } = mapOf({ dataNodes: 300 });
+    expect(rows.length).toBeLessThanOrEqual(30);
+    expect(rows.map(({ name }) => name)).toEqual(expect.arrayContaining(['data-3', 'data-5', 'data-7']));
+    expect(sum(rows.map(({ members }) => members))).toBe(300);
+    expect(runMap.look(page, choose())).toMatch(/Of 300 nodes.*others of a (rack|zone)/);
+  });
+});
+
+describe('the map of a long run', () => {
+  it('has a row for each disk and busy link, split into clients and copying', () => {
+    const { rows, page } = dayOf();
+    expect(page.time).toMatchObject({ clock: 'run', end: 24 });
+    expect(rows.map(({ name }) => name)).toEqual(['data-1', 'data-2', 'data-3', 'uplink of b/r1']);
+    const { utilisation, clients, copying } = rows[1].load;
+    expect([utilisation[3], clients[3], copying[3]]).toEqual([0.9, 0.2, 0.7]);
+  });
+
+  it('labels a hot block once, though two disks share it', () => {
+    expect(
+      dayOf()
+        .texts()
+        .filter((text) => text === 'peak traffic'),
+    ).toHaveLength(1);
+  });
+
+  it('writes the asked latency at each window, and no other', () => {
+    const { table, texts } = dayOf();
+    expect(table(/p99/).map(({ from, value }) => [from, value])).toEqual([
+      [3, 60],
+      [12, 240],
+      [19, 90],
+    ]);
+    expect(texts()).toEqual(expect.arrayContaining(['60 ms', '240 ms', '90 ms', 'up to 240 ms']));
+  });
+
+  it('gives each disk its fill at the start and at the end, and the fullest one even if it is unchanged', () => {
+    const fills: Record<string, number | null> = { 'data-1': null, 'data-2': 0.4, 'data-3': 0.5 };
+    const texts = dayOf({}, (id) => fills[id]).texts();
+    expect(texts.filter((text) => /^\d+ %/.test(text))).toEqual(['50 % → 0 %', '50 % → 40 %', '50 %']);
+  });
+
+  it('draws the bytes of a real repair, from the fault on, and the lost disk as down from then', async () => {
+    const { longRun, figures } = await longRecord('heal-a-terabyte.yaml', 'a', 1);
+    const { table, rows, page } = mapOf({ calm: true, buckets: 2 }, () => ({ longRun }));
+    const { msPerUnit } = page.time;
+    const [{ atMs, fault }] = longRun.events;
+    const bars = table(/^copying \(repair\)/);
+    const bytes = bars.map(({ from, to, value }) => (Number(value) * (Number(to) - Number(from)) * msPerUnit) / 1_000);
+    expect(sum(bytes) / figures['bytesMoved'].value).toBeCloseTo(1, 1);
+    expect(Number(bars[0]['from']) * msPerUnit).toBeGreaterThanOrEqual(atMs);
+    expect(rows.find(({ name }) => name === fault.targets[0]).states[0].from * msPerUnit).toBeCloseTo(atMs);
+  });
+
+  it('shows the busiest disk of each rack among 1,000, and keeps rows for the hottest, fullest and faulty', () => {
+    const disks = Array.from({ length: 1_000 }, (_, i) => modelledDisk(i + 1, hours(Math.floor(i / 20))));
+    const { rows } = dayOf({ load: { ...MEASURED_DAY.load, disks, links: [] } }, (id) => (id === 'data-7' ? 0.9 : 0.5));
+    expect(rows.map(({ name }) => name)).toEqual(expect.arrayContaining(['data-3', 'data-7', 'data-981']));
+    const shared = rows.filter(({ members }) => members > 1);
+    expect(shared).toMatchObject(Array(3).fill({ name: /^r1 ×3\d\d$/, data: { end: 0.5 } }));
+    expect(shared.map(({ load }) => load.utilisation[0])).toEqual([0.49, 0.49, 0.49]);
+  });
+
+  it('counts the events whose names do not fit', () => {
+    const events = Array.from({ length: 20 }, (_, i) => ({ atMs: (i * HOUR) / 10, what: `data-${i} restarted` }));
+    const texts = dayOf({ events }).texts();
+    const named = texts.filter((text) => text.endsWith('restarted')).length;
+    expect(texts).toContain(`+ ${20 - named} events`);
+  });
+
+  it('has the events, fills and latency of a record that is too old for a load', () => {
+    const { texts, page, choose, marks } = dayOf({ load: undefined }, () => 0.6);
+    expect(texts()).toEqual(expect.arrayContaining(['data-3 slow', '50 % → 60 %', '240 ms']));
+    expect(runMap.look(page, choose())).toContain('holds no load');
+    expect(JSON.stringify(marks())).not.toContain('null');
+  });
+});
