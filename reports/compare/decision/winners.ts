@@ -1,4 +1,10 @@
-import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import {
+  beatsSignificantly,
+  differNegligibly,
+  rankVariants,
+  type Scorecard,
+  type ScorecardRow,
+} from '../statistics/scorecard.ts';
 import { isDecidingHarmRow, significantHarmAdvantages } from './by-harm.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
 import { type EliminationResult, variantsExcludedFor, winsInPrice } from './rule-out.ts';
@@ -34,7 +40,11 @@ export function chooseWinners(elimination: EliminationResult, row: ScorecardRow,
   const outdone = losers.filter((variant) => ![...leaders, ...yardsticks].includes(variant));
   const against = chooseLoser(row, outdone, [...wins, ...bySplit], scorecard);
   const direct = wins.filter(({ figure, worse }) => worse === against || scorecard.harm.figures.includes(figure));
-  const evidence = { claims: distinctClaims([...claimsOfFigures(scorecard), ...direct, ...bySplit]), wins, losers };
+  const evidence = {
+    claims: distinctClaims([...claimsOfFigures(row, scorecard), ...direct, ...bySplit]),
+    wins,
+    losers,
+  };
   if (leaders.length === 0 || (!isPassFailSplitSignificant(scorecard) && outdone.length === 0)) {
     const leadsInHarm = variantsExcludedFor('harm', elimination).length > 0 && groupBySloResult(scorecard) === null;
     return { ...evidence, kind: 'undecided', best: [], leaders: leadsInHarm ? leaders : [], against: null };
@@ -101,11 +111,16 @@ function claimsAgainstUnfit(
   );
 }
 
-/** The claims about the headline figures: a variant beats all others, or at least the baseline. */
-function claimsOfFigures(scorecard: Scorecard): SignificantWin[] {
-  return rankableHeadlineRows(scorecard).flatMap(({ figure, apart, best, leaders }) =>
-    apart
+/**
+ * The claims about the headline figures: a variant beats all others, or at least the baseline. A negligible difference
+ * is claimed only in the deciding figure, where the verdict rests on it.
+ */
+function claimsOfFigures(deciding: ScorecardRow, scorecard: Scorecard): SignificantWin[] {
+  return rankableHeadlineRows(scorecard).flatMap((row) => {
+    const { figure, apart, best, leaders } = row;
+    return apart
       .filter(({ better, worse }) => better === best || (better === leaders[0] && worse === scorecard.baseline))
-      .map((pair) => ({ figure, ...pair })),
-  );
+      .filter(({ better, worse }) => figure === deciding.figure || !differNegligibly(row, better, worse))
+      .map((pair) => ({ figure, ...pair }));
+  });
 }

@@ -17,6 +17,9 @@ export function failsMoreRequests(availability: number, rivalAvailability: numbe
   return rivalAvailability - availability > FRACTION_TIE_MARGIN;
 }
 
+/** Paired seeds can prove a difference that nobody would notice. Up to this share of the tie margin, it is no win. */
+export const NEGLIGIBLE_SHARE_OF_TIE_MARGIN = 0.2;
+
 /** The largest difference from `reference` that still counts as a tie, in the figure's unit. */
 export function tieMargin(unit: Figure['unit'], reference: number): number {
   return unit === 'fraction' ? FRACTION_TIE_MARGIN : TIE_MARGIN * Math.abs(reference);

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { comparing } from '../../testdata/comparing.ts';
+import { selectReportContent } from '../parts.ts';
+import { scorecardSection } from './scorecard.ts';
+
+it.each([
+  [0.995, ['getP99Ms']],
+  [0.9, ['getP99Ms', 'putP99Ms']],
+])('claims and colours a sure ratio of %f in a second figure only if it matters', (ratio, figures) => {
+  const a = [100, 110, 120, 130, 140];
+  const times = (factor: number) => a.map((value, i) => value * factor + i / 100);
+  const { scorecard, answer } = selectReportContent(
+    comparing(
+      { getP99Ms: { a, b: times(0.5) }, putP99Ms: { a, b: times(ratio) } },
+      { answeredBy: ['getP99Ms', 'putP99Ms'] },
+    ),
+  );
+  expect(scorecard.rows.filter(({ apart }) => apart.length > 0)).toHaveLength(2);
+  expect(answer.decision.claims.map(({ figure }) => figure)).toEqual(figures);
+  const { text } = scorecardSection(scorecard, answer, ['a', 'b']);
+  expect(text.match(/<td class="[^"]*(best|better)/g)).toHaveLength(figures.length);
+});
