@@ -4,7 +4,8 @@ import { cellOf, rankVariants, type Scorecard } from '../compare/statistics/scor
 
 /**
  * The variant to show beside the baseline: the first one that the answer discusses, or else the best one that differs
- * from the baseline. Undefined if all variants ran exactly like the baseline.
+ * from the baseline. A variant that was ruled out is left to the reader to choose, except that a leading baseline gets
+ * a rival that is merely behind it. Undefined if no variant remains.
  */
 export function chooseComparedVariant(
   { rows, variants, baseline, alike, fitness }: Scorecard,
@@ -20,7 +21,7 @@ export function chooseComparedVariant(
     return mean !== null && (baselineMean === null || Math.abs(mean / baselineMean - 1) > TIE_MARGIN);
   });
   const identical = alike.find((group) => group.includes(baseline)) ?? [baseline];
-  return [
+  const candidates = [
     ...subjects,
     ...decision.best,
     ...decision.leaders,
@@ -28,7 +29,24 @@ export function chooseComparedVariant(
     ...unlike,
     ...order,
     ...variants,
-  ].find((variant) => variants.includes(variant) && !identical.includes(variant));
+  ].filter((variant) => variants.includes(variant) && !identical.includes(variant));
+  return (
+    candidates.find((variant) => exclusionOf(variant, decision) === undefined) ??
+    candidates.find((variant) => exclusionOf(variant, decision)?.reason === 'behind')
+  );
+}
+
+/** The variant that gets the winner's colour: the one beside the baseline, or else the baseline, unless it is out. */
+export function chooseHighlightedVariant(
+  { baseline }: Scorecard,
+  decision: Decision,
+  rival: string | undefined,
+): string | undefined {
+  return [rival, baseline].find((variant) => variant !== undefined && exclusionOf(variant, decision) === undefined);
+}
+
+function exclusionOf(name: string, { ruledOut = [] }: Decision) {
+  return ruledOut.find(({ variant }) => variant === name);
 }
 
 /** The label beside a variant's name in a picture: `baseline`, `recommended`, both, or ''. */

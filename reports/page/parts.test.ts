@@ -55,6 +55,16 @@ it('opens the matrix on the other of the pair if the baseline moved nothing', ()
   expect(transferMatrix.data(page, choice)['bars']).not.toEqual([]);
 });
 
+it('leaves out the rows and columns of the matrix that only another variant fills', () => {
+  const { page, choice } = partsWith(({ variant, ledger }) => {
+    const [from, to] = variant.name === 'p2c' ? ['data-1', 'data-2'] : ['data-3', 'data-4'];
+    return { ledger: { ...ledger, flows: [{ cause: 'repair', from, to, bytes: 9 }] } };
+  });
+  const { names = [], bars } = transferMatrix.data(page, { ...choice, variant: 0 });
+  expect(names.filter(({ role }) => role === 'name').map(({ label }) => label)).toEqual(['data-3', 'data-4']);
+  expect(bars).toMatchObject([{ sender: 'data-3', receiver: 'data-4', x: 0, x2: expect.closeTo(0.9) }]);
+});
+
 it('has one name for a fault, and a row for each phase', () => {
   const faults = [
     {
@@ -73,11 +83,11 @@ it('has one name for a fault, and a row for each phase', () => {
   ]);
 });
 
-it('pictures the variant that the lines explain', () => {
+it('pictures the leader, although the lines explain a variant that is out', () => {
   const { answer, programme: playlist } = selectReportContent(
     incident({ plain: {}, fast: { getP99Ms: 5 }, hurt: { slow: 400 } }),
   );
   expect(answer.decision.best).toEqual(['fast']);
   expect(answer.lines.find(({ label }) => label === 'harm')?.text).toContain('with hurt');
-  expect(shownPanels(playlist).map(({ film }) => film.variant)).toEqual(['plain', 'hurt']);
+  expect(shownPanels(playlist).map(({ film }) => film.variant)).toEqual(['plain', 'fast']);
 });
