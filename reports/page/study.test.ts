@@ -22,6 +22,13 @@ describe('the page of a study', () => {
     expect(outlines.match(/M/g)).toHaveLength(over?.length ?? 0);
   });
 
+  it('names the disks that end above the limit, the fullest first', async () => {
+    const disks = [0.91, 0.5, 0.97].map((after, i) => ({ name: `osd.${i}`, host: 'a', before: 0.5, after }));
+    const page = await studyPage({ ...sampleStudy(), disks: [{ title: 'drain', limit: 0.9, disks }] });
+    const [names = ''] = /Above the limit.*?<\/div>/.exec(page) ?? [];
+    expect(names.replace(/<[^>]*>/g, '').replace(/\s/g, ' ')).toBe('Above the limit: osd.2 on a 97 %, osd.0 on a 91 %');
+  });
+
   it('leaves out a table without rows', () => {
     expect(studyTable({ head: ['disk'], rows: [] }).text).toBe('');
   });

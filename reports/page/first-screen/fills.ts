@@ -15,6 +15,7 @@ import { swatchLegendHtml } from '../motion/legend.ts';
 const HEIGHT_PX = 216;
 /** The width for which labels are laid out. It is that of a phone, because the page has no script to adapt them. */
 const WIDTH_PX = 368;
+const MAX_NAMED_DISKS = 8;
 
 type Disk = DiskFillPanel['disks'][number];
 
@@ -27,12 +28,25 @@ export function diskFillPicture(title: Html, panels: readonly DiskFillPanel[]): 
     return html`<div class="panel ${colourClass(BLUE_INDEX)}"><p class="who"><b>${shorten(name, 40)}</b></p>
 <p class="felt"><span>fullest disk <b class="${isOver && 'bad'}">${formatFill(fullest?.after ?? null)}</b></span>
 ${shorten(fullest?.name ?? '', 24)}</p>
-${columnChart(columnsOf(disks), { label, scale: diskFillScale(limit), widthPx: WIDTH_PX, heightPx: HEIGHT_PX })}</div>`;
+${columnChart(columnsOf(disks), { label, scale: diskFillScale(limit), widthPx: WIDTH_PX, heightPx: HEIGHT_PX })}
+${nameDisksOverLimit(disks, limit)}</div>`;
   });
   const marks = columnLegendEntries(panels.map(({ disks, limit }) => ({ columns: columnsOf(disks), limit })));
   const note = columnLegendNote(Math.max(...panels.map(({ disks }) => disks.length)), 'disk');
   return html`<div class="stage"><div class="clock"><p>${title}</p></div>
 <div class="panels">${drawn}</div>${swatchLegendHtml(marks, [note])}</div>`;
+}
+
+/** Names the red columns, which are too narrow to carry a name. */
+function nameDisksOverLimit(disks: readonly Disk[], limit: number): Html | null {
+  const over = disks.filter(({ after }) => (after ?? 0) > limit).sort((a, b) => (b.after ?? 0) - (a.after ?? 0));
+  if (over.length === 0) return null;
+  const named = over.slice(0, MAX_NAMED_DISKS).map(({ name, host, after }, i) => {
+    const place = host !== '' && host !== name && ` on ${shorten(host, 24)}`;
+    return html`${i > 0 && ', '}<span><b class="bad">${shorten(name, 24)}</b>${place} ${formatFill(after)}</span>`;
+  });
+  const more = over.length > MAX_NAMED_DISKS && ` and ${over.length - MAX_NAMED_DISKS} more`;
+  return html`<div class="over-limit">Above the limit: ${named}${more}</div>`;
 }
 
 function columnsOf(disks: readonly Disk[]): NodeColumn[] {
