@@ -20,9 +20,9 @@ export async function playgroundPage(scenario: Scenario, plan: PlaygroundPlan, b
   const body = html`${topBar(links)}<main><p class="eyebrow"><b>${config.name}</b> · the simulator runs in this page</p>
 <h1>${scenario.question}</h1>
 <p class="answer">Select a node to crash, slow, drain or lose it</p>
-<p class="lede">It happens on both sides, at the moment shown. An algorithm from the menus runs in the variant
-${shorten(config.choices[0]?.variant ?? '')}. One seed names no winner: for that, see
-<a href="report.html">the report</a>.</p>
+<p class="lede">Two variants run side by side on the same traffic. A fault that you add strikes both, at the moment
+shown. An algorithm from the menus takes its other settings from ${shorten(config.choices[0]?.variant ?? '')}.
+One seed names no winner: for that, see <a href="report.html">the report</a>.</p>
 ${[...pageWarnings(plan, custom), ...outages].map((warning) => html`<p class="warnings">${warning}.</p>`)}
 <noscript><p class="warnings">The playground needs scripts. The report reads without them.</p></noscript>
 <div class="needs-script"><div class="first">${renderForm(config)}
@@ -32,6 +32,7 @@ ${[...pageWarnings(plan, custom), ...outages].map((warning) => html`<p class="wa
 <section id="repeat"><h2>Repeat it</h2>
 <p class="look">Save the scenario in the folder where you ran evenkeel. The command's report lists the same
 fingerprints. For a verdict, run <code>compare</code> on it, without <code>--seed</code>.</p>
+<ul id="fingerprints"></ul>
 <button id="copy" disabled>Copy scenario</button><output id="copied"></output>
 <pre id="command"></pre><details id="scenario"><summary>The scenario</summary><pre id="yaml"></pre></details>
 </section></div></main>

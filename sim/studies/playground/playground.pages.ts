@@ -175,6 +175,6 @@ function fingerprintsIn(json: string): Record<string, string> {
 
 async function fingerprintsOn(page: Page): Promise<Record<string, string>> {
   await page.waitForSelector('#trials[aria-busy="false"]', { state: 'attached' });
-  const lines = await page.locator('#trials li').allInnerTexts();
+  const lines = await page.locator('#fingerprints li').allInnerTexts();
   return Object.fromEntries(lines.map((line) => line.split(/ seed \d+, fingerprint /)));
 }

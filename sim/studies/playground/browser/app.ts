@@ -15,7 +15,7 @@ import type { PlaygroundTrialState, WorkerMessage } from '../model/simulator.ts'
 import { CopyBox } from './copy-box.ts';
 import { DATA_NODE_ACTIONS, EditForm, OTHER_NODE_ACTIONS } from './edit-form.ts';
 import { findElement, onClick } from './elements.ts';
-import { figuresTable, trialStatusLine } from './results.ts';
+import { figuresTable, fingerprintLine, trialStatusLine } from './results.ts';
 import { TrialWorker } from './trial-worker.ts';
 
 /** The playground's controller: reruns both compared sides after each edit, and shows the results. */
@@ -126,6 +126,7 @@ class Playground {
   #showTrials(): void {
     const lines = Array.from(this.#trials, ([side, state]) => trialStatusLine(side, state, this.#colourOf(side)));
     Object.assign(findElement('#trials', HTMLElement), { innerHTML: html`${lines}`.text, ariaBusy: this.#isRunning });
+    findElement('#fingerprints', HTMLElement).innerHTML = html`${this.#finishedRecords.map(fingerprintLine)}`.text;
     findElement('#stop', HTMLButtonElement).disabled = !this.#isRunning;
     findElement('#run', HTMLButtonElement).disabled = this.#isRunning;
     findElement('main', HTMLElement).classList.toggle('stale', this.#isStale);

@@ -17,12 +17,16 @@ function describeState(state: PlaygroundTrialState): Html | string {
       return html`<progress aria-label="Progress" ${value}></progress> ${state.activity}`;
     }
     case 'done':
-      return html`seed ${state.record.seed}, fingerprint <code>${state.record.fingerprint}</code>`;
+      return 'done';
     case 'failed':
       return `failed: ${state.why}`;
     case 'stopped':
       return 'stopped';
   }
+}
+
+export function fingerprintLine({ variant, seed, fingerprint }: RunRecord): Html {
+  return html`<li><b>${variant.name}</b> seed ${seed}, fingerprint <code>${fingerprint}</code></li>`;
 }
 
 /** The table of figures for the finished runs, with their answer and warnings below it. */
