@@ -5,10 +5,17 @@ import { sendOrResponseTimeLabel } from './data/names.ts';
 import type { TimeAxis } from './data/time-axis.ts';
 import { LATENCY_AXIS, legendColumnCount, quantitativeField, Y_AXIS } from './parts/layers.ts';
 
-/** Two time series to compare: the original run, and its replay without a cause of harm or with a remedy. */
+export interface ReplayCurve {
+  readonly name: string;
+  readonly values: SeriesWithGaps;
+}
+
+/** The time series to compare: the original run, and its replay without a cause of harm or with a remedy. */
 export interface RunAndReplayCurves extends PlottedMetric {
   readonly real: { readonly name: string; readonly colour: string; readonly values: SeriesWithGaps };
-  readonly changed: { readonly name: string; readonly values: SeriesWithGaps };
+  readonly changed: ReplayCurve;
+  /** The replay without the cause, if `changed` is that with the remedy. */
+  readonly withoutCause?: ReplayCurve | undefined;
   readonly bucketMs: number;
   readonly time: Pick<TimeAxis, 'unit' | 'msPerUnit' | 'end'>;
   /** The latency objective. */
@@ -36,7 +43,7 @@ function clockTitle({ measure, isBySending }: PlottedMetric): string | null {
 }
 
 export function curvePairSpec(pair: RunAndReplayCurves, widthPx: number): TopLevelSpec {
-  const { real, changed, measure, bucketMs, time, limitMs } = pair;
+  const { real, changed, withoutCause, measure, bucketMs, time, limitMs } = pair;
   const labelExpr = RATE_LABELS[measure];
   const floor = measure === 'latency' ? FLOOR_MS : 0;
   const bins = chooseBins(real.values.length, MAX_TIME_BINS);
@@ -45,10 +52,11 @@ export function curvePairSpec(pair: RunAndReplayCurves, widthPx: number): TopLev
     labelExpr !== undefined
       ? sumPerBin(fillGapsWithZero(values), bins).map((amount) => (1_000 * amount) / binMs)
       : maxPerBin(values, bins).map((level) => (level === null ? null : Math.max(floor, level)));
-  const values = [real, changed].flatMap(({ name, values: series }) =>
+  const curves = [real, changed, ...(withoutCause ? [withoutCause] : [])];
+  const values = curves.flatMap(({ name, values: series }) =>
     pointsOf(series).map((value, i) => ({ name, value, at: ((i + 0.5) * binMs) / time.msPerUnit })),
   );
-  const names = [real.name, changed.name];
+  const names = curves.map(({ name }) => name);
   const x = {
     ...quantitativeField('at'),
     scale: { domain: [0, time.end], nice: false },
@@ -62,7 +70,7 @@ export function curvePairSpec(pair: RunAndReplayCurves, widthPx: number): TopLev
   };
   const color = {
     field: 'name',
-    scale: { domain: names, range: [real.colour, 'var(--good)'] },
+    scale: { domain: names, range: [real.colour, 'var(--good)', 'var(--heat)'] },
     legend: { columns: legendColumnCount(names, widthPx), labelLimit: widthPx, title: null },
   };
   // The real curve is wider, so that it still shows where the replay lies on top of it.

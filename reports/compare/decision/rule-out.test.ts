@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ruledOutSection } from '../../page/sections/ruled-out.ts';
+import { rankingTable } from '../../page/first-screen/ranking.ts';
 import { incident, type Suffering } from '../../testdata/incidents.ts';
 import { answerComparison } from '../answer.ts';
 import { nextRound } from '../race.ts';
@@ -28,12 +28,10 @@ it('gives each variant that is out its step and reason', () => {
     { variant: 'strained', step: 'stress', reason: 'calm-time' },
     { variant: 'late', step: 'requirements', reason: 'unfit' },
   ]);
-  const [, ...rows] = ruledOutSection(answer)?.text.match(/<tr.*?<\/tr>/gs) ?? [];
-  expect(rows).toEqual([
-    expect.stringMatching(/>late<.*>1\.\s.*limit on get p99/s),
-    expect.stringMatching(/>strained<.*>2\.\s/s),
-    expect.stringMatching(/>rough<.*>4\.\s.*time lost is/s),
-    expect.stringMatching(/>plain<.*>5\.\s/s),
+  // The rows of `late` and `plain` show why they are out, so they get no words.
+  expect(rankingTable(answer.scorecard, answer.decision)?.text.match(/class="why".*/g)).toEqual([
+    expect.stringMatching(/data-variant="1".*out: time lost is/),
+    expect.stringMatching(/data-variant="2".*out: get p99 is .* over the whole run/),
   ]);
 });
 

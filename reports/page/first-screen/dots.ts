@@ -42,14 +42,15 @@ export function dotPlot(
   axis: DotAxis,
   describe: (value: number, i: number) => string,
   marked = -1,
+  heightPx = HEIGHT_PX,
 ): Html {
   const scaled = axis.isLog ? Math.log : Number;
   const x = (value: number) =>
     `${((100 * (scaled(value) - scaled(axis.from))) / (scaled(axis.to) - scaled(axis.from))).toFixed(1)}%`;
   const y = (i: number) =>
-    (HEIGHT_PX / 2 + (i - (values.length - 1) / 2) * Math.min(6.5, 27 / values.length)).toFixed(1);
+    (heightPx / 2 + (i - (values.length - 1) / 2) * Math.min(6.5, (heightPx - 7) / values.length)).toFixed(1);
   const stroke = (kind: string, at: number | null, inset: number) =>
-    at !== null && html`<line class="${kind}" x1="${x(at)}" x2="${x(at)}" y1="${inset}" y2="${HEIGHT_PX - inset}"/>`;
+    at !== null && html`<line class="${kind}" x1="${x(at)}" x2="${x(at)}" y1="${inset}" y2="${heightPx - inset}"/>`;
   const mean = meanOf(values);
   const labels = values.map((value, i) => (value === null ? '' : describe(value, i)));
   const circles = values.map(
@@ -59,7 +60,7 @@ export function dotPlot(
 ><title>${labels[i]}</title></circle>`,
   );
   const label = labels.filter(Boolean).join(', ') || 'no sample';
-  return html`<svg width="100%" height="${HEIGHT_PX}" role="img" aria-label="${label}">
+  return html`<svg width="100%" height="${heightPx}" role="img" aria-label="${label}">
 ${mean !== null && html`<line class="stem" x2="${x(mean)}" y1="50%" y2="50%"/>`}
 ${stroke('limit', axis.limit, 0)}${values.length > 1 && stroke('mean', mean, 2)}${circles}</svg>`;
 }

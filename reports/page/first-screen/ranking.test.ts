@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { decide } from '../../compare/decision/decide.ts';
 import { buildScorecard } from '../../compare/statistics/scorecard.ts';
+import { comparing, cutShort } from '../../testdata/comparing.ts';
+import { incident } from '../../testdata/incidents.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
-import { objectivesTable } from '../sections/objectives.ts';
 import { rankingTable } from './ranking.ts';
 
 /** Get p99 by variant and seed, with an objective or without. */
@@ -27,7 +28,7 @@ function page(
     },
   }));
   const scorecard = buildScorecard(comparison, measured);
-  return `${rankingTable(scorecard, decide(scorecard))?.text}${objectivesTable(scorecard, 'getP99Ms')?.text}`;
+  return rankingTable(scorecard, decide(scorecard))?.text ?? '';
 }
 
 const rowsOf = (text: string): string[] =>
@@ -53,7 +54,9 @@ describe('the picture of the answer', () => {
   );
 
   it('has the best first, and marks who missed an objective', () => {
-    expect(rowsOf(shown).map(plain)).toEqual(['least 22 ms ✓', 'p2c 24 ms', 'ring 756 ms ✗', 'random 800 ms ✗']);
+    expect(rowsOf(shown).map(plain)).toEqual(['least 22 ms ✓', 'p2c 24 ms ✓', 'ring 756 ms ✗ 4/5', 'random 800 ms ✗']);
+    expect(shown.match(/<strong>.*?</g)).toEqual(['<strong>least<']);
+    expect(plain(shown)).toContain('Variant Get, p99 ≤ 100 ms');
   });
 
   it('draws each seed, their mean and the objective on one scale', () => {
@@ -66,7 +69,7 @@ describe('the picture of the answer', () => {
   });
 
   it('keeps equal seeds apart, and draws none for a seed without a sample', () => {
-    const text = page({ a: [0, null, 0] });
+    const text = page({ a: [0, null, 0], b: [0, null, 0] });
     expect(new Set(text.match(/cy="[\d.]+"/g)).size).toBe(2);
     expect(text).toContain('aria-label="seed 1: 0 ms, seed 3: 0 ms"');
     expect(text).not.toContain('NaN');
@@ -93,24 +96,55 @@ describe('the picture of the answer', () => {
   });
 
   it('marks no variant without a significant difference', () => {
-    expect(page({ a: [5, 6, 7], b: [6, 5, 8] })).not.toMatch(/★|✗|✓/);
+    expect(page({ a: [5, 6, 7], b: [6, 5, 8] })).not.toMatch(/<strong>|✗|✓/);
   });
 });
 
-describe('an objective', () => {
+function rowsFor({ comparison, records }: ReturnType<typeof comparing>): string[] {
+  const scorecard = buildScorecard(comparison, records);
+  return rowsOf(rankingTable(scorecard, decide(scorecard))?.text ?? '').map(plain);
+}
+
+describe('the ranking', () => {
+  it('has one column for each objective, with the mean', () => {
+    const slo = [
+      { figure: 'getP99Ms', max: 100 },
+      { figure: 'putP99Ms', max: 50 },
+    ];
+    const values = { getP99Ms: { a: [10, 20], b: [30, 40] }, putP99Ms: { a: [60, 80], b: [20, 30] } };
+    expect(rowsFor(comparing(values, { slo, answeredBy: ['getP99Ms'] }))).toEqual([
+      'b 35 ms ✓ 25 ms ✓',
+      'a 15 ms ✓ 70 ms ✗',
+    ]);
+  });
+
+  it('says why a variant is out if its row does not show it', () => {
+    const timeToBalanceMs = { a: [5_000, 5_000], b: [4_000, 4_000] };
+    const { comparison, records } = comparing({ timeToBalanceMs }, { answeredBy: ['timeToBalanceMs'] });
+    expect(rowsFor({ comparison, records: cutShort(records, 'b') })).toEqual([
+      'a 5 s',
+      'b ≥ 4 s',
+      'out: did not finish',
+    ]);
+    const rows = rowsFor(incident({ plain: {}, hurt: { getP99Ms: 5, lost: 400 } }, { answeredBy: ['getP99Ms'] }));
+    expect(rows.filter((row) => row.startsWith('out: '))).toHaveLength(1);
+  });
+});
+
+describe('with one variant', () => {
   const slo = [{ figure: 'getP99Ms', max: 15 }];
 
-  it('is met where every seed has a sample, with the figure of the worst', () => {
-    expect(page({ p2c: [12, 13, 14] }, slo)).toContain('<td class="good">met 14 ms</td>');
+  it.each([
+    [[12, 13, 14], '13 ms ✓'],
+    [[12, null, null], '12 ms ? 2/3'],
+    [[12, 16, 14], '14 ms ✗ 1/3'],
+    [[15.01], '15.01 ms ✗'],
+    [[null], '– ?'],
+  ])('the objective is listed with its limit, mean and mark: %j', (values, result) => {
+    expect(rowsOf(page({ p2c: values }, slo)).map(plain)).toEqual([`Get, p99 ≤ 15 ms ${result}`]);
   });
 
-  it('is not shown as met where a seed has none', () => {
-    expect(page({ p2c: [12, null, null] }, slo)).toContain(
-      '<td class="">met 12 ms<br><small>not judged on 2 of 3 seeds</small></td>',
-    );
-  });
-
-  it('is missed by one seed, and says on how many it was', () => {
-    expect(page({ p2c: [12, 16, 14] }, slo)).toContain('<td class="bad">missed 16 ms <small>1/3</small></td>');
+  it('nothing is shown without objectives', () => {
+    expect(page({ p2c: [12] })).toBe('');
   });
 });

@@ -1,6 +1,7 @@
 import {
   type CauseFinding,
   type CauseReplays,
+  isAbout,
   type MeasuredHarm,
   type OmissionEffect,
   suspectsAmong,
@@ -9,7 +10,7 @@ import { capitalised, formatNumber, formatWhen, labelInSentence, shorten } from 
 import { nameSafeguards } from '../../answer/messages/store.ts';
 import type { StudyChart } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
-import { curveOf, plottedMetricForCause, plottedMetricLabel } from '../../charts/data/curves.ts';
+import { curveOf, plottedMetricLabel } from '../../charts/data/curves.ts';
 import { seriesAxis } from '../../charts/data/time-axis.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import {
@@ -17,6 +18,7 @@ import {
   figureLabelAndFormat,
   harmedRequestsLabel,
   isOfLongRun,
+  isTrafficPhase,
   nameFaultsAndPhases,
   nameOmittedFaultsAndPhases,
   wasReplayedAlone,
@@ -24,6 +26,7 @@ import {
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
 import { staticChartFigure } from '../study.ts';
+import { causeCurveOf, remedyCurvesOf } from './replay-curves.ts';
 import {
   labelledCell,
   numericColumnHeadings,
@@ -48,16 +51,33 @@ const ROLES: Readonly<Record<OmissionEffect['role'], string>> = {
 export async function causesSection(parts: ReportContent): Promise<Html | null> {
   const replays = parts.comparison.causes;
   if (replays === undefined || replays.entries.length === 0) return null;
+  const besideRemedies = remedyCurvesOf(parts).map(({ cause }) => cause?.finding);
   const findings = replays.findings
-    .filter((each) => !isOfLongRun(each) || each.effects.length > 0)
+    .filter((each) => !isOfLongRun(each) || (each.effects.length > 0 && !isSelfEvident(each, replays.entries)))
     .map(async (finding) => {
+      const table = replayTable(finding, replays, parts);
+      if (isOfLongRun(finding)) return html`${longRunHeading(finding, parts)}${table}`;
+      if (besideRemedies.includes(finding))
+        return html`<h3>${titleOf(finding)}</h3>
+<p>The same run was played again without each fault or phase.</p>${table}`;
       const picture = causePicture(finding, replays, parts);
-      const heading = isOfLongRun(finding)
-        ? longRunHeading(finding, parts)
-        : picture && (await staticChartFigure(picture));
-      return html`${heading}${replayTable(finding, replays, parts)}`;
+      return html`${picture && (await staticChartFigure(picture))}${table}`;
     });
-  return html`${await Promise.all(findings)}`;
+  return findings.length === 0 ? null : html`${await Promise.all(findings)}`;
+}
+
+/** Whether the replays show no more than that the only fault causes its own repair or moves. */
+export function isSelfEvident(
+  { figure, effects }: Pick<CauseFinding, 'figure' | 'effects'>,
+  entries: readonly { readonly path: string }[],
+): boolean {
+  const [fault, ...others] = entries.filter((entry) => !isTrafficPhase(entry));
+  const causes = effects.filter(({ role }) => role === 'cause').flatMap((effect) => effect.entries);
+  return isAbout(figure, 'moves', 'redundancy') && others.length === 0 && causes.join() === fault?.path;
+}
+
+function titleOf(finding: CauseFinding): string {
+  return `What caused the ${harmedRequestsLabel(finding)}?`;
 }
 
 /** A long run's replays have no common time axis to draw. */
@@ -68,28 +88,24 @@ function longRunHeading(finding: CauseFinding, { scorecard }: ReportContent): Ht
 }
 
 function causePicture(finding: CauseFinding, replays: CauseReplays, parts: ReportContent): StudyChart | undefined {
-  const { figure, limitMs, curve, effects, withoutAll } = finding;
+  const { limitMs } = finding;
   const { variant, seed } = replays;
   const record = parts.records.find((each) => each.variant.name === variant && each.seed === seed);
-  if (record === undefined || curve === undefined) return undefined;
-  const [first] = effects;
-  const omitted =
-    withoutAll === undefined && first !== undefined
-      ? shorten(nameOmittedFaultsAndPhases(first, replays), 32)
-      : 'any entry';
+  const replay = causeCurveOf(finding, replays);
+  if (record === undefined || replay === undefined) return undefined;
+  const { subject, curve } = replay;
   const under = parts.scorecard.variants.length > 1 ? ` under ${shorten(variant)}` : '';
-  const subject = plottedMetricForCause(figure, limitMs, finding.isBySending === true);
   const pair = {
     ...subject,
     real: { name: 'as it ran', colour: variantColour(parts.colourOf(variant)), values: curveOf(record, subject) },
-    changed: { name: `without ${finding.curveWithout ? 'the causes' : omitted}`, values: curve },
+    changed: curve,
     bucketMs: record.buckets.widthMs,
     time: seriesAxis(record),
     limitMs,
   };
   if (isEmptyPair(pair)) return undefined;
   return {
-    title: `What caused the ${harmedRequestsLabel(finding)}?`,
+    title: titleOf(finding),
     caption:
       `${capitalised(plottedMetricLabel(subject))}${under}, on seed ${seed}. The same run was played again without ` +
       `each fault or phase.${limitMs === null ? '' : ' The dashed line is your limit.'}`,
@@ -138,13 +154,9 @@ function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }
   const { withoutAll } = finding;
   return scrollingTable(
     `Replays, ${labelInSentence(label)}`,
+    [textColumnHeadings('Run'), numericColumnHeadings(label, ...counted), textColumnHeadings('Verdict')],
     [
-      textColumnHeadings(`Seed ${replays.seed}`),
-      numericColumnHeadings(label, ...counted),
-      textColumnHeadings('Verdict'),
-    ],
-    [
-      row('As it ran', finding.real),
+      row(`As it ran on seed ${replays.seed}`, finding.real),
       rows,
       safeguards,
       victims,

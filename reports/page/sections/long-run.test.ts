@@ -3,20 +3,20 @@ import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { clusterPlayerHtml } from '../motion/stage.ts';
 import { selectReportContent } from '../parts.ts';
-import { longRunSection, longRunWindowNote } from './long-run.ts';
+import { longRunWindowNote } from './long-run.ts';
 
 const variants = ['random', 'p2c'];
 const { comparison, records } = syntheticComparison({ variants, seeds: 1, buckets: 20 });
 
-it('has no section for ordinary trials', () => {
-  expect(longRunSection(selectReportContent({ comparison, records }))).toBeNull();
+it('has no note for ordinary trials', () => {
+  expect(longRunWindowNote(selectReportContent({ comparison, records }))).toBeNull();
 });
 
-it('draws the course and the fill, lists the disks by name, and tells how each variant ends', async () => {
+it('draws the course and the fill', async () => {
   const healed = await longRecord('heal-a-terabyte.yaml', 'random', 1, { 'cluster.data.overrides.data-1.name': '<x>' });
   const stuck = await longRecord('drain-does-not-fit.yaml', 'p2c', 1);
   const parts = selectReportContent({ comparison, records: [healed, stuck] });
-  const page = `${clusterPlayerHtml(parts.programme.reels, parts.opening).text}${longRunSection(parts)?.text}`;
+  const page = clusterPlayerHtml(parts.programme.reels, parts.opening).text;
   const text = page.replace(/(<[^>]*>|\s)+/g, ' ');
   for (const title of [
     'left to move',
@@ -25,8 +25,6 @@ it('draws the course and the fill, lists the disks by name, and tells how each v
     'does not finish',
   ])
     expect(text).toContain(title);
-  expect(text).toContain('&lt;x&gt; store1 data-1 30 % 30 %');
-  expect(text).toContain('p2c. With host store4 (2 disks) drained, it does not fit');
   expect(page).toContain('<svg');
   expect(page).not.toMatch(/<x>|NaN/);
 });

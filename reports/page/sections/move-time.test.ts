@@ -4,9 +4,9 @@ import { selectReportContent } from '../parts.ts';
 import { moveTimeSection } from './move-time.ts';
 
 /** The section and the `moves` line of a drain of 900 B, of which 300 B move in the traffic if it is cut short. */
-function show(times: Values, { cut = [] as string[], lateMs = 0 } = {}) {
+function show(times: Values, { cut = [] as string[], lateMs = 0, bytes = 900 } = {}) {
   const { comparison, records: bare } = comparing({ timeToBalanceMs: times }, { answeredBy: ['timeToBalanceMs'] });
-  const bytesMoved = { label: 'Data moved', unit: 'bytes', better: 'lower', value: 900 } as const;
+  const bytesMoved = { label: 'Data moved', unit: 'bytes', better: 'lower', value: bytes } as const;
   const flows = [{ cause: 'drain' as const, from: 'data-1', to: 'data-2', bytes: 900 }];
   const records = cutShort(bare, ...cut).map((record) => {
     const { value, atLeast } = record.figures['timeToBalanceMs'] ?? {};
@@ -27,6 +27,10 @@ it('draws one bar only if all variants tie', () => {
   expect(show({ a: [5_000], b: [5_001] }).bars).toBe(1);
   expect(show({ a: [5_000], b: [5_001], c: [9_000] }).bars).toBe(3);
   expect(show({ a: [5_000], b: [5_000] }, { cut: ['b'] }).bars).toBe(2);
+});
+
+it('says in two words that nothing moved', () => {
+  expect(show({ a: [5_000] }, { cut: ['a'], bytes: 0 }).text).toContain('<b>a</b> nothing moved</dt>');
 });
 
 it('says which seeds it shows', () => {

@@ -8,13 +8,14 @@ import {
 import { capitalised, countWithNoun, formatList, labelInSentence, shorten } from '../../answer/format.ts';
 import type { StudyChart } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
-import { curveOf, plottedMetricForRemedy, plottedMetricLabel } from '../../charts/data/curves.ts';
+import { curveOf, plottedMetricLabel } from '../../charts/data/curves.ts';
 import { seriesAxis } from '../../charts/data/time-axis.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import { describeRejection, describeRemedyCost, formatChangeValue } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
 import { staticChartFigure } from '../study.ts';
+import { type RemedyCurve, remedyCurvesOf } from './replay-curves.ts';
 import {
   labelledCell,
   numericColumnHeadings,
@@ -34,7 +35,7 @@ export async function remediesSection(parts: ReportContent): Promise<Html | null
   if (search === undefined || record === undefined) return null;
   const under = parts.scorecard.variants.length > 1 ? ` under ${shorten(search.variant)}` : '';
   const trial = `${under} on seed ${search.seed}`;
-  const pictures = search.curves
+  const pictures = remedyCurvesOf(parts)
     .flatMap((curve) => remedyPicture(curve, record, trial, parts) ?? [])
     .map(staticChartFigure);
   const played = search.tried.filter(hasTrialRun).length;
@@ -45,18 +46,19 @@ ${triedTable(search, record)}`;
 }
 
 function remedyPicture(
-  { figure, values, isBySending }: RemedySearch['curves'][number],
+  { subject, values, cause }: RemedyCurve,
   record: RunRecord,
   trial: string,
   parts: ReportContent,
 ): StudyChart | undefined {
-  const subject = plottedMetricForRemedy(record, figure, isBySending === true);
+  const { figure } = subject;
   const real = curveOf(record, subject);
   const limitMs = record.scenario.slo.find((each) => each.figure === figure && isLatency(figure))?.max ?? null;
   const pair = {
     ...subject,
     real: { name: 'as it ran', colour: variantColour(parts.colourOf(record.variant.name)), values: real },
     changed: { name: 'with the remedy', values },
+    withoutCause: cause?.curve,
     bucketMs: record.buckets.widthMs,
     time: seriesAxis(record),
     limitMs,
