@@ -7,20 +7,18 @@ import { HOUR, hours, MODELLED_DAY, modelledDisk } from '../testdata/modelled-da
 import { syntheticRecord } from '../testdata/synthetic.ts';
 import { animationOf } from './motion/run-animation.ts';
 import { clusterPlayerHtml } from './motion/stage.ts';
-import { wholeRunHotspotsSection } from './sections/hotspot-table.ts';
+import { hotspotsSection } from './sections/hotspot-table.ts';
 import { operatorQueryAndDecisionTables } from './sections/run-tables.ts';
 
 const calm = syntheticRecord('a', 1, { buckets: 2, calm: true });
 
 function tableOf(load: typeof MODELLED_DAY.load | undefined) {
   const longRun = { ...MODELLED_DAY, events: [], load };
-  return wholeRunHotspotsSection({ shown: [{ ...calm, longRun }] })?.text.replace(/(<[^>]+>)+/g, '|');
+  return hotspotsSection({ shown: [{ ...calm, longRun }] })?.text.replace(/(<[^>]+>)+/g, '|');
 }
 
 it('says what was hot, when and why', () => {
-  expect(tableOf(MODELLED_DAY.load)).toMatch(
-    /peak of the traffic\|disks of data-1 and data-2\|day 1, 10:00 to 14:00\|89 %/,
-  );
+  expect(tableOf(MODELLED_DAY.load)).toMatch(/peak traffic\|disks of data-1 and data-2\|day 1, 10:00 to 14:00\|89 %/);
 });
 
 it('names the busiest disk if none was hot', () => {
@@ -28,10 +26,6 @@ it('names the busiest disk if none was hot', () => {
   expect(tableOf(load)).toMatch(
     /no hotspot\|busiest: disk of data-1\|day 1, 03:00\|40 % \(clients 10 %, copying 30 %\)/,
   );
-});
-
-it('has no such table for an older record', () => {
-  expect(tableOf(undefined)).toBeUndefined();
 });
 
 it('names the moments of a run', () => {

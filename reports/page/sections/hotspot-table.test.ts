@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { HarmedRequestsRecord, Hotspot, RunRecord } from '../../../sim/record/schema.ts';
 import { answerComparison, hotspotTableRows } from '../../compare/answer.ts';
 import { comparing } from '../../testdata/comparing.ts';
+import { MODELLED_DAY } from '../../testdata/modelled-day.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { hotspotsSection } from './hotspot-table.ts';
 
@@ -95,8 +96,31 @@ it('has the time and load that the answer gives for the symptom', () => {
   expect(hotspotsSection({ shown })?.text).toMatch(/1\ss to 5\ss.*96\s%/);
 });
 
-it('shows a busy hotspot beside an overload, also if neither lost requests', () => {
-  const overloads = [{ startMs: 1_000, endMs: 3_000, busyShare: 0.8, harm: { requests: 0, share: 0 } }];
-  const shown = [run({ hotspots: [hot('a', 4_000, 6_000)], overloads })];
-  expect(hotspotsSection({ shown })?.text).toMatch(/the key logo.*near its limit/s);
+it.each([
+  [0.8, 0, false],
+  [0.8, 50, true],
+  [0.95, 0, true],
+])('shows beside a hotspot a cluster that is %d busy, with %d slow attempts: %s', (busyShare, requests, isShown) => {
+  const overloads = [{ startMs: 1_000, endMs: 3_000, busyShare, harm: { requests, share: 0 } }];
+  const text = hotspotsSection({ shown: [run({ hotspots: [hot('a', 4_000, 6_000)], overloads })] })?.text;
+  expect(text).toContain('the key logo');
+  expect(text?.includes('the cluster is')).toBe(isShown);
+});
+
+it.each([
+  [[{ figure: 'getP99Ms', max: 90 }], 'full, harmed nobody'],
+  [[], 'full for a while'],
+])('has a row for a disk that was full, although no node was a hotspot: %#', (slo, cause) => {
+  const { buckets } = run({});
+  const utilisation = Array.from({ length: buckets.count }, () => 0.9);
+  const resources = [
+    { resource: 'disk' as const, role: 'data' as const, owner: 'a', owners: 9, nodes: ['a'], utilisation },
+  ];
+  const shown = [run({ hotspots: [], resources, harmed: [] }, { slo })];
+  expect(hotspotsSection({ shown })?.text).toContain(`>${cause}<`);
+});
+
+it('shows the window of a long run whose record lacks the load of its hours', () => {
+  const shown = [run({ hotspots: [hot('a', 1_000, 5_000)], longRun: { ...MODELLED_DAY, load: undefined } })];
+  expect(hotspotsSection({ shown })?.text).toMatch(/When in the window.*the key logo.*1\ss to 5\ss/s);
 });

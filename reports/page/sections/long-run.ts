@@ -16,7 +16,7 @@ export function longRunWindowNote({ record: { longRun, scenario, operations }, s
   const times = Array.from(byTime, ([when, records]) =>
     byTime.size === 1 ? when : `${when} with ${formatNames(records.map(({ variant }) => variant.name))}`,
   );
-  return html`<p class="warnings">Measured: what follows shows the worst window, ${formatMs(scenario.durationMs)} of the
-full store as it is ${times.join('; ')}. It leaves out the seconds in which a failure is not yet detected, and its times
-count from its own start.${elsewhere}</p>`;
+  return html`<p class="warnings">Measured: the charts below show the worst window, ${formatMs(scenario.durationMs)} of
+the full store as it is ${times.join('; ')}. It leaves out the seconds in which a failure is not yet detected, and its
+times count from its own start.${elsewhere}</p>`;
 }

@@ -142,6 +142,14 @@ describe.each([1, 2])('hotspots on seed %i', (seed) => {
   });
 });
 
+it('calls all replicas of a steadily hot key hot for the whole run, although they hover at a threshold', async () => {
+  const keys = { count: 1_000, popularity: { kind: 'hot-set', keys: 0.001, share: 0.45 } } as const;
+  const record = await play({ duration: '20s', traffic: { rate: 240, keys } });
+  const spans = hotNodes(record).map(({ startMs, endMs }) => (endMs ?? 20_000) - startMs);
+  expect(spans).toHaveLength(3);
+  expect(Math.min(...spans)).toBeGreaterThan(17_000);
+});
+
 it('calls saturation everywhere an overload, and names the tenant with the work, not the requests', async () => {
   const backup = { ...reads(100), sizes: { kind: 'fixed', bytes: '8mb' } } as const;
   const { hotspots, overloads } = await play({

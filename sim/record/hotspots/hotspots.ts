@@ -9,6 +9,7 @@ import { roundValue } from '../round.ts';
 import {
   type BucketSpan,
   type Hotspot,
+  isSameCause,
   type NodeRecord,
   type Overload,
   type ResourceRecord,
@@ -17,9 +18,10 @@ import {
 } from '../schema.ts';
 import { dominantTenant } from './cause.ts';
 import { HotspotEvidenceCollector } from './diagnosis.ts';
+import { HeatLevels } from './extent.ts';
 import { HarmedNodeRequestCounter } from './harm.ts';
 import { type EpisodeEndContext, type FinishedHotEpisode, toHotspot } from './hotspot-candidate.ts';
-import { mergeOverlapping, type NodeEpisode, saturatedEpisode } from './node-episodes.ts';
+import { episodeOver, mergeOverlapping, type NodeEpisode } from './node-episodes.ts';
 import { type KeyspaceInfo, NodeWorkTracker, type ServedEvent } from './node-work.ts';
 import { OverShareDetector } from './over-share.ts';
 import { bucketsWhileNodeRuns } from './peers.ts';
@@ -28,6 +30,11 @@ import { findLinkHotspots, findSaturation } from './saturation.ts';
 const MAX_HOTSPOTS = 1_000;
 /** How many requests are sampled to find causes: in the whole cluster, and at least for each node. */
 const SAMPLE_SIZE = { cluster: 32_768, node: 256 };
+
+interface EpisodesOfNode {
+  readonly node: NodeRecord;
+  readonly episodes: readonly NodeEpisode[];
+}
 
 /**
  * Finds the nodes, partitions and keys that are saturated or far over their share, with the cause and the harm to
@@ -79,7 +86,6 @@ export class HotspotDetector {
     const resources = new ResourcesByNode(recorded);
     const nodes = all.filter(({ role }) => role === 'data');
     const buckets = this.#buckets;
-    const { durationMs } = this.#scenario;
     const diagnosis = new HotspotEvidenceCollector({
       nodes,
       resources,
@@ -92,12 +98,18 @@ export class HotspotDetector {
     const overShare = episodes.filter(({ subject }) => subject === 'node');
     const { hot, overloaded } = findSaturation(nodes, buckets);
     const fullLinks = findLinkHotspots(nodes, resources, buckets);
-    const ofNodes = hot.flatMap(({ node, spans }) => {
+    const overThreshold = hot.map(({ node, spans }) => {
       const ofLink = fullLinks.flatMap(({ id, span }) => (id === node.id ? span : []));
-      const saturated = [...spans, ...ofLink].map((span) => saturatedEpisode(node, span, nodes, buckets));
-      const merged = mergeOverlapping([...overShare.filter(({ id }) => id === node.id), ...saturated], durationMs);
-      return merged.map((episode) => this.#nodeHotspot(node, episode, diagnosis, context));
+      const saturated = [...spans, ...ofLink].map((span) => ({
+        ...episodeOver(node, span, nodes, buckets),
+        isSaturated: true,
+      }));
+      return { node, episodes: [...overShare.filter(({ id }) => id === node.id), ...saturated] };
     });
+    const levels = new HeatLevels(nodes, resources, buckets);
+    const ofNodes = this.#toFullExtent(overThreshold, levels, diagnosis).flatMap(({ node, episodes }) =>
+      episodes.map((episode) => this.#nodeHotspot(node, episode, diagnosis, context)),
+    );
     const ofKeys = episodes.flatMap((episode) => this.#keyOrPartitionHotspot(episode, diagnosis, context) ?? []);
     const ranked: Hotspot[] = [...ofNodes, ...ofKeys].sort(
       (a, b) => b.harm.requests - a.harm.requests || a.startMs - b.startMs || byName(a.id, b.id),
@@ -107,6 +119,53 @@ export class HotspotDetector {
       omitted: this.overShare.omitted + Math.max(0, ranked.length - MAX_HOTSPOTS),
       hotNodeMs: this.overShare.hotNodeMs - this.#measuredMs(overShare) + this.#measuredMs(ofNodes),
       overloads: overloaded.map((span) => this.#overloadOf(span, nodes, diagnosis)),
+    };
+  }
+
+  /** Extends each episode while its load lasts, and adds the nodes that are as busy meanwhile for the same cause. */
+  #toFullExtent(
+    overThreshold: readonly EpisodesOfNode[],
+    levels: HeatLevels,
+    diagnosis: HotspotEvidenceCollector,
+  ): EpisodesOfNode[] {
+    const nodes = overThreshold.map(({ node }) => node);
+    const merged = (episodes: readonly NodeEpisode[]) => mergeOverlapping(episodes, this.#scenario.durationMs);
+    const extended = overThreshold.map(({ node, episodes }) => ({
+      node,
+      episodes: merged(merged(episodes).map((episode) => this.#extend(node, episode, nodes, levels))),
+    }));
+    const causeOf = (node: NodeRecord, span: BucketSpan) => diagnosis.diagnoseNode(node, span, false).cause;
+    const leads = extended.flatMap(({ node, episodes }) =>
+      episodes.map((episode) => {
+        const span = this.#spanOf(episode);
+        return { episode, span, level: levels.of(node, span), cause: causeOf(node, span) };
+      }),
+    );
+    return extended.map(({ node, episodes }) => {
+      const all = [...episodes];
+      for (const { episode, span, level, cause } of leads) {
+        if (all.some((own) => coversMostOf(this.#spanOf(own), span))) continue;
+        const shared = level.match(node, span);
+        if (shared === undefined || !isSameCause(causeOf(node, shared), cause)) continue;
+        const { cooledKey, totalFell } = episode;
+        all.push({ ...episodeOver(node, shared, nodes, this.#buckets), cooledKey, totalFell });
+      }
+      return { node, episodes: merged(all) };
+    });
+  }
+
+  #extend(node: NodeRecord, episode: NodeEpisode, nodes: readonly NodeRecord[], levels: HeatLevels): NodeEpisode {
+    const found = this.#spanOf(episode);
+    const span = levels.of(node, found).extend(node, found);
+    if (span.from === found.from && span.to === found.to) return episode;
+    const { startMs, endMs, meanFactor } = episodeOver(node, span, nodes, this.#buckets);
+    return {
+      ...episode,
+      // An end that stays keeps its time, which is finer than a bucket.
+      ...(span.from < found.from && { startMs }),
+      ...(span.to > found.to && { endMs }),
+      meanFactor,
+      peakFactor: Math.max(episode.peakFactor, meanFactor),
     };
   }
 
@@ -156,4 +215,8 @@ export class HotspotDetector {
       episodes.map(({ startMs, endMs }) => Math.max(0, (endMs ?? durationMs) - Math.max(warmupMs, startMs))),
     );
   }
+}
+
+function coversMostOf(own: BucketSpan, { from, to }: BucketSpan): boolean {
+  return 2 * (Math.min(own.to, to) - Math.max(own.from, from)) > to - from;
 }

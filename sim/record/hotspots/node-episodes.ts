@@ -9,10 +9,10 @@ export interface NodeEpisode extends FinishedHotEpisode {
 }
 
 /**
- * Converts a period of saturation to an episode. Its load may be below its fair share, since a slow node serves few
- * requests.
+ * Converts a period in which a node was hot to an episode. Its load may be below its fair share, since a slow node
+ * serves few requests.
  */
-export function saturatedEpisode(
+export function episodeOver(
   node: NodeRecord,
   span: BucketSpan,
   nodes: readonly NodeRecord[],
@@ -24,7 +24,6 @@ export function saturatedEpisode(
   return {
     subject: 'node',
     id: node.id,
-    isSaturated: true,
     peakFactor: factor,
     meanFactor: factor,
     keys: [],

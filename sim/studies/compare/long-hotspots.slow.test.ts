@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { answerComparison, findHotHours } from '../../../reports/compare/answer.ts';
-import { wholeRunHotspotsSection } from '../../../reports/page/sections/hotspot-table.ts';
+import { hotspotsSection } from '../../../reports/page/sections/hotspot-table.ts';
 import { propertiesOf } from '../../collections.ts';
 import { HOUR_MS, playScenario, TB } from '../../experiment/long-run/testdata/runs.ts';
 import { comparisonOf } from '../audit/in-process.ts';
@@ -53,7 +53,7 @@ describe('what holds the moves up', () => {
     const incoming = links.filter(({ resource, direction }) => resource === 'uplink' && direction === 'in');
     const bytes = 20e6 * incoming.flatMap(({ copying }) => copying.map(seconds)).reduce((a, b) => a + b);
     expect(bytes / Number(record.figures['bytesMoved']?.value)).toBeCloseTo(1, 2);
-    expect(wholeRunHotspotsSection({ shown: [record] })?.text).toMatch(/>copying<.*>uplink of b/);
+    expect(hotspotsSection({ shown: [record] })?.text).toMatch(/>copying<.*>uplink of b/);
   });
 
   it('is the clients at noon', async () => {
@@ -101,7 +101,7 @@ it('says that the fullest disk got emptier, if an objective asks for it', async 
 
 it('shows a disk that turns slow for good, and speaks of no moves', async () => {
   const { record, headline, said } = await play({ traffic: { rate: 50 }, faults: [slow] });
-  expect(wholeRunHotspotsSection({ shown: [record] })?.text).toMatch(/>day 1, 01:00 to the end</);
+  expect(hotspotsSection({ shown: [record] })?.text).toMatch(/>day 1, 01:00 to the end</);
   expect([headline, ...Object.values(said)].join()).not.toMatch(/moves|time to balance/i);
   expect(said['harm']).toMatch(/at its worst \(on day 1, 01:00\)/);
 });

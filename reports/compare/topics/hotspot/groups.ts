@@ -1,7 +1,15 @@
 import { sum } from 'simple-statistics';
 import { meanOf } from '../../../../sim/collections.ts';
-import type { HarmSpan, Hotspot, HotspotCause, RunRecord } from '../../../../sim/record/schema.ts';
-import type { HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
+import {
+  type HarmSpan,
+  type Hotspot,
+  type HotspotCause,
+  isSameCause,
+  type RunRecord,
+} from '../../../../sim/record/schema.ts';
+import { shorten } from '../../../answer/format.ts';
+import { formatKey, type HotNodeLoad, type HotSpan } from '../../../answer/messages/hotspot.ts';
+import { resourceNoun } from '../../../answer/messages/resources.ts';
 
 /** The hotspots of one cause in a run. The answer's lines and the page's table both quote these values. */
 export interface HotspotGroup {
@@ -104,17 +112,25 @@ function causeOf({ subject, id, cause, keys }: Hotspot, hotKeys: ReadonlySet<str
   return isUnexplained && firstKey !== undefined && hotKeys.has(firstKey) ? { kind: 'key', firstKey } : cause;
 }
 
-function isSameCause(a: HotspotCause | undefined, b: HotspotCause | undefined): boolean {
-  if (a === undefined || b === undefined) return a === b;
-  // Each node samples its own requests, so the tenant of the same keys may be named on only some.
-  return a.kind === b.kind && (a.firstKey === undefined ? a.tenant === b.tenant : keyRangesOverlap(a, b));
-}
+const CAUSE_LABELS = {
+  data: 'too much data',
+  'new-data': 'new data',
+  'cold-cache': 'cold cache',
+  repair: 'copying',
+  compaction: 'compaction',
+  requests: 'requests',
+  unknown: 'unknown work',
+};
+const MAX_LABELLED_NAME = 24;
 
-type Keys = Pick<HotspotCause, 'firstKey' | 'lastKey'>;
+type LabelledHotspot = Pick<Hotspot, 'cause'> & { readonly busy?: Pick<HotNodeLoad, 'resource'> | undefined };
 
-export function keyRangesOverlap(
-  { firstKey = '', lastKey = firstKey }: Keys,
-  { firstKey: from = '', lastKey: to = from }: Keys,
-): boolean {
-  return firstKey <= to && from <= lastKey;
+/** Names a hotspot's cause in at most three words, for a label. Older records have no cause. */
+export function labelHotspot({ cause, busy }: LabelledHotspot): string {
+  if (cause === undefined) return 'hot';
+  const { kind, firstKey = '', tenant = '' } = cause;
+  if (kind === 'key') return `key ${formatKey(firstKey, MAX_LABELLED_NAME)}`;
+  if (kind === 'range') return `keys from ${formatKey(firstKey, MAX_LABELLED_NAME)}`;
+  if (kind === 'tenant') return `tenant ${shorten(tenant, MAX_LABELLED_NAME)}`;
+  return kind === 'slow-device' ? `slow ${resourceNoun(busy?.resource ?? 'disk', 1)}` : CAUSE_LABELS[kind];
 }

@@ -1,8 +1,14 @@
 import { sum } from 'simple-statistics';
 import { meanOf } from '../../../../sim/collections.ts';
-import type { Hotspot, HotspotCause, KeyAccessPattern, RunRecord } from '../../../../sim/record/schema.ts';
+import {
+  type Hotspot,
+  type HotspotCause,
+  type KeyAccessPattern,
+  keyRangesOverlap,
+  type RunRecord,
+} from '../../../../sim/record/schema.ts';
 import type { HotSpan } from '../../../answer/messages/hotspot.ts';
-import { groupHotspots, keyRangesOverlap } from './groups.ts';
+import { groupHotspots } from './groups.ts';
 
 /** The most harmful hot node of a run, and the others that are hot for the same cause. */
 export interface WorstHotNodeGroup {

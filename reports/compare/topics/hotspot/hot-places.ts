@@ -9,10 +9,12 @@ import {
   type RunRecord,
   requestScopeOf,
 } from '../../../../sim/record/schema.ts';
+import { CLUSTER_OVERLOAD_THRESHOLD } from '../../../answer/messages/hotspot.ts';
 import type { RequestScope } from '../../statistics/harm/slow-limits.ts';
-import { type Bottleneck, explainsSymptom, findNotableBottlenecks } from './bottlenecks.ts';
+import { type Bottleneck, explainsSymptom, findBottlenecks, findNotableBottlenecks } from './bottlenecks.ts';
 import { groupHotspots, type HotNodePeriod, type HotspotGroup, isMostlyHotDuring, spanOfEpisodes } from './groups.ts';
 import { patternExplainsCause } from './hot-nodes.ts';
+import { isHarmfulOverload } from './overload.ts';
 
 /** One row of what was hot: the hotspots of one cause, an overload of all data nodes, or other saturated resources. */
 export interface HotspotTableRow extends Omit<HotspotGroup, 'episodes'> {
@@ -20,6 +22,8 @@ export interface HotspotTableRow extends Omit<HotspotGroup, 'episodes'> {
   readonly bottleneck?: Bottleneck;
   /** The number of client requests that were lost at this place, or exceeded a latency limit of the scenario there. */
   readonly harmed: number;
+  /** Set for a resource that was full, but too briefly or mildly for a hotspot. */
+  readonly mild?: { readonly isHarmless: boolean };
 }
 
 /**
@@ -46,7 +50,7 @@ export function hotspotTableRows(record: RunRecord): HotspotTableRow[] {
   const bottlenecks = findNotableBottlenecks(record);
   const full = bottlenecks
     .filter((bottleneck) => !measured.some((place) => covers(place, bottleneck)))
-    .map((bottleneck) => ({ ...bottleneck, bottleneck, cause: undefined, ended: '', endsInWarmUp: false, harmed: 0 }));
+    .map(bottleneckRow);
   for (const symptom of distinctHarm(record).flatMap(({ causes }) => causes)) {
     if (symptom.how === 'no-space') continue;
     const onTheWay = full.find(({ bottleneck }) => explainsSymptom(bottleneck, symptom, record));
@@ -62,6 +66,37 @@ export function hotspotTableRows(record: RunRecord): HotspotTableRow[] {
     charge(null, symptom.requests - sum(symptom.nodes.map(({ count }) => count)), symptom);
   }
   return [...full, ...places].sort((a, b) => b.harmed - a.harmed || Number(a.endsInWarmUp) - Number(b.endsInWarmUp));
+}
+
+/**
+ * The rows that the page shows. If nothing was hot, the resource that was full for longest gets a row all the same,
+ * since the heatmap shows it dark.
+ */
+export function notableHotspotRows(record: RunRecord): HotspotTableRow[] {
+  const rows = hotspotTableRows(record).filter(isNotable);
+  if (rows.length > 0) return rows;
+  return findBottlenecks(record)
+    .filter(({ isMostlySyncing }) => !isMostlySyncing)
+    .slice(0, 1)
+    .map((bottleneck) => ({ ...bottleneckRow(bottleneck), mild: { isHarmless: harmedNobody(bottleneck, record) } }));
+}
+
+/** Without a latency limit, a record does not say whether requests were slow. */
+function harmedNobody({ nodes, span }: Bottleneck, record: RunRecord): boolean {
+  const meanwhile = distinctHarm(record)
+    .flatMap(({ causes }) => causes)
+    .filter(({ fromMs, toMs }) => fromMs <= span.endMs && toMs >= span.startMs);
+  return hasExplicitLatencyLimit(record) && !meanwhile.some((each) => each.nodes.some(({ id }) => nodes.includes(id)));
+}
+
+/** There is nothing to act on in a popular key whose nodes stay idle, or in a harmless time near the limit. */
+function isNotable({ overload, names, harmed }: HotspotTableRow): boolean {
+  if (overload === undefined) return names.length > 0;
+  return harmed > 0 || isHarmfulOverload(overload) || overload.busyShare >= CLUSTER_OVERLOAD_THRESHOLD;
+}
+
+function bottleneckRow(bottleneck: Bottleneck) {
+  return { ...bottleneck, bottleneck, cause: undefined, ended: '', endsInWarmUp: false, harmed: 0 };
 }
 
 /** Whether a hotspot or an overload already stands for these resources. */

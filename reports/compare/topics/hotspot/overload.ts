@@ -10,6 +10,10 @@ const MAX_COPING_P99_SHARE = { asBusy: 0.5, lessBusy: 0.9 };
 /** An overload must harm this many attempts, since a few are slow at any load. */
 const MIN_HARMED = 10;
 
+export function isHarmfulOverload({ harm }: Overload): boolean {
+  return harm.requests >= MIN_HARMED;
+}
+
 /**
  * The longest overload in the first of these runs that has one. Busy nodes are no overload if they harmed nobody, and
  * are not near their limit if some variant copes on them.
@@ -20,7 +24,7 @@ export function findLongestOverload(
 ): (Overload & { readonly variants: readonly string[] }) | null {
   const overloadsOf = (run: RunRecord) =>
     (run.overloads ?? [])
-      .filter(({ endMs, harm }) => endMs > run.scenario.warmupMs && harm.requests >= MIN_HARMED)
+      .filter((overload) => overload.endMs > run.scenario.warmupMs && isHarmfulOverload(overload))
       .filter(
         ({ busyShare }) =>
           busyShare >= CLUSTER_OVERLOAD_THRESHOLD || !runs.some((other) => copes(other, run, scorecard)),

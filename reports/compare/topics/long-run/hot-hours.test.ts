@@ -33,6 +33,17 @@ it('blames no key if all disks are equally busy', () => {
   expect(findHotHours(withLoad({ disks, hotKeyPerS: hours(0, 50, 10, 14) }))[0]?.cause).toBe('peak');
 });
 
+it('takes in the hours and disks that are nearly as busy, but only around a hot hour', () => {
+  const nearly = hours(20, 80, 2, 9);
+  const disks = [nearly.with(5, 86), nearly, hours(20, 80, 12, 16), hours(70)].map((copying, i) =>
+    modelledDisk(4 + i, hours(0), copying),
+  );
+  const periods = [{ startMs: 2 * HOUR, endMs: 9 * HOUR }];
+  expect(findHotHours(withLoad({ disks, links: [] }))).toMatchObject([
+    { cause: 'copying', devices: ['data-4', 'data-5'].map((id) => ({ id, periods })) },
+  ]);
+});
+
 it('does not call a slow disk hot once it is down', () => {
   const [hot] = findHotHours(withLoad({ disks: [modelledDisk(3, hours(0, 60, 0, 19))], links: [] }));
   expect(hot).toMatchObject({ clients: 0.6, periods: [{ startMs: 18 * HOUR, endMs: 19 * HOUR }] });

@@ -15,6 +15,8 @@ const MIN_KEY_SHARE = 0.1;
 const MIN_KEY_RATIO = 1.25;
 /** The traffic is at a peak from this multiple of its mean rate on. */
 const MIN_PEAK = 1.2;
+/** A hotspot lasts while a device stays this busy, and includes the others that are this busy for the same cause. */
+const MIN_STILL_HOT = 0.9 * HIGH_UTILISATION;
 const MAX_PERIODS = 4;
 
 /** A disk, or a link in its busier direction, with percentages for each bucket of the run. */
@@ -67,7 +69,10 @@ export function modelledDevices({ disks, links }: ModelledLoad): ModelledDevice[
   return [...disks.map((disk) => withTotal({ ...disk, resource: 'disk' as const })), ...merged];
 }
 
-/** Finds what was hot over a long run, the most device time first. A disk is also hot while a fault slows it. */
+/**
+ * Finds what was hot over a long run, the most device time first. A device must get highly utilised, or be slowed by a
+ * fault, for a hotspot to be reported. That threshold does not decide its hours or its other devices.
+ */
 export function findHotHours({ load, events }: LongRunRecord): HotHours[] {
   if (load === undefined) return [];
   const { widthMs, requestsPerS, hotKeyPerS } = load;
@@ -84,7 +89,7 @@ export function findHotHours({ load, events }: LongRunRecord): HotHours[] {
         all[i] && targets.includes(id) && atMs <= (i + 0.5) * widthMs && endMs > (i + 0.5) * widthMs,
     );
   const causeAt = ({ resource, clients, all }: ModelledDevice, i: number): HotHours['cause'] | undefined => {
-    if ((all[i] ?? 0) < 100 * HIGH_UTILISATION) return undefined;
+    if ((all[i] ?? 0) < 100 * MIN_STILL_HOT) return undefined;
     const clientShare = (clients[i] ?? 0) / (all[i] ?? 1);
     if (clientShare < MIN_SOLE_SHARE) return 1 - clientShare < MIN_SOLE_SHARE ? 'both' : 'copying';
     const standsOut = (clients[i] ?? 0) >= MIN_KEY_RATIO * (meanOfKind[resource]?.[i] ?? 0);
@@ -106,7 +111,17 @@ export function findHotHours({ load, events }: LongRunRecord): HotHours[] {
       endMs: Math.min(load.endMs, to * widthMs),
     }));
   };
-  const groups = largestGroups(cells, ({ device, cause, slowdown }) => `${device.resource} ${cause} ${slowdown}`);
+  const reasonOf = ({ device, cause, slowdown }: (typeof cells)[number]) => `${device.resource} ${cause} ${slowdown}`;
+  const hotCells = [...groupBy(cells, reasonOf).values()].flatMap((alike) => {
+    const isOver = ({ device, bucket, slowdown }: (typeof cells)[number]) =>
+      slowdown >= 0 || (device.all[bucket] ?? 0) >= 100 * HIGH_UTILISATION;
+    const over = new Set(alike.filter(isOver).map(({ bucket }) => bucket));
+    return [...groupBy(alike, ({ device }) => device).values()]
+      .flatMap(unbrokenRuns)
+      .filter((run) => run.some(({ bucket }) => over.has(bucket)))
+      .flat();
+  });
+  const groups = largestGroups(hotCells, reasonOf);
   return groups.map(({ first, members }) => {
     const shareOf = (part: 'clients' | 'copying') =>
       sumOf(members, ({ device, bucket }) => device[part][bucket] ?? 0) / members.length / 100;
@@ -124,6 +139,15 @@ export function findHotHours({ load, events }: LongRunRecord): HotHours[] {
     };
   });
 }
+
+export const HOT_CAUSE_LABELS: Record<HotHours['cause'], string> = {
+  'slow-disk': 'slow disk',
+  'hot-key': 'hot key',
+  peak: 'peak traffic',
+  clients: 'requests',
+  copying: 'copying',
+  both: 'copying and requests',
+};
 
 export function describeHotCause({ cause }: Pick<HotHours, 'cause'>): string {
   return {
@@ -146,6 +170,17 @@ export function formatHotPeriods({ periods, lastsToEnd, cause }: HotHours): stri
   const more = texts.length - named.length;
   // Each period has a comma of its own.
   return `${named.join('; ')}${more > 0 ? `; and in ${more} more periods` : ''}`;
+}
+
+/** Splits cells, which are in order of time, wherever a bucket is missing. */
+function unbrokenRuns<Cell extends { readonly bucket: number }>(cells: readonly Cell[]): Cell[][] {
+  const runs: Cell[][] = [];
+  for (const cell of cells) {
+    const last = runs.at(-1);
+    if (last?.at(-1)?.bucket === cell.bucket - 1) last.push(cell);
+    else runs.push([cell]);
+  }
+  return runs;
 }
 
 function largestGroups<T>(items: readonly T[], keyOf: (item: T) => unknown) {
