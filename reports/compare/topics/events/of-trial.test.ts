@@ -141,6 +141,18 @@ describe('the events of an ordinary trial', () => {
     ]);
   });
 
+  it('has redundancy back only after the last node of a rolling restart', () => {
+    const spans = [2000, 4000, 9000].map((startMs) => ({
+      level: 'under-replicated' as const,
+      startMs,
+      endMs: startMs + 300,
+      peakPartitions: 1,
+    }));
+    const record = trialOf({ faults: [fault('rolling-restart', 'data-1', 2, 6)] });
+    const steps = listEventSteps({ ...record, durability: { ...CALM.durability, spans } }, false);
+    expect(steps.get(2000)?.[0]).toEqual({ kind: 'redundancy', atMs: 4300 });
+  });
+
   it('links each to its span on the page', () => {
     const { comparison } = syntheticComparison(OPTIONS);
     const table = eventTables(selectReportContent({ comparison, records: [CRASH_AND_SLOW_DISK] }));

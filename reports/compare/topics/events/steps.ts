@@ -64,11 +64,13 @@ function stepsOfTrial({ events, atMs }: TrialIncident, nextMs: number, record: R
   const isDone = done.length > 0 && events.every(({ moves }) => !moves.isUnfinished && moves.bytes !== null);
   const doneMs = isDone ? Math.max(...done) : null;
   const repairMs = transfers.find(({ cause }) => cause === 'repair')?.startMs;
+  // A rolling restart costs redundancy once for each node.
+  const lastBlowMs = Math.min(nextMs, Number.isFinite(endMs) && endMs > atMs ? endMs : atMs + buckets.widthMs);
   const reduced = durability.spans.findLast(
     ({ level, startMs, endMs: backMs }) =>
       level === 'under-replicated' &&
       (repairMs === undefined
-        ? targets.length > 0 && startMs >= atMs && startMs <= atMs + buckets.widthMs
+        ? targets.length > 0 && startMs >= atMs && startMs < lastBlowMs
         : startMs <= repairMs && repairMs <= (backMs ?? Infinity)),
   );
   const steps = [
