@@ -105,7 +105,7 @@ function failedShares(record: PartialRecord, bins: Bins, figure: string): (numbe
   return reduceBins(outcomes, bins, sumOutcomes).map((each) => each.lost / countRequests(each) || null);
 }
 
-/** Divides the copying of a time among the causes of the moves that ran then. A record may list only the first moves. */
+/** Divides the copying of a time among the causes of its moves. A record may list only the first moves. */
 function sharesOfCauses({ moves }: LongRunRecord, fromMs: number, toMs: number) {
   const running = (moves?.entries ?? []).flatMap(({ cause, bytes, startMs, endMs }) => {
     const sharedMs = Math.min(toMs, endMs) - Math.max(fromMs, startMs);

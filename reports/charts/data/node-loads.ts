@@ -9,13 +9,15 @@ import {
 } from '../../../sim/record/schema.ts';
 import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
-import { labelHotspot } from '../../answer/messages/hotspot.ts';
+import { resourceNoun } from '../../answer/messages/resources.ts';
 import {
-  describeHotCause,
   findHotHours,
   findNotableBottlenecks,
+  labelHotHours,
+  labelHotspot,
   type ModelledDevice,
   modelledDevices,
+  notableHotspotRows,
 } from '../../compare/answer.ts';
 import type { SeriesWithGaps } from './bins.ts';
 import { busierDirection, fullLinks } from './link-series.ts';
@@ -94,6 +96,7 @@ export function measuredLoads(record: RunRecord, role: NodeRecord['role']): RunL
         };
       }),
       ...overloadedNodes(record),
+      ...fullResources(record),
     ],
     targets,
   };
@@ -138,7 +141,7 @@ export function modelledLoads(record: RunRecord, run: LongRunRecord): RunLoads {
     hot: [
       ...findHotHours(run).flatMap((hot) =>
         hot.devices.flatMap(({ id, periods }) =>
-          periods.map((period) => ({ id, ...period, label: describeHotCause(hot) })),
+          periods.map((period) => ({ id, ...period, label: labelHotHours(hot, record) })),
         ),
       ),
       ...services.map(({ id }) => ({ id, ...inWindow, label: 'measured only here' })),
@@ -157,6 +160,16 @@ function overloadedNodes({ overloads = [], nodes, buckets }: RunRecord): HotBloc
         ({ role, series }) => role === 'data' && (meanOf(series.utilisation.slice(from, to)) ?? 0) >= HIGH_UTILISATION,
       )
       .map(({ id }) => ({ id, startMs, endMs, label }));
+  });
+}
+
+/** The saturated resources that the table of hotspots lists although no hotspot or overload stands for them. */
+function fullResources(record: RunRecord): HotBlock[] {
+  return notableHotspotRows(record).flatMap(({ bottleneck }) => {
+    if (bottleneck === undefined) return [];
+    const { resource, names, nodes, span } = bottleneck;
+    const ids = resource === 'link' || resource === 'uplink' ? names.map((name) => `${resource} of ${name}`) : nodes;
+    return ids.map((id) => ({ id, ...span, label: `saturated ${resourceNoun(resource, 1)}` }));
   });
 }
 

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { NODE_STATES } from '../../../sim/record/schema.ts';
 import { sampledStateSpans, sharedStateSpans } from './node-states.ts';
 
-const [UP, DOWN] = (['up', 'down'] as const).map((state) => NODE_STATES.indexOf(state));
+const UP = NODE_STATES.indexOf('up');
+const DOWN = NODE_STATES.indexOf('down');
 const down = (fromMs: number, toMs: number) => ({ fromMs, toMs, state: 'down' });
 
 it('puts a change of state at the event before its sample, or else at the sample', () => {

@@ -31,7 +31,8 @@ export function sampledStateSpans(
   endMs: number,
 ): StateSpan[] {
   const changeMs = (sample: number) => {
-    const [beforeMs, nowMs] = [atMs[sample - 1], atMs[sample]];
+    const beforeMs = atMs[sample - 1];
+    const nowMs = atMs[sample];
     if (beforeMs === undefined) return 0;
     if (nowMs === undefined) return endMs;
     return eventsMs.findLast((ms) => ms >= beforeMs && ms <= nowMs) ?? nowMs;

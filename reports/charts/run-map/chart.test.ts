@@ -1,5 +1,6 @@
 import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
+import { itemAt } from '../../../sim/collections.ts';
 import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
 import { buildScorecard } from '../../compare/statistics/scorecard.ts';
 import { indexTrials } from '../../compare/statistics/trials.ts';
@@ -24,10 +25,12 @@ function mapOf(options: SyntheticOptions, change: (record: RunRecord) => Partial
     records: changed,
     choose,
     marks,
-    rows: page.variants[0].heat['data'].rows,
+    rows: page.variants[0]?.heat['data']?.rows ?? [],
     texts: (more?: Partial<ViewSelection>) => marks(more).texts.map(({ text }) => text.replace(/\s/g, ' ')),
     table: (measure: RegExp, more?: Partial<ViewSelection>) =>
-      runMap.data(page, choose({ ...more, isTable: true }))['table'].filter((row) => measure.test(`${row['measure']}`)),
+      (runMap.data(page, choose({ ...more, isTable: true }))['table'] ?? []).filter((row) =>
+        measure.test(`${row['measure']}`),
+      ),
   };
 }
 
@@ -50,7 +53,7 @@ describe('the map of an ordinary run', () => {
   });
 
   it('hatches a node while it is down, and gives it no load then', () => {
-    const [down] = map.rows.find(({ name }) => name === 'data-3').states;
+    const down = itemAt(map.rows.find(({ name }) => name === 'data-3')?.states ?? [], 0);
     expect(down).toMatchObject({ state: 'down', from: 60 });
     expect(map.marks().spans).toContainEqual(expect.objectContaining({ from: 60, fill: 'url(#state-down)' }));
     const cells = map.table(/utilisation/).filter(({ id }) => id === 'data-3');
@@ -60,12 +63,16 @@ describe('the map of an ordinary run', () => {
   it('draws as many copied bytes as the record has', () => {
     const bars = map.table(/^copying/).filter(({ variant }) => variant === 'ring-hash');
     const drawn = sum(bars.map(({ from, to, value }) => Number(value) * (Number(to) - Number(from))));
-    expect(drawn / sum(Object.values(map.records[0].ledger.movedBytes).flat())).toBeCloseTo(1, 2);
+    expect(drawn / sum(Object.values(itemAt(map.records, 0).ledger.movedBytes).flat())).toBeCloseTo(1, 2);
   });
 
   it('reads out the row under the pointer, in the variant under it', () => {
     const layout = layOutMap(map.page, map.choose());
-    const y = layout.blocks[1].rowsY[map.rows.findIndex(({ name }) => name === 'data-3')] + 1;
+    const y =
+      itemAt(
+        itemAt(layout.blocks, 1).rowsY,
+        map.rows.findIndex(({ name }) => name === 'data-3'),
+      ) + 1;
     expect(readMapAt(map.page, layout, y, 70)).toMatchObject({ variant: 1, description: /^data-3 \(zone c\): down/ });
     expect(readMapAt(map.page, layout, layout.height, 70)).toBeUndefined();
   });
@@ -118,7 +125,7 @@ describe('the map of a long run', () => {
     const { rows, page } = dayOf();
     expect(page.time).toMatchObject({ clock: 'run', end: 24 });
     expect(rows.map(({ name }) => name)).toEqual(['data-1', 'data-2', 'data-3', 'uplink of b/r1']);
-    const { utilisation, clients, copying } = rows[1].load;
+    const { utilisation, clients, copying } = itemAt(rows, 1).load;
     expect([utilisation[3], clients[3], copying[3]]).toEqual([0.9, 0.2, 0.7]);
   });
 
@@ -142,20 +149,22 @@ describe('the map of a long run', () => {
 
   it('gives each disk its fill at the start and at the end, and the fullest one even if it is unchanged', () => {
     const fills: Record<string, number | null> = { 'data-1': null, 'data-2': 0.4, 'data-3': 0.5 };
-    const texts = dayOf({}, (id) => fills[id]).texts();
+    const texts = dayOf({}, (id) => fills[id] ?? null).texts();
     expect(texts.filter((text) => /^\d+ %/.test(text))).toEqual(['50 % → 0 %', '50 % → 40 %', '50 %']);
   });
 
   it('draws the bytes of a real repair, from the fault on, and the lost disk as down from then', async () => {
-    const { longRun, figures } = await longRecord('heal-a-terabyte.yaml', 'a', 1);
+    const { longRun, figures } = await longRecord('heal-a-terabyte.yaml', 'a', 1, {
+      faults: [{ kind: 'crash', target: 'data-1', at: '10s' }],
+    });
     const { table, rows, page } = mapOf({ calm: true, buckets: 2 }, () => ({ longRun }));
     const { msPerUnit } = page.time;
-    const [{ atMs, fault }] = longRun.events;
+    const { atMs } = itemAt(longRun.events, 0);
     const bars = table(/^copying \(repair\)/);
     const bytes = bars.map(({ from, to, value }) => (Number(value) * (Number(to) - Number(from)) * msPerUnit) / 1_000);
-    expect(sum(bytes) / figures['bytesMoved'].value).toBeCloseTo(1, 1);
-    expect(Number(bars[0]['from']) * msPerUnit).toBeGreaterThanOrEqual(atMs);
-    expect(rows.find(({ name }) => name === fault.targets[0]).states[0].from * msPerUnit).toBeCloseTo(atMs);
+    expect(sum(bytes) / Number(figures['bytesMoved']?.value)).toBeCloseTo(1, 1);
+    expect(Number(bars[0]?.['from']) * msPerUnit).toBeGreaterThanOrEqual(atMs);
+    expect(rows.flatMap(({ states }) => states)).toMatchObject([{ from: atMs / msPerUnit, to: page.time.end }]);
   });
 
   it('shows the busiest disk of each rack among 1,000, and keeps rows for the hottest, fullest and faulty', () => {

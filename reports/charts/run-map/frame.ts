@@ -1,3 +1,6 @@
+/** The gap between the time axis and what stands to its right. */
+export const SIDE_GAP_PX = 10;
+
 /** The zoomed time, and the pixels between which the run map draws it. */
 export interface Frame {
   readonly from: number;

@@ -1,13 +1,12 @@
 import { formatBytes, formatPercent } from '../../answer/format.ts';
 import type { PageData } from '../data/model.ts';
 import type { HeldData } from '../data/ownership.ts';
-import type { Frame } from './frame.ts';
+import { type Frame, SIDE_GAP_PX } from './frame.ts';
 import type { Block } from './layout.ts';
 import { joinMarks, type Marks, text } from './marks.ts';
 
 /** The bars beside the rows of the run map: the data of each node at the start and at the end. */
 
-export const SIDE_GAP_PX = 10;
 const FIGURES_PX = 118;
 /** A smaller change, as a share of the whole scale, gets no figures, and a smaller peak no mark. */
 const MIN_CHANGE = 0.02;

@@ -8,7 +8,7 @@ import {
 } from '../data/model.ts';
 import { EVENT_LINE_PX, type EventLabel, placeEvents } from './events.ts';
 import type { Frame } from './frame.ts';
-import { laneTitle } from './lanes.ts';
+import { laneTitle } from './lane-kinds.ts';
 import { widthOf } from './marks.ts';
 
 /** Where each part of the run map stands, in pixels. */

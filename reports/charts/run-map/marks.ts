@@ -62,8 +62,14 @@ export function joinMarks(parts: readonly Marks[]): Required<Marks> {
 
 /** The specification that draws {@link Marks}. The time axis runs from the signal `left` to the signal `right`. */
 export function marksSpec(page: PageData): TopLevelSpec {
-  const [from, to, left, right] = [{ expr: 'from' }, { expr: 'to' }, { expr: 'left' }, { expr: 'right' }];
-  const scale = { domain: [from, to], range: [left, right], nice: false, zero: false, clamp: true };
+  const signals = (...names: string[]) => names.map((expr) => ({ expr }));
+  const scale = {
+    domain: signals('from', 'to'),
+    range: signals('left', 'right'),
+    nice: false,
+    zero: false,
+    clamp: true,
+  };
   const time = (field: string) => ({ ...quantitativeField(field), scale, axis: null });
   const y = pixelField('y');
   const box = { x: pixelField('x'), x2: { field: 'x2' }, y, y2: { field: 'y2' } };

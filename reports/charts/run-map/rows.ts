@@ -100,7 +100,8 @@ export function causeMarks(block: Block, blocks: readonly Block[], frame: Frame)
     const label = queue === null ? hot.label : `${hot.label}, queue ${formatNumber(queue, 2)}`;
     const y = (rowsY[hot.row] ?? 0) + (rowPx - 1) / 2;
     const widthPx = widthOf(label) + 4;
-    const [fromPx, toPx] = [xOf(frame, hot.from), xOf(frame, hot.to)];
+    const fromPx = xOf(frame, hot.from);
+    const toPx = xOf(frame, hot.to);
     const inside = toPx - fromPx >= 2 * widthPx ? [(fromPx + toPx - widthPx) / 2] : [];
     const x = [...inside, toPx + 2, fromPx - 2 - widthPx, fromPx].find(
       (px) => px >= frame.left && px + widthPx <= frame.right,

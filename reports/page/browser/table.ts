@@ -15,7 +15,7 @@ export interface ChartTable {
 export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): ChartTable {
   const rows = (chart.data(page, { ...choice, isTable: true })[chart.table.from] ?? []).filter((row) => {
     if ('kind' in row && row['kind'] !== 'point') return false;
-    const [from, to] = [row['t'] ?? row['from'], row['t'] ?? row['to']];
+    const { t, from = t, to = t } = row;
     return !chart.timed || typeof from !== 'number' || (Number(to) >= choice.from && from <= choice.to);
   });
   const columns = Object.entries(chart.table.columns);

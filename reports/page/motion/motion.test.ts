@@ -160,7 +160,7 @@ describe('the moment at which it rests', () => {
   const withP99 = (peaks: Record<number, number>): RunAnimation => ({
     ...animation,
     warmupMs: 20_000,
-    clients: { ...animation.clients, p99Ms: animation.clients.p99Ms.map((_, frame) => peaks[frame] ?? 10) },
+    clients: { ...animation.clients, failed: [], p99Ms: animation.clients.p99Ms.map((_, frame) => peaks[frame] ?? 10) },
   });
 
   it('is the slowest moment after warm-up, or within the selected event', () => {

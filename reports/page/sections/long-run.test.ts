@@ -18,12 +18,7 @@ it('draws the course and the fill', async () => {
   const parts = selectReportContent({ comparison, records: [healed, stuck] });
   const page = clusterPlayerHtml(parts.programme.reels, parts.opening).text;
   const text = page.replace(/(<[^>]*>|\s)+/g, ' ');
-  for (const title of [
-    'left to move',
-    'under-replicated partitions',
-    '&lt;x&gt;: holds 10 %, gave up 20 %',
-    'does not finish',
-  ])
+  for (const title of ['left to move', 'under-replicated partitions', '&lt;x&gt;: holds 30 %', 'does not finish'])
     expect(text).toContain(title);
   expect(page).toContain('<svg');
   expect(page).not.toMatch(/<x>|NaN/);

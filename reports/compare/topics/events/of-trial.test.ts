@@ -157,8 +157,7 @@ describe('the events of an ordinary trial', () => {
     const { comparison } = syntheticComparison(OPTIONS);
     const table = eventTables(selectReportContent({ comparison, records: [CRASH_AND_SLOW_DISK] }));
     expect(table?.text.replace(/\s+/g, ' ')).toContain(
-      '<a href="#from-ms=2000&amp;to-ms=9000" data-event data-from-ms="2000" data-to-ms="9000" data-of-variant="0">' +
-        'crash of osd.3</a>',
+      '<a href="#from-ms=2000&amp;to-ms=9000" data-event data-of-variant="0">' + 'crash of osd.3</a>',
     );
   });
 });

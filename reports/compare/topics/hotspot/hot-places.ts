@@ -70,7 +70,7 @@ export function hotspotTableRows(record: RunRecord): HotspotTableRow[] {
 
 /**
  * The rows that the page shows. If nothing was hot, the resource that was full for longest gets a row all the same,
- * since the heatmap shows it dark.
+ * since the run map shows it dark.
  */
 export function notableHotspotRows(record: RunRecord): HotspotTableRow[] {
   const rows = hotspotTableRows(record).filter(isNotable);
