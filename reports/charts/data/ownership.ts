@@ -49,6 +49,15 @@ export function heldData(record: PartialRecord): Map<string, HeldData> {
   );
 }
 
+/** The disk fill limit that the answer names. Only evenkeel's own repair may fill a disk beyond `noBackfill`. */
+export function diskFillLimit({ disks, obstacle, endState, assumed: { capacity, listing } }: LongRunRecord): number {
+  if (endState) return endState.limit;
+  if (listing?.limitName) return capacity.noBackfill;
+  if (obstacle?.kind === 'space') return obstacle.limit;
+  const isPassed = disks.some(({ before, after }) => (after ?? 0) > Math.max(before ?? 0, capacity.noBackfill));
+  return isPassed ? capacity.repair : capacity.noBackfill;
+}
+
 type OwnedData = OwnershipSeries['nodes'][number];
 
 function bytesHeld({ keptBytes, gainedBytes }: OwnedData): number[] {

@@ -153,6 +153,15 @@ describe('the map of a long run', () => {
     expect(texts.filter((text) => /^\d+ %/.test(text))).toEqual(['50 % → 0 %', '50 % → 40 %', '50 %']);
   });
 
+  it('marks a disk that ends above its limit', () => {
+    const legendOf = (fill: number) => {
+      const { page, choose } = dayOf({}, (id) => (id === 'data-2' ? fill : 0.5));
+      return runMap.legend?.(page, choose()).flatMap(([, , label]) => (label.includes('limit') ? label : []));
+    };
+    expect(legendOf(0.97)).toEqual([expect.stringMatching(/^above the limit of 9\d\s%$/)]);
+    expect(legendOf(0.7)).toEqual([]);
+  });
+
   it('draws the bytes of a real repair, from the fault on, and the lost disk as down from then', async () => {
     const { longRun, figures } = await longRecord('heal-a-terabyte.yaml', 'a', 1, {
       faults: [{ kind: 'crash', target: 'data-1', at: '10s' }],

@@ -106,6 +106,9 @@ function legendOfMap(page: PageData, choice: ViewSelection): LegendEntry[] {
   const rows = blocks.flatMap(({ heat }) => heat.rows);
   const held = rows.flatMap(({ data }) => data ?? []);
   const scale = heldScale(page, blocks);
+  const passed = blocks.flatMap(({ variant: { fillLimit }, heat }) =>
+    fillLimit !== null && heat.rows.some(({ data }) => (data?.end ?? 0) > fillLimit) ? fillLimit : [],
+  );
   const causes = moveCausesOf({ ...page, variants: blocks.map(({ variant }) => variant) });
   return [
     ['ramp', '', MEASURES[choice.heat].format(heatSteps(page, choice).at(-1) ?? 1)],
@@ -136,6 +139,10 @@ function legendOfMap(page: PageData, choice: ViewSelection): LegendEntry[] {
       'tick',
       'bad',
       'peak on the way',
+    ),
+    ...Array.from(
+      new Set(passed),
+      (limit): LegendEntry => ['area', 'bad', `above the limit of ${formatHeld(page, limit)}`],
     ),
   ];
 }

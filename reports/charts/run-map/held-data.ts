@@ -27,7 +27,7 @@ export function hasPeak({ start, end, peak }: HeldData, scale: number): boolean 
 }
 
 export function heldDataMarks(page: PageData, block: Block, frame: Frame, scale: number): Marks {
-  const { heat, rowsY, rowPx, headingY } = block;
+  const { heat, rowsY, rowPx, headingY, variant } = block;
   const left = frame.right + (frame.isNarrow ? SIDE_GAP_PX / 2 : SIDE_GAP_PX);
   const right = frame.widthPx - (frame.isNarrow ? 1 : FIGURES_PX);
   const xOf = (value: number) => left + ((right - left) * value) / scale;
@@ -42,18 +42,23 @@ export function heldDataMarks(page: PageData, block: Block, frame: Frame, scale:
     const hasChanged = Math.abs(end - start) >= MIN_CHANGE * scale;
     const isFullest = page.hasFills && end === fullest;
     const figures = hasChanged ? `${formatHeld(page, start)} → ${formatHeld(page, end)}` : formatHeld(page, end);
-    const style = { align: 'right', ...(isFullest && { colour: 'ink', weight: 600 }) } as const;
+    const isOver = end > (variant.fillLimit ?? Infinity);
+    const colour = isOver ? 'bad' : isFullest ? 'ink' : 'muted';
+    const style = { align: 'right', colour, weight: isFullest ? 600 : 400 } as const;
     return [
       {
         boxes: [
           ...box(0, page.hasFills ? 1 : 0, 'var(--raised)'),
           ...box(0, Math.min(start, end), 'var(--rule)'),
           ...box(start, end, 'var(--accent)'),
+          ...box(variant.fillLimit ?? end, end, 'var(--bad)'),
           ...box(end, hasChanged ? start : end, 'var(--page)', 'var(--muted)'),
           ...(hasPeak(data, scale) ? box(peak - PEAK_WIDTH * scale, peak, 'var(--bad)') : []),
         ],
         texts:
-          (hasChanged || isFullest) && !frame.isNarrow ? [text(frame.widthPx - 1, (y + y2) / 2, figures, style)] : [],
+          (hasChanged || isFullest || isOver) && !frame.isNarrow
+            ? [text(frame.widthPx - 1, (y + y2) / 2, figures, style)]
+            : [],
       },
     ];
   });

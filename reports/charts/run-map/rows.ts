@@ -39,8 +39,9 @@ export function rowMarks(block: Block, frame: Frame, metric: HeatMetric, steps: 
       ...(hot.has(row) && { colour: 'ink', weight: 600 }),
     }),
   );
+  const hasSections = !frame.isNarrow && new Set(heat.rows.map(({ section }) => section)).size > 1;
   const sections = placed
-    .filter(({ row }, i) => !frame.isNarrow && row.section !== heat.rows[i - 1]?.section)
+    .filter(({ row }, i) => hasSections && row.section !== heat.rows[i - 1]?.section)
     .map(({ row, y, y2 }) => text(0, (y + y2) / 2, shorten(row.section, 9), { size: 9.5 }));
   return {
     spans: [...cells, ...states].filter((span) => isInFrame(frame, span)),
@@ -50,8 +51,9 @@ export function rowMarks(block: Block, frame: Frame, metric: HeatMetric, steps: 
 
 /** Explains the blank beside a run that is shorter than another. */
 function endNote({ heat: { starts, width }, rowsY }: Block, frame: Frame): Text[] {
-  const note = 'this run has ended';
   const x = xOf(frame, starts.length * width) + 8;
+  const isSliver = x - frame.left < (frame.right - frame.left) / 5 && !frame.isNarrow;
+  const note = `this run has ended${isSliver ? '; drag across it to zoom' : ''}`;
   return x + widthOf(note) < frame.right ? [text(x, (rowsY[0] ?? 0) + 5, note)] : [];
 }
 
@@ -102,7 +104,7 @@ export function causeMarks(block: Block, blocks: readonly Block[], frame: Frame)
     const widthPx = widthOf(label) + 4;
     const fromPx = xOf(frame, hot.from);
     const toPx = xOf(frame, hot.to);
-    const inside = toPx - fromPx >= 2 * widthPx ? [(fromPx + toPx - widthPx) / 2] : [];
+    const inside = toPx - fromPx >= 1.3 * widthPx ? [(fromPx + toPx - widthPx) / 2] : [];
     const x = [...inside, toPx + 2, fromPx - 2 - widthPx, fromPx].find(
       (px) => px >= frame.left && px + widthPx <= frame.right,
     );

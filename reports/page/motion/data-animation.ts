@@ -1,12 +1,7 @@
-import {
-  type LongRunRecord,
-  NODE_STATES,
-  type OwnershipSeries,
-  type PartialRecord,
-} from '../../../sim/record/schema.ts';
+import { NODE_STATES, type OwnershipSeries, type PartialRecord } from '../../../sim/record/schema.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
 import { naturalOrder, zoneName } from '../../charts/data/names.ts';
-import { estimateDataPerNode, estimateFinalDataPerDisk } from '../../charts/data/ownership.ts';
+import { diskFillLimit, estimateDataPerNode, estimateFinalDataPerDisk } from '../../charts/data/ownership.ts';
 import { hasExactFills, hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
 import type { AnimationClip } from './clip.ts';
 import { buildLongRunClip } from './long-clip.ts';
@@ -115,13 +110,4 @@ function placeNodes({ nodes }: OwnershipSeries, record: PartialRecord) {
   return placed
     .map((node) => ({ ...node, group: level === undefined ? '' : (node.path[level] ?? '') }))
     .sort((a, b) => naturalOrder([...a.path, a.name].join('\0'), [...b.path, b.name].join('\0')));
-}
-
-/** The disk fill limit that the answer names. Only evenkeel's own repair may fill a disk beyond `noBackfill`. */
-function diskFillLimit({ disks, obstacle, endState, assumed: { capacity, listing } }: LongRunRecord): number {
-  if (endState) return endState.limit;
-  if (listing?.limitName) return capacity.noBackfill;
-  if (obstacle?.kind === 'space') return obstacle.limit;
-  const isPassed = disks.some(({ before, after }) => (after ?? 0) > Math.max(before ?? 0, capacity.noBackfill));
-  return isPassed ? capacity.repair : capacity.noBackfill;
 }
