@@ -64,6 +64,9 @@ export function heldDataMarks(page: PageData, block: Block, frame: Frame, scale:
   });
   if (bars.length === 0) return {};
   const noun = page.hasFills ? 'fill' : 'data';
-  const heading = frame.isNarrow ? noun : `${page.hasFills ? 'disk fill' : 'data held'}, start → end`;
+  const isSame = heat.rows.every(({ data }) => data === null || data.start === data.end);
+  const heading = frame.isNarrow
+    ? noun
+    : `${page.hasFills ? 'disk fill' : 'data held'}, ${isSame ? 'unchanged' : 'start → end'}`;
   return joinMarks([{ texts: [text(left, headingY, heading)] }, ...bars]);
 }
