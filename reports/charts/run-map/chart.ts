@@ -91,7 +91,7 @@ function describeMap(page: PageData, choice: ViewSelection): string {
     hasLoad && `A row is a ${noun}; its colour shows ${MEASURES[choice.heat].meaning}.`,
     !hasLoad && 'This older record holds no load over time.',
     level !== null &&
-      `Of ${countWithNoun(nodes, noun)}, the hottest, the fullest and those that a fault hit have their own rows. ` +
+      `Of ${countWithNoun(nodes, noun)}, the hottest, the fullest and some that a fault hit have their own rows. ` +
         `A row with × stands for the others of a ${level}: the busiest at each time, and their mean data.`,
     time.clock === 'run' && 'Load is modelled; requests were measured at the dots.',
     seeds > 1 && `Seed ${seed}.`,

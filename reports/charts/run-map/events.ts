@@ -3,12 +3,14 @@ import { placeLabels } from '../data/event-labels.ts';
 import type { EventBand } from '../data/model.ts';
 import { clockTicks, type TimeAxis } from '../data/time-axis.ts';
 import { type Frame, xOf } from './frame.ts';
-import { CHARACTER_PX, type Marks, text } from './marks.ts';
+import { CHARACTER_PX, type Marks, text, widthOf } from './marks.ts';
 
 /** What the rows of the run map share: the events, the warm-up and the clock. */
 
 export const EVENT_LINE_PX = 15;
 const MAX_LINES = 3;
+/** Bold text is this much wider. */
+const BOLD = 1.1;
 /** More lines than this through the rows, as a failure log has, would hide the cells. */
 const MAX_RULES = 24;
 
@@ -25,8 +27,7 @@ export function placeEvents(bands: readonly EventBand[], frame: Frame): EventLab
   const shown = bandsIn(bands, frame);
   const labels = placeLabels(
     shown.map(({ start, label }) => ({ xPx: xOf(frame, start) - frame.left, label })),
-    // Bold text is wider.
-    { widthPx: frame.right - frame.left, rows: MAX_LINES, characterPx: 1.1 * CHARACTER_PX },
+    { widthPx: frame.right - frame.left, rows: MAX_LINES, characterPx: BOLD * CHARACTER_PX },
   );
   return shown.flatMap((band, i) => {
     const label = labels[i];
@@ -66,6 +67,18 @@ export function eventMarks(
       const label = labels.find((each) => each.band === band);
       const y = label ? baseOf(label.line) - 3 : rowsTop - 3;
       return { x, x2: x, y, y2: starts.length > MAX_RULES ? rowsTop : bottom, colour: 'fault', dash: 3 };
+    }),
+    // The line of another event must not run through a label.
+    boxes: labels.map(({ band, line, align, text: label }) => {
+      const x = xOf(frame, band.start) - (align === 'right' ? BOLD * widthOf(label) : 0);
+      return {
+        x,
+        x2: x + BOLD * widthOf(label),
+        y: baseOf(line) - 14,
+        y2: baseOf(line) - 3,
+        fill: 'var(--page)',
+        stroke: 'none',
+      };
     }),
     texts: [
       ...labels.map(({ band, line, align, text: label }) =>
