@@ -162,4 +162,17 @@ describe('a former owner that is down', () => {
     store.start([store.node]);
     store.verify();
   });
+
+  it('does not carry out a drop while all owners are down, since their disks may be dead', () => {
+    const store = new OnePartition(codeOf(1, 1), { dropGraceMs: 200, replaceAfterMs: 60_000 });
+    store.ask({ kind: 'admin.weight', node: store.node, weight: 0.001, epoch: 'any' });
+    store.runUntil(() => !store.owners().includes(store.node));
+    const owners = store.owners();
+    store.crash([store.node]);
+    store.crash(owners);
+    for (const id of owners) store.world.wipeDisk(id);
+    store.start([store.node], 5_000);
+    store.start(owners);
+    store.verify();
+  });
 });
