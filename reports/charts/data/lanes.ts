@@ -59,7 +59,11 @@ export function measuredLanes(record: RunRecord, bins: Bins, figures: LaneFigure
         cause,
       })),
     ),
-    latency: points(latencySeries(record, op, wholeRunQuantileLevelOf(figures.latency) ?? 0.99, bins, load)),
+    // If the whole run has too few requests for the percentile, so has each step.
+    latency:
+      record.figures[figures.latency]?.value === null
+        ? []
+        : points(latencySeries(record, op, wholeRunQuantileLevelOf(figures.latency) ?? 0.99, bins, load)),
     failed: points(failedShares(record, bins, figures.availability)),
   };
 }

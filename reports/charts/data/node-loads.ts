@@ -150,16 +150,20 @@ export function modelledLoads(record: RunRecord, run: LongRunRecord): RunLoads {
   };
 }
 
-/** An overload has no hotspot, since no node stands out. It belongs to all data nodes that ran. */
-function overloadedNodes({ overloads = [], nodes, buckets }: RunRecord): HotBlock[] {
+/** An overload belongs to all data nodes that were very busy, unless a hotspot of theirs says why. */
+function overloadedNodes(record: RunRecord): HotBlock[] {
+  const { nodes, buckets, hotspots } = record;
+  const overloads = notableHotspotRows(record).flatMap(({ overload }) => overload ?? []);
   return overloads.flatMap(({ startMs, endMs, tenant }) => {
+    const hasHotspot = (node: string) =>
+      hotspots.some((spot) => spot.id === node && spot.startMs < endMs && (spot.endMs ?? Infinity) > startMs);
     const label = tenant === undefined ? 'overload' : `overload by ${shorten(tenant, 24)}`;
     const [from, to] = [startMs, endMs].map((ms) => Math.round(ms / buckets.widthMs));
     return nodes
       .filter(
         ({ role, series }) => role === 'data' && (meanOf(series.utilisation.slice(from, to)) ?? 0) >= HIGH_UTILISATION,
       )
-      .map(({ id }) => ({ id, startMs, endMs, label }));
+      .flatMap(({ id }) => (hasHotspot(id) ? [] : { id, startMs, endMs, label }));
   });
 }
 

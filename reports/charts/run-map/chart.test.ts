@@ -66,6 +66,23 @@ describe('the map of an ordinary run', () => {
     expect(drawn / sum(Object.values(itemAt(map.records, 0).ledger.movedBytes).flat())).toBeCloseTo(1, 2);
   });
 
+  it('says what was copied after the traffic, and whether any data changed', () => {
+    const bytesMoved = { label: 'Data moved', unit: 'bytes', better: 'lower', value: 3e6 } as const;
+    const withData = (lastBytes: number, figures: RunRecord['figures'] = {}) =>
+      mapOf({ calm: true }, ({ nodes }) => ({
+        figures,
+        nodes: nodes.map((node) => {
+          const storedBytes = node.series.storedBytes.map((_, i) => (node.id === 'data-1' && i > 30 ? lastBytes : 1e6));
+          return { ...node, series: { ...node.series, storedBytes } };
+        }),
+      })).texts();
+    expect(withData(1e6)).toContain('data held, unchanged');
+    expect(withData(2e6)).toEqual(expect.arrayContaining(['data held, start → end', '1 MB → 2 MB']));
+    expect(withData(1e6, { bytesMoved })).toEqual(
+      expect.arrayContaining(['3 MB after the end', 'data held, before the late copying']),
+    );
+  });
+
   it('reads out the row under the pointer, in the variant under it', () => {
     const layout = layOutMap(map.page, map.choose());
     const y =
@@ -85,7 +102,7 @@ describe('the map of an ordinary run', () => {
       }),
     }));
     expect(marks().spans).toContainEqual(expect.objectContaining({ from: 0, fill: 'var(--grid)' }));
-    expect(texts()).toContain('up to 40 ms');
+    expect(texts()).toContain('up to 40 ms after warm-up');
   });
 
   it('has a lane of failed requests only if any failed', () => {
@@ -151,6 +168,20 @@ describe('the map of a long run', () => {
     const fills: Record<string, number | null> = { 'data-1': null, 'data-2': 0.4, 'data-3': 0.5 };
     const texts = dayOf({}, (id) => fills[id] ?? null).texts();
     expect(texts.filter((text) => /^\d+ %/.test(text))).toEqual(['50 % → 0 %', '50 % → 40 %', '50 %']);
+  });
+
+  it('marks the share of requests that failed at the worst moment', () => {
+    const worstAvailability = { label: 'Worst', unit: 'fraction', better: 'higher', value: 0.75 } as const;
+    const longRun = { ...MEASURED_DAY, leastAvailableAtMs: 5 * HOUR };
+    const { table } = mapOf({ calm: true, buckets: 2 }, () => ({ longRun, figures: { worstAvailability } }));
+    expect(table(/^failed/)).toMatchObject([{ from: 5, value: 0.25 }]);
+  });
+
+  it('has the highest fill that a disk passes on the way', () => {
+    const bytes = { keptBytes: [50, 50, 50], gainedBytes: [0, 30, 0], givenBytes: [], fairBytes: [], state: [] };
+    const nodes = [{ id: 'data-1', capacityBytes: 100, ...bytes }];
+    const { rows } = dayOf({ holdings: { atMs: [0, HOUR, 2 * HOUR], nodes, peakToMean: [], lastByteMs: null } });
+    expect(rows[0]?.data).toEqual({ start: 0.5, end: 0.5, peak: 0.8 });
   });
 
   it('marks a disk that ends above its limit', () => {

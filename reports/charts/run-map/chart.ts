@@ -94,7 +94,7 @@ function describeMap(page: PageData, choice: ViewSelection): string {
       `Of ${countWithNoun(nodes, noun)}, the hottest, the fullest and some that a fault hit have their own rows. ` +
         `A row with × stands for the others of a ${level}: the busiest at each time, and their mean data.`,
     time.clock === 'run' && 'Load is modelled; requests were measured at the dots.',
-    seeds > 1 && `Seed ${seed}.`,
+    seeds > 1 && `This is seed ${seed} alone, so its figures differ from the means.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -63,10 +63,13 @@ export function heldDataMarks(page: PageData, block: Block, frame: Frame, scale:
     ];
   });
   if (bars.length === 0) return {};
-  const noun = page.hasFills ? 'fill' : 'data';
-  const isSame = heat.rows.every(({ data }) => data === null || data.start === data.end);
-  const heading = frame.isNarrow
-    ? noun
-    : `${page.hasFills ? 'disk fill' : 'data held'}, ${isSame ? 'unchanged' : 'start → end'}`;
-  return joinMarks([{ texts: [text(left, headingY, heading)] }, ...bars]);
+  return joinMarks([{ texts: [text(left, headingY, headingOf(page, block, frame))] }, ...bars]);
+}
+
+function headingOf({ hasFills, time }: PageData, { heat, variant }: Block, frame: Frame): string {
+  if (frame.isNarrow) return hasFills ? 'fill' : 'data';
+  const noun = hasFills ? 'disk fill' : 'data held';
+  if (variant.lateBytes >= 1) return `${noun}, before the late copying`;
+  if (heat.rows.every(({ data }) => data === null || data.start === data.end)) return `${noun}, unchanged`;
+  return frame.from > 0 || frame.to < time.end ? `${noun} over the whole run` : `${noun}, start → end`;
 }

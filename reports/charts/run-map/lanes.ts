@@ -1,5 +1,5 @@
 import { groupBy } from '../../../sim/collections.ts';
-import { formatTimeOn, formatValue, shorten } from '../../answer/format.ts';
+import { formatBytes, formatTimeOn, formatValue, shorten } from '../../answer/format.ts';
 import type { LaneKind } from '../data/lanes.ts';
 import type { PageData, VariantData } from '../data/model.ts';
 import { causeColour } from '../parts/causes.ts';
@@ -130,26 +130,31 @@ function describeLane(
   kind: LaneKind,
   points: readonly StackedPoint[],
   frame: Frame,
-) {
-  const { format, limit } = LANES[kind];
-  const counted = points.filter(({ to }) => to > page.time.warmup || page.time.warmup === 0 || kind === 'copying');
-  if (counted.length === 0) return [kind === 'latency' ? 'not measured' : 'none'].filter(() => !frame.isNarrow);
-  const highest = format(Math.max(...counted.map(({ top }) => top)));
-  if (frame.isNarrow) return LANES[kind].shape === 'curve' ? ['up to', highest] : kind === 'failed' ? [highest] : [];
-  const isWhole = frame.from === 0 && frame.to === page.time.end;
-  const { movedBytes, isUnfinished } = variant.rebalancing;
-  const total = kind === 'copying' && isWhole ? `${formatValue(movedBytes, 'bytes', isUnfinished)} in all, ` : '';
+): string[] {
+  const { format, limit, shape } = LANES[kind];
+  const { warmup, clock, end } = page.time;
+  const highestOf = (some: readonly StackedPoint[]) => Math.max(...some.map(({ top }) => top));
+  const counted = points.filter(({ to }) => to > warmup || warmup === 0 || kind === 'copying');
+  const highest = counted.length > 0 && format(highestOf(counted));
+  if (frame.isNarrow)
+    return !highest ? [] : shape === 'curve' ? ['up to', highest] : kind === 'failed' ? [highest] : [];
+  const isWhole = frame.from === 0 && frame.to === end;
+  if (kind === 'copying' && isWhole) return [describeCopying(variant, highest)];
+  if (!highest) return [kind === 'latency' ? 'not measured' : 'none'];
+  const last = format(points.at(-1)?.value ?? 0);
+  const ending = kind === 'fullest' && isWhole && last !== highest ? `, ends at ${last}` : '';
+  const first = `up to ${highest}${highestOf(points) > highestOf(counted) ? ' after warm-up' : ''}${ending}`;
   const allowed = limit?.(page);
+  if (allowed === undefined) return [first];
+  if (kind === 'failed') return [`${first}; limit ${format(allowed)}`];
   // The curve of an ordinary run may cross the dashes although the run meets its objective.
-  const scope = page.time.clock === 'trial' ? ' over the whole run' : '';
-  const dashes =
-    allowed === undefined
-      ? []
-      : [kind === 'failed' ? `limit ${format(allowed)}` : `dashes: your ${format(allowed)}${scope}`];
-  const last = points.at(-1)?.value ?? 0;
-  const end = kind === 'fullest' && isWhole && format(last) !== highest ? `, ends at ${format(last)}` : '';
-  const lines = [`${total}up to ${highest}${end}`, ...dashes];
-  return kind === 'failed' ? [lines.join('; ')] : lines;
+  return [first, `dashes: your ${format(allowed)}${clock === 'trial' ? ' over the whole run' : ''}`];
+}
+
+function describeCopying({ rebalancing, lateBytes }: VariantData, highest: string | false): string {
+  const total = formatValue(rebalancing.movedBytes, 'bytes', rebalancing.isUnfinished);
+  if (lateBytes < 1) return highest ? `${total} in all, up to ${highest}` : 'none';
+  return highest ? `${total}, of it ${formatBytes(lateBytes)} after the end` : `${total} after the end`;
 }
 
 function noteMarks(lines: readonly string[], { frame, y, y2 }: Place): Marks {

@@ -58,7 +58,9 @@ export function layOutMap(page: PageData, choice: ViewSelection): MapLayout {
     const heat = variant?.heat[choice.role];
     return variant && heat ? { index, variant, heat } : [];
   });
-  const kinds = LANE_KINDS.filter((kind) => shown.some(({ variant }) => variant.lanes[kind]?.length));
+  const kinds = LANE_KINDS.filter((kind) =>
+    shown.some(({ variant }) => variant.lanes[kind]?.length || (kind === 'copying' && variant.lateBytes >= 1)),
+  );
   const names = shown.flatMap(({ heat }) => heat.rows.map(({ name }) => name));
   const frame = frameOf(
     choice,

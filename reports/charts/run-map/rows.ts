@@ -99,7 +99,7 @@ export function causeMarks(block: Block, blocks: readonly Block[], frame: Frame)
   for (const hot of named) {
     const isShared = blocks.some((other) => other !== block && isHotIn(other.heat, heat.rows[hot.row]?.name, hot));
     const queue = isShared && !frame.isNarrow ? meanQueue(heat, hot) : null;
-    const label = queue === null ? hot.label : `${hot.label}, queue ${formatNumber(queue, 2)}`;
+    const label = queue === null ? hot.label : `${hot.label}, mean queue ${formatNumber(queue, 2)}`;
     const y = (rowsY[hot.row] ?? 0) + (rowPx - 1) / 2;
     const widthPx = widthOf(label) + 4;
     const fromPx = xOf(frame, hot.from);

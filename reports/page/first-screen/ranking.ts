@@ -176,7 +176,7 @@ function seedDots(row: ScorecardRow, scorecard: Scorecard, shownSeed: number | u
   const ends = axisEndLabels(axis, (value) => formatValue(value, row.unit));
   return {
     isLog: axis.isLog,
-    key: `dots${marked >= 0 ? '; ○\u00a0is drawn' : ''}`,
+    key: `dots${marked >= 0 ? '; ○\u00a0is in the map' : ''}`,
     scale: html`<tfoot><tr><td></td><td>${ends}</td></tr></tfoot>`,
     cellOf(variant: string): Html {
       const { bySeed = [], atLeast } = cellOf(row, variant) ?? {};

@@ -29,7 +29,7 @@ function stepsOfVariant(record: RunRecord, index: number, { answer, page }: Repo
     const own = (steps.get(span.atMs) ?? []).map(
       (step) => html`<li><span>${formatTimeOn(table.clock, step.atMs)}</span> ${describeEventStep(step)}</li>`,
     );
-    return html`<li><p><span>${when}</span> ${eventLink(event, span, index)}</p>
+    return html`<li><p><span>${when}</span> ${eventLink(event, span)}</p>
 ${own.length > 0 && html`<ol>${own}</ol>`}</li>`;
   });
   const omitted = table.rows.length - rows.length;

@@ -1,6 +1,9 @@
 import { groupBy, sumOf } from '../../../../sim/collections.ts';
 import { HIGH_UTILISATION } from '../../../../sim/record/schema.ts';
 
+/** Among idle nodes, none is worth naming. */
+const MIN_UTILISATION = 0.02;
+
 export interface BusyNode {
   /** By the user's name. */
   readonly node: string;
@@ -10,7 +13,9 @@ export interface BusyNode {
 
 /** The busiest node, and all others whose queues grow, the busiest first. A node counts with its highest value. */
 export function keepBusiest(all: readonly BusyNode[]): BusyNode[] {
-  const sorted = all.filter(({ utilisation }) => utilisation > 0).sort((a, b) => b.utilisation - a.utilisation);
+  const sorted = all
+    .filter(({ utilisation }) => utilisation >= MIN_UTILISATION)
+    .sort((a, b) => b.utilisation - a.utilisation);
   return [...groupBy(sorted, ({ node }) => node).values()]
     .flatMap((same) => same.slice(0, 1))
     .filter(({ utilisation }, rank) => rank === 0 || utilisation >= HIGH_UTILISATION);

@@ -95,12 +95,20 @@ describe('the events of an ordinary trial', () => {
   });
 
   it('ends an endless event without moves at the next, and follows a phase until no request fails', () => {
-    const record = trialOf({ faults: [fault('slow-disk', 'data-1', 2)], lost: { 11: 10, 12: 25 } });
+    const record = trialOf({ faults: [fault('crash', 'gateway-1', 2)], lost: { 11: 10, 12: 25 } });
     const trafficPhases = [{ kind: 'flash-crowd', startMs: 10_000, endMs: 12_000 }];
     expect(rowsOf({ ...record, scenario: { ...record.scenario, trafficPhases } })).toMatchObject([
       { untilMs: 10_000, worstAvailability: 1 },
       { untilMs: 13_000, worstAvailability: 0.75, events: [{ what: 'flash crowd', forMs: 2000 }] },
     ]);
+  });
+
+  it.each([
+    ['an outage', fault('crash', 'data-1', 3, 6), 9_000],
+    ['a disk that stays slow', fault('slow-disk', 'data-1', 3), 20_000],
+  ])('does not blame a harmless event for %s around it', (_, first, untilMs) => {
+    const record = trialOf({ faults: [first, fault('slow-disk', 'data-5', 4, 9)], lost: { 3: 100, 4: 100, 5: 100 } });
+    expect(rowsOf(record)).toMatchObject([{ atMs: 3_000, untilMs, events: [{}, {}], worstAvailability: 0 }]);
   });
 
   it('gives no latency from too few requests, or from an older record', () => {
@@ -157,7 +165,7 @@ describe('the events of an ordinary trial', () => {
     const { comparison } = syntheticComparison(OPTIONS);
     const table = eventTables(selectReportContent({ comparison, records: [CRASH_AND_SLOW_DISK] }));
     expect(table?.text.replace(/\s+/g, ' ')).toContain(
-      '<a href="#from-ms=2000&amp;to-ms=9000" data-event data-of-variant="0">' + 'crash of osd.3</a>',
+      '<a href="#from-ms=2000&amp;to-ms=9000" data-event>' + 'crash of osd.3</a>',
     );
   });
 });

@@ -1,5 +1,11 @@
 import { groupBy, itemAt, sumOf } from '../../../../sim/collections.ts';
-import { definitionOf, type RunRecord, requestScopeOf, SATURATED_UTILISATION } from '../../../../sim/record/schema.ts';
+import {
+  definitionOf,
+  hasTag,
+  type RunRecord,
+  requestScopeOf,
+  SATURATED_UTILISATION,
+} from '../../../../sim/record/schema.ts';
 import { SECOND_MS } from '../../../../sim/units.ts';
 import { latencyQuantileMs } from '../../statistics/harm/incident.ts';
 import { countRequests, outcomesByBucket, type RequestOutcomes } from '../../statistics/harm/outcomes.ts';
@@ -11,7 +17,7 @@ import { chargeMoves, listScriptedEvents, type MovesOfEvent, type ScriptedEvent 
 /** With fewer requests, one failure would pass for an outage. The figure `worstAvailability` needs as many. */
 const MIN_AVAILABILITY_SAMPLES = 100;
 
-/** The events of an ordinary trial that begin in one time bucket, so that no series can tell them apart. */
+/** Events of an ordinary trial that no series can tell apart: each begins while an earlier one still acts. */
 export interface TrialIncident {
   readonly events: readonly (ScriptedEvent & { readonly moves: MovesOfEvent })[];
   readonly atMs: number;
@@ -23,20 +29,45 @@ export function findTrialIncidents(record: RunRecord, isProxy: boolean): TrialIn
   const { durationMs } = record.scenario;
   const charged = chargeMoves(record, listScriptedEvents(record, isProxy));
   const all = Array.from(charged, ([event, moves]) => ({ ...event, moves }));
-  const groups = [...groupBy(all, ({ startMs }) => Math.floor(startMs / record.buckets.widthMs)).values()];
+  const bucketOf = ({ startMs }: ScriptedEvent) => Math.floor(startMs / record.buckets.widthMs);
+  const groups: (typeof all)[] = [];
+  for (const event of all) {
+    const last = groups.at(-1);
+    const isTogether = (other: ScriptedEvent) =>
+      bucketOf(other) === bucketOf(event) || event.startMs < actsUntilMs(other, record);
+    if (last?.some(isTogether)) last.push(event);
+    else groups.push([event]);
+  }
   const outcomes = groups.length === 0 ? [] : outcomesByBucket(record);
   return groups.map((events, i) => {
     const atMs = itemAt(events, 0).startMs;
-    const ends = events.map(({ endMs, moves: { bytes, doneMs, transfers } }) => {
+    const ends = events.map((event) => {
+      const {
+        endMs,
+        moves: { bytes, doneMs, transfers },
+      } = event;
       const isCopying = doneMs === null && (bytes === null || transfers.some((move) => move.bytes > 0));
       const movedMs = isCopying ? durationMs : doneMs;
       // An event without an end is over with its moves. If it has none, the next event takes over.
-      return Math.max(endMs ?? movedMs ?? groups[i + 1]?.[0]?.startMs ?? durationMs, movedMs ?? 0);
+      return Math.max(
+        endMs ?? movedMs ?? groups[i + 1]?.[0]?.startMs ?? durationMs,
+        movedMs ?? 0,
+        actsUntilMs(event, record),
+      );
     });
     const endMs = Math.max(...ends);
     const nextMs = groups.slice(i + 1).find(([next]) => next && next.startMs >= endMs)?.[0]?.startMs ?? durationMs;
     return { events, atMs, untilMs: roundMs(Math.min(nextMs, findCalmMs(record, outcomes, atMs, endMs))) };
   });
+}
+
+/**
+ * The time until which a fault itself hinders requests. A lasting crash or a phase of traffic is a new state of things,
+ * against which later events still show.
+ */
+function actsUntilMs({ kind, isTraffic, startMs, endMs }: ScriptedEvent, { scenario }: RunRecord): number {
+  if (isTraffic || hasTag(kind, 'rebalances', 'operation', 'clock')) return startMs;
+  return endMs ?? (hasTag(kind, 'gray', 'slows') ? scenario.durationMs : startMs);
 }
 
 /** The first time from `endMs` on at which no request fails, and no node is saturated that was not before `atMs`. */
@@ -94,7 +125,7 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
       tookMs: isCounted && times.length > 0 ? roundMs(Math.max(...times)) : null,
       isUnfinished: events.some(({ moves }) => moves.isUnfinished),
       latencies: latenciesIn(record, buckets, latencies),
-      worstAvailability: worstAvailabilityIn(outcomes, buckets, widthMs),
+      worstAvailability: worstAvailabilityIn(outcomes, buckets, bucketsOf.get(undefined) ?? [], widthMs),
       fill: null,
     };
   });
@@ -117,12 +148,21 @@ function latenciesIn(record: RunRecord, buckets: readonly number[], names: reado
   return Object.fromEntries(entries);
 }
 
-/** Like the figure of the whole run, it is over whole seconds. Only the failures in these buckets count. */
-function worstAvailabilityIn(outcomes: readonly RequestOutcomes[], buckets: readonly number[], widthMs: number) {
+/**
+ * Like the figure of the whole run, it is over whole seconds. Only the failures in these buckets count, and no
+ * requests of another incident.
+ */
+function worstAvailabilityIn(
+  outcomes: readonly RequestOutcomes[],
+  buckets: readonly number[],
+  calm: readonly number[],
+  widthMs: number,
+) {
   const own = new Set(buckets);
+  const counted = new Set([...buckets, ...calm]);
   const counts = outcomes.map((each, bucket) => ({
     second: Math.floor((bucket * widthMs) / SECOND_MS),
-    sent: countRequests(each),
+    sent: counted.has(bucket) ? countRequests(each) : 0,
     lost: own.has(bucket) ? each.lost : 0,
   }));
   const total = (some: typeof counts, part: 'sent' | 'lost') => sumOf(some, (each) => each[part]);
