@@ -158,7 +158,12 @@ export function isHoveredExpression({ time }: PageData): string {
 export function eventBandRows({ time }: PageData, bands: readonly EventBand[]): ChartRow[] {
   return [
     ...(time.warmup > 0 ? [{ start: 0, end: time.warmup, fill: 'var(--warmup)' }] : []),
-    ...bands.map(({ start, end }) => ({ start, end, fill: 'var(--band)' })),
+    // A fault that is never undone gets a narrow band, or it would hide all later ones.
+    ...bands.map(({ start, end, isUndone }) => ({
+      start,
+      end: isUndone ? end : start + time.width / 2,
+      fill: 'var(--band)',
+    })),
   ];
 }
 

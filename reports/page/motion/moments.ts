@@ -40,10 +40,11 @@ export function defaultPlayheadMs(
     Array.from({ length }, (_, frame) => ({
       atMs: (frame + 0.5) * frameMs,
       failed: clients.failed[frame] ?? 0,
+      slow: clients.answered?.slow[frame] ?? 0,
       p99Ms: clients.p99Ms[frame] ?? 0,
     })).filter(({ atMs }) => atMs >= (event?.startMs ?? warmupMs) && atMs <= endMs),
   );
-  return frames.sort((a, b) => b.failed - a.failed || b.p99Ms - a.p99Ms)[0]?.atMs ?? endMs;
+  return frames.sort((a, b) => b.failed - a.failed || b.slow - a.slow || b.p99Ms - a.p99Ms)[0]?.atMs ?? endMs;
 }
 
 /**
