@@ -8,7 +8,7 @@ import {
   type RunRecord,
 } from '../../../../sim/record/schema.ts';
 import { shorten } from '../../../answer/format.ts';
-import { formatKey, type HotNodeLoad, type HotSpan } from '../../../answer/messages/hotspot.ts';
+import { describeCause, formatKey, type HotNodeLoad, type HotSpan } from '../../../answer/messages/hotspot.ts';
 import { resourceNoun } from '../../../answer/messages/resources.ts';
 
 /** The hotspots of one cause in a run. The answer's lines and the page's table both quote these values. */
@@ -132,5 +132,7 @@ export function labelHotspot({ cause, busy }: LabelledHotspot): string {
   if (kind === 'key') return `key ${formatKey(firstKey, MAX_LABELLED_NAME)}`;
   if (kind === 'range') return `keys from ${formatKey(firstKey, MAX_LABELLED_NAME)}`;
   if (kind === 'tenant') return `tenant ${shorten(tenant, MAX_LABELLED_NAME)}`;
-  return kind === 'slow-device' ? `slow ${resourceNoun(busy?.resource ?? 'disk', 1)}` : CAUSE_LABELS[kind];
+  if (kind !== 'slow-device') return CAUSE_LABELS[kind];
+  // The resource is unknown in an older record, and for the backend of a proxy.
+  return busy?.resource ? `slow ${resourceNoun(busy.resource, 1)}` : describeCause(cause);
 }
