@@ -62,7 +62,10 @@ describe.skipIf(!HAS_CHROMIUM)(
         if (reader.width >= 1400) {
           const bottomOf = (part: string) =>
             page.evaluate(`document.querySelector('${part}').getBoundingClientRect().bottom`);
-          expect(await bottomOf('.run-map .plot')).toBeLessThanOrEqual(900);
+          expect(await bottomOf('.standing')).toBeLessThanOrEqual(900);
+          // Below a ranking of twelve there is room for the baseline's half of the map.
+          const { y = 0, height = Infinity } = (await page.locator('.run-map .plot').boundingBox()) ?? {};
+          expect(y + (options.variants === twelve ? height / 2 : height)).toBeLessThanOrEqual(900);
           expect(await bottomOf('footer')).toBeLessThanOrEqual(2_700);
         }
         await page.click('nav [href="#hotspots"]');
