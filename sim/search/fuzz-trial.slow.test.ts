@@ -40,7 +40,8 @@ describe('drawn trials', () => {
 
   it('end every fault that a quorum could not survive', () => {
     const lasting = new Set(['crash', 'drain', 'leave', 'add-nodes', 'set-weight', 'transfer-leader']);
-    for (const rot of ['bit-rot', 'misdirected-write', 'roll-back-disk', 'read-errors']) lasting.add(rot);
+    for (const rot of ['bit-rot', 'bad-sectors', 'misdirected-write', 'roll-back-disk', 'read-errors'])
+      lasting.add(rot);
     for (const { mode, input, seed } of trials) {
       if (mode !== 'all') continue;
       for (const { kind, duration } of input.faults ?? []) {

@@ -60,5 +60,5 @@ it.each([
 it('labels a cause in a few words', () => {
   const slow = { kind: 'slow-device' } as const;
   const hotspots = [{ cause: KEY }, { cause: slow }, { cause: slow, busy: { resource: 'link' as const } }, {}];
-  expect(hotspots.map(labelHotspot)).toEqual(['key logo', 'slow disk', 'slow link', 'hot']);
+  expect(hotspots.map(labelHotspot)).toEqual(['key logo', 'serving slowly', 'slow link', 'hot']);
 });
