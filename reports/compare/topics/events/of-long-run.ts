@@ -15,6 +15,7 @@ export function rowsOfLongRun(run: LongRunRecord): EventRow[] {
       times: 1,
       busiest: busiestDisksOf(incident, incidents[i + 1]?.atMs ?? Infinity, run),
       movedBytes,
+      hasUnlistedMoves: false,
       tookMs,
       isUnfinished: incident.isUnfinished === true,
       latencies,

@@ -91,7 +91,9 @@ describe('the events of an ordinary trial', () => {
     });
     expect(rowsOf(record).map(({ movedBytes }) => movedBytes)).toEqual([3 * MB, MB, 2 * MB]);
     const cutShort = { ...record, ledger: { ...record.ledger, omitted: 1 } };
-    expect(rowsOf(cutShort).map(({ movedBytes, tookMs }) => movedBytes ?? tookMs)).toEqual([null, null, null]);
+    expect(rowsOf(cutShort)).toMatchObject(
+      [3 * MB, MB, 2 * MB].map((movedBytes) => ({ movedBytes, hasUnlistedMoves: true, tookMs: null })),
+    );
   });
 
   it('ends an endless event without moves at the next, and follows a phase until no request fails', () => {

@@ -26,8 +26,10 @@ export interface EventRow {
   readonly times: number;
   /** Empty if the record has no load for its time. */
   readonly busiest: readonly BusyNode[];
-  /** Over all its times; null if the record lists too few moves. The other figures are those of the worst time. */
-  readonly movedBytes: number | null;
+  /** Over all its times. The other figures are those of the worst time. */
+  readonly movedBytes: number;
+  /** Whether the record lists too few moves, so that `movedBytes` is a lower bound and `tookMs` is unknown. */
+  readonly hasUnlistedMoves: boolean;
   /** The longest time from one of its faults to the last byte; null if nothing moved. */
   readonly tookMs: number | null;
   /** Whether the run ends before its moves do. */
@@ -102,19 +104,19 @@ export function chooseRows({ rows, latencies: [latency = ''] }: EventTable, coun
     (a, b) => a.worstAvailability - b.worstAvailability || (b.latencies[latency] ?? 0) - (a.latencies[latency] ?? 0),
   );
   const [fullest] = rows.filter(({ fill }) => fill).sort((a, b) => (b.fill?.peak ?? 0) - (a.fill?.peak ?? 0));
-  const byBytes = rows.toSorted((a, b) => (b.movedBytes ?? 0) - (a.movedBytes ?? 0));
+  const byBytes = rows.toSorted((a, b) => b.movedBytes - a.movedBytes);
   const ranked = new Set([worst, longestRowOf(rows), fullest, ...byBytes]);
   const chosen = [...ranked].filter(Boolean).slice(0, count);
   return rows.filter((row) => chosen.includes(row));
 }
 
 function meanOverSeeds(shown: EventRow, rows: readonly EventRow[]): EventRow {
-  const movedBytes = combineBytes(rows, mean);
+  const moved = combineBytes(rows, mean);
   const hasMoved = rows.some(({ tookMs }) => tookMs !== null);
   return {
     ...shown,
-    movedBytes,
-    tookMs: hasMoved && movedBytes !== null ? mean(rows.map(({ tookMs }) => tookMs ?? 0)) : null,
+    ...moved,
+    tookMs: hasMoved && !moved.hasUnlistedMoves ? mean(rows.map(({ tookMs }) => tookMs ?? 0)) : null,
     isUnfinished: rows.some(({ isUnfinished }) => isUnfinished),
     latencies: combineLatencies(rows, mean),
     worstAvailability: mean(rows.map(({ worstAvailability }) => worstAvailability)),
@@ -159,7 +161,7 @@ function mergeRows(rows: readonly EventRow[]): EventRow {
     times: rows.length,
     untilMs: Math.max(...rows.map(({ untilMs }) => untilMs)),
     busiest: keepBusiest(rows.flatMap(({ busiest }) => busiest)),
-    movedBytes: combineBytes(rows, sum),
+    ...combineBytes(rows, sum),
     tookMs: highestOf(rows.map(({ tookMs }) => tookMs)),
     isUnfinished: rows.some(({ isUnfinished }) => isUnfinished),
     latencies: combineLatencies(rows, max),
@@ -168,9 +170,11 @@ function mergeRows(rows: readonly EventRow[]): EventRow {
   };
 }
 
-function combineBytes(rows: readonly EventRow[], combine: (values: number[]) => number): number | null {
-  const known = rows.flatMap(({ movedBytes }) => movedBytes ?? []);
-  return known.length < rows.length ? null : combine(known);
+function combineBytes(rows: readonly EventRow[], combine: (values: number[]) => number) {
+  return {
+    movedBytes: combine(rows.map(({ movedBytes }) => movedBytes)),
+    hasUnlistedMoves: rows.some(({ hasUnlistedMoves }) => hasUnlistedMoves),
+  };
 }
 
 function combineLatencies(rows: readonly EventRow[], combine: (values: number[]) => number): EventRow['latencies'] {

@@ -129,8 +129,8 @@ function formatBusiest({ busiest: [first, ...others] }: EventRow): string {
   return `${shorten(first.node, 24)} ${Math.round(100 * first.utilisation)} %${more}`;
 }
 
-function formatMoved({ movedBytes, isUnfinished }: EventRow, clock: EventTable['clock']): string {
-  if (movedBytes === null) return 'not recorded';
+function formatMoved({ movedBytes, hasUnlistedMoves, isUnfinished }: EventRow, clock: EventTable['clock']): string {
+  if (hasUnlistedMoves) return movedBytes > 0 ? `≥ ${formatBytes(movedBytes)}` : 'not recorded';
   // A long run goes on until its moves are stuck, whereas a trial ends with its traffic.
   return movedBytes > 0 ? `${isUnfinished && clock === 'trial' ? '≥ ' : ''}${formatBytes(movedBytes)}` : '';
 }
