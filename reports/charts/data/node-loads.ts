@@ -158,7 +158,8 @@ function overloadedNodes(record: RunRecord): HotBlock[] {
     const hasHotspot = (node: string) =>
       hotspots.some((spot) => spot.id === node && spot.startMs < endMs && (spot.endMs ?? Infinity) > startMs);
     const label = tenant === undefined ? 'overload' : `overload by ${shorten(tenant, 24)}`;
-    const [from, to] = [startMs, endMs].map((ms) => Math.round(ms / buckets.widthMs));
+    const from = Math.round(startMs / buckets.widthMs);
+    const to = Math.round(endMs / buckets.widthMs);
     return nodes
       .filter(
         ({ role, series }) => role === 'data' && (meanOf(series.utilisation.slice(from, to)) ?? 0) >= HIGH_UTILISATION,

@@ -146,6 +146,11 @@ describe('the map of a long run', () => {
     expect([utilisation[3], clients[3], copying[3]]).toEqual([0.9, 0.2, 0.7]);
   });
 
+  it('says over how long its cells are means', () => {
+    const { page, choose } = dayOf();
+    expect(runMap.look(page, choose())).toMatch(/means over (1\sh|60\smin)/);
+  });
+
   it('labels a hot block once, though two disks share it', () => {
     expect(
       dayOf()

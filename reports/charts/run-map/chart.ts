@@ -1,4 +1,4 @@
-import { countWithNoun, shorten } from '../../answer/format.ts';
+import { countWithNoun, formatMs, shorten } from '../../answer/format.ts';
 import { type Chart, type ChartRow, type ChartToggle, type LegendEntry, legendEntryIf } from '../chart.ts';
 import { type PageData, sideBySideVariants, type ViewSelection } from '../data/model.ts';
 import { moveCausesOf } from '../parts/causes.ts';
@@ -84,7 +84,7 @@ function headingMarks({ variant: { name, colour, standing }, headingY }: Block, 
 /** Says how to read the rows, and what they merge or lack. */
 function describeMap(page: PageData, choice: ViewSelection): string {
   const { time, isProxy, seed, seeds } = page;
-  const { level = null, nodes = 0, rows = [] } = page.variants[choice.variant]?.heat[choice.role] ?? {};
+  const { level = null, nodes = 0, rows = [], width = 0 } = page.variants[choice.variant]?.heat[choice.role] ?? {};
   const noun = isProxy ? 'backend' : time.clock === 'run' ? 'disk' : 'node';
   const hasLoad = rows.some(({ load }) => load.utilisation.length > 0);
   return [
@@ -93,7 +93,8 @@ function describeMap(page: PageData, choice: ViewSelection): string {
     level !== null &&
       `Of ${countWithNoun(nodes, noun)}, the hottest, the fullest and some that a fault hit have their own rows. ` +
         `A row with × stands for the others of a ${level}: the busiest at each time, and their mean data.`,
-    time.clock === 'run' && 'Load is modelled; requests were measured at the dots.',
+    time.clock === 'run' && hasLoad && `Load is modelled, as means over ${formatMs(width * time.msPerUnit)}.`,
+    time.clock === 'run' && 'Requests were measured at the dots.',
     seeds > 1 && `This is seed ${seed} alone, so its figures differ from the means.`,
   ]
     .filter(Boolean)

@@ -17,7 +17,8 @@ export function eventTables(parts: ReportContent): Html | null {
     const shown = formatEventTable(events, answer.scorecard);
     const all =
       shown.rows.length < events.rows.length && eventTable(formatEventTable(events, answer.scorecard, Infinity));
-    return html`<div data-events-of="${index}"${!sideBySideVariants(page).includes(index) && ' hidden'}>${eventTable(shown)}
+    const isHidden = !sideBySideVariants(page).includes(index);
+    return html`<div data-events-of="${index}"${isHidden && ' hidden'}>${eventTable(shown)}
 ${all && html`<details class="more-events"><summary>All events</summary>${all}</details>`}</div>`;
   });
   return tables.length === 0 ? null : html`<div class="event-table">${tables}</div>`;

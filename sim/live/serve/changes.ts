@@ -43,7 +43,8 @@ export function checkRemovals(nodes: readonly NodeStatus[], next: ClusterConfig)
   const missing = nodes.find(({ node, membership }) => membership !== 'left' && !names.includes(node));
   if (missing !== undefined)
     throw new UserError(
-      `dataNodes: ${missing.node} is missing and has not left the cluster: give it drain: true, and remove it once it has left`,
+      `dataNodes: ${missing.node} is missing and has not left the cluster: ` +
+        `give it drain: true, and remove it once it has left`,
     );
 }
 

@@ -13,7 +13,9 @@ import { AbortedProcessRestarter, planRestarts } from './shared/restarter.ts';
 export const badSectors = defineFault({
   kind: 'bad-sectors',
   summary:
-    'makes every read fail that touches some fixed sectors, drawn evenly over the durable bytes; they read again after the duration, and a process that aborted restarts. A simulated block is about 100 bytes long whatever its size, so a sector holds more blocks than a real one',
+    'makes every read fail that touches some fixed sectors, drawn evenly over the durable bytes; they read again ' +
+    'after the duration, and a process that aborted restarts. A simulated block is about 100 bytes long whatever ' +
+    'its size, so a sector holds more blocks than a real one',
   counts: 'sectors made unreadable',
   target: 'nodes',
   duration: 'optional',

@@ -33,9 +33,12 @@ function eventsOf(incident: LongRunIncident, run: LongRunRecord): RunEvent[] {
   });
 }
 
-/** Each disk counts with its busiest bucket. The bucket in which the next incident begins is that incident's. */
+/**
+ * Each disk counts with its busiest bucket. The bucket in which the next incident begins is that incident's. An
+ * incident that is shorter than a bucket names no disk, since the bucket's mean would make a busy disk look idle.
+ */
 function busiestDisksOf({ atMs, endMs }: LongRunIncident, nextMs: number, { load }: LongRunRecord): BusyNode[] {
-  if (load === undefined) return [];
+  if (load === undefined || endMs - atMs < load.widthMs) return [];
   const from = Math.floor(atMs / load.widthMs);
   const to = Math.min(Math.max(from + 1, Math.ceil(endMs / load.widthMs)), Math.floor(nextMs / load.widthMs));
   const buckets = Array.from({ length: to - from }, (_, i) => from + i);
