@@ -18,7 +18,14 @@ it('names a variant whose custom code failed, above the answer', () => {
 it('marks a mean over only some seeds', () => {
   const { comparison, records } = comparing({ getP99Ms: { a: [10, null, null], b: [100, 111, 119] } });
   expect(comparisonMarkdown(answerComparison({ comparison, records }), 'report.html')).toContain(
-    '| a | 10 ms (1 of 3 seeds) |',
+    '| a (baseline) | 10 ms (1 of 3 seeds) |',
+  );
+});
+
+it('has the limit and the marks of every objective', () => {
+  const input = comparing({ getP99Ms: { a: [10, 11], b: [40, 60] } }, { slo: [{ figure: 'getP99Ms', max: 55 }] });
+  expect(comparisonMarkdown(answerComparison(input), 'report.html')).toContain(
+    '| your limit | ≤ 55 ms |\n| a (baseline) | 10.5 ms ✓ |\n| b | 50 ms ✗ 1/2 |',
   );
 });
 

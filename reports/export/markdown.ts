@@ -1,26 +1,21 @@
 import {
   type Answer,
+  describeSeeds,
+  explainMarks,
   formatEventTable,
-  formatMeanWithSeedCount,
   hasSeveralEvents,
-  remarkOnVariant,
+  tableColumns,
   tableFootnotes,
 } from '../compare/answer.ts';
+import { variantGrid } from './variant-grid.ts';
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(answer: Answer, report: string): string {
-  const { scorecard, leads, headline, lines, notes, failures } = answer;
-  const figures = answer.figures.shown;
-  const hasRemarks = scorecard.dropped.length > 0;
-  const rows = scorecard.variants.map((variant) => [
-    variant,
-    ...(hasRemarks ? [remarkOnVariant(variant, scorecard)] : []),
-    ...figures.flatMap((row) =>
-      row.cells.filter((cell) => cell.variant === variant).map((cell) => formatMeanWithSeedCount(cell, row)),
-    ),
-  ]);
-  const head = ['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)];
-  const table = leads.find((lead) => lead.table !== undefined)?.table ?? { head, rows };
+  const { scorecard, leads, headline, lines, notes } = answer;
+  const columns = tableColumns(answer);
+  const ofTopic = scorecard.isSweep ? undefined : leads.find((lead) => lead.table !== undefined)?.table;
+  const table = ofTopic ?? variantGrid(answer, scorecard.variants, columns);
+  const key = [describeSeeds(scorecard), ...explainMarks(columns, scorecard.variants)].join('; ');
   const events = answer.events && hasSeveralEvents(answer.events) && formatEventTable(answer.events, scorecard);
   return joinParagraphs([
     `## ${escapeMarkdown(scorecard.scenario)}`,
@@ -30,8 +25,8 @@ export function comparisonMarkdown(answer: Answer, report: string): string {
     ...(events ? [escapeMarkdown(events.caption), markdownTable(events.head, events.rows)] : []),
     markdownTable(table.head, table.rows),
     markdownList([
+      ...(ofTopic ? [] : [key]),
       ...tableFootnotes(answer.figures),
-      ...failures.flatMap(({ kind, sentence }) => (kind === 'missed' ? sentence : [])),
       ...notes.map(({ text }) => text),
       reportPathLine(report),
     ]),

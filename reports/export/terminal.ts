@@ -54,14 +54,21 @@ export function labelledLine({ label, spans }: Line): string {
 
 type Cells = readonly (readonly string[])[];
 
-/** Whether the table fits the terminal's width without wrapping any cell of its body. */
+/** The heading of a column of sentences, which wrap before any other cell does. */
+export const REMARK_TITLE = 'Remark';
+const MIN_REMARK_WIDTH = 24;
+
+/** Whether the table fits the terminal's width without wrapping any cell of its body but the remarks. */
 export function fitsScreen(head: readonly string[], rows: Cells): boolean {
   return spareColumns(neededWidths(head, rows)) >= 0;
 }
 
 /** A table that is at most {@link MAX_COLUMNS} wide. To fit, it wraps its headings first, and then its widest cells. */
 export function fittedTable(head: readonly string[], rows: Cells): string {
-  const columns = neededWidths(head, rows).map((width, i) => ({ width, wanted: widthOf(head[i] ?? '') }));
+  const columns = neededWidths(head, rows).map((width, i) => ({
+    width,
+    wanted: Math.max(...[head, ...rows].map((row) => widthOf(row[i] ?? ''))),
+  }));
   for (let spare = spareColumns(columns.map(({ width }) => width)); spare !== 0; spare -= Math.sign(spare)) {
     const [widest] = columns.toSorted((a, b) => b.width - a.width);
     const [tightest] = columns.toSorted((a, b) => b.wanted / b.width - a.wanted / a.width);
@@ -73,7 +80,10 @@ export function fittedTable(head: readonly string[], rows: Cells): string {
 }
 
 function neededWidths(head: readonly string[], rows: Cells): number[] {
-  return head.map((title, i) => Math.max(1, ...[...title.split(' '), ...rows.map((row) => row[i] ?? '')].map(widthOf)));
+  return head.map((title, i) => {
+    const width = Math.max(1, ...[...title.split(' '), ...rows.map((row) => row[i] ?? '')].map(widthOf));
+    return title === REMARK_TITLE ? Math.min(width, MIN_REMARK_WIDTH) : width;
+  });
 }
 
 /** The terminal columns that a table leaves unused. Each table column needs a border and two spaces beside its text. */

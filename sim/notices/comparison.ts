@@ -53,6 +53,8 @@ export type ComparisonFacts = {
   'ends-before-moves': Record<never, never>;
   'outlasts-traffic': Variants;
   'stopped-short': Variants;
+  /** `variants` is empty for an only variant. */
+  'missed-by-rests': Variants;
   overloaded: Variants & {
     resource?: Resource;
     hasColdCaches?: boolean;

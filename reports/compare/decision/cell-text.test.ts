@@ -5,7 +5,7 @@ import { describeConsistentGap } from './cell-text.ts';
 import { decide } from './decide.ts';
 
 it.each([
-  [[0.49, 0.02, 0.48, 0.47, 0.05, 0.49], 'worse on 6 of 6 seeds'],
+  [[0.49, 0.02, 0.48, 0.47, 0.05, 0.49], '−33 % on 6 of 6 seeds'],
   [[0.5, 0.02, 0.48, 0.47, 0.05, 0.49], undefined],
   [[0.49999, 0.499, 0.49999, 0.49999, 0.49999, 0.49999], undefined],
 ])('counts the seeds of a collapse, and claims nothing by it: %j', (b, expected) => {
@@ -26,5 +26,5 @@ it('counts the seeds of a price that the baseline pays', () => {
   const scorecard = buildScorecard(comparison, records);
   expect(decide(scorecard).caveats).toMatchObject([{ kind: 'price', variant: 'a', costs: [{ figure: 'getP99Ms' }] }]);
   const counts = scorecard.rows.flatMap((row) => row.cells.flatMap((cell) => describeConsistentGap(cell, row) ?? []));
-  expect(counts).toEqual(['better on 3 of 3 seeds']);
+  expect(counts).toEqual(['−18 % on 3 of 3 seeds']);
 });

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { rankingTable } from '../../page/first-screen/ranking.ts';
 import { incident, type Suffering } from '../../testdata/incidents.ts';
 import { answerComparison } from '../answer.ts';
 import { nextRound } from '../race.ts';
@@ -29,9 +28,9 @@ it('gives each variant that is out its step and reason', () => {
     { variant: 'late', step: 'requirements', reason: 'unfit' },
   ]);
   // The rows of `late` and `plain` show why they are out, so they get no words.
-  expect(rankingTable(answer.scorecard, answer.decision)?.text.match(/class="why".*/g)).toEqual([
-    expect.stringMatching(/data-variant="1".*out: time lost is/),
-    expect.stringMatching(/data-variant="2".*out: get p99 is .* over the whole run/),
+  expect(answer.remarks).toEqual([
+    { variant: 'rough', text: 'out: 50 requests are slow' },
+    { variant: 'strained', text: expect.stringMatching(/^out: get p99 is .* over the whole run/) },
   ]);
 });
 

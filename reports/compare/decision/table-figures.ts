@@ -20,7 +20,7 @@ export interface TableFigures {
 }
 
 /**
- * Chooses the table's columns. The deciding figure and a missed objective always get one. Time lost gets one only if it
+ * Chooses the table's columns. The deciding figure and every objective always get one. Time lost gets one only if it
  * affects the decision, and then has a latency beside it.
  */
 export function chooseTableFigures(scorecard: Scorecard, decision: Decision, ranking: Ranking | null): TableFigures {
@@ -33,11 +33,7 @@ export function chooseTableFigures(scorecard: Scorecard, decision: Decision, ran
       headline !== null && (hasTimeLost || figure !== names.time || figure === ranking?.figures[0]?.figure),
   );
   const familiar = hasTimeLost ? rows.find(({ figure }) => isLatency(figure))?.figure : undefined;
-  const needed = [
-    decision.figure,
-    familiar,
-    ...scorecard.slos.flatMap((slo) => (slo.failedSeeds.length > 0 ? slo.figure : [])),
-  ];
+  const needed = [decision.figure, familiar, ...scorecard.slos.map(({ figure }) => figure)];
   const alike = rows.filter((row) => scorecard.variants.length > 1 && !needed.includes(row.figure) && isAlike(row));
   return {
     shown: rows.filter((row) => !alike.includes(row)),

@@ -2,7 +2,9 @@ import {
   type CheckResult,
   isRefusedDeparture,
   isUnexpectedViolation,
+  judgedValue,
   judgeObjective,
+  passesLimitOnTheWay,
   type RunRecord,
 } from '../../../sim/record/schema.ts';
 import { explainNotPlayed } from '../../answer/notices.ts';
@@ -106,9 +108,10 @@ export function sloOutcomes(trials: Trials) {
       const min = slo.min ?? null;
       const seeds = trials.dropped.includes(variant) ? records.map(({ seed }) => seed) : trials.seeds;
       const samples = seeds.map((seed) => {
-        const found = trials.at(variant, seed)?.figures[slo.figure];
-        const verdict = judgeObjective(found, slo);
-        const value = (verdict === 'met-after-moves' ? found?.afterMoves : undefined) ?? found?.value ?? Number.NaN;
+        const record = trials.at(variant, seed);
+        const found = record?.figures[slo.figure];
+        const verdict = judgeObjective(record, slo);
+        const value = judgedValue(record, slo) ?? Number.NaN;
         return { seed, value, verdict, why: found?.why ?? (found?.notPlayed && explainNotPlayed(found.notPlayed)) };
       });
       const judged = samples.filter(({ verdict }) => verdict !== 'not-judged');
@@ -132,6 +135,8 @@ export function sloOutcomes(trials: Trials) {
          */
         metAfterMovesSeeds: samples.filter(({ verdict }) => verdict === 'met-after-moves').length,
         failedSeeds: failed.map(({ seed }) => seed),
+        /** Whether a disk passed the limit and then fell, so that the figure's final value understates the miss. */
+        isMissedOnTheWay: records.some((record) => passesLimitOnTheWay(record, slo)),
         /**
          * The seeds on which the objective is neither met nor missed, for lack of a record, a sample or a conclusive
          * bound.

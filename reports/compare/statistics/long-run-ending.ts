@@ -1,4 +1,3 @@
-import { judgeObjective } from '../../../sim/record/schema.ts';
 import {
   hasExactFills,
   hasMeaningfulFills,
@@ -86,9 +85,7 @@ export function findPeakDiskFill(
   // A computed end state says nothing about the way there.
   const [peak] = runs.flatMap((run) => (run.endState ? [] : (run.peak ?? []))).sort((a, b) => b.fill - a.fill);
   const brokeLimit = seeds.some(({ figures, scenario }) =>
-    scenario.slo.some(
-      (slo) => slo.figure === 'fullestDisk' && judgeObjective(figures[slo.figure], slo) === 'met-after-moves',
-    ),
+    scenario.slo.some(({ figure, max = Infinity }) => (figures[figure]?.onTheWay ?? -Infinity) > max),
   );
   return {
     disk: disk?.name ?? null,

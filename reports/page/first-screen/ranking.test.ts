@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
-import { decide } from '../../compare/decision/decide.ts';
-import { buildScorecard } from '../../compare/statistics/scorecard.ts';
+import { answerComparison } from '../../compare/answer.ts';
 import { comparing, cutShort } from '../../testdata/comparing.ts';
 import { incident } from '../../testdata/incidents.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { rankingTable } from './ranking.ts';
+
+function tableOf(input: ReturnType<typeof comparing>): string {
+  const answer = answerComparison(input);
+  return rankingTable(answer.scorecard, answer)?.text ?? '';
+}
 
 /** Get p99 by variant and seed, with an objective or without. */
 function page(
@@ -27,8 +31,7 @@ function page(
       },
     },
   }));
-  const scorecard = buildScorecard(comparison, measured);
-  return rankingTable(scorecard, decide(scorecard))?.text ?? '';
+  return tableOf({ comparison, records: measured });
 }
 
 const rowsOf = (text: string): string[] =>
@@ -89,8 +92,7 @@ describe('the picture of the answer', () => {
         },
       },
     }));
-    const scorecard = buildScorecard(comparison, answered);
-    const text = rankingTable(scorecard, decide(scorecard))?.text ?? '';
+    const text = tableOf({ comparison, records: answered });
     expect([...text.matchAll(/<circle cx="([\d.]+)%"/g)].map(([, x]) => Number(x))).toEqual([98, 98, 0, 0]);
     expect(text).toContain('<span>95 %</span><span>100 %</span>');
   });
@@ -100,9 +102,8 @@ describe('the picture of the answer', () => {
   });
 });
 
-function rowsFor({ comparison, records }: ReturnType<typeof comparing>): string[] {
-  const scorecard = buildScorecard(comparison, records);
-  return rowsOf(rankingTable(scorecard, decide(scorecard))?.text ?? '').map(plain);
+function rowsFor(input: ReturnType<typeof comparing>): string[] {
+  return rowsOf(tableOf(input)).map(plain);
 }
 
 describe('the ranking', () => {

@@ -3,6 +3,7 @@ import {
   describeConsistentGap,
   formatDifference,
   formatMean,
+  NO_VALUE,
   type Ranking,
   rankInFigure,
   remarkOnVariant,
@@ -57,6 +58,6 @@ function rankingCell(row: ScorecardRow, variant: string): Html {
   const delta = isPartial
     ? `a sample on ${cell.samples} of ${cell.trials} seeds`
     : (describeConsistentGap(cell, row) ?? formatDifference(cell, row));
-  const value = html`<span class="value">${rank}${formatMean(cell, row.unit)}</span>`;
+  const value = html`<span class="value">${rank}${cell.mean === null ? NO_VALUE : formatMean(cell, row.unit)}</span>`;
   return html`<td class="${cell.judgement}">${value}<span class="delta">${delta}</span></td>`;
 }

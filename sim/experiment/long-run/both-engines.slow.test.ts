@@ -71,9 +71,9 @@ function errorOf(figure: string, ordinary: RunRecord, long: RunRecord): number {
 
 function falselyMet(ordinary: RunRecord, long: RunRecord): string[] {
   const isMissed = (slo: RunRecord['scenario']['slo'][number]) =>
-    judgeObjective(ordinary.figures[slo.figure], slo) === 'missed' && errorOf(slo.figure, ordinary, long) > 1;
+    judgeObjective(ordinary, slo) === 'missed' && errorOf(slo.figure, ordinary, long) > 1;
   return long.scenario.slo
-    .filter((slo) => judgeObjective(long.figures[slo.figure], slo) === 'met' && isMissed(slo))
+    .filter((slo) => judgeObjective(long, slo) === 'met' && isMissed(slo))
     .map(({ figure }) => figure);
 }
 

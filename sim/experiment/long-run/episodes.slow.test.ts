@@ -28,8 +28,7 @@ function scenario({ cluster, data, traffic, ...rest }: Record<string, unknown>) 
 const play = (changes: Record<string, unknown>) => playScenario(scenario(changes));
 const flows = (changes: Record<string, unknown>) => withScenarioFile(scenario(changes), (file) => longRun(file));
 const hoursOf = (ms: number | null | undefined) => Number(ms) / HOUR_MS;
-const verdicts = ({ scenario, figures }: RunRecord) =>
-  scenario.slo.map((slo) => judgeObjective(figures[slo.figure], slo));
+const verdicts = (run: RunRecord) => run.scenario.slo.map((slo) => judgeObjective(run, slo));
 
 describe('each episode', () => {
   it('has its own pace: ten slow minutes do not throttle a drain of hours', async () => {
@@ -142,9 +141,9 @@ describe('an objective on the fullest disk', () => {
       slo: { fullestDisk: 0.8 },
     });
 
-  it('is only met after the moves if a disk rises above it and comes back', async () => {
+  it('is missed if a disk rises above it and comes back', async () => {
     const record = await playFill('69%', [drain('data-2', '1h'), join]);
-    expect(verdicts(record)).toEqual(['met-after-moves']);
+    expect(verdicts(record)).toEqual(['missed']);
     expect(record.figures['peakDiskFill']?.value).toBeGreaterThan(0.82);
     expect(record.longRun?.peak?.fill).toBe(record.figures['peakDiskFill']?.value);
     expect(record.longRun?.incidents?.map(({ fill }) => Number(fill?.after) > 0.8)).toEqual([true, false]);

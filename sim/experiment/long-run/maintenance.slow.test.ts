@@ -121,10 +121,7 @@ describe('a node that returns', () => {
     ];
     const slo = { timeToDrainMs: '2d', getP99Ms: '1s' };
     const record = await playScenario(scenario({ faults, slo, traffic: { mix: { get: 7, put: 3 } } }));
-    expect(record.scenario.slo.map((each) => judgeObjective(record.figures[each.figure], each))).toEqual([
-      'met',
-      'met',
-    ]);
+    expect(record.scenario.slo.map((each) => judgeObjective(record, each))).toEqual(['met', 'met']);
   });
 });
 

@@ -20,8 +20,7 @@ function scenario({ cluster, data, traffic, ...rest }: Record<string, unknown>) 
 
 const flows = (changes: Record<string, unknown>) => withScenarioFile(scenario(changes), (file) => longRun(file));
 const play = (changes: Record<string, unknown>) => playScenario(scenario(changes));
-const verdicts = ({ scenario, figures }: RunRecord) =>
-  scenario.slo.map((slo) => judgeObjective(figures[slo.figure], slo));
+const verdicts = (run: RunRecord) => run.scenario.slo.map((slo) => judgeObjective(run, slo));
 const omissions = ({ notices = [] }: RunRecord) =>
   notices.flatMap(({ kind, facts }) => (kind === 'not-played' ? facts.what : []));
 

@@ -10,7 +10,7 @@ import {
   requestScopeOf,
   wholeRunQuantileLevelOf,
 } from './figures.ts';
-import { judgeObjective } from './verdicts.ts';
+import { judgedValue, judgeObjective } from './verdicts.ts';
 
 it('has the figures of every run in the manual, in their order', () => {
   const page = readFileSync(new URL('../../docs/reference/figures.md', import.meta.url), 'utf8');
@@ -52,5 +52,18 @@ it.each([
   [{ value: 3, atLeast: true }, { min: 4 }, 'not-judged'],
   [{ value: 5, atLeast: true }, { min: 4 }, 'met'],
 ] as const)('judges %j against %j as %s', (figure, limits, verdict) => {
-  expect(judgeObjective(figure, limits)).toBe(verdict);
+  expect(judgeObjective({ figures: { figure } }, { ...limits, figure: 'figure' })).toBe(verdict);
+});
+
+it.each([
+  ['rises over the limit and comes back', 0.65, { value: 0.53, onTheWay: 0.93 }, 'missed', 0.93],
+  ['starts at the limit', 0.8, { value: 0.53, onTheWay: 0.93, notPlayed: 'overload' }, 'missed', 0.93],
+  ['rises up to the limit', 0.65, { value: 0.53, onTheWay: 0.8 }, 'met', 0.53],
+  ['starts over the limit', 0.85, { value: 0.53 }, 'met', 0.53],
+  ['starts over the limit and rises further', 0.85, { value: 0.53, onTheWay: 0.93 }, 'met-after-moves', 0.53],
+  ['stays over the limit', 0.85, { value: 0.82 }, 'missed', 0.82],
+])('judges a fullest disk that %s', (_name, before, fullestDisk, verdict, value) => {
+  const run = { figures: { fullestDisk }, longRun: { disks: [{ before }, { before: 0.1 }, { before: null }] } };
+  const objective = { figure: 'fullestDisk', max: 0.8 };
+  expect([judgeObjective(run, objective), judgedValue(run, objective)]).toEqual([verdict, value]);
 });

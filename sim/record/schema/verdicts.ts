@@ -31,17 +31,42 @@ export const limitsSchema = z.strictObject({
 
 type Limits = Omit<z.infer<typeof limitsSchema>, 'figure'>;
 
+type JudgedFigure = Pick<Figure, 'value' | 'atLeast' | 'notPlayed' | 'afterMoves' | 'onTheWay'>;
+
+/** The parts of a record that its objectives are judged by. */
+interface JudgedRun {
+  readonly figures: Readonly<Record<string, JudgedFigure>>;
+  readonly longRun?: { readonly disks: readonly { readonly before: number | null }[] } | undefined;
+}
+
+type Objective = z.infer<typeof limitsSchema>;
+
 /** The verdict on an objective. What a long run did not play is never met, but a miss stays a miss. */
 export function judgeObjective(
-  figure: Pick<Figure, 'value' | 'atLeast' | 'notPlayed' | 'afterMoves' | 'onTheWay'> | undefined,
-  limits: Limits,
+  run: JudgedRun | null | undefined,
+  objective: Objective,
 ): 'met' | 'met-after-moves' | 'missed' | 'not-judged' {
-  const measured = judgeValue(figure, limits);
+  if (run && passesLimitOnTheWay(run, objective)) return 'missed';
+  const figure = run?.figures[objective.figure];
+  const measured = judgeValue(figure, objective);
   const verdict = measured === 'met' && figure?.notPlayed !== undefined ? 'not-judged' : measured;
-  if (verdict === 'met' && judgeValue({ value: figure?.onTheWay ?? null }, limits) === 'missed')
+  if (verdict === 'met' && judgeValue({ value: figure?.onTheWay ?? null }, objective) === 'missed')
     return 'met-after-moves';
-  const isCured = verdict !== 'met' && judgeValue({ value: figure?.afterMoves ?? null }, limits) === 'met';
+  const isCured = verdict !== 'met' && judgeValue({ value: figure?.afterMoves ?? null }, objective) === 'met';
   return isCured ? 'met-after-moves' : verdict;
+}
+
+/** Whether the disks start within a limit on the fullest disk, and one is over it before the run ends. */
+export function passesLimitOnTheWay({ figures, longRun }: JudgedRun, { figure, max = Infinity }: Objective): boolean {
+  const isPassed = (figures[figure]?.onTheWay ?? -Infinity) > max;
+  return isPassed && (longRun?.disks.every(({ before }) => (before ?? 0) <= max) ?? false);
+}
+
+/** The value on which the verdict on an objective rests: a peak that missed it, or a later value that met it. */
+export function judgedValue(run: JudgedRun | null | undefined, objective: Objective): number | null {
+  const { value = null, onTheWay, afterMoves } = run?.figures[objective.figure] ?? {};
+  if (run && passesLimitOnTheWay(run, objective)) return onTheWay ?? value;
+  return judgeObjective(run, objective) === 'met-after-moves' ? (afterMoves ?? value) : value;
 }
 
 /** Checks a value against limits. A lower bound can miss a maximum or meet a minimum; otherwise it is not judged. */

@@ -51,8 +51,8 @@ export function brokenLawsOfAdvice(decision: Decision, records: Runs): string[] 
   });
 }
 
-function verdictsOf({ scenario, figures }: RunRecord) {
-  return scenario.slo.map((limits) => judgeObjective(figures[limits.figure], limits));
+function verdictsOf(run: RunRecord) {
+  return run.scenario.slo.map((limits) => judgeObjective(run, limits));
 }
 
 function isSound(run: RunRecord): boolean {

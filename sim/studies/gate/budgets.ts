@@ -1,6 +1,6 @@
 import { explainNotPlayed, formatNotice, omissionNoticeOf } from '../../../reports/answer/notices.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
-import { judgeObjective } from '../../record/schema.ts';
+import { judgeObjective, passesLimitOnTheWay } from '../../record/schema.ts';
 import type { SuiteTrials } from './suite.ts';
 
 const WORST_FIRST = ['missed', 'not-judged', 'met-after-moves', 'met'] as const;
@@ -18,17 +18,23 @@ export function judgeBudgets(rows: readonly JudgedFigure[], runs: readonly Suite
     if (run === undefined || budget?.kind !== 'budget' || row.policy !== 'budget') return row;
     const [worst] = run.trials.records
       .filter((record) => record.variant.name === variant)
-      .map((record) => ({ record, verdict: judgeObjective(record.figures[figure], budget) }))
+      .map((record) => ({ record, verdict: judgeObjective(record, { ...budget, figure }) }))
       .sort((a, b) => WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict));
     if (worst === undefined) return row;
     const { verdict, record } = worst;
     const { notPlayed } = record.figures[figure] ?? {};
     if (verdict === 'met-after-moves') return { ...row, verdict, why: 'it is met only once the moves are done' };
+    const head = `${scenario}, ${variant}: the budget on ${figure}`;
+    if (passesLimitOnTheWay(record, { ...budget, figure })) {
+      const why = 'a disk passes the limit on the way, and a budget judges only the end';
+      notes.push(`${head} would be missed as an objective: ${why}. To fail on that, limit peakDiskFill`);
+      return { ...row, verdict, why };
+    }
     if (verdict !== 'not-judged' || notPlayed === undefined) return { ...row, verdict };
     const why = explainNotPlayed(notPlayed);
     const omission = omissionNoticeOf(figure, record);
     notes.push(
-      `${scenario}, ${variant}: the budget on ${figure} is not judged, as \`run ${run.planned.loaded.file}\` shows. ` +
+      `${head} is not judged, as \`run ${run.planned.loaded.file}\` shows. ` +
         (omission === undefined ? why : formatNotice(omission)),
     );
     return { ...row, verdict, why };

@@ -11,11 +11,11 @@ import { meanOf } from '../../collections.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import { ln } from '../../math.ts';
 import {
-  type Figure,
   type FigureChange,
   harmBeyondObjective,
   isLatency,
   judgeObjective,
+  passesLimitOnTheWay,
   type RemedyRejection,
   type RunRecord,
 } from '../../record/schema.ts';
@@ -37,7 +37,7 @@ const MAX_LOSS_OF_OTHERS = 0.05;
 export function isMissed(run: RunOrProbeRecord, objective: RecordedObjective, untreated = run): boolean {
   const found = run.figures[objective.figure];
   if (found?.value == null) return found?.isEndless === true || untreated.figures[objective.figure]?.value != null;
-  return judgeObjective(found, objective) !== 'met';
+  return judgeObjective(run, objective) !== 'met';
 }
 
 /** Why a change is not a remedy, judged against the run of the same seed without it. Null if the change works. */
@@ -48,7 +48,7 @@ export function findRejection(
 ): RemedyRejection | null {
   const unmet = objectives.filter((objective) => isMissed(run, objective, untreated));
   const whyUnjudged = (objective: RecordedObjective) =>
-    'ledger' in run && judgeObjective(run.figures[objective.figure], objective) === 'not-judged'
+    'ledger' in run && judgeObjective(run, objective) === 'not-judged'
       ? omissionNoticeOf(objective.figure, run)
       : undefined;
   const missed =
@@ -147,20 +147,22 @@ export function distanceFromObjectives(
 ): number {
   const distances = objectives.map((objective) => {
     const { figure, max } = objective;
-    if ('longRun' in untreated) return distanceOfValue(run.figures[figure] ?? untreated.figures[figure], objective);
+    if ('longRun' in untreated) return distanceOfValue(figure in run.figures ? run : untreated, objective);
     const lost = harmedRequests(run, availabilityFigureOf(figure));
     if (isLatency(figure)) return ln(1 + harmBeyondObjective(measureHarm(run, figure, max ?? null)) + lost);
     if (!isMissed(run, objective, untreated)) return 0;
     if (isRequestLossFigure(figure)) return ln(1 + lost);
-    return distanceOfValue(run.figures[figure], objective);
+    return distanceOfValue(run, objective);
   });
   return sum(distances);
 }
 
-function distanceOfValue(figure: Figure | undefined, objective: RecordedObjective): number {
-  if (judgeObjective(figure, objective) === 'met') return 0;
+function distanceOfValue(run: RunOrProbeRecord, objective: RecordedObjective): number {
+  if (judgeObjective(run, objective) === 'met') return 0;
   const { figure: name, max, min } = objective;
-  const value = figure?.value ?? Number.MAX_SAFE_INTEGER;
+  const figure = run.figures[name];
+  const worst = passesLimitOnTheWay(run, objective) ? figure?.onTheWay : figure?.value;
+  const value = worst ?? Number.MAX_SAFE_INTEGER;
   const limit = min !== undefined && value < min ? min : (max ?? min ?? 0);
   if (value <= (max ?? Infinity) && value >= (min ?? -Infinity) && !figure?.atLeast) return 1 / 2;
   // Availability is near 1, so its distance is that of the lost shares.

@@ -1,0 +1,101 @@
+import { digitsToTellApart, formatObjectiveLimits, formatValue, shorten } from '../../../answer/format.ts';
+import { NO_VALUE } from '../../decision/cell-text.ts';
+import { describeUnjudgedSeeds } from '../../decision/failures.ts';
+import { countSeeds, type SloOutcome } from '../../statistics/failures.ts';
+import { cellOf, rowOf, type Scorecard } from '../../statistics/scorecard.ts';
+
+/** What can become of an objective over all seeds, the worst first. The first outcome that applies counts. */
+const OUTCOMES = [
+  { sign: '✗', meaning: 'missed', tone: 'bad', seeds: (slo) => slo.failedSeeds.length },
+  { sign: '?', meaning: 'not judged', tone: 'muted', seeds: (slo) => slo.unjudgedSeeds.length },
+  { sign: '(✓)', meaning: 'met only after the moves', tone: 'muted', seeds: (slo) => slo.metAfterMovesSeeds },
+  { sign: '✓', meaning: 'met', tone: 'good', seeds: (slo) => slo.metSeeds },
+] as const satisfies readonly { sign: string; meaning: string; tone: string; seeds(slo: SloOutcome): number }[];
+
+/** A figure in the table of variants, with its objectives. Terminal, page and Markdown show the same values and marks. */
+export type FigureColumn = ReturnType<typeof columnOf>;
+export type ObjectiveMark = NonNullable<ReturnType<typeof markOf>>;
+
+/** One column for each distinct figure, in the order given. */
+export function columnsOf(figures: readonly { readonly figure: string }[], scorecard: Scorecard): FigureColumn[] {
+  return [...new Set(figures.map(({ figure }) => figure))].map((figure) => columnOf(figure, scorecard));
+}
+
+function columnOf(figure: string, scorecard: Scorecard) {
+  const row = rowOf(scorecard, figure);
+  const slos = scorecard.slos.filter((slo) => slo.figure === figure);
+  // Variants may have different limits.
+  const limits = slos.flatMap(({ min, max, unit }) => [
+    ...(min === null ? [] : [`≥\u00a0${formatValue(min, unit)}`]),
+    ...(max === null ? [] : [`≤\u00a0${formatValue(max, unit)}`]),
+  ]);
+  return {
+    figure,
+    row,
+    slos,
+    label: shorten(row?.label ?? slos[0]?.label ?? figure, 60),
+    limits: [...new Set(limits)],
+    /** A limit on fill holds for the whole run, while the figure is that of the end. */
+    peak: figure === 'fullestDisk' && slos.length > 0 ? rowOf(scorecard, 'peakDiskFill') : undefined,
+  };
+}
+
+/** The worst outcome among a variant's objectives on one figure. Undefined if it has none. */
+export function markOf({ slos }: { readonly slos: readonly SloOutcome[] }, variant: string) {
+  const own = slos.filter((slo) => slo.variant === variant);
+  return OUTCOMES.flatMap((outcome) =>
+    own
+      .filter((slo) => outcome.seeds(slo) > 0)
+      .map((slo) => {
+        const share = outcome.seeds(slo) < countSeeds(slo) ? `${outcome.seeds(slo)}/${countSeeds(slo)}` : undefined;
+        return { ...outcome, slo, share };
+      }),
+  ).at(0);
+}
+
+/** A variant's mean, after its peak if that was higher: `92 % → 70 %`. */
+export function formatColumnValue(column: FigureColumn, variant: string): string {
+  const { row, peak } = column;
+  const mark = markOf(column, variant);
+  const texts = [peak, row].flatMap((each) => {
+    const cell = each && cellOf(each, variant);
+    // A lower bound of zero says nothing.
+    if (each === undefined || cell?.mean == null || (cell.atLeast && cell.mean === 0)) return [];
+    const { mean, atLeast } = cell;
+    if (each === peak && mean <= (row ? (cellOf(row, variant)?.mean ?? Infinity) : Infinity)) return [];
+    // A near miss must not be rounded to its limit.
+    const limits = mark?.meaning === 'missed' ? [mark.slo.max, mark.slo.min] : [];
+    const digits = Math.max(3, ...limits.map((limit) => digitsToTellApart(mean, limit, each.unit)));
+    return formatValue(mean, each.unit, atLeast, digits);
+  });
+  return [...new Set(texts)].join(' → ') || NO_VALUE;
+}
+
+export function describeMark({ meaning, share, slo }: ObjectiveMark): string {
+  const limits = formatObjectiveLimits(slo.max, slo.min, slo.unit);
+  const outcome = meaning === 'not judged' ? '' : `${meaning}${share ? ` on ${shareInWords(share)}` : ''}`;
+  const open = slo.unjudgedSeeds.length === 0 ? '' : `${describeUnjudgedSeeds(slo)} (${slo.whyUnjudged})`;
+  return `${limits}: ${[outcome, open].filter(Boolean).join(', ')}`;
+}
+
+function shareInWords(share: string): string {
+  return `${share.replace('/', ' of ')} seeds`;
+}
+
+/** The entries of a table's key, for the marks that occur in it. */
+export function explainMarks(columns: readonly FigureColumn[], variants: readonly string[]): string[] {
+  const marks = columns.flatMap((column) => variants.flatMap((variant) => markOf(column, variant) ?? []));
+  const signs = OUTCOMES.filter(({ sign }) => marks.some((mark) => mark.sign === sign))
+    .toReversed()
+    .map(({ sign, meaning }) => `${sign}\u00a0${meaning}`);
+  const share = marks.find((mark) => mark.share)?.share;
+  const hasPeak = columns.some((column) => variants.some((name) => formatColumnValue(column, name).includes('→')));
+  return [signs.join(', '), share && `${share}: on ${shareInWords(share)}`, hasPeak && 'peak\u00a0→\u00a0end'].flatMap(
+    (entry) => entry || [],
+  );
+}
+
+export function describeSeeds({ seeds, dropped }: Scorecard): string {
+  if (seeds.length === 1) return `Seed ${seeds[0]}`;
+  return `Means of ${dropped.length > 0 ? 'up to ' : ''}${seeds.length} seeds`;
+}

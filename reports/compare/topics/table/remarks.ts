@@ -1,0 +1,57 @@
+import { findingAsLine } from '../../../answer/findings.ts';
+import { line } from '../../../answer/lines.ts';
+import type { Exclusion } from '../../decision/rule-out.ts';
+import { LOSS_REASONS } from '../../statistics/requirements.ts';
+import { beatsSignificantly, rowOf, type Scorecard } from '../../statistics/scorecard.ts';
+import { findingOfProblem } from '../problems/findings.ts';
+import { type Problem, rankProblems, worstOf } from '../problems/ranking.ts';
+import type { DecidedComparison } from '../topic.ts';
+import { describeExclusion } from '../verdict/exclusions.ts';
+
+/** What stands beside a variant's row in the table. */
+export interface VariantRemark {
+  readonly variant: string;
+  readonly text: string;
+}
+
+/**
+ * Says of each variant what rules it out, and what would lead the headline if it were run alone. An only variant has
+ * that headline itself.
+ */
+export function remarksOnVariants(compared: DecidedComparison): VariantRemark[] {
+  const { scorecard, comparison, decision } = compared;
+  if (scorecard.variants.length === 1) return [];
+  return scorecard.variants.flatMap((variant) => {
+    // In `compare backends` the store only models a proxy's backends.
+    const problems = comparison.backends === undefined ? rankProblems(variant, compared) : [];
+    const worst = worstOf(problems);
+    // Nothing else would tell of a last copy.
+    const told = problems.filter((problem) => problem === worst || problem.kind === 'last-copy');
+    const clauses = told.map((problem) => findingAsLine(findingOfProblem(problem)).text);
+    const exclusion = decision.ruledOut?.find((each) => each.variant === variant);
+    const isOutForWorst = exclusion?.reason === 'harm' ? worst !== undefined : isLossOf(variant, scorecard, worst);
+    const why = isOutForWorst ? '' : explainWhyOut(variant, exclusion, compared);
+    // In a sweep, a variant that is not the best of all may still win at its own value.
+    const prefix = exclusion && !scorecard.isSweep && (isOutForWorst || why !== '') ? 'out: ' : '';
+    const text = [why, ...clauses].filter(Boolean).join('; ');
+    return text === '' ? [] : { variant, text: prefix + text };
+  });
+}
+
+function isLossOf(variant: string, { fitness }: Scorecard, worst: Problem | undefined): boolean {
+  const why = fitness.unfit.find((each) => each.variant === variant)?.why ?? '';
+  return LOSS_REASONS.includes(why) && (worst?.kind === 'data-lost' || worst?.kind === 'data-unreadable');
+}
+
+/** Why a variant does not lead. Empty if its row shows that: by a missed objective, or by the deciding figure. */
+function explainWhyOut(variant: string, exclusion: Exclusion | undefined, { scorecard, decision }: DecidedComparison) {
+  const unfit = scorecard.fitness.unfit.find((each) => each.variant === variant);
+  if (unfit) return unfit.missed.length > 0 ? '' : `${unfit.why}${unfit.failedShare < 1 ? ', on some seeds' : ''}`;
+  if (exclusion === undefined) return '';
+  const { reason, figure } = exclusion;
+  const deciding = rowOf(scorecard, decision.figure ?? undefined);
+  const isBeaten = decision.best.some((best) => deciding && beatsSignificantly(deciding, best, variant));
+  const isShown =
+    (isBeaten && ['behind', 'harm'].includes(reason)) || (reason === 'behind' && figure === decision.figure);
+  return isShown ? '' : line('result', describeExclusion(exclusion, scorecard)).text;
+}

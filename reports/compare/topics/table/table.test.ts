@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import type { RunRecord } from '../../../../sim/record/schema.ts';
+import { comparing } from '../../../testdata/comparing.ts';
+import { incident } from '../../../testdata/incidents.ts';
+import { longRecord } from '../../../testdata/long-record.ts';
+import { answerComparison } from '../../answer.ts';
+import { tableColumns } from './choice.ts';
+import { formatColumnValue, markOf } from './columns.ts';
+
+const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
+
+describe('a limit of 80 % on disks that start at 65 %', () => {
+  /** Each variant has the highest and the last fill of its fullest disk, and a get p99. */
+  async function answered(variants: Record<string, [peak: number, end: number, p99Ms: number]>) {
+    const { longRun } = await longRecord('heal-a-terabyte.yaml', 'any', 1);
+    const values = (i: 0 | 1 | 2) =>
+      Object.fromEntries(Object.entries(variants).map(([name, own]) => [name, [own[i], own[i]]]));
+    const { comparison, records } = comparing(
+      { fullestDisk: values(1), peakDiskFill: values(0), getP99Ms: values(2) },
+      { slo: [{ figure: 'fullestDisk', max: 0.8 }], answeredBy: ['getP99Ms'] },
+    );
+    const long = records.map((record): RunRecord => {
+      const [peak = 0, end = 0] = variants[record.variant.name] ?? [];
+      const fill = { label: 'Fullest disk', unit: 'fraction', better: 'lower' } as const;
+      const fullestDisk = { ...fill, value: end, ...(peak > end && { onTheWay: peak }) };
+      return {
+        ...record,
+        figures: { ...record.figures, fullestDisk, peakDiskFill: { ...fill, value: peak } },
+        longRun: { ...longRun, disks: longRun.disks.map((disk) => ({ ...disk, before: 0.65 })) },
+      };
+    });
+    return answerComparison({ comparison, records: long });
+  }
+
+  it('is missed by a peak, which the table shows', async () => {
+    const answer = await answered({ never: [0.94, 0.94, 10], late: [0.92, 0.7, 20], early: [0.78, 0.5, 30] });
+    const [column] = tableColumns(answer);
+    const cells = answer.scorecard.variants.map(
+      (name) => column && plain(`${formatColumnValue(column, name)} ${markOf(column, name)?.sign}`),
+    );
+    expect(cells).toEqual(['94 % ✗', '92 % → 70 % ✗', '78 % → 50 % ✓']);
+    expect(answer.scorecard.slos.map(({ worst }) => worst)).toEqual([0.94, 0.92, 0.5]);
+  });
+
+  it('leaves the lead to a variant that comes back, although one that stays over is faster', async () => {
+    const { decision } = await answered({ never: [0.94, 0.94, 10], late: [0.92, 0.7, 20] });
+    expect(decision.front?.leaders).toEqual(['late']);
+  });
+});
+
+it('says beside a variant what would lead its own headline', () => {
+  const { remarks } = answerComparison(incident({ plain: {}, hurt: { lost: 400 } }));
+  expect(remarks).toEqual([{ variant: 'hurt', text: 'out: 400 requests fail' }]);
+  expect(answerComparison(incident({ hurt: { lost: 400 } })).remarks).toEqual([]);
+});
+
+it.each([
+  [50, 4, true],
+  [50, 24, true],
+  [50, 25, false],
+  [20, 4, false],
+])(
+  'with a time to balance of %d, a longest step of %d and a limit of 24, blames the rests: %s',
+  (all, step, isSaid) => {
+    const input = comparing(
+      { timeToBalanceMs: { a: [all] }, balanceLongestStepMs: { a: [step] } },
+      { slo: [{ figure: 'timeToBalanceMs', max: 24 }] },
+    );
+    const { notes } = answerComparison(input);
+    expect(notes.some(({ text }) => /rests between events.*balanceLongestStepMs/.test(text))).toBe(isSaid);
+  },
+);
