@@ -51,7 +51,7 @@ const judgedFigure = z.strictObject({
     .enum(['met', 'met-after-moves', 'missed', 'not-judged'])
     .optional()
     .describe('of a budget: what `run` would say of it as an objective, on the worst seed; it changes no exit code'),
-  why: z.string().optional().describe('why that verdict is neither a plain met nor a miss'),
+  why: z.string().optional().describe('why that verdict is not simply that of the budget'),
   reason: z.string().optional().describe('why it was accepted'),
 });
 

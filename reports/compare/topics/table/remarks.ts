@@ -1,3 +1,4 @@
+import { isLatency } from '../../../../sim/record/schema.ts';
 import { findingAsLine } from '../../../answer/findings.ts';
 import { line } from '../../../answer/lines.ts';
 import type { Exclusion } from '../../decision/rule-out.ts';
@@ -24,7 +25,10 @@ export function remarksOnVariants(compared: DecidedComparison): VariantRemark[] 
   return scorecard.variants.flatMap((variant) => {
     // In `compare backends` the store only models a proxy's backends.
     const problems = comparison.backends === undefined ? rankProblems(variant, compared) : [];
-    const worst = worstOf(problems);
+    const first = worstOf(problems);
+    const missed = scorecard.fitness.unfit.find((each) => each.variant === variant)?.missed ?? [];
+    // The mark of a missed limit on latency already says that requests are slow.
+    const worst = first?.kind === 'requests-slow' && missed.some(isLatency) ? undefined : first;
     // Nothing else would tell of a last copy.
     const told = problems.filter((problem) => problem === worst || problem.kind === 'last-copy');
     const clauses = told.map((problem) => findingAsLine(findingOfProblem(problem)).text);
