@@ -3,9 +3,10 @@ import { isMetOnEverySeed, type SloOutcome } from './failures.ts';
 import type { RequirementResults } from './fitness.ts';
 import type { LargeHarmGap } from './harm/gaps.ts';
 import { latencyGapsUnderStress } from './harm/order.ts';
+import { overheadOf } from './space.ts';
 import { hasRequestLossObjective } from './survivors.ts';
 import type { Trials } from './trials.ts';
-import { hasUnequalTraffic } from './varied-settings.ts';
+import { hasUnequalTraffic, variesFaults } from './varied-settings.ts';
 import { isFarWorseIn } from './wide-gaps.ts';
 
 /** How many losses a variant's settings are sure to survive. */
@@ -100,10 +101,29 @@ export function variesHardware(outlays: readonly Outlay[]): boolean {
   return new Set(outlays.map(({ hardware }) => JSON.stringify(hardware))).size > 1;
 }
 
+/** Whether the runs get the same traffic, store as much for a byte of data, and meet the same faults besides joins. */
+function doSameJob(records: readonly RunRecord[]): boolean {
+  // A fault that all variants share may hit more nodes in a larger cluster, and is still the same job.
+  const hasOwnFaults = variesFaults(records);
+  const jobs = records.map((record) => String([overheadOf(record), hasOwnFaults && faultsBesideJoins(record)]));
+  return new Set(jobs).size <= 1 && !hasUnequalTraffic(records);
+}
+
+/** Each fault's kind and time, and how many of the first nodes it hits. Which ones may be chance. */
+function faultsBesideJoins({ faults, longRun }: RunRecord): string[] {
+  const all = longRun?.events.flatMap(({ atMs, fault }) => (fault ? { ...fault, startMs: atMs } : [])) ?? faults;
+  const joins = all.filter(({ kind }) => kind === 'add-nodes');
+  const added = new Set(joins.flatMap(({ targets }) => targets));
+  return all
+    .filter((fault) => !joins.includes(fault))
+    .map(({ kind, startMs, targets }) => `${kind} ${startMs} ${targets.filter((id) => !added.has(id)).length}`)
+    .sort();
+}
+
 /**
  * Pairs each variant with the rivals that are enough for the written objectives and have a better outlay: as safe with
  * less of some hardware and no more of any, or safer for their extra hardware. There are no prices by which one kind
- * could be weighed against another.
+ * could be weighed against another. Among variants that do different jobs, hardware is only a price.
  */
 export function findOutdone(
   trials: Trials,
@@ -113,6 +133,7 @@ export function findOutdone(
   gaps: readonly LargeHarmGap[],
 ): Outdone[] {
   if (slos.length === 0 || isAskedInWriting || !variesHardware(outlays)) return [];
+  if (!doSameJob(fit.flatMap((variant) => trials.ran(variant).slice(0, 1)))) return [];
   const availabilityOf = (variant: string) => trials.of(variant).map((run) => run?.figures['availability']?.value);
   const failsFarMore = (variant: string, rival: string) =>
     isFarWorseIn('availability', availabilityOf(variant), availabilityOf(rival)) ||
@@ -124,8 +145,7 @@ export function findOutdone(
     (hasRequestLossObjective('availability', slos) || !fit.some((rival) => failsFarMore(variant, rival)));
   const replaces = (lean: Outlay, other: Outlay) =>
     extraHardware(other, lean).length > 0 &&
-    extraHardware(lean, other).length + safetyGivenUp(lean, other).length === 0 &&
-    !hasUnequalTraffic([...trials.ran(lean.variant), ...trials.ran(other.variant)]);
+    extraHardware(lean, other).length + safetyGivenUp(lean, other).length === 0;
   const ofFit = outlays.filter(({ variant }) => fit.includes(variant));
   const enough = ofFit.filter(isEnough);
   const least = enough.filter((one) => !enough.some((other) => replaces(other, one)));
