@@ -21,6 +21,7 @@ import { headlineAndReason } from './headline.ts';
 import { describeMethod } from './method.ts';
 import {
   describeChanges,
+  describeRates,
   formatBytesToMove,
   formatDurationRange,
   formatFill,
@@ -116,7 +117,7 @@ function keyFiguresOf(result: WhatIf): readonly KeyFigure[] {
       ? []
       : [{ ...peak, ...(disksOverLimit > 0 && { isBad: true as const }) }]),
     moves,
-    ...(duration ? [{ label: 'Time', value: formatDurationRange(result) }] : []),
+    ...(duration ? [{ label: 'Time', value: formatDurationRange(result), note: describeRates(result) }] : []),
   ];
 }
 

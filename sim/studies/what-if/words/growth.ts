@@ -5,7 +5,7 @@ import type { StudyChart, StudyReport } from '../../../../reports/answer/study.t
 import { isUnderWay } from '../../../topology/state.ts';
 import { type GrowthRate, PERIOD_DAYS, type WhatIfQuestion } from '../question.ts';
 import type { Growth, Stage, WhatIf } from '../result.ts';
-import { describeChanges, formatBytesToMove, formatDurationRange, formatEndFill, formatFill } from './phrases.ts';
+import { describeChanges, describeDuration, formatBytesToMove, formatEndFill, formatFill } from './phrases.ts';
 
 export function growthFindings(result: WhatIf, growth: Growth, question: WhatIfQuestion) {
   const { rate, disk, daysToLimit, limitPercent, stages } = growth;
@@ -24,7 +24,7 @@ export function growthFindings(result: WhatIf, growth: Growth, question: WhatIfQ
     const amount = Math.abs(gained) < 1 ? 'no time' : formatDays(Math.abs(gained));
     return `${subject} ${gained <= -1 ? 'costs' : 'buys'} ${i > 0 && gained >= 1 ? 'another ' : ''}${amount}`;
   });
-  const moves = result.duration === null ? '' : `${formatBytesToMove(result)} move in ${formatDurationRange(result)}`;
+  const moves = result.duration === null ? '' : `${formatBytesToMove(result)} move${describeDuration(result)}`;
   const advice = growth.daysToAllFull > 1.1 * daysToLimit + 1 && !result.listing?.avoidsFullDisks;
   const hint = advice ? `evenly filled disks would last ${formatDays(growth.daysToAllFull)}: try --balance` : '';
   return {

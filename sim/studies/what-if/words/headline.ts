@@ -18,8 +18,8 @@ import { growthFindings } from './growth.ts';
 import { describeListedState } from './listed-state.ts';
 import {
   describeChanges,
+  describeDuration,
   formatBytesToMove,
-  formatDurationRange,
   formatEndFill,
   formatFill,
   formatFullest,
@@ -151,11 +151,14 @@ function successHeadline(result: WhatIf, changes: string): string {
   const { shardsToMove, fits, plan, fullest, underWay } = result;
   if (changes === '' && shardsToMove === 0)
     return result.listedState ? 'No data has to move' : 'No backfill is under way';
-  const moves = shardsToMove === 0 ? 'moves nothing' : `moves ${formatBytesToMove(result)}${describeDuration(result)}`;
+  // A headline that is too long gives up the rates before it gives up the name of the change.
+  const moves = [true, false].map((hasRates) =>
+    shardsToMove === 0 ? 'moves nothing' : `moves ${formatBytesToMove(result)}${describeDuration(result, hasRates)}`,
+  );
   if (plan?.upmapEntries && changes === 'balancing' && fullest.percent < plan.without.fullestPercent) {
     const fills = `from ${plan.without.fullestPercent.toFixed(1)} to ${formatFill(fullest.percent)}`;
     const gain = `The plan takes the fullest disk ${fills}`;
-    return firstFittingHeadline(`${gain}, and ${moves}`, gain);
+    return firstFittingHeadline(...moves.map((each) => `${gain}, and ${each}`), gain);
   }
   const isMoving = underWay?.shardsToMove && shardsToMove > 0;
   const subjects =
@@ -164,13 +167,9 @@ function successHeadline(result: WhatIf, changes: string): string {
       : [changes, 'this change'].map((each) => capitalised(isMoving ? `${each}, with the backfill under way,` : each));
   const verdict =
     fits && shardsToMove > 0 ? `${hasDoubtfulInput(result) || result.isEstimate ? 'seems to fit' : 'fits'}: it ` : '';
-  return firstFittingHeadline(...[...subjects, 'All together'].map((subject) => `${subject} ${verdict}${moves}`));
-}
-
-function describeDuration(result: WhatIf): string {
-  if (result.duration === null) return '';
-  const isPaused = result.notices.some(({ kind }) => kind === 'paused');
-  return ` in ${formatDurationRange(result)}${isPaused ? ', once unpaused' : ''}`;
+  return firstFittingHeadline(
+    ...[...subjects, 'All together'].flatMap((subject) => moves.map((each) => `${subject} ${verdict}${each}`)),
+  );
 }
 
 function describeMovement(result: WhatIf): string {

@@ -3,10 +3,12 @@ import {
   formatBytes,
   formatList,
   formatMs,
+  formatNumber,
   formatPercentRange,
   formatShortList,
 } from '../../../../reports/answer/format.ts';
 import type { NoticeKind } from '../../../notices/notice.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../units.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 
@@ -49,11 +51,38 @@ function readableTargets(targets: readonly string[]): string[] {
   );
 }
 
+/** The units of a range of time, each with the least time that it is used for. */
+const RANGE_UNITS = [
+  { name: 'days', ms: DAY_MS, fromMs: 2 * DAY_MS },
+  { name: 'h', ms: HOUR_MS, fromMs: HOUR_MS },
+  { name: 'min', ms: MINUTE_MS, fromMs: MINUTE_MS },
+];
+
+/** The ends of a range are in one unit. They rest on assumed rates, so they have two digits: `18 to 96 h`. */
+function formatUnequalTimes({ fast, slow }: NonNullable<WhatIf['duration']>): string | undefined {
+  const unit = RANGE_UNITS.find(({ fromMs }) => fast.ms >= fromMs) ?? { name: 's', ms: SECOND_MS };
+  const [from, to] = [fast, slow].map(({ ms }) => formatNumber(Number((ms / unit.ms).toPrecision(2))));
+  return from === to ? undefined : `${from} to ${to} ${unit.name}`;
+}
+
 export function formatDurationRange({ duration, isLowerBound }: WhatIf): string {
   if (duration === null) return '';
-  return (
-    (isLowerBound ? 'at least ' : '') + [...new Set([duration.fast.ms, duration.slow.ms].map(formatMs))].join(' to ')
-  );
+  return (isLowerBound ? 'at least ' : '') + (formatUnequalTimes(duration) ?? formatMs(duration.slow.ms));
+}
+
+/** Why the time is a range: `at 60 to 11 MB/s a disk`. Undefined if it is none. */
+export function describeRates({ duration }: WhatIf): string | undefined {
+  if (duration === null || formatUnequalTimes(duration) === undefined) return undefined;
+  const [fast, slow] = [duration.fast, duration.slow].map(({ diskBytesPerS }) => formatNumber(diskBytesPerS / 1e6));
+  return `at ${fast} to ${slow} MB/s a disk`;
+}
+
+/** The clause on the time that follows "20 TB move"; empty if nothing moves. */
+export function describeDuration(result: WhatIf, hasRates = true): string {
+  if (result.duration === null) return '';
+  const isPaused = result.notices.some(({ kind }) => kind === 'paused');
+  const parts = [formatDurationRange(result), hasRates && describeRates(result), isPaused && 'once unpaused'];
+  return ` in ${parts.filter(Boolean).join(', ')}`;
 }
 
 export function formatBytesToMove({ bytesToMove, isLowerBound }: WhatIf): string {
