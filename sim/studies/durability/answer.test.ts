@@ -16,7 +16,7 @@ const [base] = result.durability;
 
 function answerWith(change: Partial<DesignRisk>, ...others: readonly DesignRisk[]) {
   return answerOfStudy(
-    durabilityStudy({ ...result, durability: [{ ...base, ...change }, ...others] }, undefined, '', ''),
+    durabilityStudy({ ...result, atLogRate: null, durability: [{ ...base, ...change }, ...others] }, undefined, '', ''),
   );
 }
 
@@ -42,18 +42,16 @@ it('names the safest design with its price, and keeps the premises among the not
 });
 
 it.each([
-  [1e-3, 1e-3, true],
-  [1e-7, 1e-7, true],
-  [9e-5, 9e-5, false],
-  [null, 1e-3, false],
-  [null, 1e-7, true],
-])('gives the log’s risk of %s, at most %s, beside one of 1 in 100 000: %s', (probability, high, isGiven) => {
+  [1e-3, 1e-3, /is between 1 in 100\s000 and 1 in 1\s000$/],
+  [1e-7, 1e-7, /is between 1 in 10 million and 1 in 100\s000$/],
+  [9e-5, 9e-5, /is about 1 in 100\s000$/],
+  [null, 1e-3, /is about 1 in 100\s000$/],
+  [null, 1e-7, /is between 1 in 10 million and 1 in 100\s000$/],
+])('heads the log’s risk of %s, at most %s, beside one of 1 in 100 000: %s', (probability, high, wanted) => {
   const atLogRate = { probability, low: probability, high };
-  const { lines } = durabilityStudy(
-    { ...result, atLogRate, durability: [{ ...base, probability: 1e-5 }] },
-    undefined,
-    '',
-    '',
+  const { headline, lines, notes } = answerOfStudy(
+    durabilityStudy({ ...result, atLogRate, durability: [{ ...base, probability: 1e-5 }] }, undefined, '', ''),
   );
-  expect(lines.some(({ label }) => label === 'doubt')).toBe(isGiven);
+  expect(headline).toMatch(wanted);
+  expect([...lines, ...notes].filter(({ text }) => text.includes('own rate'))).toHaveLength(1);
 });

@@ -9,8 +9,10 @@ import {
   formatPercent,
   shorten,
 } from '../../../reports/answer/format.ts';
+import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { type Line, line } from '../../../reports/answer/lines.ts';
 import type { StudyReport } from '../../../reports/answer/study.ts';
+import type { Notice } from '../../notices/notice.ts';
 import type { DesignRisk, DurabilityAssessment } from './durability.ts';
 import { assumptionNotes, formatDriveAge, methodNotes, noticesOf } from './notes.ts';
 import { riskChart } from './picture.ts';
@@ -20,7 +22,7 @@ const MAX_BRIEF_POOLS = 3;
  * A change of the risk or of the size of a loss by less than this factor is within the uncertainty of the assumptions.
  */
 const MIN_SIGNIFICANT_FACTOR = 2;
-/** From this factor between the risks at the log's rate and at the assumed rate, the first two lines give both. */
+/** From this factor between the risks at the log's rate and at the assumed rate, the headline gives both. */
 const MIN_OPPOSING_FACTOR = 10;
 
 type Risk = Pick<DesignRisk, 'probability' | 'low' | 'high'>;
@@ -37,7 +39,10 @@ export function durabilityStudy(
   const [base] = result.durability;
   const { nodes, hosts, datacenter } = result.assumptions.cluster;
   const where = datacenter ? ` in ${shorten(datacenter, 24)}` : '';
-  const about = base.probability === null || base.probability > 0.999 ? '' : 'about ';
+  const byLog = opposingRiskByLog(result);
+  const chance = describeChance(base, byLog);
+  // The note on the log explains a range in the headline, so no other note may displace it.
+  const explainsRange = ({ kind }: Notice) => Number(byLog !== undefined && kind === 'log-too-short');
   const all = designAndPoolRows(result, Infinity);
   const brief = designAndPoolRows(result, MAX_BRIEF_POOLS);
   return {
@@ -46,9 +51,11 @@ export function durabilityStudy(
         ? `${countWithNoun(nodes, 'node')} in ${countWithNoun(base.zones, 'zone')}`
         : `${basename(file)}: ${countWithNoun(nodes, 'disk')} on ${countWithNoun(hosts, 'host')}`,
     question: 'How likely is a loss of data within a year?',
-    headline: `The chance of losing data${where} within a year is ${about}${formatRisk(base)}`,
+    headline: firstFittingHeadline(
+      `The chance of losing data${where} within a year is ${chance}`,
+      `The chance of losing data${datacenter ? ' in this datacenter' : ''} in a year is ${chance}`,
+    ),
     lines: [
-      ...describeRiskByLog(result),
       line(
         'where',
         datacenter ? `datacenter ${shorten(datacenter)} alone (--class); another one may still have a copy` : '',
@@ -56,9 +63,10 @@ export function durabilityStudy(
       line('cause', describeMainCause(result)),
       ...describeSafestDesign(labelledDesigns(result)),
     ],
-    notices: [...result.notices, ...noticesOf(result)],
+    notices: [...result.notices, ...noticesOf(result)].sort((a, b) => explainsRange(b) - explainsRange(a)),
     keyFigures: [
       { label: 'Loss within a year', value: formatRisk(base), note: formatInterval(base) },
+      ...(byLog ? [{ label: 'At your log’s own rate', value: formatRisk(byLog) }] : []),
       { label: 'Size of a loss', value: formatPercent(base.lostShare), note: 'of all data, in the mean' },
       { label: 'Time to repair', value: formatMs(base.repairMs) },
     ],
@@ -125,15 +133,21 @@ function causesTable(rows: readonly NamedRisk[]) {
   };
 }
 
-function describeRiskByLog({ durability: [base], atLogRate }: DurabilityAssessment): Line[] {
-  if (atLogRate === null) return [];
+/** The risk at the rate of a log that is too short to be used, if it is far from the risk at the assumed rate. */
+function opposingRiskByLog({ durability: [base], atLogRate }: DurabilityAssessment): Risk | undefined {
+  if (atLogRate === null) return undefined;
   const ratio = probabilityOrBound(atLogRate) / probabilityOrBound(base);
   // An upper bound shows only that the risk is lower.
   const isHigher = atLogRate.probability !== null && ratio >= MIN_OPPOSING_FACTOR;
   const isLower = base.probability !== null && ratio <= 1 / MIN_OPPOSING_FACTOR;
-  return isHigher || isLower
-    ? [line('doubt', `the failure rates are assumed; at your log’s own rate the chance is ${formatRisk(atLogRate)}`)]
-    : [];
+  return isHigher || isLower ? atLogRate : undefined;
+}
+
+function describeChance(base: Risk, byLog: Risk | undefined): string {
+  if (byLog === undefined)
+    return `${base.probability === null || base.probability > 0.999 ? '' : 'about '}${formatRisk(base)}`;
+  const ends = [base, byLog].map(probabilityOrBound).sort((a, b) => a - b);
+  return `between ${ends.map((chance) => formatChance(chance)).join(' and ')}`;
 }
 
 function describeMainCause({ durability: [base], pools: [worst, second], assumptions }: DurabilityAssessment): string {
