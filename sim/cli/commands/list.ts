@@ -1,11 +1,12 @@
 import { Argument, Command } from 'commander';
 import { z } from 'zod';
-import { ruledTable } from '../../../reports/export/terminal.ts';
+import { MAX_COLUMNS, wrapText } from '../../../reports/export/terminal.ts';
 import { isUserError, UserError } from '../../errors.ts';
 import { importForListing } from '../../experiment/custom/modules/import-module.ts';
 import { withTopLevelDefaults } from '../../experiment/scenario/file/defaults.ts';
 import { displayPath, findScenarioFile, scenarioFolders, scenarioNames } from '../../experiment/scenario/file/find.ts';
 import { ignoreNoScenarioExport, readScenario } from '../../experiment/scenario/file/read.ts';
+import { formatScenarioList, type ListedScenario } from '../output/scenario-list.ts';
 
 export function listCommand(): Command {
   return new Command('list')
@@ -31,27 +32,28 @@ export function listCommand(): Command {
 
 async function listScenarios(root: string): Promise<string> {
   const rows = await Promise.all((await scenarioNames(root)).map((name) => scenarioRow(root, name)));
-  const present = rows.filter((row) => row !== undefined);
-  const table = ruledTable(['scenario', 'question', 'variants'], present, { colWidths: [null, 62, 36] });
+  const list = formatScenarioList(rows.filter((row) => row !== undefined));
   const { project, found, shipped } = await scenarioFolders(root);
   const folders = [...project, found, ...shipped].map((folder) => `${displayPath(root, folder) || '.'}/`);
-  return `${table}\nNames are looked up in ${folders.join(', ')}. Any other scenario runs by its path.\n`;
+  const hint = `Names are looked up in ${folders.join(', ')}. Any other scenario runs by its path.`;
+  return `${list}\n${wrapText(hint, MAX_COLUMNS, '', false)}\n`;
 }
 
 /** The fields of a scenario that `list` shows. Validating the whole scenario would take ten times as long. */
 const listedFieldsSchema = z.object({ question: z.string(), variants: z.record(z.string(), z.unknown()) });
 
 /** A scenario's row in the list. An unreadable file shows its error; a module that holds no scenario gets no row. */
-async function scenarioRow(root: string, name: string): Promise<string[] | undefined> {
+async function scenarioRow(root: string, name: string): Promise<ListedScenario | undefined> {
+  let path: string | undefined;
   try {
-    const path = await findScenarioFile(root, name);
+    path = await findScenarioFile(root, name);
     const written = await readScenario(path, displayPath(root, path), importForListing).catch(ignoreNoScenarioExport);
     if (written === undefined) return undefined;
     const { data } = listedFieldsSchema.safeParse(withTopLevelDefaults(written.raw, path));
-    if (data === undefined) return [name, `${written.file}: found no scenario`, ''];
-    return [name, data.question, Object.keys(data.variants).join(', ')];
+    if (data === undefined) return { name, path, about: `${written.file}: found no scenario`, variants: [] };
+    return { name, path, about: data.question, variants: Object.keys(data.variants) };
   } catch (error) {
     if (!isUserError(error)) throw error;
-    return [name, error.message, ''];
+    return { name, path, about: error.message, variants: [] };
   }
 }
