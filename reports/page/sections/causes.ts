@@ -1,7 +1,6 @@
 import {
   type CauseFinding,
   type CauseReplays,
-  isAbout,
   type MeasuredHarm,
   type OmissionEffect,
   suspectsAmong,
@@ -15,12 +14,13 @@ import { seriesAxis } from '../../charts/data/time-axis.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import {
   areHarmless,
+  eventsThatStartMoves,
   figureLabelAndFormat,
   harmedRequestsLabel,
   isOfLongRun,
-  isTrafficPhase,
   nameFaultsAndPhases,
   nameOmittedFaultsAndPhases,
+  tellingFindings,
   wasReplayedAlone,
 } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
@@ -52,28 +52,16 @@ export async function causesSection(parts: ReportContent): Promise<Html | null> 
   const replays = parts.comparison.causes;
   if (replays === undefined || replays.entries.length === 0) return null;
   const besideRemedies = remedyCurvesOf(parts).map(({ cause }) => cause?.finding);
-  const findings = replays.findings
-    .filter((each) => !isOfLongRun(each) || (each.effects.length > 0 && !isSelfEvident(each, replays.entries)))
-    .map(async (finding) => {
-      const table = replayTable(finding, replays, parts);
-      if (isOfLongRun(finding)) return html`${longRunHeading(finding, parts)}${table}`;
-      if (besideRemedies.includes(finding))
-        return html`<h3>${titleOf(finding)}</h3>
+  const findings = tellingFindings(replays).map(async (finding) => {
+    const table = replayTable(finding, replays, parts);
+    if (isOfLongRun(finding)) return html`${longRunHeading(finding, replays, parts)}${table}`;
+    if (besideRemedies.includes(finding))
+      return html`<h3>${titleOf(finding)}</h3>
 <p>The same run was played again without each fault or phase.</p>${table}`;
-      const picture = causePicture(finding, replays, parts);
-      return html`${picture && (await staticChartFigure(picture))}${table}`;
-    });
+    const picture = causePicture(finding, replays, parts);
+    return html`${picture && (await staticChartFigure(picture))}${table}`;
+  });
   return findings.length === 0 ? null : html`${await Promise.all(findings)}`;
-}
-
-/** Whether the replays show no more than that the only fault causes its own repair or moves. */
-export function isSelfEvident(
-  { figure, effects }: Pick<CauseFinding, 'figure' | 'effects'>,
-  entries: readonly { readonly path: string }[],
-): boolean {
-  const [fault, ...others] = entries.filter((entry) => !isTrafficPhase(entry));
-  const causes = effects.filter(({ role }) => role === 'cause').flatMap((effect) => effect.entries);
-  return isAbout(figure, 'moves', 'redundancy') && others.length === 0 && causes.join() === fault?.path;
 }
 
 function titleOf(finding: CauseFinding): string {
@@ -81,10 +69,12 @@ function titleOf(finding: CauseFinding): string {
 }
 
 /** A long run's replays have no common time axis to draw. */
-function longRunHeading(finding: CauseFinding, { scorecard }: ReportContent): Html {
+function longRunHeading(finding: CauseFinding, { entries }: CauseReplays, { scorecard }: ReportContent): Html {
   const label = labelInSentence(figureLabelAndFormat(finding, scorecard).label);
   const played = finding.atMs === undefined ? 'The moves were' : `The moment ${formatWhen('run', finding.atMs)} was`;
-  return html`<h3>What caused the miss in ${label}?</h3><p>${played} played again without each fault or phase.</p>`;
+  const kept = eventsThatStartMoves(finding.figure, entries).length > 0 ? ' that does not start them' : '';
+  return html`<h3>What caused the miss in ${label}?</h3>
+<p>${played} played again without each fault or phase${kept}.</p>`;
 }
 
 function causePicture(finding: CauseFinding, replays: CauseReplays, parts: ReportContent): StudyChart | undefined {
@@ -152,6 +142,7 @@ function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }
     .filter(({ variant }) => variant === replays.variant && finding.figure === 'availability')
     .map(({ kinds, without, role }) => row(`Without ${nameSafeguards(kinds)}`, without, ROLES[role], role === 'cause'));
   const { withoutAll } = finding;
+  const kept = victims.length + eventsThatStartMoves(finding.figure, replays.entries).length;
   return scrollingTable(
     `Replays, ${labelInSentence(label)}`,
     [textColumnHeadings('Run'), numericColumnHeadings(label, ...counted), textColumnHeadings('Verdict')],
@@ -160,7 +151,9 @@ function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }
       rows,
       safeguards,
       victims,
-      withoutAll && suspects.length > 1 && row(`Without any ${victims.length > 0 ? 'other ' : ''}entry`, withoutAll),
+      withoutAll &&
+        replays.entries.length - kept > 1 &&
+        row(`Without any ${kept > 0 ? 'other ' : ''}entry`, withoutAll),
     ],
     'tiles replays',
   );

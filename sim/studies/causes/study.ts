@@ -23,7 +23,7 @@ import {
   type RunRecord,
   suspectsAmong,
 } from '../../record/schema.ts';
-import { explainLongRun } from './long-runs.ts';
+import { explainLongRun, suspectsFor } from './long-runs.ts';
 import { measureHarm } from './measured-harm.ts';
 import { judgeMidRunLoad } from './mid-run-loads.ts';
 import { replayWithoutSafeguards, suspectedSafeguards } from './safeguards.ts';
@@ -65,7 +65,7 @@ export async function findCausesByReplay(
   const guarded = [record, ...records].find(
     (each) => each.seed === record.seed && !each.longRun && suspectedSafeguards(each).length > 0,
   );
-  if (entries.length > 0) onStart?.(trial);
+  if (harmed.figures.some(({ figure }) => suspectsFor(figure, entries).length > 0)) onStart?.(trial);
   const measured = await withTrialRunner(plan, interrupt, async (_run, probe) => {
     const subject = { ...plan, variants: [trial.variant], seeds: [trial.seed] };
     const replay = replayer(subject, record, entries, probe, interrupt);

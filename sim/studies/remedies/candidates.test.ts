@@ -87,3 +87,13 @@ it('adds data nodes beside those on standby, but not to an imported cluster', ()
   expect(sizesFor({ standby: 1 }, [{ kind: 'add-nodes', target: 'data-5', at: 0 }])).toEqual([6, 8]);
   expect(sizesFor({ overrides: { 'data-1': { name: 'osd.0' } } })).toEqual([]);
 });
+
+it('tries to even out full disks before it buys nodes, and again with each number of nodes', () => {
+  const full = smallScenario({ cluster: { data: { count: 4 } }, slo: { fullestDisk: { max: 0.8 } } });
+  const loaded = { file: '', scenario: scenarioSchema.parse(full), raw: full, overrides: [] };
+  const problem = { variant: 'only', records: [harmed], harmed, objectives: [], missed: ['fullestDisk'] };
+  const sets = listCandidates({ ...problem, plan: { root: ROOT, reference: '', loaded } }).map(({ set }) => set.join());
+  expect(sets.slice(0, 2)).toEqual(['cluster.rebalancer=greedy-exceptions', expect.stringContaining('threshold')]);
+  expect(sets).toContain('cluster.data.count=6,cluster.rebalancer=greedy-exceptions');
+  expect(JSON.stringify(candidates)).not.toMatch(/greedy-exceptions/);
+});

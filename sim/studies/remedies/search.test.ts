@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Remedy, RemedyRejection } from '../../record/schema.ts';
-import { type AttemptResult, MAX_CHANGES_TRIED, searchRemedies } from './search.ts';
+import { type AttemptResult, type CandidateTester, MAX_CHANGES_TRIED, searchRemedies } from './search.ts';
 
 const MISS: RemedyRejection = { kind: 'misses', seed: 1, figure: 'getP99Ms', before: 900, after: 800 };
 const SOUND = { factor: 1.5, before: 0.96, after: 0.96, isWorse: false };
@@ -10,10 +10,10 @@ const COLLAPSES = { overload: { ...SOUND, after: 0.7, isWorse: true } };
 /** What a change does. One with `confirmed` cures the harmed seed; one without an entry changes nothing. */
 type Effects = Record<string, Partial<AttemptResult> & { confirmed?: Partial<Remedy> | RemedyRejection }>;
 
-async function search(names: Iterable<string>, effects: Effects, jobs = 1) {
+async function search(names: Iterable<string>, effects: Effects, jobs = 1, isCheapestBest = false) {
   const singles = [...names].map((name) => ({ changes: [name], settings: { [name]: 1 }, set: [`${name}=1`] }));
   const nameOf = ({ changes }: { changes: string[] }) => changes.join('');
-  const { tried, found, closest } = await searchRemedies(singles, {
+  const tester: CandidateTester = {
     jobs,
     onTried: () => {},
     async attempt(candidate) {
@@ -32,7 +32,8 @@ async function search(names: Iterable<string>, effects: Effects, jobs = 1) {
       };
       return { ...candidate, ...facts, ...effects[nameOf(candidate)]?.confirmed };
     },
-  });
+  };
+  const { tried, found, closest } = await searchRemedies(singles, tester, isCheapestBest);
   return { tried: tried.map(nameOf), found: found.map(nameOf), closest: closest && nameOf(closest) };
 }
 
@@ -48,6 +49,13 @@ it.each([
 ])('prefers a later remedy to one that %s, and else keeps that one', async (_drawback, confirmed) => {
   expect((await search('abc', { a: { confirmed }, c: { confirmed: {} } })).found).toEqual(['c', 'a']);
   expect((await search('abc', { a: { confirmed } })).found).toEqual(['a']);
+});
+
+it('puts a narrow remedy before more machines only if the cheapest is asked for', async () => {
+  const price = { ...FREE, machines: { ...FREE.machines, data: 3 } };
+  const effects = { a: { confirmed: { isNarrow: true } }, b: { confirmed: { price } } };
+  expect((await search('ab', effects, 1, true)).found).toEqual(['a', 'b']);
+  expect((await search('ab', effects)).found).toEqual(['b', 'a']);
 });
 
 it('pairs the closest change that breaks nothing with each other', async () => {

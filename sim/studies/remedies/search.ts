@@ -33,8 +33,14 @@ const MIN_GAIN = 0.1;
 /**
  * Tries single changes in order, until one is a remedy without drawbacks. If none is a remedy at all, the most
  * promising change is combined with each of the others.
+ *
+ * @param isCheapestBest - Whether fewer added machines count for more than a lesser drawback.
  */
-export async function searchRemedies(singles: readonly RemedyCandidate[], tester: CandidateTester) {
+export async function searchRemedies(
+  singles: readonly RemedyCandidate[],
+  tester: CandidateTester,
+  isCheapestBest = false,
+) {
   const log: (AttemptResult & { readonly candidate: RemedyCandidate; readonly tried: TriedChange })[] = [];
   const found: Remedy[] = [];
   const played = () => log.filter(hasTrialRun);
@@ -68,8 +74,12 @@ export async function searchRemedies(singles: readonly RemedyCandidate[], tester
   return {
     tried: log.map(({ tried }) => tried),
     closest: closest?.tried ?? null,
-    found: found.sort((a, b) => drawbackOf(a) - drawbackOf(b)),
+    found: found.sort((a, b) => (isCheapestBest && machinesOf(a) - machinesOf(b)) || drawbackOf(a) - drawbackOf(b)),
   };
+}
+
+function machinesOf({ price: { machines } }: Remedy): number {
+  return machines.data + machines.gateway + machines.metadata;
 }
 
 /** Ranks a remedy's most serious drawback, where higher is worse; 0 if it has none. */

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { curveOf, plottedMetricForRemedy } from '../../../reports/charts/data/curves.ts';
+import { lacksRoom } from '../../../reports/compare/answer.ts';
 import { isUserError } from '../../errors.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
@@ -46,12 +47,14 @@ export async function findRemedies(
   const course = await trafficCourseOf(problem);
   return withTrialRunner(plan, interrupt, async (run, probe) => {
     const trials = new RemedyTrialRunner(problem, run, probe);
-    const results = await searchRemedies(listCandidates(problem, course), {
+    const tester: CandidateTester = {
       jobs: Math.min(MAX_JOBS, plan.jobs ?? availableParallelism()),
       attempt: (candidate) => attempt(candidate, problem, trials),
       confirm: (candidate) => confirmRemedy(candidate, problem, trials).catch(rejectionFor),
       onTried: (change, count) => progress?.onTried(change, count),
-    });
+    };
+    const candidates = listCandidates(problem, course);
+    const results = await searchRemedies(candidates, tester, lacksRoom(problem.harmed, problem.missed));
     const [best] = results.found;
     // Two long runs show the windows of different moments, so they have no curves to compare.
     const cured = best === undefined || problem.harmed.longRun ? [] : await trials.inPairs(best.set, [seed]);

@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { CauseFinding, CauseReplays, OmissionEffect } from '../../../../sim/record/schema.ts';
 import { findingAsLine } from '../../../answer/findings.ts';
 import { comparing, type Values } from '../../../testdata/comparing.ts';
+import { comparingLong, withOutlays } from '../../../testdata/comparing-long.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
 import { findingsOfReplays } from './cause-findings.ts';
-import { areHarmless, listCauses } from './measured.ts';
+import { areHarmless, listCauses, tellingFindings } from './measured.ts';
 import { chooseHarmedTrial } from './subject.ts';
 
 /** A comparison with the objective p99 ≤ 100 ms, in which each trial that misses it has slow requests. */
@@ -128,5 +129,49 @@ describe('a finding', () => {
   it('gives no list of causes if it proved nothing, and an empty one if no entry is a cause', () => {
     expect(listCauses({ causes: replaysOf('unproven', []) })).toBeNull();
     expect(listCauses({ causes: replaysOf('load', []) })).toEqual([]);
+  });
+});
+
+describe('a late repair', () => {
+  const REPAIR = 'timeToFullRedundancyMs';
+
+  it.each([
+    ['a long run', true, false, true],
+    ['a long run whose repair never ends', true, true, false],
+    ['an ordinary run', false, false, false],
+  ])('in %s', (_, isLong, atLeast, isReplayed) => {
+    const late = comparingLong('data', 'repair', { [REPAIR]: { only: [20] } });
+    const { comparison, records: all } = withOutlays(late, {}, [{ figure: REPAIR, max: 10 }]);
+    const time = { label: '', unit: 'ms', better: 'lower', value: 20, ...(atLeast && { atLeast }) } as const;
+    const records = all.map(({ longRun, ...record }) => ({
+      ...record,
+      ...(isLong && { longRun }),
+      operations: [],
+      figures: { [REPAIR]: time },
+    }));
+    const chosen = chooseHarmedTrial({ comparison, records, scorecard: buildScorecard(comparison, records) });
+    expect(chosen !== undefined).toBe(isReplayed);
+  });
+
+  it.each([
+    [REPAIR, ['crash'], []],
+    [REPAIR, ['crash', 'wipe-disk'], []],
+    [REPAIR, ['crash', 'slow-disk'], ['slow-disk']],
+    [REPAIR, ['crash', 'step'], ['step']],
+    ['getP99Ms', ['crash'], ['crash']],
+  ])('of the stored causes of %s, %j, shows %j and lists all', (figure, kinds, shown) => {
+    const real = { value: 20, harmed: 0, excess: 10 };
+    const effects = kinds.map(
+      (kind): OmissionEffect => ({ entries: [kind], dependents: [], role: 'cause', with: real, without: null }),
+    );
+    const causes: CauseReplays = {
+      variant: 'only',
+      seed: 1,
+      entries: kinds.map((kind) => ({ path: kind, kind, of: [], atMs: 0 })),
+      findings: [{ figure, limitMs: null, real, verdict: 'caused', effects }],
+    };
+    const told = tellingFindings(causes).map((finding) => finding.effects.flatMap(({ entries }) => entries));
+    expect(told).toEqual(shown.length > 0 ? [shown] : []);
+    expect(listCauses({ causes })?.map(({ entry }) => entry)).toEqual(kinds);
   });
 });

@@ -3,6 +3,7 @@ import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../
 import { formatValue, formatWhen, labelAsSubject } from '../../../answer/format.ts';
 import type { ScorecardRow } from '../../statistics/scorecard.ts';
 import { nameCauses, nameFaultsAndPhases } from './cause-findings.ts';
+import { isOfMoves } from './measured.ts';
 
 /** A long run counts no requests, so the evidence is the figure itself. */
 interface Replayed extends CauseFinding, Pick<CauseReplays, 'entries'>, Pick<ScorecardRow, 'label' | 'unit'> {
@@ -44,11 +45,11 @@ const finding = defineFindings({
   },
 });
 
-/** What the replays of a long run show about a figure, the largest cause first. Empty if nothing could be omitted. */
+/** What the replays of a long run show about a figure, the largest cause first. */
 export function findingsOfLongReplays(facts: Replayed): Finding[] {
-  if (facts.effects.length === 0) return [];
   const causes = facts.effects.filter(({ role }) => role === 'cause');
-  if (causes.length === 0) return [finding('long-run-no-cause', facts)];
+  // If no fault has held the moves up, the line on the moves names what limits them.
+  if (causes.length === 0) return isOfMoves(facts.figure) ? [] : [finding('long-run-no-cause', facts)];
   const together = causes.filter((cause) => facts.verdict === 'together' && !cause.alsoMuted && !cause.without?.excess);
   const groups = [together, ...causes.filter((cause) => !together.includes(cause)).map((cause) => [cause])];
   return groups.flatMap((group) => (group.length > 0 ? finding('long-run-cause', { ...facts, causes: group }) : []));

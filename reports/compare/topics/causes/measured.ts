@@ -1,4 +1,13 @@
-import type { CauseFinding, CauseReplays, Comparison, OmissionEffect } from '../../../../sim/record/schema.ts';
+import {
+  type CauseFinding,
+  type CauseReplays,
+  type Comparison,
+  hasTag,
+  isAbout,
+  isDuration,
+  type OmissionEffect,
+  type ScriptEntry,
+} from '../../../../sim/record/schema.ts';
 
 /** A fault or phase that multiplies a latency by this factor is harmful, even if it adds no slow requests. */
 const MIN_HARMFUL_RATIO = 1.25;
@@ -69,4 +78,38 @@ function raisesLatency(effect: OmissionEffect, limitMs: number): boolean {
 /** Whether the replays are of a long run, whose harm is a figure's value and no count of requests. */
 export function isOfLongRun({ real }: CauseFinding): boolean {
   return real.excess !== undefined;
+}
+
+export function isOfMoves(figure: string): boolean {
+  return isAbout(figure, 'moves', 'redundancy');
+}
+
+/**
+ * The events that start the moves which a figure measures. They are no suspects: that a loss causes its own repair is
+ * no finding. Only for an amount, such as the data moved, is it worth knowing which of several events adds most.
+ */
+export function eventsThatStartMoves<T extends ScriptEntry>(figure: string, entries: readonly T[]): T[] {
+  if (!isOfMoves(figure)) return [];
+  const events = entries.filter(({ kind }) => {
+    if (figure === 'timeToDrainMs') return hasTag(kind, 'departs');
+    return hasTag(kind, 'stops', 'restarts') || (isAbout(figure, 'moves') && hasTag(kind, 'rebalances'));
+  });
+  return isDuration(figure) || events.length === 1 ? events : [];
+}
+
+/**
+ * The findings that are worth showing. Older comparisons also hold replays without the event that starts the moves,
+ * which are left out here.
+ */
+export function tellingFindings({ findings, entries }: CauseReplays): CauseFinding[] {
+  return findings.flatMap((finding) => {
+    if (!isOfLongRun(finding)) return finding;
+    const starts = eventsThatStartMoves(finding.figure, entries).map(({ path }) => path);
+    const keepsStarts = ({ entries: omitted, dependents, alsoMuted = [] }: OmissionEffect) =>
+      ![...omitted, ...dependents, ...alsoMuted].some((path) => starts.includes(path));
+    if (finding.effects.every(keepsStarts)) return finding.effects.length > 0 ? finding : [];
+    const { withoutAll: _withoutAll, ...rest } = finding;
+    const effects = finding.effects.filter((effect) => keepsStarts(effect) && !effect.isAlone);
+    return effects.some(({ role }) => role === 'cause') ? { ...rest, verdict: 'caused', effects } : [];
+  });
 }

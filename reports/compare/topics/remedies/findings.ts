@@ -14,9 +14,11 @@ import {
   formatPercent,
   formatValue,
   labelInSentence,
+  shorten,
 } from '../../../answer/format.ts';
 import { markCommand, markVariant, replaceCommands } from '../../../answer/lines.ts';
 import { ROLE_NOUNS } from '../../../answer/messages/resources.ts';
+import type { UnevenStart } from './room.ts';
 
 /** The labels and units of figures, by name. */
 type Terms = RunRecord['figures'];
@@ -33,10 +35,14 @@ const COUNTED: Terms = Object.fromEntries(
 );
 /** The answer's line lists at most this many of a remedy's costs; the page lists all. */
 const MAX_PRICED_FIGURES = 2;
-/** The figures that the search checks for a remedy's side effects, as text for the answer. */
-const CHECKED = 'the remedy’s availability, latency, goodput, attempts or moves';
 
 export const finding = defineFindings({
+  'uneven-start': {
+    label: 'remedy',
+    format: ({ disk, fill, meanFill, trial }: UnevenStart & { trial: TrialLabel }) =>
+      `${trial.seed === null ? '' : `on seed ${trial.seed}, `}the disk ${shorten(disk)} starts ` +
+      `${formatPercent(fill)} full, against a mean of ${formatPercent(meanFill)}`,
+  },
   unsearched: {
     label: 'remedy',
     format: ({ objectives }: { objectives: number }) =>
@@ -111,7 +117,7 @@ export function describeRemedyCost({ price, overload }: Remedy, terms: Terms, ma
     ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
     ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),
   ];
-  return parts.join('; ') || `none found in ${CHECKED}${overload ? `, nor in availability ${traffic}` : ''}`;
+  return parts.join('; ') || 'nothing else gets worse';
 }
 
 export function describeRejection(rejection: RemedyRejection, terms: Terms): string {
