@@ -2,29 +2,71 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
 import { labelledLine } from '../export/terminal.ts';
 import { answerLinesHtml } from '../page/first-screen/lines.ts';
-import { chooseLines, defineFindings, findingAsSentence } from './findings.ts';
-import { line, markCommand, markVariant, markVariantList, plainLines } from './lines.ts';
+import { chooseLines, defineFindings, findingAsSentence, type TrialLabel } from './findings.ts';
+import { type Label, line, markCommand, markVariant, markVariantList, plainLines } from './lines.ts';
 
 const finding = defineFindings({
-  crash: { label: 'cause', format: (node: string) => [`the crash of ${node}`, 'seed 3', false] },
+  crash: { label: 'cause', format: (node: string) => [`the crash of ${node}`, { variant: null, seed: 3 }, false] },
   loss: { label: 'alarm', format: (key: string) => `${key} is lost` },
+  about: { label: 'harm', format: (trial: TrialLabel) => ['this', trial] },
   lead: { label: 'result', format: (variant: string) => `${markVariant(variant)} leads` },
 });
 
-it('gives every alarm a line, and counts the further findings of any other label', () => {
+it('gives every alarm a line, and one finding of any other label', () => {
   const findings = [finding('crash', 'a'), finding('loss', 'x'), finding('crash', 'b'), finding('loss', 'y')];
   expect(plainLines([...chooseLines(findings).values()])).toEqual([
     { label: 'alarm', text: 'x is lost' },
     { label: 'alarm', text: 'y is lost' },
-    { label: 'cause', text: 'the crash of a (seed 3; 1 more cause)' },
+    { label: 'cause', text: 'on seed 3, the crash of a' },
   ]);
+});
+
+it.each<[string, [Label, string, number?][], string[]]>([
+  [
+    'names a trial once, at the front',
+    [
+      ['harm', 'a'],
+      ['cause', 'a', 3],
+      ['where', 'a', 3],
+    ],
+    ['with a, this', 'on seed 3, this', 'this'],
+  ],
+  ['does not name the only leader for its moves', [['moves', 'best']], ['this']],
+  [
+    'names the leader again after a rival',
+    [
+      ['harm', 'a'],
+      ['moves', 'best'],
+    ],
+    ['with a, this', 'with best, this'],
+  ],
+  [
+    'gives the place of the harm',
+    [
+      ['harm', 'a'],
+      ['where', 'best', 1],
+      ['where', 'a', 2],
+    ],
+    ['with a, this', 'on seed 2, this'],
+  ],
+  [
+    'leaves a third variant to the page',
+    [
+      ['harm', 'a'],
+      ['where', 'b'],
+    ],
+    ['with a, this'],
+  ],
+])('%s', (_, about, texts) => {
+  const findings = about.map(([label, variant, seed = null]) => ({ ...finding('about', { variant, seed }), label }));
+  expect(Array.from(chooseLines(findings, [], ['best']).values(), ({ text }) => text)).toEqual(texts);
 });
 
 it('keeps the case of a name, and quotes one that reads as a word', () => {
   expect([finding('lead', 'random'), finding('lead', 'none'), finding('crash', 'a')].map(findingAsSentence)).toEqual([
     'random leads',
     '"none" leads',
-    'The crash of a (seed 3)',
+    'On seed 3, the crash of a',
   ]);
 });
 

@@ -192,6 +192,7 @@ describe('where hardware differs', () => {
     const { headline, line, decision } = choose({ big });
     expect(headline).toBe('Use lean');
     expect(line('result')).toMatch(/^lean meets your objective with the least hardware; .* against 20 ms with big/);
+    expect(line('result')).toMatch(/\(your limit: at most \d+ ms/);
     expect(decision.ruledOut).toMatchObject([{ variant: 'big', reason: 'behind', figure: 'hardware', rival: 'lean' }]);
   });
 
@@ -230,7 +231,7 @@ describe('without a winner', () => {
     expect(answerOf(tie).headline).toBe('No clear winner on 5 seeds');
   });
 
-  it('the result is the first goal that differs widely, and the price names failures', () => {
+  it('the result is the first goal that differs widely, and a rival’s failures are no price', () => {
     const { best, line } = answerOf(
       long('placement', {
         ownedPeakToMean: { a: [1.1, 1.5, 1.1, 1.5, 1.1], b: [1.6, 1.1, 1.6, 1.1, 1.7], c: [1.1, 1.6, 1.1, 1.6, 1.2] },
@@ -241,7 +242,8 @@ describe('without a winner', () => {
     );
     expect(best).toEqual([]);
     expect(line('result')).toMatch(/^time to balance is 2.78 h with a, against 5.61 h with b/);
-    expect(line('price')).toMatch(/^more requests fail: availability is 98 % with c/);
+    expect(line('price')).toBeUndefined();
+    expect(line('harm')).toMatch(/^with c, 2 % of all requests fail/);
   });
 });
 

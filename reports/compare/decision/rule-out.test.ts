@@ -93,7 +93,9 @@ it('says that only one meets the objective only if no other does', () => {
   const two = { good: {}, late: { getP99Ms: 99 } };
   const lossy = { figures: { lostPartitions: 1 } };
   expect(answered(two, { slo, seeds: 1 }).headline).toBe('Only good meets your objective');
-  expect(answered({ ...two, lossy }, { slo, seeds: 1 }).headline).toBe('Only good did all that was asked');
+  expect(answered({ ...two, lossy }, { slo, seeds: 1 }).headline).toMatch(
+    /^Only good did all that was asked; get p99 is [\d.]+ ms$/,
+  );
 });
 
 it('puts no variant in front that owes its objective to calm time, on one seed either', () => {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { definitionOf, isMedian } from '../../../sim/record/schema.ts';
 import { formatValue } from '../../answer/format.ts';
-import { isOutdone, rankVariants, rowOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { isOutdone, rowOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import type { BaselineFlaw, Caveat } from './caveats.ts';
 import { byGravity, type Price, pricesOf } from './price.ts';
 import type { EliminationResult } from './rule-out.ts';
@@ -28,7 +28,7 @@ export function priceCaveats(
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Caveat[] {
-  const all = [...pricesOfLeaders(priced, elimination, row, scorecard), ...failuresOfAny(priced, row, scorecard)];
+  const all = pricesOfLeaders(priced, elimination, row, scorecard);
   const weightOf = ({ isWide, instead }: PairedPrice) => 2 * Number(isWide) + Number(instead === priced.against);
   const sizeOf = ({ from, to }: Price) => Math.abs(to - from);
   // Each leader that is less safe says so.
@@ -60,8 +60,8 @@ function pricesOfLeaders(
       const isChoice = fit.includes(instead) || contenders.includes(instead);
       return (variant === instead ? [] : pricesOf(variant, instead, scorecard)).flatMap((price) => {
         const isHarm = scorecard.harm.figures.includes(price.figure);
-        const isOfAll =
-          ['safety', 'space'].includes(price.kind) || (haveWon && (isHarm || price.figure === 'availability'));
+        const failsMore = price.figure === 'availability' && (haveWon || price.isWide);
+        const isOfAll = ['safety', 'space'].includes(price.kind) || failsMore || (haveWon && isHarm);
         const isMain = isOfAll || isBeside || (isChoice && (price.isWide || isOfDisks(price)));
         const isInResult = price.figure === row.figure && !(buysMore && instead !== against);
         const isTold = (isMain || instead === runnerUp) && (!isInResult || hasFlaw(instead, variant, price, scorecard));
@@ -74,19 +74,6 @@ function pricesOfLeaders(
 /** Fill and data imbalance seldom differ by a large factor, and stay for good. */
 function isOfDisks({ kind }: Price): boolean {
   return kind === 'fill' || kind === 'imbalance';
-}
-
-/** Without a winner, nothing else would say that one variant fails far more requests than another. */
-function failuresOfAny({ haveWon }: Priced, row: ScorecardRow, scorecard: Scorecard): PairedPrice[] {
-  const rivals = scorecard.variants.filter((variant) => !scorecard.fitness.yardsticks.includes(variant));
-  const best = rankVariants(rowOf(scorecard, 'availability') ?? row, rivals)[0];
-  if (haveWon || best === undefined || row.figure === 'availability' || row.figure === scorecard.harm.names.lost)
-    return [];
-  return rivals.flatMap((variant) =>
-    pricesOf(variant, best, scorecard).flatMap((price) =>
-      price.figure === 'availability' && price.isWide ? { ...price, variant, instead: best, isOfRunnerUp: false } : [],
-    ),
-  );
 }
 
 /** Whether one price says what another would. */

@@ -6,6 +6,7 @@ import {
   isOverfull,
   lacksRoom,
   type RecordWithLongRun,
+  staysFull,
 } from './long-runs.ts';
 
 /** A disk's peak is worth telling if it lies this far above the final fill. */
@@ -35,14 +36,16 @@ export interface PeakDiskFill {
 
 /** @param seeds - The variant's runs on all seeds. The first argument is the worst of them. */
 export function findLongRunFailure(
-  { longRun, figures }: RecordWithLongRun,
+  record: RecordWithLongRun,
   seeds: readonly RecordWithLongRun[],
 ): LongRunFailure | undefined {
+  const { longRun, figures } = record;
   const { obstacle, endState } = longRun;
   if (figures['lostPartitions']?.value)
     return { kind: 'lost', isSure: seeds.every((each) => each.figures['lostPartitions']?.value) };
-  if (longRun.firstFull && longRun.addedBytes)
-    return { kind: 'full', isSure: seeds.every((each) => each.longRun.firstFull) };
+  // Without growth, that the data does not fit is the reason for a full disk.
+  if (staysFull(longRun) && (longRun.addedBytes || !lacksRoom(record)))
+    return { kind: 'full', isSure: seeds.every((each) => staysFull(each.longRun)) };
   // A computed end state holds for this run's faults, whichever disks fail on other seeds.
   if (endState?.isUnplaced || endState?.fits === false)
     return { kind: 'misfit', isSure: endState.isUnplaced || isFitCertain(longRun) };

@@ -28,6 +28,13 @@ export function lacksRoom({ longRun }: RecordWithLongRun): boolean {
   return (longRun.obstacle?.kind === 'space' && !longRun.endState) || isOverfull(longRun);
 }
 
+/** Whether a disk refuses writes for good: the data grows, or writes still fail when the run ends with it full. */
+export function staysFull(run: LongRunRecord): boolean {
+  if (run.firstFull === undefined) return false;
+  const stillFails = (run.availabilityAfter?.['availability'] ?? 1) < 1;
+  return Boolean(run.addedBytes) || (stillFails && highestFinalDiskFill(run) > run.assumed.capacity.noBackfill);
+}
+
 /** Whether evenkeel's placement stood in for that of the user's store, which would fill and load other disks. */
 export function usesSubstitutePlacement({ assumed: { listing } }: LongRunRecord): boolean {
   return listing !== undefined && listing.system !== 'evenkeel';
@@ -61,7 +68,7 @@ export function pickWorstRun(
   const isStuck = ({ longRun }: RecordWithLongRun) => Number(longRun.obstacle !== undefined);
   const lost = ({ figures }: RecordWithLongRun) => figures['lostPartitions']?.value ?? 0;
   const fullAtMs = ({ longRun }: RecordWithLongRun) =>
-    (longRun.addedBytes ? longRun.firstFull?.atMs : undefined) ?? Number.MAX_SAFE_INTEGER;
+    (staysFull(longRun) ? longRun.firstFull?.atMs : undefined) ?? Number.MAX_SAFE_INTEGER;
   // `closestCall` is absent if no partition ever lacked a shard, so such a run sorts last.
   const shardsLeft = ({ longRun }: RecordWithLongRun) =>
     longRun.outages?.closestCall?.shardsLeft ?? Number.MAX_SAFE_INTEGER;

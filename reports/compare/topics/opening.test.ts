@@ -45,7 +45,9 @@ describe('the answer about one variant', () => {
 
   it('counts the slow requests first if they lead', () => {
     const { lines } = answerTo({ only: { lost: 4, slow: 295 } });
-    expect(lines.find(({ label }) => label === 'harm')?.text).toMatch(/^295 requests are slow and 4 requests fail/);
+    expect(lines.find(({ label }) => label === 'harm')?.text).toMatch(
+      /^295 requests take over 40 ms and 4 requests fail/,
+    );
   });
 
   it.each<[Suffering, RegExp]>([

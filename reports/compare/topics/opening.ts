@@ -1,13 +1,23 @@
 import { groupBy } from '../../../sim/collections.ts';
-import { defineFindings, type Finding, findingAsLine, joinFindings } from '../../answer/findings.ts';
-import { MAX_HEADLINE_LENGTH } from '../../answer/headline.ts';
+import {
+  defineFindings,
+  type Finding,
+  findingAsLine,
+  fitsHeadline,
+  joinFindings,
+  type TrialLabel,
+} from '../../answer/findings.ts';
+import { formatPercent } from '../../answer/format.ts';
 import { markVariantList } from '../../answer/lines.ts';
+import { pricesOf } from '../decision/price.ts';
 import { hasRefusedDrain } from '../statistics/failures.ts';
+import { rankVariants, rowOf } from '../statistics/scorecard.ts';
 import type { ValidityAlarm } from './alarm.ts';
+import { severalEventsOfLongRun } from './events/table.ts';
 import { findDataLossVerdict } from './lost-data.ts';
 import { findingOfProblem } from './problems/findings.ts';
 import { type Problem, rankProblems, worstOf } from './problems/ranking.ts';
-import type { DecidedComparison } from './topic.ts';
+import { type DecidedComparison, trialLabelOf } from './topic.ts';
 import { judgeObjectives } from './verdict/topic.ts';
 
 /** What the topics of a comparison propose. */
@@ -34,6 +44,13 @@ const finding = defineFindings({
     format: ({ variants, text }: { variants: readonly string[]; text: string }) =>
       `even with ${markVariantList(variants)}, ${text}`,
   },
+  'rival-fails': {
+    label: 'harm',
+    format: ({ share, trial }: { share: number; trial: TrialLabel }) => [
+      `${formatPercent(share)} of all requests fail`,
+      trial,
+    ],
+  },
 });
 
 /** Chooses the headline: the worst thing that happened to an only variant, or the verdict of a comparison. */
@@ -47,7 +64,7 @@ export function openAnswer(compared: DecidedComparison, proposals: Proposals): O
   const isDisplaced = ahead && usual && alarm?.kind !== 'interrupted' && (urgent || usual.label !== 'doubt');
   return {
     headline: ahead ?? usual,
-    openers: isOfStore ? problemsOfRecommended(compared, found) : [],
+    openers: isOfStore ? [...problemsOfRecommended(compared, found), ...failuresOfRival(compared, found)] : [],
     findings: isDisplaced ? [...found, usual] : found,
     problems: [],
   };
@@ -60,6 +77,11 @@ function openForOneVariant(compared: DecidedComparison, { urgent, usual, found }
   const isRanked = urgent === undefined || (urgent.kind === 'unfinished' && !compared.records.some(hasRefusedDrain));
   const { clauses, rest } = composeHeadline(problems, isRanked ? (urgent ?? usual) : usual, compared);
   const unsaid = isRanked ? rest : [...clauses, ...rest];
+  // The table of events has the longest moves. In front of a result, their event would pass for that of its figures.
+  const isLeftToTable = ({ kind }: Finding) =>
+    kind === 'recovery' &&
+    found.some(({ label }) => label === 'result') &&
+    severalEventsOfLongRun(compared.scorecard.baseline, compared) != null;
   const hasAlarmLine = found.some(({ label }) => label === 'alarm');
   const inFirstLine = (each: Finding): Finding => {
     const isAlarm = each.label === 'alarm' || (hasAlarmLine && urgent?.kind !== 'violated' && each.label === 'harm');
@@ -68,7 +90,7 @@ function openForOneVariant(compared: DecidedComparison, { urgent, usual, found }
   return {
     headline: isRanked ? joinFindings(clauses) : urgent,
     // Lost data has an alarm of its own.
-    openers: unsaid.filter(({ kind }) => kind !== 'data-lost').map(inFirstLine),
+    openers: unsaid.filter((each) => each.kind !== 'data-lost' && !isLeftToTable(each)).map(inFirstLine),
     findings: found,
     problems,
   };
@@ -104,17 +126,31 @@ function composeHeadline(problems: readonly Problem[], subject: Finding | undefi
   return { clauses: chosen, rest: [...[...passedOver(problems), ...atRisk].map(findingOfProblem), ...unsaid] };
 }
 
-function fitsHeadline(clauses: readonly Finding[]): boolean {
-  const joined = joinFindings(clauses);
-  return joined === undefined || findingAsLine(joined).text.length <= MAX_HEADLINE_LENGTH;
-}
-
 /** The problems that are graver in kind than the one that leads. */
 function passedOver(problems: readonly Problem[]): Problem[] {
   const leading = worstOf(problems)?.kind;
   if (leading === 'outage') return problems.filter(({ kind }) => kind === 'data-unreadable');
   if (leading === 'data-lost' || leading === 'data-unreadable') return [];
   return problems.filter((problem) => problem.kind === 'requests-failed' && problem.isMinor);
+}
+
+/** Without a recommendation, nothing else may say that a variant fails far more requests than the leader. */
+function failuresOfRival({ scorecard, decision }: DecidedComparison, found: readonly Finding[]): Finding[] {
+  const { best, split, front, figure } = decision;
+  const [leader] = front?.leaders ?? [];
+  const row = rowOf(scorecard, 'availability');
+  const isTold =
+    ['availability', scorecard.harm.names.lost].includes(figure ?? '') ||
+    found.find(({ label }) => label === 'harm')?.countsFailuresOf !== undefined;
+  if (best.length > 0 || split || isTold || leader === undefined || row === undefined) return [];
+  const rivals = scorecard.variants.filter((variant) => !scorecard.fitness.yardsticks.includes(variant));
+  return rankVariants(row, rivals)
+    .flatMap((variant) =>
+      pricesOf(variant, leader, scorecard)
+        .filter((price) => price.figure === row.figure && price.isWide)
+        .map(({ to }) => finding('rival-fails', { share: 1 - to, trial: trialLabelOf(scorecard, variant) })),
+    )
+    .slice(-1);
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { ComparisonFacts } from '../../../sim/notices/comparison.ts';
 import { notice } from '../../../sim/notices/notice.ts';
-import { defineFindings, nameTrial } from '../../answer/findings.ts';
+import { defineFindings } from '../../answer/findings.ts';
 import { shorten } from '../../answer/format.ts';
 import { markVariantList } from '../../answer/lines.ts';
 import { lacksRoom, longRunRecords } from '../statistics/long-runs.ts';
@@ -29,7 +29,7 @@ const finding = defineFindings({
       const { why, variant, seed, allVariants, allSeeds } = warning;
       const order = warning.kind === 'refused' ? `"${shorten(warning.order, 80)}" is refused: ` : '';
       const trial = { variant: allVariants > 1 ? variant : null, seed: allSeeds > 1 ? seed : null };
-      return [order + shorten(why, 320), nameTrial(trial)];
+      return [order + shorten(why, 320), trial];
     },
   },
 });

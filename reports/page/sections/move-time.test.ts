@@ -41,7 +41,7 @@ it('says which seeds it shows', () => {
 it('cuts bytes and time at the same moment as the answer', () => {
   const { text, line } = show({ a: [14_000] }, { cut: ['a'] });
   expect(text).toContain('≥ 14 s · data moved 900 B (300 B before the traffic ends)');
-  expect(line).toContain('300 B of 900 B in the 14 s before the traffic ends; 14 s of that');
+  expect(line).toContain('300 B of 900 B in the 14 s before the traffic ends, limited by the disks');
 });
 
 it('leaves out the parts of an older record that go on after the traffic', () => {

@@ -130,7 +130,7 @@ it('counts a few slow requests that miss an objective, once', async () => {
   const faults = [{ kind: 'pause', target: 'role:gateway', duration: 350 }];
   const { headline, lines } = await answerTo({}, {}, faults, { duration: 5_000, slo: { getP99Ms: { max: 100 } } });
   expect(headline).toMatch(/^[5-9] requests are slow; your objective on get p99 is missed$/);
-  expect(lines.find(({ label }) => label === 'harm')?.text).toMatch(/^\d requests are slow, from .* over 100 ms\)$/);
+  expect(lines.find(({ label }) => label === 'harm')?.text).toMatch(/^\d requests take over 100 ms, (mostly )?from /);
 });
 
 it.each([

@@ -25,6 +25,14 @@ async function play({ cluster, traffic, ...rest }: Record<string, unknown>) {
   return { record, run, headline, said, notices, hot: findHotHours(run) };
 }
 
+it('does not put the event with the longest moves in front of a result of another', async () => {
+  const { said } = await play({
+    faults: [lose('data-2'), { ...slow, factor: 20, at: '3d', duration: '1h' }],
+    slo: { getP99Ms: { max: 50 } },
+  });
+  expect(said['result']).toMatch(/^get p99 is [^;]*$/);
+});
+
 describe('what holds the moves up', () => {
   it('is a slow disk', async () => {
     const { said, hot } = await play({ faults: [lose('data-2'), slow] });
@@ -95,7 +103,7 @@ it('says that the fullest disk got emptier, if an objective asks for it', async 
   const faults = [{ kind: 'add-nodes', target: ['data-4', 'data-5', 'data-6'], at: '1h' }];
   const { said, headline } = await play({ cluster, faults, slo: { fullestDisk: '50%' } });
   expect(said['where']).toMatch(/ends 1[\d.]+\s% full, against 25\s% at the start/);
-  expect(said['moves']).toMatch(/\(backfillRate\)/);
+  expect(said['moves']).toMatch(/limited by backfillRate/);
   expect(headline).toMatch(/objective is met/);
 });
 

@@ -8,7 +8,7 @@ import {
   requestScopeOf,
   suspectsAmong,
 } from '../../../../sim/record/schema.ts';
-import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
+import { defineFindings, type Finding, type TrialLabel } from '../../../answer/findings.ts';
 import { countWithNoun, formatNumber, formatPercent, formatShortList, formatValue } from '../../../answer/format.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import { isTrafficPhase, nameFaultOrPhase } from './entry-names.ts';
@@ -36,7 +36,7 @@ const finding = defineFindings({
           : `, once ${nameFaultsAndPhases(alsoMuted, facts)} ${alsoMuted.length > 1 ? 'are' : 'is'} left out`;
       const omitted = `${entries.length > 1 ? 'them' : 'it'}${describeDependents(cause, facts)}`;
       const proof = describeProof(without, { ...facts, real: (alsoMuted && cause.with) ?? facts.real });
-      return [`${nameCauses([cause], facts)}${hidden}: without ${omitted}, ${proof}`, nameTrial(facts.trial)];
+      return [`${nameCauses([cause], facts)}${hidden}: without ${omitted}, ${proof}`, facts.trial];
     },
   },
   'harms-others': {
@@ -45,7 +45,7 @@ const finding = defineFindings({
       `${nameFaultOrPhase(load.entry, facts)}: it also harms the other loads, which have ` +
         `${countWithNoun(load.with, `${describeOutcome(facts)} request`)} ` +
         `with it and ${formatNumber(load.without, 9)} without`,
-      nameTrial(facts.trial),
+      facts.trial,
     ],
   },
   'harms-itself': {
@@ -53,7 +53,7 @@ const finding = defineFindings({
     format: ({ load, ...facts }: Replayed & { load: MidRunLoadEffect }) => [
       `${nameFaultOrPhase(load.entry, facts)} by itself: with no fault or phase of traffic, ` +
         `it has ${countWithNoun(load.with, `${describeOutcome(facts)} request`)}`,
-      nameTrial(facts.trial),
+      facts.trial,
     ],
   },
   together: {
@@ -62,10 +62,7 @@ const finding = defineFindings({
       const most = Math.max(...needed.map(({ without }) => without?.harmed ?? 0));
       const names = nameCauses(needed, facts);
       const proof = `${most > 0 ? 'at most ' : ''}${formatHarmedCount(most, facts)}`;
-      return [
-        `${names} together: without ${needed.length === 2 ? 'either' : 'any one'}, ${proof}`,
-        nameTrial(facts.trial),
-      ];
+      return [`${names} together: without ${needed.length === 2 ? 'either' : 'any one'}, ${proof}`, facts.trial];
     },
   },
   'each-alone': {
@@ -74,14 +71,14 @@ const finding = defineFindings({
       const least = formatHarmedCount(Math.min(...alone.map((cause) => cause.with?.harmed ?? 0)), facts);
       const proof = alone.length === 1 ? `with it alone, ${least}` : `with any one alone, at least ${least}`;
       const calm = formatNumber(Math.max(...alone.map(({ without }) => without?.harmed ?? 0)), 9);
-      return [`${nameCauses(alone, facts)}: ${proof}, and ${calm} without it`, nameTrial(facts.trial)];
+      return [`${nameCauses(alone, facts)}: ${proof}, and ${calm} without it`, facts.trial];
     },
   },
   spread: {
     label: 'cause',
     format: (facts: Replayed) => [
       `no single ${entryNoun(facts)}, but all together: without any, ${describeProof(facts.withoutAll, facts)}`,
-      nameTrial(facts.trial),
+      facts.trial,
     ],
   },
   load: {
@@ -91,7 +88,7 @@ const finding = defineFindings({
       const proof = `${formatHarmedCount(harmed, facts)} at ${formatNumber(requestsPerS)} requests/s`;
       return [
         `no ${entryNoun(facts)}: even ${facts.entries.length > 1 ? 'without any' : withoutAny(facts)}, ${proof}`,
-        nameTrial(facts.trial),
+        facts.trial,
       ];
     },
   },
@@ -100,7 +97,7 @@ const finding = defineFindings({
     format: (facts: Replayed) => [
       `the ${harmedRequestsLabel(facts)} are too few to show a cause: ${facts.real.harmed} as it ran, ` +
         `and ${facts.withoutAll?.harmed} ${withoutAny(facts)}`,
-      nameTrial(facts.trial),
+      facts.trial,
     ],
   },
   unproven: {

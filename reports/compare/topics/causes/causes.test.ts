@@ -3,6 +3,7 @@ import type { CauseFinding, CauseReplays, OmissionEffect } from '../../../../sim
 import { findingAsLine } from '../../../answer/findings.ts';
 import { comparing, type Values } from '../../../testdata/comparing.ts';
 import { comparingLong, withOutlays } from '../../../testdata/comparing-long.ts';
+import { answerComparison } from '../../answer.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
 import { findingsOfReplays } from './cause-findings.ts';
 import { areHarmless, listCauses, tellingFindings } from './measured.ts';
@@ -33,6 +34,42 @@ describe('the trial to explain', () => {
   it('is of another seed only if none was harmed on the pictured one', () => {
     expect(chosen({ base: [20, 400, 30] })).toEqual(['base', 2]);
     expect(chosen({ base: [20, 40, 30] })).toBeUndefined();
+  });
+});
+
+describe('the lines about one trial', () => {
+  const { comparison, records: bare } = compared({ base: [200, 400, 300], other: [20, 40, 30] });
+  const symptom = { role: 'data', how: 'slow', nodeCount: 0, fromMs: 1_000, toMs: 2_000 } as const;
+  const records = bare.map((record) => ({
+    ...record,
+    harmed: record.harmed.map((each) => {
+      const requests = [10, 20, 60][record.seed - 1] ?? 0;
+      return { ...each, requests, causes: [{ ...symptom, requests, nodes: [] }] };
+    }),
+  }));
+
+  it('count the mean over the seeds, as the table does', () => {
+    expect(answerComparison({ comparison, records }).why).toContain(
+      'with base, 30 reads are slower than 100 ms; on seed 3, that is mostly from 1 s to 2 s',
+    );
+  });
+
+  it.each([
+    [1, false],
+    [2, true],
+  ])('name a cause only if there is a choice of faults: %i', (faults, hasLine) => {
+    const real = { value: 300, harmed: 60 };
+    const without = { value: 20, harmed: 0 };
+    const effects: OmissionEffect[] = [{ entries: ['faults[0]'], dependents: [], role: 'cause', with: real, without }];
+    const causes: CauseReplays = {
+      variant: 'base',
+      seed: 3,
+      entries: Array.from({ length: faults }, (_, i) => ({ path: `faults[${i}]`, kind: 'crash', of: [], atMs: i })),
+      findings: [{ figure: 'getP99Ms', limitMs: 100, real, verdict: 'caused', effects }],
+    };
+    const answer = answerComparison({ comparison: { ...comparison, causes }, records });
+    expect(answer.lines.some(({ label }) => label === 'cause')).toBe(hasLine);
+    expect(answer.causes).toHaveLength(1);
   });
 });
 

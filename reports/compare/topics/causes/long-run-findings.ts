@@ -1,5 +1,5 @@
 import type { CauseFinding, CauseReplays, MeasuredHarm, OmissionEffect } from '../../../../sim/record/schema.ts';
-import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
+import { defineFindings, type Finding, type TrialLabel } from '../../../answer/findings.ts';
 import { formatValue, formatWhen, labelAsSubject } from '../../../answer/format.ts';
 import type { ScorecardRow } from '../../statistics/scorecard.ts';
 import { nameCauses, nameFaultsAndPhases } from './cause-findings.ts';
@@ -27,7 +27,7 @@ const finding = defineFindings({
         : `${omitted}, ${subjectOf(facts)} is ${left} instead of ${format(first?.with, facts)}${whenOf(facts)}${still}`;
       const other =
         facts.alsoAtMs === undefined ? '' : `; the event ${formatWhen('run', facts.alsoAtMs)} misses the objective too`;
-      return [names + proof + other, nameTrial(facts.trial)];
+      return [names + proof + other, facts.trial];
     },
   },
   'long-run-no-cause': {
@@ -40,7 +40,7 @@ const finding = defineFindings({
         verdict === 'load'
           ? `no fault or phase of traffic: even ${calm}`
           : `no single fault or phase of traffic: ${calm} instead of ${format(real, facts)}`;
-      return [sentence, nameTrial(facts.trial)];
+      return [sentence, facts.trial];
     },
   },
 });

@@ -99,7 +99,7 @@ describe('the table of events', () => {
   it('names its seed if the seeds strike different nodes', () => {
     const other: Incident[] = [[33, [['crash', 'data-5']], moves(1, 1)], ...WEEK.slice(1)];
     const { rows, caption } = tableOf(WEEK, other) ?? {};
-    expect([rows?.[0]?.slice(1, 3), caption]).toEqual([['data-2 lost', '6.7 TB'], 'Events (seed 1)']);
+    expect([rows?.[0]?.slice(1, 3), caption]).toEqual([['data-2 lost', '6.7 TB'], 'Events (on seed 1)']);
   });
 
   it('gives overlapping events one row, and repeated ones too, except the one that fails requests', () => {

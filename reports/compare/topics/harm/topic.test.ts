@@ -10,7 +10,7 @@ function answered(...made: Parameters<typeof incident>) {
 it('makes an outage the headline of a single variant, and prints the limit that it chose', () => {
   expect(answered({ only: { outageMs: 1_000, lost: 300, slow: 40 } })).toEqual([
     'No request succeeds for 1 s',
-    '300 requests fail and 40 requests are slow, from 3 s to 4 s (slow: get over 40 ms, about 4 × the usual median)',
+    '300 requests fail and 40 requests take over 40 ms, from 3 s to 4 s',
   ]);
 });
 
@@ -27,7 +27,40 @@ it('says nothing of a calm run, or of a tail that was always there', () => {
 
 it('leaves the amount to the price, if that gives it', () => {
   const variants = { gentle: {}, fast: { getP99Ms: 5, slow: 400 } };
-  expect(answered(variants, { answeredBy: ['getP99Ms'] })[1]).toMatch(/^with fast, some requests are slow from 3 s/);
+  expect(answered(variants, { answeredBy: ['getP99Ms'] })[1]).toMatch(
+    /^with fast, some requests take over 40 ms, from 3 s/,
+  );
+});
+
+it('leaves the slow requests of a rival that fails many to the page', () => {
+  const { lines, more } = answerComparison(incident({ worse: { lost: 300, slow: 40 }, better: {} }));
+  expect(lines.find(({ label }) => label === 'harm')?.text).toMatch(/^with worse, [^;]* fail$/);
+  expect(more).toContainEqual(expect.stringContaining('take over 40 ms'));
+});
+
+it('names retries that multiply the load', () => {
+  const { comparison, records } = incident({ only: { lost: 300 } });
+  const attemptsPerRequest = { label: 'Attempts', unit: 'ratio', better: 'lower', value: 2.5 } as const;
+  const retrying = records.map((each) => ({ ...each, figures: { ...each.figures, attemptsPerRequest } }));
+  expect(answerComparison({ comparison, records: retrying }).sentence).toContain(
+    'retries, a request is sent 2.5 times',
+  );
+});
+
+it('gives the main burst, not the time to the last slow request', () => {
+  const { comparison, records } = incident({ only: { slow: 400 } }, { seconds: 20 });
+  const few = incident({ only: { slow: 20 } }).records[0]?.sent?.groups[0]?.series.latencies[3] ?? expect.fail();
+  const withStragglers = records.map(({ sent, ...record }) => ({
+    ...record,
+    sent: sent && {
+      ...sent,
+      groups: sent.groups.map(({ series, ...group }) => ({
+        ...group,
+        series: { ...series, latencies: series.latencies.with(19, few) },
+      })),
+    },
+  }));
+  expect(answerComparison({ comparison, records: withStragglers }).sentence).toContain('mostly from 3 s to 4 s');
 });
 
 it('gives times that cover the requests that it counts', () => {
@@ -37,12 +70,12 @@ it('gives times that cover the requests that it counts', () => {
     sent: record.sent && { ...record.sent, unanswered: [0, 0, 0, 0, 0, 4] },
   }));
   const harm = answerComparison({ comparison, records: lateLosses }).lines.find(({ label }) => label === 'harm');
-  expect(harm?.text).toMatch(/^4 requests fail, from 5\ss to 6\ss; 2 requests are slow, from 3\ss to 4\ss/);
+  expect(harm?.text).toMatch(/^4 requests fail, from 5\ss to 6\ss; 2 requests take over 40 ms, from 3\ss to 4\ss/);
 });
 
 it.each([
   [0, /^300 writes fail, from/],
-  [40, /^300 writes fail and 40 requests are slow, from/],
+  [40, /^300 writes fail and 40 requests take over 40 ms, from/],
 ])('speaks of writes if no read is lost, beside %i slow requests', (slow, words) => {
   const { comparison, records } = incident({ only: { lost: 300, slow } });
   const ofWrites = records.map(({ sent, ...record }) => ({

@@ -92,7 +92,7 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
     partition,
     ...span,
     requestsPerS: (1_000 * requests) / (counted.endMs - counted.startMs),
-    share: requests / sumRequests(cells),
+    share: shareOfKey(key, windowsInPhase(windows, record)),
     nodes,
     resource,
     othersBusyShare: othersIn(span),
@@ -123,6 +123,18 @@ const RUNNING_STATES = [NODE_STATES.indexOf('up'), NODE_STATES.indexOf('draining
 function meanUtilisation({ series }: NodeRecord, { buckets }: RunRecord, { startMs, endMs }: Span): number | null {
   const isWithin = (i: number) => i * buckets.widthMs >= startMs && i * buckets.widthMs < endMs;
   return meanOf(series.utilisation.filter((_, i) => isWithin(i) && RUNNING_STATES.includes(series.state[i] ?? -1)));
+}
+
+/** The windows that lie within a phase of the traffic, or all if none does. The others would dilute its hot key. */
+function windowsInPhase(windows: readonly HeatWindow[], { scenario }: RunRecord): readonly HeatWindow[] {
+  const within = windows.filter(({ startMs, endMs }) =>
+    scenario.trafficPhases?.some((phase) => phase.startMs <= startMs && endMs <= phase.endMs),
+  );
+  return within.length > 0 ? within : windows;
+}
+
+function shareOfKey(key: string, windows: readonly HeatWindow[]): number {
+  return sumRequests(keyCountsIn(windows, key)) / sumRequests(windows.flatMap(({ nodes }) => nodes));
 }
 
 /** The windows from the first to the last in which the key has at least half of its peak rate. */

@@ -128,7 +128,7 @@ it('names the nodes and the variant of sequential writes, and advises no salt th
   const { comparison, records: all } = compared({ hotspots, keyMap });
   const records = all.map((run) => ({ ...run, variant: { ...run.variant, settings: {} } }));
   const { sentence, more, leads } = answerComparison({ comparison, records });
-  expect(sentence).toContain('90 % of the requests: n1 and n2 are 90 % busy from 100 ms to 400 ms (with plain');
+  expect(sentence).toMatch(/With plain.* 90 % of the requests: n1 and n2 are 90 % busy from 100 ms to 400 ms/);
   expect([sentence, ...more].join()).not.toContain('traffic.salt');
   expect(leads.find(({ kind }) => kind === 'hot-nodes')?.facts).toMatchObject({ isSaltUntried: true });
 });

@@ -13,8 +13,8 @@ import { summariseHotspot, withoutToldPrices } from './topic.ts';
 interface Played {
   readonly settings?: Record<string, string>;
   readonly p99Ms: number;
-  /** Requests for the key in each half of the run. They go to the first of three nodes; each has 200 others. */
-  readonly hot: readonly [number, number];
+  /** Requests for the key in each window of the run. They go to the first of three nodes; each has 200 others. */
+  readonly hot: readonly number[];
 }
 
 function withHeat(record: RunRecord, { settings = {}, hot }: Played): RunRecord {
@@ -58,9 +58,24 @@ it('names key, nodes, cost and remedy, and takes less traffic for no remedy', ()
   expect([headline, ...why]).toEqual([
     'Use cache',
     'get p99 is 30 ms with cache, against 90 ms with doubled',
-    'the key logo.png draws 50 % of the requests: osd.0 is 80 % busy, the other nodes 20 % (with doubled, seed 2)',
+    'with doubled on seed 2, the key logo.png draws 50 % of the requests: osd.0 is 80 % busy, the other nodes 20 %',
   ]);
   expect(more).toContain('Get p99 is 90 ms with doubled, against 20 ms with the traffic of "today"');
+});
+
+it('names the variant whose heat a headline gives', () => {
+  const { headline } = answerComparison(compared({ plain: HOT, other: { ...HOT, settings: { a: 'b' } } }));
+  expect(headline).toMatch(/with plain, one key \w+ 1 node$/i);
+});
+
+it('measures a key’s share in the windows that its phase fills', () => {
+  const { comparison, records } = compared({ plain: { ...HOT, hot: [310, 600, 600, 310] } });
+  const phased = records.map((record) => {
+    const { widthMs } = record.buckets;
+    const trafficPhases = [{ kind: 'hot-key', startMs: widthMs / 2, endMs: 3.5 * widthMs }];
+    return { ...record, scenario: { ...record.scenario, trafficPhases } };
+  });
+  expect(answerComparison({ comparison, records: phased }).sentence).toContain('draws 50 % of the requests');
 });
 
 it('does not say that a remedy moves no data if moves were not measured', () => {

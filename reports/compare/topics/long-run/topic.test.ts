@@ -93,10 +93,25 @@ describe('the answer of a long run', () => {
       const assumed = { ...healed.longRun.assumed, movedBlockBytes: { least, most } };
       return { ...healed, longRun: { ...healed.longRun, assumed } };
     };
-    expect(answerTo(healed)).toContain('1.2 TB move in blocks of 8.39 MB');
-    expect(answerTo(moving(64_000, 64_001))).toMatch(/1.2 TB move in blocks of 64 kB(?! to)/);
-    expect(answerTo(moving(64_000, 8e6))).toContain('1.2 TB move in blocks of 64 kB to 8 MB');
-    expect(describeAssumptions(moving(64_000, 8e6).longRun)).toContain('but missed writes in their own size');
+    expect(describeAssumptions(healed.longRun)).toContain('full blocks of 8.39 MB');
+    expect(describeAssumptions(moving(64_000, 64_001).longRun)).toMatch(/in their own size, so 64 kB(?! to)/);
+    expect(describeAssumptions(moving(64_000, 8e6).longRun)).toContain('in their own size, so 64 kB to 8 MB');
+  });
+
+  it.each([
+    [0.5, 0.96, true],
+    [1, 0.96, false],
+    [0.5, 0.6, false],
+  ])('without growth, leads with a disk that stays full: availability %f, fill %f', (availability, after, leads) => {
+    const { listing, ...assumed } = healed.longRun.assumed;
+    const longRun = {
+      ...healed.longRun,
+      assumed,
+      disks: [{ id: 'a', name: 'a', host: 'a', before: 0.5, after }],
+      firstFull: { atMs: 0, disk: 'a' },
+      availabilityAfter: { availability },
+    };
+    expect(answerTo({ ...healed, longRun }).startsWith('A disk is full from the start')).toBe(leads);
   });
 
   it('has a headline of the worst seed', () => {

@@ -1,5 +1,5 @@
 import type { RunRecord, WaitReason } from '../../../../sim/record/schema.ts';
-import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
+import { defineFindings, type Finding, type TrialLabel } from '../../../answer/findings.ts';
 import { shorten } from '../../../answer/format.ts';
 import { finalDecisionIfIdle } from '../../statistics/rebalancing.ts';
 import { type DecidedComparison, type TopicFindings, trialLabelOf } from '../topic.ts';
@@ -9,17 +9,14 @@ const finding = defineFindings({
   'nothing-moved': {
     label: 'moves',
     section: 'more-on-moves',
-    format: ({ why, trial }: { why: string; trial: TrialLabel }) => [
-      `no data moves: ${shorten(why, 260)}`,
-      nameTrial(trial),
-    ],
+    format: ({ why, trial }: { why: string; trial: TrialLabel }) => [`no data moves: ${shorten(why, 260)}`, trial],
   },
   'still-waiting': {
     label: 'moves',
     section: 'more-on-moves',
     format: ({ waitsFor, trial }: { waitsFor: WaitReason; trial: TrialLabel }) => {
       const [activity, setting = false] = MOVE_TIME_LABELS[waitsFor];
-      return [`when the run ends, the planner is still ${activity}`, setting, nameTrial(trial)];
+      return [`when the run ends, the planner is still ${activity}`, setting, trial];
     },
   },
 });

@@ -1,7 +1,6 @@
 import type { BottleneckDuration } from '../../../../sim/record/schema.ts';
-import { type FindingText, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
+import type { FindingText, TrialLabel } from '../../../answer/findings.ts';
 import { formatMs, shorten } from '../../../answer/format.ts';
-import { markVariantList } from '../../../answer/lines.ts';
 import type { MoveTimePart } from '../../statistics/move-time.ts';
 
 /** A description of each part of the time that moves take, and the setting that decides that part's length. */
@@ -31,39 +30,52 @@ export const MOVE_TIME_LABELS: Readonly<Record<MoveTimePart['by'], readonly [act
   cpu: ['copying as fast as the processors allow', 'data.cpu'],
   link: ['copying as fast as the hosts’ links allow', 'network.bandwidthPerS'],
   uplink: ['copying as fast as the racks’ uplinks allow', 'network.rackUplinkPerS'],
-  'round-trips': ['round trips for blocks and hand-overs'],
+  'round-trips': ['making round trips for blocks and hand-overs'],
 };
+
+/** What a line calls the limit of copying, where that is not the setting above. */
+const LIMIT_NAMES: Readonly<Partial<Record<MoveTimePart['by'], string>>> = {
+  repairs: 'transfers.repairs',
+  moves: 'transfers.moves',
+  perNode: 'transfers.perNode',
+  disk: 'the disks',
+  cpu: 'the processors',
+  link: 'the hosts’ links',
+  uplink: 'the racks’ uplinks',
+};
+
+/** A limit that holds for this share of the time is given without its own time. */
+const MIN_SOLE_LIMIT_SHARE = 0.9;
 
 export interface LargestMoveTimePart {
   readonly part: MoveTimePart;
+  /** That part's share of the time. */
+  readonly share: number;
   /** The disk or link behind that part. It is not named if the user's store would load another. */
   readonly device?: BottleneckDuration & { readonly isNamed: boolean };
   /** Whether that part includes the time in which a node finds its disk dead. */
   readonly detectsDeadDisk?: boolean;
-  /** The variants whose transfers the client latency limit throttles; null if the only variant is throttled. */
-  readonly throttled: readonly string[] | null;
+  /** Whether the client latency limit throttles the transfers. */
+  readonly isThrottled: boolean;
 }
 
-/** Continues a clause about moves with the largest part of their time, and remarks on the settings behind it. */
+/** Continues a clause about moves with what took most of their time. */
 export function appendLargestTimePart(
   clause: string,
   largest: LargestMoveTimePart | undefined,
-  { hasTotal, trial }: { readonly hasTotal: boolean; readonly trial: TrialLabel },
+  trial: TrialLabel,
 ): FindingText {
-  if (largest === undefined) return [clause, nameTrial(trial)];
-  const { part, throttled, device } = largest;
+  if (largest === undefined) return [clause, trial];
+  const { part, share, isThrottled, device } = largest;
   const [activity, setting = false] = MOVE_TIME_LABELS[part.by];
   const time = formatMs(part.ms);
-  const isThrottleUnsaid = part.by !== 'latency' && throttled?.length !== 0;
-  return [
-    device
-      ? `${clause}; ${describeHoldUp(device, time)}`
-      : `${clause}; ${hasTotal ? `${time} of that is` : `all moves spend ${time} on`} ${activity}`,
-    largest.detectsDeadDisk ? `unreadableMs, then ${setting}` : device?.why !== 'slow' && setting,
-    nameTrial(trial),
-    isThrottleUnsaid &&
-      `transfers.clientP99LimitMs slows the copies${throttled ? ` of ${markVariantList(throttled, 'and', 50)}` : ''}`,
-  ];
+  const throttle = isThrottled && part.by !== 'latency' ? '; transfers.clientP99LimitMs also slows the copies' : '';
+  if (device) return [`${clause}; ${describeHoldUp(device, time)}${throttle}`, trial];
+  const limit = part.phase === 'copying' && (LIMIT_NAMES[part.by] ?? setting);
+  if (limit)
+    return [`${clause}, limited by ${limit}${share < MIN_SOLE_LIMIT_SHARE ? ` for ${time}` : ''}${throttle}`, trial];
+  const settings = largest.detectsDeadDisk ? `unreadableMs, then ${setting}` : setting;
+  return [`${clause}; ${time} is spent ${activity}${settings ? ` (${settings})` : ''}${throttle}`, trial];
 }
 
 /** One device stands for a bottleneck if it has this share of its time. */

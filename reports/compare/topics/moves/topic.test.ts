@@ -32,8 +32,20 @@ const decisions = { entries: [idle], omitted: 0 };
 
 it('names the largest part of the mean time, with its setting', () => {
   const { moves } = answerWith(1e6, timed('disk'));
-  expect(moves).toMatch(/in 6\ss; 5\ss of that is waiting.*holdMs/);
+  expect(moves).toMatch(/in 6\ss; 5\ss is spent waiting.*holdMs/);
   expect(moves).not.toContain('clientP99LimitMs');
+});
+
+it.each([
+  [1_000, /^rebalancing copies 1 MB in 6\ss, limited by transfers.moves for 4\ss$/],
+  [100, /^rebalancing copies 1 MB in 6\ss, limited by transfers.moves$/],
+])('names one limit, and its time only beside a notable wait: %i ms', (ms, words) => {
+  const moveTime: RunMoveTimeBreakdown = {
+    waiting: [{ by: 'holdMs', ms }],
+    copying: [{ by: 'moves', ms: 4_000 }],
+    boundMs: 1,
+  };
+  expect(answerWith(1e6, () => ({ moveTime })).moves).toMatch(words);
 });
 
 it('names the latency limit whenever it binds', () => {

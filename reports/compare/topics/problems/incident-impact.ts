@@ -12,6 +12,10 @@ import { findTransientSloMiss, type TransientSloMiss } from './transient-miss.ts
 /** Fewer slow requests of an only variant are not worth a line. */
 export const MIN_SLOW_REQUESTS = 5;
 
+/** A burst has this share of the slow requests, in at most this share of their time. */
+const MIN_BURST_REQUESTS_SHARE = 0.75;
+const MAX_BURST_TIME_SHARE = 1 / 3;
+
 /** The requests that one variant lost or delayed during the incident, as means over the seeds. */
 export interface IncidentImpact extends TimeSpan {
   readonly variant: string;
@@ -22,6 +26,8 @@ export interface IncidentImpact extends TimeSpan {
   readonly failing?: TimeSpan;
   /** The same for the slow requests, if others failed. */
   readonly slowing?: TimeSpan;
+  /** The time in which most slow requests fall, if that is far shorter than the time from the first to the last. */
+  readonly burst?: TimeSpan;
   readonly slow: number;
   /** The slow requests of the kinds for which the scenario writes no limit. */
   readonly slowWithoutLimit: number;
@@ -64,13 +70,16 @@ export function findIncidentImpact(
   const isScattered = (lost + slow) * runs.length > (1 + TIE_MARGIN) * (sentIn(ownSpan).lost + sentIn(ownSpan).slow);
   const span = isScattered ? { variant, fromMs: incident.fromMs, toMs: incident.toMs } : ownSpan;
   const sent = sentIn(span);
+  const slowing = lost > 0 && slow > 0 ? spanWith('slow', runs, incident.limits, span) : undefined;
+  const burst = findBurst(runs, incident.limits, slowing ?? span);
   return {
     ...span,
     // A request that is lost on only one of the seeds must not be rounded away.
     lost: Math.round(lost) || lost,
     ...(doOnlyWritesFail(runs) && { isOfWrites: true }),
     ...(lost > 0 && { failing: spanWith('lost', runs, incident.limits, span) }),
-    ...(lost > 0 && slow > 0 && { slowing: spanWith('slow', runs, incident.limits, span) }),
+    ...(slowing && { slowing }),
+    ...(burst && { burst }),
     slow,
     slowWithoutLimit: mean(runs.map((run) => measureHarm(run, unwritten).slow)),
     isBeyondUsual: sent.slow > (1 + TIE_MARGIN) * sum(harms.map((harm) => harm.slow)),
@@ -95,6 +104,22 @@ function spanWith(
   });
   if (edges.length === 0) return { fromMs, toMs };
   return { fromMs: Math.max(fromMs, Math.min(...edges)), toMs: Math.min(toMs, Math.max(...edges)) };
+}
+
+function findBurst(runs: readonly RunRecord[], limits: readonly SlowRequestThreshold[], span: TimeSpan) {
+  const [first] = runs;
+  if (first === undefined) return undefined;
+  const bySeed = runs.map((run) => outcomesByBucket(run, limits));
+  const buckets = bucketsInSpan(first, span);
+  const counts = buckets.map((bucket) => sum(bySeed.map((outcomes) => outcomes[bucket]?.slow ?? 0)));
+  const least = Math.max(1, MIN_BURST_REQUESTS_SHARE * sum(counts));
+  const { widthMs } = first.buckets;
+  for (let length = 1; length <= MAX_BURST_TIME_SHARE * counts.length; length++) {
+    const start = buckets.find((_, i) => sum(counts.slice(i, i + length)) >= least);
+    if (start !== undefined)
+      return { fromMs: Math.max(span.fromMs, start * widthMs), toMs: Math.min(span.toMs, (start + length) * widthMs) };
+  }
+  return undefined;
 }
 
 export function findLongOutage(variant: string, { comparison, records }: DecidedComparison): LongOutage | undefined {

@@ -21,7 +21,7 @@ import { findIncidentImpact, findLongOutage, type LongOutage, MIN_SLOW_REQUESTS 
 /** Data that is out of reach for less time is a matter of the requests that fail or wait meanwhile. */
 const MIN_UNREADABLE_MS = 1_000;
 /** Slow requests rank above failed ones from this ratio on. */
-const SLOW_PER_FAILURE = 10;
+export const SLOW_PER_FAILURE = 10;
 /** An outage is the reason why data cannot be read if it covers this share of that time. */
 const MIN_OUTAGE_SHARE = 0.5;
 /** An event is the worst time of a run if its harm reaches this share of the run's worst. */
@@ -48,7 +48,7 @@ export interface ProblemFacts {
     readonly atLeast: boolean;
     readonly readBack: RunRecord['failedReadBack'];
   };
-  /** The data does not fit, or new data fills a disk at `fullAtMs`. */
+  /** The data does not fit, or a disk is full for good from `fullAtMs`. */
   'no-room': { readonly isSure: boolean; readonly fullAtMs: number | undefined };
   /** A long run counts no requests, so it gives `worstShare` instead. */
   'requests-failed': SeedCount &

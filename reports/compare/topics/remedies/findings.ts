@@ -6,7 +6,7 @@ import {
   SLOW_REQUEST_COUNT_FIGURES,
   type TriedChange,
 } from '../../../../sim/record/schema.ts';
-import { defineFindings, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
+import { defineFindings, type TrialLabel } from '../../../answer/findings.ts';
 import {
   countWithNoun,
   formatList,
@@ -88,17 +88,17 @@ export const finding = defineFindings({
       if (tried + unplayed === 0)
         return [
           'no change fits this miss, since the search neither varies a swept setting nor grows an imported cluster',
-          nameTrial(trial),
+          trial,
         ];
       const others = unplayed > 0 ? `; ${unplayed} more could not be played` : '';
       const none = `none of ${countWithNoun(tried, 'change')} met ${objectives > 1 ? 'them all' : 'it'}`;
-      if (!closest?.rejection) return [`${none}, or came close${others}`, nameTrial(trial)];
+      if (!closest?.rejection) return [`${none}, or came close${others}`, trial];
       const why = describeRejection(closest.rejection, terms);
       const fairly = ['misses', 'not-judged'].includes(closest.rejection.kind) ? '' : ' without other harm';
       // The advice on an objective that is not judged applies on top of the change.
       const options = closest.rejection.kind === 'not-judged' ? ` (${markCommand(closest.options)})` : '';
       const nearest = `the closest is ${formatList(closest.changes)}${options}, with which ${why}`;
-      return [`${none}${fairly}${others}; ${nearest}`, nameTrial(trial)];
+      return [`${none}${fairly}${others}; ${nearest}`, trial];
     },
   },
 });
@@ -117,7 +117,7 @@ export function describeRemedyCost({ price, overload }: Remedy, terms: Terms, ma
     ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
     ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),
   ];
-  return parts.join('; ') || 'nothing else gets worse';
+  return parts.join('; ') || `nothing else gets worse${overload ? `, even ${traffic}` : ''}`;
 }
 
 export function describeRejection(rejection: RemedyRejection, terms: Terms): string {
