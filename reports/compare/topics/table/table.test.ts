@@ -43,9 +43,18 @@ describe('a limit of 80 % on disks that start at 65 %', () => {
   });
 
   it('leaves the lead to a variant that comes back, although one that stays over is faster', async () => {
-    const { decision } = await answered({ never: [0.94, 0.94, 10], late: [0.92, 0.7, 20] });
+    const { decision, why } = await answered({ never: [0.94, 0.94, 10], late: [0.92, 0.7, 20] });
     expect(decision.front?.leaders).toEqual(['late']);
+    expect(plain(why[0] ?? '')).toBe('with late, fullest disk rises to 92 %, above your 80 %, and ends at 70 %');
   });
+});
+
+it('gives an objective that all variants miss alike as the result', () => {
+  const input = comparing(
+    { getP99Ms: { a: [50, 51], b: [60, 61] }, timeToBalanceMs: { a: [9, 9], b: [9, 9] } },
+    { slo: [{ figure: 'timeToBalanceMs', max: 4 }], answeredBy: ['getP99Ms'] },
+  );
+  expect(plain(answerComparison(input).why[0] ?? '')).toBe('with a, time to balance is 9 ms, above your 4 ms');
 });
 
 it('says beside a variant what would lead its own headline', () => {
