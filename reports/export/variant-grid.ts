@@ -17,25 +17,25 @@ export interface Grid {
   readonly rows: readonly (readonly string[])[];
 }
 
-const MAX_NAME_LENGTH = 32;
+interface GridOptions {
+  readonly maxNameLength?: number;
+  /** Adds to the text of a cell, such as its difference to the baseline. */
+  readonly decorate?: (text: string, column: FigureColumn, variant: string) => string;
+}
 
-/**
- * The table of variants for the terminal and for Markdown: a row with the limits, and a row for each variant.
- *
- * @param decorate - Adds to the text of a cell, such as its difference to the baseline.
- */
+/** The table of variants for the terminal and for Markdown: a row with the limits, and a row for each variant. */
 export function variantGrid(
   { scorecard, remarks, comparison }: Answer,
   variants: readonly string[],
   figures: readonly FigureColumn[],
-  decorate = (text: string, _column: FigureColumn, _variant: string) => text,
+  { maxNameLength = Infinity, decorate = (text) => text }: GridOptions = {},
 ): Grid {
   const { scenario, baseline, states, dropped, rows, isSweep } = scorecard;
   const hasBaseline = scorecard.variants.length > 1 && !isSweep;
   const name = (variant: string) =>
     isSweep
       ? formatSweptName(comparison.sweep, variant)
-      : shorten(variant, MAX_NAME_LENGTH) + (hasBaseline && variant === baseline ? ' (baseline)' : '');
+      : shorten(variant, maxNameLength) + (hasBaseline && variant === baseline ? ' (baseline)' : '');
   const seeds = (variant: string) => String(rows[0] && cellOf(rows[0], variant)?.trials);
   const state = (variant: string) => {
     const own = states.find((each) => each.variant === variant);
@@ -44,7 +44,7 @@ export function variantGrid(
   const remark = (variant: string) => remarks.find((each) => each.variant === variant)?.text ?? '';
   const isAnyUnstable = states.some((each) => each.states.some(({ state }) => state !== null && state !== 'stable'));
   const columns = [
-    { title: shorten(scenario, MAX_NAME_LENGTH), limit: 'your limit', text: name },
+    { title: shorten(scenario, maxNameLength), limit: 'your limit', text: name },
     ...figures.map((column) => ({
       title: column.label,
       limit: column.limits.join(', '),

@@ -245,6 +245,16 @@ describe('without a winner', () => {
     expect(line('price')).toBeUndefined();
     expect(line('harm')).toMatch(/^with c, 2 % of all requests fail/);
   });
+
+  it('a rival that is only slower is not said to fail requests', () => {
+    const { line } = answerOf(
+      long('placement', {
+        timeToBalanceMs: { a: [1e7, 1e7, 1e7, 1e7, 1e7], b: [1e7, 1.1e7, 6e7, 1e7, 1e7] },
+        availability: { a: 1, b: 1 },
+      }),
+    );
+    expect(line('harm') ?? '').not.toMatch(/requests fail/);
+  });
 });
 
 it('marks a narrow price that only the runner-up spares', () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { comparingLong, type Outlays, withOutlays } from '../../testdata/comparing-long.ts';
 import { buildScorecard } from './scorecard.ts';
 
-type Faults = Readonly<Record<string, readonly (readonly [kind: string, ...targets: string[]])[]>>;
+type Faults = Readonly<Record<string, readonly (readonly [what: string, ...targets: string[]])[]>>;
 
 /** The variants that lose on hardware, if all meet the objective and `big` has more nodes. */
 function outdone(outlays: Outlays, faults: Faults = {}, areOwn = true) {
@@ -12,7 +12,11 @@ function outdone(outlays: Outlays, faults: Faults = {}, areOwn = true) {
   ]);
   const struck = records.map(({ variant, longRun, ...record }) => {
     const own = faults[variant.name] ?? [];
-    const events = own.map(([kind, ...targets]) => ({ atMs: 1_000, what: kind, fault: { kind, targets } }));
+    const events = own.map(([what, ...targets]) => ({
+      atMs: 1_000,
+      what: `${what} on ${targets}`,
+      fault: { kind: what.replace(/ .*/, ''), targets },
+    }));
     return {
       ...record,
       variant: { ...variant, settings: { ...variant.settings, ...(areOwn && { faults: String(own) }) } },
@@ -29,6 +33,8 @@ it('hardware decides nothing between variants that store more or less for a byte
 it.each<[string, Faults, string[]]>([
   ['joins alone', { big: [['add-nodes', 'data-7']] }, ['big']],
   ['the kind of fault', { lean: [['wipe-disk', 'data-3']], big: [['drain', 'data-3']] }, []],
+  ['the strength of a fault', { lean: [['slow-disk × 2', 'data-3']], big: [['slow-disk × 10', 'data-3']] }, []],
+  ['the node that a fault hits', { lean: [['crash', 'data-3']], big: [['crash', 'data-4']] }, ['big']],
   ['the size of a fault', { lean: [['crash', 'data-3']], big: [['crash', 'data-3', 'data-4']] }, []],
   [
     'joins, whose nodes a fault hits too',

@@ -105,19 +105,30 @@ export function variesHardware(outlays: readonly Outlay[]): boolean {
 function doSameJob(records: readonly RunRecord[]): boolean {
   // A fault that all variants share may hit more nodes in a larger cluster, and is still the same job.
   const hasOwnFaults = variesFaults(records);
-  const jobs = records.map((record) => String([overheadOf(record), hasOwnFaults && faultsBesideJoins(record)]));
+  const faults = records.map((record) => (hasOwnFaults ? faultsBesideJoins(record) : []));
+  // Only a description has a fault's strength and length, but it would also count the nodes that have joined.
+  const areDescribedAlike = faults.flat().every(({ hitsJoined }) => !hitsJoined);
+  const jobs = records.map((record, i) => {
+    const own = faults[i]?.map(({ key, description }) => key + (areDescribedAlike ? description : ''));
+    return String([overheadOf(record), own?.sort()]);
+  });
   return new Set(jobs).size <= 1 && !hasUnequalTraffic(records);
 }
 
-/** Each fault's kind and time, and how many of the first nodes it hits. Which ones may be chance. */
-function faultsBesideJoins({ faults, longRun }: RunRecord): string[] {
-  const all = longRun?.events.flatMap(({ atMs, fault }) => (fault ? { ...fault, startMs: atMs } : [])) ?? faults;
+/** A fault's key has its kind and time, and how many of the first nodes it hits. Which ones may be chance. */
+function faultsBesideJoins({ faults, longRun }: RunRecord) {
+  const all =
+    longRun?.events.flatMap(({ atMs, what, fault }) => (fault ? { ...fault, startMs: atMs, line: what } : [])) ??
+    faults;
   const joins = all.filter(({ kind }) => kind === 'add-nodes');
   const added = new Set(joins.flatMap(({ targets }) => targets));
   return all
     .filter((fault) => !joins.includes(fault))
-    .map(({ kind, startMs, targets }) => `${kind} ${startMs} ${targets.filter((id) => !added.has(id)).length}`)
-    .sort();
+    .map(({ kind, startMs, targets, line }) => ({
+      key: `${kind} ${startMs} ${targets.filter((id) => !added.has(id)).length}`,
+      description: targets.reduce((text, id) => text.replace(id, ''), line),
+      hitsJoined: targets.some((id) => added.has(id)),
+    }));
 }
 
 /**

@@ -70,7 +70,7 @@ it('shows every objective with its limit and a mark, also one that all variants 
     ['a (baseline)', '50 ms ✓', '10 ms ✗'],
     ['b', '75 ms ✗ 1/2  +50 % on 2 of 2 seeds', '10 ms ✗'],
   ]);
-  expect(text).toContain('Means of 2 seeds; ✓ met, ✗ missed; 1/2: on 1 of 2 seeds\n');
+  expect(text).toContain('Means of 2 seeds; ✓ met, ✗ missed; 1/2: on 1 of 2 seeds; a gap with a count of seeds');
 });
 
 it('lists the objectives of an only variant', () => {

@@ -51,12 +51,15 @@ it.each([
   expect((await search('abc', { a: { confirmed } })).found).toEqual(['a']);
 });
 
-it('puts a narrow remedy before more machines only if the cheapest is asked for', async () => {
-  const price = { ...FREE, machines: { ...FREE.machines, data: 3 } };
-  const effects = { a: { confirmed: { isNarrow: true } }, b: { confirmed: { price } } };
-  expect((await search('ab', effects, 1, true)).found).toEqual(['a', 'b']);
-  expect((await search('ab', effects)).found).toEqual(['b', 'a']);
-});
+it.each(['data', 'gateway', 'metadata'])(
+  'puts a narrow remedy before %s machines if the cheapest is best',
+  async (role) => {
+    const price = { ...FREE, machines: { ...FREE.machines, [role]: 3 } };
+    const effects = { a: { confirmed: { isNarrow: true } }, b: { confirmed: { price } } };
+    expect((await search('ab', effects, 1, true)).found).toEqual(['a', 'b']);
+    expect((await search('ab', effects)).found).toEqual(['b', 'a']);
+  },
+);
 
 it('pairs the closest change that breaks nothing with each other', async () => {
   const effects = { a: { gain: 5, isDamaging: true }, b: { gain: 2 }, c: { gain: 1 }, bc: { confirmed: {} } };

@@ -1,6 +1,6 @@
 import type { BottleneckDuration } from '../../../../sim/record/schema.ts';
 import type { FindingText, TrialLabel } from '../../../answer/findings.ts';
-import { formatMs, shorten } from '../../../answer/format.ts';
+import { formatMs, formatPercent, shorten } from '../../../answer/format.ts';
 import type { MoveTimePart } from '../../statistics/move-time.ts';
 
 /** A description of each part of the time that moves take, and the setting that decides that part's length. */
@@ -44,7 +44,7 @@ const LIMIT_NAMES: Readonly<Partial<Record<MoveTimePart['by'], string>>> = {
   uplink: 'the racks’ uplinks',
 };
 
-/** A limit that holds for this share of the time is given without its own time. */
+/** A limit that holds for this share of the time is given without that share. */
 const MIN_SOLE_LIMIT_SHARE = 0.9;
 
 export interface LargestMoveTimePart {
@@ -72,8 +72,8 @@ export function appendLargestTimePart(
   const throttle = isThrottled && part.by !== 'latency' ? '; transfers.clientP99LimitMs also slows the copies' : '';
   if (device) return [`${clause}; ${describeHoldUp(device, time)}${throttle}`, trial];
   const limit = part.phase === 'copying' && (LIMIT_NAMES[part.by] ?? setting);
-  if (limit)
-    return [`${clause}, limited by ${limit}${share < MIN_SOLE_LIMIT_SHARE ? ` for ${time}` : ''}${throttle}`, trial];
+  const howLong = share < MIN_SOLE_LIMIT_SHARE ? ` for ${formatPercent(share)} of the time` : '';
+  if (limit) return [`${clause}, limited by ${limit}${howLong}${throttle}`, trial];
   const settings = largest.detectsDeadDisk ? `unreadableMs, then ${setting}` : setting;
   return [`${clause}; ${time} is spent ${activity}${settings ? ` (${settings})` : ''}${throttle}`, trial];
 }

@@ -24,20 +24,26 @@ export function columnsOf(figures: readonly { readonly figure: string }[], score
 function columnOf(figure: string, scorecard: Scorecard) {
   const row = rowOf(scorecard, figure);
   const slos = scorecard.slos.filter((slo) => slo.figure === figure);
-  // Variants may have different limits.
-  const limits = slos.flatMap(({ min, max, unit }) => [
-    ...(min === null ? [] : [`≥\u00a0${formatValue(min, unit)}`]),
-    ...(max === null ? [] : [`≤\u00a0${formatValue(max, unit)}`]),
-  ]);
+  const isShared = new Set(scorecard.variants.map((variant) => String(limitsOf(slos, variant)))).size === 1;
   return {
     figure,
     row,
     slos,
     label: shorten(row?.label ?? slos[0]?.label ?? figure, 60),
-    limits: [...new Set(limits)],
+    /** The limits that all variants share. If they have their own, each cell has them. */
+    limits: isShared ? limitsOf(slos, scorecard.variants[0]) : [],
     /** A limit on fill holds for the whole run, while the figure is that of the end. */
     peak: figure === 'fullestDisk' && slos.length > 0 ? rowOf(scorecard, 'peakDiskFill') : undefined,
   };
+}
+
+function limitsOf(slos: readonly SloOutcome[], variant: string | undefined): string[] {
+  return slos
+    .filter((slo) => slo.variant === variant)
+    .flatMap(({ min, max, unit }) => [
+      ...(min === null ? [] : [`≥\u00a0${formatValue(min, unit)}`]),
+      ...(max === null ? [] : [`≤\u00a0${formatValue(max, unit)}`]),
+    ]);
 }
 
 /** The worst outcome among a variant's objectives on one figure. Undefined if it has none. */
@@ -68,7 +74,8 @@ export function formatColumnValue(column: FigureColumn, variant: string): string
     const digits = Math.max(3, ...limits.map((limit) => digitsToTellApart(mean, limit, each.unit)));
     return formatValue(mean, each.unit, atLeast, digits);
   });
-  return [...new Set(texts)].join(' → ') || NO_VALUE;
+  const own = column.limits.length === 0 ? limitsOf(column.slos, variant) : [];
+  return ([...new Set(texts)].join(' → ') || NO_VALUE) + (own.length > 0 ? ` (limit ${own.join(', ')})` : '');
 }
 
 export function describeMark({ meaning, share, slo }: ObjectiveMark): string {
@@ -89,10 +96,22 @@ export function explainMarks(columns: readonly FigureColumn[], variants: readonl
     .toReversed()
     .map(({ sign, meaning }) => `${sign}\u00a0${meaning}`);
   const share = marks.find((mark) => mark.share)?.share;
-  const hasPeak = columns.some((column) => variants.some((name) => formatColumnValue(column, name).includes('→')));
-  return [signs.join(', '), share && `${share}: on ${shareInWords(share)}`, hasPeak && 'peak\u00a0→\u00a0end'].flatMap(
-    (entry) => entry || [],
-  );
+  const values = columns.flatMap((column) => variants.map((variant) => formatColumnValue(column, variant)));
+  return [
+    signs.join(', '),
+    share && `${share}: on ${shareInWords(share)}`,
+    values.some((value) => value.startsWith('≥')) && '≥ cut short, so a lower bound',
+    values.some((value) => value.includes('→')) && 'peak\u00a0→\u00a0end',
+    columns.some(excusesPeak) && 'a run that starts over the limit on fill is judged by its end',
+  ].flatMap((entry) => entry || []);
+}
+
+/** Whether a peak is over the limit on a seed that does not count as a miss. */
+function excusesPeak({ peak, slos }: FigureColumn): boolean {
+  return slos.some(({ variant, max, failedSeeds, unjudgedSeeds }) => {
+    const over = ((peak && cellOf(peak, variant)?.bySeed) ?? []).filter((fill) => (fill ?? 0) > (max ?? Infinity));
+    return over.length > failedSeeds.length + unjudgedSeeds.length;
+  });
 }
 
 export function describeSeeds({ seeds, dropped }: Scorecard): string {

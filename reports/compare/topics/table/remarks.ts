@@ -35,8 +35,9 @@ export function remarksOnVariants(compared: DecidedComparison): VariantRemark[] 
     const exclusion = decision.ruledOut?.find((each) => each.variant === variant);
     const isOutForWorst = exclusion?.reason === 'harm' ? worst !== undefined : isLossOf(variant, scorecard, worst);
     const why = isOutForWorst ? '' : explainWhyOut(variant, exclusion, compared);
-    // In a sweep, a variant that is not the best of all may still win at its own value.
-    const prefix = exclusion && !scorecard.isSweep && (isOutForWorst || why !== '') ? 'out: ' : '';
+    // A gap that may be chance is no verdict. In a sweep, a variant may still win at its own value.
+    const isOut = exclusion !== undefined && exclusion.isClear !== false && !scorecard.isSweep;
+    const prefix = isOut && (isOutForWorst || why !== '') ? 'out: ' : '';
     const text = [why, ...clauses].filter(Boolean).join('; ');
     return text === '' ? [] : { variant, text: prefix + text };
   });

@@ -5,13 +5,13 @@ import { incident } from '../../../testdata/incidents.ts';
 import { longRecord } from '../../../testdata/long-record.ts';
 import { answerComparison } from '../../answer.ts';
 import { tableColumns } from './choice.ts';
-import { formatColumnValue, markOf } from './columns.ts';
+import { explainMarks, formatColumnValue, markOf } from './columns.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 
 describe('a limit of 80 % on disks that start at 65 %', () => {
   /** Each variant has the highest and the last fill of its fullest disk, and a get p99. */
-  async function answered(variants: Record<string, [peak: number, end: number, p99Ms: number]>) {
+  async function answered(variants: Record<string, [peak: number, end: number, p99Ms: number, start?: number]>) {
     const { longRun } = await longRecord('heal-a-terabyte.yaml', 'any', 1);
     const values = (i: 0 | 1 | 2) =>
       Object.fromEntries(Object.entries(variants).map(([name, own]) => [name, [own[i], own[i]]]));
@@ -20,13 +20,13 @@ describe('a limit of 80 % on disks that start at 65 %', () => {
       { slo: [{ figure: 'fullestDisk', max: 0.8 }], answeredBy: ['getP99Ms'] },
     );
     const long = records.map((record): RunRecord => {
-      const [peak = 0, end = 0] = variants[record.variant.name] ?? [];
+      const [peak = 0, end = 0, , before = 0.65] = variants[record.variant.name] ?? [];
       const fill = { label: 'Fullest disk', unit: 'fraction', better: 'lower' } as const;
       const fullestDisk = { ...fill, value: end, ...(peak > end && { onTheWay: peak }) };
       return {
         ...record,
         figures: { ...record.figures, fullestDisk, peakDiskFill: { ...fill, value: peak } },
-        longRun: { ...longRun, disks: longRun.disks.map((disk) => ({ ...disk, before: 0.65 })) },
+        longRun: { ...longRun, disks: longRun.disks.map((disk) => ({ ...disk, before })) },
       };
     });
     return answerComparison({ comparison, records: long });
@@ -42,6 +42,12 @@ describe('a limit of 80 % on disks that start at 65 %', () => {
     expect(answer.scorecard.slos.map(({ worst }) => worst)).toEqual([0.94, 0.92, 0.5]);
   });
 
+  it('does not favour a variant that starts over the limit and rises further', async () => {
+    const answer = await answered({ lean: [0.85, 0.43, 10], fuller: [0.95, 0.48, 20, 0.82] });
+    expect([answer.scorecard.fitness.fit, answer.decision.front?.leaders ?? ['lean']]).toEqual([[], ['lean']]);
+    expect(explainMarks(tableColumns(answer), ['fuller']).at(-1)).toMatch(/starts over the limit/);
+  });
+
   it('leaves the lead to a variant that comes back, although one that stays over is faster', async () => {
     const { decision, why } = await answered({ never: [0.94, 0.94, 10], late: [0.92, 0.7, 20] });
     expect(decision.front?.leaders).toEqual(['late']);
@@ -55,6 +61,19 @@ it('gives an objective that all variants miss alike as the result', () => {
     { slo: [{ figure: 'timeToBalanceMs', max: 4 }], answeredBy: ['getP99Ms'] },
   );
   expect(plain(answerComparison(input).why[0] ?? '')).toBe('with a, time to balance is 9 ms, above your 4 ms');
+});
+
+it('puts limits that differ by variant into the cells', () => {
+  const { comparison, records } = comparing({ getP99Ms: { a: [30], b: [30] } });
+  const limited = records.map((record) => {
+    const slo = [{ figure: 'getP99Ms', max: record.variant.name === 'a' ? 20 : 40 }];
+    return { ...record, scenario: { ...record.scenario, slo } };
+  });
+  const cells = tableColumns(answerComparison({ comparison, records: limited })).flatMap((column) => [
+    ...column.limits,
+    ...['a', 'b'].map((name) => plain(formatColumnValue(column, name))),
+  ]);
+  expect(cells).toEqual(['30 ms (limit ≤ 20 ms)', '30 ms (limit ≤ 40 ms)']);
 });
 
 it('says beside a variant what would lead its own headline', () => {
