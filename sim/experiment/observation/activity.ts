@@ -8,5 +8,6 @@ export const TRIAL_PROGRESS_LABELS = [
   'moving the data',
   'measuring latency',
   'measuring the throttle',
+  'playing a fault’s first seconds',
 ] as const;
 export type TrialProgressLabel = (typeof TRIAL_PROGRESS_LABELS)[number];

@@ -45,6 +45,7 @@ export class TrafficCourse {
   readonly sampleMs: number | undefined;
   /** Once all changes that do not repeat are over, any period this long holds all that the traffic does. */
   readonly cycleMs: number;
+  #peak: TrafficSlice | undefined;
 
   constructor(loads: readonly CoursedLoad[], endMs: number, isSample: boolean) {
     this.loads = loads;
@@ -113,6 +114,12 @@ export class TrafficCourse {
     const { endMs } = this;
     for (let atMs = 0; atMs < endMs; atMs = this.stepEndMs(atMs))
       yield* this.slices(atMs, Math.min(endMs, this.stepEndMs(atMs)));
+  }
+
+  /** The first slice with the highest request rate. */
+  get peak(): TrafficSlice {
+    this.#peak ??= [...this.allSlices()].reduce((a, b) => (b.intensity.perS > a.intensity.perS ? b : a));
+    return this.#peak;
   }
 
   /** The users' bytes that these requests of each load add. */

@@ -7,7 +7,7 @@ import type { EventRow, RunEvent } from './rows.ts';
 export function rowsOfLongRun(run: LongRunRecord): EventRow[] {
   const { incidents = [], endState } = run;
   return incidents.map((incident, i) => {
-    const { atMs, endMs, movedBytes, tookMs = null, latencies, worstAvailability, fill } = incident;
+    const { atMs, endMs, movedBytes, tookMs = null, latencies, worstAvailability, onset, fill } = incident;
     return {
       atMs,
       untilMs: Math.max(atMs, endMs),
@@ -20,6 +20,7 @@ export function rowsOfLongRun(run: LongRunRecord): EventRow[] {
       isUnfinished: incident.isUnfinished === true,
       latencies,
       worstAvailability,
+      ...(onset && { onset }),
       fill: fill && !endState ? fill : null,
     };
   });

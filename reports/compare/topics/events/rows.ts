@@ -1,4 +1,4 @@
-import { max, mean, sum } from 'simple-statistics';
+import { max, mean, min, sum } from 'simple-statistics';
 import { groupBy, itemAt, sumOf } from '../../../../sim/collections.ts';
 import { type BusyNode, keepBusiest } from './busiest.ts';
 
@@ -37,6 +37,8 @@ export interface EventRow {
   /** By the name of the figure; absent if the event had too few requests, or no window of its own. */
   readonly latencies: Readonly<Record<string, number>>;
   readonly worstAvailability: number;
+  /** Its first seconds, if a long run played them. `latencies` are then of the time after them. */
+  readonly onset?: { readonly latencies: EventRow['latencies']; readonly availabilityAfter: number } | undefined;
   /** The fill of the fullest disk; null in an ordinary trial, or if the user's store would fill otherwise. */
   readonly fill: { readonly peak: number; readonly after: number } | null;
 }
@@ -93,6 +95,11 @@ export function tabulateEvents(
   };
 }
 
+/** The higher of a row's latency in its first seconds and after them; 0 if it has neither. */
+export function worstLatencyOf({ latencies, onset }: EventRow, name: string): number {
+  return Math.max(latencies[name] ?? 0, onset?.latencies[name] ?? 0);
+}
+
 /** The row whose moves took longest; undefined if nothing moved. */
 export function longestRowOf(rows: readonly EventRow[]): EventRow | undefined {
   return rows.filter(({ tookMs }) => tookMs !== null).sort((a, b) => (b.tookMs ?? 0) - (a.tookMs ?? 0))[0];
@@ -101,7 +108,7 @@ export function longestRowOf(rows: readonly EventRow[]): EventRow | undefined {
 /** Keeps the worst row, the longest, that with the fullest disk, and then those that moved most, in order of time. */
 export function chooseRows({ rows, latencies: [latency = ''] }: EventTable, count: number): EventRow[] {
   const [worst] = rows.toSorted(
-    (a, b) => a.worstAvailability - b.worstAvailability || (b.latencies[latency] ?? 0) - (a.latencies[latency] ?? 0),
+    (a, b) => a.worstAvailability - b.worstAvailability || worstLatencyOf(b, latency) - worstLatencyOf(a, latency),
   );
   const [fullest] = rows.filter(({ fill }) => fill).sort((a, b) => (b.fill?.peak ?? 0) - (a.fill?.peak ?? 0));
   const byBytes = rows.toSorted((a, b) => b.movedBytes - a.movedBytes);
@@ -119,6 +126,7 @@ function meanOverSeeds(shown: EventRow, rows: readonly EventRow[]): EventRow {
     tookMs: hasMoved && !moved.hasUnlistedMoves ? mean(rows.map(({ tookMs }) => tookMs ?? 0)) : null,
     isUnfinished: rows.some(({ isUnfinished }) => isUnfinished),
     latencies: combineLatencies(rows, mean),
+    ...combineOnsets(rows, mean, mean),
     worstAvailability: mean(rows.map(({ worstAvailability }) => worstAvailability)),
     fill: highestFill(rows),
   };
@@ -151,7 +159,7 @@ function fareAlike(a: EventRow, b: EventRow, latencies: readonly string[]): bool
     kindOf(a) === kindOf(b) &&
     isNear(({ tookMs }) => tookMs) &&
     isNear(({ worstAvailability }) => 1 - worstAvailability) &&
-    latencies.every((name) => isNear((row) => row.latencies[name]))
+    latencies.every((name) => isNear((row) => row.latencies[name]) && isNear((row) => worstLatencyOf(row, name)))
   );
 }
 
@@ -165,19 +173,28 @@ function mergeRows(rows: readonly EventRow[]): EventRow {
     tookMs: highestOf(rows.map(({ tookMs }) => tookMs)),
     isUnfinished: rows.some(({ isUnfinished }) => isUnfinished),
     latencies: combineLatencies(rows, max),
+    ...combineOnsets(rows, max, min),
     worstAvailability: Math.min(...rows.map(({ worstAvailability }) => worstAvailability)),
     fill: highestFill(rows),
   };
 }
 
-function combineBytes(rows: readonly EventRow[], combine: (values: number[]) => number) {
+function combineBytes(rows: readonly EventRow[], combine: Combine) {
   return {
     movedBytes: combine(rows.map(({ movedBytes }) => movedBytes)),
     hasUnlistedMoves: rows.some(({ hasUnlistedMoves }) => hasUnlistedMoves),
   };
 }
 
-function combineLatencies(rows: readonly EventRow[], combine: (values: number[]) => number): EventRow['latencies'] {
+type Combine = (values: number[]) => number;
+
+function combineOnsets(rows: readonly EventRow[], ofLatencies: Combine, ofShares: Combine): Pick<EventRow, 'onset'> {
+  const onsets = rows.flatMap(({ onset }) => onset ?? []);
+  const availabilityAfter = ofShares(rows.map((row) => row.onset?.availabilityAfter ?? row.worstAvailability));
+  return onsets.length === 0 ? {} : { onset: { latencies: combineLatencies(onsets, ofLatencies), availabilityAfter } };
+}
+
+function combineLatencies(rows: readonly Pick<EventRow, 'latencies'>[], combine: Combine): EventRow['latencies'] {
   const all = rows.flatMap(({ latencies }) => Object.entries(latencies));
   const byName = groupBy(all, ([name]) => name);
   return Object.fromEntries(Array.from(byName, ([name, same]) => [name, combine(same.map(([, ms]) => ms))]));

@@ -14,6 +14,7 @@ import {
 import { line } from '../../../answer/lines.ts';
 import { findLongRunFailure, MIN_NOTABLE_PEAK } from '../../statistics/long-run-ending.ts';
 import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
+import { MIN_LARGE_RATIO } from '../../statistics/margins.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { rowsOfLongRun } from './of-long-run.ts';
@@ -77,7 +78,7 @@ export function formatEventTable(table: EventTable, { variants, rows: figures }:
   const rows = chooseRows(table, maxRows);
   const latencyColumn = (name: string): Column => [
     labelInSentence(figures.find(({ figure }) => figure === name)?.label ?? definitionOf(name).label ?? name),
-    ({ latencies: { [name]: ms } }) => (ms === undefined ? '' : formatMs(ms)),
+    (row) => formatLatency(row, name),
   ];
   const hasFailures = rows.some(({ worstAvailability }) => worstAvailability < 1);
   const all: Column[] = [
@@ -87,7 +88,7 @@ export function formatEventTable(table: EventTable, { variants, rows: figures }:
     ['moved', (row) => formatMoved(row, table.clock)],
     ['took', (row) => (row.isUnfinished ? 'did not finish' : formatTimeOfMoves(row))],
     ...table.latencies.map(latencyColumn),
-    ['worst availability', (row) => (hasFailures ? formatValue(row.worstAvailability, 'fraction') : '')],
+    ['worst availability', (row) => (hasFailures ? formatAvailability(row) : '')],
     [rows.some(hasPassingPeak) ? 'fullest disk → after the moves' : 'fullest disk', formatFill],
   ];
   const columns = all.filter(([, cellOf]) => rows.some((row) => cellOf(row) !== ''));
@@ -121,6 +122,19 @@ export function nameEvents({ events, times }: EventRow, form?: 'with-length'): s
 
 export function formatTimeOfMoves({ tookMs, times }: EventRow): string {
   return tookMs === null ? '' : `${times > 1 ? 'up to ' : ''}${formatMs(tookMs)}`;
+}
+
+/** Gives the first seconds apart if they were clearly slower: `1.01 s, then 79 ms`. */
+function formatLatency({ latencies: { [name]: steadyMs }, onset }: EventRow, name: string): string {
+  const firstMs = onset?.latencies[name];
+  const isApart = firstMs !== undefined && firstMs >= MIN_LARGE_RATIO * (steadyMs ?? 0);
+  if (steadyMs === undefined) return firstMs === undefined ? '' : `${formatMs(firstMs)} at first`;
+  return isApart ? `${formatMs(firstMs)}, then ${formatMs(steadyMs)}` : formatMs(steadyMs);
+}
+
+function formatAvailability({ worstAvailability, onset }: EventRow): string {
+  const shares = [worstAvailability, onset?.availabilityAfter ?? worstAvailability];
+  return [...new Set(shares.map((share) => formatValue(share, 'fraction')))].join(', then ');
 }
 
 function formatBusiest({ busiest: [first, ...others] }: EventRow): string {

@@ -13,7 +13,7 @@ import { doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
 import { failedReadsIn, harmedRequests, isHarmedRequestsFigure } from '../../statistics/harmed-requests.ts';
 import { findLastCopy, findLongRunFailure, type LastCopy } from '../../statistics/long-run-ending.ts';
 import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
-import type { EventRow } from '../events/rows.ts';
+import { type EventRow, worstLatencyOf } from '../events/rows.ts';
 import { severalEventsOfLongRun } from '../events/table.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { findIncidentImpact, findLongOutage, type LongOutage, MIN_SLOW_REQUESTS } from './incident-impact.ts';
@@ -171,7 +171,9 @@ function duringEvent(requests: 'slow' | 'failed', variant: string, compared: Dec
   const [latency = ''] = latencies;
   const runs = compared.records.filter((run) => run.variant.name === variant && (seed ?? run.seed) === run.seed);
   const harmOf =
-    requests === 'slow' ? (row: EventRow) => row.latencies[latency] ?? 0 : (row: EventRow) => 1 - row.worstAvailability;
+    requests === 'slow'
+      ? (row: EventRow) => worstLatencyOf(row, latency)
+      : (row: EventRow) => 1 - row.worstAvailability;
   const [during] = rows.toSorted((a, b) => harmOf(b) - harmOf(a));
   if (during === undefined || (rows.length === 1 && during.times === 1)) return {};
   const worst = mean(

@@ -7,6 +7,8 @@ import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 /** What happened from one start or end of a fault to the next. */
 export interface Episode {
   readonly sinceMs: number;
+  /** The cluster just before it began. */
+  readonly before?: ClusterCondition | undefined;
   /** Until when replicas were missing or data moved for it. */
   recoveredMs: number;
   /** The same, or a disk was slow. */
@@ -26,6 +28,7 @@ export class EpisodeRecorder implements PeriodObserver {
   /** Former owners delete their copies within this time. */
   readonly #dropMs: number;
   #countedBytes = 0;
+  #latest: ClusterCondition | undefined;
 
   constructor(cluster: ModelCluster, moves: MoveRecorder, dropGraceMs: number) {
     this.#cluster = cluster;
@@ -40,6 +43,7 @@ export class EpisodeRecorder implements PeriodObserver {
     if (lastOf(this.all)?.sinceMs === nowMs) return;
     this.all.push({
       sinceMs: nowMs,
+      before: this.#latest,
       recoveredMs: nowMs,
       untilMs: nowMs,
       movedUntilMs: undefined,
@@ -48,7 +52,9 @@ export class EpisodeRecorder implements PeriodObserver {
     });
   }
 
-  onPeriod({ fromMs, toMs }: Period, { isRecovering, isUnderFault, fullest }: ClusterCondition): void {
+  onPeriod({ fromMs, toMs }: Period, condition: ClusterCondition): void {
+    const { isRecovering, isUnderFault, fullest } = condition;
+    this.#latest = condition;
     const episode = lastOf(this.all);
     this.#countBytes();
     if (episode === undefined) return;

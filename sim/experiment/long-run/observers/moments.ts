@@ -169,7 +169,11 @@ export class MomentTracker implements PeriodObserver {
   }
 }
 
-export function momentOf(condition: ClusterCondition, slice: TrafficSlice, atMs: number): Moment {
+export function momentOf(
+  condition: ClusterCondition,
+  slice: Pick<TrafficSlice, 'atMs' | 'intensity'>,
+  atMs: number,
+): Moment {
   const { utilisation, slowdown, copying, perS, copiedBytesPerS, underReplicated, replicaBytes, snapshot } = condition;
   return {
     atMs,

@@ -7,7 +7,7 @@ import { assumedDiskBytes } from '../../cluster/assumed-disks.ts';
 import { storesAllKeys } from '../../demand/stored-keys.ts';
 import { settingText } from '../../scenario/file/set-path.ts';
 import type { ParsedScenarioFault, TrialScenario } from '../../schema/scenario-schema.ts';
-import { crashesOf } from './crashes.ts';
+import { crashesOf } from '../crashes.ts';
 import { limitsOf, type PlayedRun } from './played-run.ts';
 
 /** The faults of the moment begin after `FAULT_AT_MS`. They end in time to show how the cluster recovers. */

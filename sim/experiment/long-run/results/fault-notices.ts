@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../host.ts';
 import { notice } from '../../../notices/notice.ts';
-import { type Crash, crashesOf } from '../omissions/crashes.ts';
+import { type Crash, crashesOf } from '../crashes.ts';
 import type { PlayedRun } from '../omissions/played-run.ts';
 
 /** Notices about faults that cost less in the run than their reader would expect. */

@@ -4,6 +4,7 @@ import type { LongRun } from '../long-run.ts';
 import type { Episode } from '../observers/episodes.ts';
 import { momentWith, type Parts, partial } from '../testdata/made-up.ts';
 import { episodeOf, measurementsOf, trackerWith } from '../testdata/made-up-windows.ts';
+import type { Onset } from '../windows/onsets.ts';
 import { incidentsOf } from './incidents.ts';
 
 /** An episode that a fault begins, and that moves 5 bytes in 100 ms. */
@@ -18,6 +19,7 @@ function incidents(
   all: ReturnType<typeof episode>[],
   record: Parts<LongRunRecord> = {},
   steps: [number, number][] = [],
+  onsets: Onset[] = [],
 ) {
   const episodes = all.map(({ sinceMs }) => episodeOf(momentWith({ atMs: sinceMs, sinceMs, perS: 1 + sinceMs })));
   for (const each of episodes) each.leastServable = 0.5;
@@ -37,7 +39,7 @@ function incidents(
     atMs: sinceMs,
     fault: faultEndMs ? { endMs: faultEndMs } : {},
   }));
-  return incidentsOf(run, partial({ events, assumed: {}, endMs: 0, ...record }), measurements, []);
+  return incidentsOf(run, partial({ events, assumed: {}, endMs: 0, ...record }), { measurements, onsets }, []);
 }
 
 it('gives each event its own row, which ends with the run at the latest', () => {

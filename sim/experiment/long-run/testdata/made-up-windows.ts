@@ -30,7 +30,10 @@ export function measurementsOf(readingsAt: (atMs: number) => Readings, changes?:
       figures: figuresOf(readingsAt(atMs)),
       isThrottled: settled !== undefined,
     }),
-    playUntilSettled: () => ({ requests: { availabilityOf: () => settled } }),
+    playUntilSettled: () => ({
+      requests: { availabilityOf: () => settled, percentile: (name: string) => (name === 'getP99Ms' ? 500 : null) },
+      onset: { lengthMs: 15_000, worstAvailability: 0.2 },
+    }),
   });
   return new Measurements(
     player,

@@ -89,8 +89,18 @@ it.each([
   [0.5, 0.4, 0.5],
   [0.5, undefined, 0.5],
 ])('counts a window in which %d succeed at first, and %s once throttled, with %d', (availability, settled, share) => {
-  const { success, firstSuccess } = measurementsOf(() => ({ availability }), {}, settled).measure(momentWith());
-  expect([firstSuccess, success]).toEqual([[availability], [share]]);
+  expect(measurementsOf(() => ({ availability }), {}, settled).measure(momentWith()).success).toEqual([share]);
+});
+
+it('takes the percentiles of a throttled window from its steady state, and its first seconds once as an onset', () => {
+  const measurements = measurementsOf(() => ({ getP99Ms: 2_000, worstP99Ms: 4_000 }), {}, 1);
+  const moments = [0, 60_000].map((sinceMs) => momentWith({ atMs: sinceMs + 5, sinceMs }));
+  measurements.cover(trackerWith({ episodes: moments.map((moment) => episodeOf(moment)) }));
+  expect(measurements.all).toMatchObject([{ figures: { getP99Ms: { value: 500 }, worstP99Ms: { value: 4_000 } } }]);
+  expect(measurements.onsets).toMatchObject([
+    { atMs: 5, faultsAtMs: [0] },
+    { atMs: 60_005, faultsAtMs: [60_000] },
+  ]);
 });
 
 it('plays a layout again only under other rates', () => {

@@ -49,12 +49,11 @@ export function lengthenedFigures(
   if (needs.length === 0) return figures;
   const repeated = repeat(Math.max(...needs.map(({ passes }) => passes)));
   const lengthened = mapValues(figures, (figure, name) => {
-    const quantile = wholeRunQuantileLevelOf(name);
-    const latencies = repeated.latenciesFor(name);
+    const value = repeated.percentile(name);
     const isThin = figure.value === null || needs.some((need) => need.name === name);
-    if (!isThin || quantile === undefined || latencies.count < samplesNeededFor(quantile)) return figure;
+    if (!isThin || value === null) return figure;
     const { why: _, ...about } = figure;
-    return { ...about, ...exact(Math.max(latencies.quantileMs(quantile) ?? 0, figure.value ?? 0)) };
+    return { ...about, ...exact(Math.max(value, figure.value ?? 0)) };
   });
   return mapValues(lengthened, (figure, name) =>
     figure.value === null

@@ -10,6 +10,9 @@ import type { LongRunSnapshot } from '../moment.ts';
 import { isConclusive, mayBeShort } from './short-windows.ts';
 import { lengthenedFigures } from './thin-windows.ts';
 import {
+  type OnsetScript,
+  type PlayedOnset,
+  playOnset,
   playRepeatedly,
   playTrafficWindow,
   playUntilSettled,
@@ -65,6 +68,11 @@ export class WindowPlayer {
     const watcher = { onProgress, onGrayReceiver: this.#onGrayReceiver };
     if (!this.#settled.has(key)) this.#settled.set(key, playUntilSettled(this.#trial, plan, snapshot, watcher));
     return this.#settled.get(key);
+  }
+
+  playOnset(snapshot: LongRunSnapshot, plan: TrafficPart, script: OnsetScript): PlayedOnset {
+    const onProgress = (share: number) => this.#watcher.onProgress?.('playing a fault’s first seconds', share);
+    return playOnset(this.#trialAt(snapshot), plan, snapshot, script, { onProgress });
   }
 
   /** The record of the window that the report shows. A tap sees only this window, so it is played again for that. */

@@ -1,25 +1,34 @@
-import { propertiesOf } from '../../../collections.ts';
-import type { NodeId } from '../../../host.ts';
-import type { OmissionFacts } from '../../../notices/record.ts';
-import { hasTag } from '../../../record/schema.ts';
-import { rackSpellings } from '../../../simulator/faults/targets.ts';
-import { type ClusterNode, layOutClusterNodes } from '../../cluster/components.ts';
-import { targetsIn } from '../../cluster/fault-targets.ts';
-import { estimateUtilisation, UTILISATION_TARGETS } from '../../demand/demand.ts';
-import { toFaultSpecs } from '../../faults/faults.ts';
-import type { ParsedScenarioFault } from '../../schema/scenario-schema.ts';
-import type { PlayedRun } from './played-run.ts';
+import { propertiesOf } from '../../collections.ts';
+import type { NodeId } from '../../host.ts';
+import type { OmissionFacts } from '../../notices/record.ts';
+import { hasTag } from '../../record/schema.ts';
+import { rackSpellings } from '../../simulator/faults/targets.ts';
+import { type ClusterNode, layOutClusterNodes } from '../cluster/components.ts';
+import { targetsIn } from '../cluster/fault-targets.ts';
+import { estimateUtilisation, UTILISATION_TARGETS } from '../demand/demand.ts';
+import { toFaultSpecs } from '../faults/faults.ts';
+import type { ParsedScenarioFault } from '../schema/scenario-schema.ts';
+import type { Trial } from '../trial-input.ts';
+import type { LongRunInput } from './input.ts';
+import type { LongRun } from './long-run.ts';
+
+/** A long run whose faults and moves have been played. */
+export interface PlayedMoves {
+  readonly trial: Trial;
+  readonly input: LongRunInput;
+  readonly run: LongRun;
+}
 
 export interface Crash {
   readonly fault: ParsedScenarioFault;
   readonly startMs: number;
   readonly endMs: number;
   readonly dataNodes: readonly NodeId[];
-  /** The metadata members and gateways that its target covers too, and that a long run spares. */
+  /** The metadata members and gateways that its target covers too, and that fail only in its onset. */
   readonly servers: readonly ClusterNode[];
 }
 
-export function crashesOf({ input: { scenario }, run }: Pick<PlayedRun, 'input' | 'run'>): Crash[] {
+export function crashesOf({ input: { scenario }, run }: PlayedMoves): Crash[] {
   const all = serversOf(scenario.cluster);
   const planned = run.script.faults.planned();
   return run.script.faults.resolvedTargets().flatMap(({ position, groups: { target: dataNodes } }) => {
@@ -33,15 +42,7 @@ export function crashesOf({ input: { scenario }, run }: Pick<PlayedRun, 'input' 
     );
     const { startMs = 0, endMs } = planned[position] ?? {};
     const crash = { fault, startMs, endMs: endMs ?? Infinity, dataNodes, servers };
-    if (fault.kind === 'rolling-restart') return inTurn(crash);
-    // A wipe begins like the loss of the machine.
-    const asCrash = {
-      kind: 'crash',
-      mode: 'machine',
-      at: startMs,
-      ...(endMs != null && { duration: endMs - startMs }),
-    };
-    return fault.kind === 'crash' ? crash : { ...crash, fault: asCrash };
+    return fault.kind === 'rolling-restart' ? inTurn(crash) : crash;
   });
 }
 
@@ -59,9 +60,7 @@ function inTurn({ fault, startMs, endMs, dataNodes, servers }: Crash): Crash[] {
 }
 
 /** The servers that would have failed with the data nodes, and what that would have stopped; undefined if none. */
-export function describeLostServers(
-  played: Pick<PlayedRun, 'trial' | 'input' | 'run'>,
-): (OmissionFacts['servers'] & { atMs: number }) | undefined {
+export function describeLostServers(played: PlayedMoves): (OmissionFacts['servers'] & { atMs: number }) | undefined {
   const { scenario, plan } = played.input;
   const crashes = crashesOf(played).filter(({ servers }) => servers.length > 0);
   if (crashes.length === 0) return undefined;
@@ -94,7 +93,7 @@ export function describeLostServers(
   };
 }
 
-function serversOf(cluster: PlayedRun['input']['scenario']['cluster']): ClusterNode[] {
+function serversOf(cluster: LongRunInput['scenario']['cluster']): ClusterNode[] {
   return layOutClusterNodes(cluster).filter(
     ({ role, standby }) => !standby && (role === 'metadata' || role === 'gateway'),
   );
