@@ -1,6 +1,6 @@
 import { groupBy, meanOf } from '../../../sim/collections.ts';
 import { exp, ln } from '../../../sim/math.ts';
-import type { MoveCause, RunRecord } from '../../../sim/record/schema.ts';
+import { hasTag, type MoveCause, type RunRecord } from '../../../sim/record/schema.ts';
 import { findIncident } from './harm/incident.ts';
 import { findTimeLostThresholds, isDisturbed } from './harm/slow-limits.ts';
 import { mainOperationOf } from './main-operation.ts';
@@ -83,9 +83,13 @@ function hasMovedFor(cause: MoveCause, { ledger, longRun }: RunRecord): boolean 
   return longRun?.moves?.entries.some((move) => move.cause === cause) ?? ledger.movedBytes[cause] !== undefined;
 }
 
-/** Writes during a join or drain leave a few blocks to repair, which is no loss of copies. */
+/** Writes during a join or drain, or past a full disk, leave blocks to repair, which is no loss of copies. */
 function hasRebuiltCopies(record: RunRecord): boolean {
-  if (record.longRun !== undefined) return Boolean(record.figures['timeToFullRedundancyMs']?.value);
+  if (record.longRun !== undefined) {
+    const { firstFull, events } = record.longRun;
+    const stopsNode = events.some(({ fault }) => fault !== undefined && hasTag(fault.kind, 'restarts'));
+    return Boolean(record.figures['timeToFullRedundancyMs']?.value) && (stopsNode || !firstFull?.isBypassed);
+  }
   const isPlanned = hasMovedFor('join', record) || hasMovedFor('drain', record);
   const isLoss = hasWaitedToReplaceNode(record) || !(isPlanned || hasMovedFor('load', record));
   return isLoss && hasMovedFor('repair', record) && read('timeToFullRedundancyMs')(record) > 0;

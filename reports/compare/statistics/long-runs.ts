@@ -28,11 +28,13 @@ export function lacksRoom({ longRun }: RecordWithLongRun): boolean {
   return (longRun.obstacle?.kind === 'space' && !longRun.endState) || isOverfull(longRun);
 }
 
-/** Whether a disk refuses writes for good: the data grows, or writes still fail when the run ends with it full. */
+/** Whether a disk refuses writes for good: the data grows, or the run ends with it full. */
 export function staysFull(run: LongRunRecord): boolean {
   if (run.firstFull === undefined) return false;
+  // Older records do not say so, but in them a full disk always fails writes.
   const stillFails = (run.availabilityAfter?.['availability'] ?? 1) < 1;
-  return Boolean(run.addedBytes) || (stillFails && highestFinalDiskFill(run) > run.assumed.capacity.noBackfill);
+  const { isLasting = stillFails && highestFinalDiskFill(run) > run.assumed.capacity.noBackfill } = run.firstFull;
+  return Boolean(run.addedBytes) || isLasting;
 }
 
 /** Whether evenkeel's placement stood in for that of the user's store, which would fill and load other disks. */

@@ -51,7 +51,7 @@ describe('data', () => {
     expect(disks.filter(({ after }) => after === 0.95).length).toBeGreaterThan(1);
   });
 
-  it('fails the writes that need a full disk, and no read', async () => {
+  it('fails the writes whose disks are all full, and no read', async () => {
     const three = { count: 3, disk: { kind: 'ssd', capacity: (0.25 * DAY_BYTES) / 0.7 } };
     const { figures, longRun: run } = await play({ ...writing({ get: 1, insert: 1 }), data: three });
     expect(Number(run?.firstFull?.atMs) / HOUR_MS).toBeCloseTo(12, 2);

@@ -14,6 +14,7 @@ import {
   describeBlocker,
   describeBottlenecks,
   describeDiskFill,
+  describeFirstFullDisk,
   describeOutcome,
   explainLatencyRise,
 } from './sentences.ts';
@@ -99,16 +100,32 @@ describe('the answer of a long run', () => {
   });
 
   it.each([
-    [0.5, 0.96, true],
-    [1, 0.96, false],
-    [0.5, 0.6, false],
-  ])('without growth, leads with a disk that stays full: availability %f, fill %f', (availability, after, leads) => {
+    [{}, 'so those that need it fail'],
+    [{ isBypassed: false, failsFromMs: 0 }, 'so those that need it fail'],
+    [{ isBypassed: true }, 'so those that it misses succeed with one copy too few'],
+    [
+      { isBypassed: true, failsFromMs: 7_200_000 },
+      'so those that it misses succeed with one copy too few; ' +
+        'from day 1, 02:00, some find too few disks with room, and fail',
+    ],
+  ])('says what comes of the writes to a full disk: %j', (facts, outcome) => {
+    const longRun = { ...healed.longRun, firstFull: { atMs: 0, disk: 'a', ...facts } };
+    expect(describeFirstFullDisk(longRun)).toEqual([`The disk a takes no writes from the start, ${outcome}`]);
+  });
+
+  it.each([
+    [0.5, 0.96, {}, true],
+    [1, 0.96, {}, false],
+    [0.5, 0.6, {}, false],
+    [1, 0.96, { isLasting: true }, true],
+    [0.5, 0.92, { isLasting: false }, false],
+  ])('without growth, leads with a disk that stays full: %f served, fill %f, %j', (availability, after, end, leads) => {
     const { listing, ...assumed } = healed.longRun.assumed;
     const longRun = {
       ...healed.longRun,
       assumed,
       disks: [{ id: 'a', name: 'a', host: 'a', before: 0.5, after }],
-      firstFull: { atMs: 0, disk: 'a' },
+      firstFull: { atMs: 0, disk: 'a', ...end },
       availabilityAfter: { availability },
     };
     expect(answerTo({ ...healed, longRun }).startsWith('A disk is full from the start')).toBe(leads);

@@ -20,6 +20,22 @@ function missed({ keys = 100, dataShards = 1, sizeBytes = 1e6, grownBytes = 0, w
 
 const blocks = (...counts: number[]) => counts.map((count) => ({ bytes: 100 * count, pieceBytes: 100 }));
 
+it('counts a replica only while the node holds it', () => {
+  const absence = new Absence([0], new Float64Array(4).fill(1e6), 0);
+  const pattern = { writtenBytes: 100, writtenObjects: { count: 1, blocks: 1, bytes: 100 } };
+  const pass = () =>
+    absence.pass(
+      4_000,
+      partial({ loads: [{ perS: 10, pattern }], writtenBytesPerS: 1_000 }),
+      partial({ takesWrites: () => true }),
+    );
+  pass();
+  absence.drop(0);
+  absence.add(1);
+  pass();
+  expect([...absence.missedWrites(partial({ writtenKeys: () => 80 }), 1)]).toEqual([[1, ...blocks(10)]]);
+});
+
 it.each([
   ['a quarter of the writes in each partition', {}, blocks(75, 75)],
   ['each overwritten key once', { keys: 20 }, blocks(15, 15)],

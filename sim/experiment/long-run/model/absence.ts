@@ -3,7 +3,7 @@ import { SECOND_MS } from '../../../units.ts';
 import type { ClientTraffic, TrafficStep, WrittenObjects } from './client-traffic.ts';
 import type { PartitionOutages } from './outages.ts';
 
-/** The blocks or shards of one partition that were written while its node was away. */
+/** The blocks or shards of one partition that were written while its node was away or full. */
 export interface MissedWrites {
   readonly bytes: number;
   readonly pieceBytes: number;
@@ -15,11 +15,11 @@ interface Sent extends WrittenObjects {
   writtenBytes: number;
 }
 
-/** Counts what clients write while one node is away. Like new data, that spreads evenly over the partitions. */
+/** Counts what clients write while a node is away or full. Like new data, that spreads evenly over the partitions. */
 export class Absence {
   readonly #replicaBytes: Float64Array;
-  /** For each of the node's partitions: its size at the stop, and the part of `#writtenBytes` that it refused. */
-  readonly #held: readonly { readonly partition: number; readonly firstBytes: number; refusedBytes: number }[];
+  /** For each of the node's partitions: its first size, and the part of `#writtenBytes` that the node has not missed. */
+  readonly #held = new Map<number, { readonly firstBytes: number; sparedBytes: number }>();
   readonly #sentByLoad = new Map<number, Sent>();
   readonly #fromMs: number;
   #lengthMs = 0;
@@ -29,11 +29,16 @@ export class Absence {
   constructor(held: Iterable<number>, replicaBytes: Float64Array, fromMs: number) {
     this.#fromMs = fromMs;
     this.#replicaBytes = replicaBytes;
-    this.#held = Array.from(held, (partition) => ({
-      partition,
-      firstBytes: itemAt(replicaBytes, partition),
-      refusedBytes: 0,
-    }));
+    for (const partition of held) this.add(partition);
+  }
+
+  /** Counts a partition from now on. Repairs still bring replicas to a full node. */
+  add(partition: number): void {
+    this.#held.set(partition, { firstBytes: itemAt(this.#replicaBytes, partition), sparedBytes: this.#writtenBytes });
+  }
+
+  drop(partition: number): void {
+    this.#held.delete(partition);
   }
 
   /** Counts a period in which neither the traffic nor the outages change. */
@@ -50,8 +55,8 @@ export class Absence {
       sent.writtenBytes += requests * pattern.writtenBytes;
       for (const sum of ['count', 'blocks', 'bytes'] as const) sent[sum] += requests * pattern.writtenObjects[sum];
     }
-    for (const each of this.#held)
-      if (!outages.takesWrites(each.partition)) each.refusedBytes += seconds * writtenBytesPerS;
+    for (const [partition, each] of this.#held)
+      if (!outages.takesWrites(partition)) each.sparedBytes += seconds * writtenBytesPerS;
   }
 
   /** The partitions that have missed a whole block at least. Fractions carry over to the next partition. */
@@ -68,9 +73,9 @@ export class Absence {
     if (blocks === 0) return missed;
     const pieceBytes = Math.ceil(sumOf(loads, (load) => load.bytes) / blocks / dataShards);
     let owed = 1 / 2;
-    for (const { partition, firstBytes, refusedBytes } of this.#held) {
+    for (const [partition, { firstBytes, sparedBytes }] of this.#held) {
       const sizeBytes = itemAt(this.#replicaBytes, partition);
-      const written = ((1 - refusedBytes / this.#writtenBytes) * blocks) / this.#replicaBytes.length;
+      const written = ((1 - sparedBytes / this.#writtenBytes) * blocks) / this.#replicaBytes.length;
       owed += Math.max(written, (sizeBytes - firstBytes) / pieceBytes);
       const pieces = Math.floor(owed);
       owed -= pieces;

@@ -23,6 +23,8 @@ const MIN_SAMPLED_REQUESTS = 30_000;
 const SAMPLED_PER_PARTITION = 5;
 /** Enough for each hour of a day's log. */
 const MAX_KEPT_PATTERNS = 32;
+/** Inserts and deletes that cancel out may leave this much, in bytes per second. */
+const ROUNDING = 1e-3;
 
 export interface WrittenObjects {
   count: number;
@@ -155,6 +157,12 @@ function writtenObjectsOf(sample: readonly RequestWithBlocks[], perS: number, bl
     blocks: perS * sumOf(sizes, (bytes) => Math.ceil(bytes / blockBytes)),
     bytes: perS * sumOf(sizes, (bytes) => bytes),
   };
+}
+
+/** The change of the data that happens whether or not puts are overwrites, in users' bytes per second. */
+export function certainGrowthPerS({ growthPerS: { least, most } }: TrafficStep): number {
+  if (least > ROUNDING) return least;
+  return most < -ROUNDING ? most : 0;
 }
 
 /** The load of all clients on one partition; undefined if it gets no request. */

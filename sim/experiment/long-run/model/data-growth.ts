@@ -1,11 +1,10 @@
 import { SECOND_MS } from '../../../units.ts';
 import type { InitialClusterState } from '../start/start.ts';
+import { certainGrowthPerS } from './client-traffic.ts';
 import type { ModelCluster } from './model-cluster.ts';
 
 /** Sizes are brought up to date whenever the data has changed by this share. */
 const STEP_SHARE = 0.005;
-/** Inserts and deletes that cancel out may leave this much, in bytes per second. */
-const ROUNDING = 1e-3;
 
 /** Lets inserts and deletes change the size of all partitions alike. One that takes no writes does not grow. */
 export class DataGrowth {
@@ -24,7 +23,7 @@ export class DataGrowth {
     this.#start = start;
   }
 
-  /** The net change of the bytes on the disks. */
+  /** The net change of the bytes of all replicas, with those that full disks have missed. */
   get addedBytes(): number {
     const { replicaBytes, settings } = this.#start;
     return Math.round((this.meanReplicaBytes - replicaBytes) * settings.partitions * settings.replication);
@@ -59,11 +58,8 @@ export class DataGrowth {
     this.meanReplicaBytes = this.#cluster.replicaBytes.reduce((sum, each) => sum + each, 0) / partitions;
   }
 
-  /** The change that happens whether or not puts are overwrites, in users' bytes per second. */
   get #certainPerS(): number {
-    const { least, most } = this.#cluster.step.growthPerS;
-    if (least > ROUNDING) return least;
-    return most < -ROUNDING ? most : 0;
+    return certainGrowthPerS(this.#cluster.step);
   }
 
   #toReplicaPerMs(usersBytesPerS: number): number {

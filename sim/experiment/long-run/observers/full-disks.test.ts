@@ -4,8 +4,11 @@ import { FullDiskWatch } from './full-disks.ts';
 
 /** The fullest disk begins at 80 %, and then has one fill in each millisecond. Disk b refuses writes. */
 function watched(fills: number[], { objective = 0.9, underReplicated = 0, writtenBytesPerS = 0 } = {}) {
-  const nodes = new Map(['a', 'b'].map((name) => [name, { refusesWrites: name === 'b', disk: { name } }]));
-  const watch = new FullDiskWatch(partial({ fullest: { fill: 0.8 }, step: { writtenBytesPerS }, nodes }), objective);
+  const nodes = new Map(
+    ['a', 'b'].map((name) => [name, { isFull: name === 'b', bypassedIn: new Map(), disk: { name } }]),
+  );
+  const cluster = { fullest: { fill: 0.8 }, step: { writtenBytesPerS }, nodes, outOfRoom: new Set([0]) };
+  const watch = new FullDiskWatch(partial(cluster), objective);
   for (const [ms, fill] of fills.entries())
     watch.onPeriod(periodOf(ms, ms + 1), conditionWith({ fullest: { disk: 'a', fill }, underReplicated }));
   return watch;
@@ -27,6 +30,12 @@ it.each([
 });
 
 it('names the first disk that refuses writes, if clients send any', () => {
-  expect(watched([0.8, 0.8], { writtenBytesPerS: 1 }).firstFull).toEqual({ atMs: 0, disk: 'b' });
+  expect(watched([0.8, 0.8], { writtenBytesPerS: 1 }).firstFull).toEqual({
+    atMs: 0,
+    disk: 'b',
+    isBypassed: false,
+    failsFromMs: 0,
+    isLasting: true,
+  });
   expect(watched([0.8]).firstFull).toBeUndefined();
 });

@@ -1,3 +1,5 @@
+import { roundTime } from '../../../record/round.ts';
+import type { LongRunRecord } from '../../../record/schema.ts';
 import type { ModelCluster } from '../model/model-cluster.ts';
 import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 
@@ -9,16 +11,31 @@ export class FullDiskWatch implements PeriodObserver {
   peak = { atMs: 0, disk: '', fill: 0 };
   /** The highest fill that the cluster rose to, as opposed to one that it started with. */
   risenTo = 0;
-  /** The first disk that refused writes while clients sent some. */
-  firstFull: { readonly atMs: number; readonly disk: string } | undefined;
   readonly #cluster: ModelCluster;
   readonly #objective: number;
   #lowest: number;
+  #first: { readonly atMs: number; readonly disk: string } | undefined;
+  #failsFromMs: number | undefined;
+  #isBypassed = false;
 
   constructor(cluster: ModelCluster, objective = Infinity) {
     this.#objective = objective;
     this.#lowest = cluster.fullest.fill;
     this.#cluster = cluster;
+  }
+
+  /** The first disk that refused writes while clients sent some, and what came of full disks until now. */
+  get firstFull(): LongRunRecord['firstFull'] {
+    if (this.#first === undefined) return undefined;
+    const { step, nodes } = this.#cluster;
+    return {
+      ...this.#first,
+      isBypassed: this.#isBypassed,
+      ...(this.#failsFromMs !== undefined && { failsFromMs: this.#failsFromMs }),
+      isLasting: [...nodes.values()].some(
+        ({ isFull, bypassedIn }) => isFull && (step.writtenBytesPerS > 0 || bypassedIn.size > 0),
+      ),
+    };
   }
 
   onPeriod({ fromMs }: Period, { fullest, underReplicated }: ClusterCondition): void {
@@ -28,9 +45,12 @@ export class FullDiskWatch implements PeriodObserver {
       this.risenTo = Math.max(this.risenTo, fill);
     // While nodes are away, the fullest disk may only be out of sight.
     if (underReplicated === 0) this.#lowest = Math.min(this.#lowest, fill);
-    const { step, nodes } = this.#cluster;
+    const { step, nodes, outOfRoom } = this.#cluster;
     if (step.writtenBytesPerS === 0) return;
-    for (const { refusesWrites, disk } of nodes.values())
-      if (refusesWrites) this.firstFull ??= { atMs: fromMs, disk: disk.name };
+    if (outOfRoom.size > 0) this.#failsFromMs ??= roundTime(fromMs);
+    for (const { isFull, bypassedIn, disk } of nodes.values()) {
+      if (isFull) this.#first ??= { atMs: roundTime(fromMs), disk: disk.name };
+      this.#isBypassed ||= bypassedIn.size > 0;
+    }
   }
 }
