@@ -1,5 +1,6 @@
 import { roundTime } from '../../../record/round.ts';
 import type { LongRunRecord } from '../../../record/schema.ts';
+import { certainGrowthPerS } from '../model/client-traffic.ts';
 import type { ModelCluster } from '../model/model-cluster.ts';
 import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 
@@ -11,6 +12,8 @@ export class FullDiskWatch implements PeriodObserver {
   peak = { atMs: 0, disk: '', fill: 0 };
   /** The highest fill that the cluster rose to, as opposed to one that it started with. */
   risenTo = 0;
+  /** Whether new data, and not only overwrites, was stored without a full disk. */
+  hasMissedNewData = false;
   readonly #cluster: ModelCluster;
   readonly #objective: number;
   #lowest: number;
@@ -50,7 +53,9 @@ export class FullDiskWatch implements PeriodObserver {
     if (outOfRoom.size > 0) this.#failsFromMs ??= roundTime(fromMs);
     for (const { isFull, bypassedIn, disk } of nodes.values()) {
       if (isFull) this.#first ??= { atMs: roundTime(fromMs), disk: disk.name };
-      this.#isBypassed ||= bypassedIn.size > 0;
+      if (!isFull || bypassedIn.size === 0) continue;
+      this.#isBypassed = true;
+      this.hasMissedNewData ||= certainGrowthPerS(step) > 0;
     }
   }
 }

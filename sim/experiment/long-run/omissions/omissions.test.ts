@@ -72,6 +72,15 @@ it('weighs new data of unknown size against the disks and the objective', async 
   expect(await grown(30 * GB, 1, 0.5)).toMatchObject([{ turns: ['getP99Ms', 'availability', 'failed', ...moves] }]);
 });
 
+it('doubts the moves once writes go past a full disk, and the requests only if they add data', async () => {
+  const full = (isBypassed: boolean, hasMissedNewData: boolean) =>
+    found({}, { fullDisks: { firstFull: { isBypassed }, hasMissedNewData } });
+  const turns = ['timeToBalanceMs', 'fullestDisk'];
+  expect(await full(false, false)).toEqual([]);
+  expect(await full(true, false)).toEqual([{ what: 'full-disk', turns }]);
+  expect(await full(true, true)).toMatchObject([{ turns: ['getP99Ms', 'availability', 'failed', ...turns] }]);
+});
+
 it('doubts a met latency while over a tenth of the requests fail', async () => {
   const at = (availability: number, getP99Ms: number) =>
     found({ slo: { getP99Ms: { max: 9 } } }, { figures: { getP99Ms }, window: { availability } });

@@ -30,7 +30,14 @@ const drain = [at(3, 'drain', 'data-5')];
 const join = { 'cluster.data.standby': 3, faults: [at(3, 'add-nodes', ['data-10', 'data-11', 'data-12'])] };
 const THREE = ['data-1', 'data-2', 'data-3'];
 const writes = { 'traffic.mix': { get: 0.5, put: 0.5 } };
+const inserts = { 'traffic.mix': { get: 0.3, insert: 0.7 } };
+const oneSmallZone = (capacity: number) => ({
+  'traffic.rate': 6,
+  'cluster.data.count': 5,
+  'cluster.data.disk.capacity': capacity,
+});
 const TRANSFERS = 'cluster.settings.metadata.transfers';
+const noRepairs = { [`${TRANSFERS}.repairs`]: 0 };
 /** Disks that serve about 24 reads a second, so that a few requests overload them. */
 const slow = { 'cluster.data.disk.seek': '40ms', 'slo.getP99Ms': '500ms', [`${TRANSFERS}.bytesPerSecond`]: 1e6 };
 const phase = (spec: object) => ({
@@ -133,10 +140,10 @@ export const ROWS: Record<string, object> = {
   },
 
   'write/overwrites': { ...writes, faults: drain },
-  'write/inserts': { 'traffic.mix': { get: 0.3, insert: 0.7 }, faults: [at(25, 'drain', 'data-5')] },
+  'write/inserts': { ...inserts, faults: [at(25, 'drain', 'data-5')] },
   'write/inserts-fill-disks': {
     'cluster.data.disk.capacity': 1.8e8,
-    'traffic.mix': { get: 0.3, insert: 0.7 },
+    ...inserts,
     faults: [at(59, 'ask-status')],
   },
   'write/deletes': { 'traffic.mix': { get: 0.3, delete: 0.7 }, faults: [at(35, 'drain', 'data-5')] },
@@ -156,6 +163,22 @@ export const ROWS: Record<string, object> = {
     'traffic.mix': { get: 1, head: 1, list: 1, copy: 1, getRange: 1, putRange: 1, readModifyWrite: 1, putMultipart: 1 },
     faults: drain,
   },
+
+  // Of five nodes, one is alone in its zone. It holds every partition, and is full first.
+  'full-disk/overwrites': { ...writes, ...oneSmallZone(3.3e8) },
+  // Without repairs, the real store leaves its replicas on a full disk too, so these rows hold only the quorum.
+  'full-disk/inserts': { ...inserts, ...oneSmallZone(3.6e8), ...noRepairs },
+  'full-disk/beside-a-crash': {
+    ...writes,
+    ...oneSmallZone(3.3e8),
+    ...noRepairs,
+    'traffic.rate': 20,
+    'cluster.settings.metadata.replaceAfterMs': 6e5,
+    faults: [away(3, 'data-1', 50)],
+  },
+  'full-disk/no-quorum': { ...inserts, ...oneSmallZone(3.6e8), 'cluster.data.count': 4 },
+  'full-disk/one-by-one': { ...inserts, ...noRepairs, 'cluster.data.disk.capacity': 1.8e8 },
+  'full-disk/4+2': { ...inserts, ...noRepairs, 'cluster.code': '4+2', 'cluster.data.disk.capacity': 1.1e8 },
 
   'time/step-early': phase({ kind: 'step', at: '10s', duration: '20s', rateFactor: 9 }),
   'time/step': phase({ kind: 'step', at: '70s', duration: '20s', rateFactor: 9 }),

@@ -65,15 +65,28 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   // Of these 12 s, the ordinary run waits 1.4 s longer before its first move, and copies for 1.4 s longer.
   'rebalancer/threshold': { timeToBalanceMs: 1.4 },
 
-  // These have not been traced to a cause.
-  'fault/three-processes': { lostPartitions: { difference: 2.3 }, getP99Ms: 3 },
-  'op/drain-then-lost': { timeToBalanceMs: 1.8, timeToFullRedundancyMs: 2.3 },
-  'time/ramp': { availability: 1.9, getP99Ms: 2.2 },
+  // The real store refills a full disk from its reserve for repairs, and then moves replicas off it. That takes the room
+  // of other disks, so more inserts fail.
   'write/inserts-fill-disks': {
     bytesMoved: { difference: 1.4e8 },
     timeToBalanceMs: { difference: 39_000 },
-    timeToFullRedundancyMs: { difference: 39_000 },
+    availability: 1.7,
   },
+  'full-disk/overwrites': {
+    bytesMoved: { difference: 3.4e8 },
+    timeToBalanceMs: { difference: 61_000 },
+    timeToFullRedundancyMs: { difference: 35_000 },
+    ownedPeakToMean: 1.5,
+  },
+
+  // The time to repair of a long run leaves out missed overwrites, which this row's store may not repair.
+  'full-disk/beside-a-crash': { timeToFullRedundancyMs: 1.9 },
+
+  // These have not been traced to a cause.
+  'full-disk/4+2': { availability: 1.4 },
+  'fault/three-processes': { lostPartitions: { difference: 2.3 }, getP99Ms: 3 },
+  'op/drain-then-lost': { timeToBalanceMs: 1.8, timeToFullRedundancyMs: 2.3 },
+  'time/ramp': { availability: 1.9, getP99Ms: 2.2 },
   'write/full-after-loss': { availability: 28, getP99Ms: 3.4, putP99Ms: { difference: 35 } },
   'cache/drain': { getP99Ms: 2.7, cacheHitRatio: 1.7 },
 };
@@ -88,6 +101,12 @@ export const NOTES: Record<string, string> = {
   'moment/failed-count': 'counts',
   'moment/shrunk-too-far': 'full-queues',
   'write/deletes': 'unknown-growth',
+  'write/inserts-fill-disks': 'full-disk',
+  'full-disk/overwrites': 'full-disk',
+  'full-disk/inserts': 'full-disk',
+  'full-disk/beside-a-crash': 'full-disk',
+  'full-disk/one-by-one': 'full-disk',
+  'full-disk/4+2': 'full-disk',
   'time/step': 'full-queues',
   'time/flash-crowd': 'full-queues',
   'time/hot-key': 'full-queues',

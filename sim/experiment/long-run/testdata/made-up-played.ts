@@ -22,6 +22,7 @@ export interface Outcome {
   readonly window?: Readings;
   readonly incidents?: Parts<PlayedRun['incidents']>;
   readonly growth?: Parts<LongRun['growth']>;
+  readonly fullDisks?: Parts<LongRun['observed']['fullDisks']>;
   readonly bounds?: Parts<LongRun['observed']['bounds']>;
 }
 
@@ -54,6 +55,7 @@ export async function playedRun(changes: ScenarioChanges, outcome: Outcome = {})
       growth: { unknownBytes: 0, addedBytes: 0, ...outcome.growth },
       observed: {
         moments: { levels: [] },
+        fullDisks: outcome.fullDisks ?? {},
         bounds: {
           copying: { limitedMs: new Map() },
           overloadedMs: new Map(),
