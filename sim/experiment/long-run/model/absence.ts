@@ -18,7 +18,7 @@ interface Sent extends WrittenObjects {
 /** Counts what clients write while a node is away or full. Like new data, that spreads evenly over the partitions. */
 export class Absence {
   readonly #replicaBytes: Float64Array;
-  /** For each of the node's partitions: its first size, and the part of `#writtenBytes` that the node has not missed. */
+  /** For each of the node's partitions: its first size, and the part of `#writtenBytes` that it has not missed. */
   readonly #held = new Map<number, { readonly firstBytes: number; sparedBytes: number }>();
   readonly #sentByLoad = new Map<number, Sent>();
   readonly #fromMs: number;

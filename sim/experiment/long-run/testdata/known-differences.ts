@@ -65,8 +65,8 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   // Of these 12 s, the ordinary run waits 1.4 s longer before its first move, and copies for 1.4 s longer.
   'rebalancer/threshold': { timeToBalanceMs: 1.4 },
 
-  // The real store refills a full disk from its reserve for repairs, and then moves replicas off it. That takes the room
-  // of other disks, so more inserts fail.
+  // The real store refills a full disk from its reserve for repairs, and then moves replicas off it. That takes the
+  // room of other disks, so more inserts fail.
   'write/inserts-fill-disks': {
     bytesMoved: { difference: 1.4e8 },
     timeToBalanceMs: { difference: 39_000 },
