@@ -20,8 +20,8 @@ const MAX_FIGURES_BESIDE_DOTS = 3;
 const ROW_PX = 22;
 
 /**
- * The table that ranks the variants by the deciding figure, and says which objectives each met and what else befell it. With
- * one variant it lists the objectives.
+ * The table that ranks the variants by the deciding figure, with their objectives and remarks.
+ * With one variant it lists the objectives.
  *
  * @param shownSeed - The seed that the picture shows.
  * @param colours - The colour index of each variant.

@@ -29,6 +29,7 @@ const SAMPLE = [
   'moment/failed-count',
   'write/inserts',
   'time/step',
+  'onset/stutter',
   'traffic/closed-loop',
   'heat/hot-keys',
   'slow-disk/small-blocks',

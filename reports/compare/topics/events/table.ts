@@ -125,7 +125,8 @@ export function formatTimeOfMoves({ tookMs, times }: EventRow): string {
 }
 
 /** Gives the first seconds apart if they were clearly slower: `1.01 s, then 79 ms`. */
-function formatLatency({ latencies: { [name]: steadyMs }, onset }: EventRow, name: string): string {
+function formatLatency({ latencies, onset }: EventRow, name: string): string {
+  const steadyMs = latencies[name];
   const firstMs = onset?.latencies[name];
   const isApart = firstMs !== undefined && firstMs >= MIN_LARGE_RATIO * (steadyMs ?? 0);
   if (steadyMs === undefined) return firstMs === undefined ? '' : `${formatMs(firstMs)} at first`;

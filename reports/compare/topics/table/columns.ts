@@ -12,7 +12,7 @@ const OUTCOMES = [
   { sign: '✓', meaning: 'met', tone: 'good', seeds: (slo) => slo.metSeeds },
 ] as const satisfies readonly { sign: string; meaning: string; tone: string; seeds(slo: SloOutcome): number }[];
 
-/** A figure in the table of variants, with its objectives. Terminal, page and Markdown show the same values and marks. */
+/** A figure in the table of variants, with its objectives. Terminal, page and Markdown all show it alike. */
 export type FigureColumn = ReturnType<typeof columnOf>;
 export type ObjectiveMark = NonNullable<ReturnType<typeof markOf>>;
 

@@ -25,6 +25,13 @@ it('gives each episode its times, its bytes, and its fill until former owners ha
       movedBytes: 20,
       fill: { peak: 0.8, after: 0.6 },
     },
-    { sinceMs: 70_000, recoveredMs: 70_000, untilMs: 70_000, movedBytes: 0, fill: { peak: 0.5, after: 0.5 } },
+    {
+      sinceMs: 70_000,
+      before: expect.objectContaining({ fullest: { disk: 'a', fill: 0.9 } }),
+      recoveredMs: 70_000,
+      untilMs: 70_000,
+      movedBytes: 0,
+      fill: { peak: 0.5, after: 0.5 },
+    },
   ]);
 });

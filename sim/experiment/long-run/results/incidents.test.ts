@@ -3,6 +3,7 @@ import type { LongRunRecord } from '../../../record/schema.ts';
 import type { LongRun } from '../long-run.ts';
 import type { Episode } from '../observers/episodes.ts';
 import { momentWith, type Parts, partial } from '../testdata/made-up.ts';
+import { onsetAt, playedOnset } from '../testdata/made-up-onsets.ts';
 import { episodeOf, measurementsOf, trackerWith } from '../testdata/made-up-windows.ts';
 import type { Onset } from '../windows/onsets.ts';
 import { incidentsOf } from './incidents.ts';
@@ -88,4 +89,15 @@ it('blames stuck moves on the event that caused them, but not a refused order', 
   expect(unfinished({ obstacle: { kind: 'paused' } })).toEqual([1_000]);
   expect(unfinished({ obstacle: { kind: 'refused' } })).toEqual([]);
   expect(unfinished({})).toEqual([]);
+});
+
+it('gives an event the worst moment of its own onset, and keeps the time after it apart', () => {
+  const onsets = [onsetAt(2_000, playedOnset({ failed: 400 }))];
+  const [first, second] = incidents([episode(0), episode(2_000)], {}, [], onsets);
+  expect(first).not.toHaveProperty('onset');
+  expect(second).toMatchObject({
+    worstAvailability: 0.2,
+    latencies: { getP99Ms: 2_001 },
+    onset: { availabilityAfter: 0.4 },
+  });
 });

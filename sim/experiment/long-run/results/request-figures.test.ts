@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { itemAt } from '../../../collections.ts';
 import { levelOf, momentWith, partial } from '../testdata/made-up.ts';
+import { onsetAt, playedOnset } from '../testdata/made-up-onsets.ts';
 import { episodeOf, figuresOf, measurementsOf, type Readings, trackerWith } from '../testdata/made-up-windows.ts';
 import { latenciesIn, summariseRequests } from './request-figures.ts';
 
@@ -14,6 +15,7 @@ function summarise(quiet: Readings, busy: Readings, { servable = 1, unplayed = [
   for (const { moment } of levels.toReversed()) measurements.measure(moment);
   const windows = {
     measurements,
+    onsets: [],
     judged: itemAt(measurements.all, 0),
     before: { figures: figuresOf({ getP99Ms: 1, putP99Ms: 2 }) },
     after: { figures: figuresOf({ getP99Ms: 3, peakToMean: 4 }) },
@@ -73,18 +75,19 @@ it('counts the requests that lack a partition, and those that fail as in their w
   expect(section.leastAvailableAtMs).toBe(1);
 });
 
-it('counts the failures before the latency limit acts only for the window’s seconds', () => {
-  const measurements = measurementsOf(() => ({ availability: 0.5 }), {}, 0.9);
+it('counts the failures of an onset beyond those that the run counts for its seconds', () => {
+  const measurements = measurementsOf(() => ({ availability: 0.9 }));
   const moments = trackerWith({ episodes: [episodeOf(QUIET, 100)], levels: [levelOf(QUIET, 100)] });
   measurements.cover(moments);
   const judged = measurements.worst;
+  const onsets = [onsetAt(0, playedOnset({ failed: 300 }))];
   const { values } = summariseRequests(
     moments,
     1,
-    partial({ measurements, judged, before: judged, after: judged }),
+    partial({ measurements, onsets, judged, before: judged, after: judged }),
     [],
   );
-  expect(values).toMatchObject({ failed: { value: 10 * 50 + 90 * 10 }, worstAvailability: { value: 0.5 } });
+  expect(values).toMatchObject({ failed: { value: 300 + 90 * 10 }, worstAvailability: { value: 0.4 } });
 });
 
 it('stretches the hot time of windows over their levels, and knows when one is left out', () => {

@@ -93,8 +93,6 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
 
 /** What the long run says that it has not played. */
 export const NOTES: Record<string, string> = {
-  'fault/three-blink': 'first-seconds',
-  'fault/down-then-lost': 'first-seconds',
   'fault/zone-a': 'servers',
   'fault/servers': 'servers',
   'op/missed-deadline': 'deadline',
@@ -113,14 +111,14 @@ export const NOTES: Record<string, string> = {
   'time/diurnal': 'overload',
   'cache/cold-restart': 'cold-caches',
   'heat/hot-keys': 'overload full-queues',
-  'code/4+2-three-lost': 'first-seconds',
   'slow-disk/small-blocks': 'gray-nodes',
   'slow-disk/large-blocks': 'gray-nodes',
   'slow-disk/busy': 'gray-nodes',
   'slow-disk/round-robin': 'gray-nodes full-queues',
   'slow-disk/writes': 'gray-nodes',
   'slow-disk/sender': 'gray-nodes',
-  'fault/zone-of-three-members': 'servers first-seconds',
+  'fault/zone-of-three-members': 'servers',
+  'onset/dark-zone': 'servers',
   'drawn/loss on hdd, 50 % busy, 80 % gets, round-robin': 'gray-nodes',
   'drawn/loss on hdd, 30 % busy, 100 % gets, round-robin': 'gray-nodes',
   'drawn/drain on hdd, 50 % busy, 80 % gets, round-robin': 'gray-nodes',

@@ -5,7 +5,7 @@ import type { Moment } from '../moment.ts';
 import { EpisodeMoments, type MomentTracker } from '../observers/moments.ts';
 import { Measurements } from '../windows/measurements.ts';
 import type { PlayedWindow, WindowPlayer } from '../windows/window-player.ts';
-import { conditionWith, type Parts, partial, type ScenarioChanges, smallVariant } from './made-up.ts';
+import { conditionWith, momentWith, type Parts, partial, type ScenarioChanges, smallVariant } from './made-up.ts';
 
 export type Readings = Readonly<Record<string, number | null>>;
 
@@ -22,7 +22,8 @@ export function figuresOf(readings: Readings): PlayedWindow['figures'] {
  * @param settled - The availability once the latency limit has acted. If it is given, all windows are throttled.
  */
 export function measurementsOf(readingsAt: (atMs: number) => Readings, changes?: ScenarioChanges, settled?: number) {
-  const course = { loads: [{ name: '' }], isSteady: false, intensityAt: () => ({ perS: 1, byLoad: [1] }) };
+  const peak = { atMs: 777, intensity: momentWith({ perS: 5_000 }).intensity };
+  const course = { loads: [{ name: '' }], isSteady: false, peak, intensityAt: () => ({ perS: 1, byLoad: [1] }) };
   const player = partial<WindowPlayer>({
     play: (snapshot, _course, atMs) => ({
       snapshot,

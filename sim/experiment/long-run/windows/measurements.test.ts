@@ -109,6 +109,8 @@ it('plays a layout again only under other rates', () => {
   const fromMsOf = (perS: number, down: string[]) =>
     measurements.playUnderTrafficOf(momentWith({ atMs: 7, perS }), { ...snapshot, down }).plan.fromMs;
   expect([fromMsOf(102, []), fromMsOf(110, []), fromMsOf(102, ['a'])]).toEqual([0, 7, 7]);
+  // Near the traffic's peak of 5,000 requests/s, all variants take the same seconds.
+  expect([fromMsOf(4_800, []), fromMsOf(4_700, [])]).toEqual([777, 7]);
 });
 
 it('weights the success of loads by their rates', () => {

@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest';
+import { propertiesOf } from '../../collections.ts';
+import type { RunRecord } from '../../record/schema.ts';
+import { runTrial } from '../trial.ts';
+import { playScenario, trialOf, withScenarioFile } from './testdata/runs.ts';
+
+function scenario(faults: readonly object[], { cluster, ...rest }: Record<string, unknown> = {}) {
+  return {
+    duration: '1h',
+    cluster: {
+      data: { count: 6, disk: { kind: 'hdd', capacity: 1e12 } },
+      partitions: 32,
+      stored: '10%',
+      ...propertiesOf(cluster),
+    },
+    traffic: { rate: 100, keys: { count: 100, popularity: { kind: 'uniform' } }, mix: { get: 0.9, put: 0.1 } },
+    faults,
+    ...rest,
+  };
+}
+
+const play = (...changes: Parameters<typeof scenario>) => playScenario(scenario(...changes));
+const valueOf = ({ figures }: RunRecord, name: string) => Number(figures[name]?.value);
+const violated = ({ checks }: RunRecord) => checks.filter(({ verdict }) => verdict === 'violated').map(({ id }) => id);
+const silent = { kind: 'crash', mode: 'machine', target: 'data-2', at: '10min', duration: '30s' };
+
+it('shows one silent crash in the worst p99 and in its event, but not in the p99 of an hour', async () => {
+  const record = await play([silent]);
+  const [{ onset, latencies } = {}] = record.longRun?.incidents ?? [];
+  expect(valueOf(record, 'worstP99Ms')).toBeGreaterThan(1_000);
+  expect(onset?.latencies['getP99Ms']).toBeGreaterThan(1_000);
+  expect(Math.max(valueOf(record, 'getP99Ms'), Number(latencies?.['getP99Ms']))).toBeLessThan(100);
+  expect(record.longRun?.windows?.filter(({ isOnset }) => isOnset)).toMatchObject([
+    { atMs: 600_000, worstIn: expect.arrayContaining(['worstP99Ms']) },
+  ]);
+});
+
+it('counts the failures of an onset once for each event, and plays alike events once', async () => {
+  const zone = { ...silent, target: 'zone:a' };
+  const cluster = { gateways: { count: 6 }, metadata: { count: 3 } };
+  const once = await play([zone], { cluster });
+  let onsets = 0;
+  const thrice = await withScenarioFile(scenario([{ ...zone, every: '20min' }], { cluster }), async (file) =>
+    runTrial(await trialOf(file), {
+      onProgress: (activity, share) => {
+        if (activity.includes('first seconds') && share === 1) onsets++;
+      },
+    }),
+  );
+  expect(valueOf(once, 'worstAvailability')).toBeLessThan(0.9);
+  expect(once.longRun).toMatchObject({ leastAvailableAtMs: 600_000, isLeastAvailableInOnset: true });
+  expect([onsets, valueOf(thrice, 'failed') / valueOf(once, 'failed')]).toEqual([1, expect.closeTo(3, 1)]);
+});
+
+it.each(['3.9s', '4.1s'])('shows a slow spell of %s in its event', async (duration) => {
+  const { longRun } = await play([{ kind: 'slow-disk', target: 'data-1', factor: 20, at: '10min', duration }]);
+  expect(longRun?.incidents?.[0]?.onset?.latencies['getP99Ms']).toBeGreaterThan(200);
+});
+
+it('brings a node back in the onset of the next, so that a slow round of restarts fails no write', async () => {
+  const record = await play([
+    { kind: 'rolling-restart', target: 'role:data', at: '1min', duration: '6min', downMs: '59s' },
+  ]);
+  expect([valueOf(record, 'worstAvailability'), violated(record)]).toEqual([expect.closeTo(1, 1), []]);
+});
+
+it.each([
+  ['a wipe of a zone', { kind: 'wipe-disk', target: 'zone:b', duration: '2s' }],
+  ['a wipe of every copy', { kind: 'wipe-disk', target: ['data-1', 'data-2', 'data-3'], duration: '2s' }],
+  ['a crash at the start', { ...silent, at: 0 }],
+])('plays %s, and blames the store for nothing', async (_name, fault) => {
+  const record = await play([{ at: '10min', ...fault }]);
+  expect([record.longRun?.incidents?.[0]?.onset !== undefined, violated(record)]).toEqual([true, []]);
+});
+
+it('runs the checks', async () => {
+  const unsafe = { settings: { dataNode: { sync: 'never' } } };
+  const blackout = { kind: 'crash', mode: 'machine', lost: 1, target: 'role:data', at: '10min', duration: '1s' };
+  const traffic = { rate: 100, keys: { count: 20 }, mix: { get: 0.5, put: 0.5 } };
+  expect(violated(await play([blackout], { cluster: unsafe, traffic }))).not.toEqual([]);
+});

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { MINUTE_MS } from '../../../units.ts';
+import { onsetAt, playedOnset } from '../testdata/made-up-onsets.ts';
+import { latenciesInOnsets, latencyOfOnsets } from './onset-figures.ts';
+
+const WEEK_MS = 7 * 24 * 60 * MINUTE_MS;
+
+// Five minutes have 30,000 requests, so their p99 is slow from 300 slow ones on.
+it.each([
+  ['one onset with 290 slow requests', 290, [0], WEEK_MS, 10],
+  ['one with 310', 310, [0], WEEK_MS, 1_000],
+  ['three with 110 each within five minutes', 110, [60, 160, 359], WEEK_MS, 1_000],
+  ['three that are further apart', 110, [60, 160, 360], WEEK_MS, 10],
+  ['one with 70 in a run of a minute', 70, [0], MINUTE_MS, 1_000],
+])('gives p99 of the worst five minutes with %s', (_name, slow, seconds, measuredMs, p99Ms) => {
+  const played = playedOnset({ slow });
+  const onsets = seconds.map((second) => onsetAt(1_000 * second, played));
+  expect(Number(latencyOfOnsets('getP99Ms', onsets, measuredMs)?.value) / p99Ms).toBeCloseTo(1, 1);
+});
+
+it('leaves the median, and figures that are no latency, to the steady windows', () => {
+  const onsets = [onsetAt(0, playedOnset({ slow: 900 }))];
+  expect(['getP50Ms', 'peakToMean'].map((name) => latencyOfOnsets(name, onsets, WEEK_MS))).toEqual([
+    undefined,
+    undefined,
+  ]);
+});
+
+it.each(['getP99Ms', 'worstP99Ms'])('blames %s on the slowest onset, not on the first', (name) => {
+  const onsets = [onsetAt(0, playedOnset()), onsetAt(60_000, playedOnset({ slow: 500 }))];
+  expect(latencyOfOnsets(name, onsets, WEEK_MS)?.onset.atMs).toBe(60_000);
+});
+
+it('gives an event only the percentiles for which an onset has enough requests', () => {
+  const onsets = [onsetAt(0, playedOnset()), onsetAt(1, playedOnset({ slow: 20 }))];
+  expect(latenciesInOnsets(onsets, ['getP99Ms', 'putP99Ms'])).toEqual({ getP99Ms: expect.closeTo(1_000, -1.5) });
+});

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { SettlingRequests } from './settling-requests.ts';
+
+const range = (length: number) => Array.from({ length }, (_, i) => i);
+
+it.each([
+  ['end early', range(8), 15, 0],
+  ['end a little late', range(22), 22, 0],
+  ['pause for under five seconds', [14, 19], 20, 0],
+  ['come again after a pause', [14, 20], 15, 1],
+  ['never end', range(60), 15, 45],
+])('tells the first seconds from the rest if failures %s', (_name, failing, seconds, failedLater) => {
+  const requests = new SettlingRequests();
+  for (const second of range(60))
+    for (const i of range(100)) {
+      const status = i === 0 && failing.includes(second) ? 'failed' : 'ok';
+      requests.add('', { op: 'get', status, latencyMs: 1 }, 1_000 * second + 10 + i);
+    }
+  const { first, later } = requests.split(15_000);
+  expect([first.lengthMs, first.requests.endedOf(''), first.worstAvailability]).toEqual([
+    1_000 * seconds,
+    100 * seconds,
+    0.99,
+  ]);
+  expect(later.endedOf('') * (1 - Number(later.availabilityOf('')))).toBeCloseTo(failedLater);
+});
