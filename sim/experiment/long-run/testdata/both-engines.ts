@@ -193,6 +193,16 @@ export const ROWS: Record<string, object> = {
   'full-disk/one-by-one': { ...inserts, ...noRepairs, 'cluster.data.disk.capacity': 1.8e8 },
   'full-disk/4+2': { ...inserts, ...noRepairs, 'cluster.code': '4+2', 'cluster.data.disk.capacity': 1.1e8 },
 
+  // An ordinary run compacts steadily once half its keys were overwritten, and their garbage is a minute old.
+  'aged/overwrites': {
+    duration: '160s',
+    warmup: '100s',
+    'cluster.data': { count: 6, disk: { kind: 'hdd', capacity: 1e10 } },
+    'cluster.settings.client.blockBytes': 4 * BLOCK,
+    traffic: { ...load(100, 'a/'), sizes: 4 * BLOCK, mix: { get: 0.7, put: 0.3 } },
+    slo: { putP99Ms: '70ms' },
+  },
+
   'time/step-early': phase({ kind: 'step', at: '10s', duration: '20s', rateFactor: 9 }),
   'time/step': phase({ kind: 'step', at: '70s', duration: '20s', rateFactor: 9 }),
   'time/ramp': phase({ kind: 'ramp', at: '60s', duration: '55s', rateFactor: 9 }),

@@ -55,7 +55,9 @@ export class WindowPlayer {
     const full = trafficOfWindow(scenario, course, atMs);
     const short = trafficOfWindow(scenario, course, atMs, 'short');
     const plans = mayBeShort(scenario, snapshot, short, full) ? { short, full } : { full };
-    const key = JSON.stringify([snapshot, Object.values(plans).map(({ fromMs, limitMs }) => [fromMs, limitMs])]);
+    const spans = Object.values(plans).map(({ fromMs, limitMs }) => [fromMs, limitMs]);
+    // The rate that a closed loop achieves decides how much the nodes compact.
+    const key = JSON.stringify([snapshot, spans, course.loads.map(({ sentShare }) => sentShare)]);
     const window = this.#played.get(key) ?? this.#sharedOrPlayed(snapshot, plans, key);
     this.#played.set(key, window);
     return window;
