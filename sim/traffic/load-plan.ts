@@ -87,6 +87,8 @@ export interface LoadPlan {
   readonly keyCount: number;
   /** The objects that must be stored before the traffic starts; each key once. */
   readonly keySpace: StoredObjects;
+  /** In a part of a log, the objects that exist but need not be stored, because the part begins by overwriting them. */
+  readonly overwritten?: readonly StoredObject[] | undefined;
   /** Absent for an open loop, whose requests do not wait for answers. */
   readonly closedLoop?: ClosedLoop | undefined;
   /**

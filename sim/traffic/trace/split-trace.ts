@@ -83,6 +83,11 @@ function restOf(trace: Trace, fromMs: number, durationMs: number, storedFromMs: 
     const each = key[i] ?? 0;
     if (operations[op[i] ?? 0] !== 'put') storedBefore[each] = exists[each] ?? 0;
   }
+  const overwritten = trace.overwritten?.concat(
+    [...new Set(key.subarray(first, end))]
+      .filter((each) => exists[each] === 1 && storedBefore[each] === 0)
+      .map((each) => ({ key: trace.keys.at(each) ?? '', sizeBytes: keySizeBytes[each] ?? 0 })),
+  );
   return {
     ...trace,
     count: end - first,
@@ -97,5 +102,6 @@ function restOf(trace: Trace, fromMs: number, durationMs: number, storedFromMs: 
     ...(firstByte && { firstByte: firstByte.subarray(first, end) }),
     keySizeBytes,
     storedBefore,
+    ...(overwritten && { overwritten }),
   };
 }

@@ -56,6 +56,10 @@ export class TracePlan implements LoadPlan {
     return storedObjects(this.trace);
   }
 
+  get overwritten(): readonly StoredObject[] | undefined {
+    return this.trace.overwritten;
+  }
+
   logged(fromMs: number): LoggedAnswers | undefined {
     const { tookMs, op, timeMs } = this.trace;
     if (tookMs === undefined) return undefined;

@@ -147,10 +147,10 @@ function partOf(trace: Pass, fromMs: number, durationMs: number, maxRequests = I
   const pick = (column: ArrayLike<number>) => positions.map((position) => column[position % count] ?? 0);
   const timeOf = (at: number) => (timeMs[at % count] ?? 0) + trace.durationMs * Math.floor(at / count) - fromMs;
   const op = Uint8Array.from(pick(trace.op));
-  const used = new Map<number, { readonly index: number; readonly isStored: boolean }>();
+  const used = new Map<number, { readonly index: number; readonly exists: boolean; readonly isPut: boolean }>();
   const key = Uint32Array.from(pick(trace.key), (old, i) => {
     const exists = trace.storedBefore[old] === 1 || (trace.firstPuts[old] ?? Infinity) < first;
-    const entry = used.get(old) ?? { index: used.size, isStored: exists && operations[op[i] ?? 0] !== 'put' };
+    const entry = used.get(old) ?? { index: used.size, exists, isPut: operations[op[i] ?? 0] === 'put' };
     used.set(old, entry);
     return entry.index;
   });
@@ -168,6 +168,9 @@ function partOf(trace: Pass, fromMs: number, durationMs: number, maxRequests = I
     ...(firstByte && { firstByte: Float64Array.from(pick(firstByte)) }),
     keys: Array.from(used.keys(), (old) => trace.keys.at(old) ?? ''),
     keySizeBytes: Float64Array.from(used.keys(), (old) => trace.keySizeBytes[old] ?? 0),
-    storedBefore: Uint8Array.from(used.values(), ({ isStored }) => Number(isStored)),
+    storedBefore: Uint8Array.from(used.values(), ({ exists, isPut }) => Number(exists && !isPut)),
+    overwritten: [...used].flatMap(([old, { exists, isPut }]) =>
+      exists && isPut ? { key: trace.keys.at(old) ?? '', sizeBytes: trace.keySizeBytes[old] ?? 0 } : [],
+    ),
   };
 }

@@ -1,4 +1,5 @@
 import type { Notice } from '../../notices/notice.ts';
+import type { StoredObject } from '../request.ts';
 import type { Names } from './names.ts';
 
 /** Origin of a trace, and what was found while reading it. */
@@ -59,4 +60,6 @@ export interface Trace {
   readonly keySizeBytes: Float64Array;
   /** For each key, 1 if the trace reads it before writing it, so that it must be stored beforehand. */
   readonly storedBefore: Uint8Array;
+  /** Set if this is a part of a longer trace: the objects from before it whose first request in it is a put. */
+  readonly overwritten?: readonly StoredObject[];
 }

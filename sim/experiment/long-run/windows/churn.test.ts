@@ -1,5 +1,8 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { sumOf } from '../../../collections.ts';
+import { folderForTest } from '../../../testdata/folders.ts';
 import { trafficOf } from '../../trial.ts';
 import { longRunInput } from '../long-trial.ts';
 import { MB } from '../testdata/made-up.ts';
@@ -9,8 +12,12 @@ import { churnOf } from './churn.ts';
 const keys = (prefix: string) => ({ count: 1e6, prefix, popularity: { kind: 'uniform' } });
 const load = (mix: object, more?: object) => ({ rate: 1_000, sizes: MB, keys: keys('a/'), mix, ...more });
 
-async function courseOf(traffic: object) {
-  const scenario = { duration: '1h', cluster: { data: { count: 4, disk: { capacity: TB } }, stored: '10%' }, traffic };
+async function courseOf(traffic: object, cacheBytes?: string) {
+  const scenario = {
+    duration: '1h',
+    cluster: { data: { count: 4, disk: { capacity: TB }, cacheBytes }, stored: '10%' },
+    traffic,
+  };
   const trial = await withScenarioFile(scenario, (file) => trialOf(file));
   return longRunInput(trial, await trafficOf(trial.root, trial.variant, trial.seed)).traffic.course;
 }
@@ -51,4 +58,15 @@ it('counts a closed loop with the rate that it achieves, once that is known', as
   const course = await courseOf(load({ put: 1 }, { rate: undefined, arrivals, keys: { ...keys('a/'), count: 100 } }));
   expect(ratesOf(course)).toBeUndefined();
   expect(ratesOf(course.withSentShare(0, 0.3))).toEqual([3, 0]);
+});
+
+it.each([
+  ['overwrites keys from before the window', 3_000, [5, 0]],
+  ['writes each key once', Infinity, undefined],
+])('a log that %s', async (_name, keyCount, rates) => {
+  const trace = join(folderForTest(), 'log.csv');
+  const lines = Array.from({ length: 12_000 }, (_, i) => `${10 * i},put,key-${i % keyCount},${5 * MB}`);
+  writeFileSync(trace, ['time_ms,op,key,size', ...lines].join('\n'));
+  expect(ratesOf(await courseOf({ trace }), 60_000)).toEqual(rates);
+  expect(ratesOf(await courseOf({ trace }, '1GiB'), 60_000)).toEqual(rates);
 });

@@ -28,8 +28,8 @@ interface Write extends TrafficRequest {
 export function churnOf(plan: TrafficPlan, { seed, partitions, blockBytes }: Sampling): Churn | undefined {
   const writes = writesOf(plan, seed);
   if (writes.length === 0) return undefined;
-  const stored = plan.selectObjects(new Set(writes.map(({ key }) => key)), 0);
-  const sizes = new Map(Array.from(stored, ({ key, sizeBytes }) => [key, sizeBytes]));
+  const stored = [...plan.overwritten, ...plan.selectObjects(new Set(writes.map(({ key }) => key)), 0)];
+  const sizes = new Map(stored.map(({ key, sizeBytes }) => [key, sizeBytes]));
   const gone = new Set<string>();
   const perMsOf = { inserted: 0, replaced: 0, deleted: 0 };
   const dying = new Array<number>(partitions).fill(0);
