@@ -101,3 +101,23 @@ describe('a bulk load', () => {
     expect(held(rig)).toEqual([]);
   });
 });
+
+it('dead blocks leave only garbage, and each call for a compaction frees one segment that has some', () => {
+  const rig = new Rig({ config: { segmentBytes: 40_000, compactionLiveShare: 0 } });
+  const node = rig.processes.get('data-1');
+  const blocks = blocksOf(Array(17).fill(10_000));
+  const isDead = (i: number) => [0, 4, 5, 6].includes(i);
+  for (const [i, { ref, bytes }] of blocks.entries()) {
+    node?.load([{ ...ref, bytes, isDead: isDead(i), onLoaded() {}, onRefused() {} }]);
+    rig.run(100);
+  }
+  const blocksOnDiskAfterCompaction = () => {
+    node?.compactEmptiest();
+    rig.run(1_000);
+    return Math.floor(rig.diskBytes() / 10_000);
+  };
+  expect(Array.from({ length: 3 }, blocksOnDiskAfterCompaction)).toEqual([14, 13, 13]);
+  expect(rig.events.filter(({ event }) => event.kind === 'compacted')).toHaveLength(2);
+  rig.restart();
+  expect(held(rig)).toHaveLength(13);
+});

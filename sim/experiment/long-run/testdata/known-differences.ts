@@ -17,11 +17,22 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'throttle/latency': { getP99Ms: 5.2 },
   'throttle/link': { getP99Ms: 1.9 },
   'drawn/drain on ssd, 50 % busy, 100 % gets, round-robin': { getP99Ms: 2.1 },
-  'drawn/loss on hdd, 50 % busy, 80 % gets, round-robin': { getP99Ms: 2.3 },
-  'drawn/loss on hdd, 50 % busy, 20 % gets, round-robin': { getP99Ms: 2, putP99Ms: 2 },
-  'drawn/drain on hdd, 50 % busy, 80 % gets, round-robin': { getP99Ms: 1.8 },
   'drawn/drain on ssd, 30 % busy, 80 % gets, round-robin': { getP99Ms: 1.8 },
   'drawn/drain on hdd, 80 % busy, 100 % gets, power-of-two': { getP99Ms: 1.9 },
+
+  // Here the worst window's nodes also compact, as after hours of these overwrites. The ordinary run ends before its
+  // garbage is deleted.
+  'drawn/loss on hdd, 50 % busy, 80 % gets, round-robin': { getP99Ms: 2.3, putP99Ms: 1.8 },
+  'drawn/loss on hdd, 50 % busy, 20 % gets, round-robin': { getP99Ms: 2.4, putP99Ms: 2.4 },
+  'drawn/drain on hdd, 30 % busy, 80 % gets, round-robin': { getP99Ms: 2, putP99Ms: 2.2 },
+  'drawn/drain on hdd, 50 % busy, 80 % gets, round-robin': { getP99Ms: 2.2, putP99Ms: 2.1 },
+  'drawn/drain on hdd, 50 % busy, 80 % gets, power-of-two': { getP99Ms: 1.8, putP99Ms: 2.3 },
+  'drawn/join on hdd, 50 % busy, 20 % gets, round-robin': { getP99Ms: 1.8, putP99Ms: 1.9 },
+  'drawn/join on hdd, 50 % busy, 20 % gets, power-of-two': { getP99Ms: 1.9, putP99Ms: 1.9 },
+  'drawn/join on hdd, 80 % busy, 20 % gets, ewma': { putP99Ms: 1.7 },
+  'slow-disk/writes': { getP99Ms: 1.9 },
+  // Here compaction makes the latency limit act, as it does in an ordinary run with the join after 150 s of traffic.
+  'drawn/join on hdd, 80 % busy, 80 % gets, power-of-two': { timeToBalanceMs: 2.2 },
 
   // Flows take the queue of an overloaded disk as full from the start. The real queue needs a minute or more to fill,
   // so moves of seconds end sooner.
@@ -53,13 +64,14 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'heat/heat-split': { timeToBalanceMs: 29 },
   'heat/goals': { bytesMoved: 2.5, timeToBalanceMs: 27 },
 
-  // In an ordinary run the traffic's objects are all the data, so overwrites heal the partitions.
+  // In an ordinary run the traffic's objects are all the data, so overwrites heal the partitions. It also ends before
+  // its nodes compact.
   'fault/overwritten': {
     timeToFullRedundancyMs: 30,
     unavailableSeconds: 30,
     availability: 3.2,
     getP99Ms: 3,
-    putP99Ms: 3.5,
+    putP99Ms: 4,
   },
 
   // Of these 12 s, the ordinary run waits 1.4 s longer before its first move, and copies for 1.4 s longer.
@@ -121,6 +133,8 @@ export const NOTES: Record<string, string> = {
   'onset/dark-zone': 'servers',
   'drawn/loss on hdd, 50 % busy, 80 % gets, round-robin': 'gray-nodes',
   'drawn/loss on hdd, 30 % busy, 100 % gets, round-robin': 'gray-nodes',
+  'drawn/drain on hdd, 30 % busy, 80 % gets, round-robin': 'gray-nodes',
   'drawn/drain on hdd, 50 % busy, 80 % gets, round-robin': 'gray-nodes',
+  'drawn/drain on hdd, 50 % busy, 80 % gets, power-of-two': 'gray-nodes',
   'drawn/drain on hdd, 80 % busy, 100 % gets, power-of-two': 'gray-nodes',
 };
