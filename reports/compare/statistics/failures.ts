@@ -3,7 +3,7 @@ import {
   isRefusedDeparture,
   isUnexpectedViolation,
   judgedValue,
-  judgeObjective,
+  judgeRun,
   passesLimitOnTheWay,
   type RunRecord,
 } from '../../../sim/record/schema.ts';
@@ -110,7 +110,7 @@ export function sloOutcomes(trials: Trials) {
       const samples = seeds.map((seed) => {
         const record = trials.at(variant, seed);
         const found = record?.figures[slo.figure];
-        const verdict = judgeObjective(record, slo);
+        const verdict = judgeRun(record, slo);
         const value = judgedValue(record, slo) ?? Number.NaN;
         return { seed, value, verdict, why: found?.why ?? (found?.notPlayed && explainNotPlayed(found.notPlayed)) };
       });

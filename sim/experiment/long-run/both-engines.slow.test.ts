@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { propertiesOf } from '../../collections.ts';
-import { judgeObjective, type RunRecord } from '../../record/schema.ts';
+import { judgeRun, type RunRecord } from '../../record/schema.ts';
 import { BASE, ROWS } from './testdata/both-engines.ts';
 import { drawBusyDisks } from './testdata/busy-disks.ts';
 import { KNOWN_DIFFERENCES, NOTES } from './testdata/known-differences.ts';
@@ -72,10 +72,8 @@ function errorOf(figure: string, ordinary: RunRecord, long: RunRecord): number {
 
 function falselyMet(ordinary: RunRecord, long: RunRecord): string[] {
   const isMissed = (slo: RunRecord['scenario']['slo'][number]) =>
-    judgeObjective(ordinary, slo) === 'missed' && errorOf(slo.figure, ordinary, long) > 1;
-  return long.scenario.slo
-    .filter((slo) => judgeObjective(long, slo) === 'met' && isMissed(slo))
-    .map(({ figure }) => figure);
+    judgeRun(ordinary, slo) === 'missed' && errorOf(slo.figure, ordinary, long) > 1;
+  return long.scenario.slo.filter((slo) => judgeRun(long, slo) === 'met' && isMissed(slo)).map(({ figure }) => figure);
 }
 
 describe('a long run against an ordinary run on the same bytes', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertiesOf } from '../../collections.ts';
-import { judgeObjective, type RunRecord } from '../../record/schema.ts';
+import { judgeRun, type RunRecord } from '../../record/schema.ts';
 import { HOUR_MS, longRun, playScenario, TB, withScenarioFile } from './testdata/runs.ts';
 
 const KEYS = { count: 200, popularity: { kind: 'uniform' } };
@@ -28,7 +28,7 @@ function scenario({ cluster, data, traffic, ...rest }: Record<string, unknown>) 
 const play = (changes: Record<string, unknown>) => playScenario(scenario(changes));
 const flows = (changes: Record<string, unknown>) => withScenarioFile(scenario(changes), (file) => longRun(file));
 const hoursOf = (ms: number | null | undefined) => Number(ms) / HOUR_MS;
-const verdicts = (run: RunRecord) => run.scenario.slo.map((slo) => judgeObjective(run, slo));
+const verdicts = (run: RunRecord) => run.scenario.slo.map((slo) => judgeRun(run, slo));
 
 describe('each episode', () => {
   it('has its own pace: ten slow minutes do not throttle a drain of hours', async () => {

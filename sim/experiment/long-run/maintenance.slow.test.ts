@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { RECORD_MESSAGES } from '../../../reports/answer/messages/record.ts';
 import { propertiesOf } from '../../collections.ts';
-import { judgeObjective } from '../../record/schema.ts';
+import { judgeRun } from '../../record/schema.ts';
 import { isLongRun } from '../real-size.ts';
 import { HOUR_MS, longRun, playScenario, TB, trialOf, withScenarioFile } from './testdata/runs.ts';
 
@@ -121,7 +121,7 @@ describe('a node that returns', () => {
     ];
     const slo = { timeToDrainMs: '2d', getP99Ms: '1s' };
     const record = await playScenario(scenario({ faults, slo, traffic: { mix: { get: 7, put: 3 } } }));
-    expect(record.scenario.slo.map((each) => judgeObjective(record, each))).toEqual(['met', 'met']);
+    expect(record.scenario.slo.map((each) => judgeRun(record, each))).toEqual(['met', 'met']);
   });
 });
 

@@ -20,16 +20,16 @@ function scenario(faults: readonly object[], { cluster, ...rest }: Record<string
 }
 
 const play = (...changes: Parameters<typeof scenario>) => playScenario(scenario(...changes));
-const valueOf = ({ figures }: RunRecord, name: string) => Number(figures[name]?.value);
+const figureOf = ({ figures }: RunRecord, name: string) => Number(figures[name]?.value);
 const violated = ({ checks }: RunRecord) => checks.filter(({ verdict }) => verdict === 'violated').map(({ id }) => id);
 const silent = { kind: 'crash', mode: 'machine', target: 'data-2', at: '10min', duration: '30s' };
 
 it('shows one silent crash in the worst p99 and in its event, but not in the p99 of an hour', async () => {
   const record = await play([silent]);
   const [{ onset, latencies } = {}] = record.longRun?.incidents ?? [];
-  expect(valueOf(record, 'worstP99Ms')).toBeGreaterThan(1_000);
+  expect(figureOf(record, 'worstP99Ms')).toBeGreaterThan(1_000);
   expect(onset?.latencies['getP99Ms']).toBeGreaterThan(1_000);
-  expect(Math.max(valueOf(record, 'getP99Ms'), Number(latencies?.['getP99Ms']))).toBeLessThan(100);
+  expect(Math.max(figureOf(record, 'getP99Ms'), Number(latencies?.['getP99Ms']))).toBeLessThan(100);
   expect(record.longRun?.windows?.filter(({ isOnset }) => isOnset)).toMatchObject([
     { atMs: 600_000, worstIn: expect.arrayContaining(['worstP99Ms']) },
   ]);
@@ -47,9 +47,9 @@ it('counts the failures of an onset once for each event, and plays alike events 
       },
     }),
   );
-  expect(valueOf(once, 'worstAvailability')).toBeLessThan(0.9);
+  expect(figureOf(once, 'worstAvailability')).toBeLessThan(0.9);
   expect(once.longRun).toMatchObject({ leastAvailableAtMs: 600_000, isLeastAvailableInOnset: true });
-  expect([onsets, valueOf(thrice, 'failed') / valueOf(once, 'failed')]).toEqual([1, expect.closeTo(3, 1)]);
+  expect([onsets, figureOf(thrice, 'failed') / figureOf(once, 'failed')]).toEqual([1, expect.closeTo(3, 1)]);
 });
 
 it.each(['3.9s', '4.1s'])('shows a slow spell of %s in its event', async (duration) => {
@@ -61,7 +61,7 @@ it('brings a node back in the onset of the next, so that a slow round of restart
   const record = await play([
     { kind: 'rolling-restart', target: 'role:data', at: '1min', duration: '6min', downMs: '59s' },
   ]);
-  expect([valueOf(record, 'worstAvailability'), violated(record)]).toEqual([expect.closeTo(1, 1), []]);
+  expect([figureOf(record, 'worstAvailability'), violated(record)]).toEqual([expect.closeTo(1, 1), []]);
 });
 
 it.each([
@@ -74,7 +74,7 @@ it.each([
 });
 
 it('runs the checks', async () => {
-  const unsafe = { settings: { dataNode: { sync: 'never' } } };
+  const unsafe = { settings: { dataNode: { fsync: 'never' } } };
   const blackout = { kind: 'crash', mode: 'machine', lost: 1, target: 'role:data', at: '10min', duration: '1s' };
   const traffic = { rate: 100, keys: { count: 20 }, mix: { get: 0.5, put: 0.5 } };
   expect(violated(await play([blackout], { cluster: unsafe, traffic }))).not.toEqual([]);

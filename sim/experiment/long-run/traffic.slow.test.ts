@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { propertiesOf } from '../../collections.ts';
-import { judgeObjective, type RunRecord } from '../../record/schema.ts';
+import { judgeRun, type RunRecord } from '../../record/schema.ts';
 import { HOUR_MS, longRun, playScenario, TB, withScenarioFile } from './testdata/runs.ts';
 
 const KEYS = { count: 200, popularity: { kind: 'uniform' } };
@@ -20,7 +20,7 @@ function scenario({ cluster, data, traffic, ...rest }: Record<string, unknown>) 
 
 const flows = (changes: Record<string, unknown>) => withScenarioFile(scenario(changes), (file) => longRun(file));
 const play = (changes: Record<string, unknown>) => playScenario(scenario(changes));
-const verdicts = (run: RunRecord) => run.scenario.slo.map((slo) => judgeObjective(run, slo));
+const verdicts = (run: RunRecord) => run.scenario.slo.map((slo) => judgeRun(run, slo));
 const omissions = ({ notices = [] }: RunRecord) =>
   notices.flatMap(({ kind, facts }) => (kind === 'not-played' ? facts.what : []));
 

@@ -10,7 +10,7 @@ import {
   requestScopeOf,
   wholeRunQuantileLevelOf,
 } from './figures.ts';
-import { judgedValue, judgeObjective } from './verdicts.ts';
+import { judgedValue, judgeObjective, judgeRun } from './verdicts.ts';
 
 it('has the figures of every run in the manual, in their order', () => {
   const page = readFileSync(new URL('../../docs/reference/figures.md', import.meta.url), 'utf8');
@@ -52,7 +52,7 @@ it.each([
   [{ value: 3, atLeast: true }, { min: 4 }, 'not-judged'],
   [{ value: 5, atLeast: true }, { min: 4 }, 'met'],
 ] as const)('judges %j against %j as %s', (figure, limits, verdict) => {
-  expect(judgeObjective({ figures: { figure } }, { ...limits, figure: 'figure' })).toBe(verdict);
+  expect(judgeObjective(figure, limits)).toBe(verdict);
 });
 
 it.each([
@@ -65,5 +65,5 @@ it.each([
 ])('judges a fullest disk that %s', (_name, before, fullestDisk, verdict, value) => {
   const run = { figures: { fullestDisk }, longRun: { disks: [{ before }, { before: 0.1 }, { before: null }] } };
   const objective = { figure: 'fullestDisk', max: 0.8 };
-  expect([judgeObjective(run, objective), judgedValue(run, objective)]).toEqual([verdict, value]);
+  expect([judgeRun(run, objective), judgedValue(run, objective)]).toEqual([verdict, value]);
 });

@@ -41,19 +41,23 @@ interface JudgedRun {
 
 type Objective = z.infer<typeof limitsSchema>;
 
-/** The verdict on an objective. What a long run did not play is never met, but a miss stays a miss. */
+/** The verdict on an objective, by its figure alone. What a long run did not play is never met. */
 export function judgeObjective(
-  run: JudgedRun | null | undefined,
-  objective: Objective,
+  figure: JudgedFigure | undefined,
+  limits: Limits,
 ): 'met' | 'met-after-moves' | 'missed' | 'not-judged' {
-  if (run && passesLimitOnTheWay(run, objective)) return 'missed';
-  const figure = run?.figures[objective.figure];
-  const measured = judgeValue(figure, objective);
+  const measured = judgeValue(figure, limits);
   const verdict = measured === 'met' && figure?.notPlayed !== undefined ? 'not-judged' : measured;
-  if (verdict === 'met' && judgeValue({ value: figure?.onTheWay ?? null }, objective) === 'missed')
+  if (verdict === 'met' && judgeValue({ value: figure?.onTheWay ?? null }, limits) === 'missed')
     return 'met-after-moves';
-  const isCured = verdict !== 'met' && judgeValue({ value: figure?.afterMoves ?? null }, objective) === 'met';
+  const isCured = verdict !== 'met' && judgeValue({ value: figure?.afterMoves ?? null }, limits) === 'met';
   return isCured ? 'met-after-moves' : verdict;
+}
+
+/** The verdict on an objective in a run, which also knows how full its disks were at the start. */
+export function judgeRun(run: JudgedRun | null | undefined, objective: Objective): ReturnType<typeof judgeObjective> {
+  if (run && passesLimitOnTheWay(run, objective)) return 'missed';
+  return judgeObjective(run?.figures[objective.figure], objective);
 }
 
 /** Whether the disks start within a limit on the fullest disk, and one is over it before the run ends. */
@@ -66,7 +70,7 @@ export function passesLimitOnTheWay({ figures, longRun }: JudgedRun, { figure, m
 export function judgedValue(run: JudgedRun | null | undefined, objective: Objective): number | null {
   const { value = null, onTheWay, afterMoves } = run?.figures[objective.figure] ?? {};
   if (run && passesLimitOnTheWay(run, objective)) return onTheWay ?? value;
-  return judgeObjective(run, objective) === 'met-after-moves' ? (afterMoves ?? value) : value;
+  return judgeRun(run, objective) === 'met-after-moves' ? (afterMoves ?? value) : value;
 }
 
 /** Checks a value against limits. A lower bound can miss a maximum or meet a minimum; otherwise it is not judged. */

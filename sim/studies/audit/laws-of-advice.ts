@@ -1,6 +1,6 @@
 import type { Decision } from '../../../reports/compare/answer.ts';
 import { groupBy, meanOf } from '../../collections.ts';
-import { judgeObjective, type RunRecord } from '../../record/schema.ts';
+import { judgeRun, type RunRecord } from '../../record/schema.ts';
 
 /** What a reader cares about, each with the least gap that matters. These laws share no code with the decision. */
 const GAPS: Readonly<Record<string, number>> = {
@@ -52,7 +52,7 @@ export function brokenLawsOfAdvice(decision: Decision, records: Runs): string[] 
 }
 
 function verdictsOf(run: RunRecord) {
-  return run.scenario.slo.map((limits) => judgeObjective(run, limits));
+  return run.scenario.slo.map((limits) => judgeRun(run, limits));
 }
 
 function isSound(run: RunRecord): boolean {

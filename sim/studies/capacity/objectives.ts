@@ -106,7 +106,7 @@ export function objectiveResultsOf(
       throw new UserError(
         `--slo: ${figure} has no sample; accepted: a figure that this traffic measures, or a longer duration`,
       );
-    const verdict = judgeObjective({ figures }, { figure, [bound]: limit });
+    const verdict = judgeObjective(found, { [bound]: limit });
     const notPlayed = verdict === 'not-judged' ? found.notPlayed : undefined;
     return { label, unit, value, bound, limit, isMet: verdict === 'met', ...(notPlayed && { notPlayed }) };
   });

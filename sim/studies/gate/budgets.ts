@@ -1,6 +1,6 @@
 import { explainNotPlayed, formatNotice, omissionNoticeOf } from '../../../reports/answer/notices.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
-import { judgeObjective, passesLimitOnTheWay } from '../../record/schema.ts';
+import { judgeRun, passesLimitOnTheWay } from '../../record/schema.ts';
 import type { SuiteTrials } from './suite.ts';
 
 const WORST_FIRST = ['missed', 'not-judged', 'met-after-moves', 'met'] as const;
@@ -18,7 +18,7 @@ export function judgeBudgets(rows: readonly JudgedFigure[], runs: readonly Suite
     if (run === undefined || budget?.kind !== 'budget' || row.policy !== 'budget') return row;
     const [worst] = run.trials.records
       .filter((record) => record.variant.name === variant)
-      .map((record) => ({ record, verdict: judgeObjective(record, { ...budget, figure }) }))
+      .map((record) => ({ record, verdict: judgeRun(record, { ...budget, figure }) }))
       .sort((a, b) => WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict));
     if (worst === undefined) return row;
     const { verdict, record } = worst;

@@ -14,7 +14,7 @@ import {
   type FigureChange,
   harmBeyondObjective,
   isLatency,
-  judgeObjective,
+  judgeRun,
   passesLimitOnTheWay,
   type RemedyRejection,
   type RunRecord,
@@ -37,7 +37,7 @@ const MAX_LOSS_OF_OTHERS = 0.05;
 export function isMissed(run: RunOrProbeRecord, objective: RecordedObjective, untreated = run): boolean {
   const found = run.figures[objective.figure];
   if (found?.value == null) return found?.isEndless === true || untreated.figures[objective.figure]?.value != null;
-  return judgeObjective(run, objective) !== 'met';
+  return judgeRun(run, objective) !== 'met';
 }
 
 /** Why a change is not a remedy, judged against the run of the same seed without it. Null if the change works. */
@@ -48,9 +48,7 @@ export function findRejection(
 ): RemedyRejection | null {
   const unmet = objectives.filter((objective) => isMissed(run, objective, untreated));
   const whyUnjudged = (objective: RecordedObjective) =>
-    'ledger' in run && judgeObjective(run, objective) === 'not-judged'
-      ? omissionNoticeOf(objective.figure, run)
-      : undefined;
+    'ledger' in run && judgeRun(run, objective) === 'not-judged' ? omissionNoticeOf(objective.figure, run) : undefined;
   const missed =
     unmet.find(({ figure }) => figure === stopOf(run)) ?? unmet.find((each) => !whyUnjudged(each)) ?? unmet[0];
   if (missed !== undefined) {
@@ -158,7 +156,7 @@ export function distanceFromObjectives(
 }
 
 function distanceOfValue(run: RunOrProbeRecord, objective: RecordedObjective): number {
-  if (judgeObjective(run, objective) === 'met') return 0;
+  if (judgeRun(run, objective) === 'met') return 0;
   const { figure: name, max, min } = objective;
   const figure = run.figures[name];
   const worst = passesLimitOnTheWay(run, objective) ? figure?.onTheWay : figure?.value;

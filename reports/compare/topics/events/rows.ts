@@ -6,6 +6,8 @@ import { type BusyNode, keepBusiest } from './busiest.ts';
 const MIN_REPEATS = 3;
 /** Repeats share a row only if their latencies, failures and times lie within this factor. */
 const MAX_REPEAT_RATIO = 2;
+/** The worst of some seconds is slower than their whole by chance, but hardly by this factor. */
+const MIN_ONSET_RATIO = 2;
 
 export interface RunEvent {
   /** The fault or phase of traffic, by the user's names: `data-7 slow`. */
@@ -95,9 +97,15 @@ export function tabulateEvents(
   };
 }
 
-/** The higher of a row's latency in its first seconds and after them; 0 if it has neither. */
+export function isFarSlower(onsetMs: number, steadyMs: number): boolean {
+  return onsetMs >= MIN_ONSET_RATIO * steadyMs;
+}
+
+/** A row's latency, or that of its first seconds if they were far slower; 0 if it has neither. */
 export function worstLatencyOf({ latencies, onset }: EventRow, name: string): number {
-  return Math.max(latencies[name] ?? 0, onset?.latencies[name] ?? 0);
+  const steadyMs = latencies[name] ?? 0;
+  const firstMs = onset?.latencies[name] ?? 0;
+  return isFarSlower(firstMs, steadyMs) ? firstMs : steadyMs;
 }
 
 /** The row whose moves took longest; undefined if nothing moved. */

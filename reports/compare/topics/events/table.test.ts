@@ -214,13 +214,12 @@ describe('the first seconds of an event', () => {
   const onset = (getP99Ms: number) => ({ onset: { latencies: { getP99Ms }, availabilityAfter: 1 } });
 
   it('stand apart from the time after them, if they were clearly worse', () => {
-    const answer = answerOf([
+    const table = tableOf([
       [1, [['crash', 'data-2']], { ...onset(1_010), worstAvailability: 0.76 }],
       [9, [['drain', 'data-3']], onset(50)],
       [20, [['slow-disk', 'data-7', 1]], { ...onset(715), latencies: {} }],
     ]);
-    const { rows } = formatEventTable(answer.events ?? expect.unreachable(), answer.scorecard);
-    expect(rows.map((row) => row.slice(2).map((cell) => cell.replace(/\s/g, ' ')))).toEqual([
+    expect(table?.rows.map((row) => row.slice(2).map((cell) => cell.replace(/\s/g, ' ')))).toEqual([
       ['1.01 s, then 40 ms', '76 %, then 100 %'],
       ['40 ms', '100 %'],
       ['715 ms at first', '100 %'],

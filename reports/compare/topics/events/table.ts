@@ -14,12 +14,19 @@ import {
 import { line } from '../../../answer/lines.ts';
 import { findLongRunFailure, MIN_NOTABLE_PEAK } from '../../statistics/long-run-ending.ts';
 import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
-import { MIN_LARGE_RATIO } from '../../statistics/margins.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import type { DecidedComparison } from '../topic.ts';
 import { rowsOfLongRun } from './of-long-run.ts';
 import { rowsOfTrial } from './of-trial.ts';
-import { chooseRows, type EventRow, type EventTable, hasSeveralEvents, type RunEvent, tabulateEvents } from './rows.ts';
+import {
+  chooseRows,
+  type EventRow,
+  type EventTable,
+  hasSeveralEvents,
+  isFarSlower,
+  type RunEvent,
+  tabulateEvents,
+} from './rows.ts';
 
 /** The terminal and the first screen show this many rows. */
 const MAX_ROWS = 6;
@@ -128,7 +135,7 @@ export function formatTimeOfMoves({ tookMs, times }: EventRow): string {
 function formatLatency({ latencies, onset }: EventRow, name: string): string {
   const steadyMs = latencies[name];
   const firstMs = onset?.latencies[name];
-  const isApart = firstMs !== undefined && firstMs >= MIN_LARGE_RATIO * (steadyMs ?? 0);
+  const isApart = firstMs !== undefined && isFarSlower(firstMs, steadyMs ?? 0);
   if (steadyMs === undefined) return firstMs === undefined ? '' : `${formatMs(firstMs)} at first`;
   return isApart ? `${formatMs(firstMs)}, then ${formatMs(steadyMs)}` : formatMs(steadyMs);
 }

@@ -7,7 +7,14 @@ export function playedOnset({ slow = 0, failed = 0 } = {}): PlayedOnset {
   const requests = new RepeatedRequests();
   for (let i = 0; i < 1_000; i++)
     requests.add('', { op: 'get', status: i < failed ? 'failed' : 'ok', latencyMs: i < failed + slow ? 1_000 : 10 });
-  return { lengthMs: 10_000, requests, worstAvailability: 1 - failed / 500, worstP99Ms: 10 + slow, checks: [] };
+  return {
+    lengthMs: 10_000,
+    requests,
+    seconds: [requests],
+    worstAvailability: 1 - failed / 500,
+    worstP99Ms: 10 + slow,
+    checks: [],
+  };
 }
 
 export function onsetAt(atMs: number, played: PlayedOnset): Onset {

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { longRunSchema, recordSchema } from '../../../record/schema.ts';
-import { folderForTest } from '../../../testdata/folders.ts';
+import { withFolder } from '../../../testdata/folders.ts';
 import { overrides } from '../../scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../../scenario/load.ts';
 import { runTrial, trafficOf } from '../../trial.ts';
@@ -38,9 +38,11 @@ export async function longRun(...choice: Parameters<typeof trialOf>) {
 
 /** Passes a scenario, written as a user would write it, to a function that takes the name of its file. */
 export async function withScenarioFile<T>(scenario: object, use: (file: string) => Promise<T>): Promise<T> {
-  const file = join(folderForTest(), 'written.yaml');
-  writeFileSync(file, JSON.stringify(scenario));
-  return use(file);
+  return withFolder((folder) => {
+    const file = join(folder, 'written.yaml');
+    writeFileSync(file, JSON.stringify(scenario));
+    return use(file);
+  });
 }
 
 export function playScenario(scenario: object, variant?: string) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SettlingRequests } from './settling-requests.ts';
+import { RequestsBySecond, worstPercentile } from './requests-by-second.ts';
 
 const range = (length: number) => Array.from({ length }, (_, i) => i);
 
@@ -10,7 +10,7 @@ it.each([
   ['come again after a pause', [14, 20], 15, 1],
   ['never end', range(60), 15, 45],
 ])('tells the first seconds from the rest if failures %s', (_name, failing, seconds, failedLater) => {
-  const requests = new SettlingRequests();
+  const requests = new RequestsBySecond();
   for (const second of range(60))
     for (const i of range(100)) {
       const status = i === 0 && failing.includes(second) ? 'failed' : 'ok';
@@ -23,4 +23,16 @@ it.each([
     0.99,
   ]);
   expect(later.endedOf('') * (1 - Number(later.availabilityOf('')))).toBeCloseTo(failedLater);
+});
+
+it('finds the worst second that has enough requests for a percentile', () => {
+  const requests = new RequestsBySecond();
+  for (const i of range(2_000))
+    requests.add('', { op: 'get', status: 'ok', latencyMs: i >= 600 && i < 605 ? 900 : 9 }, 5 * i);
+  const first = requests.until(10_000);
+  expect([first.requests.percentile('getP99Ms'), worstPercentile(first, 'getP99Ms')]).toEqual([
+    expect.closeTo(9, 0),
+    expect.closeTo(900, -1.5),
+  ]);
+  expect(worstPercentile(first, 'putP99Ms')).toBeNull();
 });
