@@ -1,6 +1,9 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { propertiesOf } from '../../collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
+import { folderForTest } from '../../testdata/folders.ts';
 import { runTrial } from '../trial.ts';
 import { playScenario, trialOf, withScenarioFile } from './testdata/runs.ts';
 
@@ -74,8 +77,19 @@ it.each([
 });
 
 it('runs the checks', async () => {
-  const unsafe = { settings: { dataNode: { fsync: 'never' } } };
-  const blackout = { kind: 'crash', mode: 'machine', lost: 1, target: 'role:data', at: '10min', duration: '1s' };
-  const traffic = { rate: 100, keys: { count: 20 }, mix: { get: 0.5, put: 0.5 } };
-  expect(violated(await play([blackout], { cluster: unsafe, traffic }))).not.toEqual([]);
+  const file = join(folderForTest(), 'prompt.mjs');
+  writeFileSync(
+    file,
+    `export default {
+      name: 'prompt',
+      statement: 'No request takes a second.',
+      create: ({ pass, fail }) => ({
+        onEvent: (event) => event.kind === 'operation' && (event.latencyMs < 1000 ? pass() : fail('too slow')),
+      }),
+    };`,
+  );
+  const checks = { custom: [file] };
+  // Its peers learn at once that a process has ended, but must wait for a silent machine.
+  expect(violated(await play([{ ...silent, mode: 'process' }], { checks }))).toEqual([]);
+  expect(violated(await play([silent], { checks }))).toEqual(['prompt']);
 });
