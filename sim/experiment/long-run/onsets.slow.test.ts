@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { propertiesOf } from '../../collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { folderForTest } from '../../testdata/folders.ts';
@@ -33,7 +33,7 @@ it('shows one silent crash in the worst p99 and in its event, but not in the p99
   expect(figureOf(record, 'worstP99Ms')).toBeGreaterThan(1_000);
   expect(onset?.latencies['getP99Ms']).toBeGreaterThan(1_000);
   expect(Math.max(figureOf(record, 'getP99Ms'), Number(latencies?.['getP99Ms']))).toBeLessThan(100);
-  expect(record.longRun?.windows?.filter(({ isOnset }) => isOnset)).toMatchObject([
+  expect(record.longRun?.windows?.filter(({ onsetMs }) => onsetMs)).toMatchObject([
     { atMs: 600_000, worstIn: expect.arrayContaining(['worstP99Ms']) },
   ]);
 });
@@ -51,8 +51,45 @@ it('counts the failures of an onset once for each event, and plays alike events 
     }),
   );
   expect(figureOf(once, 'worstAvailability')).toBeLessThan(0.9);
-  expect(once.longRun).toMatchObject({ leastAvailableAtMs: 600_000, isLeastAvailableInOnset: true });
+  expect(once.longRun).toMatchObject({ leastAvailableAtMs: 600_000, leastAvailableOnsetMs: 10_000 });
   expect([onsets, figureOf(thrice, 'failed') / figureOf(once, 'failed')]).toEqual([1, expect.closeTo(3, 1)]);
+});
+
+describe('a zone that goes dark', () => {
+  const zone = { ...silent, target: 'zone:a', at: '50min' };
+  const cluster = { gateways: { count: 6 }, metadata: { count: 3 } };
+  const slow = (minute: number) => ({
+    kind: 'slow-disk',
+    target: 'data-3',
+    factor: 1 + minute / 100,
+    at: `${minute}min`,
+    duration: '1s',
+  });
+
+  it.each([
+    ['at the end of another fault’s onset', [{ ...slow(1), at: 50 * 60_000 - 9_990 }], { duration: '10s' }],
+    [
+      'beside a crash, after many other onsets',
+      [...[1, 2, 3, 4, 5, 6, 7].map(slow), silent, { ...silent, at: 50 * 60_000 - 2_000 }],
+      {},
+    ],
+  ])('gets its own seconds %s', async (_name, others, changes) => {
+    expect(figureOf(await play([...others, zone], { cluster, ...changes }), 'worstAvailability')).toBeLessThan(0.95);
+  });
+
+  it('has a worst p99 under thin traffic', async () => {
+    const record = await play([zone], { cluster, traffic: { rate: 8, keys: { count: 20 } } });
+    expect(figureOf(record, 'worstP99Ms')).toBeGreaterThan(1_000);
+  });
+});
+
+it('does not let the crash of a drained node stand for that of a busy one', async () => {
+  const faults = [
+    { kind: 'drain', target: 'data-6', at: '1min' },
+    { ...silent, target: 'data-6', at: '10h' },
+    { ...silent, at: '20h' },
+  ];
+  expect(figureOf(await play(faults), 'worstP99Ms')).toBeGreaterThan(1_000);
 });
 
 it.each(['3.9s', '4.1s'])('shows a slow spell of %s in its event', async (duration) => {

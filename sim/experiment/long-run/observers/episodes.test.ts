@@ -16,7 +16,7 @@ it('gives each episode its times, its bytes, and its fill until former owners ha
   pass(62_301, 70_000, 0.9);
   ofFaults.lastMs = 999;
   recorder.onFaults(70_000);
-  expect(recorder.all).toEqual([
+  expect(recorder.all).toMatchObject([
     {
       sinceMs: 100,
       recoveredMs: 200,

@@ -1,4 +1,5 @@
 import { lastOf } from '../../../collections.ts';
+import type { NodeId } from '../../../host.ts';
 import { MINUTE_MS } from '../../../units.ts';
 import type { ModelCluster } from '../model/model-cluster.ts';
 import type { MoveRecorder } from './moves.ts';
@@ -9,6 +10,8 @@ export interface Episode {
   readonly sinceMs: number;
   /** The cluster just before it began. */
   readonly before?: ClusterCondition | undefined;
+  /** For each node that its faults hit, the share of the disk's time that clients then took. */
+  readonly clientShares?: Map<NodeId, number>;
   /** Until when replicas were missing or data moved for it. */
   recoveredMs: number;
   /** The same, or a disk was slow. */
@@ -37,13 +40,21 @@ export class EpisodeRecorder implements PeriodObserver {
   }
 
   /** Called before the faults of this time take effect. */
-  onFaults(nowMs: number): void {
-    const { fill } = this.#cluster.fullest;
+  onFaults(nowMs: number, hit: readonly NodeId[] = []): void {
+    const { nodes, hardware } = this.#cluster;
     this.#countBytes();
-    if (lastOf(this.all)?.sinceMs === nowMs) return;
+    if (lastOf(this.all)?.sinceMs !== nowMs) this.#begin(nowMs);
+    const shares = lastOf(this.all)?.clientShares;
+    for (const { disk } of hit.flatMap((id) => nodes.get(id) ?? []))
+      if (!shares?.has(disk.id)) shares?.set(disk.id, hardware.diskOf(disk).clientShare);
+  }
+
+  #begin(nowMs: number): void {
+    const { fill } = this.#cluster.fullest;
     this.all.push({
       sinceMs: nowMs,
       before: this.#latest,
+      clientShares: new Map(),
       recoveredMs: nowMs,
       untilMs: nowMs,
       movedUntilMs: undefined,

@@ -31,6 +31,11 @@ it.each(['getP99Ms', 'worstP99Ms'])('blames %s on the slowest onset, not on the 
   expect(latencyOfOnsets(name, onsets, WEEK_MS)?.onset.atMs).toBe(60_000);
 });
 
+it('keeps the worst p99 at the p99 of the run, if an onset has too few requests for its own', () => {
+  const onsets = [onsetAt(0, { ...playedOnset({ slow: 500 }), worstP99Ms: null })];
+  expect(latencyOfOnsets('worstP99Ms', onsets, WEEK_MS)?.value).toBeCloseTo(1_000, -1.5);
+});
+
 it('gives an event only the percentiles for which an onset has enough requests', () => {
   const onsets = [onsetAt(0, playedOnset()), onsetAt(1, playedOnset({ slow: 20 }))];
   expect(latenciesInOnsets(onsets, ['getP99Ms', 'putP99Ms'])).toEqual({ getP99Ms: expect.closeTo(1_000, -1.5) });

@@ -34,6 +34,9 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   // Here compaction makes the latency limit act, as it does in an ordinary run with the join after 150 s of traffic.
   'drawn/join on hdd, 80 % busy, 80 % gets, power-of-two': { timeToBalanceMs: 2.2 },
 
+  // About six of the 600 requests meet the silent node and wait a second, so chance decides on which side p99 falls.
+  'code/4+2-lost': { getP99Ms: 52 },
+
   // Flows take the queue of an overloaded disk as full from the start. The real queue needs a minute or more to fill,
   // so moves of seconds end sooner.
   'moment/shrunk-too-far': { timeToBalanceMs: 14, getP99Ms: 2.3 },

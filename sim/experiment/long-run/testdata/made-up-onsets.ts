@@ -18,5 +18,5 @@ export function playedOnset({ slow = 0, failed = 0 } = {}): PlayedOnset {
 }
 
 export function onsetAt(atMs: number, played: PlayedOnset): Onset {
-  return { atMs, faultsAtMs: [atMs], requestsPerS: 100, isCopying: false, played };
+  return { atMs, faultsAtMs: [atMs], requestsPerS: 100, weight: 1, isCopying: false, played };
 }

@@ -33,6 +33,7 @@ export function measurementsOf(readingsAt: (atMs: number) => Readings, changes?:
     }),
     playUntilSettled: () => ({
       requests: { availabilityOf: () => settled, percentile: (name: string) => (name === 'getP99Ms' ? 500 : null) },
+      hasEvenTraffic: true,
       onset: { lengthMs: 15_000, worstAvailability: 0.2 },
     }),
   });

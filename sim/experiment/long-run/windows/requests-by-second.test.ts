@@ -25,6 +25,17 @@ it.each([
   expect(later.endedOf('') * (1 - Number(later.availabilityOf('')))).toBeCloseTo(failedLater);
 });
 
+it.each([
+  [120, true],
+  [130, false],
+])('takes %d requests/s at first and 100 later as even traffic: %s', (firstPerS, isEven) => {
+  const requests = new RequestsBySecond();
+  for (const second of range(60))
+    for (const i of range(second < 15 ? firstPerS : 100))
+      requests.add('', { op: 'get', status: 'ok', latencyMs: 1 }, 1_000 * second + i);
+  expect(requests.split(15_000).hasEvenTraffic).toBe(isEven);
+});
+
 it('finds the worst second that has enough requests for a percentile', () => {
   const requests = new RequestsBySecond();
   for (const i of range(2_000))

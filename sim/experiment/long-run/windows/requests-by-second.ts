@@ -4,6 +4,8 @@ import { type Ended, RepeatedRequests } from './repeated-requests.ts';
 
 /** The failures of the start are over once none has come for this many seconds, which is a client's usual deadline. */
 const QUIET_SECONDS = 5;
+/** Beyond this ratio of the request rates, the first seconds may fare worse because of their traffic. */
+const MAX_RATE_RATIO = 1.25;
 
 /** Some seconds of a window, in which the store has not yet adapted to a change. */
 export interface FirstSeconds {
@@ -41,7 +43,10 @@ export class RequestsBySecond {
     for (const [second, requests] of this.#seconds.entries())
       if ((requests.availabilityOf('') ?? 1) < 1 && (second < least || second < end + QUIET_SECONDS)) end = second + 1;
     const seconds = end > least && end <= (least + this.#seconds.length) / 2 ? end : least;
-    return { first: this.until(seconds * SECOND_MS), later: merged(this.#seconds.slice(seconds)) };
+    const first = this.until(seconds * SECOND_MS);
+    const later = merged(this.#seconds.slice(seconds));
+    const laterPerS = later.endedOf('') / (this.#seconds.length - seconds);
+    return { first, later, hasEvenTraffic: first.requests.endedOf('') / seconds <= MAX_RATE_RATIO * laterPerS };
   }
 }
 
