@@ -91,9 +91,11 @@ function keyHtml(entries: readonly (string | false | undefined)[]): Html {
 }
 
 /** The column that has a dot for each seed of the deciding figure, and the limit if all variants share one. */
-function seedDots(row: ScorecardRow, scorecard: Scorecard, shownSeed: number | undefined) {
+function seedDots(ranked: ScorecardRow, scorecard: Scorecard, shownSeed: number | undefined) {
   const { seeds } = scorecard;
-  const { slos = [], limits = [] } = columnsOf([row], scorecard)[0] ?? {};
+  const { slos = [], limits = [], peak } = columnsOf([ranked], scorecard)[0] ?? {};
+  // The dots stand beside the limit, so they show what it judges.
+  const row = peak ?? ranked;
   const axis = dotAxis(
     row.cells.flatMap(({ bySeed }) => bySeed),
     row.unit,

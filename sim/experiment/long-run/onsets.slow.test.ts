@@ -77,6 +77,23 @@ describe('a zone that goes dark', () => {
     expect(figureOf(await play([...others, zone], { cluster, ...changes }), 'worstAvailability')).toBeLessThan(0.95);
   });
 
+  it('fails as many requests as its own minute has, also in a short burst', async () => {
+    const phases = [{ kind: 'step', at: '29min', duration: '2min', rateFactor: 5 }];
+    const traffic = { rate: 40, keys: { count: 100 }, phases };
+    const failedAt = async (...times: string[]) =>
+      figureOf(
+        await play(
+          times.map((at) => ({ ...zone, at })),
+          { cluster, traffic },
+        ),
+        'failed',
+      );
+    const busy = await failedAt('30min');
+    const calm = await failedAt('50min');
+    expect(busy).toBeGreaterThan(3 * calm);
+    expect(await failedAt('30min', '50min')).toBeCloseTo(busy + calm, -0.5);
+  });
+
   it('has a worst p99 under thin traffic', async () => {
     const record = await play([zone], { cluster, traffic: { rate: 8, keys: { count: 20 } } });
     expect(figureOf(record, 'worstP99Ms')).toBeGreaterThan(1_000);

@@ -28,3 +28,18 @@ it('replays the moves at the rate that it is given', () => {
   const { figures } = replayLongTrial(trialOf(variant, 1), plan, { transferBytesPerS: 5 * MB }, {});
   expect(figures['balanceCopyingMs']?.value).toBeCloseTo(1_600_000, 0);
 });
+
+it('replays the onsets of a moment if they set the figure, also one that begins a little later', async () => {
+  const spell = smallVariant({
+    duration: '4s',
+    cluster: { data: { count: 3, disk: { capacity: 100 * GB, seek: '10ms' } }, balancer: 'random' },
+    traffic: { rate: 50, keys: { count: 20 } },
+    faults: [{ kind: 'slow-disk', target: 'data-1', factor: 20, at: '62s', duration: '3s' }],
+  });
+  const traffic = await trafficOf('.', spell, 1);
+  const moment = { atMs: 60_000, trafficAtMs: 0 };
+  const [steadyMs = 0, onsetMs = 0] = [{ moment }, { moment, onsetMs: 10_000 }].map((focus) =>
+    Number(replayLongTrial(trialOf(spell, 1), traffic, focus, {}).figures['worstP99Ms']?.value),
+  );
+  expect([steadyMs < 100, onsetMs > 200]).toEqual([true, true]);
+});

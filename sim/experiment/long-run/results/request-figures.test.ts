@@ -3,19 +3,24 @@ import { itemAt } from '../../../collections.ts';
 import { levelOf, momentWith, partial } from '../testdata/made-up.ts';
 import { onsetAt, playedOnset } from '../testdata/made-up-onsets.ts';
 import { episodeOf, figuresOf, measurementsOf, type Readings, trackerWith } from '../testdata/made-up-windows.ts';
+import type { Onset } from '../windows/onsets.ts';
 import { latenciesIn, summariseRequests } from './request-figures.ts';
 
 const QUIET = momentWith({ atMs: 0, perS: 100 });
 const BUSY = momentWith({ atMs: 1, perS: 200 });
 
 /** A run of 100 quiet seconds and 50 busy ones, with a window on each. */
-function summarise(quiet: Readings, busy: Readings, { servable = 1, unplayed = [] as number[] } = {}) {
+function summarise(
+  quiet: Readings,
+  busy: Readings,
+  { servable = 1, unplayed = [] as number[], onsets = [] as Onset[] } = {},
+) {
   const measurements = measurementsOf((atMs) => (atMs === 0 ? quiet : busy));
   const levels = [levelOf(QUIET, 100, servable), levelOf(BUSY, 50)];
   for (const { moment } of levels.toReversed()) measurements.measure(moment);
   const windows = {
     measurements,
-    onsets: [],
+    onsets,
     judged: itemAt(measurements.all, 0),
     before: { figures: figuresOf({ getP99Ms: 1, putP99Ms: 2 }) },
     after: { figures: figuresOf({ getP99Ms: 3, peakToMean: 4 }) },
@@ -88,6 +93,16 @@ it('counts the failures of an onset beyond those that the run counts for its sec
     [],
   );
   expect(values).toMatchObject({ failed: { value: 300 + 90 * 10 }, worstAvailability: { value: 0.4 } });
+});
+
+it.each([
+  [500, 1_000, 7],
+  [2_000, 2_000, 0],
+])('takes the higher of a steady p99 of %d ms and that of an onset', (getP99Ms, value, atMs) => {
+  const onsets = [onsetAt(7, playedOnset({ slow: 500 }))];
+  const { values, section } = summarise({ getP99Ms }, { getP99Ms: 5 }, { onsets });
+  expect(values['getP99Ms']?.value).toBeCloseTo(value, -1.5);
+  expect(section.windows?.filter(({ worstIn }) => worstIn.includes('getP99Ms'))).toMatchObject([{ atMs }]);
 });
 
 it('stretches the hot time of windows over their levels, and knows when one is left out', () => {
