@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { withAccepted, withNewMarked, withReplayed } from './judge/second-base.ts';
@@ -82,18 +83,52 @@ describe('the result', () => {
 });
 
 describe('its outputs', () => {
-  it('lead with the counts of work, each once, where it grew most', () => {
-    const syncs = {
-      figure: 'metadataSyncsPerOp',
-      label: 'Metadata syncs per operation',
-      unit: 'ratio',
-      base: 0.31,
-    } as const;
-    const counts = [0.41, 0.51].map((head) => figure('regressed', { ...syncs, head, worse: head - syncs.base }));
-    const lines = formatForTerminal(result([figure('regressed'), ...counts])).split('\n');
-    expect(lines[0]).toContain('metadata syncs per operation: 0.31 → 0.51');
-    expect(lines[1]).toContain('also in 1 other variant');
-    expect(lines[2]).toContain('Get, p99');
+  const about = (name: string, label: string, unit: JudgedFigure['unit'], base: number, head: number) =>
+    figure('regressed', { figure: name, label, unit, base, head, worse: Math.abs(head - base) });
+  const REGRESSIONS = [
+    about('peakToMean', 'Request imbalance', 'ratio', 1, 9),
+    about('metadataSyncsPerOp', 'Metadata syncs per operation', 'ratio', 0.31, 0.41),
+    about('metadataSyncsPerOp', 'Metadata syncs per operation', 'ratio', 0.31, 0.51),
+    figure('regressed'),
+    about('availability', 'Availability', 'fraction', 0.999, 0.99),
+  ];
+  const rowsOf = (report: GateReport, isVerbose = false) =>
+    stripVTControlCharacters(formatForTerminal(report, isVerbose)).trimEnd().split('\n');
+
+  it('lead with the changed file and what clients feel, the worst first, and give each count of work once', () => {
+    expect(rowsOf(result(REGRESSIONS, [], { changed: ['mine.ts'] }))).toEqual([
+      'changed mine.ts',
+      expect.stringContaining('Availability 99.9 % → 99 %'),
+      'regressed crash p2c: Get, p99 10 ms → 11 ms, worse by 10 % [8, 12]; allowed: 1 %',
+      expect.stringMatching(/metadata syncs per operation: 0.31 → 0.51.*also in 1 other variant/),
+      expect.stringContaining('Request imbalance 1 → 9'),
+      'report  out/report.html',
+      'gate regressed against reports/baseline: 5 regressed',
+    ]);
+  });
+
+  it('are ten rows if the gate fails, with a row for each way of failing, and whole if it passes', () => {
+    const notes = [...'abcdefghijkl'];
+    const many = notes.map((scenario) => ({ ...about('bytesMoved', 'Data moved', 'bytes', 1, 2), scenario }));
+    const failed = result([...many, figure('cannot-judge')], [violation('liveness')], { notes });
+    const rows = rowsOf(failed);
+    expect(rows.map((row) => row.split(' ')[0]).join(' ')).toBe(`violated ${'regressed '.repeat(6)}? report gate`);
+    expect(rows.at(-1)).toContain(`--verbose prints ${rowsOf(failed, true).length - 10} more rows`);
+    expect(rowsOf(failed, true)).toHaveLength(28);
+    expect(rowsOf(result([figure('same')], [], { notes }))).toHaveLength(14);
+  });
+
+  it('end with an unclear figure and the way to decide it, and skip it in JUnit', () => {
+    const open = [figure('unclear', { seeds: 28 }), figure('unclear', { variant: 'ring', head: 10.5 })];
+    const passed = result(open, [], { toDecide: 'run this' });
+    const sentence = 'get p99 of crash p2c may be worse by 10 % [8, 12] with 1 % allowed, and 1 more figure';
+    expect(rowsOf(passed).at(-1)).toBe(
+      `gate passed against reports/baseline: 2 unclear; ${sentence}; to decide, run this`,
+    );
+    expect(rowsOf(passed)[0]).toContain('[8, 12] on 28 seeds');
+    expect(gateMarkdown(passed)).toContain('to decide, run this');
+    expect(junitXml(passed).match(/<skipped/g)).toHaveLength(2);
+    expect(result([...open, figure('regressed')], [], { toDecide: 'run this' })).not.toHaveProperty('toDecide');
   });
 
   const mixed = result(
@@ -149,7 +184,7 @@ describe('its outputs', () => {
 
   it('call an improvement better', () => {
     const text = formatForTerminal(result([figure('improved', { head: 7.4, worse: -2.6, interval: [-3, -2.2] })]));
-    expect(text).toContain('10 ms → 7.4 ms\n  better by 26 % [22, 30]\n');
+    expect(text).toContain('10 ms → 7.4 ms, better by 26 % [22, 30]\n');
     expect(text).not.toContain('worse');
   });
 
@@ -276,7 +311,7 @@ describe('traits', () => {
 
   it('say of a trade-off what got better, and how to accept it', () => {
     const gain = trait({ trait: 'a burst is spread', judgement: 'improved', base: 0.5, head: 0.1 });
-    expect(formatForTerminal(withTraits(trait({}), gain))).toMatch(
+    expect(formatForTerminal(withTraits(trait({}), gain), true)).toMatch(
       /"a burst is spread" got better \(50 % → 10 %\).*accept --reason/s,
     );
   });

@@ -45,6 +45,7 @@ const judgedFigure = z.strictObject({
   interval: interval.describe('95 % interval of `worse` over the seeds; null unless the policy is paired'),
   allowed: number.describe('how much worse it may be, in the unit; null where the policy knows no such limit'),
   chance: number.describe('p-value of exceeding the allowance; null unless the policy is paired'),
+  seeds: z.number().int().optional().describe('set if the figure was judged a second time, on this many seeds'),
   sameCourse: z.boolean().nullable().describe('whether all of its trials have the fingerprints of the baseline'),
   note: z.string(),
   verdict: z
@@ -116,7 +117,9 @@ export const resultSchema = z.strictObject({
   version: z.literal(RESULT_VERSION),
   verdict: z.enum(['passed', 'regressed', 'cannot-judge', 'correctness-violated', 'liveness-violated']),
   against: z.string().describe('what it was compared with'),
+  changed: z.array(z.string()).readonly().optional().describe('scenario files and custom code known to have changed'),
   figures: z.array(judgedFigure).readonly(),
+  toDecide: z.string().optional().describe('how to decide the paired figures that stay unclear, if the gate passed'),
   grownWork: z
     .array(grownCount)
     .readonly()
@@ -144,7 +147,9 @@ export type GateViolation = z.infer<typeof violation>;
  * every figure meaningless.
  */
 export function resultOf(parts: Omit<GateReport, 'version' | 'verdict'>): GateReport {
-  return { version: RESULT_VERSION, verdict: verdictOf(parts), ...parts };
+  const { toDecide, ...rest } = parts;
+  const verdict = verdictOf(parts);
+  return { version: RESULT_VERSION, verdict, ...rest, ...(verdict === 'passed' && toDecide && { toDecide }) };
 }
 
 function verdictOf({
@@ -162,18 +167,40 @@ function verdictOf({
   return unjudged.length > 0 ? 'cannot-judge' : 'passed';
 }
 
+export function failsBesideFigures({
+  violated,
+  wallClock,
+  traits = [],
+}: Pick<GateReport, 'violated' | 'wallClock' | 'traits'>): boolean {
+  return violated.length > 0 || [...wallClock, ...traits].some(({ judgement }) => judgement === 'regressed');
+}
+
+export function isOfSameVariant(a: Pick<JudgedFigure, 'scenario' | 'variant'>, b: typeof a): boolean {
+  return a.scenario === b.scenario && a.variant === b.variant;
+}
+
+export function isOfSameFigure(a: Pick<JudgedFigure, 'scenario' | 'variant' | 'figure'>, b: typeof a): boolean {
+  return isOfSameVariant(a, b) && a.figure === b.figure;
+}
+
 /** Whether any figure of a variant has regressed. */
 export function hasRegressed(
   figures: readonly JudgedFigure[],
   of: Pick<JudgedFigure, 'scenario' | 'variant'>,
 ): boolean {
-  return figures.some(
-    (row) => row.judgement === 'regressed' && row.scenario === of.scenario && row.variant === of.variant,
-  );
+  return figures.some((row) => row.judgement === 'regressed' && isOfSameVariant(row, of));
 }
 
 export function failsGate({ judgement }: JudgedFigure): boolean {
   return judgement === 'regressed' || judgement === 'cannot-judge';
+}
+
+/**
+ * Whether a paired figure's mean exceeds its allowance. It counts even if that is significant already: if either look
+ * could fail the gate, their false alarms would add up.
+ */
+export function needsSecondLook({ judgement, chance }: JudgedFigure): boolean {
+  return chance !== null && (judgement === 'unclear' || judgement === 'regressed');
 }
 
 /** Whether a row counts work or steps. Such a row names a cause, where a latency shows only the effect. */

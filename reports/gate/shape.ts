@@ -20,17 +20,15 @@ export function flattenJson(value: unknown, path = ''): Shape {
 const FILE_DIGEST = /, sha256 [0-9a-f]{16}(?=\))/;
 
 /**
- * The custom algorithms whose files have changed, if the scenarios are otherwise equal. Such a change is what the gate
- * is meant to judge, so it leaves the runs comparable. Undefined if the scenarios are identical or differ in anything
- * else.
+ * Whether two scenarios differ in the files of their custom algorithms, and in nothing else. Such a change is what the
+ * gate is meant to judge, so it leaves the runs comparable.
  */
-export function changedAlgorithms(base: Shape | undefined, head: Shape | undefined): readonly string[] | undefined {
-  if (base === undefined || head === undefined) return undefined;
+export function differOnlyInAlgorithms(base: Shape | undefined, head: Shape | undefined): boolean {
+  if (base === undefined || head === undefined) return false;
   const plain = (value: Shape[string] | undefined) =>
     typeof value === 'string' ? value.replace(FILE_DIGEST, '') : value;
   const paths = Object.keys({ ...base, ...head }).filter((path) => base[path] !== head[path]);
-  if (paths.length === 0 || paths.some((path) => plain(base[path]) !== plain(head[path]))) return undefined;
-  return [...new Set(paths.map((path) => String(plain(head[path]))))];
+  return paths.length > 0 && paths.every((path) => plain(base[path]) === plain(head[path]));
 }
 
 /** The number of changes that a message lists. */

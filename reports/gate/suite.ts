@@ -6,7 +6,6 @@ import type { Measurement } from './measurement.ts';
 import { modelVersionOf } from './model-version.ts';
 import type { Policies } from './policy.ts';
 import { failsGate, type JudgedFigure } from './result.ts';
-import { changedAlgorithms } from './shape.ts';
 import { acceptHint } from './words.ts';
 
 /** The measurement of one scenario of the suite, with the policies by which it is judged. */
@@ -40,10 +39,9 @@ export function judgeSuite(
   return {
     figures: [...runs.flatMap(failedVariants), ...judged, ...dropped.map(orphanedBaselineRow)],
     grownWork: findGrownWork(cases, judged),
-    notes: runs.flatMap(({ measurement, environment }) => [
-      ...describeEnvironmentChanges(baselines.get(measurement.scenario), environment),
-      ...describeChangedAlgorithms(baselines.get(measurement.scenario)?.measurement, measurement),
-    ]),
+    notes: runs.flatMap(({ measurement, environment }) =>
+      describeEnvironmentChanges(baselines.get(measurement.scenario), environment),
+    ),
   };
 }
 
@@ -74,14 +72,6 @@ export function failuresWithoutBaseline(runs: readonly SuiteRun[]): readonly Jud
 function failedVariants({ measurement, failures }: SuiteRun): readonly JudgedFigure[] {
   return failures.map(({ variant, failure }) =>
     unjudgedRow(measurement.scenario, variant, '', `it failed: ${failure}`),
-  );
-}
-
-function describeChangedAlgorithms(baseline: Measurement | undefined, now: Measurement): readonly string[] {
-  return Object.entries(now.variants).flatMap(([variant, { shape }]) =>
-    (changedAlgorithms(baseline?.variants[variant]?.shape, shape) ?? []).map(
-      (algorithm) => `${now.scenario}, ${variant}: the file of ${algorithm} has changed since the baseline`,
-    ),
   );
 }
 

@@ -12,23 +12,15 @@ import {
   isCount,
   type JudgedFigure,
   type JudgedTask,
+  needsSecondLook,
 } from './result.ts';
+import { worstFirst } from './worst-first.ts';
 
 const MAX_NAMED_VARIANTS = 3;
 
 /** The judged figures that fail the gate. */
 export function failingFigures({ figures }: GateReport): readonly JudgedFigure[] {
-  return countsFirst(figures.filter(failsGate));
-}
-
-/** Puts the counts first, beginning with the one that changed by the largest factor. */
-export function countsFirst(rows: readonly JudgedFigure[]): JudgedFigure[] {
-  return [...largestFirst(rows.filter(isCount)), ...rows.filter((row) => !isCount(row))];
-}
-
-function largestFirst(rows: readonly JudgedFigure[]): JudgedFigure[] {
-  const size = ({ base, head, worse }: JudgedFigure) => Math.abs(worse ?? 0) / ((base ?? 0) + (head ?? 0) || 1);
-  return rows.toSorted((a, b) => size(b) - size(a));
+  return worstFirst(figures.filter(failsGate));
 }
 
 export function describeGrownCount(row: GrownCount): string {
@@ -87,7 +79,7 @@ export function describeFigure(row: JudgedFigure): string {
   const { before, now, change, sure, allowed } = tableRowOf(row);
   if (row.judgement === 'not-comparable') return `${what}: ${before} under an older model, now ${now}`;
   if (row.judgement === 'accepted') {
-    const loss = row.base === null ? row.note : [`${before} → ${now}`, change].filter(Boolean).join(', ');
+    const loss = row.worse === null ? row.note : [`${before} → ${now}`, change].filter(Boolean).join(', ');
     return `${what}: ${loss}; reason: ${row.reason}`;
   }
   const details = [`${before} → ${now}`, sure, allowed && `allowed: ${allowed}`, row.note].filter(Boolean);
@@ -152,6 +144,15 @@ export function gateHeadline({ verdict, figures, violated, wallClock, traits = [
   return `gate ${outcome} against ${against}: ${phrases.join(', ') || 'nothing was measured'}`;
 }
 
+/** Names the worst paired figure that stays unclear, and the way to decide it. Undefined if there is no such way. */
+export function describeUndecided({ figures, toDecide }: GateReport): string | undefined {
+  const [row, ...others] = worstFirst(figures.filter(needsSecondLook));
+  if (row === undefined || toDecide === undefined) return undefined;
+  const more = others.length === 0 ? '' : `, and ${countWithNoun(others.length, 'more figure')}`;
+  const what = `${labelInSentence(row.label)} of ${scenarioAndVariant(row)} may be worse by ${describeWorse(row)}`;
+  return `${what} with ${describeAllowed(row)} allowed${more}; to decide, ${toDecide}`;
+}
+
 function percentOf(value: number, base: number): string {
   return formatNumber((100 * value) / Math.abs(base), 2);
 }
@@ -187,14 +188,14 @@ export function summariseFigures({ figures }: Pick<GateReport, 'figures'>) {
 }
 
 function withJudgement(figures: readonly JudgedFigure[], judgement: JudgedFigure['judgement']): JudgedFigure[] {
-  return countsFirst(figures.filter((row) => row.judgement === judgement));
+  return worstFirst(figures.filter((row) => row.judgement === judgement));
 }
 
 /** One change moves the same count or latency in many variants. The largest stands for all. */
 function withEachFigureOnce(rows: readonly JudgedFigure[]): FigureTableRow[] {
   const isGrouped = (row: JudgedFigure) => isCount(row) || likelySubject(row.figure) === 'latency';
   const groups = groupBy(rows, (row) => (isGrouped(row) && row.policy !== 'budget' ? row.figure : row));
-  return Array.from(groups.values(), largestFirst).flatMap(([first, ...others]) => {
+  return Array.from(groups.values()).flatMap(([first, ...others]) => {
     if (first === undefined) return [];
     const names = others.length > MAX_NAMED_VARIANTS ? '' : `: ${formatList(others.map(scenarioAndVariant))}`;
     const also = others.length > 0 && `also in ${countWithNoun(others.length, 'other variant')}${names}`;
@@ -203,7 +204,7 @@ function withEachFigureOnce(rows: readonly JudgedFigure[]): FigureTableRow[] {
 }
 
 function tableRowOf(row: JudgedFigure) {
-  const { judgement, label, unit, note, worstSeed } = row;
+  const { judgement, label, unit, note, worstSeed, seeds } = row;
   // A broken budget shows its worst seed, because the mean over the seeds may be within the limits.
   const { base, head } = worstSeed ?? row;
   const value = (figure: number | null, atLeast?: true) => (unit === null ? '' : formatValue(figure, unit, atLeast));
@@ -215,7 +216,7 @@ function tableRowOf(row: JudgedFigure) {
     isCount: isCount(row),
     before: value(base, row.baseAtLeast),
     now: value(head, row.headAtLeast) + (worstSeed ? ` on seed ${worstSeed.seed}` : ''),
-    change: describeChange(row),
+    change: describeChange(row) + (seeds === undefined ? '' : ` on ${seeds} seeds`),
     sure: describePValue(row),
     allowed: describeAllowed(row),
     note,

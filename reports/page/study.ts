@@ -9,8 +9,9 @@ import { type Html, html, rawHtml } from './html.ts';
 import { summaryJsonScript } from './index-page.ts';
 import { studyTable } from './study-table.ts';
 
+export const PHONE_WIDTH_PX = 368;
 /** The two widths at which a study's picture is drawn, so that its labels stay legible on a phone. */
-const WIDTHS_PX = { desktop: 830, phone: 368 };
+const WIDTHS_PX = { desktop: 830, phone: PHONE_WIDTH_PX };
 /** A table with more columns than this does not fit beside the picture. */
 const MAX_COLUMNS_BESIDE = 3;
 

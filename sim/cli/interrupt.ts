@@ -5,6 +5,10 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 /** The most recently received signal, which determines the exit code. */
 let received: (typeof SIGNALS)[number] = 'SIGINT';
 
+/** The calls of {@link interruptible} that have not ended. */
+let running = 0;
+let isAbandoned = false;
+
 /** The exit code after an interrupt, by the shell's convention: 130 after Ctrl-C, 143 after SIGTERM. */
 export function interruptExitCode(): number {
   return 128 + constants.signals[received];
@@ -18,11 +22,19 @@ export async function interruptible<T>(work: (interrupt: AbortSignal) => Promise
     interrupt.abort();
   };
   for (const signal of SIGNALS) process.once(signal, onSignal);
+  running++;
   try {
     return await work(interrupt.signal);
   } finally {
     for (const signal of SIGNALS) process.removeListener(signal, onSignal);
+    if (--running === 0 && isAbandoned) process.exit(interruptExitCode());
   }
+}
+
+/** Interrupts a command whose result nobody wants any more. The process ends as soon as the work has cleaned up. */
+export function abandonCommand(): void {
+  isAbandoned = true;
+  process.emit('SIGTERM', 'SIGTERM');
 }
 
 /** Turns unhandled signals into `exit`, so that temporary files are removed. */

@@ -13,6 +13,7 @@ import {
   statSync,
   utimes,
 } from 'node:fs';
+import nodeModule from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
@@ -92,6 +93,13 @@ function stopWithNpm() {
   }, 200).unref();
 }
 
+/** From Node 22.8 on, V8's compiled code is kept between commands. Threads find its folder in the environment. */
+function keepCompiledCode() {
+  const { directory } = nodeModule.enableCompileCache?.() ?? {};
+  if (directory !== undefined) process.env.NODE_COMPILE_CACHE ??= directory;
+}
+
+keepCompiledCode();
 if (process.argv[2] === 'serve') stopWithNpm();
 try {
   await import(pathToFileURL(join(await programFolder(), 'sim-cli-main.mjs')).href);

@@ -70,9 +70,11 @@ describe('the order of judgement', () => {
     expect(decided({ hurt: { slow: 400 }, plain: {}, near: { getP99Ms: 9.8 } }).best).toEqual(['plain', 'near']);
   });
 
-  it('holds in a ranking and in a sweep', () => {
+  it('holds for a custom algorithm, in a ranking and in a sweep', () => {
     const variants = { mine: { ...FAST, slow: 400 }, gentle: {}, other: { slow: 300 } };
-    expect(decided(variants, { own: ['mine'] })).toMatchObject({ kind: 'ranking', best: ['gentle'] });
+    expect(decided(variants, { own: ['mine'] })).toMatchObject({ kind: 'winner', best: ['gentle'] });
+    const many = { ...variants, ...Object.fromEntries([...'abcdefghij'].map((name) => [name, variants.other])) };
+    expect(decided(many, { own: ['mine'] })).toMatchObject({ kind: 'ranking', best: ['gentle'] });
     expect(decide({ ...scored(variants), isSweep: true }).best).toEqual(['gentle']);
     expect(decide({ ...scored({ unlucky, steady: {} }), isSweep: true }).best).toEqual([]);
   });

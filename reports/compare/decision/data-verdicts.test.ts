@@ -54,9 +54,14 @@ describe('placements under a change of members', () => {
 
   it('are judged alike in a ranking and a sweep', () => {
     const three: Placed = { a: [1.13, 6.7], b: [1.29, 1], c: [1.5, 1.1] };
-    expect(judge(three, { own: ['a'] }).headline).toMatch(/^a is 3rd of 3/);
+    const own = judge(three, { own: ['a'] });
+    expect([own.headline, own.line('result')]).toEqual([
+      'Use b',
+      expect.stringMatching(/; a is ruled out: bytesMoved is 6.7.* with b$/),
+    ]);
     const more = recordOf([...'defghijklmn'], (): Placed[string] => [1.6, 1]);
     expect(judge({ ...three, ...more }).best).toEqual(['b']);
+    expect(judge({ ...three, ...more }, { own: ['a'] }).headline).toMatch(/^a is 14th of 14/);
     const { scorecard } = judge({ a: [1.13, 6.7], b: [1.29, 1] });
     expect(decide({ ...scorecard, isSweep: true })).toMatchObject({ best: ['b'], against: 'a' });
   });
@@ -72,7 +77,7 @@ describe('placements under a change of members', () => {
     const chance = (figure: string, high: number) =>
       figureDifference(figure, Array(5).fill(2), Array(5).fill(high))?.probability;
     expect(chance('bytesMoved', 13)).toBe(1 / 512);
-    expect([chance('bytesMoved', 2.5), chance('refusedMoves', 13)]).toEqual([1, 1]);
+    expect([chance('bytesMoved', 2.1), chance('refusedMoves', 13)]).toEqual([1, 1]);
   });
 });
 

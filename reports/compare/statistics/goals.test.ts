@@ -90,20 +90,52 @@ describe.each([[[]], [['a']]])('with the own algorithms %j, the evenest variant'
   it('loses if it leaves copies together', () => {
     const facts = { level: 'rack', partitions: 5, most: 3, isFatal: true };
     const notices = [{ kind: 'copies-together', severity: 'decisive', facts }];
-    const { best, headline } = judge('placement', 'join', THREE, own, () => ({ notices }));
+    const { best, said } = judge('placement', 'join', THREE, own, () => ({ notices }));
     expect(best).toEqual(['b']);
-    expect(headline).toMatch(own.length > 0 ? /is ruled out: it left copies together in one rack/ : /^Use b/);
+    expect(said['result']?.match(/left copies together in one rack/g)).toHaveLength(1);
   });
 
   it('loses without an alarm if it rests early', () => {
-    const { best, headline, said } = judge('rebalancer', 'join', THREE, own, ({ figures, longRun }) => ({
+    const { best, said } = judge('rebalancer', 'join', THREE, own, ({ figures, longRun }) => ({
       workLeft: { kind: 'stuck', cause: 'planner', why: 'the plan is empty' },
       longRun: { ...longRun, obstacle: { kind: 'planner', why: 'the plan is empty' } },
       figures: { ...figures, timeToBalanceMs: { ...figures['timeToBalanceMs'], atLeast: true } },
     }));
     expect([best, said['alarm']]).toEqual([['b'], undefined]);
-    expect(headline).toMatch(own.length > 0 ? /is ruled out: it stopped short/ : /^Use b/);
+    expect(said['result']?.match(/stopped short/g)).toHaveLength(1);
   });
+});
+
+describe.each([[[]], [['a']]])('with the own algorithms %j, leaders that tie in evenness and bytes', (own) => {
+  const TIED = { ownedPeakToMean: [1.1, 1.1, 1.5], bytesMoved: [1e12, 1e12, 1e12], bytesMovedOverLeast: [1, 1, 1] };
+  const timed = (hours: number[], means: Means = {}) =>
+    judge('rebalancer', 'join', { ...TIED, timeToBalanceMs: hours.map((each) => each * HOUR), ...means }, own);
+
+  it('are told apart by their time, which the result names', () => {
+    const { best, figure, ruledOut, said } = timed([6, 3, 2.5]);
+    expect([best, figure]).toEqual([['b'], 'timeToBalanceMs']);
+    expect(ruledOut).toMatchObject([
+      { variant: 'a', step: 'question', figure: 'timeToBalanceMs', rival: 'b' },
+      { variant: 'c', figure: 'ownedPeakToMean' },
+    ]);
+    expect(said['result']).toMatch(/^time to balance is 3\sh with b, against 5.99\sh with a/);
+    expect(said['result']?.includes('; a is 3rd of 3')).toBe(own.length > 0);
+  });
+
+  it('share the win if their times tie too', () => {
+    expect(timed([2.1, 2, 1.5]).best).toEqual(['a', 'b']);
+  });
+
+  it('do not include a variant that is clearly, if only slightly, less even', () => {
+    expect(timed([4, 2, 1.5], { ownedPeakToMean: [1.1, 1.15, 1.5] }).best).toEqual(['a']);
+  });
+});
+
+it('prices a slow drain, and gives it a column', () => {
+  const drains = { ownedPeakToMean: [1.1, 1.4], timeToDrainMs: [13 * HOUR, 8 * HOUR] };
+  const { best, figures, said } = judge('rebalancer', 'join', { ...JOIN, ...drains });
+  expect([best, said['price']]).toEqual([['a'], expect.stringMatching(/^time to drain is 13\sh/)]);
+  expect(figures.shown.map(({ figure }) => figure)).toContain('timeToDrainMs');
 });
 
 it('gives the raw size at which a code holds as much data as copies', () => {

@@ -134,7 +134,7 @@ it('a difference in storage overhead is certain on few seeds, unlike a measured 
   expect(figureDifference('getP99Ms', copies, coded)?.probability).toBeGreaterThan(0.05);
 });
 
-it('takes a wide gap that is the same on every seed for no chance, and a narrow one for the luck of a layout', () => {
+it('takes a gap that is the same on every seed for no chance, unless it is within the tie margin', () => {
   const chance = (base: number[], factor: number) =>
     figureDifference(
       'timeToFullRedundancyMs',
@@ -142,7 +142,7 @@ it('takes a wide gap that is the same on every seed for no chance, and a narrow 
       base.map((ms) => factor * ms),
     )?.probability;
   expect([chance([5, 5, 5, 5, 5], 4), chance([4, 8, 16, 8, 4], 1 / 4)]).toEqual([1 / 512, 1 / 512]);
-  expect(chance([4, 4, 4, 4, 4], 1.25)).toBe(1);
+  expect([chance([4, 4, 4, 4, 4], 1.125), chance([4, 4, 4, 4, 4], 1.0625)]).toEqual([1 / 512, 1]);
 });
 
 it('tests a wide gap in availability by the failures, which vary by orders of magnitude', () => {

@@ -1,48 +1,34 @@
 import { meanOf } from '../../../sim/collections.ts';
-import { FRACTION_TIE_MARGIN, MIN_LARGE_RATIO } from './margins.ts';
+import { type FigureDefinition, figuresWhere, isMedian } from '../../../sim/record/schema.ts';
+import { MIN_LARGE_RATIO } from './margins.ts';
 
 /** Near its limit, a disk is much fuller than another even at a small ratio. */
 const NEARLY_FULL = 0.85;
-const MIN_FILL_GAP = 0.1;
 /** A figure that only a seed or two have sampled rests on very few requests. */
 const MIN_SAMPLES = 3;
 
-type IsFarWorse = (ours: number, theirs: number) => boolean;
+const MAIN_FIGURES = new Map(figuresWhere(({ minWideGap }) => minWideGap !== undefined));
 
-const farHigher =
-  (minGap: number): IsFarWorse =>
-  (ours, theirs) =>
-    ours >= MIN_LARGE_RATIO * theirs && ours - theirs >= minGap;
+/** The figures that get a column if variants differ widely in them. A median needs none beside the p99. */
+export const MAIN_FIGURE_NAMES = [...MAIN_FIGURES.keys()].filter((figure) => !isMedian(figure));
 
-/** The main figures, each with the difference that no reader should miss. */
-const MAIN_FIGURES: Readonly<Record<string, IsFarWorse>> = {
-  availability: (ours, theirs) => farHigher(FRACTION_TIE_MARGIN)(1 - ours, 1 - theirs),
-  getP99Ms: farHigher(1),
-  putP99Ms: farHigher(1),
-  getP99AfterMs: farHigher(1),
-  putP99AfterMs: farHigher(1),
-  fullestDisk: (ours, theirs) =>
-    ours - theirs >= MIN_FILL_GAP && ours >= Math.min(NEARLY_FULL, MIN_LARGE_RATIO * theirs),
-  ownedPeakToMean: farHigher(0),
-  timeToFullRedundancyMs: farHigher(2_000),
-  timeToBalanceMs: farHigher(2_000),
-  bytesMoved: farHigher(10e6),
-};
-
-export const MAIN_FIGURE_NAMES = Object.keys(MAIN_FIGURES);
-
-/** A median that differs widely is a price, but needs no column beside the p99. */
-const IS_FAR_WORSE: typeof MAIN_FIGURES = { ...MAIN_FIGURES, getP50Ms: farHigher(1), putP50Ms: farHigher(1) };
+function isFarWorse({ unit, better, subject, minWideGap = 0 }: FigureDefinition, own: number, other: number): boolean {
+  // A share that should be high is judged by what it lacks.
+  const costOf = (value: number) => (better === 'higher' ? 1 - value : value);
+  const ceiling = subject === 'fill' && unit === 'fraction' ? NEARLY_FULL : Number.POSITIVE_INFINITY;
+  return costOf(own) - costOf(other) >= minWideGap && costOf(own) >= Math.min(ceiling, MIN_LARGE_RATIO * costOf(other));
+}
 
 type BySeed = readonly (number | null | undefined)[];
 
 /** Whether one variant is far worse than another in a main figure's mean, and better on no seed. */
 export function isFarWorseIn(figure: string, ours: BySeed, theirs: BySeed): boolean {
   const pairs = ours.flatMap((own, i) => (own == null || theirs[i] == null ? [] : { own, other: theirs[i] }));
-  if (pairs.length < Math.min(MIN_SAMPLES, ours.length)) return false;
+  const definition = MAIN_FIGURES.get(figure);
+  if (definition === undefined || pairs.length < Math.min(MIN_SAMPLES, ours.length)) return false;
   const own = meanOf(pairs.map((pair) => pair.own));
   const other = meanOf(pairs.map((pair) => pair.other));
-  if (own === null || other === null || !IS_FAR_WORSE[figure]?.(own, other)) return false;
+  if (own === null || other === null || !isFarWorse(definition, own, other)) return false;
   return pairs.every((pair) => (pair.own - pair.other) * (own - other) >= 0);
 }
 

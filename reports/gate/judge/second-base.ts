@@ -1,12 +1,19 @@
 import type { Measurement } from '../measurement.ts';
-import { failsGate, type JudgedFigure, type Judgement } from '../result.ts';
+import {
+  failsGate,
+  isOfSameFigure,
+  isOfSameVariant,
+  type JudgedFigure,
+  type Judgement,
+  needsSecondLook,
+} from '../result.ts';
 
 /** Joins the judgements of one run against two bases: its baselines, and the code of a revision. */
 
 const WITHIN: readonly Judgement[] = ['same', 'different', 'improved'];
 
 /**
- * Accepts what fails against a revision, if it keeps a baseline that was renewed since.
+ * Accepts what fails or may fail against a revision, if it keeps a baseline that was renewed since.
  *
  * @param ofRenewed - The same run, judged against those baselines.
  * @param reasons - Why each was renewed, by scenario.
@@ -18,7 +25,7 @@ export function withAccepted(
 ): JudgedFigure[] {
   return ofRevision.map((row) => {
     const reason = reasons.get(row.scenario);
-    if (reason === undefined || !failsGate(row)) return row;
+    if (reason === undefined || !(failsGate(row) || needsSecondLook(row))) return row;
     const own = ofRenewed.filter((each) => isOfSameVariant(each, row));
     const same = own.find(({ figure }) => figure === row.figure);
     // A check has a row only if it has lost its verdict.
@@ -34,7 +41,7 @@ export function withAccepted(
 export function withReplayed(ofBaselines: readonly JudgedFigure[], ofReplay: readonly JudgedFigure[]): JudgedFigure[] {
   const figures = ofBaselines.map((row) => {
     if (row.judgement !== 'not-comparable') return row;
-    const replayed = ofReplay.find((each) => isOfSameVariant(each, row) && each.figure === row.figure);
+    const replayed = ofReplay.find((each) => isOfSameFigure(each, row));
     return replayed === undefined || replayed.judgement === 'cannot-judge' ? row : replayed;
   });
   // Only two runs on one model show that a check has lost its verdict.
@@ -54,8 +61,4 @@ export function withNewMarked(
     const before = ofRevision.get(row.scenario)?.variants[row.variant]?.figures[row.figure];
     return before === undefined ? { ...row, isNew: true } : row;
   });
-}
-
-function isOfSameVariant(a: JudgedFigure, b: JudgedFigure): boolean {
-  return a.scenario === b.scenario && a.variant === b.variant;
 }

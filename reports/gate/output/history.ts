@@ -9,7 +9,7 @@ import { studyTable } from '../../page/study-table.ts';
 import type { Baseline } from '../baseline.ts';
 import { sampledFigures } from '../measurement.ts';
 import { modelVersionOf } from '../model-version.ts';
-import { changedAlgorithms } from '../shape.ts';
+import { differOnlyInAlgorithms } from '../shape.ts';
 
 /** A scenario's baseline at one commit. */
 export interface Revision {
@@ -51,7 +51,7 @@ export function historyOf(scenario: string, revisions: readonly Revision[]) {
 
 function areComparable(before: Baseline, after: Baseline, variant: string): boolean {
   const [one, other] = [before, after].map(({ measurement }) => measurement.variants[variant]);
-  const isSameScenario = one?.digest === other?.digest || changedAlgorithms(one?.shape, other?.shape) !== undefined;
+  const isSameScenario = one?.digest === other?.digest || differOnlyInAlgorithms(one?.shape, other?.shape);
   return isSameScenario && modelVersionOf(before.environment) === modelVersionOf(after.environment);
 }
 

@@ -5,7 +5,7 @@ import { describeTrait } from './trait-words.ts';
 
 /**
  * The result as JUnit XML, with a suite for each scenario and a test case for each figure. A regression is a failure,
- * a figure that cannot be judged is an error, and one that is new or of an older model is skipped.
+ * a figure that cannot be judged is an error, and one that is new, unclear or of an older model is skipped.
  */
 export function junitXml({ figures, violated, wallClock, traits = [] }: GateReport): string {
   const scenarios = new Set([...violated, ...figures].map((row) => row.scenario));
@@ -36,7 +36,7 @@ function figureCase(row: JudgedFigure): TestCase {
     error: row.judgement === 'cannot-judge' ? problem : undefined,
     skipped: row.isNew
       ? 'not compared: new since that revision'
-      : row.judgement === 'not-comparable' && `not judged: ${problem.message}`,
+      : ['not-comparable', 'unclear'].includes(row.judgement) && `not judged: ${problem.message}`,
     ...(row.judgement === 'accepted' && { output: `accepted: ${problem.message}` }),
   };
 }

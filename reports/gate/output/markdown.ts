@@ -10,6 +10,7 @@ import type { GateReport } from '../result.ts';
 import {
   describeDivergence,
   describeGrownCount,
+  describeUndecided,
   describeViolation,
   describeWallClock,
   type FigureTableRow,
@@ -26,13 +27,18 @@ export function gateMarkdown(result: GateReport): string {
   const traits = summariseTraits(result);
   return joinParagraphs([
     `## ${escapeMarkdown(gateHeadline(result))}`,
+    markdownList([describeUndecided(result) ?? [], (result.changed ?? []).map((file) => `changed: ${file}`)].flat()),
     markdownList(accepted.map((sentence) => `accepted: ${sentence}`)),
     markdownList(result.violated.map(describeViolation)),
-    markdownList((result.grownWork ?? []).map(describeGrownCount)),
     markdownTable(HEAD, judged.map(markdownCells)),
+    markdownList((result.grownWork ?? []).map(describeGrownCount)),
     markdownList(unjudged),
     markdownList(describeWallClock(result)),
-    markdownList([...traits.shown.map((row) => `${row.judgement}: ${describeTrait(row)}`), ...traits.sentences]),
+    markdownList([
+      ...traits.shown.map((row) => `${row.judgement}: ${describeTrait(row)}`),
+      ...traits.sentences,
+      ...traits.advice,
+    ]),
     // Markdown shows indented rows as code, so they need no escaping.
     ...result.divergences
       .map(describeDivergence)

@@ -8,14 +8,10 @@ import {
   withNoBreakUnits,
 } from '../../answer/format.ts';
 import { firstFittingHeadline } from '../../answer/headline.ts';
-import type { StudyChart, StudyReport } from '../../answer/study.ts';
-import { trendSpec } from '../../charts/trend.ts';
-import { scriptedPage } from '../../page/document/scripted-page.ts';
-import { bodyWithTitle, staticPageWithHeader } from '../../page/document/style.ts';
+import type { StudyReport } from '../../answer/study.ts';
+import { staticPageWithHeader } from '../../page/document/style.ts';
 import { axisEndLabels, dotAxis, dotPlot } from '../../page/first-screen/dots.ts';
 import { type Html, html } from '../../page/html.ts';
-import { clusterPlayerHtml } from '../../page/motion/stage.ts';
-import { staticChartFigure } from '../../page/study.ts';
 import { studyTable } from '../../page/study-table.ts';
 import { gradedStarts } from '../../traits/grade.ts';
 import { type MatrixRow, traitMatrix } from '../../traits/matrix.ts';
@@ -23,7 +19,6 @@ import { flawList, traitsDocument } from '../../traits/page.ts';
 import type { Measurement } from '../measurement.ts';
 import { type GateReport, isCount, type JudgedFigure } from '../result.ts';
 import {
-  countsFirst,
   describeDivergence,
   describeFigure,
   describeGrownCount,
@@ -31,7 +26,8 @@ import {
   type FigureTableRow,
   tableRowsOf,
 } from '../words.ts';
-import { oldAndNewAnimations, type Runs } from './old-and-new.ts';
+import { findWorstTrial, worstFirst } from '../worst-first.ts';
+import { type Runs, runMapsOfWorstTrial } from './run-maps.ts';
 import {
   adviceOnTraits,
   describeTrait,
@@ -41,15 +37,14 @@ import {
   weighChanges,
 } from './trait-words.ts';
 
-/** A scenario's measurements in the baseline and in this run. The field names also label the lines of the charts. */
+/** A scenario's measurements in the baseline and in this run. */
 interface Sides {
   readonly baseline: Measurement | undefined;
   readonly now: Measurement;
   readonly runs: Runs;
 }
 
-const MAX_IN_OPENING = 4;
-const MAX_CHARTS = 8;
+const MAX_DOT_PLOTS = 4;
 
 /**
  * The page of a scenario that fails the gate. It compares each variant with its own baseline, while the linked report
@@ -64,10 +59,11 @@ export async function failurePage(result: GateReport, sides: Sides, reportFile: 
   const [first = '', ...others] = [
     ...result.violated.filter(isOwn).map(describeViolation),
     ...judged.slice(0, Math.min(1, regressed.length)).map((row) => describeRegression(row, regressed.length - 1)),
-    ...(result.grownWork ?? []).filter(isOwn).map(describeGrownCount),
     ...unjudged,
   ];
   const causes = [
+    ...(result.changed ?? []).map((file) => html`<p><code>${file}</code> has changed.</p>`),
+    ...(result.grownWork ?? []).filter(isOwn).map((row) => html`<p>${describeGrownCount(row)}</p>`),
     ...regressed.filter((row) => isCount(row) && row.note !== '').map((row) => html`<p>${describeFigure(row)}</p>`),
     ...result.divergences
       .filter(isOwn)
@@ -78,28 +74,19 @@ export async function failurePage(result: GateReport, sides: Sides, reportFile: 
   const checks = new Set(result.violated.filter(isOwn).map(({ id }) => id)).size;
   const headline = firstFittingHeadline(first, ...shorterHeadlines(checks, judged.slice(0, regressed.length)));
   // Steps are counted on one seed, outside the records.
-  const drawn = countsFirst(regressed).filter(({ variant, figure }) => sides.now.variants[variant]?.figures[figure]);
-  const [worst] = drawn;
-  const motion = worst && oldAndNewAnimations(worst, sides.runs, result.against);
-  const charts = await Promise.all(
-    drawn.slice(0, MAX_CHARTS).map((row) => staticChartFigure(seedBySeedChart(row, sides))),
-  );
-  const picture = motion
-    ? html`<div id="motion">${clusterPlayerHtml(motion.reels, motion.shot)}</div>`
-    : charts.shift();
-  const seeds = drawn.slice(0, MAX_IN_OPENING).map((row) => beforeAndNowDotPlot(row, sides));
-  const hint = html`<code>gate --against REVISION</code> also plays the cluster of both sides.`;
-  const opening = html`<div class="first"><div>${seeds}<p class="key">A dot is a seed, a stroke their mean.
-${sides.runs.before.length === 0 && hint}</p></div><div class="picture">${picture}</div></div>`;
+  const drawn = worstFirst(regressed).filter(({ variant, figure }) => sides.now.variants[variant]?.figures[figure]);
+  const seeds = drawn.slice(0, MAX_DOT_PLOTS).map((row) => beforeAndNowDotPlot(row, sides));
+  const worst = findWorstTrial(result, sides.baseline, sides.now);
   const title = `${scenario} fails the gate against ${result.against}`;
   const body = html`<p class="answer">${withNoBreakUnits(headline)}</p>
 ${[first, ...others].filter((text) => text !== headline).map((text) => html`<p class="lede">${text}</p>`)}
-${picture && opening}
-<section>${judged.length > 0 && studyTable(changesTable(judged))}${charts}</section>
+${seeds.length > 0 && html`<div class="seeds">${seeds}</div><p class="key">A dot is a seed, a stroke their mean.</p>`}
+${worst && (await runMapsOfWorstTrial(worst, sides.runs))}
+<section>${judged.length > 0 && studyTable(changesTable(judged))}</section>
 <h2>Find the cause</h2>${causes}
 <p>The <a href="${reportFile}">report of this run</a> shows its nodes and requests. It ranks the variants against each
 other, not against the baseline.</p>`;
-  return motion ? scriptedPage(title, bodyWithTitle(title, body), motion) : staticPageWithHeader(title, body);
+  return staticPageWithHeader(title, body);
 }
 
 /** The page of the algorithms whose traits regressed, each beside its earlier version. */
@@ -178,23 +165,5 @@ function changesTable(rows: readonly FigureTableRow[]): StudyReport['table'] {
       change,
       allowed,
     ]),
-  };
-}
-
-function seedBySeedChart({ variant, figure, label, unit, note }: JudgedFigure, sides: Sides): StudyChart {
-  const { seeds } = sides.now;
-  const lines = ['baseline', 'now'] as const;
-  const points = lines.flatMap((line) => {
-    const { values = [], cutShort = [] } = sides[line]?.variants[variant]?.figures[figure] ?? {};
-    return seeds.flatMap((seed, i) => {
-      const value = values[i] ?? null;
-      return value === null ? [] : { step: String(seed), line, value, atLeast: cutShort.includes(seed) };
-    });
-  });
-  const trend = { over: 'seed', steps: seeds.map(String), lines, unit: unit ?? 'count', points };
-  return {
-    title: `${variant}: ${label}, seed by seed`,
-    caption: note || 'Both sides get the same traffic on a seed.',
-    spec: (widthPx) => trendSpec(trend, widthPx),
   };
 }

@@ -1,11 +1,13 @@
 import pc from 'picocolors';
-import { labelInSentence } from '../../answer/format.ts';
+import { sumOf } from '../../../sim/collections.ts';
+import { countWithNoun, formatShortList, labelInSentence } from '../../answer/format.ts';
 import type { GateReport, JudgedTrait } from '../result.ts';
 import {
   describeDivergence,
   describeFigure,
   describeGrownCount,
   describeTask,
+  describeUndecided,
   describeViolation,
   describeWallClock,
   type FigureTableRow,
@@ -15,49 +17,114 @@ import {
 } from '../words.ts';
 import { describeTrait, describeTraitChange, summariseTraits, traitsWithJudgement } from './trait-words.ts';
 
-/**
- * The gate's result for a terminal: each figure that changed by more than its allowance, each figure that cannot be
- * judged, and finally the verdict.
- */
-export function formatForTerminal(result: GateReport): string {
-  const { accepted, judged, unjudged } = summariseFigures(result);
-  const traits = summariseTraits(result);
-  return [
-    ...accepted.map((sentence) => `accepted ${sentence}`),
-    ...(result.grownWork ?? []).map((row) => `work    ${describeGrownCount(row)}`),
-    ...judged.flatMap(figureLines),
-    ...unjudged.map((why) => `${pc.red('?')} ${why}`),
-    ...describeWallClock(result),
-    ...traits.shown.flatMap(traitLines),
-    ...traits.sentences.map((sentence) => `traits  ${sentence}`),
-    ...result.divergences.map(describeDivergence).flatMap(({ heading, rows }) => [`why     ${heading}`, ...rows]),
-    ...result.violated.map((violation) => `${pc.red('violated')} ${describeViolation(violation)}`),
-    ...result.notes.map((note) => `note    ${note}`),
-    ...result.reports.map((path) => `report  ${path}`),
-    gateHeadline(result),
-    '',
-  ].join('\n');
+/** A failed gate prints this many rows, or more if it fails in many different ways. */
+const MAX_ROWS = 10;
+
+/** How much a reader of a failed gate needs a part of the output, from most to least. */
+const NEEDS = ['always', 'failure', 'next-step', 'cause', 'verbose'] as const;
+
+/** Rows that are printed or left out together. */
+interface Part {
+  readonly rows: readonly string[];
+  readonly need: (typeof NEEDS)[number];
 }
 
-function figureLines({
-  judgement,
-  where,
-  figure,
-  isCount,
-  before,
-  now,
-  change,
-  allowed,
-  note,
-}: FigureTableRow): string[] {
-  const limit = judgement === 'improved' || change === '' ? '' : `allowed: ${allowed}`;
+/**
+ * The gate's result for a terminal: what has changed, the figures that are beyond their allowance, and finally the
+ * verdict. A gate that passes prints all, since its notes say what was not judged.
+ */
+export function formatForTerminal(result: GateReport, isVerbose = false): string {
+  const all = partsOf(result);
+  const shown = isVerbose || result.verdict === 'passed' ? all : mostNeeded(all);
+  const hidden = countRows(all) - countRows(shown);
+  const last = [
+    gateHeadline(result),
+    describeUndecided(result),
+    hidden > 0 && `--verbose prints ${countWithNoun(hidden, 'more row')}`,
+  ];
+  return [...shown.flatMap(({ rows }) => rows), last.filter(Boolean).join('; '), ''].join('\n');
+}
+
+function partsOf(result: GateReport): Part[] {
+  const { changed = [], grownWork = [], violated, divergences, notes, reports } = result;
+  const { accepted, judged, unjudged } = summariseFigures(result);
+  const traits = summariseTraits(result);
+  const each = (need: Part['need'], rows: readonly string[]) => rows.map((row): Part => ({ rows: [row], need }));
+  // The first row stands for its kind.
+  const firstAlways = (need: Part['need'], rows: readonly string[]) => [
+    ...each('always', rows.slice(0, 1)),
+    ...each(need, rows.slice(1)),
+  ];
+  const isRegressed = ({ judgement }: { readonly judgement: string }) => judgement === 'regressed';
+  const worstTrait = traits.shown.find(isRegressed);
   return [
-    `${colourJudgement(judgement)} ${where}: ${isCount ? `${labelInSentence(figure)}:` : figure} ${before} → ${now}`,
-    `  ${[change, limit, note].filter(Boolean).join('; ')}`,
+    ...each('always', changed.length === 0 ? [] : [`changed ${formatShortList(changed)}`]),
+    ...firstAlways(
+      'failure',
+      violated.map((violation) => `${pc.red('violated')} ${describeViolation(violation)}`),
+    ),
+    ...firstAlways('failure', judged.filter(isRegressed).map(figureRow)),
+    ...firstAlways(
+      'failure',
+      unjudged.map((why) => `${pc.red('?')} ${why}`),
+    ),
+    ...each('verbose', judged.filter((row) => !isRegressed(row)).map(figureRow)),
+    ...each(
+      'verbose',
+      accepted.map((sentence) => `accepted ${sentence}`),
+    ),
+    ...each(result.wallClock.some(isRegressed) ? 'always' : 'verbose', describeWallClock(result)),
+    ...traits.shown.flatMap((row) => {
+      const [change = '', ...example] = traitRows(row);
+      if (row !== worstTrait) return each('verbose', [change, ...example]);
+      return [...each('always', [change]), ...each('cause', example)];
+    }),
+    ...each(
+      'verbose',
+      traits.sentences.map((sentence) => `traits  ${sentence}`),
+    ),
+    ...each(
+      'next-step',
+      traits.advice.map((sentence) => `traits  ${sentence}`),
+    ),
+    ...divergences
+      .map(describeDivergence)
+      .map(({ heading, rows }): Part => ({ rows: [`why     ${heading}`, ...rows], need: 'cause' })),
+    ...each(
+      'cause',
+      grownWork.map((row) => `work    ${describeGrownCount(row)}`),
+    ),
+    ...each(
+      'cause',
+      notes.map((note) => `note    ${note}`),
+    ),
+    ...firstAlways(
+      'next-step',
+      reports.map((path) => `report  ${path}`),
+    ),
   ];
 }
 
-function traitLines(row: JudgedTrait): string[] {
+/** Takes the parts by need for as long as they fit above the verdict, and keeps their order. */
+function mostNeeded(parts: readonly Part[]): Part[] {
+  const byNeed = parts.toSorted((a, b) => NEEDS.indexOf(a.need) - NEEDS.indexOf(b.need));
+  const fitting = byNeed.filter(
+    ({ need }, i) => need === 'always' || (need !== 'verbose' && countRows(byNeed.slice(0, i + 1)) < MAX_ROWS),
+  );
+  return parts.filter((part) => fitting.includes(part));
+}
+
+function countRows(parts: readonly Part[]): number {
+  return sumOf(parts, ({ rows }) => rows.length);
+}
+
+function figureRow({ judgement, where, figure, isCount, before, now, change, allowed, note }: FigureTableRow): string {
+  const values = `${isCount ? `${labelInSentence(figure)}:` : figure} ${before} → ${now}${change && `, ${change}`}`;
+  const limit = judgement === 'improved' || change === '' ? '' : `allowed: ${allowed}`;
+  return `${colourJudgement(judgement)} ${where}: ${[values, limit, note].filter(Boolean).join('; ')}`;
+}
+
+function traitRows(row: JudgedTrait): string[] {
   const { judgement, example } = row;
   const label = judgement === 'noted' ? 'note    worse:' : colourJudgement(judgement);
   const isBad = judgement === 'noted' || judgement === 'regressed';

@@ -50,7 +50,7 @@ export function summariseTraits(result: Pick<GateReport, 'traits'>) {
       countWithNoun(traits.length - costs, 'trait') + (costs > 0 ? ` and ${countWithNoun(costs, 'cost')}` : '');
     sentences.push(`${traits[0]?.algorithm} has ${all}: ${counts.join(', ')}`, ...weighChanges({ traits }));
   }
-  return { shown, sentences: [...sentences, ...adviceOnTraits(result)] };
+  return { shown, sentences, advice: adviceOnTraits(result) };
 }
 
 /** Rows come with the largest change first. Times form one group, and memory another. */

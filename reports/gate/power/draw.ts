@@ -1,9 +1,13 @@
 import { mapValues } from '../../../sim/collections.ts';
-import type { GateCase } from '../judge/judge.ts';
+import { countPairedFigures, type GateCase } from '../judge/judge.ts';
+import { SEED_FACTOR } from '../judge/second-look.ts';
 import type { Measurement } from '../measurement.ts';
 import type { Policies } from '../policy.ts';
 
-/** One scenario, measured on the same seeds by several builds that differ only in harmless changes. */
+/**
+ * One scenario, measured on the same seeds by several builds that differ only in harmless changes. With a paired
+ * policy, those are the seeds of a second look.
+ */
 export interface Builds {
   readonly builds: readonly Measurement[];
   readonly policies: Policies;
@@ -19,7 +23,7 @@ export type UniformSource = () => number;
  * @param share - The share of the scenario's seeds to use.
  */
 export function drawHarmlessCase({ builds, policies }: Builds, share: number, random: UniformSource): GateCase {
-  const at = drawSeeds(builds, share, random);
+  const at = drawSeeds({ builds, policies }, share, random);
   const sides = at.map((position) => {
     const different = distinctBuilds(builds, position);
     const base = randomIndex(different.length, random);
@@ -39,7 +43,7 @@ export function drawRegressedCase(
   share: number,
   random: UniformSource,
 ): GateCase {
-  const at = drawSeeds(builds, share, random);
+  const at = drawSeeds({ builds, policies }, share, random);
   const bases = at.map(() => randomIndex(builds.length, random));
   return { baseline: assembleMeasurement(builds, at, bases), head: assembleMeasurement([changed], at), policies };
 }
@@ -64,12 +68,23 @@ export function worsenFigures({ baseline, head, policies }: GateCase, share: num
   return { baseline, head: { ...head, variants }, policies };
 }
 
-/** Draws this share of the seeds (rounded up) without replacement, and returns their indexes in ascending order. */
-function drawSeeds([first]: readonly Measurement[], share: number, random: UniformSource): readonly number[] {
-  const at = (first?.seeds ?? []).map((_, position) => position);
-  const count = Math.ceil(at.length * share);
-  while (at.length > count) at.splice(randomIndex(at.length, random), 1);
-  return at;
+/** Cuts a case down to the seeds of the first look. */
+export function firstLookOf({ baseline, head, policies }: GateCase): GateCase {
+  const at = head.seeds.slice(0, head.seeds.length / seedFactorOf(policies)).map((_, position) => position);
+  return { baseline: baseline && assembleMeasurement([baseline], at), head: assembleMeasurement([head], at), policies };
+}
+
+/** How many times its own seeds a scenario needs for both looks. */
+export function seedFactorOf(policies: Policies): number {
+  return countPairedFigures(policies) > 0 ? SEED_FACTOR : 1;
+}
+
+/** Draws the indexes of this share of the scenario's seeds (rounded up), followed by those of a second look. */
+function drawSeeds({ builds: [first], policies }: Builds, share: number, random: UniformSource): readonly number[] {
+  const left = (first?.seeds ?? []).map((_, position) => position);
+  const factor = seedFactorOf(policies);
+  const length = factor * Math.ceil((left.length / factor) * share);
+  return Array.from({ length }).flatMap(() => left.splice(randomIndex(left.length, random), 1));
 }
 
 /** Indexes of the builds with distinct fingerprints on a seed. */

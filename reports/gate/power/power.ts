@@ -1,7 +1,7 @@
-import { judge } from '../judge/judge.ts';
 import type { Measurement } from '../measurement.ts';
 import { failsGate, type JudgedFigure } from '../result.ts';
 import { type Builds, unchangedCase } from './draw.ts';
+import { type GateMode, judgeLooks } from './looks.ts';
 import { detectionRate, type FigurePlace, resampleErrorRates } from './rates.ts';
 
 /** A regression that was planted in the code, and the scenario's measurement with that regression. */
@@ -17,22 +17,22 @@ export type GatePower = ReturnType<typeof estimateGatePower>;
  * Estimates the gate's error rates from measurements with harmless changes and with planted regressions.
  *
  * @param suite - Every scenario, measured without a change and with each harmless change.
- * @param shares - The shares of each scenario's seeds to try, which shows whether fewer seeds would be enough.
- * @param runs - The number of gate runs to draw for each share.
+ * @param runs - The number of gate runs to draw for each mode. Modes with the same share judge the same runs.
  */
 export function estimateGatePower(
   suite: readonly Builds[],
   planted: readonly PlantedRegression[],
-  shares: readonly number[],
+  modes: readonly GateMode[],
   runs: number,
 ) {
   return {
-    wholeRuns: judgeAllBuildPairs(suite),
-    drawn: shares.map((share) => resampleErrorRates(suite, share, runs)),
+    wholeRuns: judgeAllBuildPairs(suite, false),
+    wholeRunsWithSecondLook: judgeAllBuildPairs(suite, true),
+    drawn: modes.map((mode) => resampleErrorRates(suite, mode, runs)),
     planted: planted.map(({ description, changed, ...place }) => ({
       description,
       judged: judgePlantedRegression(changed, suite, { scenario: changed.scenario, ...place }),
-      seen: shares.map((share) => detectionRate(changed, suite, place, share, runs)),
+      seen: modes.map((mode) => detectionRate(changed, suite, place, mode, runs)),
     })),
   };
 }
@@ -41,11 +41,11 @@ export function estimateGatePower(
  * Judges every ordered pair of builds; each failure is a false alarm. The pairs share trials and are not independent,
  * so the result has no confidence interval.
  */
-function judgeAllBuildPairs(suite: readonly Builds[]) {
+function judgeAllBuildPairs(suite: readonly Builds[], looksAgain: boolean) {
   const builds = (suite[0]?.builds ?? []).map((_, i) => i);
   const pairs = builds.flatMap((base) => builds.filter((head) => head !== base).map((head) => [base, head] as const));
-  const rows = pairs.map(([base, head]) =>
-    judge(
+  const judged = pairs.map(([base, head]) =>
+    judgeLooks(
       suite.map(({ builds: measured, policies }) => {
         const baseline = measured[base];
         const now = measured[head];
@@ -53,9 +53,17 @@ function judgeAllBuildPairs(suite: readonly Builds[]) {
           throw new RangeError(`builds: found ${measured.length}, must be ${builds.length} in every scenario`);
         return { baseline, head: now, policies };
       }),
-    ).filter(failsGate),
+      looksAgain,
+    ),
   );
-  return { runs: pairs.length, alarms: rows.filter((failed) => failed.length > 0).length, failed: rows.flat() };
+  const rows = judged.map(({ figures }) => figures.filter(failsGate));
+  const secondLooks = judged.filter(({ hasLookedAgain }) => hasLookedAgain).length;
+  return {
+    runs: pairs.length,
+    alarms: rows.filter((failed) => failed.length > 0).length,
+    secondLooks,
+    failed: rows.flat(),
+  };
 }
 
 /** Judges a figure in one gate run with a planted regression. @throws RangeError if there is no such figure */
@@ -69,7 +77,7 @@ function judgePlantedRegression(
     return changed.scenario === plain.head.scenario ? { ...plain, head: changed } : plain;
   });
   const { scenario, variant, figure } = place;
-  const row = judge(cases).find(
+  const row = judgeLooks(cases, false).figures.find(
     (judged) => judged.scenario === scenario && judged.variant === variant && judged.figure === figure,
   );
   if (row === undefined) throw new RangeError(`found no figure ${figure} of ${scenario} ${variant} in the suite`);

@@ -1,9 +1,17 @@
 import seedrandom from 'seedrandom';
 import { wilsonInterval } from '../../statistics/wilson.ts';
-import { judge, judgeCase, significanceLevel } from '../judge/judge.ts';
+import { significanceLevel } from '../judge/judge.ts';
 import type { Measurement } from '../measurement.ts';
 import { failsGate, type JudgedFigure } from '../result.ts';
-import { type Builds, drawHarmlessCase, drawRegressedCase, unchangedCase, worsenFigures } from './draw.ts';
+import {
+  type Builds,
+  drawHarmlessCase,
+  drawRegressedCase,
+  seedFactorOf,
+  unchangedCase,
+  worsenFigures,
+} from './draw.ts';
+import { type GateMode, judgeLooks } from './looks.ts';
 
 /** A count of hits in a number of runs, with the 95 % confidence interval of the hit probability. */
 export type HitRate = ReturnType<typeof rateOf>;
@@ -24,21 +32,20 @@ export const REGRESSION_SIZE = 0.05;
  *
  * @param suite - Every scenario, each measured by the same builds.
  */
-export function resampleErrorRates(suite: readonly Builds[], share: number, runs: number) {
+export function resampleErrorRates(suite: readonly Builds[], { share, looksAgain }: GateMode, runs: number) {
   const random = seedrandom.alea(`harmless:${share}`);
   const figures = new Map<string, { readonly row: JudgedFigure; alarms: number; seen: number }>();
   const seeds = new Map<string, number>();
   let alarms = 0;
+  let secondLooks = 0;
   for (let run = 0; run < runs; run++) {
     const cases = suite.map((builds) => drawHarmlessCase(builds, share, random));
-    const plain = judge(cases);
-    const worse = new Set(
-      judge(cases.map((each) => worsenFigures(each, REGRESSION_SIZE)))
-        .filter(isRegressed)
-        .map(keyOf),
-    );
+    const { figures: plain, hasLookedAgain } = judgeLooks(cases, looksAgain);
+    const worsened = cases.map((each) => worsenFigures(each, REGRESSION_SIZE));
+    const worse = new Set(judgeLooks(worsened, looksAgain).figures.filter(isRegressed).map(keyOf));
+    if (hasLookedAgain) secondLooks++;
     if (plain.some(failsGate)) alarms++;
-    for (const { head } of cases) seeds.set(head.scenario, head.seeds.length);
+    for (const { head, policies } of cases) seeds.set(head.scenario, head.seeds.length / seedFactorOf(policies));
     for (const row of plain) {
       const counts = figures.get(keyOf(row)) ?? { row, alarms: 0, seen: 0 };
       if (failsGate(row)) counts.alarms++;
@@ -55,28 +62,27 @@ export function resampleErrorRates(suite: readonly Builds[], share: number, runs
     alarms: rateOf(counts.alarms, runs),
     seen: policy === 'paired' ? rateOf(counts.seen, runs) : null,
   }));
-  return { share, alarms: rateOf(alarms, runs), figures: rows };
+  return { share, looksAgain, alarms: rateOf(alarms, runs), secondLooks: rateOf(secondLooks, runs), figures: rows };
 }
 
-/** How often the gate detects a planted regression in one figure, if it uses this share of the seeds. */
+/** How often the gate detects a planted regression in one figure. */
 export function detectionRate(
   changed: Measurement,
   suite: readonly Builds[],
   { variant, figure }: Pick<FigurePlace, 'variant' | 'figure'>,
-  share: number,
+  { share, looksAgain }: GateMode,
   runs: number,
 ): HitRate {
   const random = seedrandom.alea(`regression:${share}`);
   const builds = suite.find(({ builds: [first] }) => first?.scenario === changed.scenario);
-  const asked = builds?.policies[figure];
-  if (builds === undefined || asked === undefined)
+  if (builds?.policies[figure] === undefined)
     throw new RangeError(`found no figure ${figure} of ${changed.scenario} in the suite`);
   const level = significanceLevel(suite.map(unchangedCase));
   const key = keyOf({ scenario: changed.scenario, variant, figure });
   let seen = 0;
   for (let run = 0; run < runs; run++) {
-    const drawn = drawRegressedCase(changed, { ...builds, policies: { [figure]: asked } }, share, random);
-    if (judgeCase(drawn, level).some((row) => isRegressed(row) && keyOf(row) === key)) seen++;
+    const drawn = drawRegressedCase(changed, builds, share, random);
+    if (judgeLooks([drawn], looksAgain, level).figures.some((row) => isRegressed(row) && keyOf(row) === key)) seen++;
   }
   return rateOf(seen, runs);
 }

@@ -29,18 +29,24 @@ export function powerForReadme(power: GatePower): string {
   return sheets.map((sheet) => `${sheet.title}\n\n${markdownTable(sheet.head, sheet.rows)}`).join('\n\n');
 }
 
-function falseAlarmTable({ wholeRuns, drawn }: GatePower): TitledTable {
+function falseAlarmTable({ wholeRuns, wholeRunsWithSecondLook: twice, drawn }: GatePower): TitledTable {
   return {
-    title: `Harmless changes: gate runs that raise a false alarm. ${wholeRuns.alarms} of ${wholeRuns.runs} whole runs did, of each change against each other. More runs are drawn from the same trials, on each seed two changes by chance:`,
-    head: ['', ...seedShareHeadings({ drawn })],
-    rows: [[`${drawn[0]?.alarms.runs} drawn runs`, ...drawn.map(({ alarms }) => describeRate(alarms))]],
+    title:
+      `Harmless changes: ${wholeRuns.alarms} of ${wholeRuns.runs} whole runs raised a false alarm, of each change ` +
+      `against each other. With \`--against\`, ${twice.secondLooks} took a second look, and ${twice.alarms} raised one. ` +
+      'More runs are drawn from the same trials, on each seed two changes by chance:',
+    head: [`of ${drawn[0]?.alarms.runs} drawn runs`, ...modeHeadings({ drawn })],
+    rows: [
+      ['false alarms', ...drawn.map(({ alarms }) => describeRate(alarms))],
+      ['second looks', ...drawn.map(({ looksAgain, secondLooks }) => describeRate(looksAgain ? secondLooks : null))],
+    ],
   };
 }
 
 function detectionTable({ drawn }: GatePower, figures: readonly FigureRates[]): TitledTable {
   return {
     title: `A figure that is ${formatPercent(REGRESSION_SIZE)} worse: how often that fails the gate. All are drawn runs, with the figure raised by as much:`,
-    head: ['figure', 'where', 'seeds', ...seedShareHeadings({ drawn })],
+    head: ['figure', 'where', 'seeds', ...modeHeadings({ drawn })],
     rows: figures.map((figure) => [
       figure.label,
       scenarioAndVariant(figure),
@@ -53,7 +59,7 @@ function detectionTable({ drawn }: GatePower, figures: readonly FigureRates[]): 
 function plantedRegressionTable({ drawn, planted: regressions }: GatePower): TitledTable {
   return {
     title: 'Real regressions, planted in the code: size and verdict are those of one whole run, the rest is drawn:',
-    head: ['planted', 'figure', 'worse by', 'whole run', ...seedShareHeadings({ drawn })],
+    head: ['planted', 'figure', 'worse by', 'whole run', ...modeHeadings({ drawn })],
     rows: regressions.map(({ description, judged, seen: rates }) => [
       description,
       `${judged.label}, ${scenarioAndVariant(judged)}`,
@@ -64,8 +70,11 @@ function plantedRegressionTable({ drawn, planted: regressions }: GatePower): Tit
   };
 }
 
-function seedShareHeadings({ drawn }: Pick<GatePower, 'drawn'>): readonly string[] {
-  return drawn.map(({ share }) => (share === 1 ? 'all seeds' : `${formatPercent(share)} of the seeds`));
+function modeHeadings({ drawn }: Pick<GatePower, 'drawn'>): readonly string[] {
+  return drawn.map(
+    ({ share, looksAgain }) =>
+      (share === 1 ? 'all seeds' : `${formatPercent(share)} of the seeds`) + (looksAgain ? ', second look' : ''),
+  );
 }
 
 function pairedFigures({ drawn }: GatePower): readonly FigureRates[] {

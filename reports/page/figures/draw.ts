@@ -19,8 +19,12 @@ export interface RenderedChart {
 }
 
 /** Compiles a chart's Vega-Lite to Vega and draws its static picture. */
-export async function drawChart(chart: Chart, page: PageData): Promise<RenderedChart> {
-  const choice = defaultViewSelection(page, (chart.staticWidthPx ?? STATIC_WIDTH_PX) - chart.marginPx);
+export async function drawChart(
+  chart: Chart,
+  page: PageData,
+  widthPx = chart.staticWidthPx ?? STATIC_WIDTH_PX,
+): Promise<RenderedChart> {
+  const choice = defaultViewSelection(page, widthPx - chart.marginPx);
   const { spec } = compile(chart.spec(page), { logger: SILENT });
   hideFromScreenReaders(spec);
   const view = new View(parse(spec), { renderer: 'none' }).signal(widthSignalName(spec), choice.widthPx);

@@ -32,6 +32,7 @@ interface GateOptions extends SuiteFlags, ResultFileOptions {
   readonly ifBaselines?: true;
   readonly wallClock: boolean;
   readonly report?: true;
+  readonly verbose?: true;
 }
 
 export function gateCommand(): Command {
@@ -51,6 +52,7 @@ export function gateCommand(): Command {
       ]),
     )
     .option('--no-wall-clock', 'with --against: compare no costs or speeds, only what runs in virtual time')
+    .option('--verbose', 'if the gate fails, print every row instead of the ten that matter most')
     .option('--json', 'print the result as JSON (schema: reports/gate/result.schema.json)')
     .option('--bencher <file>', 'write the figures in Bencher Metric Format version 1, too')
     .option('--bencher-v0 <file>', 'the same in version 0, for older Bencher projects')
@@ -85,7 +87,9 @@ async function gate(root: string, options: GateOptions): Promise<void> {
 }
 
 async function writeOutputs(root: string, { runs, result }: GateRun, options: GateOptions): Promise<void> {
-  process.stdout.write(options.json === true ? `${JSON.stringify(result, null, 2)}\n` : formatForTerminal(result));
+  process.stdout.write(
+    options.json === true ? `${JSON.stringify(result, null, 2)}\n` : formatForTerminal(result, options.verbose),
+  );
   await writeResultFiles(root, options, {
     junit: async () => (await import('../../../reports/gate/output/junit.ts')).junitXml(result),
     markdown: () => gateMarkdown(result),

@@ -14,14 +14,14 @@ export interface AnswerDetails {
   /** Lines that only `--verbose` prints. */
   readonly more?: readonly string[];
   /** The last lines, such as the report's path. */
-  readonly paths: readonly string[];
+  readonly paths?: readonly string[];
 }
 
 /**
  * Formats an answer for the terminal: the headline, its lines, the table, at most three notes, and the report's path.
  */
 export function answerText(answer: FormattedAnswer, evidence: AnswerDetails, verbose = false): string {
-  const { events, table, always = [], more = [], paths } = evidence;
+  const { events, table, always = [], more = [], paths = [] } = evidence;
   const notes = verbose ? [...answer.notes, ...answer.details] : answer.notes;
   const hidden = verbose ? 0 : answer.moreNotes;
   const lines = [

@@ -200,7 +200,7 @@ it.concurrent('works from a packed file, in a CommonJS project', { tags: 'full' 
 
   await run(`${EVENKEEL} gate accept --reason first && ${COMMIT}`);
   write('scenarios/my-balancer.ts', WORSE);
-  expect(await run(`${EVENKEEL} gate`, 1)).toContain('has changed since the baseline');
+  expect(await run(`${EVENKEEL} gate`, 1)).toContain('changed scenarios/my-balancer.ts');
   const { figures, divergences } = JSON.parse(await run(`${EVENKEEL} gate --against main --json --quiet`, 1));
   expect(figures).toContainEqual(
     expect.objectContaining({ variant: 'mine', figure: 'getP99Ms', judgement: 'regressed' }),

@@ -22,10 +22,20 @@ export async function acquireThreads(maxThreads: number): Promise<TrialThreads> 
   return fresh;
 }
 
-/**
- * Leaves the threads to the next batch. Threads that were stopped during a trial, or that have loaded custom code, must
- * be destroyed instead.
- */
+let canForgetCustomCode = async () => false;
+
+/** Lets threads be reused after they have run custom code, if `check` finds that it leaves nothing behind. */
+export function keepThreadsWithCustomCodeIf(check: () => Promise<boolean>): void {
+  canForgetCustomCode = check;
+}
+
+/** Whether threads can serve another batch after they have finished these tasks. */
+export async function areReusableAfter(tasks: readonly TrialTask[]): Promise<boolean> {
+  if (tasks.some(({ inspectPort }) => inspectPort !== undefined)) return false;
+  return tasks.every(({ runsCustomCode }) => !runsCustomCode) || canForgetCustomCode();
+}
+
+/** Leaves the threads to the next batch. Threads that were stopped during a trial must be destroyed instead. */
 export async function keepThreadsForReuse(threads: TrialThreads): Promise<void> {
   const others = idle;
   idle = threads;

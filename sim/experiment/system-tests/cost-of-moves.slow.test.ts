@@ -74,9 +74,12 @@ it.each(['join', 'load', 'heat'] as const)('sees a join left undone by moves lab
   expect(part['bytesMovedOverLeast']?.value).toBeLessThan(2 / 3);
 });
 
-it('gives no time to balance while moves are held back', async () => {
+it.each([
+  ['finished if its last moves', 64, undefined],
+  ['unfinished if half of its moves', 32, true],
+])('takes a join for %s are held back', async (_, partitions, atLeast) => {
   const figures = await joinUnder((view) => {
-    const moves = followPlacement(view);
+    const moves = followPlacement(view).filter(({ partition }) => partition < partitions);
     if (moves.length > 0 || view.nodes.length < 9) return moves;
     const bytesPerNode = new BytesPerNode(view);
     const [to = ''] = view.nodes
@@ -85,6 +88,6 @@ it('gives no time to balance while moves are held back', async () => {
     const others = view.partitions.filter(({ replicas, joining }) => joining.length === 0 && !replicas.includes(to));
     return others.map(({ number, replicas: [from = ''] }) => ({ partition: number, from, to, cause: 'load', why: '' }));
   });
-  expect(figures['bytesMovedOverLeast']?.value).toBeGreaterThan(0.85);
-  expect(figures['timeToBalanceMs']?.atLeast).toBe(true);
+  expect(figures['bytesMovedOverLeast']?.value).toBeGreaterThan((0.85 * partitions) / 64);
+  expect(figures['timeToBalanceMs']?.atLeast).toBe(atLeast);
 });

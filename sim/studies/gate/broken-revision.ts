@@ -4,7 +4,7 @@ import { type Baseline, readBaseline } from '../../../reports/gate/baseline.ts';
 import { failuresWithoutBaseline } from '../../../reports/gate/suite.ts';
 import { UserError } from '../../errors.ts';
 import { isCheckout } from '../../installation.ts';
-import { acceptHints } from './accept-hints.ts';
+import { acceptHints } from './hints.ts';
 import { baselineAt } from './renewed-baselines.ts';
 import type { Worktree } from './revision/worktree.ts';
 import type { RevisionRun } from './revision-suite.ts';

@@ -12,18 +12,24 @@ import type { SuiteOptions } from './suite.ts';
  */
 export async function writeGateReports(
   root: string,
-  { runs, bases, oldRecords, worse, result }: GateRun,
+  { runs, bases, played, worse, result }: GateRun,
   options: SuiteOptions & { readonly report?: true },
 ): Promise<readonly string[]> {
   const failed = new Set([...failingFigures(result), ...result.violated].map(({ scenario }) => scenario));
   const paths: string[] = [];
-  for (const { trials, measurement } of runs) {
-    const { scenario } = measurement;
+  for (const run of runs) {
+    const { scenario } = run.measurement;
+    const before = played.find((each) => each.run.measurement.scenario === scenario);
+    const { trials, measurement } = before?.run ?? run;
     if (options.report !== true && !failed.has(scenario)) continue;
     const report = await writeReports(root, trials, options);
     const page = failed.has(scenario) ? join(dirname(report), 'gate.html') : report;
-    const records = { before: oldRecords?.get(scenario) ?? [], now: trials.records };
-    const sides = { baseline: bases.get(scenario)?.measurement, now: measurement, runs: records };
+    const records = { comparison: trials.comparison, before: before?.records ?? [], now: trials.records };
+    const sides = {
+      baseline: before?.measurement ?? bases.get(scenario)?.measurement,
+      now: measurement,
+      runs: records,
+    };
     if (page !== report) await writeGeneratedFile(page, 'page', await failurePage(result, sides, basename(report)));
     paths.push(displayPath(root, page));
   }

@@ -2,7 +2,7 @@ import { isoDay } from '../../input/calendar.ts';
 import { noticeIf } from '../../input/notices.ts';
 import type { TraceFormat, TraceRecord } from '../readers/format.ts';
 import { operations } from '../request.ts';
-import { Column } from './column.ts';
+import { Column, sharedArray } from './column.ts';
 import { NameTable } from './names.ts';
 import type { ScannedTrace } from './scan-trace.ts';
 import { firstWhere, sortedOrder } from './sorted-order.ts';
@@ -139,7 +139,7 @@ export class TraceBuilder {
     const clients = isWhole ? this.#clients : renumberUsedNames(this.#clients, client).names;
     const { names: keys, old } = isWhole ? { names: this.#keys } : renumberUsedNames(this.#keys, key);
     const { storedBefore, written } = readBeforeWritten(keys.length, key, kind);
-    const keySizeBytes = new Float64Array(keys.length);
+    const keySizeBytes = sharedArray(Float64Array, keys.length);
     let objects = 0;
     let assumed = 0;
     for (let i = 0; i < keys.length; i++) {
@@ -196,7 +196,7 @@ export class TraceBuilder {
     const from = placeOf(this.#fromMs);
     const until = placeOf(this.#untilMs);
     const isWhole = until - from === timeMs.length;
-    const kept = isWhole ? timeMs : timeMs.slice(from, until);
+    const kept = isWhole ? timeMs : timeMs.subarray(from, until);
     if (this.#fromMs > 0) for (let i = 0; i < kept.length; i++) kept[i] = (kept[i] ?? 0) - this.#fromMs;
     if (isWhole) return { timeMs, kind, rows: order ?? timeMs.length };
     const rows = (order ?? Uint32Array.from(timeMs, (_, i) => i)).slice(from, until);
@@ -250,7 +250,7 @@ function renumberUsedNames(
 }
 
 function bitsOf(kind: Uint8Array, mask: number): Uint8Array {
-  const bits = new Uint8Array(kind.length);
+  const bits = sharedArray(Uint8Array, kind.length);
   for (let i = 0; i < bits.length; i++) bits[i] = (kind[i] ?? 0) & mask;
   return bits;
 }
@@ -261,7 +261,7 @@ function readBeforeWritten(
   key: Int32Array,
   kind: Uint8Array,
 ): { readonly storedBefore: Uint8Array; readonly written: Uint8Array } {
-  const storedBefore = new Uint8Array(keyCount);
+  const storedBefore = sharedArray(Uint8Array, keyCount);
   const written = new Uint8Array(keyCount);
   for (let i = 0; i < key.length; i++) {
     const index = key[i] ?? 0;

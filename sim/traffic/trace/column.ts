@@ -49,9 +49,9 @@ export class Column<Values extends Numbers> {
     return this.#values.subarray(0, this.#length) as Values;
   }
 
-  /** Copies the given rows, or the first `rows` rows if it is a number, and frees the column. */
+  /** Copies the given rows, or the first `rows` rows if it is a number, to shared memory, and frees the column. */
   take(rows: Uint32Array | number): Values {
-    const values = new this.#kind(typeof rows === 'number' ? rows : rows.length);
+    const values = sharedArray(this.#kind, typeof rows === 'number' ? rows : rows.length);
     for (let i = 0; i < values.length; i++) values[i] = this.get(typeof rows === 'number' ? i : (rows[i] ?? 0));
     this.clear();
     return values;
@@ -63,6 +63,11 @@ export class Column<Values extends Numbers> {
     this.#capacity = 0;
     this.#length = 0;
   }
+}
+
+/** An array that other threads receive without a copy. */
+export function sharedArray<Values extends Numbers>(kind: Kind<Values>, length: number): Values {
+  return new kind(new SharedArrayBuffer(length * kind.BYTES_PER_ELEMENT) as unknown as ArrayBuffer);
 }
 
 /** Maximum size. The address space is reserved, not allocated. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NameTable } from './names.ts';
+import { NameTable, reviveNames } from './names.ts';
 
 describe('a table of names', () => {
   it('numbers distinct texts in order of appearance, and gives them back', () => {
@@ -19,9 +19,11 @@ describe('a table of names', () => {
       'b\0\0',
     ];
     expect(texts.map((text) => names.numberOf(text))).toEqual([0, 1, 2, 3, 4, 5, 6, 0, 1, 5, 7, 8]);
-    expect([...names]).toEqual([...new Set(texts)]);
     expect([names.length, names.at(3), names.at(9), names.at(-1)]).toEqual([9, 'häßlich', undefined, undefined]);
     expect([names.find('a'), names.find('c'), names.length]).toEqual([2, -1, 9]);
+    const sent = reviveNames(structuredClone(names.close()));
+    expect([...sent]).toEqual([...new Set(texts)]);
+    expect([sent.length, sent.at(9), sent.at(-1)]).toEqual([9, undefined, undefined]);
   });
 
   it('agrees with a Map on many', () => {
@@ -32,6 +34,6 @@ describe('a table of names', () => {
       if (!map.has(text)) map.set(text, map.size);
       if (names.numberOf(text) !== map.get(text)) throw new Error(`${text} has another number`);
     }
-    expect([...names]).toEqual([...map.keys()]);
+    expect([...names.close()]).toEqual([...map.keys()]);
   });
 });

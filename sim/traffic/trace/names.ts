@@ -1,4 +1,9 @@
-import { Column, growingBuffer } from './column.ts';
+import { Column, growingBuffer, sharedArray } from './column.ts';
+
+const STEP_BYTES = 1 << 20;
+const MIN_SLOTS = 1 << 10;
+/** Each stored text has a header of two words: its number, and its length in bytes. */
+const HEADER_WORDS = 2;
 
 /** A list of strings, indexed from 0. */
 export interface Names extends Iterable<string> {
@@ -6,16 +11,42 @@ export interface Names extends Iterable<string> {
   at(index: number): string | undefined;
 }
 
-const STEP_BYTES = 1 << 20;
-const MIN_SLOTS = 1 << 10;
-/** Each stored text has a header of two words: its number, and its length in bytes. */
-const HEADER_WORDS = 2;
+/** Gives back its methods to a list that another thread has sent. */
+export function reviveNames(received: Names): Names {
+  return 'stored' in received ? new SharedNames(received.stored as SharedNames['stored']) : received;
+}
+
+/** The texts of a closed {@link NameTable}, in memory that threads share. */
+class SharedNames implements Names {
+  /** A private field would not be sent to another thread. */
+  readonly stored: Readonly<Record<'words' | 'heads', Int32Array>>;
+
+  constructor(stored: SharedNames['stored']) {
+    this.stored = stored;
+  }
+
+  get length(): number {
+    return this.stored.heads.length;
+  }
+
+  at(index: number): string | undefined {
+    return textAt(this.stored.words, this.stored.heads[index] ?? -1);
+  }
+
+  *[Symbol.iterator](): Generator<string> {
+    for (let i = 0; i < this.length; i++) yield this.at(i) ?? '';
+  }
+}
+
+function textAt(words: Int32Array, head: number): string | undefined {
+  return head < 0 ? undefined : Buffer.from(words.buffer, 4 * (head + HEADER_WORDS), words[head + 1] ?? 0).toString();
+}
 
 /**
  * Numbers distinct texts in order of appearance. They are kept as UTF-8 outside of V8's heap: millions of keys would
  * fill that heap, and substrings of lines would keep the lines alive.
  */
-export class NameTable implements Names {
+export class NameTable {
   readonly #buffer = growingBuffer();
   /** The stored texts, each with a header and padded with zeros to whole words. The view grows with its buffer. */
   readonly #words = new Int32Array(this.#buffer);
@@ -53,20 +84,17 @@ export class NameTable implements Names {
     return known > 0 ? (this.#words[known - 1] ?? 0) : -1;
   }
 
-  /** Frees the hash table. No lookup may follow. */
+  at(index: number): string | undefined {
+    return textAt(this.#words, this.#heads.get(index));
+  }
+
+  /** Moves the texts to shared memory, and frees the table. No lookup may follow. */
   close(): Names {
     this.#slots = new Int32Array(0);
-    return this;
-  }
-
-  at(index: number): string | undefined {
-    const head = this.#heads.get(index);
-    if (head < 0) return undefined;
-    return Buffer.from(this.#buffer, 4 * (head + HEADER_WORDS), this.#words[head + 1] ?? 0).toString();
-  }
-
-  *[Symbol.iterator](): Generator<string> {
-    for (let i = 0; i < this.length; i++) yield this.at(i) ?? '';
+    const words = sharedArray(Int32Array, this.#usedWords);
+    words.set(this.#words.subarray(0, this.#usedWords));
+    this.#buffer.resize(0);
+    return new SharedNames({ words, heads: this.#heads.take(this.length) });
   }
 
   /** Encodes the text to look up, and returns its hash. */

@@ -30,5 +30,8 @@ it('sends a trace that was read to threads that start later', async () => {
   const received = await thread.readTraceOnce('t.txt', { root });
   expect([...received.keys]).toEqual(['a']);
   expect({ ...received, keys: [] }).toEqual({ ...first, keys: [] });
+  const columns = Object.values(received).filter(ArrayBuffer.isView);
+  expect(columns.length).toBeGreaterThan(5);
+  expect(columns.every(({ buffer }) => buffer instanceof SharedArrayBuffer)).toBe(true);
   expect([...(await thread.readTraceOnce('t.txt', { root, untilMs: 9 })).keys]).toEqual(['b']);
 });

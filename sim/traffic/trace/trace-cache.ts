@@ -1,42 +1,35 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
+import { reviveNames } from './names.ts';
 import { readTrace } from './read-trace.ts';
 import type { ScanOptions } from './scan-trace.ts';
 import { summariseTrace } from './summarise-trace.ts';
-import type { Trace } from './trace.ts';
 
 const MAX_CACHED_FILES = 2;
 
 /**
- * Larger traces are not sent to worker threads. Each copy takes memory, and reading them again is quick compared with
- * replaying them.
- */
-const MAX_SENT_REQUESTS = 1_000_000;
-
-/**
  * Like `readTrace`, but reads an unchanged file only once: the trials of a comparison share the trace, and worker
- * threads receive what was read before they started. Caches the last two files.
+ * threads share the memory of what was read before they started. Caches the last two files.
  */
-export const readTraceOnce = cachedReader('trace', readTrace, toSendable);
+export const readTraceOnce = cachedReader('trace', readTrace, (trace) => ({
+  ...trace,
+  keys: reviveNames(trace.keys),
+}));
 
 /** Like `summariseTrace`, but scans an unchanged file only once. */
 export const summariseTraceOnce = cachedReader('summary', summariseTrace, (summary) => summary);
 
-/** The key table is outside V8's heap, so only its texts can be sent to another thread. */
-function toSendable(trace: Trace): Trace | undefined {
-  return trace.count > MAX_SENT_REQUESTS ? undefined : { ...trace, keys: [...trace.keys] };
-}
-
+/** @param revive - Gives back their methods to the objects that another thread has sent. */
 function cachedReader<Options extends ScanOptions, Found extends object>(
   kind: string,
   read: (path: string, options?: Options) => Promise<Found>,
-  sent: (found: Found) => Found | undefined,
+  revive: (received: Found) => Found,
 ) {
   const kept = new Map<string, Promise<Found>>();
   const readAndSend = async (identity: string, path: string, options?: Options) => {
     const found = await read(path, options);
-    if (kept.has(identity)) setEnvironmentData(identity, sent(found));
+    if (kept.has(identity)) setEnvironmentData(identity, found);
     return found;
   };
   return async (path: string, options?: Options): Promise<Found> => {
@@ -49,7 +42,7 @@ function cachedReader<Options extends ScanOptions, Found extends object>(
     const known = kept.get(identity);
     if (known) return known;
     const received = getEnvironmentData(identity) as Found | undefined;
-    const reading = received === undefined ? readAndSend(identity, path, options) : Promise.resolve(received);
+    const reading = received === undefined ? readAndSend(identity, path, options) : Promise.resolve(revive(received));
     kept.set(identity, reading);
     for (const oldest of kept.keys()) {
       if (kept.size <= MAX_CACHED_FILES) break;

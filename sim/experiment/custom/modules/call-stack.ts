@@ -4,7 +4,7 @@ import { HOME } from '../../../installation.ts';
 
 /** Tells from the call stack whose code is running: the user's, evenkeel's or a module loader's. */
 
-const OWN_FOLDERS = [
+export const OWN_FOLDERS = [
   dirname(fileURLToPath(import.meta.url)),
   ...['sim', 'reports', '.built', '.evenkeel'].map((folder) => join(HOME, folder)),
 ].map((folder) => folder + sep);

@@ -1,6 +1,7 @@
 import { createRequire, isBuiltin, Module, register } from 'node:module';
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { callerFilesOf, isModuleLoaderFile, modulePathOf } from './call-stack.ts';
+import { onNewCodeVersion, type ResolveHook } from './reload.ts';
 
 /** Records which module a thread really gets for each `import` and `require`. */
 
@@ -16,11 +17,6 @@ export interface ObservedImport {
 const SAFE_BUILTINS = `assert buffer console constants crypto events fs module os path perf_hooks process punycode
   querystring stream string_decoder timers url util vm zlib`.split(/\s+/);
 
-interface ResolveContext {
-  readonly parentURL?: string | undefined;
-}
-type Resolve = (specifier: string, context: ResolveContext) => { readonly url: string };
-
 /** The hook for a Node that runs hooks on a thread of their own. */
 const HOOK_MODULE = `
   let port;
@@ -35,6 +31,12 @@ const HOOK_MODULE = `
 const imports = new Map<string, ObservedImport>();
 let isObserving = false;
 let fromHook: MessagePort | undefined;
+
+onNewCodeVersion(() => {
+  // This takes the hook's waiting messages, which are about the old code too.
+  observedImports();
+  imports.clear();
+});
 
 /** All imports since {@link observeImports}, except those of evenkeel and of Node's modules that hide no read. */
 export function observedImports(): readonly ObservedImport[] {
@@ -53,7 +55,7 @@ export function observeImports(): void {
   observeRequire();
   const registerHooks: unknown = Reflect.get(Module, 'registerHooks');
   if (typeof registerHooks === 'function') {
-    const resolve = (specifier: string, context: ResolveContext, next: Resolve) => {
+    const resolve: ResolveHook = (specifier, context, next) => {
       const parent = context.parentURL;
       const found = next(specifier, context);
       noteImport(parent, specifier, found.url);
@@ -70,6 +72,7 @@ export function observeImports(): void {
 function observeRequire(): void {
   const original = Module.prototype.require;
   const seen = new Set<string>();
+  onNewCodeVersion(() => seen.clear());
   Module.prototype.require = function observed(this: Module, id: string) {
     const key = `${this.filename}\0${id}`;
     if (!seen.has(key)) {

@@ -3,6 +3,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import { isInPluginCall } from '../call-guard.ts';
 import { callerFilesOf, isEvenkeelFile, isInNodeModules, isUserCodeFile } from './call-stack.ts';
+import { onNewCodeVersion } from './reload.ts';
 
 /**
  * Records which files and environment variables custom code and its packages read, since the trial cache must notice
@@ -24,7 +25,12 @@ const reads = new Map<string, ExternalRead>();
 let customReads = 0;
 let isObserving = false;
 
-/** The reads since the thread started, because a module may keep a value that it read during an earlier trial. */
+onNewCodeVersion(() => {
+  reads.clear();
+  customReads = 0;
+});
+
+/** The reads since the code was loaded, because a module may keep a value that it read during an earlier trial. */
 export function recordedExternalReads(): readonly ExternalRead[] {
   return [...reads.values()];
 }

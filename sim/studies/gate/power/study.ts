@@ -1,13 +1,18 @@
 import { availableParallelism } from 'node:os';
 import { formatMs } from '../../../../reports/answer/format.ts';
-import type { Builds } from '../../../../reports/gate/power/draw.ts';
+import { seedsOfSecondLook } from '../../../../reports/gate/judge/second-look.ts';
+import { type Builds, seedFactorOf } from '../../../../reports/gate/power/draw.ts';
+import type { GateMode } from '../../../../reports/gate/power/looks.ts';
 import { estimateGatePower, type PlantedRegression } from '../../../../reports/gate/power/power.ts';
 import type { Runner, Suite, SuiteOptions } from '../suite.ts';
 import { HARMLESS, REGRESSIONS } from './changes.ts';
 import { type CopyOptions, measureCopies } from './copies.ts';
 
-/** The fractions of the suite's seeds to try, to show whether fewer seeds would be enough. */
-const SHARES = [0.5, 0.75, 1];
+/** The smaller shares of the suite's seeds show whether fewer would be enough. */
+const MODES: readonly GateMode[] = [
+  ...[0.5, 0.75, 1].map((share) => ({ share, looksAgain: false })),
+  ...[0.5, 1].map((share) => ({ share, looksAgain: true })),
+];
 /** The page that shows the result, and the line after which the result stands. */
 export const RESULT_PLACE = {
   page: 'sim/studies/gate/README.md',
@@ -17,10 +22,11 @@ export const RESULT_PLACE = {
 /** Plants harmless changes and regressions in copies of the project, and counts which of them fail the gate. */
 export async function measurePower(
   root: string,
-  plan: Suite,
+  given: Suite,
   options: Pick<SuiteOptions, 'jobs'> & { readonly runs: number },
   note: Runner['note'],
 ) {
+  const plan = { ...given, plans: given.plans.map(withSeedsOfBothLooks) };
   const parts =
     plan.plans.length * (1 + HARMLESS.length) +
     REGRESSIONS.filter(({ scenario }) => findPlan(plan, scenario) !== undefined).length;
@@ -36,9 +42,14 @@ export async function measurePower(
   const suite = await harmlessBuilds(root, plan, copying);
   const planted = await plantedRegressions(root, plan, suite, copying);
   note(`drawing ${options.runs} gate runs of each kind from these trials`);
-  const power = estimateGatePower(suite, planted, SHARES, options.runs);
+  const power = estimateGatePower(suite, planted, MODES, options.runs);
   if (cachedTrials === 0) note(`This took ${formatMs(performance.now() - startedMs)} on ${jobs} cores.`);
   return power;
+}
+
+function withSeedsOfBothLooks(planned: Suite['plans'][number]): Suite['plans'][number] {
+  const mayLookAgain = seedFactorOf(planned.loaded.scenario.gate) > 1;
+  return mayLookAgain ? { ...planned, seeds: seedsOfSecondLook(planned.seeds) } : planned;
 }
 
 /** Measures the suite on the unchanged code, and once with each harmless change. */

@@ -1,0 +1,51 @@
+import { tieMargin } from '../statistics/margins.ts';
+import { figureDifference } from '../statistics/paired.ts';
+import {
+  beatsSignificantly,
+  cellOf,
+  rankVariants,
+  rowOf,
+  type Scorecard,
+  type ScorecardRow,
+} from '../statistics/scorecard.ts';
+import { ALPHA } from '../statistics/significance.ts';
+import { variantsBarredBy } from './bars.ts';
+import { withinTie } from './ties.ts';
+
+/**
+ * The later goals decide among the variants that tie for the lead in a goal, as they do if all variants tie. A sweep
+ * has its own way to choose among equals.
+ *
+ * @param order - The variants that may lead, the best in this goal first.
+ */
+export function lossesInLaterGoals(order: readonly string[], row: ScorecardRow, scorecard: Scorecard) {
+  const { asked } = scorecard.fitness;
+  if (scorecard.isSweep || !asked.includes(row.figure)) return [];
+  const bySeed = (variant?: string) => cellOf(row, variant)?.bySeed ?? [];
+  // The test is not corrected: a variant that is probably behind must not win in a later goal.
+  const mayBeEqual = (variant: string) =>
+    (figureDifference(row.figure, bySeed(order[0]), bySeed(variant))?.probability ?? 1) > ALPHA;
+  const later = asked.slice(asked.indexOf(row.figure) + 1).flatMap((figure) => rowOf(scorecard, figure) ?? []);
+  return lossesInLaterFigures(withinTie(row, order).filter(mayBeEqual), later, scorecard);
+}
+
+/** Each losing variant and the rival that beats it, in the first of these figures that tells the variants apart. */
+export function lossesInLaterFigures(tied: readonly string[], later: readonly ScorecardRow[], scorecard: Scorecard) {
+  const byFigure = later.map((row) => {
+    const flattered = variantsBarredBy(row, scorecard);
+    const rivals = rankVariants(row, tied).filter((other) => !flattered.includes(other));
+    return tied.flatMap((variant) => {
+      const rival = rivals.find((other) => beatsBeyondTieMargin(row, other, variant));
+      return rival === undefined ? [] : { variant, figure: row.figure, rival };
+    });
+  });
+  return byFigure.find(({ length }) => length > 0 && length < tied.length) ?? [];
+}
+
+/** Whether a variant beats another significantly, and by more than a tie. */
+export function beatsBeyondTieMargin(row: ScorecardRow, better: string, worse: string): boolean {
+  const ours = cellOf(row, better)?.rankedBy;
+  const theirs = cellOf(row, worse)?.rankedBy;
+  if (ours == null || theirs == null) return false;
+  return beatsSignificantly(row, better, worse) && Math.abs(ours - theirs) > tieMargin(row.unit, theirs);
+}

@@ -1,0 +1,50 @@
+import type { Comparison, RunRecord } from '../../../sim/record/schema.ts';
+import { labelInSentence } from '../../answer/format.ts';
+import { pageData } from '../../charts/data/page-data.ts';
+import { buildScorecard } from '../../compare/statistics/scorecard.ts';
+import { indexTrials } from '../../compare/statistics/trials.ts';
+import { SIDE_BY_SIDE_COLOUR_INDEXES } from '../../page/colours.ts';
+import { staticRunMapFigure } from '../../page/figures/figure.ts';
+import { type Html, html } from '../../page/html.ts';
+import { withUserNodeNames } from '../../page/node-names.ts';
+import type { WorstTrial } from '../worst-first.ts';
+
+/** This run's trials, and those of the other revision. A stored baseline has records only if its commit was played. */
+export interface Runs {
+  readonly comparison: Comparison;
+  readonly before: readonly RunRecord[];
+  readonly now: readonly RunRecord[];
+}
+
+/** The charts' data for one trial, with its two sides as the variants `before` and `now`. */
+export function sidesOfTrial({ variant, seed, figure }: WorstTrial, { comparison, before, now }: Runs) {
+  const records = Object.entries({ before, now }).flatMap(([name, side]) =>
+    side
+      .filter((record) => record.variant.name === variant && record.seed === seed)
+      .map((record) => ({
+        ...withUserNodeNames(record),
+        // The scenario may have had another name.
+        scenario: { ...record.scenario, name: comparison.scenario },
+        variant: { ...record.variant, name },
+      })),
+  );
+  const variants = records.map((record) => record.variant.name);
+  const pair = { ...comparison, variants, baseline: 'before', seeds: [seed], own: [], sweep: undefined };
+  return pageData(indexTrials(pair, records), buildScorecard(pair, records), {
+    seed,
+    figure: figure?.figure ?? '',
+    rival: variants.length > 1 ? 1 : -1,
+    colours: SIDE_BY_SIDE_COLOUR_INDEXES.slice(-variants.length),
+  });
+}
+
+/** The run map of the worst trial, before and after the change. */
+export async function runMapsOfWorstTrial(worst: WorstTrial, runs: Runs): Promise<Html> {
+  const { variant, seed, figure } = worst;
+  const page = sidesOfTrial(worst, runs);
+  const why = figure ? `where ${labelInSentence(figure.label)} changed most` : 'where a check was violated';
+  const hint = html`<p class="key">The run before the change is not stored. <code>gate --against REVISION</code> plays
+and shows it.</p>`;
+  const figureHtml = await staticRunMapFigure(`${variant} on seed ${seed}, ${why}`, page);
+  return html`${figureHtml}${page.variants.length === 1 && hint}`;
+}

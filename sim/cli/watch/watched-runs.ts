@@ -1,0 +1,70 @@
+import { once } from 'node:events';
+import { inputFileChannel } from '../../experiment/custom/modules/import-module.ts';
+import { codeVersion, setCodeVersion } from '../../experiment/custom/modules/reload.ts';
+import { keepThreadsWithCustomCodeIf } from '../../experiment/runner/trial-threads.ts';
+import { isJsOrTsFile } from '../../experiment/scenario/file/find.ts';
+import { reportFailure } from '../failure.ts';
+import { abandonCommand } from '../interrupt.ts';
+import type { RunOptions } from '../options.ts';
+import type { RunMessage } from './protocol.ts';
+import { inspectUserCode } from './user-code.ts';
+
+/** Node never frees a module that it has loaded, so a process retires once it has grown by this factor. */
+const MAX_MEMORY_GROWTH = 1.25;
+/** The first run may come from the cache, and start no threads. */
+const RUNS_TO_SETTLE = 2;
+
+/** In the watcher's child process, runs a command whenever the watcher asks, and tells it which files to watch. */
+export async function runForWatcher<Options extends RunOptions>(
+  options: Options,
+  command: (options: Options) => Promise<void>,
+): Promise<never> {
+  process.once('disconnect', abandonCommand);
+  const inspections = new Map<string, Promise<boolean>>();
+  inputFileChannel.subscribe((message) => {
+    const file = String(message);
+    send({ file });
+    if (isJsOrTsFile(file) && !inspections.has(file))
+      inspections.set(
+        file,
+        inspectUserCode(file, (imported) => send({ file: imported })),
+      );
+  });
+  const canLoadAgain = async () => (await Promise.all(inspections.values())).every(Boolean);
+  keepThreadsWithCustomCodeIf(canLoadAgain);
+
+  let { open, ...withoutOpen } = options;
+  let settledBytes = 0;
+  for (let run = 0; ; run++) {
+    for (const file of [options.trace, options.cluster, options.failures]) if (file) inputFileChannel.publish(file);
+    const { exitCode, hasFailed } = await runOnce(() => command(open ? options : (withoutOpen as Options)));
+    if (exitCode === 0) open = undefined;
+    const bytes = process.memoryUsage.rss();
+    if (run < RUNS_TO_SETTLE) settledBytes = Math.max(settledBytes, bytes);
+    // A module that failed to load may have left Node's loaders in any state.
+    const canRunAgain = (await canLoadAgain()) && !hasFailed && bytes <= MAX_MEMORY_GROWTH * settledBytes;
+    send({ exitCode, canRunAgain });
+    await once(process, 'message');
+    inspections.clear();
+    setCodeVersion(codeVersion() + 1);
+  }
+}
+
+async function runOnce(command: () => Promise<void>) {
+  process.exitCode = undefined;
+  // The channel must not keep a run alive that awaits what never comes.
+  process.channel?.unref();
+  try {
+    await command();
+    return { exitCode: Number(process.exitCode ?? 0), hasFailed: false };
+  } catch (error) {
+    return { exitCode: reportFailure(error), hasFailed: true };
+  } finally {
+    process.channel?.ref();
+  }
+}
+
+function send(message: RunMessage): void {
+  // The watcher may have closed the channel just now.
+  process.send?.(message, undefined, undefined, () => {});
+}
