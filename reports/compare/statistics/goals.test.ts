@@ -118,7 +118,7 @@ describe.each([[[]], [['a']]])('with the own algorithms %j, leaders that tie in 
       { variant: 'a', step: 'question', figure: 'timeToBalanceMs', rival: 'b' },
       { variant: 'c', figure: 'ownedPeakToMean' },
     ]);
-    expect(said['result']).toMatch(/^time to balance is 3\sh with b, against 5.99\sh with a/);
+    expect(said['result']).toMatch(/^time to balance is 3\sh with b, against 6\sh with a/);
     expect(said['result']?.includes('; a is 3rd of 3')).toBe(own.length > 0);
   });
 

@@ -17,10 +17,13 @@ export interface Runs {
 }
 
 /** The charts' data for one trial, with its two sides as the variants `before` and `now`. */
-export function sidesOfTrial({ variant, seed, figure }: WorstTrial, { comparison, before, now }: Runs) {
+function sidesOfTrial({ variant, seed, figure }: WorstTrial, { comparison, before, now }: Runs) {
+  const isOfTrial = (record: RunRecord) => record.variant.name === variant && record.seed === seed;
+  // A long run and an ordinary one have no axis in common.
+  const isLong = now.some((record) => isOfTrial(record) && record.longRun);
   const records = Object.entries({ before, now }).flatMap(([name, side]) =>
     side
-      .filter((record) => record.variant.name === variant && record.seed === seed)
+      .filter((record) => isOfTrial(record) && isLong === (record.longRun !== undefined))
       .map((record) => ({
         ...withUserNodeNames(record),
         // The scenario may have had another name.
