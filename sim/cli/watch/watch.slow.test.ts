@@ -28,7 +28,9 @@ function coldRecord(): string {
 }
 
 function startWatching(...words: string[]) {
-  const watcher = spawn('node', [...COMMAND, '--out', 'warm', '--watch', ...words], { cwd: root });
+  write('note-pid.cjs', "if (process.send) require('node:fs').writeFileSync('pid', String(process.pid));");
+  const env = { ...process.env, NODE_OPTIONS: '--require ./note-pid.cjs' };
+  const watcher = spawn('node', [...COMMAND, '--out', 'warm', '--watch', ...words], { cwd: root, env });
   onTestFinished(() => void watcher.kill('SIGKILL'));
   const printed = { stdout: '', stderr: '' };
   for (const stream of ['stdout', 'stderr'] as const) watcher[stream].on('data', (text) => (printed[stream] += text));
@@ -37,16 +39,9 @@ function startWatching(...words: string[]) {
   const nextRun = async () => {
     await until('Waiting for changes');
     printed.stderr = '';
-    const processes = execFileSync('ps', ['-A', '-o', 'ppid=,pid=,args='], { encoding: 'utf8' }).split('\n');
-    const own = processes.map((line) => line.trim().split(/\s+/)).filter(([parent]) => Number(parent) === watcher.pid);
-    return Number(own.find((words) => words.includes('reads.yaml'))?.[1]);
+    return Number(readFileSync(join(root, 'pid'), 'utf8'));
   };
   return { watcher, printed, until, nextRun };
-}
-
-function isRunning(pid: number): boolean {
-  const processes = execFileSync('ps', ['-A', '-o', 'pid=,stat='], { encoding: 'utf8' });
-  return new RegExp(`^\\s*${pid} +[^Z ]`, 'm').test(processes);
 }
 
 beforeEach(() => {
@@ -72,7 +67,7 @@ it.each(['module', 'commonjs'])('keeps its process in a %s project, with the rec
   expect(new Set([first, second, recordIn('warm')].map((text) => JSON.parse(text).fingerprint)).size).toBe(3);
   watcher.kill('SIGINT');
   expect(await once(watcher, 'exit')).toEqual([130, null]);
-  expect(isRunning(pid)).toBe(false);
+  expect(() => process.kill(pid, 0)).toThrow('ESRCH');
 });
 
 it('starts a new process after code that uses globals, and leaves none behind if it is killed', async () => {
@@ -80,10 +75,11 @@ it('starts a new process after code that uses globals, and leaves none behind if
   const { watcher, nextRun } = startWatching();
   const first = await nextRun();
   write('mine.ts', balancer(1));
-  const second = await nextRun();
-  expect([second === first, isRunning(first), isRunning(second)]).toEqual([false, false, true]);
+  expect(await nextRun()).not.toBe(first);
+  expect(() => process.kill(first, 0)).toThrow('ESRCH');
   watcher.kill('SIGKILL');
-  await vi.waitUntil(() => !isRunning(second), { timeout: WAIT_LIMIT_MS });
+  // The watcher's output closes only once its child has ended too.
+  expect(await once(watcher, 'close')).toEqual([null, 'SIGKILL']);
 });
 
 it('ends a run that an edit has outdated, without an answer', async () => {

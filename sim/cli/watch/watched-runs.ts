@@ -9,8 +9,8 @@ import type { RunOptions } from '../options.ts';
 import type { RunMessage } from './protocol.ts';
 import { inspectUserCode } from './user-code.ts';
 
-/** Node never frees a module that it has loaded, so a process retires once it has grown by this factor. */
-const MAX_MEMORY_GROWTH = 1.25;
+/** Node never frees a module, and one may hold a large table. So a process retires once it has grown by this factor. */
+const MAX_MEMORY_GROWTH = 4 / 3;
 /** The first run may come from the cache, and start no threads. */
 const RUNS_TO_SETTLE = 2;
 

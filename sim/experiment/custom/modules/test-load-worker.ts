@@ -1,12 +1,14 @@
 import nodeCrypto from 'node:crypto';
+import { once } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import { replaceProperty } from '../deterministic-globals.ts';
 import { isInNodeModules, userModuleBeingLoaded } from './call-stack.ts';
 import { importOnThisThread } from './import-directly.ts';
 import { type ObservedImport, observedImports } from './observed-imports.ts';
+import { setCodeVersion } from './reload.ts';
 
-/** Entry point of the thread that loads one module, and reports what that took. */
+/** Entry point of the thread that loads one module, and reports what that took. It may get further versions of it. */
 
 export interface ModuleLoadReport {
   /** Whether the module loaded without an error. */
@@ -35,9 +37,14 @@ noteDraws(crypto, ['getRandomValues', 'randomUUID']);
 noteDraws(nodeCrypto, ['randomBytes', 'randomFillSync', 'randomInt', 'randomUUID']);
 syncBuiltinESMExports();
 
-parentPort?.postMessage('begins');
-const hasLoaded = await importOnThisThread(workerData.file).then(
-  () => true,
-  () => false,
-);
-parentPort?.postMessage({ hasLoaded, imports: observedImports(), unseeded } satisfies ModuleLoadReport);
+while (parentPort !== null) {
+  parentPort.postMessage('begins');
+  const hasLoaded = await importOnThisThread(workerData.file).then(
+    () => true,
+    () => false,
+  );
+  parentPort.postMessage({ hasLoaded, imports: observedImports(), unseeded } satisfies ModuleLoadReport);
+  const [version] = await once(parentPort, 'message');
+  unseeded = undefined;
+  setCodeVersion(version);
+}
