@@ -311,7 +311,7 @@ describe('traits', () => {
 
   it('say of a trade-off what got better, and how to accept it', () => {
     const gain = trait({ trait: 'a burst is spread', judgement: 'improved', base: 0.5, head: 0.1 });
-    expect(formatForTerminal(withTraits(trait({}), gain), true)).toMatch(
+    expect(formatForTerminal(withTraits(trait({}), gain))).toMatch(
       /"a burst is spread" got better \(50 % → 10 %\).*accept --reason/s,
     );
   });

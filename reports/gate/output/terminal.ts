@@ -21,7 +21,7 @@ import { describeTrait, describeTraitChange, summariseTraits, traitsWithJudgemen
 const MAX_ROWS = 10;
 
 /** How much a reader of a failed gate needs a part of the output, from most to least. */
-const NEEDS = ['always', 'failure', 'next-step', 'cause', 'verbose'] as const;
+const NEEDS = ['always', 'failure', 'next-step', 'note', 'cause', 'verbose'] as const;
 
 /** Rows that are printed or left out together. */
 interface Part {
@@ -35,7 +35,7 @@ interface Part {
  */
 export function formatForTerminal(result: GateReport, isVerbose = false): string {
   const all = partsOf(result);
-  const shown = isVerbose || result.verdict === 'passed' ? all : mostNeeded(all);
+  const shown = isVerbose || result.verdict === 'passed' || countRows(all) < MAX_ROWS ? all : mostNeeded(all);
   const hidden = countRows(all) - countRows(shown);
   const last = [
     gateHeadline(result),
@@ -49,60 +49,40 @@ function partsOf(result: GateReport): Part[] {
   const { changed = [], grownWork = [], violated, divergences, notes, reports } = result;
   const { accepted, judged, unjudged } = summariseFigures(result);
   const traits = summariseTraits(result);
-  const each = (need: Part['need'], rows: readonly string[]) => rows.map((row): Part => ({ rows: [row], need }));
-  // The first row stands for its kind.
-  const firstAlways = (need: Part['need'], rows: readonly string[]) => [
-    ...each('always', rows.slice(0, 1)),
-    ...each(need, rows.slice(1)),
-  ];
-  const isRegressed = ({ judgement }: { readonly judgement: string }) => judgement === 'regressed';
   const worstTrait = traits.shown.find(isRegressed);
   return [
-    ...each('always', changed.length === 0 ? [] : [`changed ${formatShortList(changed)}`]),
-    ...firstAlways(
-      'failure',
-      violated.map((violation) => `${pc.red('violated')} ${describeViolation(violation)}`),
+    ...each('always', 'changed ', changed.length === 0 ? [] : [formatShortList(changed)]),
+    ...withFirstAlways(each('failure', `${pc.red('violated')} `, violated.map(describeViolation))),
+    ...withFirstAlways(each('failure', '', judged.filter(isRegressed).map(figureRow))),
+    ...withFirstAlways(each('failure', `${pc.red('?')} `, unjudged)),
+    ...each('verbose', '', judged.filter((row) => !isRegressed(row)).map(figureRow)),
+    ...each('verbose', 'accepted ', accepted),
+    ...each(result.wallClock.some(isRegressed) ? 'always' : 'verbose', '', describeWallClock(result)),
+    ...traits.shown.flatMap((row) =>
+      row === worstTrait ? withFirstAlways(each('cause', '', traitRows(row))) : each('verbose', '', traitRows(row)),
     ),
-    ...firstAlways('failure', judged.filter(isRegressed).map(figureRow)),
-    ...firstAlways(
-      'failure',
-      unjudged.map((why) => `${pc.red('?')} ${why}`),
-    ),
-    ...each('verbose', judged.filter((row) => !isRegressed(row)).map(figureRow)),
-    ...each(
-      'verbose',
-      accepted.map((sentence) => `accepted ${sentence}`),
-    ),
-    ...each(result.wallClock.some(isRegressed) ? 'always' : 'verbose', describeWallClock(result)),
-    ...traits.shown.flatMap((row) => {
-      const [change = '', ...example] = traitRows(row);
-      if (row !== worstTrait) return each('verbose', [change, ...example]);
-      return [...each('always', [change]), ...each('cause', example)];
-    }),
-    ...each(
-      'verbose',
-      traits.sentences.map((sentence) => `traits  ${sentence}`),
-    ),
-    ...each(
-      'next-step',
-      traits.advice.map((sentence) => `traits  ${sentence}`),
-    ),
+    ...each('verbose', 'traits  ', traits.sentences),
+    ...each(worstTrait ? 'next-step' : 'verbose', 'traits  ', traits.advice),
     ...divergences
       .map(describeDivergence)
       .map(({ heading, rows }): Part => ({ rows: [`why     ${heading}`, ...rows], need: 'cause' })),
-    ...each(
-      'cause',
-      grownWork.map((row) => `work    ${describeGrownCount(row)}`),
-    ),
-    ...each(
-      'cause',
-      notes.map((note) => `note    ${note}`),
-    ),
-    ...firstAlways(
-      'next-step',
-      reports.map((path) => `report  ${path}`),
-    ),
+    ...each('cause', 'work    ', grownWork.map(describeGrownCount)),
+    ...each('note', 'note    ', notes),
+    ...withFirstAlways(each('next-step', 'report  ', reports)),
   ];
+}
+
+function each(need: Part['need'], label: string, texts: readonly string[]): Part[] {
+  return texts.map((text) => ({ rows: [label + text], need }));
+}
+
+/** The first row stands for its kind. */
+function withFirstAlways(parts: readonly Part[]): Part[] {
+  return parts.map((part, i) => (i === 0 ? { ...part, need: 'always' } : part));
+}
+
+function isRegressed({ judgement }: { readonly judgement: string }): boolean {
+  return judgement === 'regressed';
 }
 
 /** Takes the parts by need for as long as they fit above the verdict, and keeps their order. */
