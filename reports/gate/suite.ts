@@ -69,7 +69,7 @@ export function failuresWithoutBaseline(runs: readonly SuiteRun[]): readonly Jud
   return [...runs.flatMap(failedVariants), ...judge(cases)].filter(failsGate);
 }
 
-function failedVariants({ measurement, failures }: SuiteRun): readonly JudgedFigure[] {
+export function failedVariants({ measurement, failures }: SuiteRun): readonly JudgedFigure[] {
   return failures.map(({ variant, failure }) =>
     unjudgedRow(measurement.scenario, variant, '', `it failed: ${failure}`),
   );

@@ -12,34 +12,56 @@ import { ALPHA } from '../statistics/significance.ts';
 import { variantsBarredBy } from './bars.ts';
 import { withinTie } from './ties.ts';
 
+interface Loss {
+  readonly variant: string;
+  readonly figure: string;
+  readonly rival: string;
+}
+
 /**
- * The later goals decide among the variants that tie for the lead in a goal, as they do if all variants tie. A sweep
- * has its own way to choose among equals.
+ * The later goals decide in turn among the variants that tie for the lead in a goal, as they do if all variants tie. A
+ * sweep has its own way to choose among equals.
  *
  * @param order - The variants that may lead, the best in this goal first.
  */
-export function lossesInLaterGoals(order: readonly string[], row: ScorecardRow, scorecard: Scorecard) {
+export function lossesInLaterGoals(order: readonly string[], row: ScorecardRow, scorecard: Scorecard): Loss[] {
   const { asked } = scorecard.fitness;
   if (scorecard.isSweep || !asked.includes(row.figure)) return [];
   const bySeed = (variant?: string) => cellOf(row, variant)?.bySeed ?? [];
-  // The test is not corrected: a variant that is probably behind must not win in a later goal.
+  // The test is not corrected: a variant that is probably behind can lose in a later goal, but cannot win there.
   const mayBeEqual = (variant: string) =>
     (figureDifference(row.figure, bySeed(order[0]), bySeed(variant))?.probability ?? 1) > ALPHA;
-  const later = asked.slice(asked.indexOf(row.figure) + 1).flatMap((figure) => rowOf(scorecard, figure) ?? []);
-  return lossesInLaterFigures(withinTie(row, order).filter(mayBeEqual), later, scorecard);
+  let tied = withinTie(row, order);
+  let rivals = tied.filter(mayBeEqual);
+  const losses: Loss[] = [];
+  for (const later of asked.slice(asked.indexOf(row.figure) + 1).flatMap((figure) => rowOf(scorecard, figure) ?? [])) {
+    const found = lossesInFigure(tied, rivals, later, scorecard);
+    // A variant that its rival beats in this goal already is out for that reason.
+    losses.push(...found.filter(({ variant, rival }) => !beatsSignificantly(row, rival, variant)));
+    tied = tied.filter((name) => found.every(({ variant }) => variant !== name));
+    rivals = withinTie(later, rankVariants(later, rivals)).filter((name) => tied.includes(name));
+  }
+  return losses;
 }
 
 /** Each losing variant and the rival that beats it, in the first of these figures that tells the variants apart. */
 export function lossesInLaterFigures(tied: readonly string[], later: readonly ScorecardRow[], scorecard: Scorecard) {
-  const byFigure = later.map((row) => {
-    const flattered = variantsBarredBy(row, scorecard);
-    const rivals = rankVariants(row, tied).filter((other) => !flattered.includes(other));
-    return tied.flatMap((variant) => {
-      const rival = rivals.find((other) => beatsBeyondTieMargin(row, other, variant));
-      return rival === undefined ? [] : { variant, figure: row.figure, rival };
-    });
-  });
+  const byFigure = later.map((row) => lossesInFigure(tied, tied, row, scorecard));
   return byFigure.find(({ length }) => length > 0 && length < tied.length) ?? [];
+}
+
+function lossesInFigure(
+  variants: readonly string[],
+  rivals: readonly string[],
+  row: ScorecardRow,
+  scorecard: Scorecard,
+): Loss[] {
+  const flattered = variantsBarredBy(row, scorecard);
+  const order = rankVariants(row, rivals).filter((other) => !flattered.includes(other));
+  return variants.flatMap((variant) => {
+    const rival = order.find((other) => beatsBeyondTieMargin(row, other, variant));
+    return rival === undefined ? [] : { variant, figure: row.figure, rival };
+  });
 }
 
 /** Whether a variant beats another significantly, and by more than a tie. */

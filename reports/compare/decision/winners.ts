@@ -7,6 +7,7 @@ import {
 } from '../statistics/scorecard.ts';
 import { isDecidingHarmRow, significantHarmAdvantages } from './by-harm.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
+import { findWonTie } from './front.ts';
 import { type EliminationResult, variantsExcludedFor, winsInPrice } from './rule-out.ts';
 import { groupBySloResult } from './split.ts';
 
@@ -38,7 +39,8 @@ export function chooseWinners(elimination: EliminationResult, row: ScorecardRow,
   const bySplit = isPassFailSplitSignificant(scorecard) ? claimsAgainstUnfit(row, leaders, scorecard) : [];
   const losers = scorecard.variants.filter((variant) => [...wins, ...bySplit].some(({ worse }) => worse === variant));
   const outdone = losers.filter((variant) => ![...leaders, ...yardsticks].includes(variant));
-  const against = chooseLoser(row, outdone, [...wins, ...bySplit], scorecard);
+  const tie = findWonTie(leaders, elimination, scorecard);
+  const against = tie?.front.against ?? chooseLoser(row, outdone, [...wins, ...bySplit], scorecard);
   const direct = wins.filter(({ figure, worse }) => worse === against || scorecard.harm.figures.includes(figure));
   const evidence = {
     claims: distinctClaims([...claimsOfFigures(row, scorecard), ...direct, ...bySplit]),

@@ -4,14 +4,14 @@ import type { MoveCause, RunRecord } from '../../../sim/record/schema.ts';
 import { comparingLong } from '../../testdata/comparing-long.ts';
 import { answerComparison, tableFootnotes } from '../answer.ts';
 
-/** Each figure's mean under the variants a, b and c. */
+/** Each figure's mean under the variants a, b, c and d. */
 type Means = Record<string, number[]>;
 const HOUR = 3_600_000;
 const JOIN = { ownedPeakToMean: [1.1, 1.1], bytesMoved: [1e12, 1e12], bytesMovedOverLeast: [1, 1] };
 
 function judge(setting: string, cause: MoveCause, means: Means, own: string[] = [], ofA = (_: RunRecord) => ({})) {
   const bySeed = (mean: number) => [1, 2, 3, 4, 5, 6, 7, 8, 9].map((seed) => mean * (1 - (seed * mean ** 0.01) / 1e4));
-  const measured = mapValues(means, (each) => Object.fromEntries(each.map((mean, i) => ['abc'[i], bySeed(mean)])));
+  const measured = mapValues(means, (each) => Object.fromEntries(each.map((mean, i) => ['abcd'[i], bySeed(mean)])));
   const { comparison, records } = comparingLong(setting, cause, measured, own);
   const answer = answerComparison({
     comparison,
@@ -120,6 +120,26 @@ describe.each([[[]], [['a']]])('with the own algorithms %j, leaders that tie in 
     ]);
     expect(said['result']).toMatch(/^time to balance is 3\sh with b, against 6\sh with a/);
     expect(said['result']?.includes('; a is 3rd of 3')).toBe(own.length > 0);
+  });
+
+  it('keep out a variant that is behind in both goals', () => {
+    const evenness = { a: [1.05, 1.05, 1.05, 1.05], b: [1.02, 1.1, 1.03, 1.09], c: [1.07, 1.071, 1.07, 1.071] };
+    const each = (...means: number[]) =>
+      Object.fromEntries(means.map((mean, i) => ['abc'[i], [0, 1, 2, 3].map((seed) => mean * (1 + (i * seed) / 999))]));
+    const measured = {
+      ownedPeakToMean: evenness,
+      bytesMoved: mapValues(evenness, () => Array(4).fill(1e12)),
+      bytesMovedOverLeast: mapValues(evenness, () => Array(4).fill(1)),
+      timeToBalanceMs: each(6 * HOUR, 3 * HOUR, 9 * HOUR),
+    };
+    expect(answerComparison(comparingLong('rebalancer', 'join', measured, own)).decision.best).toEqual(['b']);
+  });
+
+  it('go out one goal after the other', () => {
+    const four = { ownedPeakToMean: [1.5, 1.1, 1.1, 1.1], bytesMovedOverLeast: [1, 1, 1, 1.3] };
+    const { best, figure, against, said } = timed([4, 3, 6, 2.5], { ...four, bytesMoved: [1e12, 1e12, 1e12, 1.3e12] });
+    expect([best, figure, against]).toEqual([['b'], 'timeToBalanceMs', 'c']);
+    expect(said['result']?.includes('a is ruled out: data imbalance is 1.5')).toBe(own.length > 0);
   });
 
   it('share the win if their times tie too', () => {

@@ -20,6 +20,7 @@ it.each([
   'let count = 0; const seen = new Map(); export const next = () => seen.set(++count, Math.max(1, 2));',
   "export const summary = 'No global state in the process.'; export const f = (process) => process.id;",
   'export const same = (x) => Number.MAX_VALUE === x || Math.PI <= x || Object.assign({}, x);',
+  'export const f = (all) => [all.map(Number).filter(Boolean), all instanceof Map, new Set(), Infinity];',
 ])('can forget %s', async (helper) => {
   expect(await inspect(helper)).toBe(true);
 });
@@ -31,6 +32,8 @@ it.each([
   'Array.prototype.last = function () {}; export {};',
   'Array.cache ||= []; export {};',
   "export const next = () => Date['count']++;",
+  'const held = Object; held.count = 1; export {};',
+  'export const next = () => ++Math.max.count;',
   'Object.assign(Number, { count: 0 }); export {};',
   "export { default } from 'seedrandom';",
   "export { readFileSync } from 'node:fs';",

@@ -7,7 +7,10 @@ const STATELESS_IMPORT = /^(evenkeel|(node:)?(assert|buffer|crypto))(\/|$)/;
 
 /** Through these globals, code can leave anything behind in its thread. */
 const OPEN_GLOBALS = ['globalThis', 'global', 'process', 'eval', 'Function', 'setInterval', 'setTimeout'];
-const BUILT_INS = [...Object.getOwnPropertyNames(globalThis).filter((name) => /^[A-Z]/.test(name)), 'console'];
+const BUILT_INS = [
+  ...Object.getOwnPropertyNames(globalThis).filter((name) => /^(?!NaN|Infinity)[A-Z]/.test(name)),
+  'console',
+];
 
 /** esbuild replaces only the names that really refer to a global, so the same words in strings and fields are safe. */
 const MARKERS = Object.fromEntries([
@@ -17,8 +20,9 @@ const MARKERS = Object.fromEntries([
 
 const SIGNS_OF_LASTING_STATE = [
   /\$open\b/,
-  /\$builtIn(\.\w+|\[.*?\])([-+*/&|?]{0,2}=(?!=)|\+\+|--)/,
-  /\.(assign|set|definePropert(y|ies))\(\$builtIn,/,
+  /\$builtIn(\.\w+|\[.*?\])+([-+*/&|?]{0,2}=(?!=)|\+\+|--)|(\+\+|--)\$builtIn/,
+  // A built-in object that is assigned or passed on may be changed under another name.
+  /(?<!new |extends |instanceof |\.filter\(|\.map\()\$builtIn(?![.([])/,
   /\.(prototype|__proto__|[gs]etPrototypeOf)\b/,
   /\b(__require|import)\(/,
 ];

@@ -27,10 +27,10 @@ function coldRecord(): string {
   return recordIn('cold');
 }
 
-function startWatching(...words: string[]) {
+function startWatching(words = ['--out', 'warm']) {
   write('note-pid.cjs', "if (process.send) require('node:fs').writeFileSync('pid', String(process.pid));");
   const env = { ...process.env, NODE_OPTIONS: '--require ./note-pid.cjs' };
-  const watcher = spawn('node', [...COMMAND, '--out', 'warm', '--watch', ...words], { cwd: root, env });
+  const watcher = spawn('node', [...COMMAND, '--watch', ...words], { cwd: root, env });
   onTestFinished(() => void watcher.kill('SIGKILL'));
   const printed = { stdout: '', stderr: '' };
   for (const stream of ['stdout', 'stderr'] as const) watcher[stream].on('data', (text) => (printed[stream] += text));
@@ -82,9 +82,18 @@ it('starts a new process after code that uses globals, and leaves none behind if
   expect(await once(watcher, 'close')).toEqual([null, 'SIGKILL']);
 });
 
+it('reads a changed configuration', async () => {
+  write('evenkeel.config.ts', "export default { out: 'one' };");
+  const { printed, nextRun } = startWatching([]);
+  await nextRun();
+  write('evenkeel.config.ts', "export default { out: 'other' };");
+  await nextRun();
+  expect(printed.stdout.match(/(?<=^report {2})\w+/gm)).toEqual(['one', 'other']);
+});
+
 it('ends a run that an edit has outdated, without an answer', async () => {
   write('reads.yaml', SCENARIO.replace('1s', '30s'));
-  const { printed, until, nextRun } = startWatching('--seeds', '500');
+  const { printed, until, nextRun } = startWatching(['--seeds', '500']);
   await until(' 1/500 ');
   write('mine.ts', 'export const = ;');
   await until("can't be loaded");

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { inputFileChannel } from '../../experiment/custom/modules/import-module.ts';
-import { codeVersion, setCodeVersion } from '../../experiment/custom/modules/reload.ts';
+import { setCodeVersion } from '../../experiment/custom/modules/reload.ts';
 import { keepThreadsWithCustomCodeIf } from '../../experiment/runner/trial-threads.ts';
 import { isJsOrTsFile } from '../../experiment/scenario/file/find.ts';
 import { reportFailure } from '../failure.ts';
@@ -35,30 +35,30 @@ export async function runForWatcher<Options extends RunOptions>(
 
   let { open, ...withoutOpen } = options;
   let settledBytes = 0;
-  for (let run = 0; ; run++) {
+  for (let run = 1; ; run++) {
+    inspections.clear();
+    setCodeVersion(run);
     for (const file of [options.trace, options.cluster, options.failures]) if (file) inputFileChannel.publish(file);
-    const { exitCode, hasFailed } = await runOnce(() => command(open ? options : (withoutOpen as Options)));
+    const exitCode = await runOnce(() => command(open ? options : (withoutOpen as Options)));
     if (exitCode === 0) open = undefined;
     const bytes = process.memoryUsage.rss();
-    if (run < RUNS_TO_SETTLE) settledBytes = Math.max(settledBytes, bytes);
-    // A module that failed to load may have left Node's loaders in any state.
-    const canRunAgain = (await canLoadAgain()) && !hasFailed && bytes <= MAX_MEMORY_GROWTH * settledBytes;
+    if (run <= RUNS_TO_SETTLE) settledBytes = Math.max(settledBytes, bytes);
+    // A failure may have left Node's loaders in any state, and has ended the threads.
+    const canRunAgain = (await canLoadAgain()) && exitCode === 0 && bytes <= MAX_MEMORY_GROWTH * settledBytes;
     send({ exitCode, canRunAgain });
     await once(process, 'message');
-    inspections.clear();
-    setCodeVersion(codeVersion() + 1);
   }
 }
 
-async function runOnce(command: () => Promise<void>) {
+async function runOnce(command: () => Promise<void>): Promise<number> {
   process.exitCode = undefined;
   // The channel must not keep a run alive that awaits what never comes.
   process.channel?.unref();
   try {
     await command();
-    return { exitCode: Number(process.exitCode ?? 0), hasFailed: false };
+    return Number(process.exitCode ?? 0);
   } catch (error) {
-    return { exitCode: reportFailure(error), hasFailed: true };
+    return reportFailure(error);
   } finally {
     process.channel?.ref();
   }

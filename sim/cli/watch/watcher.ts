@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { CONFIG_FILES } from '../../experiment/scenario/file/config.ts';
 import { displayPath } from '../../experiment/scenario/file/find.ts';
 import { nodeArguments } from '../../installation.ts';
 import { interruptExitCode, interruptible } from '../interrupt.ts';
@@ -12,8 +13,8 @@ const POLL_MS = 200;
 /** How long a process may take to store its finished trials and clean up, before it is killed. */
 const STOP_LIMIT_MS = 10_000;
 
-/** Node and its TypeScript loaders read these files only once. */
-const PROJECT_FILES = ['package.json', 'tsconfig.json'];
+/** A process reads these files only once, as it starts. */
+const PROJECT_FILES = ['package.json', 'tsconfig.json', ...CONFIG_FILES];
 
 /**
  * Reruns this command line whenever one of its input files changes, until Ctrl-C. The runs take place in a child
@@ -39,8 +40,7 @@ export function watch(root: string): Promise<void> {
       }
       while (!interrupt.aborted && files.changed().length === 0) await setTimeout(POLL_MS);
       const changed = files.takeChanged();
-      // Any configuration in JSON is read as the process starts.
-      if (!end?.canRunAgain || !child.isAlive || changed.some((file) => file.endsWith('.json'))) {
+      if (!end?.canRunAgain || !child.isAlive || changed.some((file) => PROJECT_FILES.includes(basename(file)))) {
         await child.stop();
         child = undefined;
       }

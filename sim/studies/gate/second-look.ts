@@ -1,8 +1,7 @@
-import { formatList } from '../../../reports/answer/format.ts';
 import { significanceLevel } from '../../../reports/gate/judge/judge.ts';
 import { scenariosForSecondLook, seedsOfSecondLook, withSecondLook } from '../../../reports/gate/judge/second-look.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
-import { caseOf } from '../../../reports/gate/suite.ts';
+import { caseOf, failedVariants } from '../../../reports/gate/suite.ts';
 import { describeViolation } from '../../../reports/gate/words.ts';
 import type { Worktree } from './revision/worktree.ts';
 import { playAtRevision, type RevisionRun, revisionAsBaseline } from './revision-suite.ts';
@@ -34,16 +33,14 @@ export async function lookAgain(
     const [head] = (await runSuite(root, { plans: [{ ...run.planned, seeds }] }, options, runner)) ?? [];
     if (head === undefined) return undefined;
     const both = await playAtRevision(root, tree, head, file, options, runner.note);
-    const failures = [
-      both.refusal?.message ?? [],
-      head.trials.comparison.failures.map(({ failure }) => failure),
-    ].flat();
-    if (both.measurement !== undefined) played.push(both);
-    if (failures.length > 0) notes.push(`${scenario} failed on the further seeds: ${formatList(failures)}`);
+    played.push(both);
+    if (both.refusal !== undefined) notes.push(`${scenario} got no second look: ${both.refusal.message}`);
     // The verdict must not depend on whether a second look was needed, but a violation is worth knowing.
     notes.push(...head.violations.slice(0, 1).map((each) => `on the further seeds, ${describeViolation(each)}`));
   }
   const level = significanceLevel(first.played.map(({ run }) => caseOf(suiteRun(run), undefined)));
-  const cases = played.map((each) => caseOf(suiteRun(each.run), revisionAsBaseline(each)));
-  return { played, figures: withSecondLook(first.figures, cases, level), notes };
+  const cases = played.flatMap((each) => (each.refusal ? [] : caseOf(suiteRun(each.run), revisionAsBaseline(each))));
+  // Code that fails on a further seed is broken, whatever its figures are.
+  const failed = played.flatMap(({ run }) => failedVariants(suiteRun(run)));
+  return { played, figures: [...failed, ...withSecondLook(first.figures, cases, level)], notes };
 }

@@ -7,7 +7,7 @@ import { isInNodeModules, isUserCodeFile, OWN_FOLDERS } from './call-stack.ts';
  * load adds its number to the URLs. All of the project's modules are loaded again, since any may hold state.
  */
 
-/** The number of times that the command has been run again. A trial's task carries it to the thread. */
+/** The number of the run under `--watch`, or else 0. A trial's task carries it to the thread. */
 let version = 0;
 let hasLoaded = false;
 /** How often this thread has forgotten the user's modules. */
