@@ -7,6 +7,7 @@ import { gateMarkdown } from './output/markdown.ts';
 import { formatForTerminal, githubAnnotations } from './output/terminal.ts';
 import { summariseTraits } from './output/trait-words.ts';
 import {
+  failsBesideFigures,
   type GateReport,
   type GateViolation,
   type JudgedFigure,
@@ -72,6 +73,13 @@ describe('the result', () => {
     ['correctness-violated', [], [violation('liveness'), violation('correctness')]],
   ] satisfies [string, JudgedFigure[], GateViolation[]][])('is %s', (verdict, figures, violated) => {
     expect(result(figures, violated).verdict).toBe(verdict);
+  });
+
+  it('fails beside its figures by a violated check, a trait or the wall clock alone', () => {
+    const sound = { violated: [], wallClock: [], traits: [] };
+    const regressed = [{ judgement: 'regressed' }] as never;
+    const others = [{}, { violated: [violation('liveness')] }, { traits: regressed }, { wallClock: regressed }];
+    expect(others.map((each) => failsBesideFigures({ ...sound, ...each }))).toEqual([false, true, true, true]);
   });
 
   it('fits its JSON Schema, which is committed (npm run generate -- answers)', async () => {

@@ -32,6 +32,8 @@ export function lossesInLaterGoals(order: readonly string[], row: ScorecardRow, 
   const mayBeEqual = (variant: string) =>
     (figureDifference(row.figure, bySeed(order[0]), bySeed(variant))?.probability ?? 1) > ALPHA;
   let tied = withinTie(row, order);
+  // While the lead over the others may be chance, this goal is not decided, and a later one must elect nobody.
+  if (tied.length < order.length && !row.apart.some(({ better }) => tied.includes(better))) return [];
   let rivals = tied.filter(mayBeEqual);
   const losses: Loss[] = [];
   for (const later of asked.slice(asked.indexOf(row.figure) + 1).flatMap((figure) => rowOf(scorecard, figure) ?? [])) {

@@ -95,6 +95,12 @@ describe.each([[[]], [['a']]])('with the own algorithms %j, the evenest variant'
     expect(said['result']?.match(/left copies together in one rack/g)).toHaveLength(1);
   });
 
+  it('leaves room for the flaw of a custom algorithm that comes last', () => {
+    const notices = [{ kind: 'copies-together', severity: 'decisive', facts: { level: 'rack', partitions: 5 } }];
+    const { said } = judge('placement', 'join', { ...THREE, ownedPeakToMean: [1.5, 1, 1.2] }, own, () => ({ notices }));
+    expect(said['result']?.includes('; a is ruled out: it left copies together')).toBe(own.length > 0);
+  });
+
   it('loses without an alarm if it rests early', () => {
     const { best, said } = judge('rebalancer', 'join', THREE, own, ({ figures, longRun }) => ({
       workLeft: { kind: 'stuck', cause: 'planner', why: 'the plan is empty' },
@@ -133,6 +139,18 @@ describe.each([[[]], [['a']]])('with the own algorithms %j, leaders that tie in 
       timeToBalanceMs: each(6 * HOUR, 3 * HOUR, 9 * HOUR),
     };
     expect(answerComparison(comparingLong('rebalancer', 'join', measured, own)).decision.best).toEqual(['b']);
+  });
+
+  it('elect nobody while their lead over a third variant may be chance', () => {
+    const each = (...lists: number[][]) => Object.fromEntries(lists.map((list, i) => ['abc'[i], list]));
+    const steady = (...means: number[]) => each(...means.map((mean) => Array(5).fill(mean)));
+    const measured = {
+      ownedPeakToMean: each(Array(5).fill(1.1), Array(5).fill(1.1), [1, 1.6, 1.05, 1.5, 1.2]),
+      bytesMoved: steady(1e12, 1e12, 1e12),
+      bytesMovedOverLeast: steady(1, 1, 1),
+      timeToBalanceMs: steady(6 * HOUR, 3 * HOUR, 2.5 * HOUR),
+    };
+    expect(answerComparison(comparingLong('rebalancer', 'join', measured, own)).decision.best).toEqual([]);
   });
 
   it('go out one goal after the other', () => {

@@ -1,5 +1,5 @@
 import { meanOf } from '../../../sim/collections.ts';
-import { type FigureDefinition, figuresWhere, isMedian } from '../../../sim/record/schema.ts';
+import { type FigureDefinition, type FigureSubject, figuresWhere, isMedian } from '../../../sim/record/schema.ts';
 import { MIN_LARGE_RATIO } from './margins.ts';
 
 /** Near its limit, a disk is much fuller than another even at a small ratio. */
@@ -9,8 +9,20 @@ const MIN_SAMPLES = 3;
 
 const MAIN_FIGURES = new Map(figuresWhere(({ minWideGap }) => minWideGap !== undefined));
 
-/** The figures that get a column if variants differ widely in them. A median needs none beside the p99. */
-export const MAIN_FIGURE_NAMES = [...MAIN_FIGURES.keys()].filter((figure) => !isMedian(figure));
+const SUBJECTS_BY_GRAVITY: readonly FigureSubject[] = ['losses', 'latency', 'fill', 'redundancy', 'moves'];
+const UNITS_BY_GRAVITY: readonly FigureDefinition['unit'][] = ['fraction', 'ms', 'ratio', 'bytes'];
+
+/**
+ * The figures that get a column if variants differ widely in them, the gravest first, since a narrow table drops the
+ * last. A median needs none beside the p99.
+ */
+export const MAIN_FIGURE_NAMES = [...MAIN_FIGURES]
+  .sort(
+    ([, a], [, b]) =>
+      SUBJECTS_BY_GRAVITY.indexOf(a.subject) - SUBJECTS_BY_GRAVITY.indexOf(b.subject) ||
+      UNITS_BY_GRAVITY.indexOf(a.unit) - UNITS_BY_GRAVITY.indexOf(b.unit),
+  )
+  .flatMap(([figure]) => (isMedian(figure) ? [] : figure));
 
 function isFarWorse({ unit, better, subject, minWideGap = 0 }: FigureDefinition, own: number, other: number): boolean {
   // A share that should be high is judged by what it lacks.

@@ -16,7 +16,8 @@ const COMMAND = [join(HOME, 'sim/cli/start.mjs'), 'run', 'reads.yaml', '--jobs',
 const helper = (first: number) => `let loads = ${first}; export const countLoad = () => loads++;`;
 const balancer = (shift: number, more = '') => `import { countLoad } from './helper.ts'; ${more}
   const at = countLoad() + ${shift} + Math.floor(3 * Math.random());
-  export default { name: 'mine', create: () => ({ update() {}, onDone() {}, pick: (all) => all[at % all.length] }) };`;
+  const pick = (all) => all[at % all.length];
+  export default { name: 'mine${shift}', create: () => ({ update() {}, onDone() {}, pick }) };`;
 
 let root = '';
 const write = (file: string, text: string) => writeFileSync(join(root, file), text);

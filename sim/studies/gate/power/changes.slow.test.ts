@@ -6,7 +6,7 @@ import { scenarioFiles } from '../../../experiment/scenario/file/find.ts';
 import { mutated } from '../../../mutants/mutate.ts';
 import { COUNTED_VARIANTS } from '../steps/study.ts';
 import { HARMLESS, REGRESSIONS } from './changes.ts';
-import { RESULT_PLACE } from './study.ts';
+import { RESULT_PLACE, withSeedsOfBothLooks } from './study.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 
@@ -35,4 +35,10 @@ describe('the changes that the gate is measured by', () => {
     for (const [scenario, variants] of COUNTED_VARIANTS)
       expect(Object.keys(named(scenario).variants)).toEqual(expect.arrayContaining([...variants]));
   });
+});
+
+it('plays the seeds of a second look only for a scenario with a paired policy', () => {
+  const seedsWith = (kind: string) =>
+    withSeedsOfBothLooks({ seeds: [1, 2], loaded: { scenario: { gate: { getP99Ms: { kind } } } } } as never).seeds;
+  expect([seedsWith('paired').length, seedsWith('band').length]).toEqual([8, 2]);
 });

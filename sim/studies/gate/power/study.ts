@@ -47,7 +47,7 @@ export async function measurePower(
   return power;
 }
 
-function withSeedsOfBothLooks(planned: Suite['plans'][number]): Suite['plans'][number] {
+export function withSeedsOfBothLooks(planned: Suite['plans'][number]): Suite['plans'][number] {
   const mayLookAgain = seedFactorOf(planned.loaded.scenario.gate) > 1;
   return mayLookAgain ? { ...planned, seeds: seedsOfSecondLook(planned.seeds) } : planned;
 }
