@@ -20,6 +20,8 @@ export async function runForWatcher<Options extends RunOptions>(
   command: (options: Options) => Promise<void>,
 ): Promise<never> {
   process.once('disconnect', abandonCommand);
+  // An editor that formats on saving writes twice, and so may end this process while it starts.
+  if (!process.connected) abandonCommand();
   const inspections = new Map<string, Promise<boolean>>();
   inputFileChannel.subscribe((message) => {
     const file = String(message);
