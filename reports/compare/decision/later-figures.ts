@@ -12,7 +12,8 @@ import { ALPHA } from '../statistics/significance.ts';
 import { variantsBarredBy } from './bars.ts';
 import { withinTie } from './ties.ts';
 
-interface Loss {
+/** A variant, with the rival that beats it in a figure. */
+export interface Loss {
   readonly variant: string;
   readonly figure: string;
   readonly rival: string;
