@@ -315,6 +315,8 @@ describe('traits', () => {
       withTraits(...names.map((name) => trait({ trait: name, group: name.charAt(0) }))),
     );
     expect(shown.map((row) => row.trait)).toEqual(['a1', 'b1']);
+    const all = withTraits(...names.map((name) => trait({ trait: name, group: name.charAt(0) })));
+    expect(formatForTerminal(all, true).match(/: "[ab]\d"/g)).toHaveLength(names.length);
   });
 
   it('say of a trade-off what got better, and how to accept it', () => {

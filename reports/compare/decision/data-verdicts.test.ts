@@ -66,6 +66,11 @@ describe('placements under a change of members', () => {
     expect(decide({ ...scorecard, isSweep: true })).toMatchObject({ best: ['b'], against: 'a' });
   });
 
+  it('give the place and value of a custom algorithm that is behind, but not clearly', () => {
+    const { line } = judge({ a: [[1.1, 2.6, 1.05, 2.5, 1.25], 1], b: [1.1, 1], c: [2, 1] }, { own: ['a'] });
+    expect(line('result')).toMatch(/with b, against .* with c; a is 2nd of 3, with 1.7/);
+  });
+
   it('need no more seeds for a variant that clearly moves too much', () => {
     const { scorecard } = judge({ a: [[1.1, 1.3, 1.1, 1.2, 1.15], 6.7], b: [1.19, 1], c: [2, 1] });
     expect(nextRound(scorecard)).toBeUndefined();

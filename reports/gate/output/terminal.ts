@@ -34,8 +34,9 @@ interface Part {
  * verdict. A gate that passes prints all, since its notes say what was not judged.
  */
 export function formatForTerminal(result: GateReport, isVerbose = false): string {
-  const all = partsOf(result);
-  const shown = isVerbose || result.verdict === 'passed' || countRows(all) < MAX_ROWS ? all : mostNeeded(all);
+  const hasFailed = result.verdict !== 'passed';
+  const all = partsOf(result, isVerbose || hasFailed);
+  const shown = isVerbose || !hasFailed || countRows(all) < MAX_ROWS ? all : mostNeeded(all);
   const hidden = countRows(all) - countRows(shown);
   const last = [
     gateHeadline(result),
@@ -45,17 +46,18 @@ export function formatForTerminal(result: GateReport, isVerbose = false): string
   return [...shown.flatMap(({ rows }) => rows), last.filter(Boolean).join('; '), ''].join('\n');
 }
 
-function partsOf(result: GateReport): Part[] {
+/** @param hasEveryTrait - Otherwise the worst trait of each group stands for the others. */
+function partsOf(result: GateReport, hasEveryTrait: boolean): Part[] {
   const { changed = [], grownWork = [], violated, divergences, notes, reports } = result;
   const { accepted, judged, unjudged } = summariseFigures(result);
-  const traits = summariseTraits(result);
+  const traits = summariseTraits(result, hasEveryTrait);
   const worstTrait = traits.shown.find(isRegressed);
   return [
     ...each('always', 'changed ', changed.length === 0 ? [] : [formatShortList(changed)]),
     ...withFirstAlways(each('failure', `${pc.red('violated')} `, violated.map(describeViolation))),
     ...withFirstAlways(each('failure', '', judged.filter(isRegressed).map(figureRow))),
     ...withFirstAlways(each('failure', `${pc.red('?')} `, unjudged)),
-    ...each('verbose', '', judged.filter((row) => !isRegressed(row)).map(figureRow)),
+    ...each('note', '', judged.filter((row) => !isRegressed(row)).map(figureRow)),
     ...each('verbose', 'accepted ', accepted),
     ...each(result.wallClock.some(isRegressed) ? 'always' : 'verbose', '', describeWallClock(result)),
     ...traits.shown.flatMap((row) =>

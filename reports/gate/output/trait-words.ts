@@ -32,9 +32,9 @@ export function traitsWithJudgement({ traits = [] }: Pick<GateReport, 'traits'>,
 
 /**
  * Picks the traits to print and summarises all in sentences. One bug often makes many traits of a group
- * regress, so each group shows only its largest change of each judgement.
+ * regress, so by default each group shows only its largest change of each judgement.
  */
-export function summariseTraits(result: Pick<GateReport, 'traits'>) {
+export function summariseTraits(result: Pick<GateReport, 'traits'>, hasEveryTrait = false) {
   const shown: JudgedTrait[] = [];
   const sentences: string[] = [];
   for (const traits of groupBy(result.traits ?? [], (row) => `${row.scenario} ${row.variant} ${row.family}`).values()) {
@@ -42,7 +42,7 @@ export function summariseTraits(result: Pick<GateReport, 'traits'>) {
     for (const judgement of ['regressed', 'noted', 'accepted', 'improved', 'same'] as const) {
       const rows = traitsWithJudgement({ traits }, judgement);
       const distinct = rows.filter((row) => row.head !== null || row === rows.find(({ head }) => head === null));
-      if (judgement !== 'same') shown.push(...firstOfEachGroup(distinct));
+      if (judgement !== 'same') shown.push(...(hasEveryTrait ? distinct : firstOfEachGroup(distinct)));
       if (rows.length > 0) counts.push(`${rows.length} ${JUDGEMENT_LABELS[judgement]}`);
     }
     const costs = traits.filter(isCost).length;
