@@ -29,8 +29,8 @@ it('gives each variant that is out its step and reason', () => {
   ]);
   // The rows of `late` and `plain` show why they are out, so they get no words.
   expect(answer.remarks).toEqual([
-    { variant: 'rough', text: 'out: 50 requests are slow' },
-    { variant: 'strained', text: expect.stringMatching(/^out: get p99 is .* over the whole run/) },
+    { variant: 'rough', text: 'ruled out: 50 requests are slow' },
+    { variant: 'strained', text: expect.stringMatching(/^ruled out: get p99 is .* over the whole run/) },
   ]);
 });
 

@@ -125,10 +125,10 @@ describe('the ranking', () => {
     expect(rowsFor({ comparison, records: cutShort(records, 'b') })).toEqual([
       'a 5 s',
       'b ≥ 4 s',
-      'out: did not finish',
+      'ruled out: did not finish',
     ]);
     const rows = rowsFor(incident({ plain: {}, hurt: { getP99Ms: 5, lost: 400 } }, { answeredBy: ['getP99Ms'] }));
-    expect(rows.filter((row) => row.startsWith('out: '))).toHaveLength(1);
+    expect(rows.filter((row) => row.startsWith('ruled out: '))).toHaveLength(1);
   });
 });
 

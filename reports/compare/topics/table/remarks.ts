@@ -35,9 +35,10 @@ export function remarksOnVariants(compared: DecidedComparison): VariantRemark[] 
     const exclusion = decision.ruledOut?.find((each) => each.variant === variant);
     const isOutForWorst = exclusion?.reason === 'harm' ? worst !== undefined : isLossOf(variant, scorecard, worst);
     const why = isOutForWorst ? '' : explainWhyOut(variant, exclusion, compared);
-    // A gap that may be chance is no verdict. In a sweep, a variant may still win at its own value.
-    const isOut = exclusion !== undefined && exclusion.isClear !== false && !scorecard.isSweep;
-    const prefix = isOut && (isOutForWorst || why !== '') ? 'out: ' : '';
+    // A gap that may be chance is no verdict, and a yardstick does not compete. In a sweep, a variant may still win at
+    // its own value.
+    const isOut = exclusion && exclusion.isClear !== false && exclusion.reason !== 'yardstick' && !scorecard.isSweep;
+    const prefix = isOut && (isOutForWorst || why !== '') ? 'ruled out: ' : '';
     const text = [why, ...clauses].filter(Boolean).join('; ');
     return text === '' ? [] : { variant, text: prefix + text };
   });

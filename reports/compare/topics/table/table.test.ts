@@ -76,9 +76,15 @@ it('puts limits that differ by variant into the cells', () => {
   expect(cells).toEqual(['30 ms (limit ≤ 20 ms)', '30 ms (limit ≤ 40 ms)']);
 });
 
+it('does not call a variant ruled out that only shows another load', () => {
+  const variants = { today: {}, light: { settings: { 'traffic.rate': '5' } }, cured: { settings: { cache: 'on' } } };
+  const { remarks } = answerComparison(incident(variants));
+  expect(remarks).toEqual([{ variant: 'light', text: 'it runs under another load, for reference' }]);
+});
+
 it('says beside a variant what would lead its own headline', () => {
   const { remarks } = answerComparison(incident({ plain: {}, hurt: { lost: 400 } }));
-  expect(remarks).toEqual([{ variant: 'hurt', text: 'out: 400 requests fail' }]);
+  expect(remarks).toEqual([{ variant: 'hurt', text: 'ruled out: 400 requests fail' }]);
   expect(answerComparison(incident({ hurt: { lost: 400 } })).remarks).toEqual([]);
 });
 
