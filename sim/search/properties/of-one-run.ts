@@ -189,8 +189,11 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
       const availability = figureValue(run, 'availability');
       const seconds = figureValue(run, 'unavailableSeconds');
       const isLong = record.longRun !== undefined;
+      // The first seconds of a fault fail requests too, so only the time after the run shows that the outage lasts.
+      const afterwards = record.longRun?.availabilityAfter?.['availability'];
       return [
         (isLong || isAsked) && !(availability < 1) && `availability is ${availability}, though data was out of reach`,
+        unreadable.length > 0 && afterwards === 1 && 'no request fails after the run, though data stays out of reach',
         !(seconds > 0) && `unavailableSeconds is ${seconds}`,
         isLong && checkAtLeast('availability against its worst', availability, figureValue(run, 'worstAvailability')),
         unreadable.length > 0
