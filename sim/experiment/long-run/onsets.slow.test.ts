@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { propertiesOf } from '../../collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
@@ -128,6 +129,25 @@ it.each([
 ])('plays %s, and blames the store for nothing', async (_name, fault) => {
   const record = await play([{ at: '10min', ...fault }]);
   expect([record.longRun?.incidents?.[0]?.onset !== undefined, violated(record)]).toEqual([true, []]);
+});
+
+// All new copies enter one rack. The limit then overshoots about once a minute, for as long as the repair lasts.
+it('fails requests throughout a repair over a thin uplink, as an ordinary run does', { tags: 'full' }, async () => {
+  const cluster = { data: { count: 24, disk: { kind: 'hdd', capacity: 6e12 } }, network: { rackUplinkPerS: '1Gbps' } };
+  const clients = { rate: 120, sizes: '64KiB', keys: { count: 500, popularity: { kind: 'uniform' } } };
+  const ballast = { rate: 1e-4, sizes: '8MiB', mix: { get: 1 }, keys: { prefix: 'ballast/', count: 60_000 } };
+  const faults = [{ kind: 'crash', mode: 'machine', target: 'data-5', at: '5s' }];
+  const repairOf = (stored: string, duration: string, traffic: object) =>
+    playScenario({ duration, fill: 'bulk', cluster: { ...cluster, partitions: 256, stored }, traffic, faults });
+  const ordinary = await repairOf('none', '11min', { loads: { clients, ballast } });
+  const long = await repairOf('40%', '5h', clients);
+  const { widthMs } = ordinary.buckets;
+  const failedLate = sum(ordinary.operations[0]?.series.failed.slice(180_000 / widthMs) ?? []);
+  expect(failedLate).toBeGreaterThan(figureOf(ordinary, 'failed') / 2);
+  const failing = (run: RunRecord) => 1 - figureOf(run, 'availability');
+  const pace = (run: RunRecord) => figureOf(run, 'bytesMoved') / (figureOf(run, 'timeToFullRedundancyMs') - 60_000);
+  const isWithin = (ratio: number, of: typeof pace) => Math.abs(Math.log(of(long) / of(ordinary))) < Math.log(ratio);
+  expect([isWithin(2, failing), isWithin(1.25, pace)]).toEqual([true, true]);
 });
 
 it('runs the checks', async () => {

@@ -34,6 +34,7 @@ export class HighestScore {
 /** The hardest moments of some time. */
 export class HardestMoments {
   readonly #busiest = new HighestScore(MIN_COPYING_GAIN);
+  readonly #mostQueued = new HighestScore(MIN_COPYING_GAIN);
   /** One for each strain. */
   readonly #hardest: HighestScore[] = [];
 
@@ -45,9 +46,9 @@ export class HardestMoments {
     return this.#busiest.moment;
   }
 
-  /** The clients' hardest moments: by the busiest device first, and then by each rate. */
+  /** The clients' hardest moments: by the busiest device first, then by each rate, and by the queue of blocks. */
   get hardest(): Moment[] {
-    return this.#hardest.flatMap(({ moment }) => moment ?? []);
+    return [...this.#hardest, this.#mostQueued].flatMap(({ moment }) => moment ?? []);
   }
 
   offer(moment: Moment, { copiedBytesPerS, underReplicated }: ClusterCondition): void {
@@ -57,6 +58,7 @@ export class HardestMoments {
       this.#hardest[i] ??= new HighestScore();
       itemAt(this.#hardest, i).offer(moment, [strain, ...hardship]);
     }
+    if (copying.contention > 0) this.#mostQueued.offer(moment, [copying.queueS, copying.contention]);
     if (copying.contention > 0) this.#busiest.offer(moment, [copying.contention]);
     else if (isDisturbed) this.#busiest.offer(moment, [0, copiedBytesPerS, underReplicated, utilisation]);
   }

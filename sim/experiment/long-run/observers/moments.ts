@@ -9,6 +9,8 @@ import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 
 /** A device's client load is a running sum, so it may not return to exactly 0. */
 const ROUNDING = 1e-9;
+/** The shares of the flows that a device limits add up to 1, within the tolerance of their rates. */
+const SATURATED = 0.99;
 /** Moments belong to one level if their utilisation and their rate differ by about this share. */
 const LEVEL_WIDTH = 0.05;
 
@@ -156,7 +158,8 @@ export class MomentTracker implements PeriodObserver {
     const { perS, hotKeyPerS, byLoad, mixPerS } = intensity;
     const sizes = [utilisation + ROUNDING, perS].map((value) => Math.round(ln(value) / LEVEL_WIDTH));
     const quarters = [hotKeyPerS, ...byLoad, ...mixPerS].map((rate) => Math.ceil((4 * rate) / perS));
-    const key = `${isDisturbed} ${moment.slowdown} ${Math.ceil(4 * moment.copying.peakShare)} ${sizes} ${quarters}`;
+    const copying = [moment.copying.peakShare, moment.copying.queueS].map((value) => Math.ceil(4 * value));
+    const key = `${isDisturbed} ${moment.slowdown} ${copying} ${sizes} ${quarters}`;
     const none = () => ({ sent: byLoad.map(() => 0), servable: byLoad.map(() => 0) });
     const level = this.#levels.get(key) ?? {
       moment,
@@ -206,18 +209,21 @@ function addRequests({ sent, servable }: RequestCounts, requests: readonly numbe
 export function copyingStrainOf(
   running: readonly Pick<ModelTransfer, 'loads' | 'bytesPerS' | 'pieceBytes'>[],
 ): CopyingStrain {
-  const taken = new Map<unknown, number>();
-  const strain = { contention: 0, peakShare: 0, blockS: 0 };
+  const devices = new Map<unknown, { share: number; blocksS: number }>();
+  const strain = { contention: 0, peakShare: 0, queueS: 0 };
   for (const { loads, bytesPerS, pieceBytes } of running)
     for (const { resource, factor } of loads) {
       const { clientShare, capacity } = resource;
       if (clientShare <= ROUNDING) continue;
       const share = (factor * bytesPerS) / capacity;
-      const total = share + (taken.get(resource) ?? 0);
-      taken.set(resource, total);
+      const blockS = factor * pieceBytes;
+      const device = devices.get(resource) ?? { share: 0, blocksS: 0 };
+      devices.set(resource, device);
+      device.share += share;
+      device.blocksS += blockS;
       strain.contention += clientShare * share;
-      strain.peakShare = Math.max(strain.peakShare, total);
-      strain.blockS = Math.max(strain.blockS, factor * pieceBytes);
+      strain.peakShare = Math.max(strain.peakShare, device.share);
+      strain.queueS = Math.max(strain.queueS, device.share < SATURATED ? blockS : device.blocksS);
     }
   return strain;
 }

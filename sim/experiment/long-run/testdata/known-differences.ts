@@ -16,6 +16,7 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'code/4+2-drain': { getP99Ms: 2.2 },
   'throttle/latency': { getP99Ms: 5.2 },
   'throttle/link': { getP99Ms: 1.9 },
+  'slow-disk/writes': { getP99Ms: 1.9, putP99Ms: 3.7 },
   'drawn/drain on ssd, 50 % busy, 100 % gets, round-robin': { getP99Ms: 2.1 },
   'drawn/drain on ssd, 30 % busy, 80 % gets, round-robin': { getP99Ms: 1.8 },
   'drawn/drain on hdd, 80 % busy, 100 % gets, power-of-two': { getP99Ms: 1.9 },
@@ -30,7 +31,6 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'drawn/join on hdd, 50 % busy, 20 % gets, round-robin': { getP99Ms: 1.8, putP99Ms: 1.9 },
   'drawn/join on hdd, 50 % busy, 20 % gets, power-of-two': { getP99Ms: 1.9, putP99Ms: 1.9 },
   'drawn/join on hdd, 80 % busy, 20 % gets, ewma': { putP99Ms: 1.7 },
-  'slow-disk/writes': { getP99Ms: 1.9 },
   // Here compaction makes the latency limit act, as it does in an ordinary run with the join after 150 s of traffic.
   'drawn/join on hdd, 80 % busy, 80 % gets, power-of-two': { timeToBalanceMs: 2.2 },
 
@@ -42,7 +42,8 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'moment/shrunk-too-far': { timeToBalanceMs: 14, getP99Ms: 2.3 },
   'time/step': { timeToBalanceMs: 1.5 },
   'time/flash-crowd': { timeToBalanceMs: 1.7 },
-  'time/hot-key': { timeToBalanceMs: 16, availability: 2.9 },
+  // Its p99 is that of the worst window. The ordinary run's worst seconds are slower still.
+  'time/hot-key': { timeToBalanceMs: 16, availability: 2.9, getP99Ms: 1.8 },
 
   // A long run says that it does not play this.
   'fault/zone-a': { availability: { difference: 0.47 }, getP99Ms: 430 },

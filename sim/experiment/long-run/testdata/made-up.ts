@@ -56,7 +56,7 @@ export function smallCluster(cluster: object = {}) {
   return smallVariant({ cluster }).scenario.cluster;
 }
 
-export const NO_COPYING = { contention: 0, peakShare: 0, blockS: 0 };
+export const NO_COPYING = { contention: 0, peakShare: 0, queueS: 0 };
 
 /** A calm moment with one load. */
 export function momentWith({ perS = 100, ...changes }: Partial<Moment> & { readonly perS?: number } = {}): Moment {

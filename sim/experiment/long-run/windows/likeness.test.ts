@@ -39,6 +39,8 @@ it.each([
   [{ utilisation: 0.4 }, 0.2],
   [{ slowdown: 3 }, 1],
   [copying(0.5), 0.3],
+  [{ copying: { ...NO_COPYING, peakShare: 0.2, queueS: 0.25 } }, 0.25],
+  [{ copying: { ...NO_COPYING, peakShare: 0.2, queueS: 3 } }, 1],
   [{ perS: 200, utilisation: 0.4, isDisturbed: true }, 0.6],
 ])('puts %j at a distance of %d', (changes, distance) => {
   expect(distanceOf(momentWith(copying(0.2)), momentWith({ ...copying(0.2), ...changes }))).toBeCloseTo(distance, 9);

@@ -11,6 +11,8 @@ const MIN_EXTRA_WAIT = 1.1;
 const ALIKE = 1.25;
 /** The distance between a moment with copying or missing replicas and one without. */
 const DISTURBANCE = 0.1;
+/** Reads time out behind a queue of about this length, so shorter queues differ by their share of it. */
+const LONG_QUEUE_S = 1;
 
 /** Whether the first moment is at least as hard for clients as the second, in every way. */
 export function covers(played: Moment, other: Moment, tolerance = MIN_EXTRA_TRAFFIC): boolean {
@@ -41,12 +43,13 @@ export function haveSameRates(a: Moment, b: Moment): boolean {
 export function distanceOf(a: Moment, b: Moment): number {
   const byRates = differenceOf(a.intensity, b.intensity) / Math.max(a.intensity.perS, b.intensity.perS);
   const byDevices = Math.max(gapOf(a.utilisation, b.utilisation), gapOf(a.slowdown, b.slowdown));
-  const byCopying = Math.abs(a.copying.peakShare - b.copying.peakShare);
+  const byQueue = gapOf(a.copying.queueS, b.copying.queueS, LONG_QUEUE_S);
+  const byCopying = Math.max(Math.abs(a.copying.peakShare - b.copying.peakShare), byQueue);
   return Math.max(byRates, byDevices, byCopying) + (a.isDisturbed === b.isDisturbed ? 0 : DISTURBANCE);
 }
 
-function gapOf(a: number, b: number): number {
-  return Math.abs(a - b) / Math.max(a, b) || 0;
+function gapOf(a: number, b: number, leastScale = 0): number {
+  return Math.abs(a - b) / Math.max(a, b, leastScale) || 0;
 }
 
 function isAtLeast(these: readonly number[], those: readonly number[], tolerance: number): boolean {

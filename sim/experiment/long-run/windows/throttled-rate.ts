@@ -79,7 +79,7 @@ export class MeasuredThrottle implements Throttle {
   #measure(plan: TrafficPart, snapshot: LongRunSnapshot): number {
     if (snapshot.transfers.length === 0) return Infinity;
     const rates = snapshot.transfers.map(({ bytesPerS }) => bytesPerS);
-    const total = this.#player.playUntilSettled(snapshot, plan)?.copiedBytesPerS;
+    const total = this.#player.playUntilSettled(snapshot, plan, 'pace')?.copiedBytesPerS;
     if (total === undefined || total >= MIN_UNTHROTTLED_SHARE * sum(rates)) return Infinity;
     return Math.max(this.#input.start.settings.transfers.leastBytesPerSecond, roundValue(limitForTotal(rates, total)));
   }

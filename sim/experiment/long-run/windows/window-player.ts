@@ -16,7 +16,9 @@ import {
   playRepeatedly,
   playTrafficWindow,
   playUntilSettled,
+  type SettledPurpose,
   type SettledWindow,
+  settledTimeOf,
   type TrafficWindowResult,
 } from './window.ts';
 
@@ -64,11 +66,13 @@ export class WindowPlayer {
   }
 
   /** A moment once the latency limit has settled; undefined if it never slows the transfers. */
-  playUntilSettled(snapshot: LongRunSnapshot, plan: TrafficPart): SettledWindow | undefined {
-    const key = JSON.stringify([snapshot, plan.fromMs, plan.limitMs]);
+  playUntilSettled(snapshot: LongRunSnapshot, plan: TrafficPart, purpose: SettledPurpose): SettledWindow | undefined {
+    const settledMs = settledTimeOf(this.#trial.variant.scenario, plan, purpose);
+    const key = JSON.stringify([snapshot, plan.fromMs, plan.limitMs, settledMs]);
     const onProgress = (share: number) => this.#watcher.onProgress?.('measuring the throttle', share);
     const watcher = { onProgress, onGrayReceiver: this.#onGrayReceiver };
-    if (!this.#settled.has(key)) this.#settled.set(key, playUntilSettled(this.#trial, plan, snapshot, watcher));
+    if (!this.#settled.has(key))
+      this.#settled.set(key, playUntilSettled(this.#trial, plan, snapshot, settledMs, watcher));
     return this.#settled.get(key);
   }
 
