@@ -103,6 +103,18 @@ it('takes the percentiles of a throttled window from its steady state, and its f
   ]);
 });
 
+it.each([
+  [1, [5]],
+  [0.4, [5, 9]],
+])('gives an episode a further window of its own time only if requests fail there: %d', (availability, times) => {
+  const measurements = measurementsOf((atMs) => ({ availability: atMs === 5 ? 1 : availability }));
+  const episode = episodeOf(momentWith({ atMs: 5, sinceMs: 1 }));
+  measurements.cover(trackerWith({ episodes: [episode] }));
+  measurements.measure(momentWith({ atMs: 9, sinceMs: 1 }));
+  measurements.measure(momentWith({ atMs: 20, sinceMs: 15 }));
+  expect(measurements.of(episode).map(({ moment }) => moment.atMs)).toEqual(times);
+});
+
 it('plays a layout again only under other rates', () => {
   const measurements = measurementsOf(() => ({}));
   const { snapshot } = measurements.measure(momentWith());
