@@ -36,12 +36,13 @@ export function judgeSuite(
   const cases = runs.map((run) => ({ ...caseOf(run, baselines.get(run.measurement.scenario)), hint }));
   const dropped = [...baselines.keys()].filter((scenario) => !suite.includes(scenario));
   const judged = judge(cases);
+  const changes = runs.flatMap(({ measurement, environment }) =>
+    describeEnvironmentChanges(baselines.get(measurement.scenario), environment),
+  );
   return {
     figures: [...runs.flatMap(failedVariants), ...judged, ...dropped.map(orphanedBaselineRow)],
     grownWork: findGrownWork(cases, judged),
-    notes: runs.flatMap(({ measurement, environment }) =>
-      describeEnvironmentChanges(baselines.get(measurement.scenario), environment),
-    ),
+    notes: [...new Set(changes)],
   };
 }
 
@@ -77,13 +78,13 @@ export function failedVariants({ measurement, failures }: SuiteRun): readonly Ju
 
 function describeEnvironmentChanges(baseline: Base | undefined, now: Environment): readonly string[] {
   if (baseline === undefined) return [];
-  const { environment: then, measurement } = baseline;
-  const of = `the baseline of ${measurement.scenario} was measured`;
+  const { environment: then } = baseline;
+  const of = 'baselines were measured';
   const major = (version: string): string => version.split('.')[0] ?? '';
   return [
     ...(major(then.node) === major(now.node)
       ? []
-      : [`${of} on Node ${then.node}, this run on ${now.node}: figures in virtual time are the same on any`]),
-    ...(then.evenkeel === now.evenkeel ? [] : [`${of} by evenkeel ${then.evenkeel}, this is ${now.evenkeel}`]),
+      : [`${of} on Node ${then.node}, and this run on ${now.node}; figures in virtual time are the same on both`]),
+    ...(then.evenkeel === now.evenkeel ? [] : [`${of} by evenkeel ${then.evenkeel}, and this is ${now.evenkeel}`]),
   ];
 }
