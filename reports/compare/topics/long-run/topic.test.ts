@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { partial } from '../../../../sim/experiment/long-run/testdata/made-up.ts';
 import { NO_SAMPLE } from '../../../answer/format.ts';
 import { formatNotice } from '../../../answer/notices.ts';
 import { comparing } from '../../../testdata/comparing.ts';
@@ -13,6 +14,7 @@ import {
   describeAssumptions,
   describeBlocker,
   describeBottlenecks,
+  describeClientLatency,
   describeDiskFill,
   describeFirstFullDisk,
   describeOutcome,
@@ -35,6 +37,23 @@ function answerTo(...seeds: (typeof healed)[]): string {
   const { comparison } = comparing({ getP99Ms: { a: seeds.map(() => 1) } });
   return answerComparison({ comparison, records: seeds.map((record, i) => ({ ...record, seed: i + 1 })) }).sentence;
 }
+
+it.each([
+  [120_000, /^Get p99 is 50.ms at its worst \(on day 1, 00:01[^)]*\)$/],
+  [7_200_000, /^Get p99 is 50.ms at its worst$/],
+])('gives the time of the worst p99 only if the other seed’s, at %d ms, is in the same event', (otherMs, said) => {
+  const worstAt = (atMs: number) =>
+    partial<typeof healed>({
+      ...healed,
+      figures: { getP99Ms: { label: 'Get, p99', unit: 'ms', better: 'lower', value: 50 } },
+      longRun: {
+        ...healed.longRun,
+        incidents: [{ atMs: 0 }, { atMs: 3_600_000 }],
+        windows: [{ atMs, requestsPerS: healed.longRun.assumed.requestsPerS, worstIn: ['getP99Ms'] }],
+      },
+    });
+  expect(describeClientLatency(worstAt(60_000), [60_000, otherMs].map(worstAt))).toMatch(said);
+});
 
 describe('a long run that stands in for another store', () => {
   const disks = [{ id: 'a', name: 'osd.7', host: 'a', before: 0.8, after: 0.934 }];
