@@ -138,7 +138,14 @@ it('fails requests throughout a repair over a thin uplink, as an ordinary run do
   const ballast = { rate: 1e-4, sizes: '8MiB', mix: { get: 1 }, keys: { prefix: 'ballast/', count: 60_000 } };
   const faults = [{ kind: 'crash', mode: 'machine', target: 'data-5', at: '5s' }];
   const repairOf = (stored: string, duration: string, traffic: object) =>
-    playScenario({ duration, fill: 'bulk', cluster: { ...cluster, partitions: 256, stored }, traffic, faults });
+    playScenario({
+      duration,
+      slo: { worstAvailability: 0.9 },
+      fill: 'bulk',
+      cluster: { ...cluster, partitions: 256, stored },
+      traffic,
+      faults,
+    });
   const ordinary = await repairOf('none', '11min', { loads: { clients, ballast } });
   const long = await repairOf('40%', '5h', clients);
   const { widthMs } = ordinary.buckets;
@@ -147,7 +154,8 @@ it('fails requests throughout a repair over a thin uplink, as an ordinary run do
   const failing = (run: RunRecord) => 1 - figureOf(run, 'availability');
   const pace = (run: RunRecord) => figureOf(run, 'bytesMoved') / (figureOf(run, 'timeToFullRedundancyMs') - 60_000);
   const isWithin = (ratio: number, of: typeof pace) => Math.abs(Math.log(of(long) / of(ordinary))) < Math.log(ratio);
-  expect([isWithin(2, failing), isWithin(1.25, pace)]).toEqual([true, true]);
+  const worst = (run: RunRecord) => 1 - figureOf(run, 'worstAvailability');
+  expect([isWithin(2, failing), isWithin(1.5, worst), isWithin(1.25, pace)]).toEqual([true, true, true]);
 });
 
 it('runs the checks', async () => {

@@ -37,10 +37,21 @@ export class EpisodeMoments extends HardestMoments {
   leastServable = 1;
   /** For how long clients sent requests in it. */
   seconds = 0;
+  #lastMs = Number.NEGATIVE_INFINITY;
 
   constructor(sinceMs: number) {
     super();
     this.sinceMs = sinceMs;
+  }
+
+  override offer(moment: Moment, condition: ClusterCondition): void {
+    super.offer(moment, condition);
+    this.#lastMs = moment.atMs;
+  }
+
+  /** The calm moments after an episode keep its `sinceMs`, but are not part of it. */
+  includes({ sinceMs, atMs }: Moment): boolean {
+    return sinceMs === this.sinceMs && atMs <= this.#lastMs;
   }
 }
 

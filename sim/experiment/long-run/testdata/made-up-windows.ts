@@ -19,7 +19,8 @@ export function figuresOf(readings: Readings): PlayedWindow['figures'] {
 /**
  * Measurements whose windows of 10 s are not played. Each has the readings that are given for its moment's time.
  *
- * @param settled - The availability once the latency limit has acted. If it is given, all windows are throttled.
+ * @param settled - The availability once the latency limit has acted. If it is given, all windows are throttled, and
+ *   the later ones begin worse.
  */
 export function measurementsOf(readingsAt: (atMs: number) => Readings, changes?: ScenarioChanges, settled?: number) {
   const peak = { atMs: 777, intensity: momentWith({ perS: 5_000 }).intensity };
@@ -31,10 +32,10 @@ export function measurementsOf(readingsAt: (atMs: number) => Readings, changes?:
       figures: figuresOf(readingsAt(atMs)),
       isThrottled: settled !== undefined,
     }),
-    playUntilSettled: () => ({
+    playUntilSettled: (_snapshot, { fromMs }) => ({
       requests: { availabilityOf: () => settled, percentile: (name: string) => (name === 'getP99Ms' ? 500 : null) },
       hasEvenTraffic: true,
-      onset: { lengthMs: 15_000, worstAvailability: 0.2 },
+      onset: { lengthMs: 15_000, worstAvailability: 1 / (1 + fromMs) },
     }),
   });
   return new Measurements(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { itemAt } from '../../../collections.ts';
-import { levelOf, momentWith, NO_COPYING } from '../testdata/made-up.ts';
+import { conditionWith, levelOf, momentWith, NO_COPYING } from '../testdata/made-up.ts';
 import { episodeOf, measurementsOf, trackerWith } from '../testdata/made-up-windows.ts';
 import { type Measurements, meanSuccess } from './measurements.ts';
 
@@ -86,6 +86,7 @@ it.each([
 
 it.each([
   [0.5, 0.9, 0.9],
+  [0.97, 0.95, 0.95],
   [0.5, 0.4, 0.5],
   [0.5, undefined, 0.5],
 ])('counts a window in which %d succeed at first, and %s once throttled, with %d', (availability, settled, share) => {
@@ -104,14 +105,28 @@ it('takes the percentiles of a throttled window from its steady state, and its f
 });
 
 it.each([
+  [1, 5],
+  [0.98, 9],
+])('takes a later start that is worse only if requests go on failing: with %d, that of %d ms', (settled, atMs) => {
+  const measurements = measurementsOf(() => ({ availability: 0.98 }), {}, settled);
+  const episode = episodeOf(momentWith({ atMs: 5, sinceMs: 1 }));
+  episode.offer(momentWith({ atMs: 9, sinceMs: 1, perS: 900 }), conditionWith());
+  measurements.cover(trackerWith({ episodes: [episode] }));
+  expect(measurements.all).toHaveLength(2);
+  expect(measurements.onsets).toMatchObject([{ atMs }]);
+});
+
+it.each([
   [1, [5]],
   [0.4, [5, 9]],
 ])('gives an episode a further window of its own time only if requests fail there: %d', (availability, times) => {
   const measurements = measurementsOf((atMs) => ({ availability: atMs === 5 ? 1 : availability }));
   const episode = episodeOf(momentWith({ atMs: 5, sinceMs: 1 }));
+  const last = momentWith({ atMs: 9, sinceMs: 1 });
+  episode.offer(last, conditionWith());
   measurements.cover(trackerWith({ episodes: [episode] }));
-  measurements.measure(momentWith({ atMs: 9, sinceMs: 1 }));
-  measurements.measure(momentWith({ atMs: 20, sinceMs: 15 }));
+  const calm = momentWith({ atMs: 12, sinceMs: 1 });
+  for (const moment of [last, calm, momentWith({ atMs: 20, sinceMs: 15 })]) measurements.measure(moment);
   expect(measurements.of(episode).map(({ moment }) => moment.atMs)).toEqual(times);
 });
 
