@@ -164,6 +164,11 @@ export function countWithNoun(count: number, noun: string): string {
   return `${formatNumber(count, 12)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+/** Formats the whole of several things: `both seeds`, `all 5 seeds`. */
+export function allWithNoun(count: number, noun: string): string {
+  return count === 2 ? `both ${noun}s` : `all ${countWithNoun(count, noun)}`;
+}
+
 /** Formats a place as an ordinal: `1st`, `12th`, `23rd`. */
 export function ordinal(place: number): string {
   const isTeen = Math.floor(place / 10) % 10 === 1;

@@ -100,7 +100,7 @@ describe('the headline', () => {
       );
     expect(priced(around(143)).lines.at(-1)).toMatchObject({
       label: 'price',
-      text: expect.stringMatching(/^get p99 is 143 ms .* against 100 ms with "today" \(without .* it fails\)$/),
+      text: expect.stringMatching(/^get p99 is 143 ms .* against 100 ms with "today", not counting .* fail there$/),
     });
     for (const noPrice of [around(105), [90, 300, 95, 120, 99]]) expect(priced(noPrice).decision.caveats).toEqual([]);
   });

@@ -6,7 +6,7 @@ import {
   type Role,
 } from '../../../sim/notices/resources.ts';
 import { formatBitRate } from '../../../sim/units.ts';
-import { countWithNoun, formatNames } from '../format.ts';
+import { allWithNoun, countWithNoun, formatNames } from '../format.ts';
 
 export const ROLE_NOUNS: Readonly<Record<Role, string>> = {
   client: 'client',
@@ -40,8 +40,7 @@ export function nameResourcePool({ resource, role }: ResourcePool): string {
 /** Names the owners of some resources: `both gateways`, `9 of 24 data nodes`, or `data-1 and data-2`. */
 export function nameOwners({ names, owners, nodes, ...pool }: ResourcesWithOwners): string {
   const noun = pool.role === 'data' && nodes.length > names.length ? 'data host' : ownerNoun(pool);
-  if (names.length === owners && owners > 1)
-    return owners === 2 ? `both ${noun}s` : `all ${countWithNoun(owners, noun)}`;
+  if (names.length === owners && owners > 1) return allWithNoun(owners, noun);
   if (names.length > MAX_LISTED_NODES) return `${names.length} of ${countWithNoun(owners, noun)}`;
   const racks = names.length === 1 ? 'rack ' : 'racks ';
   return `${pool.resource === 'uplink' ? racks : ''}${formatNames(names)}`;

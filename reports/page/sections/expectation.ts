@@ -1,4 +1,5 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
+import { allWithNoun } from '../../answer/format.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { type Html, html } from '../html.ts';
 
@@ -19,7 +20,7 @@ function outcomeList({ expectations }: Scorecard): Html | null {
       seeds === 1
         ? ' on one seed'
         : cameTrue
-          ? ` on ${seeds === 2 ? 'both' : `all ${seeds}`} seeds`
+          ? ` on ${allWithNoun(seeds, 'seed')}`
           : ` on ${seeds - trueOn} of ${seeds} seeds`;
     const [kind, outcome] = cameTrue ? ['good', '✓ came true'] : ['bad', '✗ did not come true'];
     return html`<li><b class="${kind}">${outcome}</b>${howOften}: ${expected}</li>`;

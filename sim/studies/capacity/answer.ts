@@ -1,5 +1,6 @@
 import type { TopLevelSpec } from 'vega-lite';
 import {
+  allWithNoun,
   capitalised,
   countWithNoun,
   formatList,
@@ -144,7 +145,7 @@ function explainHeadline(result: CapacityResult): readonly Line[] {
   const peak = hasPronouncedPeak(leader, result)
     ? `, with ${formatNumber(leader.peakRate ?? 0)} in the busiest second,`
     : '';
-  const kept = `at that load${peak} all ${leader.bySeed.length} seeds kept ${objectives}`;
+  const kept = `at that load${peak} ${allWithNoun(leader.bySeed.length, 'seed')} kept ${objectives}`;
   const others = growth ? [uncapitalised(describeGrowth(leader.held, growth))] : describeOtherVariants(result);
   const beyond = result.sought === 'rate' ? 'a higher load' : 'a smaller cluster';
   return [

@@ -8,6 +8,7 @@ import {
 } from '../../../../sim/record/schema.ts';
 import { defineFindings, type TrialLabel } from '../../../answer/findings.ts';
 import {
+  allWithNoun,
   countWithNoun,
   formatList,
   formatNumber,
@@ -66,7 +67,7 @@ export const finding = defineFindings({
     label: 'doubt',
     section: 'remedies',
     format: ({ seeds }: Remedy) =>
-      `the remedy held on all ${seeds.length} seeds, but so narrowly that another seed may miss the objective`,
+      `the remedy held on ${allWithNoun(seeds.length, 'seed')}, but so narrowly that another seed may miss the objective`,
   },
   unplayed: {
     label: 'remedy',
