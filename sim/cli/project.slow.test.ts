@@ -87,7 +87,8 @@ it('takes folders and result files from the configuration, unless the command li
   await write(
     'load/web-day.yaml',
     `{ name: hides, question: q, hypothesis: h, duration: 2s, seeds: 1, cluster: { data: { count: 3 } },
-       traffic: { rate: 100, keys: { count: 10 } }, variants: { 'a|<b>': {}, c: {} }, slo: { getP50Ms: { max: 0.001 } } }`,
+       traffic: { rate: 100, keys: { count: 10 } }, variants: { 'a|<b>': {}, c: {} },
+       slo: { getP50Ms: { max: 0.001 } } }`,
   );
   expect(await evenkeel('compare', 'web-day', '--markdown', 'm.md')).toMatchObject({ code: 0 });
   expect(await read('built/hides/comparison.json')).toContain('npx --no-install evenkeel compare web-day');

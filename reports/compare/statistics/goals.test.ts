@@ -117,7 +117,7 @@ describe.each([[[]], [['a']]])('with the own algorithms %j, leaders that tie in 
   const timed = (hours: number[], means: Means = {}) =>
     judge('rebalancer', 'join', { ...TIED, timeToBalanceMs: hours.map((each) => each * HOUR), ...means }, own);
 
-  it('are told apart by their time, which the result names', () => {
+  it('are ranked by their time, which the result names', () => {
     const { best, figure, ruledOut, said } = timed([6, 3, 2.5]);
     expect([best, figure]).toEqual([['b'], 'timeToBalanceMs']);
     expect(ruledOut).toMatchObject([

@@ -33,8 +33,8 @@ function falseAlarmTable({ wholeRuns, wholeRunsWithSecondLook: twice, drawn }: G
   return {
     title:
       `Harmless changes: ${wholeRuns.alarms} of ${wholeRuns.runs} whole runs raised a false alarm, of each change ` +
-      `against each other. With \`--against\`, ${twice.secondLooks} took a second look, and ${twice.alarms} raised one. ` +
-      'More runs are drawn from the same trials, on each seed two changes by chance:',
+      `against each other. With \`--against\`, ${twice.secondLooks} took a second look, and ${twice.alarms} ` +
+      'raised one. More runs are drawn from the same trials, on each seed two changes by chance:',
     head: [`of ${drawn[0]?.alarms.runs} drawn runs`, ...modeHeadings({ drawn })],
     rows: [
       ['false alarms', ...drawn.map(({ alarms }) => describeRate(alarms))],

@@ -67,7 +67,8 @@ export const finding = defineFindings({
     label: 'doubt',
     section: 'remedies',
     format: ({ seeds }: Remedy) =>
-      `the remedy held on ${allWithNoun(seeds.length, 'seed')}, but so narrowly that another seed may miss the objective`,
+      `the remedy held on ${allWithNoun(seeds.length, 'seed')}, ` +
+      'but so narrowly that another seed may miss the objective',
   },
   unplayed: {
     label: 'remedy',
