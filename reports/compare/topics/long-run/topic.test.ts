@@ -19,6 +19,7 @@ import {
   describeFirstFullDisk,
   describeOutcome,
   explainLatencyRise,
+  formatFaultsClause,
 } from './sentences.ts';
 
 const onSubstitute = await longRecord('heal-a-terabyte.yaml', 'a', 1);
@@ -53,6 +54,15 @@ it.each([
       },
     });
   expect(describeClientLatency(worstAt(60_000), [60_000, otherMs].map(worstAt))).toMatch(said);
+});
+
+it.each([
+  [1, 'With data-1 lost'],
+  [2, 'Over both events'],
+  [3, 'Over all 3 events'],
+])('names %d events only if no table does: %s', (length, clause) => {
+  const events = Array.from({ length }, (_, atMs) => ({ atMs, what: 'data-1 lost', fault: { kind: 'crash' } }));
+  expect(formatFaultsClause(partial({ events, incidents: events }))).toBe(clause);
 });
 
 describe('a long run that stands in for another store', () => {

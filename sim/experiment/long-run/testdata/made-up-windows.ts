@@ -32,10 +32,10 @@ export function measurementsOf(readingsAt: (atMs: number) => Readings, changes?:
       figures: figuresOf(readingsAt(atMs)),
       isThrottled: settled !== undefined,
     }),
-    playUntilSettled: (_snapshot, { fromMs }) => ({
+    playUntilSettled: (_snapshot, { fromMs }, purpose) => ({
       requests: { availabilityOf: () => settled, percentile: (name: string) => (name === 'getP99Ms' ? 500 : null) },
       hasEvenTraffic: true,
-      onset: { lengthMs: 15_000, worstAvailability: 1 / (1 + fromMs) },
+      onset: { lengthMs: 15_000, worstAvailability: 1 / (1 + fromMs), purpose },
     }),
   });
   return new Measurements(

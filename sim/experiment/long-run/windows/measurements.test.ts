@@ -130,6 +130,15 @@ it.each([
   expect(measurements.of(episode).map(({ moment }) => moment.atMs)).toEqual(times);
 });
 
+it.each([
+  [0.98, ['failures', 'failures', 'failures', 'failures', 'pace']],
+  [1, ['pace', 'pace', 'pace', 'pace', 'pace']],
+])('counts bursts in at most four throttled windows, and only if requests fail: %d', (availability, purposes) => {
+  const measurements = measurementsOf(() => ({ availability }), {}, availability);
+  const onsets = purposes.map((_, i) => measurements.measure(momentWith({ atMs: i + 1 })).onset);
+  expect(onsets).toMatchObject(purposes.map((purpose) => ({ purpose })));
+});
+
 it('plays a layout again only under other rates', () => {
   const measurements = measurementsOf(() => ({}));
   const { snapshot } = measurements.measure(momentWith());
