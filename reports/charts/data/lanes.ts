@@ -133,8 +133,12 @@ function fullestDisk({ scenario }: RunRecord, run: LongRunRecord): LanePoint[] {
   const isAsked = scenario.slo.some(({ figure }) => figure === 'fullestDisk');
   if (!holdings || endState || !hasMeaningfulFills(run) || !(addedBytes > 0 || isShort || isAsked)) return [];
   const disks = holdings.nodes.map((node) => ({ bytes: bytesInService(node), capacity: node.capacityBytes ?? 1 }));
-  return holdings.atMs.map((atMs, i) => {
+  const samples = holdings.atMs.map((atMs, i) => {
     const fills = disks.map(({ bytes, capacity }) => (bytes[i] ?? 0) / capacity);
     return point(atMs, atMs, Math.max(0, ...fills));
   });
+  if (!peak) return samples;
+  // The peak that the answer names mostly lies between two samples.
+  const highest = point(peak.atMs, peak.atMs, peak.fill);
+  return [...samples.filter(({ fromMs }) => fromMs !== highest.fromMs), highest].sort((a, b) => a.fromMs - b.fromMs);
 }

@@ -169,6 +169,18 @@ describe('the map of a long run', () => {
     expect(texts()).toEqual(expect.arrayContaining(['60 ms', '240 ms', '90 ms', 'up to 240 ms']));
   });
 
+  it('writes a latency before its dot if it would cover the next dot', () => {
+    const offsetOf = (gapMs: number) => {
+      const windows = MEASURED_DAY.windows
+        .slice(0, 2)
+        .map((each, i) => ({ ...each, atMs: 12 * HOUR + (1 - i) * gapMs }));
+      const { texts, dots } = dayOf({ windows }).marks();
+      expect(dots).toHaveLength(2);
+      return texts.find(({ text }) => /^240\sms$/.test(text))?.x;
+    };
+    expect(offsetOf(0.2 * HOUR)).toBeLessThan(Number(offsetOf(0)) - widthOf('240 ms'));
+  });
+
   it('gives each disk its fill at the start and at the end, and the fullest one even if it is unchanged', () => {
     const fills: Record<string, number | null> = { 'data-1': null, 'data-2': 0.4, 'data-3': 0.5 };
     const texts = dayOf({}, (id) => fills[id] ?? null).texts();
@@ -187,6 +199,18 @@ describe('the map of a long run', () => {
     const nodes = [{ id: 'data-1', capacityBytes: 100, ...bytes }];
     const { rows } = dayOf({ holdings: { atMs: [0, HOUR, 2 * HOUR], nodes, peakToMean: [], lastByteMs: null } });
     expect(rows[0]?.data).toEqual({ start: 0.5, end: 0.5, peak: 0.8 });
+  });
+
+  it('gives the peak that the answer names, although it lies between two samples', () => {
+    const bytes = { keptBytes: [50, 50, 50], gainedBytes: [0, 30, 10], givenBytes: [], fairBytes: [], state: [] };
+    const nodes = [{ id: 'data-1', capacityBytes: 100, ...bytes }];
+    const { table, texts } = dayOf({
+      addedBytes: 1,
+      holdings: { atMs: [0, HOUR, 2 * HOUR], nodes, peakToMean: [], lastByteMs: null },
+      peak: { atMs: 1.5 * HOUR, disk: 'data-1', fill: 0.83 },
+    });
+    expect(table(/^fullest/).map(({ value }) => value)).toEqual([0.5, 0.8, 0.83, 0.6]);
+    expect(texts()).toContain('up to 83 %, ends at 60 %');
   });
 
   it('marks a disk that ends above its limit', () => {

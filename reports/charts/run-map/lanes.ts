@@ -102,9 +102,13 @@ function curveMarks(points: readonly StackedPoint[], name: string, { yOf, colour
   };
 }
 
-/** Values that were measured at single moments. Of those that stand close together, the highest is written out. */
+/**
+ * Values that were measured at single moments. Of those that stand close together, the highest is written out: after
+ * its dot, or before it if the text would cover another dot or leave the frame.
+ */
 function dotMarks({ time }: PageData, { format }: Lane, points: readonly StackedPoint[], place: Place): Marks {
   const { frame, yOf, colour, y, y2 } = place;
+  const dotsPx = points.map(({ from }) => xOf(frame, from));
   const written: { x: number; x2: number }[] = [];
   const texts = points
     .toSorted((a, b) => b.value - a.value)
@@ -112,7 +116,9 @@ function dotMarks({ time }: PageData, { format }: Lane, points: readonly Stacked
       const label = format(value);
       const widthPx = widthOf(label) + 6;
       const dotPx = xOf(frame, from);
-      const x = dotPx + widthPx <= frame.right ? dotPx : dotPx - widthPx - 6;
+      const beforePx = dotPx - widthPx - 6;
+      const coversDot = dotsPx.some((px) => px > dotPx && px <= dotPx + widthPx);
+      const x = dotPx + widthPx > frame.right || (coversDot && beforePx >= frame.left) ? beforePx : dotPx;
       if (written.some((other) => other.x < x + widthPx + 8 && other.x2 > x)) return [];
       written.push({ x, x2: x + widthPx + 8 });
       return text(x + 6, Math.max(y + 4, Math.min(y2 - 6, yOf(value))), label, { colour: 'ink' });
