@@ -26,6 +26,8 @@ export interface Reader {
   readonly script?: boolean;
   readonly dark?: boolean;
   readonly width?: number;
+  /** The pixels of the screen for each pixel of the page. */
+  readonly scale?: number;
   /** What follows the `#` of the address. */
   readonly fragment?: string;
 }
@@ -36,12 +38,13 @@ export async function open(
   file: string,
   reader: Reader = {},
 ): Promise<{ page: Page; complaints: string[] }> {
-  const { script = true, dark = false, width = 1200, fragment } = reader;
+  const { script = true, dark = false, width = 1200, scale = 1, fragment } = reader;
   const context = await browser.newContext({
     offline: true,
     javaScriptEnabled: script,
     colorScheme: dark ? 'dark' : 'light',
     viewport: { width, height: 900 },
+    deviceScaleFactor: scale,
   });
   context.setDefaultTimeout(WAIT_LIMIT_MS);
   const page = await context.newPage();

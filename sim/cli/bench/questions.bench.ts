@@ -21,7 +21,7 @@ function questionsIn(checkout: string): ReadonlyMap<string, string> {
   // Older checkouts have the table in their README.
   const page = join(checkout, existsSync(join(checkout, MANUAL)) ? MANUAL : 'README.md');
   const [table = ''] = /^\| question \|.*?\n\n/ms.exec(readFileSync(page, 'utf8')) ?? [];
-  const commands = [...table.matchAll(/\| `(npm [^`]+)`/g)].map(([, command = '']) => command);
+  const commands = [...table.matchAll(/\| `(np[mx] [^`]+)`/g)].map(([, command = '']) => command);
   return new Map(['npm start', ...commands].map((command) => [command.match(QUESTION)?.join(' ') ?? command, command]));
 }
 
@@ -62,7 +62,7 @@ async function timeInTurns(commands: readonly (readonly [checkout: string, comma
 }
 
 function withFlags(command: string, out: string): string {
-  const separator = command.includes(' -- ') ? '' : '--';
+  const separator = command.startsWith('npx') || command.includes(' -- ') ? '' : '--';
   return `${command} ${separator} --out '${out}' ${WITHOUT_CACHE.test(command) ? '' : '--no-cache'}`;
 }
 

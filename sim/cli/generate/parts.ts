@@ -27,6 +27,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
   traits: { tests: ['sim/studies/traits/measure'] },
   profiles: { tests: ['sim/traffic/profile/profile'] },
   docs: { tests: ['sim/cli/examples'] },
+  pictures: { tests: ['sim/cli/pictures'] },
   mutants: { command: ['mutants', '--write'] },
   power: { command: ['gate', 'power', '--write'] },
 };

@@ -16,7 +16,7 @@ export interface ListedScenario {
 const NAMES_BY_QUESTION: Readonly<Record<string, readonly string[]>> = {
   'Which balancer keeps reads fast?': ['demo', 'web-day', 'flash-crowd', 'warm-caches'],
   'What relieves a hotspot?': ['hot-spot', 'hot-key-doubles', 'hot-range', 'sequential-keys', 'noisy-tenant'],
-  'What happens when machines fail?': ['node-loss', 'rack-loss', 'outages', 'petabyte', 'gfs-recovery'],
+  'What happens when machines fail?': ['week', 'node-loss', 'rack-loss', 'outages', 'petabyte', 'gfs-recovery'],
   'How do I add, drain or restart nodes?': ['scale-out', 'noon-expansion', 'drain', 'rolling-restart', 'cold-restart'],
   'Copies or an erasure code?': ['host-loss-codes', 'small-objects', 'slow-shard'],
 };
