@@ -27,7 +27,7 @@ const HEAD = [
   'median and p99 without the correction for drift',
 ];
 
-/** Runs each scenario in the simulator and on real processes, and returns the table of the guide to `calibrate`. */
+/** Runs each scenario in the simulator and on real processes, and returns the manual's table of errors. */
 export function runLiveBench(): Promise<string> {
   for (const [i, name] of SCENARIOS.entries()) {
     process.stderr.write(`\n${name} (${i + 1} of ${SCENARIOS.length})\n`);
