@@ -78,7 +78,8 @@ export const cpuSpecSchema = z.strictObject({
     .max(1)
     .optional()
     .describe(
-      'factor on the time per message, not per KiB, while all cores are busy: the process need not wake up for it',
+      'factor on the processor time per message while all cores are busy, since the process then need not ' +
+        'wake up; the time per KiB is not affected',
     ),
   coolingMs: z
     .number()
@@ -110,7 +111,7 @@ export const diskSpecSchema = z.strictObject({
   capacityBytes: z.number().positive(),
   foreignBytes: z.number().nonnegative().optional().describe('disk space used by other programs from the start'),
   appendMs: accessTime.optional().describe('access time of an append; none if absent'),
-  seekMs: accessTime.describe('access time of a read, a cut and a removal'),
+  seekMs: accessTime.describe('access time of a read, a truncation or a file’s removal'),
   bandwidthBytesPerS: z.number().positive().describe('shared by all operations in progress'),
   syncMs: accessTime.describe('time of a sync, once the appends before it have reached the disk'),
   queueDepth: z
@@ -139,20 +140,24 @@ export const sharedHostSpecSchema = z.strictObject({
     .nonnegative()
     .optional()
     .describe(
-      'time on these cores that the kernel and helper threads add to each ms of work, in ms; none for `perKiBMs`',
+      'time on the host’s cores that the kernel and helper threads add to each ms of work, in ms; the ' +
+        '`perKiBMs` part of the work adds none',
     ),
   wakeUp: z
     .number()
     .nonnegative()
     .optional()
     .describe('like `background`, but only for work that finds an idle core, so it falls as the host fills up'),
-  diskWorkMs: z.number().nonnegative().optional().describe('time on these cores for each disk operation'),
+  diskWorkMs: z.number().nonnegative().optional().describe('time on the host’s cores for each disk operation'),
   diskWriteWorkMs: z.number().nonnegative().optional().describe('replaces `diskWorkMs` for appends and syncs'),
   sliceMs: z
     .number()
     .positive()
     .optional()
-    .describe('a process that has more work keeps its core for up to this time; if absent, it waits for one each time'),
+    .describe(
+      'the scheduler’s time slice: a process with more work keeps its core for up to this time; if absent, ' +
+        'it queues for a core before each piece of work',
+    ),
   jitter: sigma
     .optional()
     .describe(

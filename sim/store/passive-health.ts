@@ -9,7 +9,7 @@ export function passiveHealthSchema(countTimeouts: boolean) {
       .number()
       .positive()
       .default(10_000)
-      .describe('how long it is left out, and how long its failures are remembered'),
+      .describe('how long a failed peer is left out, and how long its failures are remembered'),
     countTimeouts: z
       .boolean()
       .default(countTimeouts)

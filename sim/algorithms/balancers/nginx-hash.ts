@@ -14,7 +14,8 @@ export function nginxOptions(tries: string) {
       .default(20)
       .describe(`${tries} before smooth weighted round robin takes over.`),
     maxFails: maxFailsOption.describe(
-      'In that round robin, a failure lowers the effective weight by weight / maxFails; 0: failures cost nothing.',
+      'In the fallback to round robin, a failure lowers the effective weight by weight / maxFails; 0: ' +
+        'failures cost nothing.',
     ),
   };
 }

@@ -11,7 +11,10 @@ function optionsOver(others: Others) {
     over: registeredName('rebalancer', others)
       .default('placement-target')
       .describe('The rebalancer that says where the replicas themselves should be.'),
-    overOptions: z.record(z.string(), z.unknown()).default({}).describe('Its options.'),
+    overOptions: z
+      .record(z.string(), z.unknown())
+      .default({})
+      .describe('The options of the rebalancer that `over` names.'),
     share: z
       .number()
       .gt(0)

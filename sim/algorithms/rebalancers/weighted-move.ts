@@ -26,7 +26,7 @@ const options = z
       .number()
       .min(0)
       .default(10)
-      .describe('While nodes serve fewer requests per second than this on average, nothing is moved for them.'),
+      .describe('Mean requests per second per node below which nothing is moved to balance requests.'),
     mergeAbove: z.int().min(0).default(50).describe('Slices per node beyond which cold neighbours are merged.'),
     mergeChurn: share(0.01).describe('Share of all replicas that merging may move.'),
     splitBelow: z.int().min(1).default(150).describe('Slices per node up to which hot ones are split.'),

@@ -20,40 +20,53 @@ faults: [
 \`\`\`
 
 In TypeScript, a kind such as \`slow-disk\` is the method \`slowDisk\`. Its arguments are the target, the other side of a
-network fault, and the fault's own fields. YAML and JSON have the same as plain data:
+network fault, and the fault's own fields. YAML and JSON give the same fields as plain data:
 \`{ at: 10s, kind: crash, target: data-3, duration: 6s }\`. Without a \`duration\`, a fault lasts to the end of the run.
 
-\`every: 1d\` repeats a fault from its \`at\` on, within the scenario's \`duration\` and at most 1,000 times. A random
-target is drawn anew each time, among the nodes that it has hit least. A replay leaves out all repeats together.
-All faults together have further limits, which [commands.md](commands.md) lists.
+\`every: 1d\` repeats a fault daily, from its \`at\` until the scenario's \`duration\` ends, and at most 1,000 times. A
+random target is drawn anew each time, among the nodes that the fault has hit least often. When evenkeel reruns a
+scenario without a fault to [find a cause](../guides/causes.md), it removes all repeats of that fault together. There
+are also [limits on all faults together](commands.md#limits).
 
 | target | strikes |
 | --- | --- |
 | \`data-3\` | this node |
 | \`zone:a\`, \`rack:a/1\`, \`host:h1\` | the servers there, not the clients |
-| \`role:data\`, \`role:client\`, \`all\` | all nodes of this role, or all; \`data-*\` is short for the first |
+| \`role:data\`, \`role:client\` | all nodes of this role. \`data-*\` is short for \`role:data\` |
+| \`all\` | all nodes, including the clients |
 | \`servers\` | all nodes but the clients |
-| \`leader\`, \`replicas-of:KEY\`, \`partition:7\` | metadata's leader, or the nodes that hold this, when the fault begins. The answer says so if variants differ in them |
-| \`hottest\` | the busiest running data node of the baseline (or of the first variant without custom code), and the same node in all variants |
-| \`rack-of:hottest\`, \`rack-of:data-3\` | the nodes of the same role in that node's rack; on its host, if the cluster has only one rack |
-| \`{ random: 2, of: 'role:data' }\` | two of these, drawn by the seed |
-| a list | all of these |
+| \`leader\` | the leader of the metadata service |
+| \`replicas-of:KEY\`, \`partition:7\` | the nodes that hold this key or partition |
+| \`hottest\` | the running data node that has recently answered the most requests |
+| \`rack-of:hottest\`, \`rack-of:data-3\` | the nodes of the same role in that node's rack, or on its host if the cluster has only one rack |
+| \`{ random: 2, of: 'role:data' }\` | two random data nodes, chosen by the seed |
+| a list | all targets in the list |
 
-The run counts what each entry affected. An entry that affected nothing fails the run, unless \`checks.idleFaults\` is
-set.
+evenkeel resolves \`leader\`, \`replicas-of\` and \`partition\` when the fault begins. They can therefore be different
+nodes in different variants, and evenkeel's answer then says so. \`hottest\` is the same node in all variants. evenkeel
+picks that node in the baseline variant (or in the first variant without custom code).
+
+The run counts what each fault or operation affected, as the column "counted" shows. A fault or operation that affected
+nothing fails the run, unless you set \`checks.idleFaults\`. In the column "its own fields", defaults are in brackets.
+`;
+
+const OPERATIONS = `## Operations
+
+An operation is an action of an operator, and is listed under \`faults\` too. Operations such as \`drain\` still reach
+the metadata service when a fault cuts the clients off, because evenkeel then sends them from a metadata node.
 `;
 
 const LOG = `## A recorded failure log
 
-\`--failures outages.csv\` plays [your own outages](../guides/outages.md#the-list) in any scenario, in place of its
-faults. Machines lose power and return at the listed times. In a scenario, the list is one entry under \`faults\`:
+\`--failures outages.csv\` replays [your own outages](../guides/outages.md#the-list) in any scenario, in place of its
+faults. Machines lose power and return at the listed times. In a scenario, the log is one entry under \`faults\`:
 
 \`\`\`ts
 { kind: 'failure-log', file: 'outages.csv', timeScale: 'fit', repairTime: '4h' }
 \`\`\`
 
-\`fit\` plays the whole log within the scenario's duration. This entry plays a month of cluster 20 from the public failure
-log of Los Alamos National Laboratory (\`lanl\`):
+\`timeScale: 'fit'\` speeds the log up to fit the scenario's duration. The next entry replays a month of cluster 20 from
+the public failure log of Los Alamos National Laboratory (\`lanl\`):
 
 \`\`\`ts
 { kind: 'failure-log', file: 'failures.csv.gz', only: '20/', from: '1000d', until: '1030d', timeScale: 'fit' }
@@ -62,22 +75,31 @@ log of Los Alamos National Laboratory (\`lanl\`):
 `;
 
 const PACE = `
-### Weeks in a minute
+### Speeding up a log
 
-A short run plays a log faster, and speeds up heartbeats, waits and copies as much as the outages. So a repair overlaps
-the next outage only if it would in your cluster. \`repairTime\` says how long your cluster takes to copy what a lost
-machine held; with \`fit\` or \`--failures\`, a short run assumes 6 hours unless you add \`--set faults.0.repairTime=3h\`. An
-entry with neither \`fit\` nor \`repairTime\` repairs at real speed while days of the log pass, and gets a warning.
+A failure log covers weeks, but an ordinary run simulates every request and covers only minutes. \`timeScale\` therefore
+speeds the log up. \`timeScale: fit\` skips the quiet periods in which no machine fails, returns or is being repaired,
+and speeds up the rest evenly.
 
-\`fit\` cuts out the gaps in which nothing changes, and speeds up the rest evenly. Requests are never sped up, so
-latencies and availability are those around outages, not those of the whole log. A [long run](../guides/long-runs.md)
-plays the log at its real pace, unless you set \`repairTime\`.
+evenkeel can speed up heartbeats, timeouts and repairs by the same factor as the outages. A repair then overlaps the
+next outage only if it would in your cluster. For this, evenkeel needs \`repairTime\`, the time that your cluster takes
+to copy the data of a lost machine. With \`fit\` or \`--failures\`, the default is 6 hours. To change it, add an option
+such as \`--set faults.0.repairTime=3h\`.
+
+If you give \`timeScale\` a number and omit \`repairTime\`, repairs run at their real speed while days of the log pass.
+evenkeel warns about this.
+
+Requests are never sped up. With \`fit\`, latencies and availability therefore describe the time around the outages, and
+not the whole period of the log.
+
+A [long run](../guides/long-runs.md) replays the log at its real pace, even with \`fit\`. If an imported cluster gets a
+long run by default, setting \`repairTime\` together with \`fit\` selects an ordinary, sped-up run instead.
 `;
 
 it('the manual lists exactly the registered faults', async () => {
   const kinds = faultRegistry(() => undefined).kinds();
   const operations = kinds.filter((kind) => !WORLD_FAULTS.some(({ kind: name }) => name === kind.kind));
-  const tables = `## Faults\n\n${table(WORLD_FAULTS)}\n## Operations\n\n${table(operations)}`;
+  const tables = `## Faults\n\n${table(WORLD_FAULTS)}\n${OPERATIONS}\n${table(operations)}`;
   const text = `${HEAD}\n${tables}\n${LOG}${fieldLines(failureLogSchema)}${PACE}`;
   expect(text).not.toContain('undefined');
   await expect(text).toMatchFileSnapshot('../../docs/reference/faults.md');

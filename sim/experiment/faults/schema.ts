@@ -8,30 +8,41 @@ const formats = Object.keys(FAILURE_LOG_PARSERS);
 /** An entry among a scenario's `faults` that stands for all outages of a recorded log. */
 export const failureLogSchema = strict({
   kind: z.literal('failure-log'),
-  file: text.describe('plain or gzip; relative to the scenario, or to where evenkeel is started'),
+  file: text.describe(
+    'the path of the log (plain or gzip), relative to the scenario or to the folder in which you start ' + 'evenkeel',
+  ),
   format: z
     .enum(['csv', 'lanl', 'google-machine-events'], accepted(formats.join(', ')))
     .optional()
     .describe('`csv` (a table of your own), `lanl` or `google-machine-events`; recognised by default'),
   at: duration
     .optional()
-    .describe('when the first failure strikes; 0 by default, or with `fit` a tenth into the time after the warm-up'),
+    .describe(
+      'when the first failure strikes. The default is 0, or with `fit` the moment when a tenth of the time ' +
+        'after the warm-up has passed',
+    ),
   from: duration.default(0).describe('where to start, as logged time since the first failure'),
   until: duration.optional().describe('where to stop, as logged time since the first failure'),
   timeScale: z
     .union([positive, z.literal('fit')], accepted('a number above 0, or fit'))
     .default(1)
     .describe(
-      'speed-up over the recorded time; `fit`: fast enough to play the whole log, but no speed-up in a long run',
+      'how many times faster than recorded the log is replayed. `fit` chooses a speed at which the whole log ' +
+        'fits into the run, but does not speed up a long run',
     ),
   repairTime: duration
     .refine((value) => value > 0, 'accepted: more than 0')
     .optional()
     .describe(
-      'time that your cluster takes to copy the data of a lost machine; repairs are then sped up with the log. ' +
-        'Without this or `fit`, they run at their real speed',
+      'time that your cluster takes to copy the data of a lost machine. If you set this or `fit`, repairs ' +
+        'are sped up as much as the log. Otherwise they run at their real speed',
     ),
-  only: text.optional().describe('only nodes with this prefix: `20/` is system 20 of lanl'),
+  only: text
+    .optional()
+    .describe(
+      'replays only the machines whose logged name has this prefix. For example, `20/` selects cluster 20 of ' +
+        'the `lanl` log',
+    ),
   nodes: z
     .union(
       [z.array(text).min(1), z.record(text, text)],
@@ -39,13 +50,16 @@ export const failureLogSchema = strict({
     )
     .optional()
     .describe(
-      'targets for the logged machines: a list, assigned in order of first failure, or a map from logged name to ' +
-        'target, which skips unmapped machines. By default the data nodes or hosts of the same name; if none ' +
-        'match, all data nodes in turn',
+      'the targets that fail in place of the logged machines. A list is assigned to the machines in the ' +
+        'order of their first failure. A map from logged name to target skips the machines that it does not ' +
+        'name. By default, each machine is the data node or host of the same name. If no name matches, the ' +
+        'machines are assigned to all data nodes in turn',
     ),
   downFor: duration
     .optional()
-    .describe('duration of failures without an end, on the clock of the log; permanent by default'),
+    .describe(
+      'how long a failure lasts if the log gives no end, in logged time. By default such a failure is permanent',
+    ),
 });
 
 export type FailureLogSpec = z.output<typeof failureLogSchema>;

@@ -12,12 +12,13 @@ export const clusterImportSchema = strict({
     .refine((bytes) => bytes > 0, 'accepted: more than 0')
     .optional()
     .describe(
-      'of a disk of mean weight, if the file gives no capacities; by default a long run has room, or weights are TiB',
+      'capacity of a disk of mean weight, if the file gives no capacities. By default a long run assumes ' +
+        'that the disks have enough space, and Ceph’s weights are read as TiB',
     ),
   each: z
     .enum(['disk', 'host'], accepted('disk or host'))
     .default('disk')
-    .describe('what a data node stands for: a disk, or a host with all its disks'),
+    .describe('what each data node represents: a disk, or a host with all its disks'),
 });
 
 /** `cluster.import`: a path, or a path with filters. */

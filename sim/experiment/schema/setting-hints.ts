@@ -2,20 +2,20 @@
 // Editors complete and explain settings by these types. They refuse nothing: the loader checks the values.
 
 export type SettingHints = {
-  /** lower-case letters, digits and hyphens; it names the report’s folder. A file’s scenario has its
-   * name @default "scenario" */
+  /** names the report’s folder, in lower-case letters, digits and hyphens; a scenario in a file is named
+   * after the file @default "scenario" */
   name?: string;
   /** what the report answers @default "What do clients notice?" */
   question?: string;
   /** the answer that the author expects */
   hypothesis?: string;
-  /** the hypothesis in figures; the report says whether it came true */
+  /** which variants you expect to be best or worst in a figure; the report says whether that came true */
   predictions?: Array<{
     /** the figure that the prediction is about */
     figure?: string;
-    /** variants ahead of all others */
+    /** the variants that you expect to beat all others */
     best?: Array<string>;
-    /** variants behind all others */
+    /** the variants that you expect to be worse than all others */
     worst?: Array<string>;
   }>;
   /** the incident that the scenario models */
@@ -27,7 +27,7 @@ export type SettingHints = {
     /** where it was published */
     url?: string;
   };
-  /** virtual time in which traffic and faults are played @default 30000 */
+  /** simulated time during which traffic and faults run @default 30000 */
   duration?: Duration;
   /** initial time that is excluded from all figures @default 0 */
   warmup?: Duration;
@@ -38,7 +38,7 @@ export type SettingHints = {
     racksPerZone?: number;
     /** needs a count, unless the cluster is imported */
     data?: {
-      /** initial data nodes: data-1, data-2, …, zone by zone */
+      /** initial data nodes: data-1, data-2, …, which alternate between the zones */
       count?: number;
       /** further nodes, switched off until the operation add-nodes starts them @default 0 */
       standby?: number;
@@ -50,7 +50,8 @@ export type SettingHints = {
         name?: string;
         /** its share of the data, relative to other nodes */
         weight?: number;
-        /** its zone, in place of the one that it gets in turn; on standby, also a new one */
+        /** its zone, instead of the one assigned in turn; a standby node may name a zone that is not in
+         * `zones` */
         zone?: string;
         /** its rack within the zone */
         rack?: string;
@@ -58,37 +59,40 @@ export type SettingHints = {
         host?: string;
         /** the part of an imported disk’s used bytes that is not the store’s, and never moves */
         otherBytes?: ByteSize;
-        /** what a listing says about its disk: evenkeel writes it when it reads one */
+        /** what the imported cluster’s file says about this disk; evenkeel fills this in during the import */
         listed?: {
-          /** chooses the disk, unless a name is written; written speeds replace its own */
+          /** the device class, which selects the disk’s speeds unless you set `disk.kind`; speeds that you set
+           * override those of the class */
           class?: "ssd" | "nvme";
-          /** disks that work in parallel, if the node stands for a host */
+          /** number of disks that work in parallel, if the node represents a whole host */
           disks?: number;
         };
         cpu?: Cpu;
         disk?: Disk;
-        /** memory that serves reads without the disk: a size, or a percentage of what the traffic stores on a
-         * mean node; none by default */
+        /** memory that serves reads without the disk: a size, or a percentage of the data that the traffic
+         * stores on an average node; none by default */
         cacheBytes?: number | string;
         /** lru, the default, or segmented-lru: blocks that were read again are protected from scans */
         cachePolicy?: "lru" | "segmented-lru";
-        /** gets and puts of more bytes pass the cache by; by default those that are larger than the cache */
+        /** size above which gets and puts bypass the cache; by default the size of the cache */
         cacheMaxObjectBytes?: ByteSize;
-        /** a miss waits for a read of its block that is under way; true by default, false for a stampede */
+        /** a cache miss waits for a disk read of the same block that is under way; true by default, and false
+         * allows a cache stampede */
         cacheCoalescesMisses?: boolean;
         /** the cache outlives a restart of the process alone, as a page cache does; false by default */
         cacheSurvivesRestart?: boolean;
       }>;
       cpu?: Cpu;
       disk?: Disk;
-      /** memory that serves reads without the disk: a size, or a percentage of what the traffic stores on a
-       * mean node; none by default */
+      /** memory that serves reads without the disk: a size, or a percentage of the data that the traffic
+       * stores on an average node; none by default */
       cacheBytes?: number | string;
       /** lru, the default, or segmented-lru: blocks that were read again are protected from scans */
       cachePolicy?: "lru" | "segmented-lru";
-      /** gets and puts of more bytes pass the cache by; by default those that are larger than the cache */
+      /** size above which gets and puts bypass the cache; by default the size of the cache */
       cacheMaxObjectBytes?: ByteSize;
-      /** a miss waits for a read of its block that is under way; true by default, false for a stampede */
+      /** a cache miss waits for a disk read of the same block that is under way; true by default, and false
+       * allows a cache stampede */
       cacheCoalescesMisses?: boolean;
       /** the cache outlives a restart of the process alone, as a page cache does; false by default */
       cacheSurvivesRestart?: boolean;
@@ -96,8 +100,8 @@ export type SettingHints = {
     gateways?: {
       /** gateways, each with a balancer of its own @default 2 */
       count?: number;
-      /** racks of data nodes to stand in, in turn, such as r1 or a/r1; by default in none of an imported
-       * cluster */
+      /** the racks in which these nodes are placed in turn, such as r1 or a/r1. Each must hold data nodes.
+       * In an imported cluster, these nodes are by default outside its racks */
       racks?: Array<string>;
       cpu?: Cpu;
       disk?: Disk;
@@ -107,8 +111,8 @@ export type SettingHints = {
       count?: 1 | 3 | 5;
       /** further metadata nodes, switched off until the operation add-metadata-member starts them @default 0 */
       standby?: number;
-      /** racks of data nodes to stand in, in turn, such as r1 or a/r1; by default in none of an imported
-       * cluster */
+      /** the racks in which these nodes are placed in turn, such as r1 or a/r1. Each must hold data nodes.
+       * In an imported cluster, these nodes are by default outside its racks */
       racks?: Array<string>;
       cpu?: Cpu;
       disk?: Disk;
@@ -116,7 +120,7 @@ export type SettingHints = {
     clients?: {
       /** client processes, which share the traffic @default 3 */
       count?: number;
-      /** deals the processes out to the loads in turn, so that no two share one */
+      /** assigns the client processes to the loads in turn, so that no two loads share a process */
       byLoad?: boolean;
       cpu?: Cpu;
       disk?: Disk;
@@ -125,17 +129,17 @@ export type SettingHints = {
     hosts?: {
       /** cores for which the nodes of a host compete */
       cores?: number;
-      /** time on these cores that the kernel and helper threads add to each ms of work, in ms; none for
-       * `perKiBMs` */
+      /** time on the host’s cores that the kernel and helper threads add to each ms of work, in ms; the
+       * `perKiBMs` part of the work adds none */
       background?: number;
       /** like `background`, but only for work that finds an idle core, so it falls as the host fills up */
       wakeUp?: number;
-      /** time on these cores for each disk operation */
+      /** time on the host’s cores for each disk operation */
       diskWorkMs?: number | string;
       /** replaces `diskWorkMs` for appends and syncs */
       diskWriteWorkMs?: number | string;
-      /** a process that has more work keeps its core for up to this time; if absent, it waits for one each
-       * time */
+      /** the scheduler’s time slice: a process with more work keeps its core for up to this time; if absent,
+       * it queues for a core before each piece of work */
       sliceMs?: number | string;
       /** sigma of a lognormal factor with mean 1 on each wait for a core: a scheduler does not serve in
        * order of arrival */
@@ -167,7 +171,8 @@ export type SettingHints = {
       };
       /** the metadata members that serve reads */
       reads?: "leader" | "any";
-      /** chooses the nodes of each new block; a join then moves old data only to spread its copies */
+      /** the policy that chooses the nodes of each new block; when a node joins, old data then moves only to
+       * spread its copies over failure domains */
       newData?: "most-room" | "two-choices" | "room-weighted" | "random";
     };
     network?: {
@@ -181,9 +186,9 @@ export type SettingHints = {
         /** one way, between zones @default {"kind":"lognormal","meanMs":0.8,"sigma":0.3} */
         "cross-zone"?: Distribution;
       };
-      /** of each host's link, in each direction; 10 Gbit/s by default @default 1250000000 */
+      /** bandwidth of each host's link, in each direction; 10 Gbit/s by default @default 1250000000 */
       bandwidthPerS?: Bandwidth;
-      /** of each rack's uplink, in each direction; unlimited by default */
+      /** bandwidth of each rack's uplink, in each direction; unlimited by default */
       rackUplinkPerS?: Bandwidth;
       /** share of messages that vanish, on every link but local ones @default 0 */
       lossRate?: number | string;
@@ -192,18 +197,19 @@ export type SettingHints = {
     replication?: number;
     /** Reed–Solomon data+parity shards such as '8+3', or a number of copies; overrides replication */
     code?: string | number;
-    /** W: replicas on which a write is durable before it is acknowledged; k + 1 by default under a code
-     * @default 2 */
+    /** W: replicas on which a write is durable before it is acknowledged; k + 1 by default with a k+m
+     * erasure code @default 2 */
     writeQuorum?: number;
     /** units of placement, a power of two; more by default under `client.newData` @default 256 */
     partitions?: number;
     /** hashed, the default, or ordered: neighbouring keys share a partition, as in a store of ranges */
     keyLayout?: "hashed" | "ordered";
-    /** bytes on the disks, all replicas counted, which a long run moves: a size, a percentage, imported or
-     * none; imported by default if the question is about moves or repair */
+    /** bytes on the disks, all replicas counted, as a size, a percentage, imported or none. Any value but
+     * none selects a long run. An imported cluster uses imported by default if the scenario is about
+     * moves or repair */
     stored?: number | string;
-    /** bytes a second that a disk repairs or moves, one transfer at a time; metadata’s transfers override
-     * it */
+    /** bytes a second that a disk repairs or moves, one transfer at a time; values in
+     * `cluster.settings.metadata.transfers` override it */
     backfillRate?: Bandwidth;
     /** @default "power-of-two" */
     balancer?: Balancer;
@@ -269,7 +275,7 @@ export type SettingHints = {
         passiveHealth?: {
           /** failed attempts after which a peer is left out; 0: no peer ever is @default 1 */
           maxFails?: number;
-          /** how long it is left out, and how long its failures are remembered @default 10000 */
+          /** how long a failed peer is left out, and how long its failures are remembered @default 10000 */
           failTimeoutMs?: number | string;
           /** whether a time-out is a failure too, as in nginx: then a slow peer is left out like a dead one
            * @default true */
@@ -283,13 +289,13 @@ export type SettingHints = {
         parallelBlocks?: number;
         /** how long a client keeps to one gateway, unless it fails; by default each block takes the next */
         connectionMs?: number | string;
-        /** chooses the nodes of each new block; by default its name does */
+        /** the policy that chooses the nodes of each new block; by default the block’s name determines them */
         newData?: "most-room" | "two-choices" | "room-weighted" | "random";
         /** under `newData`, time between two looks at the free space @default 1000 */
         spacePollMs?: number | string;
         /** polling interval for the map, in case a notification is lost @default 10000 */
         mapPollMs?: number | string;
-        /** how long one member may take to answer @default 1000 */
+        /** how long one metadata member may take to answer @default 1000 */
         metadataTimeoutMs?: number | string;
         /** first pause before metadata is asked again; doubles each time, drawn with full jitter @default 20 */
         metadataBackoffMs?: number | string;
@@ -347,7 +353,7 @@ export type SettingHints = {
         passiveHealth?: {
           /** failed attempts after which a peer is left out; 0: no peer ever is @default 1 */
           maxFails?: number;
-          /** how long it is left out, and how long its failures are remembered @default 10000 */
+          /** how long a failed peer is left out, and how long its failures are remembered @default 10000 */
           failTimeoutMs?: number | string;
           /** whether a time-out is a failure too, as in nginx: then a slow peer is left out like a dead one
            * @default false */
@@ -364,7 +370,7 @@ export type SettingHints = {
         healthChecks?: boolean;
         /** stops reading from nodes that fail more often than their peers */
         outlierEjection?: {
-          /** how often rates are judged and ejections end @default 10000 */
+          /** how often failure rates are evaluated and expired ejections end @default 10000 */
           intervalMs?: number | string;
           /** how long a first ejection lasts @default 30000 */
           baseEjectionMs?: number | string;
@@ -372,25 +378,26 @@ export type SettingHints = {
           maxEjectionMs?: number | string;
           /** share of the data nodes beyond which no more are ejected @default 0.1 */
           maxEjectedShare?: number | string;
-          /** if set, that share is strict, and true still allows one node (Envoy 1.31); unset allows one more
-           * (gRPC) */
+          /** false: maxEjectedShare is never exceeded; true: one node may be ejected even if that exceeds the
+           * share (Envoy 1.31); unset: the last ejection may exceed the share (gRPC) */
           alwaysEjectOne?: boolean;
           /** consecutive faults that eject a node at once; 0: off @default 5 */
           consecutiveFaults?: number;
           successRate?: {
-            /** standard deviations below the mean; 0: not judged @default 1.9 */
+            /** a node is ejected if its success rate is this many standard deviations below the mean; 0: off
+             * @default 1.9 */
             stdevFactor?: number;
-            /** minimum requests per interval for a node to be judged @default 100 */
+            /** minimum requests per interval for a node to be evaluated @default 100 */
             minimumRequests?: number;
-            /** minimum number of nodes with minimumRequests; with fewer, none is judged @default 5 */
+            /** minimum number of nodes with minimumRequests; with fewer, this rule ejects no node @default 5 */
             minimumBackends?: number;
           };
           failureShare?: {
-            /** share of failures beyond which a node is ejected; 1: not judged @default 1 */
+            /** share of failures beyond which a node is ejected; 1: off @default 1 */
             threshold?: number | string;
-            /** minimum requests per interval for a node to be judged @default 50 */
+            /** minimum requests per interval for a node to be evaluated @default 50 */
             minimumRequests?: number;
-            /** minimum number of nodes with minimumRequests; with fewer, none is judged @default 5 */
+            /** minimum number of nodes with minimumRequests; with fewer, this rule ejects no node @default 5 */
             minimumBackends?: number;
           };
         };
@@ -398,15 +405,17 @@ export type SettingHints = {
         circuitBreaker?: {
           /** consecutive faults that open a circuit; 0: off @default 5 */
           consecutiveFaults?: number;
-          /** share of faults among the last calls that opens it; 1: if all of them failed @default 0.5 */
+          /** share of faults among the recent calls that opens the circuit; 1: only if all of them failed
+           * @default 0.5 */
           failureShare?: number | string;
           /** number of recent calls over which shares are computed @default 100 */
           windowCalls?: number;
-          /** minimum calls before shares are judged; when half-open, at most the number of probes @default 20 */
+          /** minimum calls before failureShare and slowShare apply; when half-open, at most the number of probes
+           * @default 20 */
           minimumCalls?: number;
           /** a call that takes longer is slow @default 60000 */
           slowMs?: number | string;
-          /** share of slow calls among the last ones that opens it @default 1 */
+          /** share of slow calls among the recent calls that opens the circuit @default 1 */
           slowShare?: number | string;
           /** how long a circuit stays open before it is probed @default 5000 */
           openMs?: number | string;
@@ -435,10 +444,10 @@ export type SettingHints = {
           /** share of its weight that it starts with @default 0.1 */
           minWeightShare?: number | string;
         };
-        /** share of healthy data nodes below which reads ignore health; never applies while 5 of 7 are
-         * healthy; 0: off @default 0 */
+        /** share of healthy data nodes below which reads ignore health; never applies while at least 5 in 7
+         * nodes are healthy, as in Envoy; 0: off @default 0 */
         panicShare?: number | string;
-        /** outermost first @default ["deadline","max-in-flight"] */
+        /** the layers that each request passes through, outermost first @default ["deadline","max-in-flight"] */
         middleware?: Array<string | CustomPart>;
         /** what Retry-After says to requests that are shed or that no node can serve @default 100 */
         retryAfterMs?: number | string;
@@ -450,7 +459,7 @@ export type SettingHints = {
         maxInFlightPerClient?: number;
         /** declared size of a block beyond which it is refused @default 67108864 */
         maxBodyBytes?: number | string;
-        /** a limit that follows the latency */
+        /** a limit on requests in progress that adapts to the latency */
         adaptiveConcurrency?: {
           /** requests in progress at the start @default 100 */
           initialLimit?: number;
@@ -472,28 +481,29 @@ export type SettingHints = {
         accessLog?: {
           /** log every n-th request; 1: all @default 100 */
           everyNth?: number;
-          /** how many are kept; the oldest go first @default 1024 */
+          /** number of log entries that are kept; the oldest are dropped first @default 1024 */
           entries?: number;
         };
         /** polling interval for the map, in case a notification is lost @default 10000 */
         mapPollMs?: number | string;
-        /** how long one member may take to answer @default 1000 */
+        /** how long one metadata member may take to answer @default 1000 */
         metadataTimeoutMs?: number | string;
         /** first pause before metadata is asked again; doubles each time, drawn with full jitter @default 20 */
         metadataBackoffMs?: number | string;
         /** how often the health of data nodes is reported to metadata, while there is traffic @default 1000 */
         reportEveryMs?: number | string;
-        /** how often late acknowledgements are sent to metadata; also their minimum delay after the write was
-         * answered @default 500 */
+        /** how often the gateway tells metadata of replicas that acknowledged a write after it was answered;
+         * also the minimum delay of that report @default 500 */
         confirmEveryMs?: number | string;
       };
       dataNode?: {
-        /** charged length at which a new segment begins @default 67108864 */
+        /** size at which a new segment file begins, counted in the declared sizes of its blocks @default
+         * 67108864 */
         segmentBytes?: number | string;
         /** always-group: acknowledged when synced, many appends sharing one sync; never: when written @default
          * "always-group" */
         fsync?: "always-group" | "never";
-        /** a full segment with less live data is rewritten @default 0.5 */
+        /** share of live data below which a full segment is compacted @default 0.5 */
         compactionLiveShare?: number | string;
         /** how fast segments are rewritten, read and written together @default 67108864 */
         compactionBytesPerSecond?: number | string;
@@ -575,8 +585,8 @@ export type SettingHints = {
         downAfterMs?: number | string;
         /** T2: time down after which replicas are rebuilt elsewhere; twice T1 or more @default 60000 */
         replaceAfterMs?: number | string;
-        /** return, the default: a first replica is first again after an outage; stay: its stand-in remains
-         * first */
+        /** return, the default: a partition’s first replica is first again after an outage; stay: the replica
+         * that took over remains first */
         primaries?: "return" | "stay";
         /** how long a flapping node stays suspect after it returns; doubles each time @default 5000 */
         flapHoldMs?: number | string;
@@ -586,13 +596,15 @@ export type SettingHints = {
         zoneGuard?: {
           /** largest share of the nodes that may be replaced, or be gray, at once @default 0.34 */
           maxFraction?: number | string;
-          /** whether the last nodes of a zone of several may be replaced, or turn gray, too @default false */
+          /** whether nodes may be replaced, or marked gray, when that takes out their whole zone; applies to
+           * zones of more than one node @default false */
           wholeZone?: boolean;
           /** whether nodes may be replaced while their whole rack is down @default true */
           wholeRack?: boolean;
           /** no node is replaced while less than this share of the nodes is still unreplaced @default 0 */
           minInShare?: number | string;
-          /** in place of a shorter replaceAfterMs, for a node whose whole host is down */
+          /** time before a node is replaced if its whole host is down; applies only if longer than
+           * replaceAfterMs */
           wholeHostAfterMs?: number | string;
         };
         /** delays failure detection, repair and garbage collection until enough nodes have reported to a new
@@ -613,18 +625,19 @@ export type SettingHints = {
           /** minimum time that a reported node stays suspect; doubles each time @default 5000 */
           holdMs?: number | string;
         };
-        /** when a node that is alive loses its data traffic for being slow or failing in part */
+        /** when metadata marks a live node as gray (slow or partly failing), which takes its data traffic away */
         gray?: {
           /** a node is an outlier if its median latency is this multiple of the other nodes' @default 4 */
           slowFactor?: number;
           /** a median latency below this is never an outlier @default 20 */
           slowLeastMs?: number | string;
-          /** share of failed attempts that is an outlier, where the other nodes have half of it at most @default
-           * 0.25 */
+          /** share of failed attempts from which a node is an outlier, if its share is also at least twice the
+           * median of the other nodes @default 0.25 */
           errorShare?: number | string;
-          /** attempts in a window that are needed to judge @default 8 */
+          /** minimum attempts at a node in one health report of a gateway; with fewer, the report does not count
+           * for that node @default 8 */
           leastAttempts?: number;
-          /** windows in a row that a gateway must find a node an outlier @default 3 */
+          /** consecutive health reports of one gateway in which a node must be an outlier @default 3 */
           windows?: number;
           /** how long a node stays gray at least, doubling with each relapse @default 10000 */
           holdMs?: number | string;
@@ -646,14 +659,15 @@ export type SettingHints = {
         listHistory?: {
           /** versions kept after they were replaced or deleted @default 16384 */
           versions?: number;
-          /** how long they are kept @default 300000 */
+          /** how long replaced and deleted versions are kept @default 300000 */
           ms?: number | string;
         };
-        /** blocks that nobody refers to, and nodes that hold other blocks than they should */
+        /** clean-up of blocks that no object refers to, and of nodes that hold other blocks than they should */
         orphans?: {
           /** age at which a block that no object refers to is deleted; above the longest upload @default 120000 */
           graceMs?: number | string;
-          /** how long a digest must differ before a node is asked for its inventory @default 10000 */
+          /** how long the digest of a node’s blocks must differ from the expected one before the node is asked
+           * to list its blocks @default 10000 */
           mismatchMs?: number | string;
           /** time between two inventories of one partition on one node @default 60000 */
           everyMs?: number | string;
@@ -680,7 +694,7 @@ export type SettingHints = {
           /** which holder sends a replica that moves; in Cassandra a leaving node sends all of its own @default
            * "least-busy" */
           sender?: "least-busy" | "former-owner";
-          /** limit of each transfer @default 33554432 */
+          /** rate limit of each transfer @default 33554432 */
           bytesPerSecond?: number | string;
           /** times that a transfer is tried before it has failed @default 3 */
           attempts?: number;
@@ -688,16 +702,17 @@ export type SettingHints = {
           silenceMs?: number | string;
           /** pause after a failed transfer; twice as long after further failures @default 10000 */
           backoffMs?: number | string;
-          /** p99 of client gets beyond which transfers slow down, by default 250 ms; if written, no move begins
-           * beyond it either, except repairs and copies of hot keys */
+          /** p99 of client gets beyond which transfers slow down, by default 250 ms. If you set it, no new move
+           * begins while the p99 is above it, except repairs and copies of hot keys */
           clientP99LimitMs?: number | string;
           /** minimum rate of a throttled transfer @default 1048576 */
           leastBytesPerSecond?: number | string;
-          /** rate that a throttled transfer gains for each second within the latency limit @default 2097152 */
+          /** rate that a throttled transfer gains for each second in which gets stay within clientP99LimitMs
+           * @default 2097152 */
           increaseBytesPerSecond?: number | string;
         };
         capacity?: {
-          /** fullness that is reported @default 0.85 */
+          /** fullness from which a node is reported as nearly full @default 0.85 */
           nearFull?: number | string;
           /** fullness beyond which a node is no target of moves @default 0.9 */
           noBackfill?: number | string;
@@ -728,10 +743,10 @@ export type SettingHints = {
       root?: string;
       /** only disks of this device class, such as `ssd`; by default all */
       class?: string;
-      /** of a disk of mean weight, if the file gives no capacities; by default a long run has room, or
-       * weights are TiB */
+      /** capacity of a disk of mean weight, if the file gives no capacities. By default a long run assumes
+       * that the disks have enough space, and Ceph’s weights are read as TiB */
       capacity?: ByteSize;
-      /** what a data node stands for: a disk, or a host with all its disks @default "disk" */
+      /** what each data node represents: a disk, or a host with all its disks @default "disk" */
       each?: "disk" | "host";
     };
   };
@@ -772,15 +787,16 @@ export type SettingHints = {
     rebalancer?: Rebalancer;
     /** Reed–Solomon data+parity shards such as '8+3', or a number of copies; overrides replication */
     code?: string | number;
-    /** overrides, by path in the scenario */
+    /** the settings that this variant changes, by their path in the scenario */
     set?: Record<string, unknown>;
-    /** runs the store with this planted defect; an unknown name lists all */
+    /** runs the store with this deliberate bug; give an unknown name to list them all */
     defect?: string;
     /** the expected outcome on every seed; any other fails the run */
     expect?: {
       /** the state of the store after the faults have ended */
       runState?: "stable" | "vulnerable" | "metastable";
-      /** checks: the first is violated, further ones may be, and no others */
+      /** the checks that you expect to fail. The first must fail, the other listed checks may fail, and all
+       * unlisted checks must pass */
       violates?: Array<string>;
       /** limits, by figure */
       figures?: Record<string, {
@@ -809,21 +825,22 @@ export type SettingHints = {
   seeds?: number | "auto";
   /** custom figures */
   figures?: Array<CustomPart>;
-  /** the figures that answer the question, the most important first; a variant for which one of them has
-   * no end wins nothing */
+  /** the figures that answer the question, the most important first. A variant cannot win if one of them
+   * did not finish, such as the time of a repair that never ended */
   answeredBy?: Array<string>;
-  /** objectives, by figure; a bare limit bounds the side on which the figure gets worse */
+  /** objectives, by figure; a plain value is a maximum if lower is better, and a minimum if higher is
+   * better */
   slo?: Record<string, {
     /** highest accepted value, in the figure’s unit */
     max?: number | string;
     /** lowest accepted value, in the figure’s unit */
     min?: number | string;
   } | number | string>;
-  /** a request that takes longer counts in harmedRequests; by default the objective on its operation’s
-   * p99 */
+  /** latency above which a request counts in the figure harmedRequests; by default the p99 objective of
+   * the request’s operation */
   slowAbove?: Duration;
-  /** how objects are stored before time 0: by puts, or in bulk, past clients and gateways; fastest is
-   * bulk unless a custom layer or a client cache needs the puts */
+  /** how the initial objects are stored before time 0; clients: by puts; bulk: directly on the data
+   * nodes; fastest: in bulk, unless a custom gateway layer or a client cache needs the puts */
   fill?: "clients" | "bulk" | "fastest";
   /** approximate number of requests traced across nodes, as a sample; tracing costs time */
   followRequests?: number;
@@ -832,25 +849,27 @@ export type SettingHints = {
     factor?: number;
     /** how long it must be hot to count as a hotspot @default 1000 */
     for?: Duration;
-    /** attempts at a data node that take longer rank its hotspots; 50 ms by default */
+    /** hotspots are ranked by attempts that fail or take longer than this; 50 ms by default */
     slow?: Duration;
   };
-  /** time limit for full redundancy after the last fault and the end of traffic; the wait for a lost or
-   * suspect node is added; if unwritten, it binds only a store that has stalled @default 30000 */
+  /** time limit for full redundancy after the last fault and the end of traffic. The store’s wait for a
+   * lost or suspect node is added. If you do not set the limit, only a store that has stalled fails the
+   * check @default 30000 */
   convergeWithin?: Duration;
   checks?: {
     /** custom checks */
     custom?: Array<CustomPart>;
-    /** keys whose operations must be linearizable: a sample and the hottest, all up to 20,000, or none
-     * @default "sampled" */
+    /** the keys whose operations are checked for linearizability; sampled: a sample and the hottest keys;
+     * all: up to 20,000 keys; off: none @default "sampled" */
     linearizability?: "sampled" | "all" | "off";
-    /** whether a fault may touch nothing, as one fitted to a log may */
+    /** allows faults that affect nothing, which otherwise fail the run; a fault fitted to a log may need
+     * this */
     idleFaults?: boolean;
     /** whether the trial is run again, with and without observers, and must give the same events @default
      * false */
     determinism?: boolean;
-    /** idle time after convergence; leftovers are judged only once their grace period has passed @default
-     * 0 */
+    /** idle time between the end of repairs and the final checks; leftover blocks are checked only once
+     * their grace period has passed @default 0 */
     rest?: Duration;
   };
   /** the policy of `evenkeel gate` for each figure */
@@ -900,8 +919,8 @@ type Cpu = {
   speed?: number;
   /** processor time by kind of message, such as block.read; `default` is for other requests */
   costs?: Record<string, ServiceTime>;
-  /** factor on the time per message, not per KiB, while all cores are busy: the process need not wake up
-   * for it */
+  /** factor on the processor time per message while all cores are busy, since the process then need not
+   * wake up; the time per KiB is not affected */
   batched?: number | string;
   /** `batched` fades while the process sleeps: after a sleep of this length, half of its saving is left */
   coolingMs?: number | string;
@@ -925,9 +944,10 @@ type Disk = "hdd" | "ssd" | "nvme" | {
   kind?: "hdd" | "ssd" | "nvme";
   /** size of the disk */
   capacity?: ByteSize;
-  /** space that other data takes, also beside `stored`; on an imported disk, all used bytes */
+  /** space taken by data that is not the store’s, in addition to `stored`; on an imported disk, all used
+   * bytes, including the store’s */
   used?: ByteSize;
-  /** access time of a read, a cut and a removal */
+  /** access time of a read, a truncation or a file’s removal */
   seek?: Duration | Distribution;
   /** access time of an append, beside its transfer; none by default */
   append?: Duration | Distribution;
@@ -1155,8 +1175,8 @@ type Balancer = "random"
     /** How many backends that are not eligible are passed over before smooth weighted round robin takes
      * over. @default 20 */
     maxTries?: number;
-    /** In that round robin, a failure lowers the effective weight by weight / maxFails; 0: failures cost
-     * nothing. @default 1 */
+    /** In the fallback to round robin, a failure lowers the effective weight by weight / maxFails; 0:
+     * failures cost nothing. @default 1 */
     maxFails?: number;
   };
 }
@@ -1166,8 +1186,8 @@ type Balancer = "random"
     /** Points of backends that are not eligible that are passed over before smooth weighted round robin
      * takes over. @default 20 */
     maxTries?: number;
-    /** In that round robin, a failure lowers the effective weight by weight / maxFails; 0: failures cost
-     * nothing. @default 1 */
+    /** In the fallback to round robin, a failure lowers the effective weight by weight / maxFails; 0:
+     * failures cost nothing. @default 1 */
     maxFails?: number;
     /** The name of each data node in nginx’s `server` lines, which decides its points; by default its id. */
     servers?: Record<string, string>;
@@ -1252,7 +1272,7 @@ type Balancer = "random"
   options?: {
     /** The balancer that chooses among the remaining backends. @default "random" */
     within?: string;
-    /** Its options. */
+    /** The options of the balancer that `within` names. */
     withinOptions?: Record<string, unknown>;
     /** With fewer backends, zones are ignored. @default 6 */
     minClusterSize?: number;
@@ -1265,7 +1285,7 @@ type Balancer = "random"
   options?: {
     /** The balancer that chooses among the remaining backends. @default "round-robin" */
     within?: string;
-    /** Its options. */
+    /** The options of the balancer that `within` names. */
     withinOptions?: Record<string, unknown>;
     /** Backends that a gateway talks to. @default 20 */
     subsetSize?: number;
@@ -1477,8 +1497,8 @@ type Placement = "modulo"
 | {
   name?: "random-slicing";
   options?: {
-    /** Points drawn for a partition until its replicas are found; after that the slices behind the last
-     * one are asked. @default 64 */
+    /** Most random points drawn to find a partition’s replicas. If these are not enough, the slices after
+     * the last point are tried in order. @default 64 */
     draws?: number;
   };
 }
@@ -1565,9 +1585,10 @@ type Rebalancer = "placement-target"
 | {
   name?: "placement-target";
   options?: {
-    /** A partition that moved less than this ago is left alone, unless a draining node owns it. @default 0 */
+    /** Minimum time between two moves of a partition, unless a draining node owns it. @default 0 */
     holdMs?: number | string;
-    /** Only what `client.newData` keeps empty moves for balance; other data, to spread its copies. */
+    /** Only partitions that `client.newData` keeps empty are moved for balance. Other partitions move only
+     * to spread their copies. */
     onlyReserved?: boolean;
   };
 }
@@ -1581,8 +1602,8 @@ type Rebalancer = "placement-target"
     /** Number of useless candidates after which a plan stops searching from the fullest or the emptiest
      * node. @default 100 */
     retries?: number;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
@@ -1593,8 +1614,8 @@ type Rebalancer = "placement-target"
     thresholdPercent?: number | string;
     /** Most bytes that one node gives or takes in one plan; by default 10 GiB, or the largest replica. */
     maxBytesPerNode?: number | string;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
@@ -1611,8 +1632,8 @@ type Rebalancer = "placement-target"
     maxBytesEntering?: number | string;
     /** Maximum bytes in flight from one node; by default 26 GiB, or the largest replica. */
     maxBytesLeaving?: number | string;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
@@ -1636,15 +1657,15 @@ type Rebalancer = "placement-target"
     /** Nodes count as balanced if their weights differ by at most this multiple of the largest partition’s
      * weight. @default 1 */
     threshold?: number | string;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
 | {
   name?: "goals";
   options?: {
-    /** In order of priority. @default
+    /** The goals to meet, in order of priority. @default
      * ["zones-apart","topic-leaders","replica-capacity","disk-capacity","network-in-capacity","network-out-capacity","cpu-capacity","replica-distribution","potential-network-out","disk-distribution","cpu-distribution","topic-distribution","leader-distribution"] */
     goals?: Array<"zones-apart"
     | "topic-leaders"
@@ -1689,11 +1710,10 @@ type Rebalancer = "placement-target"
     /** Number of neighbouring partitions that form a topic, which is spread over the nodes; 0: all are one
      * topic. @default 0 */
     topicPartitions?: number;
-    /** While nodes serve fewer requests per second than this on average, nothing is moved for them.
-     * @default 10 */
+    /** Mean requests per second per node below which nothing is moved to balance requests. @default 10 */
     leastPerS?: number;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
@@ -1707,8 +1727,7 @@ type Rebalancer = "placement-target"
     /** Minimum gain of a move: load taken off the fuller of its two nodes, per partition moved, in units
      * of the mean. @default 0.005 */
     leastGain?: number | string;
-    /** While nodes serve fewer requests per second than this on average, nothing is moved for them.
-     * @default 10 */
+    /** Mean requests per second per node below which nothing is moved to balance requests. @default 10 */
     leastPerS?: number;
     /** Slices per node beyond which cold neighbours are merged. @default 50 */
     mergeAbove?: number;
@@ -1718,8 +1737,8 @@ type Rebalancer = "placement-target"
     splitBelow?: number;
     /** A slice with so many times the mean load of slices is hot. @default 2 */
     splitFactor?: number;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
@@ -1734,8 +1753,8 @@ type Rebalancer = "placement-target"
     /** How many replicas more than the mean a node may have, as a share of it; two more in any case.
      * @default 0.05 */
     countThreshold?: number | string;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
@@ -1746,8 +1765,8 @@ type Rebalancer = "placement-target"
     busy?: number;
     /** Requests per second below which a node gives nothing away, whatever its share. @default 10 */
     leastPerS?: number;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
@@ -1758,8 +1777,8 @@ type Rebalancer = "placement-target"
     draws?: number;
     /** Seed of the draws. @default 0 */
     seed?: number;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
@@ -1768,8 +1787,8 @@ type Rebalancer = "placement-target"
   options?: {
     /** How far from its fair share a node may be, as a fraction of it, one partition aside. @default 0.05 */
     tolerance?: number | string;
-    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
-     * only. */
+    /** Minimum time between two moves of a partition, unless it must leave its node. The default is 10 s
+     * before a move that balances requests, and 0 before other moves. */
     holdMs?: number | string;
   };
 }
@@ -1782,7 +1801,7 @@ type Rebalancer = "placement-target"
   options?: {
     /** The rebalancer that says where the replicas themselves should be. @default "placement-target" */
     over?: string;
-    /** Its options. */
+    /** The options of the rebalancer that `over` names. */
     overOptions?: Record<string, unknown>;
     /** Maximum load that one key should put on a node, as a share of the mean node load. @default 0.25 */
     share?: number | string;
@@ -1828,9 +1847,10 @@ type Load = {
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */
   clients?: number;
-  /** the most read key gets this many times its gets, on top of all other requests */
+  /** multiplies the gets of the most read key by this factor; all other requests stay as they are */
   hottestKeyFactor?: number;
-  /** puts one of so many prefixes before each key, by its hash; a list becomes so many lists */
+  /** number of salt prefixes. Each key gets one prefix, chosen by its hash, and each list request is
+   * sent once per prefix */
   salt?: number;
   /** a thundering herd: after each outage, unanswered requests are sent again within this time */
   herd?: Duration;
@@ -1866,9 +1886,10 @@ type Load = {
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */
   clients?: number;
-  /** the most read key gets this many times its gets, on top of all other requests */
+  /** multiplies the gets of the most read key by this factor; all other requests stay as they are */
   hottestKeyFactor?: number;
-  /** puts one of so many prefixes before each key, by its hash; a list becomes so many lists */
+  /** number of salt prefixes. Each key gets one prefix, chosen by its hash, and each list request is
+   * sent once per prefix */
   salt?: number;
 } | {
   /** requests per second */
@@ -1896,9 +1917,10 @@ type Load = {
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */
   clients?: number;
-  /** the most read key gets this many times its gets, on top of all other requests */
+  /** multiplies the gets of the most read key by this factor; all other requests stay as they are */
   hottestKeyFactor?: number;
-  /** puts one of so many prefixes before each key, by its hash; a list becomes so many lists */
+  /** number of salt prefixes. Each key gets one prefix, chosen by its hash, and each list request is
+   * sent once per prefix */
   salt?: number;
   /** a thundering herd: after each outage, unanswered requests are sent again within this time */
   herd?: Duration;
@@ -1909,22 +1931,23 @@ type Load = {
 } | {
   /** the file, plain or gzip: relative to the scenario, or to where evenkeel is started */
   trace?: string;
-  /** name or path of a profile that is played if the file does not exist */
+  /** name or path of a traffic profile that is used instead if the trace file does not exist */
   elseProfile?: string;
   /** name of the log’s format, or the path of a custom one; by default recognised by content */
   format?: string;
-  /** start of the played part: a time after the first request, or of the log’s clock, such as 14:05 */
+  /** start of the part to replay: a time since the first request, or a time on the log’s clock such as
+   * 14:05 */
   from?: number | string;
-  /** end of the played part, written like `from` */
+  /** end of the part to replay, written like `from` */
   until?: number | string;
-  /** speed of the log: 60 plays an hour in a minute @default 1 */
+  /** speed-up of the log: 60 replays an hour in a minute @default 1 */
   timeScale?: number;
-  /** requests per second, in place of timeScale; without `from` the busiest part is played, repeated if
-   * short */
+  /** requests per second, in place of timeScale; without `from`, the busiest part of the log is
+   * replayed, and repeated if it is too short */
   rate?: number;
-  /** share of the requests that is played, picked at random @default 1 */
+  /** share of the requests that is replayed, picked at random @default 1 */
   sample?: number | string;
-  /** how many times the trace is played, end to end @default 1 */
+  /** how many times the trace is replayed, end to end @default 1 */
   loops?: number;
   /** number of malformed lines that are skipped and counted before the file is refused @default 0 */
   maxBadLines?: number;
@@ -1941,9 +1964,10 @@ type Load = {
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */
   clients?: number;
-  /** the most read key gets this many times its gets, on top of all other requests */
+  /** multiplies the gets of the most read key by this factor; all other requests stay as they are */
   hottestKeyFactor?: number;
-  /** puts one of so many prefixes before each key, by its hash; a list becomes so many lists */
+  /** number of salt prefixes. Each key gets one prefix, chosen by its hash, and each list request is
+   * sent once per prefix */
   salt?: number;
   /** a thundering herd: after each outage, unanswered requests are sent again within this time */
   herd?: Duration;
@@ -1951,9 +1975,9 @@ type Load = {
   /** name of a file in scenarios/profiles without `.json`, or a path to a profile, relative to the
    * project's root */
   profile?: string;
-  /** mean requests per second; by default the trace's times `timeScale` */
+  /** mean requests per second; by default the rate of the original trace, multiplied by `timeScale` */
   rate?: number;
-  /** speed of the log: 60 plays an hour in a minute @default 1 */
+  /** speed-up of the log: 60 replays an hour in a minute @default 1 */
   timeScale?: number;
   /** when the load begins; 0 by default */
   at?: Duration;
@@ -1962,9 +1986,10 @@ type Load = {
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */
   clients?: number;
-  /** the most read key gets this many times its gets, on top of all other requests */
+  /** multiplies the gets of the most read key by this factor; all other requests stay as they are */
   hottestKeyFactor?: number;
-  /** puts one of so many prefixes before each key, by its hash; a list becomes so many lists */
+  /** number of salt prefixes. Each key gets one prefix, chosen by its hash, and each list request is
+   * sent once per prefix */
   salt?: number;
   /** a thundering herd: after each outage, unanswered requests are sent again within this time */
   herd?: Duration;

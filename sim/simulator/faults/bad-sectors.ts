@@ -13,9 +13,9 @@ import { AbortedProcessRestarter, planRestarts } from './shared/restarter.ts';
 export const badSectors = defineFault({
   kind: 'bad-sectors',
   summary:
-    'makes every read fail that touches some fixed sectors, drawn evenly over the durable bytes; they read again ' +
-    'after the duration, and a process that aborted restarts. A simulated block is about 100 bytes long whatever ' +
-    'its size, so a sector holds more blocks than a real one',
+    'makes some sectors unreadable, drawn evenly over the synced data. After the duration they are ' +
+    'readable again, and a process that aborted restarts. A simulated block occupies about 100 bytes ' +
+    'whatever its declared size, so a bad sector hits more blocks than on a real disk',
   counts: 'sectors made unreadable',
   target: 'nodes',
   duration: 'optional',

@@ -15,7 +15,7 @@ export const bandwidthLimit = defineFault({
   counts: 'messages that took longer',
   target: 'nodes',
   duration: 'optional',
-  params: { bytesPerS: z.number().positive().describe('each way') },
+  params: { bytesPerS: z.number().positive().describe('the limit in each direction') },
   describe: ({ target, params }) => `line of ${target} at ${Number((params.bytesPerS / 1e6).toPrecision(4))} MB/s`,
   start: (context) => {
     const { world, targets, params, endMs } = context;

@@ -6,7 +6,7 @@ import { defineFault } from './fault.ts';
 export const bitRot = defineFault({
   kind: 'bit-rot',
   summary:
-    'flips bits of durable bytes, anywhere in the files of the targets: one byte each, evenly over their lengths',
+    'flips single bits in the synced data of each target, at positions drawn evenly over all bytes of its ' + 'files',
   counts: 'bits flipped',
   target: 'nodes',
   duration: 'none',

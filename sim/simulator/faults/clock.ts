@@ -13,7 +13,7 @@ export const clockJump = defineFault({
     byMs: z
       .number()
       .refine((ms) => ms !== 0, 'accepted: any but 0')
-      .describe('forward, or back if below 0'),
+      .describe('how far the clock jumps forward; a negative value sets it back'),
   },
   describe: ({ target, params }) => `wall clock of ${target} ${params.byMs > 0 ? '+' : '−'}${Math.abs(params.byMs)} ms`,
   start: ({ targets, params }) => {
@@ -43,7 +43,7 @@ export const clockDrift = defineFault({
       .min(0.5)
       .max(2)
       .refine((rate) => rate !== 1, 'accepted: any but 1')
-      .describe('local ms per true ms: 0.5 to 2'),
+      .describe('speed of the clock, from 0.5 to 2; at 2 it runs twice as fast as true time'),
   },
   describe: ({ target, params }) => `clocks of ${target} × ${params.rate}`,
   start: ({ world, targets, params }) => {

@@ -21,7 +21,9 @@ export const clog = defineFault({
  */
 export const swizzleClog = defineFault({
   kind: 'swizzle-clog',
-  summary: 'clogs the targets one by one in the first half of its time, and clears them in another order in the second',
+  summary:
+    'applies `clog` to the targets one by one during the first half of the duration, and releases them in ' +
+    'another order during the second half',
   counts: 'messages held',
   target: 'nodes',
   duration: 'required',

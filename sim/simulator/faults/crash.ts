@@ -6,7 +6,9 @@ import { holdingFault } from './shared/holding.ts';
 /** The process ends. After the duration it starts again with what its disk has kept. */
 export const crash = defineFault({
   kind: 'crash',
-  summary: 'ends the process, or the machine with it; un-synced writes are lost or torn; restarts after the duration',
+  summary:
+    'ends the process or its whole machine, and restarts it after the duration. Writes that were not ' +
+    'synced are lost or torn',
   counts: 'processes ended',
   target: 'nodes',
   duration: 'optional',
@@ -15,7 +17,8 @@ export const crash = defineFault({
       .enum(['process', 'machine'])
       .default('process')
       .describe(
-        'process: peers are notified (reset, refused); machine: silence, they time out, and without a duration its data are gone with it',
+        'process: peers see reset and refused connections; machine: silence, so peers time out. A ' +
+          'machine that never returns loses its data',
       ),
     lost: z.number().min(0).max(1).default(0).describe('probability that a target stays down, as after a power loss'),
     cause: z.string().optional().describe('shown in the report'),

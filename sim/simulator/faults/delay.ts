@@ -18,7 +18,10 @@ export const delay = defineFault({
       .positive()
       .max(4)
       .optional()
-      .describe('log-normal jitter of this σ: at 1 the p99 is 6 × the mean, at 2 it is 14 ×; exponential by default'),
+      .describe(
+        'makes the jitter log-normal with this σ, instead of exponential. At 1 the p99 is 6 times the mean, ' +
+          'and at 2 it is 14 times',
+      ),
     other: peersSchema,
   },
   selectors: ['other'],

@@ -12,7 +12,8 @@ import { MAX_SLOWDOWN_OVERRUN_MS } from './shared/slowdown.ts';
 export const iopsLimit = defineFault({
   kind: 'iops-limit',
   summary:
-    'limits each disk to a number of operations per second, evenly spaced; appends are free, their syncs are not',
+    'limits each disk to a number of operations per second, evenly spaced. Syncs count towards the limit, ' +
+    'but appends do not',
   counts: 'operations that had to wait',
   target: 'nodes',
   duration: 'optional',
@@ -33,7 +34,7 @@ export const diskBandwidthLimit = defineFault({
   counts: 'transfers slowed',
   target: 'nodes',
   duration: 'optional',
-  params: { bytesPerS: z.number().positive().describe('of reads and appends together') },
+  params: { bytesPerS: z.number().positive().describe('the limit, for reads and appends together') },
   describe: ({ target, params }) => `disk of ${target} at ${Number((params.bytesPerS / 1e6).toPrecision(4))} MB/s`,
   start: ({ world, targets, params, endMs }) =>
     applyOverlays(

@@ -12,7 +12,8 @@ import { applyOverlays } from './shared/apply-overlays.ts';
 export const fastErrors = defineFault({
   kind: 'fast-errors',
   summary:
-    'refuses a share of the requests at once, before any work; what the targets themselves send, such as heartbeats, goes on',
+    'makes the targets refuse a share of the requests at once, before any work. The targets still send ' +
+    'their own messages, such as heartbeats',
   counts: 'requests refused',
   target: 'nodes',
   duration: 'optional',

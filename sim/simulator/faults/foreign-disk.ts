@@ -9,11 +9,12 @@ import { targetSchema, targetText } from './targets.ts';
 export const foreignDisk = defineFault({
   kind: 'foreign-disk',
   summary:
-    "ends the process and puts a copy of another node's disk in the place of its own; after the duration it starts on that",
+    "ends the process and replaces its disk with a copy of another node's disk. After the duration, the " +
+    'process starts on the copy',
   counts: 'disks replaced',
   target: 'nodes',
   duration: 'optional',
-  params: { other: targetSchema.describe('the owner of the copied disk; of several, the first') },
+  params: { other: targetSchema.describe('the node whose disk is copied; if several nodes match, the first') },
   selectors: ['other'],
   describe: ({ target, params }) => `${target} gets the disk of ${targetText(params.other)}`,
   start: (context) => {

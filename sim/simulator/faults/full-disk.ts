@@ -8,7 +8,7 @@ import { AbortedProcessRestarter, planRestarts } from './shared/restarter.ts';
  */
 export const fullDisk = defineFault({
   kind: 'full-disk',
-  summary: 'lets something else take the space of the disk, all but what is left free',
+  summary: 'lets another program fill the disk, until only `freeBytes` are free',
   counts: 'bytes taken',
   target: 'nodes',
   duration: 'optional',

@@ -8,13 +8,15 @@ import { defineFault } from './fault.ts';
  */
 export const misdirectedWrite = defineFault({
   kind: 'misdirected-write',
-  summary: 'puts durable sectors in the place of others of the same file, and leaves zeros where they belong',
+  summary:
+    'moves synced sectors to a wrong position in the same file. They overwrite the data there, and leave ' +
+    'zeros at the right position',
   counts: 'writes gone astray',
   target: 'nodes',
   duration: 'none',
   params: {
-    writes: z.number().int().min(1).default(1).describe('on each target'),
-    sectorBytes: z.number().int().min(1).default(512).describe('how much each puts in the wrong place'),
+    writes: z.number().int().min(1).default(1).describe('number of misdirected writes on each target'),
+    sectorBytes: z.number().int().min(1).default(512).describe('bytes that each write puts in the wrong place'),
     files: z.string().default('').describe('only in files with this prefix; all by default'),
   },
   describe: ({ target, params }) => `misdirected writes × ${params.writes} on ${target}`,

@@ -6,7 +6,9 @@ import { startNetworkPartition } from './shared/network-partition.ts';
 /** Two halves that only one node in the middle still connects (Jepsen's bridge). Other nodes are not affected. */
 export const bridge = defineFault({
   kind: 'bridge',
-  summary: 'cuts the targets into two halves, drawn at random, which only one node between them still reaches',
+  summary:
+    'splits the targets at random into two halves that cannot reach each other, and one node that still ' +
+    'reaches both',
   counts: 'messages cut off',
   target: 'nodes',
   duration: 'optional',
@@ -31,7 +33,8 @@ export const bridge = defineFault({
 export const majorityRing = defineFault({
   kind: 'majority-ring',
   summary:
-    'puts the targets in a ring, drawn at random, and lets each reach only its neighbours: a majority, each another one',
+    'puts the targets in a ring in random order, and lets each reach only its nearest neighbours. Each ' +
+    'node then reaches a different majority. It needs five or more targets',
   counts: 'messages cut off',
   target: 'nodes',
   duration: 'optional',

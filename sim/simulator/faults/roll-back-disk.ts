@@ -5,8 +5,9 @@ import { defineFault } from './fault.ts';
 export const rollBackDisk = defineFault({
   kind: 'roll-back-disk',
   summary:
-    'copies the disks, and later restarts the targets on the copies; after the duration they restart on the ' +
-    'disks that were taken out. For all metadata members together, or for data nodes, whose disks count as lost',
+    'restarts the targets on old snapshots of their disks. The snapshots are taken when the fault begins, ' +
+    'and put in after `afterMs`. After the duration, the targets restart on their original disks. Target ' +
+    "either all metadata members together, or data nodes. A data node's disk then counts as lost",
   counts: 'disks rolled back',
   target: 'nodes',
   duration: 'optional',
@@ -15,7 +16,7 @@ export const rollBackDisk = defineFault({
       .number()
       .positive()
       .default(5_000)
-      .describe('age of the copies when they are put in; part of the duration'),
+      .describe('age of the snapshots when they are put in; this time is part of the duration'),
   },
   describe: ({ target, params }) => `copy the disk of ${target}, and go back to it after ${params.afterMs} ms`,
   start: ({ world, targets, params }) => {

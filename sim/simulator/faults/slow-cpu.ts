@@ -14,7 +14,7 @@ export const slowCpu = defineFault({
   counts: 'pieces of work slowed',
   target: 'nodes',
   duration: 'optional',
-  params: { factor: z.number().gt(1).describe('times slower') },
+  params: { factor: z.number().gt(1).describe('how many times slower the target becomes') },
   describe: ({ target, params }) => `slow CPU × ${params.factor} on ${target}`,
   start: ({ world, targets, params, endMs }) =>
     applyOverlays(

@@ -10,12 +10,14 @@ import { type SlowdownFunction, slowdownUntil } from './shared/slowdown.ts';
  */
 export const slowDisk = defineFault({
   kind: 'slow-disk',
-  summary: 'multiplies the time of every disk operation, access and transfer alike',
+  summary:
+    'multiplies the access time and the transfer time of every disk operation. It does not multiply the ' +
+    'waits that `disk-stalls` or `iops-limit` add',
   counts: 'operations slowed',
   target: 'nodes',
   duration: 'optional',
   params: {
-    factor: z.number().gt(1).describe('times slower'),
+    factor: z.number().gt(1).describe('how many times slower the target becomes'),
     called: z.string().min(1).max(40).optional().describe('its name in reports; "slow disk" by default'),
   },
   detail: ({ factor }) => `× ${factor}`,

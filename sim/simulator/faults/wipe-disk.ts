@@ -4,7 +4,7 @@ import { changeWhileStopped } from './shared/change-while-stopped.ts';
 /** The machine comes back with a new, empty disk. */
 export const wipeDisk = defineFault({
   kind: 'wipe-disk',
-  summary: 'ends the process and destroys all that its disk holds; after the duration it starts again on an empty one',
+  summary: 'ends the process and erases its disk. After the duration, the process starts again on the empty disk',
   counts: 'disks wiped',
   target: 'nodes',
   duration: 'optional',
@@ -21,7 +21,8 @@ export const wipeDisk = defineFault({
 export const replaceMachine = defineFault({
   kind: 'replace-machine',
   summary:
-    'puts a new machine of the same name in the place of each target, which knows of no earlier start: unless a peer knows the cluster, it bootstraps a second time',
+    'replaces each target with a new, empty machine of the same name. The machine acts as on a first ' +
+    'start, so it bootstraps the cluster a second time unless a peer knows the cluster',
   counts: 'machines replaced',
   target: 'nodes',
   duration: 'optional',

@@ -94,7 +94,9 @@ export const gatewayConfigSchema = z.strictObject({
       'false: the gateway ignores the health of replicas and reports none; passiveHealth, outlierEjection, circuitBreaker, slowStart and panicShare are off',
     ),
   ...policySettings,
-  middleware: middlewareSchema.default(['deadline', 'max-in-flight']).describe('outermost first'),
+  middleware: middlewareSchema
+    .default(['deadline', 'max-in-flight'])
+    .describe('the layers that each request passes through, outermost first'),
   ...layerSettings,
   ...callerSettings,
   reportEveryMs: z
@@ -107,7 +109,8 @@ export const gatewayConfigSchema = z.strictObject({
     .positive()
     .default(500)
     .describe(
-      'how often late acknowledgements are sent to metadata; also their minimum delay after the write was answered',
+      'how often the gateway tells metadata of replicas that acknowledged a write after it was answered; ' +
+        'also the minimum delay of that report',
     ),
 });
 

@@ -22,7 +22,12 @@ const adaptiveConcurrencySchema = z
 
 const accessLogSchema = z.strictObject({
   everyNth: z.int().min(1).default(100).describe('log every n-th request; 1: all'),
-  entries: z.int().min(1).max(1_000_000).default(1_024).describe('how many are kept; the oldest go first'),
+  entries: z
+    .int()
+    .min(1)
+    .max(1_000_000)
+    .default(1_024)
+    .describe('number of log entries that are kept; the oldest are dropped first'),
 });
 
 /** Settings of the layers. They take effect only with their layer among `middleware`. */
@@ -44,7 +49,9 @@ export const layerSettings = {
     .default(256)
     .describe('requests in progress per client beyond which its new ones are shed'),
   maxBodyBytes: z.int().min(1).default(67_108_864).describe('declared size of a block beyond which it is refused'),
-  adaptiveConcurrency: adaptiveConcurrencySchema.prefault({}).describe('a limit that follows the latency'),
+  adaptiveConcurrency: adaptiveConcurrencySchema
+    .prefault({})
+    .describe('a limit on requests in progress that adapts to the latency'),
   accessLog: accessLogSchema.prefault({}),
 };
 

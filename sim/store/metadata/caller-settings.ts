@@ -7,7 +7,7 @@ export const callerSettings = {
     .positive()
     .default(10_000)
     .describe('polling interval for the map, in case a notification is lost'),
-  metadataTimeoutMs: z.number().positive().default(1_000).describe('how long one member may take to answer'),
+  metadataTimeoutMs: z.number().positive().default(1_000).describe('how long one metadata member may take to answer'),
   metadataBackoffMs: z
     .number()
     .positive()

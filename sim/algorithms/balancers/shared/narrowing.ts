@@ -48,7 +48,10 @@ export function withinOptions(inner: InnerBalancers, fallback: string) {
     within: registeredName('balancer', inner)
       .default(fallback)
       .describe('The balancer that chooses among the remaining backends.'),
-    withinOptions: z.record(z.string(), z.unknown()).default({}).describe('Its options.'),
+    withinOptions: z
+      .record(z.string(), z.unknown())
+      .default({})
+      .describe('The options of the balancer that `within` names.'),
   };
 }
 

@@ -11,7 +11,8 @@ const options = z.strictObject({
     .max(10_000)
     .default(64)
     .describe(
-      'Points drawn for a partition until its replicas are found; after that the slices behind the last one are asked.',
+      'Most random points drawn to find a partition’s replicas. If these are not enough, the slices after ' +
+        'the last point are tried in order.',
     ),
 });
 

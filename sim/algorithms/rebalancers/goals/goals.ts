@@ -16,7 +16,7 @@ const options = z.strictObject({
   goals: z
     .array(z.enum(names))
     .default(names.filter((name) => !needLongMeans.includes(name)))
-    .describe('In order of priority.'),
+    .describe('The goals to meet, in order of priority.'),
   ...limits,
   topicPartitions: z
     .int()
@@ -29,7 +29,7 @@ const options = z.strictObject({
     .number()
     .min(0)
     .default(10)
-    .describe('While nodes serve fewer requests per second than this on average, nothing is moved for them.'),
+    .describe('Mean requests per second per node below which nothing is moved to balance requests.'),
   holdMs,
 });
 

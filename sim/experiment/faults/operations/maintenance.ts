@@ -43,7 +43,7 @@ export function definePauseMoves(cluster: ClusterGetter) {
 export function defineAcceptMetadataRollback(cluster: ClusterGetter) {
   return defineFault({
     kind: 'accept-loss',
-    summary: 'lets metadata go on although data nodes have served a newer state of it, as after `roll-back-disk`',
+    summary: 'tells metadata to continue from an older state than the data nodes have seen, as after `roll-back-disk`',
     counts: 'orders accepted',
     target: 'none',
     duration: 'none',

@@ -34,7 +34,7 @@ export function defineKeyLocationQuery(cluster: ClusterGetter) {
     kind: 'ask-trace',
     summary: 'asks metadata where a key is, and why there',
     ...QUERY,
-    params: { key: z.string().min(1).describe('which') },
+    params: { key: z.string().min(1).describe('the key to look up') },
     describe: ({ params }) => `ask where ${params.key} is`,
     start: ({ world, params }) => askLeader(cluster, world.kernel, { kind: 'admin.trace', key: params.key }),
   });

@@ -4,19 +4,25 @@ const INTRODUCTION = `# Settings
 
 <!-- Written from the schemas by: npm run generate -- reference -->
 
-Every field of a [scenario](scenarios.md), except [faults](faults.md). Set one in the file, in a variant's \`set\`, or
-with \`--set cluster.settings.gateway.attemptTimeoutMs=2s\`. \`npx --no-install evenkeel list settings timeout\` searches
-them.
+This page lists every field of a [scenario](scenarios.md), except [faults](faults.md). You can set a field in the
+scenario's file, in a variant's \`set\`, or with an option such as
+\`--set cluster.settings.gateway.attemptTimeoutMs=2s\`. To search the fields for a word such as "timeout", run
+\`npx --no-install evenkeel list settings timeout\`.
 
 - A *time* is a number of ms, or a text such as \`250ms\`, \`60s\` or \`2h\`.
-- A *size* is a number of bytes, or a text such as \`64kb\` or \`1tb\`; 1 kb is 1,024 bytes. Reports count in
-  1,000s, so \`100TB\` gets a warning: write \`100TiB\` or \`100e12\`.
-- A *size/s* is such a size, with or without \`/s\`, or bits counted in 1,000s: \`25Gbps\`, \`10 Gbit/s\`.
-- A *share* is a number such as \`0.3\`, or a percentage such as \`30%\`. In %, \`5\` and \`5%\` are the same.
+- A *size* is a number of bytes, or a text such as \`64kb\` or \`1tb\`. Settings count in 1,024s, so 1 kb is 1,024
+  bytes. Reports count in 1,000s, so \`100TB\` is ambiguous and gets a warning. Write \`100TiB\` or \`100e12\` instead.
+- A *size/s* is a size per second, with or without \`/s\`. It can also be a bit rate, which counts in 1,000s, such as
+  \`25Gbps\` or \`10 Gbit/s\`.
+- \`Gb\` in a size or rate counts bytes, whereas \`Gbps\` counts bits. For a 10-gigabit link, write \`10Gbps\`, not
+  \`10Gb/s\`.
+- A *share* is a number such as \`0.3\`, or a percentage such as \`30%\`. Where the unit is *%*, both \`5\` and \`5%\`
+  mean five percent.
 - A *file* is the path of a [custom part](scenarios.md#custom-parts), alone or as \`{ name, options }\`.
 - \`*\` stands for any name, or any position in a list.
-- Brackets name the algorithms, kinds or forms of traffic that have the setting.
-- A field that is *required* is so only where its group or form is used.
+- Brackets after a path name the algorithms, kinds or forms of traffic that have the setting.
+- A *required* field is needed only if you use its group or form. For example, \`incident.story\` is needed only if the
+  scenario has an \`incident\`.
 `;
 
 /** The page's sections by path prefix. A setting goes under the longest prefix that matches. */

@@ -3,7 +3,11 @@ import { z } from 'zod';
 const share = () => z.number().min(0).max(1);
 
 const outlierEjectionSchema = z.strictObject({
-  intervalMs: z.number().positive().default(10_000).describe('how often rates are judged and ejections end'),
+  intervalMs: z
+    .number()
+    .positive()
+    .default(10_000)
+    .describe('how often failure rates are evaluated and expired ejections end'),
   baseEjectionMs: z.number().positive().default(30_000).describe('how long a first ejection lasts'),
   maxEjectionMs: z
     .number()
@@ -15,29 +19,34 @@ const outlierEjectionSchema = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'if set, that share is strict, and true still allows one node (Envoy 1.31); unset allows one more (gRPC)',
+      'false: maxEjectedShare is never exceeded; true: one node may be ejected even if that exceeds the ' +
+        'share (Envoy 1.31); unset: the last ejection may exceed the share (gRPC)',
     ),
   consecutiveFaults: z.int().min(0).default(5).describe('consecutive faults that eject a node at once; 0: off'),
   successRate: z
     .strictObject({
-      stdevFactor: z.number().min(0).default(1.9).describe('standard deviations below the mean; 0: not judged'),
-      minimumRequests: z.int().min(1).default(100).describe('minimum requests per interval for a node to be judged'),
+      stdevFactor: z
+        .number()
+        .min(0)
+        .default(1.9)
+        .describe('a node is ejected if its success rate is this many standard deviations below the mean; 0: off'),
+      minimumRequests: z.int().min(1).default(100).describe('minimum requests per interval for a node to be evaluated'),
       minimumBackends: z
         .int()
         .min(2)
         .default(5)
-        .describe('minimum number of nodes with minimumRequests; with fewer, none is judged'),
+        .describe('minimum number of nodes with minimumRequests; with fewer, this rule ejects no node'),
     })
     .prefault({}),
   failureShare: z
     .strictObject({
-      threshold: share().default(1).describe('share of failures beyond which a node is ejected; 1: not judged'),
-      minimumRequests: z.int().min(1).default(50).describe('minimum requests per interval for a node to be judged'),
+      threshold: share().default(1).describe('share of failures beyond which a node is ejected; 1: off'),
+      minimumRequests: z.int().min(1).default(50).describe('minimum requests per interval for a node to be evaluated'),
       minimumBackends: z
         .int()
         .min(1)
         .default(5)
-        .describe('minimum number of nodes with minimumRequests; with fewer, none is judged'),
+        .describe('minimum number of nodes with minimumRequests; with fewer, this rule ejects no node'),
     })
     .prefault({}),
 });
@@ -50,7 +59,7 @@ const circuitBreakerSchema = z
       .gt(0)
       .max(1)
       .default(0.5)
-      .describe('share of faults among the last calls that opens it; 1: if all of them failed'),
+      .describe('share of faults among the recent calls that opens the circuit; 1: only if all of them failed'),
     windowCalls: z
       .int()
       .min(1)
@@ -61,9 +70,14 @@ const circuitBreakerSchema = z
       .int()
       .min(1)
       .default(20)
-      .describe('minimum calls before shares are judged; when half-open, at most the number of probes'),
+      .describe('minimum calls before failureShare and slowShare apply; when half-open, at most the number of probes'),
     slowMs: z.number().positive().default(60_000).describe('a call that takes longer is slow'),
-    slowShare: z.number().gt(0).max(1).default(1).describe('share of slow calls among the last ones that opens it'),
+    slowShare: z
+      .number()
+      .gt(0)
+      .max(1)
+      .default(1)
+      .describe('share of slow calls among the recent calls that opens the circuit'),
     openMs: z.number().positive().default(5_000).describe('how long a circuit stays open before it is probed'),
     probes: z
       .int()
@@ -119,7 +133,8 @@ export const policySettings = {
   panicShare: share()
     .default(0)
     .describe(
-      'share of healthy data nodes below which reads ignore health; never applies while 5 of 7 are healthy; 0: off',
+      'share of healthy data nodes below which reads ignore health; never applies while at least 5 in 7 ' +
+        'nodes are healthy, as in Envoy; 0: off',
     ),
 };
 
