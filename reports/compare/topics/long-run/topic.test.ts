@@ -40,6 +40,14 @@ function answerTo(...seeds: (typeof healed)[]): string {
 }
 
 it.each([
+  [[], 2e12, /^The data on the disks grows by 2.TB/],
+  [[{ atMs: 0, what: 'data-1 slow' }], 2e12, /^Nothing needs repair/],
+])('heads a run that moves nothing with its growth, unless it has events: %j', (events, addedBytes, said) => {
+  const longRun = { ...healed.longRun, events, incidents: [], addedBytes };
+  expect(answerTo({ ...healed, figures: {}, longRun })).toMatch(said);
+});
+
+it.each([
   [120_000, /^Get p99 is 50.ms at its worst \(on day 1, 00:01[^)]*\)$/],
   [7_200_000, /^Get p99 is 50.ms at its worst$/],
 ])('gives the time of the worst p99 only if the other seed’s, at %d ms, is in the same event', (otherMs, said) => {
