@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { playScenario } from './long-run/testdata/runs.ts';
 
-/** The rebalancer has taken copies off the nodes that the placement chose, and then a node dies. */
+const SOON = { settings: { metadata: { replaceAfterMs: '4s' } } };
+
+/**
+ * The rebalancer takes copies off the nodes that the placement chose, and then a node dies. Its neighbour is down when
+ * the repair begins, so some copies cannot go to the placement's choice at all.
+ */
 describe.each([
-  ['an ordinary run', { duration: '30s', at: '15s', cluster: { settings: { metadata: { replaceAfterMs: '2s' } } } }],
-  ['a long run', { duration: '12h', at: '6h', cluster: { stored: '40%' } }],
-])('a repair in %s', (_engine, { duration, at, cluster }) => {
+  ['an ordinary run', { duration: '35s', atMs: 15_000, laterMs: 3_000, cluster: SOON }],
+  ['a long run', { duration: '12h', atMs: 6 * 3_600_000, laterMs: 30_000, cluster: { stored: '30%' } }],
+])('a repair in %s', (_engine, { duration, atMs, laterMs, cluster }) => {
   it.each([
     ['zones', { zones: 3 }],
     ['racks', { zones: 1, racksPerZone: 3 }],
@@ -14,12 +19,15 @@ describe.each([
       duration,
       cluster: { data: { count: 12 }, partitions: 256, rebalancer: 'optimal', ...domains, ...cluster },
       traffic: { rate: 10, keys: { count: 1_000 } },
-      faults: [{ kind: 'crash', mode: 'machine', target: 'data-3', at }],
+      faults: [
+        { kind: 'crash', mode: 'machine', target: 'data-3', at: atMs },
+        { kind: 'crash', target: 'data-6', at: atMs + laterMs, duration: 2 * laterMs },
+      ],
     });
     const domainOf = new Map(record.nodes.map(({ id, zone, rack }) => [id, `${zone}/${rack}`]));
-    const moves = (record.longRun?.moves ?? record.ledger).entries;
-    const repairs = moves.filter(({ cause }) => cause === 'repair');
-    expect(moves.filter(({ cause }) => cause === 'load').length).toBeGreaterThan(3);
+    const { entries } = record.longRun?.moves ?? record.ledger;
+    const repairs = entries.filter(({ cause }) => cause === 'repair');
+    expect(entries.filter(({ cause }) => cause === 'load').length).toBeGreaterThan(3);
     expect(repairs.length).toBeGreaterThan(10);
     expect(new Set(repairs.map(({ to }) => domainOf.get(to)))).toEqual(new Set([domainOf.get('data-3')]));
   });

@@ -9,7 +9,7 @@ const formats = Object.keys(FAILURE_LOG_PARSERS);
 export const failureLogSchema = strict({
   kind: z.literal('failure-log'),
   file: text.describe(
-    'the path of the log (plain or gzip), relative to the scenario or to the folder in which you start ' + 'evenkeel',
+    'the path of the log (plain or gzip), relative to the scenario or to the folder in which you start evenkeel',
   ),
   format: z
     .enum(['csv', 'lanl', 'google-machine-events'], accepted(formats.join(', ')))

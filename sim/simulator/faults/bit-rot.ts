@@ -5,8 +5,7 @@ import { defineFault } from './fault.ts';
 /** Durable bytes change by themselves; the reader learns it from a checksum or not at all. */
 export const bitRot = defineFault({
   kind: 'bit-rot',
-  summary:
-    'flips single bits in the synced data of each target, at positions drawn evenly over all bytes of its ' + 'files',
+  summary: 'flips single bits in the synced data of each target, at positions drawn evenly over all bytes of its files',
   counts: 'bits flipped',
   target: 'nodes',
   duration: 'none',

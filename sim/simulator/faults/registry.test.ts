@@ -32,7 +32,7 @@ describe('the schema of faults', () => {
       /unknown field facter; did you mean "factor"\?/,
     );
     expect(refusal({ kind: 'slow-disk', target: 'a', atMs: 5, factor: 1 })?.[0]).toMatch(
-      /^factor: .*found 1; accepted: more than 1 \(times slower\)$/,
+      /^factor: .*found 1; accepted: more than 1 \(how many times slower the target becomes\)$/,
     );
     expect(refusal({ kind: 'slow-disk', target: 'a', factor: 2 })?.[0]).toMatch(
       /^atMs: .*missing; accepted: a number$/,

@@ -41,6 +41,7 @@ function answerTo(...seeds: (typeof healed)[]): string {
 
 it.each([
   [[], 2e12, /^The data on the disks grows by 2.TB/],
+  [[], 0, /^Nothing needs repair/],
   [[{ atMs: 0, what: 'data-1 slow' }], 2e12, /^Nothing needs repair/],
 ])('heads a run that moves nothing with its growth, unless it has events: %j', (events, addedBytes, said) => {
   const longRun = { ...healed.longRun, events, incidents: [], addedBytes };
