@@ -198,7 +198,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   mutants: {
     group: 'Maintain',
     summary: 'prove that the checks find planted defects',
-    page: 'sim/search/README.md',
+    page: 'sim/fuzz/README.md',
     examples: ['mutants --only raft-leads-alone'],
     needsSources: true,
     load: async () => (await import('./commands/mutants.ts')).mutantsCommand(),

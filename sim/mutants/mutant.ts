@@ -8,7 +8,7 @@ export interface Edit {
 }
 
 /**
- * Conditions in which some defects show, and which unbiased trials seldom meet: `../search/focus.ts` draws such trials.
+ * Conditions in which some defects show, and which unbiased trials seldom meet: `../fuzz/focus.ts` draws such trials.
  */
 export type FocusName =
   | 'elections'

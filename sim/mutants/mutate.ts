@@ -8,7 +8,7 @@ import type { Mutant } from './mutant.ts';
 const FOLDER = 'reports/out';
 
 /** The default entry point, which judges trials. */
-const CHILD = 'sim/search/mutation/child.ts';
+const CHILD = 'sim/fuzz/mutation/child.ts';
 
 /** A named set of edits. */
 type Change = Pick<Mutant, 'id' | 'edits'>;

@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import { Command, Option } from 'commander';
 import pc from 'picocolors';
 import { ruledTable } from '../../../reports/export/terminal.ts';
+import { type HuntLimits, hunt, TRIAL_LIMIT_MS } from '../../fuzz/mutation/hunt.ts';
+import { HuntCache } from '../../fuzz/mutation/hunt-cache.ts';
+import { MutantProcess } from '../../fuzz/mutation/mutant-process.ts';
+import { formatResultTable, type MutantResult, writeTable } from '../../fuzz/mutation/report.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { MUTANTS } from '../../mutants/mutants.ts';
 import { mutantProgram } from '../../mutants/mutate.ts';
-import { type HuntLimits, hunt, TRIAL_LIMIT_MS } from '../../search/mutation/hunt.ts';
-import { HuntCache } from '../../search/mutation/hunt-cache.ts';
-import { MutantProcess } from '../../search/mutation/mutant-process.ts';
-import { formatResultTable, type MutantResult, writeTable } from '../../search/mutation/report.ts';
 import { requireKnown } from '../../studies/known-names.ts';
 import { setExitCode } from '../failure.ts';
 import { parseDurationArgument, parseNames, parseTrialCount, parseWholeNumber } from '../options.ts';
@@ -24,7 +24,7 @@ interface MutantOptions {
   readonly quiet?: true;
 }
 
-const README = 'sim/search/README.md';
+const README = 'sim/fuzz/README.md';
 const LEDGER = 'reports/out/mutants.json';
 
 export function mutantsCommand(): Command {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { powerForReadme, powerForTerminal } from '../../../reports/gate/power/tables.ts';
-import { writeTable } from '../../search/mutation/report.ts';
+import { writeTable } from '../../fuzz/mutation/report.ts';
 import { measurePower, RESULT_PLACE } from '../../studies/gate/power/study.ts';
 import { planSuite } from '../../studies/gate/suite.ts';
 import { jobsOption, parseNames, wholeNumberParser } from '../options.ts';

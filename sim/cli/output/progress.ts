@@ -1,7 +1,7 @@
 import { Presets, SingleBar } from 'cli-progress';
 import { countWithNoun } from '../../../reports/answer/format.ts';
 import type { BatchProgressListener } from '../../experiment/runner/run-batch.ts';
-import type { SearchProgress } from '../../search/search.ts';
+import type { SearchProgress } from '../../fuzz/search.ts';
 import { type ReadShare, readProgress } from '../../traffic/trace/read-progress.ts';
 import { terminalBatchProgress } from './batch-display.ts';
 import { describeFinishedTrial, describeRunningTrial } from './describe-trial.ts';

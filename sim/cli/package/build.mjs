@@ -14,7 +14,7 @@ const ENTRIES = [
   'sim/experiment/custom/modules/test-load-worker.ts',
   'sim/experiment/runner/worker-entry.mjs',
   'sim/live/fidelity/entry.ts',
-  'sim/search/worker.ts',
+  'sim/fuzz/worker.ts',
   'sim/studies/audit/worker.ts',
   'sim/studies/traits/worker.ts',
   'sim/live/serve/node.ts',

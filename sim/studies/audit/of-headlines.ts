@@ -1,7 +1,7 @@
 import { answerComparison, type Problem } from '../../../reports/compare/answer.ts';
 import { sumOf } from '../../collections.ts';
-import { drawIncident } from '../../search/properties/draw.ts';
-import { type AuditedRun, checkAtLeast, checkEqual, type Property } from '../../search/properties/property.ts';
+import { drawIncident } from '../../fuzz/properties/draw.ts';
+import { type AuditedRun, checkAtLeast, checkEqual, type Property } from '../../fuzz/properties/property.ts';
 import { comparisonOf } from './in-process.ts';
 
 /** The census samples, so its times are off by this much. */

@@ -1,11 +1,11 @@
 import { ZodError } from 'zod';
 import { isUserError } from '../../errors.ts';
-import type { TrialVerdict } from '../../search/judge.ts';
-import { audit } from '../../search/properties/audit.ts';
-import { METAMORPHIC_PROPERTIES } from '../../search/properties/metamorphic.ts';
-import { PROPERTIES_OF_ONE_RUN } from '../../search/properties/of-one-run.ts';
-import { playWithTruth } from '../../search/properties/property.ts';
-import type { FuzzTask, Unrunnable } from '../../search/worker.ts';
+import type { TrialVerdict } from '../../fuzz/judge.ts';
+import { audit } from '../../fuzz/properties/audit.ts';
+import { METAMORPHIC_PROPERTIES } from '../../fuzz/properties/metamorphic.ts';
+import { PROPERTIES_OF_ONE_RUN } from '../../fuzz/properties/of-one-run.ts';
+import { playWithTruth } from '../../fuzz/properties/property.ts';
+import type { FuzzTask, Unrunnable } from '../../fuzz/worker.ts';
 import { PROPERTIES_OF_ANSWERS } from './of-answers.ts';
 import { WORST_FIRST } from './of-headlines.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { families } from '../../experiment/schema/scenario-schema.ts';
-import { resolveTrial } from '../../search/fuzz-trial.ts';
-import { RandomChoices } from '../../search/random-choices.ts';
+import { resolveTrial } from '../../fuzz/fuzz-trial.ts';
+import { RandomChoices } from '../../simulator/kernel/random-choices.ts';
 import { drawCase, scenarioOf } from './cases.ts';
 import { contestantsOf, familyOf } from './contestants.ts';
 import { type DuelTrialOutcome, duel, type Pair } from './duel.ts';

@@ -1,10 +1,10 @@
 import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
 import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
+import { chunkRemovals, type Reducer, shrink } from '../../fuzz/shrink.ts';
 import { ln } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
-import { RandomChoices } from '../../search/random-choices.ts';
-import { chunkRemovals, type Reducer, shrink } from '../../search/shrink.ts';
+import { RandomChoices } from '../../simulator/kernel/random-choices.ts';
 import { type Case, caseKey, drawCase, mutateCase, singleIngredientCases } from './cases.ts';
 
 /** The part of a trial's result that a duel needs. */

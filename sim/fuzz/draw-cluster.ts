@@ -2,8 +2,8 @@ import { balancers } from '../algorithms/balancers/registry.ts';
 import { placements } from '../algorithms/placements/registry.ts';
 import { rebalancers } from '../algorithms/rebalancers/registry.ts';
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { drawSettings, SETTINGS_GROUPS } from './draw-settings.ts';
-import { RandomChoices } from './random-choices.ts';
 
 type ClusterInput = ScenarioInput['cluster'];
 

@@ -3,6 +3,7 @@ import { resolveVariant } from '../experiment/scenario/load.ts';
 import type { ResolvedVariant } from '../experiment/scenario/loaded-scenario.ts';
 import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/schema/scenario-schema.ts';
 import type { FocusName } from '../mutants/mutant.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { withReadCache } from './draw-cache.ts';
 import { drawCluster } from './draw-cluster.ts';
 import { drawFaults } from './draw-faults.ts';
@@ -12,7 +13,6 @@ import { drawBlockWrites, drawTraffic } from './draw-traffic.ts';
 import type { Mode } from './fault-source.ts';
 import { FOCI } from './focus.ts';
 import { withBlockSize } from './focus-shapes.ts';
-import { RandomChoices } from './random-choices.ts';
 
 export interface TrialKey {
   readonly seed: number;

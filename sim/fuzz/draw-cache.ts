@@ -1,6 +1,6 @@
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { withCluster } from './focus-shapes.ts';
-import { RandomChoices } from './random-choices.ts';
 
 const CACHED_TRIAL_SHARE = 0.2;
 

@@ -1,5 +1,5 @@
-import { exp, ln } from '../math.ts';
-import { SeededStream } from '../simulator/kernel/random-stream.ts';
+import { exp, ln } from '../../math.ts';
+import { SeededStream } from './random-stream.ts';
 
 /** Random choices for one purpose. Each purpose has its own stream, so a new draw changes no draw elsewhere. */
 export class RandomChoices {

@@ -1,5 +1,5 @@
 import type { ParsedScenarioFault, Scenario } from '../experiment/schema/scenario-schema.ts';
-import type { RandomChoices } from './random-choices.ts';
+import type { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import type { Tolerance } from './tolerance.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { erasureCodeRebalancers } from '../experiment/scenario/file/erasure-code-issues.ts';
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { drawBlockWrites } from './draw-traffic.ts';
 import { withBlockSize, withCluster, withMix, withSettings, withTraffic } from './focus-shapes.ts';
-import { RandomChoices } from './random-choices.ts';
 
 /**
  * The limit on requests × shards per stripe, so that a trial with a wide code costs no more than a trial with

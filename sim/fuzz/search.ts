@@ -16,7 +16,7 @@ export interface SearchSubject {
   draw(seed: number, focus: TrialKey['focus']): FuzzTrial;
 }
 
-const STORE: SearchSubject = { worker: 'sim/search/worker.ts', draw: drawTrial };
+const STORE: SearchSubject = { worker: 'sim/fuzz/worker.ts', draw: drawTrial };
 
 export interface SearchPlan {
   /** What the search tests; by default the store. */

@@ -1,8 +1,8 @@
 import type { ParsedScenarioFault, Scenario } from '../experiment/schema/scenario-schema.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { OLDER_DISK } from './draw-rollback.ts';
 import type { FaultSource, Mode } from './fault-source.ts';
 import { CHANGED_WEIGHT, FAULT_SOURCES } from './fault-sources.ts';
-import { RandomChoices } from './random-choices.ts';
 import { Tolerance } from './tolerance.ts';
 
 const MAX_FAULTS = 12;

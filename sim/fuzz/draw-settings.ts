@@ -1,5 +1,5 @@
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
-import type { RandomChoices } from './random-choices.ts';
+import type { RandomChoices } from '../simulator/kernel/random-choices.ts';
 
 type Settings = NonNullable<ScenarioInput['cluster']['settings']>;
 type SettingValues = Readonly<Record<string, unknown>>;

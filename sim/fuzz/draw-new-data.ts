@@ -1,7 +1,7 @@
 import { NEW_DATA_NAMES } from '../algorithms/new-data/policies.ts';
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { withSettings } from './focus-shapes.ts';
-import { RandomChoices } from './random-choices.ts';
 
 const NEW_DATA_TRIAL_SHARE = 0.1;
 

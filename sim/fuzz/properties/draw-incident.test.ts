@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { RandomChoices } from '../../simulator/kernel/random-choices.ts';
 import { smallScenario, variantOf } from '../../testdata/trials.ts';
-import { RandomChoices } from '../random-choices.ts';
 import { drawIncident } from './draw.ts';
 
 it('ends the passing faults of an incident within the traffic, so that requests see the recovery', () => {

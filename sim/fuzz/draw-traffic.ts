@@ -1,6 +1,6 @@
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import type { ShapeName } from '../traffic/models/shapes.ts';
-import { RandomChoices } from './random-choices.ts';
 
 /**
  * Operations that a trial may leave out; gets and puts are always there. Inserts are absent, to keep the keys few.

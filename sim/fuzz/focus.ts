@@ -1,5 +1,6 @@
 import type { ParsedScenarioFault, Scenario, ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import type { FocusName } from '../mutants/mutant.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { withDrawnCode } from './draw-code.ts';
 import { asLongTrial, withLongFaults } from './draw-long.ts';
 import { OLDER_DISK, withOlderMetadata } from './draw-rollback.ts';
@@ -35,7 +36,6 @@ import {
   withSlowDisks,
   withTraffic,
 } from './focus-shapes.ts';
-import { RandomChoices } from './random-choices.ts';
 
 /** A bias of the search towards conditions that unbiased trials seldom meet. */
 export interface Focus {

@@ -1,7 +1,7 @@
 import type { ParsedScenarioFault, ScenarioInput } from '../experiment/schema/scenario-schema.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { withDrawnCode } from './draw-code.ts';
 import { withCluster, withTraffic } from './focus-shapes.ts';
-import { RandomChoices } from './random-choices.ts';
 
 /** Longer than the longest hold-down of a node, 320 s. */
 const DURATION_MS = 400_000;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { checkTrial } from '../experiment/trial.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { drawSettings, SETTINGS_GROUPS } from './draw-settings.ts';
 import { FAULT_SOURCES } from './fault-sources.ts';
 import { FOCI, isFocus } from './focus.ts';
 import { drawTrial, resolveTrial } from './fuzz-trial.ts';
-import { RandomChoices } from './random-choices.ts';
 import { REDUCERS } from './reductions.ts';
 import { scenarioText } from './scenario-file.ts';
 import { withinTolerance } from './tolerance.ts';

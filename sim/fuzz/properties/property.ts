@@ -3,7 +3,7 @@ import { type ScenarioInput, scenarioSchema, type TrialScenario } from '../../ex
 import { runTrial } from '../../experiment/trial.ts';
 import type { FigureValue } from '../../record/figure-value.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import type { RandomChoices } from '../random-choices.ts';
+import type { RandomChoices } from '../../simulator/kernel/random-choices.ts';
 import { type Truth, TruthWatcher } from './truth.ts';
 
 /** A finished trial, with its record and the independently observed truth. */

@@ -1,6 +1,6 @@
 import type { ParsedScenarioFault, Scenario } from '../experiment/schema/scenario-schema.ts';
+import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { nodeIds, permanentFault } from './fault-source.ts';
-import { RandomChoices } from './random-choices.ts';
 
 /** A data node restarts from an older copy of its disk. */
 export const OLDER_DISK = permanentFault('roll-back-disk', 0, 'tryLoseLog', 'tryDestroyDisk', ({ random, leftMs }) => ({

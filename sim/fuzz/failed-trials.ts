@@ -6,7 +6,7 @@ import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { HOME } from '../installation.ts';
 import type { FuzzTrial, TrialKey } from './fuzz-trial.ts';
 
-const FOLDER = join(HOME, 'sim/search/failed-trials');
+const FOLDER = join(HOME, 'sim/fuzz/failed-trials');
 
 /**
  * The trials that once failed. They are stored as scenarios, because a seed draws another trial as soon as there is one
