@@ -3,12 +3,12 @@ import { resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { ruledTable, wrapText } from '../../../reports/export/terminal.ts';
+import { drawAudit } from '../../audit/properties/draw.ts';
 import { UserError } from '../../errors.ts';
 import { displayPath, FUZZ_FINDINGS_DIR } from '../../experiment/scenario/file/find.ts';
 import { readFailedTrials } from '../../fuzz/failed-trials.ts';
 import { FOCI, isFocus } from '../../fuzz/focus.ts';
 import type { TrialKey } from '../../fuzz/fuzz-trial.ts';
-import { drawAudit } from '../../fuzz/properties/draw.ts';
 import { replayCommand } from '../../fuzz/scenario-file.ts';
 import { type Counts, type SearchResult, type ShrunkFailure, search } from '../../fuzz/search.ts';
 import { commandLine } from '../../installation.ts';
@@ -21,7 +21,7 @@ import { fuzzProgress } from '../output/progress.ts';
 
 /** The value of `--focus` that checks the reported figures instead of the store. */
 const FIGURES = 'figures';
-const AUDIT = { worker: 'sim/studies/audit/worker.ts', draw: drawAudit };
+const AUDIT = { worker: 'sim/audit/worker.ts', draw: drawAudit };
 
 interface FuzzOptions {
   readonly trials: number;

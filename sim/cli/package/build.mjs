@@ -15,7 +15,7 @@ const ENTRIES = [
   'sim/experiment/runner/worker-entry.mjs',
   'sim/live/fidelity/entry.ts',
   'sim/fuzz/worker.ts',
-  'sim/studies/audit/worker.ts',
+  'sim/audit/worker.ts',
   'sim/studies/traits/worker.ts',
   'sim/live/serve/node.ts',
 ];

@@ -3,6 +3,7 @@ import { formatNotice } from '../../../reports/answer/notices.ts';
 import { answerComparison, findBusiestResources, hotspotTableRows } from '../../../reports/compare/answer.ts';
 import { animationOf } from '../../../reports/page/motion/run-animation.ts';
 import { selectReportContent } from '../../../reports/page/parts.ts';
+import { comparisonOf } from '../../audit/in-process.ts';
 import {
   busiestResourcePool,
   estimateUtilisation,
@@ -15,7 +16,6 @@ import { applySettings, parseScenario } from '../../experiment/scenario/variant.
 import { runTrial, trafficOf } from '../../experiment/trial.ts';
 import { ResourcesByNode } from '../../record/schema.ts';
 import { ROOT, trialOf } from '../../testdata/trials.ts';
-import { comparisonOf } from '../audit/in-process.ts';
 import { applicableChanges } from '../remedies/catalogue.ts';
 import { variantConfigOf } from '../remedies/setup.ts';
 import { upgradeFactorsOf } from '../remedies/upgrades.ts';

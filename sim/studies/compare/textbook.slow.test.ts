@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { runTrialsInProcess, statementForRecords } from '../../audit/in-process.ts';
 import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import { ROOT } from '../../testdata/trials.ts';
-import { runTrialsInProcess, statementForRecords } from '../audit/in-process.ts';
 
 /** Each scenario's first line says why theory expects this winner. Two of them are too close for five seeds. */
 describe.each([

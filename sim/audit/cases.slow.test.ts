@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { sum } from 'simple-statistics';
 import { expect, it } from 'vitest';
-import { TABLES } from '../../../reports/export/tables.ts';
-import { plannedTrials, seedsUpTo } from '../../experiment/runner/batch-plan.ts';
-import { resolvedVariantDigest } from '../../experiment/runner/resolved-digest.ts';
-import { parseOverride } from '../../experiment/scenario/file/override.ts';
-import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
-import { canProveWithinLimit, type Figure, isUnexpectedViolation, type RunRecord } from '../../record/schema.ts';
+import { TABLES } from '../../reports/export/tables.ts';
+import { plannedTrials, seedsUpTo } from '../experiment/runner/batch-plan.ts';
+import { resolvedVariantDigest } from '../experiment/runner/resolved-digest.ts';
+import { parseOverride } from '../experiment/scenario/file/override.ts';
+import { loadScenario, resolveVariant } from '../experiment/scenario/load.ts';
+import { canProveWithinLimit, type Figure, isUnexpectedViolation, type RunRecord } from '../record/schema.ts';
 import { runTrialsInProcess, statementForRecords } from './in-process.ts';
 
 const root = join(import.meta.dirname, 'testdata');

@@ -1,13 +1,13 @@
 import { ZodError } from 'zod';
-import { isUserError } from '../../errors.ts';
-import type { TrialVerdict } from '../../fuzz/judge.ts';
-import { audit } from '../../fuzz/properties/audit.ts';
-import { METAMORPHIC_PROPERTIES } from '../../fuzz/properties/metamorphic.ts';
-import { PROPERTIES_OF_ONE_RUN } from '../../fuzz/properties/of-one-run.ts';
-import { playWithTruth } from '../../fuzz/properties/property.ts';
-import type { FuzzTask, Unrunnable } from '../../fuzz/worker.ts';
+import { isUserError } from '../errors.ts';
+import type { TrialVerdict } from '../fuzz/judge.ts';
+import type { FuzzTask, Unrunnable } from '../fuzz/worker.ts';
 import { PROPERTIES_OF_ANSWERS } from './of-answers.ts';
 import { WORST_FIRST } from './of-headlines.ts';
+import { audit } from './properties/audit.ts';
+import { METAMORPHIC_PROPERTIES } from './properties/metamorphic.ts';
+import { PROPERTIES_OF_ONE_RUN } from './properties/of-one-run.ts';
+import { playWithTruth } from './properties/property.ts';
 
 export const PROPERTIES = [...PROPERTIES_OF_ONE_RUN, ...METAMORPHIC_PROPERTIES, ...PROPERTIES_OF_ANSWERS, WORST_FIRST];
 

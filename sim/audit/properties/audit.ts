@@ -1,7 +1,7 @@
 import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
+import type { FuzzTrial } from '../../fuzz/fuzz-trial.ts';
+import type { TrialFailure, TrialVerdict } from '../../fuzz/judge.ts';
 import { RandomChoices } from '../../simulator/kernel/random-choices.ts';
-import type { FuzzTrial } from '../fuzz-trial.ts';
-import type { TrialFailure, TrialVerdict } from '../judge.ts';
 import type { AuditedRun, Property } from './property.ts';
 
 /** Plays one variant of a scenario with the trial's seed. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { answerComparison, chooseHarmedTrial } from '../../../reports/compare/answer.ts';
-import { runProbe, runTrial } from '../../experiment/trial.ts';
-import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
+import { answerComparison, chooseHarmedTrial } from '../../reports/compare/answer.ts';
+import { runProbe, runTrial } from '../experiment/trial.ts';
+import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
 import { comparisonOf } from './in-process.ts';
 
 function trialWith(cluster: object, traffic: object, faults: object[], more = {}) {

@@ -1,8 +1,8 @@
-import { answerComparison, type Problem } from '../../../reports/compare/answer.ts';
-import { sumOf } from '../../collections.ts';
-import { drawIncident } from '../../fuzz/properties/draw.ts';
-import { type AuditedRun, checkAtLeast, checkEqual, type Property } from '../../fuzz/properties/property.ts';
+import { answerComparison, type Problem } from '../../reports/compare/answer.ts';
+import { sumOf } from '../collections.ts';
 import { comparisonOf } from './in-process.ts';
+import { drawIncident } from './properties/draw.ts';
+import { type AuditedRun, checkAtLeast, checkEqual, type Property } from './properties/property.ts';
 
 /** The census samples, so its times are off by this much. */
 const SLACK_MS = 1_000;

@@ -1,8 +1,8 @@
-import { answerComparison } from '../../../reports/compare/answer.ts';
-import type { RunTrials } from '../../experiment/runner/trial-runner.ts';
-import { resolveVariant } from '../../experiment/scenario/load.ts';
-import { runTrial } from '../../experiment/trial.ts';
-import { comparisonSchema, RECORD_VERSION, type RunRecord, type SweepAxis } from '../../record/schema.ts';
+import { answerComparison } from '../../reports/compare/answer.ts';
+import type { RunTrials } from '../experiment/runner/trial-runner.ts';
+import { resolveVariant } from '../experiment/scenario/load.ts';
+import { runTrial } from '../experiment/trial.ts';
+import { comparisonSchema, RECORD_VERSION, type RunRecord, type SweepAxis } from '../record/schema.ts';
 
 /** Runs trials one after the other in this thread, and leaves no files. */
 export const runTrialsInProcess: RunTrials = async ({ root, loaded, variants, seeds }) => {

@@ -1,19 +1,19 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { highestFinalDiskFill, longRunRecords } from '../../../reports/compare/statistics/long-runs.ts';
-import { longRun } from '../../experiment/long-run/testdata/runs.ts';
-import { overrides } from '../../experiment/scenario/file/override.ts';
-import { loadScenario } from '../../experiment/scenario/load.ts';
-import { notice } from '../../notices/notice.ts';
-import { readComparisonWithRecords } from '../../record/comparison-file.ts';
-import { evenkeel } from '../../testdata/command-line.ts';
-import { HOUR_MS, MINUTE_MS } from '../../units.ts';
-import type { WhatIf } from '../what-if/result.ts';
-import { folderWith } from '../what-if/testdata/clusters.ts';
-import { garageLayout, UNEQUAL_RING } from '../what-if/testdata/listings.ts';
+import { highestFinalDiskFill, longRunRecords } from '../../reports/compare/statistics/long-runs.ts';
+import { longRun } from '../experiment/long-run/testdata/runs.ts';
+import { overrides } from '../experiment/scenario/file/override.ts';
+import { loadScenario } from '../experiment/scenario/load.ts';
+import { notice } from '../notices/notice.ts';
+import { readComparisonWithRecords } from '../record/comparison-file.ts';
+import type { WhatIf } from '../studies/what-if/result.ts';
+import { folderWith } from '../studies/what-if/testdata/clusters.ts';
+import { garageLayout, UNEQUAL_RING } from '../studies/what-if/testdata/listings.ts';
+import { evenkeel } from '../testdata/command-line.ts';
+import { HOUR_MS, MINUTE_MS } from '../units.ts';
 
-const FOLDER = join(import.meta.dirname, '../../../scenarios/examples/small-24');
+const FOLDER = join(import.meta.dirname, '../../scenarios/examples/small-24');
 const LISTING = join(FOLDER, 'osd-df-tree.json.gz');
 const OUTAGES = join(FOLDER, '../outages.csv');
 

@@ -1,6 +1,6 @@
-import type { Decision } from '../../../reports/compare/answer.ts';
-import { groupBy, meanOf } from '../../collections.ts';
-import { judgeRun, type RunRecord } from '../../record/schema.ts';
+import type { Decision } from '../../reports/compare/answer.ts';
+import { groupBy, meanOf } from '../collections.ts';
+import { judgeRun, type RunRecord } from '../record/schema.ts';
 
 /** What a reader cares about, each with the least gap that matters. These laws share no code with the decision. */
 const GAPS: Readonly<Record<string, number>> = {

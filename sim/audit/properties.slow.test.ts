@@ -1,21 +1,21 @@
 // @module-tag full
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import * as lead from '../../../reports/compare/answer.ts';
-import { Cluster } from '../../experiment/cluster/cluster.ts';
-import * as components from '../../experiment/cluster/components.ts';
-import { HottestNodeChooser } from '../../experiment/cluster/hottest.ts';
-import { PartitionOutages } from '../../experiment/long-run/model/outages.ts';
-import { UndetectedDiskWipes } from '../../experiment/observation/wiped-disks.ts';
-import * as workLeft from '../../experiment/observation/work-left.ts';
-import { readTrial } from '../../fuzz/failed-trials.ts';
-import { audit } from '../../fuzz/properties/audit.ts';
-import { type AuditedRun, playWithTruth } from '../../fuzz/properties/property.ts';
-import { ActualReplicaState } from '../../record/cluster/replica-truth.ts';
-import { MoveTimeline } from '../../record/moves/timeline.ts';
-import { Repairs } from '../../store/metadata/moves/repairs.ts';
-import { ROOT, smallScenario } from '../../testdata/trials.ts';
-import * as repairTime from '../durability/repair-time.ts';
+import * as lead from '../../reports/compare/answer.ts';
+import { Cluster } from '../experiment/cluster/cluster.ts';
+import * as components from '../experiment/cluster/components.ts';
+import { HottestNodeChooser } from '../experiment/cluster/hottest.ts';
+import { PartitionOutages } from '../experiment/long-run/model/outages.ts';
+import { UndetectedDiskWipes } from '../experiment/observation/wiped-disks.ts';
+import * as workLeft from '../experiment/observation/work-left.ts';
+import { readTrial } from '../fuzz/failed-trials.ts';
+import { ActualReplicaState } from '../record/cluster/replica-truth.ts';
+import { MoveTimeline } from '../record/moves/timeline.ts';
+import { Repairs } from '../store/metadata/moves/repairs.ts';
+import * as repairTime from '../studies/durability/repair-time.ts';
+import { ROOT, smallScenario } from '../testdata/trials.ts';
+import { audit } from './properties/audit.ts';
+import { type AuditedRun, playWithTruth } from './properties/property.ts';
 import { PROPERTIES } from './worker.ts';
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,21 +1,21 @@
 import { join } from 'node:path';
-import type { Decision } from '../../../reports/compare/answer.ts';
-import { judge as judgeGate } from '../../../reports/gate/judge/judge.ts';
-import { measurementOf } from '../../../reports/gate/measurement.ts';
-import { codeOf } from '../../algorithms/codes/code.ts';
-import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
-import { loadScenario } from '../../experiment/scenario/load.ts';
-import { withScratchFolder, writeAtomically } from '../../files.ts';
-import { diskTableCsv, drawRebalancer } from '../../fuzz/properties/draw.ts';
-import { checkSameFigures } from '../../fuzz/properties/metamorphic.ts';
-import { checkAtLeast, checkEqual, checkSame, type Property, type Subject } from '../../fuzz/properties/property.ts';
-import type { RunRecord } from '../../record/schema.ts';
-import { planCapacity } from '../capacity/plan.ts';
-import { searchCapacity } from '../capacity/search.ts';
-import { assessDurability } from '../durability/durability.ts';
-import { questionOf } from '../durability/question.ts';
+import type { Decision } from '../../reports/compare/answer.ts';
+import { judge as judgeGate } from '../../reports/gate/judge/judge.ts';
+import { measurementOf } from '../../reports/gate/measurement.ts';
+import { codeOf } from '../algorithms/codes/code.ts';
+import { seedsUpTo } from '../experiment/runner/batch-plan.ts';
+import { loadScenario } from '../experiment/scenario/load.ts';
+import { withScratchFolder, writeAtomically } from '../files.ts';
+import type { RunRecord } from '../record/schema.ts';
+import { planCapacity } from '../studies/capacity/plan.ts';
+import { searchCapacity } from '../studies/capacity/search.ts';
+import { assessDurability } from '../studies/durability/durability.ts';
+import { questionOf } from '../studies/durability/question.ts';
 import { runTrialsInProcess, statementForRecords } from './in-process.ts';
 import { brokenLawsOfAdvice } from './laws-of-advice.ts';
+import { diskTableCsv, drawRebalancer } from './properties/draw.ts';
+import { checkSameFigures } from './properties/metamorphic.ts';
+import { checkAtLeast, checkEqual, checkSame, type Property, type Subject } from './properties/property.ts';
 
 /** With fewer seeds, a comparison seldom names a winner. */
 const SEEDS = 8;

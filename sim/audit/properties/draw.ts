@@ -1,9 +1,9 @@
 import { createRebalancer, rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { devicesToDataNodes } from '../../experiment/cluster/layout.ts';
 import type { ParsedScenarioFault, ScenarioInput, TrialScenario } from '../../experiment/schema/scenario-schema.ts';
+import type { FuzzTrial } from '../../fuzz/fuzz-trial.ts';
 import { RandomChoices } from '../../simulator/kernel/random-choices.ts';
 import { readTopology } from '../../topology/read.ts';
-import type { FuzzTrial } from '../fuzz-trial.ts';
 
 /** Short timers let a node be replaced within a run of seconds. */
 const SHORT_TIMERS = {
