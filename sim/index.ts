@@ -11,6 +11,7 @@ export type * from './algorithms/placements/placement.ts';
 export { hashFraction, placementByScore } from './algorithms/placements/shared/by-score.ts';
 export type * from './algorithms/rebalancers/rebalancer.ts';
 export { type DraftPlan, planMoves } from './algorithms/rebalancers/shared/plan-moves.ts';
+export { atan, cbrt, cos, exp, expm1, ln, log1p, log2, pow, sin } from './base/math.ts';
 export type { Config } from './experiment/scenario/file/config.ts';
 export type * from './experiment/schema/custom-parts.ts';
 export { defineScenario, type ScenarioDefinition } from './experiment/schema/define-scenario.ts';
@@ -18,7 +19,6 @@ export type { Scenario, ScenarioInput } from './experiment/schema/scenario-schem
 export type { WithUnits } from './experiment/schema/with-units.ts';
 export { at, clients, dataNodes, gateways, metadataNodes, some } from './experiment/time-line.ts';
 export type { NodeId, RandomStream } from './host.ts';
-export { atan, cbrt, cos, exp, expm1, ln, log1p, log2, pow, sin } from './math.ts';
 export type { RunRecord } from './record/schema.ts';
 export type { StoreEvent } from './store/events.ts';
 export type { LayerContext, Middleware, Next } from './store/gateway/middleware.ts';

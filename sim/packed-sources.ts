@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'esbuild';
-import { ScratchFolder } from './files.ts';
+import { ScratchFolder } from './base/files.ts';
 import { HOME, isPackaged, PACKAGED_PROGRAM } from './installation.ts';
 
 /**
@@ -15,7 +15,7 @@ export const PACKED_SOURCES = join(PACKAGED_PROGRAM, 'sources.json');
 /**
  * The source and built paths of the math module, which is bundled with its libraries since users do not install them.
  */
-export const MATH = { source: 'sim/math.ts', built: join(PACKAGED_PROGRAM, 'math.mjs') };
+export const MATH = { source: 'sim/base/math.ts', built: join(PACKAGED_PROGRAM, 'math.mjs') };
 
 let packed: ReadonlyMap<string, string> | undefined;
 let unpacked: string | undefined;

@@ -1,4 +1,4 @@
-import { quoteForShell } from '../../sim/shell.ts';
+import { quoteForShell } from '../../sim/base/shell.ts';
 
 /** Options that a message advises are data, so that programs can apply them, and a test does. */
 

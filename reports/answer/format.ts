@@ -1,4 +1,3 @@
-import type { Figure } from '../../sim/record/schema.ts';
 import {
   DAY_MS,
   formatBytes,
@@ -9,7 +8,8 @@ import {
   MINUTE_MS,
   NO_SAMPLE,
   SECOND_MS,
-} from '../../sim/units.ts';
+} from '../../sim/base/units.ts';
+import type { Figure } from '../../sim/record/schema.ts';
 
 type Unit = Figure['unit'];
 

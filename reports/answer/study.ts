@@ -1,5 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { groupBy } from '../../sim/collections.ts';
+import { groupBy } from '../../sim/base/collections.ts';
 import type { Notice } from '../../sim/notices/notice.ts';
 import type { Figure } from '../../sim/record/schema.ts';
 import { assembleAnswer, type FormattedAnswer } from './answer.ts';

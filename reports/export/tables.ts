@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { requireReplaceable, writeAtomically } from '../../sim/files.ts';
+import { requireReplaceable, writeAtomically } from '../../sim/base/files.ts';
 import { type LongRunRecord, NODE_STATES, type RunRecord } from '../../sim/record/schema.ts';
 import { qualifiedFigureLabel } from '../compare/statistics/evenness.ts';
 import { csvOf } from './csv.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../sim/collections.ts';
+import { groupBy } from '../../sim/base/collections.ts';
 import { commandLine } from '../../sim/installation.ts';
 import { likelySubject } from '../../sim/record/schema.ts';
 import { countWithNoun, formatList, formatNumber, formatValue, labelInSentence } from '../answer/format.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, resolve, sep } from 'node:path';
 import { z } from 'zod';
-import { isReplaceable, writeAtomically } from '../../sim/files.ts';
+import { isReplaceable, writeAtomically } from '../../sim/base/files.ts';
 import { countWithNoun, shorten } from '../answer/format.ts';
 import { staticPageWithHeader } from './document/style.ts';
 import { type Html, html, rawHtml } from './html.ts';

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { resetSVGDefIds } from 'vega';
-import { writeGeneratedFile } from '../../sim/files.ts';
+import { writeGeneratedFile } from '../../sim/base/files.ts';
 import { CHARTS } from '../charts/all.ts';
 import { scriptedPage } from './document/scripted-page.ts';
 import { drawChart, type RenderedChart } from './figures/draw.ts';

@@ -1,4 +1,4 @@
-import { atan, cos, sin } from '../../sim/math.ts';
+import { atan, cos, sin } from '../../sim/base/math.ts';
 
 /**
  * Two-sided 95 % quantiles of Student's t for 1 to 30 degrees of freedom (Fisher & Yates, Statistical Tables, table

@@ -1,4 +1,4 @@
-import { mapValues } from '../../sim/collections.ts';
+import { mapValues } from '../../sim/base/collections.ts';
 import { definitionOf, type Hardware, type MoveCause, type RunRecord } from '../../sim/record/schema.ts';
 import { comparing, type Values } from './comparing.ts';
 import { MODELLED_DAY } from './modelled-day.ts';

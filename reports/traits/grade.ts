@@ -1,4 +1,4 @@
-import { meanOf } from '../../sim/collections.ts';
+import { meanOf } from '../../sim/base/collections.ts';
 
 /** A trait's value on each seed that gave a sample, lower being better; null if the algorithm failed in its run. */
 export type TraitValues = readonly number[] | null;

@@ -1,4 +1,4 @@
-import { groupBy } from '../../sim/collections.ts';
+import { groupBy } from '../../sim/base/collections.ts';
 import { type Html, html } from '../page/html.ts';
 import { type MeasuredTrait, type TraitVerdict, traitVerdictOf, worstStart } from './grade.ts';
 import { showRun } from './run.ts';

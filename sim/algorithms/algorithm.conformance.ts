@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { propertiesOf } from '../collections.ts';
+import { propertiesOf } from '../base/collections.ts';
 import { type AlgorithmDefinition, parseOptions } from './algorithm.ts';
 
 const TIMEOUT_MS = 60_000;

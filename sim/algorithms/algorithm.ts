@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ExpectedError } from '../errors.ts';
-import { closestName, formatSuggestion } from '../names.ts';
+import { ExpectedError } from '../base/errors.ts';
+import { closestName, formatSuggestion } from '../base/names.ts';
 
 /**
  * For custom algorithms in projects that do not have zod.

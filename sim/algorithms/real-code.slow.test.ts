@@ -1,4 +1,4 @@
-import { itemAt } from '../collections.ts';
+import { itemAt } from '../base/collections.ts';
 import { balancerConformance } from './balancers/balancer.conformance.ts';
 import { placementConformance } from './placements/placement.conformance.ts';
 import { createPlacement } from './placements/registry.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { decide } from '../../reports/compare/decision/decide.ts';
 import { buildScorecard } from '../../reports/compare/statistics/scorecard.ts';
 import { comparingLong, withOutlays } from '../../reports/testdata/comparing-long.ts';
-import { mapValues, recordOf } from '../collections.ts';
+import { mapValues, recordOf } from '../base/collections.ts';
 import { brokenLawsOfAdvice } from './laws-of-advice.ts';
 
 /** The levels that a variant can have in each figure. Availability is drawn as the share that fails. */

@@ -1,5 +1,5 @@
 import type { Decision } from '../../reports/compare/answer.ts';
-import { groupBy, meanOf } from '../collections.ts';
+import { groupBy, meanOf } from '../base/collections.ts';
 import { judgeRun, type RunRecord } from '../record/schema.ts';
 
 /** What a reader cares about, each with the least gap that matters. These laws share no code with the decision. */

@@ -1,5 +1,5 @@
 import { answerComparison, type Problem } from '../../reports/compare/answer.ts';
-import { sumOf } from '../collections.ts';
+import { sumOf } from '../base/collections.ts';
 import { comparisonOf } from './in-process.ts';
 import { drawIncident } from './properties/draw.ts';
 import { type AuditedRun, checkAtLeast, checkEqual, type Property } from './properties/property.ts';

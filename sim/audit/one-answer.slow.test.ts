@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { highestFinalDiskFill, longRunRecords } from '../../reports/compare/statistics/long-runs.ts';
+import { HOUR_MS, MINUTE_MS } from '../base/units.ts';
 import { longRun } from '../experiment/long-run/testdata/runs.ts';
 import { overrides } from '../experiment/scenario/file/override.ts';
 import { loadScenario } from '../experiment/scenario/load.ts';
@@ -11,7 +12,6 @@ import type { WhatIf } from '../studies/what-if/result.ts';
 import { folderWith } from '../studies/what-if/testdata/clusters.ts';
 import { garageLayout, UNEQUAL_RING } from '../studies/what-if/testdata/listings.ts';
 import { evenkeel } from '../testdata/command-line.ts';
-import { HOUR_MS, MINUTE_MS } from '../units.ts';
 
 const FOLDER = join(import.meta.dirname, '../../scenarios/examples/small-24');
 const LISTING = join(FOLDER, 'osd-df-tree.json.gz');

@@ -1,5 +1,5 @@
 import { ZodError } from 'zod';
-import { isUserError } from '../errors.ts';
+import { isUserError } from '../base/errors.ts';
 import type { TrialVerdict } from '../fuzz/judge.ts';
 import type { FuzzTask, Unrunnable } from '../fuzz/worker.ts';
 import { PROPERTIES_OF_ANSWERS } from './of-answers.ts';

@@ -1,6 +1,6 @@
+import { seconds } from '../base/units.ts';
 import type { NodeId } from '../host.ts';
 import type { CheckResult } from '../record/schema.ts';
-import { seconds } from '../units.ts';
 
 /** An invariant that must hold in every run. */
 export abstract class Check {

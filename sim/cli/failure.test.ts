@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { UserError } from '../errors.ts';
+import { UserError } from '../base/errors.ts';
 import { type CommandOutcome, exitCodeOf, reportFailure } from './failure.ts';
 
 it.each<[CommandOutcome, number, number]>([

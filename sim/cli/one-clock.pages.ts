@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { HAS_CHROMIUM, launch, open } from '../../reports/testdata/chromium.ts';
-import { ScratchFolder } from '../files.ts';
+import { ScratchFolder } from '../base/files.ts';
 import { evenkeel } from '../testdata/command-line.ts';
 
 /** The metadata leader crashes at 2 s, so requests sent from then on wait about a second for a new leader. */

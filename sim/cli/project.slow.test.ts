@@ -5,7 +5,7 @@ import { folderForTest } from '../testdata/folders.ts';
 import 'esbuild';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
-import { writeAtomically } from '../files.ts';
+import { writeAtomically } from '../base/files.ts';
 import { HOME } from '../installation.ts';
 import { evenkeel, shell } from '../testdata/command-line.ts';
 import { COMMANDS } from './command-list.ts';

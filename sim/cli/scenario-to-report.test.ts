@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { ScratchFolder } from '../files.ts';
+import { ScratchFolder } from '../base/files.ts';
 import { evenkeel } from '../testdata/command-line.ts';
 
 /** Whole commands belong to the slow suite. This one stays, so that `npm test` shows whether the parts fit together. */

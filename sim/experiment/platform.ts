@@ -1,5 +1,5 @@
 import nodePath from 'node:path';
-import { UserError } from '../errors.ts';
+import { UserError } from '../base/errors.ts';
 
 /** This module holds the code that depends on the operating system or on the version of Node. */
 

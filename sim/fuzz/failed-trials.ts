@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { UserError } from '../errors.ts';
+import { UserError } from '../base/errors.ts';
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { HOME } from '../installation.ts';
 import type { FuzzTrial, TrialKey } from './fuzz-trial.ts';

@@ -1,4 +1,4 @@
-import { UserError } from '../errors.ts';
+import { UserError } from '../base/errors.ts';
 import { checkTrial, runTrial } from '../experiment/trial.ts';
 import type { RunRecord } from '../record/schema.ts';
 import { type FuzzTrial, resolveTrial } from './fuzz-trial.ts';

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { stringify } from 'yaml';
+import { writeGeneratedFile } from '../base/files.ts';
 import { displayPath, FUZZ_FINDINGS_DIR } from '../experiment/scenario/file/find.ts';
-import { writeGeneratedFile } from '../files.ts';
 import { commandLine } from '../installation.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import type { TrialFailure } from './judge.ts';

@@ -1,9 +1,9 @@
 import { setMaxListeners } from 'node:events';
-import { UserError } from '../errors.ts';
+import { UserError } from '../base/errors.ts';
+import { byName } from '../base/names.ts';
 import { WorkerPool } from '../experiment/runner/worker-pool.ts';
 import { formatTimeLimit, timeLimit } from '../experiment/watchdog/time-budget.ts';
 import { watchThread } from '../experiment/watchdog/watchdog.ts';
-import { byName } from '../names.ts';
 import { drawTrial, type FuzzTrial, type TrialKey } from './fuzz-trial.ts';
 import { type TrialFailure, type TrialVerdict, verdictWithoutRecord } from './judge.ts';
 import { hasSameFailure, shrinkTrial } from './reductions.ts';

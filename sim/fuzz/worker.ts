@@ -1,4 +1,4 @@
-import { isUserError } from '../errors.ts';
+import { isUserError } from '../base/errors.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import { judgeTrial, type TrialVerdict } from './judge.ts';
 

@@ -1,4 +1,4 @@
-import { DAY_MS } from '../units.ts';
+import { DAY_MS } from '../base/units.ts';
 import { daysSinceEpoch, isoDay } from './calendar.ts';
 import { InputError } from './input-error.ts';
 

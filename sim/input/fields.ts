@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { didYouMean } from '../names.ts';
+import { didYouMean } from '../base/names.ts';
 
 /** Formats a value for an error message, on one line and cut to 60 characters. */
 export function show(value: unknown): string {

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import { type FieldIssue, formatIssue } from '../errors.ts';
-import { closestName, formatSuggestion } from '../names.ts';
+import { type FieldIssue, formatIssue } from '../base/errors.ts';
+import { closestName, formatSuggestion } from '../base/names.ts';
 import { show } from './fields.ts';
 
 /** What an issue says, without its place. A custom zod issue may carry it as `params.wording`. */

@@ -1,5 +1,5 @@
-import type { FieldIssue } from '../errors.ts';
-import { formatExactMs } from '../units.ts';
+import type { FieldIssue } from '../base/errors.ts';
+import { formatExactMs } from '../base/units.ts';
 
 /** A fault or a load happens at most this often. More suggest a wrong unit, and no report could show them. */
 export const MAX_REPEATS = 1_000;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BANDWIDTH_PATTERN, bytesNotBitsHint, decimalSizeAdvice, parseBandwidth } from '../units.ts';
+import { BANDWIDTH_PATTERN, bytesNotBitsHint, decimalSizeAdvice, parseBandwidth } from '../base/units.ts';
 import { byteSize, duration } from './units.ts';
 
 describe('units', () => {

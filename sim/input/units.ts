@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { parseBandwidth, parseByteSize, parseDuration } from '../units.ts';
+import { parseBandwidth, parseByteSize, parseDuration } from '../base/units.ts';
 import { accepted } from './fields.ts';
 import type { TimeUnit } from './moments.ts';
 

@@ -1,7 +1,7 @@
 import { mkdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { build, type Plugin } from 'esbuild';
-import { ScratchFolder } from '../files.ts';
+import { ScratchFolder } from '../base/files.ts';
 import type { Mutant } from './mutant.ts';
 
 /** Holds the temporary bundles. It lies under the root, so that they find `node_modules`. */

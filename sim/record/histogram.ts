@@ -1,4 +1,4 @@
-import { itemAt } from '../collections.ts';
+import { itemAt } from '../base/collections.ts';
 
 /** The non-empty buckets of a histogram with its parameters: plain data for records and messages. */
 export interface SparseHistogram {

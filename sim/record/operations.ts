@@ -1,4 +1,4 @@
-import { recordOf } from '../collections.ts';
+import { recordOf } from '../base/collections.ts';
 import type { StoreEvent } from '../store/events.ts';
 import type { TimeBuckets } from './buckets.ts';
 import { Histogram } from './histogram.ts';

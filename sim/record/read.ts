@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { ExpectedError } from '../errors.ts';
+import { ExpectedError } from '../base/errors.ts';
 import { RECORD_VERSION, type RunRecord, recordSchema } from './schema.ts';
 
 /** An invalid or unreadable record. The message is for people and may have several lines. */

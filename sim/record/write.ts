@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
-import { writeAtomically } from '../files.ts';
+import { writeAtomically } from '../base/files.ts';
 import { checkRecord } from './read.ts';
 import type { RunRecord } from './schema.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { byName } from '../names.ts';
+import { byName } from '../base/names.ts';
 import { CONFORMANCE_CAPACITY_BYTES, HostBench, type HostHarness } from './testdata/host-bench.ts';
 import { body, readBack, text } from './testdata/probe.ts';
 

@@ -1,5 +1,5 @@
-import { UserError } from '../errors.ts';
-import { didYouMean } from '../names.ts';
+import { UserError } from '../base/errors.ts';
+import { didYouMean } from '../base/names.ts';
 
 /** @throws UserError for the first name that is not known */
 export function requireKnown(option: string, names: readonly string[] | undefined, known: readonly string[]): void {

@@ -6,7 +6,7 @@ import { seededStream } from '../algorithms/balancers/shared/seeded-stream.ts';
 import type { Placement } from '../algorithms/placements/placement.ts';
 import { createPlacement } from '../algorithms/placements/registry.ts';
 import { createRebalancer } from '../algorithms/rebalancers/registry.ts';
-import { propertiesOf } from '../collections.ts';
+import { propertiesOf } from '../base/collections.ts';
 
 /** Serves a shipped algorithm over the protocol, and exits at a line that the JSON Schema refuses. */
 export function serve(name: string, description: { family: string }, schema: z.core.JSONSchema.JSONSchema): void {

@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { formatBytes } from '../units.ts';
+import { formatBytes } from '../base/units.ts';
 import type { Device } from './device.ts';
 import type { Topology } from './read.ts';
 import { codeName } from './redundancy.ts';

@@ -1,10 +1,10 @@
-import { groupBy } from '../collections.ts';
+import { groupBy } from '../base/collections.ts';
+import { bytesPer, splitSize } from '../base/units.ts';
 import { atLine, InputError, inField } from '../input/input-error.ts';
 import { naming, noticeIf } from '../input/notices.ts';
 import { numbersLike } from '../input/numbers.ts';
 import { type Row, type Table, tableOf } from '../input/table.ts';
 import { type Notice, notice } from '../notices/notice.ts';
-import { bytesPer, splitSize } from '../units.ts';
 import { type Device, deviceOn, type Listing, TIB } from './device.ts';
 import { MIN_UNITLESS_BYTES } from './sizes.ts';
 

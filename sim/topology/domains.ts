@@ -1,4 +1,4 @@
-import { groupBy } from '../collections.ts';
+import { groupBy } from '../base/collections.ts';
 import type { Level } from './systems.ts';
 
 export type Placed = Readonly<Record<Level, string>>;

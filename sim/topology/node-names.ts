@@ -1,4 +1,4 @@
-import { groupBy } from '../collections.ts';
+import { groupBy } from '../base/collections.ts';
 
 /** A data node with the names that its operators use. */
 export interface NamedNode {

@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { groupBy } from '../collections.ts';
+import { groupBy } from '../base/collections.ts';
 import { naming, noticeIf } from '../input/notices.ts';
 import type { Notice, Severity } from '../notices/notice.ts';
 import type { Device, ListedPool, Listing } from './device.ts';

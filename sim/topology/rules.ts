@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { groupBy, meanOf } from '../collections.ts';
+import { groupBy, meanOf } from '../base/collections.ts';
 import { byteSize } from '../input/units.ts';
 import type { StoreRule } from '../notices/cluster.ts';
 import { type Notice, type NoticeKind, notice, type Severity } from '../notices/notice.ts';

@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { groupBy } from '../collections.ts';
+import { groupBy } from '../base/collections.ts';
 import { InputError } from '../input/input-error.ts';
 import { naming, noticeIf } from '../input/notices.ts';
 import { type Device, storedOn } from './device.ts';

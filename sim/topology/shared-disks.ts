@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { groupBy } from '../collections.ts';
+import { groupBy } from '../base/collections.ts';
 import { noticeIf } from '../input/notices.ts';
 import { type Device, type Listing, storedOn } from './device.ts';
 

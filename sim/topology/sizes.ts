@@ -1,5 +1,5 @@
+import { bytesPer, splitSize } from '../base/units.ts';
 import { InputError } from '../input/input-error.ts';
-import { bytesPer, splitSize } from '../units.ts';
 
 /** No disk has fewer bytes than this, so a smaller number without a unit cannot be in bytes. */
 export const MIN_UNITLESS_BYTES = 1e8;

@@ -1,5 +1,5 @@
+import { cos, ln } from '../base/math.ts';
 import type { RandomStream } from '../host.ts';
-import { cos, ln } from '../math.ts';
 import { mixPair, seedOf, toUnit } from './hash.ts';
 
 /** A random stream for scanning the traffic ahead of a trial, without touching the trial's own streams. */

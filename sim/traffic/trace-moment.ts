@@ -1,7 +1,7 @@
+import { parseDuration } from '../base/units.ts';
 import { datesLike } from '../input/dates.ts';
 import { InputError } from '../input/input-error.ts';
 import { quantity } from '../input/units.ts';
-import { parseDuration } from '../units.ts';
 
 export const TIME_OF_DAY = /^(\d{1,2}):(\d{2})(?::(\d{2}))?$/;
 

@@ -1,4 +1,4 @@
-import { ExpectedError, type FieldIssue, formatIssue } from '../errors.ts';
+import { ExpectedError, type FieldIssue, formatIssue } from '../base/errors.ts';
 
 /** A bad trace file, line or traffic setting. The message is shown to the user. */
 export class TrafficError extends ExpectedError {

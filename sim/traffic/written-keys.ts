@@ -1,5 +1,5 @@
-import { sumOf } from '../collections.ts';
-import { expm1, pow } from '../math.ts';
+import { sumOf } from '../base/collections.ts';
+import { expm1, pow } from '../base/math.ts';
 
 /** Keys that a recording writes equally often. `times` may be a mean. */
 export interface WrittenKeys {

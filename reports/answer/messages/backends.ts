@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import type { BackendsFacts, Mismatch, MismatchCause, Sign, SignFacts, SignOf } from '../../../sim/notices/backends.ts';
 import {
   capitalised,

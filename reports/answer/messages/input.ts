@@ -1,5 +1,5 @@
+import { percent } from '../../../sim/base/units.ts';
 import type { InputFacts, RequestDoubt } from '../../../sim/notices/input.ts';
-import { percent } from '../../../sim/units.ts';
 import { countWithNoun, formatBytes } from '../format.ts';
 import type { Messages } from './messages.ts';
 

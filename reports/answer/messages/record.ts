@@ -1,5 +1,5 @@
+import { formatMs } from '../../../sim/base/units.ts';
 import type { RecordFacts } from '../../../sim/notices/record.ts';
-import { formatMs } from '../../../sim/units.ts';
 import { formatPercent } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeOmission } from './omissions.ts';

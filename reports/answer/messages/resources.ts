@@ -1,3 +1,4 @@
+import { formatBitRate } from '../../../sim/base/units.ts';
 import {
   type DefaultHardware,
   type Resource,
@@ -5,7 +6,6 @@ import {
   ROLES,
   type Role,
 } from '../../../sim/notices/resources.ts';
-import { formatBitRate } from '../../../sim/units.ts';
 import { allWithNoun, countWithNoun, formatNames } from '../format.ts';
 
 export const ROLE_NOUNS: Readonly<Record<Role, string>> = {

@@ -1,6 +1,6 @@
+import { formatSettingValue, percent } from '../../../sim/base/units.ts';
 import { settingOf } from '../../../sim/notices/resources.ts';
 import type { ExposureFacts, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
-import { formatSettingValue, percent } from '../../../sim/units.ts';
 import { advise, adviseSet } from '../advice.ts';
 import { formatBytes, formatList, formatName, formatNumber, formatShortList, formatSizeSetting } from '../format.ts';
 import type { Messages } from './messages.ts';

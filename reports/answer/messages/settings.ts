@@ -1,6 +1,6 @@
-import { formatSuggestion } from '../../../sim/names.ts';
+import { formatSuggestion } from '../../../sim/base/names.ts';
+import { formatExactMs } from '../../../sim/base/units.ts';
 import type { SettingFacts, SettingNeed } from '../../../sim/notices/settings.ts';
-import { formatExactMs } from '../../../sim/units.ts';
 import { formatBytes, formatList, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 

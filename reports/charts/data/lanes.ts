@@ -1,4 +1,5 @@
-import { groupBy, sumOf } from '../../../sim/collections.ts';
+import { groupBy, sumOf } from '../../../sim/base/collections.ts';
+import { SECOND_MS } from '../../../sim/base/units.ts';
 import {
   type LongRunRecord,
   NEARLY_FULL,
@@ -7,7 +8,6 @@ import {
   requestScopeOf,
   wholeRunQuantileLevelOf,
 } from '../../../sim/record/schema.ts';
-import { SECOND_MS } from '../../../sim/units.ts';
 import { requestTalliesIn } from '../../compare/statistics/harm/incident.ts';
 import {
   countRequests,

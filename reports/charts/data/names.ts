@@ -1,4 +1,4 @@
-import { byName } from '../../../sim/names.ts';
+import { byName } from '../../../sim/base/names.ts';
 import { nameKindOfPhase } from '../../answer/messages/script.ts';
 
 /** Compares names by the value of their numbers, so that `data-2` sorts before `data-10`. */

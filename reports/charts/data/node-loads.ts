@@ -1,5 +1,6 @@
 import { sum } from 'simple-statistics';
-import { meanOf, recordOf } from '../../../sim/collections.ts';
+import { meanOf, recordOf } from '../../../sim/base/collections.ts';
+import { SECOND_MS } from '../../../sim/base/units.ts';
 import {
   HIGH_UTILISATION,
   isBusyNodeHotspot,
@@ -7,7 +8,6 @@ import {
   type NodeRecord,
   type RunRecord,
 } from '../../../sim/record/schema.ts';
-import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
 import { resourceNoun } from '../../answer/messages/resources.ts';
 import {

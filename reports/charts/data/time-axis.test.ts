@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../sim/units.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../sim/base/units.ts';
 import { clockTicks } from './time-axis.ts';
 
 it.each([

@@ -1,5 +1,5 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/base/units.ts';
 import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
 import { type Clock, formatNumber, formatRunClock } from '../../answer/format.ts';
 import { seriesClockOf } from '../../compare/statistics/long-runs.ts';
 import { type Bins, binAxis, chooseBins, MAX_TIME_BINS } from './bins.ts';

@@ -1,5 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { formatShortList, shorten } from '../../answer/format.ts';
 import type { ChartRow } from '../chart.ts';
 import type { PageData, VariantData, ViewSelection } from '../data/model.ts';

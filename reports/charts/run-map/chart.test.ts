@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
-import { itemAt } from '../../../sim/collections.ts';
+import { itemAt } from '../../../sim/base/collections.ts';
 import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
 import { buildScorecard } from '../../compare/statistics/scorecard.ts';
 import { indexTrials } from '../../compare/statistics/trials.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent } from '../../answer/format.ts';
 import type { LaneKind, LanePoint } from '../data/lanes.ts';
 import type { PageData, VariantData } from '../data/model.ts';

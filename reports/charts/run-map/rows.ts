@@ -1,4 +1,4 @@
-import { groupBy, meanOf } from '../../../sim/collections.ts';
+import { groupBy, meanOf } from '../../../sim/base/collections.ts';
 import { formatNumber, shorten } from '../../answer/format.ts';
 import { binSpan, runsOfEqualValues } from '../data/bins.ts';
 import type { HeatMetric } from '../data/metrics.ts';

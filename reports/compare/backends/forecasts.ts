@@ -1,4 +1,4 @@
-import { meanOf } from '../../../sim/collections.ts';
+import { meanOf } from '../../../sim/base/collections.ts';
 import type { Mismatch } from '../../../sim/notices/backends.ts';
 import type { BackendModelOfPeriod, PolicyForecast, RunRecord } from '../../../sim/record/schema.ts';
 import { failsMoreRequests, TIE_MARGIN } from '../statistics/margins.ts';

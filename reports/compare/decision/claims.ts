@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { formatNames, labelInSentence } from '../../answer/format.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import type { Decision } from './decide.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mapValues, recordOf } from '../../../sim/collections.ts';
+import { mapValues, recordOf } from '../../../sim/base/collections.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { comparing } from '../../testdata/comparing.ts';
 import { incident, type Suffering } from '../../testdata/incidents.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import { formatObjectiveLimits, labelInSentence } from '../../answer/format.ts';
 import type { SloOutcome } from '../statistics/failures.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { definitionOf, isMedian } from '../../../sim/record/schema.ts';
 import { formatValue } from '../../answer/format.ts';
 import { isOutdone, rowOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';

@@ -1,6 +1,6 @@
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
-import { mapValues, recordOf } from '../../../sim/collections.ts';
+import { mapValues, recordOf } from '../../../sim/base/collections.ts';
 import { comparingLong } from '../../testdata/comparing-long.ts';
 import { decide } from '../decision/decide.ts';
 import { buildScorecard } from './scorecard.ts';

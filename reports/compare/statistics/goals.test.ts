@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mapValues } from '../../../sim/collections.ts';
+import { mapValues } from '../../../sim/base/collections.ts';
 import type { MoveCause, RunRecord } from '../../../sim/record/schema.ts';
 import { comparingLong } from '../../testdata/comparing-long.ts';
 import { answerComparison, tableFootnotes } from '../answer.ts';

@@ -1,5 +1,5 @@
-import { groupBy, meanOf } from '../../../sim/collections.ts';
-import { exp, ln } from '../../../sim/math.ts';
+import { groupBy, meanOf } from '../../../sim/base/collections.ts';
+import { exp, ln } from '../../../sim/base/math.ts';
 import { hasTag, type MoveCause, type RunRecord } from '../../../sim/record/schema.ts';
 import { findIncident } from './harm/incident.ts';
 import { findTimeLostThresholds, isDisturbed } from './harm/slow-limits.ts';

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../sim/collections.ts';
+import { sumOf } from '../../../sim/base/collections.ts';
 import { type RunRecord, splitFigureName } from '../../../sim/record/schema.ts';
 import { bucketsInSpan, type TimeSpan } from './harm/incident.ts';
 import type { RunRequestStats } from './harm/slow-limits.ts';

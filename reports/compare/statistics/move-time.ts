@@ -1,5 +1,5 @@
 import { mean, sum } from 'simple-statistics';
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import {
   type MoveTimeBreakdown,
   type RunRecord,

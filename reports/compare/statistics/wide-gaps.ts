@@ -1,4 +1,4 @@
-import { meanOf } from '../../../sim/collections.ts';
+import { meanOf } from '../../../sim/base/collections.ts';
 import { type FigureDefinition, type FigureSubject, figuresWhere, isMedian } from '../../../sim/record/schema.ts';
 import { MIN_LARGE_RATIO } from './margins.ts';
 

@@ -1,5 +1,5 @@
 import { mean } from 'simple-statistics';
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import type { RealProcessComparison } from '../../../sim/record/schema.ts';
 import { countWithNoun, formatList, formatNames, formatNumber, labelInSentence } from '../../answer/format.ts';
 

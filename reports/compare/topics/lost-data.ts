@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings, type Finding } from '../../answer/findings.ts';
 import { countWithNoun, formatNumber } from '../../answer/format.ts';

@@ -1,8 +1,8 @@
 import { sum } from 'simple-statistics';
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
+import { formatCallTime } from '../../../sim/base/units.ts';
 import { type Notice, notice, type Severity } from '../../../sim/notices/notice.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
-import { formatCallTime } from '../../../sim/units.ts';
 
 /** The refused moves of a variant, on the seed with the most. */
 export interface VariantRefusals {

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import type { Comparison } from '../../../sim/record/schema.ts';
 import { beatsSignificantly, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 

@@ -1,4 +1,4 @@
-import { formatCallTime } from '../../../sim/units.ts';
+import { formatCallTime } from '../../../sim/base/units.ts';
 import { firstDifference, type LoggedEvent } from './divergence.ts';
 
 /** The first point at which two revisions behave differently, with a short description for each revision. */

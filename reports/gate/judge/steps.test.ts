@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mapValues } from '../../../sim/collections.ts';
+import { mapValues } from '../../../sim/base/collections.ts';
 import { type CountedSteps, judgeStepCounts, judgeStoredSteps, type StepCounts, stepsToStore } from './steps.ts';
 
 const counted = (few: StepCounts, many: StepCounts) => ({ scenario: 's', variant: 'v', few, many });

@@ -1,5 +1,5 @@
-import { meanOf } from '../../../sim/collections.ts';
-import { ln, log1p } from '../../../sim/math.ts';
+import { meanOf } from '../../../sim/base/collections.ts';
+import { ln, log1p } from '../../../sim/base/math.ts';
 import { studentPValue } from '../../statistics/student.ts';
 import {
   GRADES,

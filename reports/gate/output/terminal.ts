@@ -1,5 +1,5 @@
 import pc from 'picocolors';
-import { sumOf } from '../../../sim/collections.ts';
+import { sumOf } from '../../../sim/base/collections.ts';
 import { countWithNoun, formatShortList, labelInSentence } from '../../answer/format.ts';
 import type { GateReport, JudgedTrait } from '../result.ts';
 import {

@@ -1,4 +1,4 @@
-import { mapValues } from '../../../sim/collections.ts';
+import { mapValues } from '../../../sim/base/collections.ts';
 import { formatNumber } from '../../answer/format.ts';
 import { meanWithInterval } from '../../compare/statistics/paired.ts';
 import { sampledFigures } from '../measurement.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { commandLine } from '../../../sim/installation.ts';
 import { countWithNoun, formatNumber } from '../../answer/format.ts';
 import { formatTraitValue } from '../../traits/format.ts';

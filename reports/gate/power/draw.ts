@@ -1,4 +1,4 @@
-import { mapValues } from '../../../sim/collections.ts';
+import { mapValues } from '../../../sim/base/collections.ts';
 import { countPairedFigures, type GateCase } from '../judge/judge.ts';
 import { SEED_FACTOR } from '../judge/second-look.ts';
 import type { Measurement } from '../measurement.ts';

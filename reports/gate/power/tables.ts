@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { formatNumber, formatPercent } from '../../answer/format.ts';
 import { markdownTable } from '../../export/markdown.ts';
 import { ruledTable } from '../../export/terminal.ts';

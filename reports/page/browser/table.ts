@@ -1,4 +1,4 @@
-import { recordOf } from '../../../sim/collections.ts';
+import { recordOf } from '../../../sim/base/collections.ts';
 import { formatNumber, formatRunClock } from '../../answer/format.ts';
 import type { Cell, Chart, ChartRow } from '../../charts/chart.ts';
 import type { PageData, ViewSelection } from '../../charts/data/model.ts';

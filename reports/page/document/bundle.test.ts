@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { withScratchFolder } from '../../../sim/files.ts';
+import { withScratchFolder } from '../../../sim/base/files.ts';
 import { readCachedScripts } from './bundle.ts';
 
 const scripts = { boot: 'boot', application: { packed: 'packed', digest: 'digest' } };

@@ -1,4 +1,4 @@
-import { meanOf } from '../../../sim/collections.ts';
+import { meanOf } from '../../../sim/base/collections.ts';
 import type { Figure } from '../../../sim/record/schema.ts';
 import type { SeriesWithGaps } from '../../charts/data/bins.ts';
 import { type Html, html } from '../html.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { formatPercent, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 

@@ -1,5 +1,5 @@
+import { SECOND_MS } from '../../../sim/base/units.ts';
 import { isSlowdown, type LongRunRecord, type PartialRecord } from '../../../sim/record/schema.ts';
-import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
 import { courseBetween } from '../../charts/data/course.ts';

@@ -1,5 +1,5 @@
-import { groupBy } from '../../../sim/collections.ts';
-import { formatCallTime } from '../../../sim/units.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
+import { formatCallTime } from '../../../sim/base/units.ts';
 import {
   countWithNoun,
   formatBytes,

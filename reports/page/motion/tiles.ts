@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import type { NodeRecord } from '../../../sim/record/schema.ts';
 import { naturalOrder, zoneName } from '../../charts/data/names.ts';
 

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { formatNumber, shorten } from '../../answer/format.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { type Html, html } from '../html.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import { formatMs, formatNames, formatWhen } from '../../answer/format.ts';
 import { longRunRecords } from '../../compare/statistics/long-runs.ts';
 import { type Html, html } from '../html.ts';

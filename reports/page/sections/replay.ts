@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/collections.ts';
+import { groupBy } from '../../../sim/base/collections.ts';
 import type { Comparison, RunRecord } from '../../../sim/record/schema.ts';
 import {
   countWithNoun,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ln } from '../../math.ts';
+import { ln } from '../../base/math.ts';
 import { Word64 } from '../hashes/word64.ts';
 import { rendezvousScore } from '../placements/rendezvous.ts';
 import type { Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { exp, ln } from '../../math.ts';
+import { exp, ln } from '../../base/math.ts';
 import type { Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
 import { Deadlines } from './shared/deadlines.ts';
 import { drawUniformly, haveOneWeight } from './shared/eligible.ts';

@@ -1,4 +1,4 @@
-import { sin } from '../../math.ts';
+import { sin } from '../../base/math.ts';
 
 /**
  * MD5, for ketama's points: not for security.

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { byName } from '../../names.ts';
+import { byName } from '../../base/names.ts';
 import type { PlacementDefinition, PlacementNode } from './placement.ts';
 import { inNaturalOrder } from './shared/by-name.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';

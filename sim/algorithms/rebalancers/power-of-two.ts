@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { percent } from '../../units.ts';
+import { percent } from '../../base/units.ts';
 import { murmur3Word } from '../hashes/hash.ts';
 import type { PlannedMove, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
 import { getsOwnZone, holdMs, Layout, type LayoutNode, type LayoutPartition, occupied } from './shared/layout.ts';

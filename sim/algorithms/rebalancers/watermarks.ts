@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { percent } from '../../units.ts';
+import { percent } from '../../base/units.ts';
 import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
 import {
   evacuate,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { byName } from '../../names.ts';
+import { byName } from '../../base/names.ts';
 import type { RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
 import { evacuate, holdMs, Layout, type LayoutNode, type LayoutPartition } from './shared/layout.ts';
 import { Ranking } from './shared/ranking.ts';

@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../collections.ts';
+import { itemAt, sumOf } from '../../base/collections.ts';
 import { type Bar, highest, type TraitResult, times } from './trait.ts';
 
 /** How many requests or replicas a node got, and how many its weight entitles it to. */

@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../collections.ts';
+import { itemAt, sumOf } from '../../base/collections.ts';
 
 /** How the values of a trait are read. Lower is always better. */
 export interface Scale {

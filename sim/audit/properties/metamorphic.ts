@@ -1,5 +1,5 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import { figuresWhere, isAbout } from '../../record/schema.ts';
 import { DAY_MS, drawRebalancer } from './draw.ts';
 import {

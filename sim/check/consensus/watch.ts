@@ -1,6 +1,6 @@
+import { seconds } from '../../base/units.ts';
 import type { NodeId } from '../../host.ts';
 import { IntervalUnion, type TimeInterval } from '../../record/moves/spans.ts';
-import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
 import type { FaultExcuses } from '../excuses.ts';
 

@@ -1,4 +1,4 @@
-import { lastOf } from '../../collections.ts';
+import { lastOf } from '../../base/collections.ts';
 import { TIME_TOLERANCE_MS } from '../check.ts';
 import type { LinearizabilityMonitor } from './linearizability-monitor.ts';
 

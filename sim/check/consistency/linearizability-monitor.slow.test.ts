@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { seconds } from '../../units.ts';
+import { seconds } from '../../base/units.ts';
 import type { Violation } from '../check.ts';
 import { isLinearizable } from '../testdata/brute-force.ts';
 import { judge } from '../testdata/history-judge.ts';

@@ -1,6 +1,6 @@
+import { seconds } from '../../base/units.ts';
 import type { ActualReplicaState } from '../../record/cluster/replica-truth.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
 import type { EndOfRunReachability } from '../reachability.ts';
 import type { ConvergenceDeadline } from './deadline.ts';

@@ -1,5 +1,5 @@
+import { seconds } from '../../base/units.ts';
 import type { NodeId } from '../../host.ts';
-import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
 
 /** The numbers of repairs, moves and transfers that the metadata leader has not finished. */

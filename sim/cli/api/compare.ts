@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { DEFAULT_OUTPUT_DIR, readConfig } from '../../experiment/scenario/file/config.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';

@@ -1,9 +1,9 @@
 import { join, resolve } from 'node:path';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
+import { writeAtomically } from '../../base/files.ts';
 import { DEFAULT_OUTPUT_DIR, readConfig } from '../../experiment/scenario/file/config.ts';
 import type { ScenarioDefinition } from '../../experiment/schema/define-scenario.ts';
 import type { WithUnits } from '../../experiment/schema/with-units.ts';
-import { writeAtomically } from '../../files.ts';
 
 /** A name in the catalogue, the path of a file, or the scenario itself as plain data. */
 export type ScenarioChoice = string | ScenarioDefinition | WithUnits<ScenarioDefinition>;

@@ -1,6 +1,6 @@
+import { joinNames } from '../../base/names.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
-import { joinNames } from '../../names.ts';
 
 /** The options that are on by default, and are turned off by `--no-…`. */
 const NEGATABLE = ['cache', 'wallClock'];

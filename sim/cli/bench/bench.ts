@@ -6,6 +6,7 @@ import { balancers } from '../../algorithms/balancers/registry.ts';
 import { type PlacementBenchRow, runPlacementBench } from '../../algorithms/placements/placement.bench.ts';
 import { CHANGES, type RebalancerBenchRow, runRebalancerBench } from '../../algorithms/rebalancers/rebalancer.bench.ts';
 import { arrivals, type RivalBenchRow, runRivalBench } from '../../algorithms/rivals.bench.ts';
+import { didYouMean } from '../../base/names.ts';
 import {
   type FullStackFigures,
   fullStack,
@@ -20,7 +21,6 @@ import { runLongRunBench } from '../../experiment/long-run.bench.ts';
 import { runProgramBench } from '../../experiment/program.bench.ts';
 import { loadNativeChecksum } from '../../live/serve/native-checksum.ts';
 import { largeGet } from '../../live/serve/serve.bench.ts';
-import { didYouMean } from '../../names.ts';
 import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../../simulator/kernel/kernel.bench.ts';
 import { runStripeBench } from '../../store/stripes/stripe.bench.ts';
 import { runBackendsBench } from '../../studies/backends/backends.bench.ts';

@@ -8,7 +8,7 @@ import {
   type SimVersusLiveRow,
 } from '../../../reports/compare/answer.ts';
 import { markdownTable } from '../../../reports/export/markdown.ts';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { HOME } from '../../installation.ts';
 import { readComparisonWithRecords } from '../../record/comparison-file.ts';
 import type { RealProcessComparison } from '../../record/schema.ts';

@@ -5,14 +5,14 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { formatMs, uncapitalised } from '../../../reports/answer/format.ts';
 import { describeCalibrationCpuSteal } from '../../../reports/compare/answer.ts';
+import { writeAtomically } from '../../base/files.ts';
+import { quoteForShell } from '../../base/shell.ts';
+import { parseDuration } from '../../base/units.ts';
 import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
-import { writeAtomically } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { CALIBRATION, type CalibrationPlan, calibrate, machineText } from '../../live/fidelity/calibrate.ts';
 import { type LiveSetup, WARM_UP_MS, withDataFolder } from '../../live/fidelity/live-trial.ts';
-import { quoteForShell } from '../../shell.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
-import { parseDuration } from '../../units.ts';
 import { interruptible } from '../interrupt.ts';
 import { requireWritableFile } from '../output/result-files.ts';
 

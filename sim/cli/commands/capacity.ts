@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
+import { checkOutputFolder, STUDY_FILES } from '../../base/files.ts';
+import { expm1, log1p } from '../../base/math.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
-import { checkOutputFolder, STUDY_FILES } from '../../files.ts';
-import { expm1, log1p } from '../../math.ts';
 import { capacityStudy } from '../../studies/capacity/answer.ts';
 import { planCapacity } from '../../studies/capacity/plan.ts';
 import type { CapacityResult } from '../../studies/capacity/result.ts';

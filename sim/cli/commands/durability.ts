@@ -1,6 +1,7 @@
 import { Command, Option } from 'commander';
 import { ACCEPTED_CODES, type Code, parseCode } from '../../algorithms/codes/code.ts';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
+import { parseDuration } from '../../base/units.ts';
 import { CLUSTER_FILES_HELP } from '../../experiment/schema/cluster-import.ts';
 import { byteSize } from '../../input/units.ts';
 import type { Sampling } from '../../studies/durability/durability.ts';
@@ -10,7 +11,6 @@ import { DAY_MS, LEVELS, YEAR_MS } from '../../studies/durability/model.ts';
 import { MAX_PARITY_SHARDS } from '../../studies/durability/pools.ts';
 import { type DurabilityOptions, MAX_PARTITIONS } from '../../studies/durability/question.ts';
 import { studyDurability } from '../../studies/durability/study.ts';
-import { parseDuration } from '../../units.ts';
 import {
   numberParser,
   parseBandwidthRange,

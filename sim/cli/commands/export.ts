@@ -2,9 +2,9 @@ import { join, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { perfettoTrace } from '../../../reports/export/perfetto.ts';
 import { EXPORT_FORMATS, type ExportFormat, writeTables } from '../../../reports/export/tables.ts';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
+import { writeAtomically } from '../../base/files.ts';
 import { displayPath } from '../../experiment/scenario/file/find.ts';
-import { writeAtomically } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { readStoredResult } from '../../studies/compare/stored-result.ts';
 

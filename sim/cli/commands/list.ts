@@ -1,7 +1,7 @@
 import { Argument, Command } from 'commander';
 import { z } from 'zod';
 import { MAX_COLUMNS, wrapText } from '../../../reports/export/terminal.ts';
-import { isUserError, UserError } from '../../errors.ts';
+import { isUserError, UserError } from '../../base/errors.ts';
 import { importForListing } from '../../experiment/custom/modules/import-module.ts';
 import { withTopLevelDefaults } from '../../experiment/scenario/file/defaults.ts';
 import { displayPath, findScenarioFile, scenarioFolders, scenarioNames } from '../../experiment/scenario/file/find.ts';

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
+import { checkOutputFolder, STUDY_FILES } from '../../base/files.ts';
 import { ALGORITHM_LIST_KEYS } from '../../experiment/scenario/file/algorithm-list.ts';
-import { checkOutputFolder, STUDY_FILES } from '../../files.ts';
 import { traitResult, traitsStudy } from '../../studies/traits/answer.ts';
 import { type AlgorithmLists, candidatesOf } from '../../studies/traits/candidates.ts';
 import { traitsPage } from '../../studies/traits/page.ts';

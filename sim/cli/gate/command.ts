@@ -5,7 +5,7 @@ import { hasBaselines } from '../../../reports/gate/baseline.ts';
 import { gateMarkdown } from '../../../reports/gate/output/markdown.ts';
 import { formatForTerminal, githubAnnotations } from '../../../reports/gate/output/terminal.ts';
 import { bencherJson, githubBenchmarkJson } from '../../../reports/gate/output/trackers.ts';
-import { requireReplaceable } from '../../files.ts';
+import { requireReplaceable } from '../../base/files.ts';
 import { isPackaged } from '../../installation.ts';
 import { type GateRun, gateAgainstBaselines } from '../../studies/gate/against-baselines.ts';
 import { gateAgainstRevision } from '../../studies/gate/against-revision.ts';

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
+import { didYouMean } from '../../base/names.ts';
 import { HOME } from '../../installation.ts';
-import { didYouMean } from '../../names.ts';
 import { argumentsOf, PARTS } from './parts.ts';
 
 /** `npm run generate -- [part…]`: rewrites the generated files of the parts named, or of all. */

@@ -1,12 +1,12 @@
 import pc from 'picocolors';
 import { countWithNoun } from '../../../reports/answer/format.ts';
 import { compactTable } from '../../../reports/export/terminal.ts';
+import { formatBytes } from '../../base/units.ts';
 import { hostAndPort } from '../../live/host/connection.ts';
 import { printable } from '../../live/serve/monitoring/access-log.ts';
 import { describeFatalLoss } from '../../live/serve/monitoring/fatal-loss.ts';
 import type { ClusterStatus, Problem, ServedNodeStatus } from '../../live/serve/monitoring/status.ts';
 import { describeHalt } from '../../live/serve/warnings.ts';
-import { formatBytes } from '../../units.ts';
 
 /** The most lines that `status` prints of each list; `--json` has more. */
 const MAX_LINES = 5;

@@ -1,8 +1,8 @@
 import { appendFile } from 'node:fs/promises';
 import { dirname, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { messageOf, UserError } from '../../errors.ts';
-import { checkWritable, writeAtomically } from '../../files.ts';
+import { messageOf, UserError } from '../../base/errors.ts';
+import { checkWritable, writeAtomically } from '../../base/files.ts';
 
 const FLAGS = {
   junit: 'junit',

@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
 import { MAX_COLUMNS, wrapText } from '../../../reports/export/terminal.ts';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { isBuiltInScenario } from '../../experiment/scenario/file/find.ts';
 
 export interface ListedScenario {

@@ -1,8 +1,8 @@
 import { wrapText } from '../../../reports/export/terminal.ts';
+import { didYouMean } from '../../base/names.ts';
 import { allSettings, findSettings, type SettingDescription } from '../../experiment/scenario/reference/settings.ts';
 import { SETTING_SYNONYMS, synonymsMatching } from '../../experiment/scenario/reference/synonyms.ts';
 import { findAlgorithmsAndKinds } from '../../experiment/scenario/review/unknown-choices.ts';
-import { didYouMean } from '../../names.ts';
 
 /** Lists the algorithms, kinds and settings that match the given words, wrapped to `width` columns. */
 export function formatMatchingSettings(words: readonly string[], width = 100): string {

@@ -1,6 +1,6 @@
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../base/units.ts';
 import type { TrialProgressLabel } from '../../experiment/observation/activity.ts';
 import type { TrialProgress } from '../../experiment/runner/trial-progress.ts';
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../units.ts';
 
 /** The phases of a trial that take most of its time and advance at a steady rate, so they can be extrapolated. */
 const STEADY: readonly TrialProgressLabel[] = ['playing the traffic', 'measuring latency'];

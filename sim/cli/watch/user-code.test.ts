@@ -40,7 +40,7 @@ it.each([
   'export const load = (name) => import(name);',
   'export const load = (name) => require(name);',
   'count = 0; module.exports = {};',
-  `export * from ${JSON.stringify(join(HOME, 'sim/collections.ts'))};`,
+  `export * from ${JSON.stringify(join(HOME, 'sim/base/collections.ts'))};`,
   'export const = ;',
 ])('cannot forget %s', async (helper) => {
   expect(await inspect(helper)).toBe(false);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { FieldError } from '../../errors.ts';
+import { FieldError } from '../../base/errors.ts';
 import { isObject, show } from '../../input/fields.ts';
 import { MAX_DISKS } from '../../topology/too-large.ts';
 import { targetsIn } from './fault-targets.ts';

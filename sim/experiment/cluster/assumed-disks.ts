@@ -1,6 +1,6 @@
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
+import { formatExactBytes } from '../../base/units.ts';
 import { ASSUMED_ROOM } from '../../topology/rules.ts';
-import { formatExactBytes } from '../../units.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { mergeMachineSpec } from './machines.ts';
 

@@ -1,6 +1,6 @@
-import { FieldError } from '../../errors.ts';
+import { FieldError } from '../../base/errors.ts';
+import { didYouMean } from '../../base/names.ts';
 import { isObject } from '../../input/fields.ts';
-import { didYouMean } from '../../names.ts';
 import { NodeNames } from '../../topology/node-names.ts';
 import type { Scenario } from '../schema/scenario-schema.ts';
 import { DynamicTargetResolver } from './live-roles.ts';

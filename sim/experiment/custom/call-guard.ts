@@ -1,4 +1,4 @@
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import { isObject } from '../../input/fields.ts';
 import { type DeterministicGlobals, swapGlobals } from './deterministic-globals.ts';
 import { appendMinimalExample } from './minimal-example.ts';

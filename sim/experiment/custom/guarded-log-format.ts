@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { foundAndAccepted } from '../../algorithms/algorithm.ts';
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import { strict } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { TraceFormat, TraceRecord } from '../../traffic/readers/format.ts';

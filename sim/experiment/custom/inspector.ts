@@ -1,6 +1,6 @@
 import inspector from 'node:inspector';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 
 /**
  * Worker threads cannot see the process's inspector, so they learn of it from this inherited key of environment data.

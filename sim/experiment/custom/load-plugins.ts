@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../algorithms/algorithm.ts';
-import { FieldError, type FieldIssue, issuesOf } from '../../errors.ts';
+import { FieldError, type FieldIssue, issuesOf } from '../../base/errors.ts';
 import { isObject } from '../../input/fields.ts';
 import type { TraceFormat } from '../../traffic/readers/format.ts';
 import type { CustomLogFormat } from '../schema/custom-parts.ts';

@@ -1,4 +1,4 @@
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 
 /** Makes dates and their texts independent of the machine's time zone and language. */
 

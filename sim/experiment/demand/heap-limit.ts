@@ -1,5 +1,5 @@
 import { getHeapStatistics } from 'node:v8';
-import { FieldError, UserError } from '../../errors.ts';
+import { FieldError, UserError } from '../../base/errors.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';

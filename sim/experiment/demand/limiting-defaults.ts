@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { type DefaultHardware, GROUPS, settingOf } from '../../notices/resources.ts';
 import type { ScenarioFacts } from '../../notices/scenario.ts';
 import { type ResourcePoolUtilisation, UTILISATION_TARGETS } from './demand.ts';

@@ -1,6 +1,6 @@
+import { SECOND_MS } from '../../base/units.ts';
 import type { Intensity, TrafficCourse, TrafficPart } from '../../traffic/course/traffic-course.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { SECOND_MS } from '../../units.ts';
 import { simulatedTrafficSpan } from '../real-size.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { requestRatePerS } from './demand.ts';

@@ -1,9 +1,9 @@
-import { FieldError } from '../../errors.ts';
+import { FieldError } from '../../base/errors.ts';
+import { parseDuration } from '../../base/units.ts';
 import { show } from '../../input/fields.ts';
 import { schemaWordingOf } from '../../input/readable-issues.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { type FaultRegistry, faultSchema } from '../../simulator/faults/registry.ts';
-import { parseDuration } from '../../units.ts';
 import type { ParsedScenarioFault } from '../schema/scenario-schema.ts';
 import { faultRegistry } from './operations.ts';
 

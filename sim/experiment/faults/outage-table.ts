@@ -1,5 +1,6 @@
 import { extent } from 'simple-statistics';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
+import { DAY_MS, MINUTE_MS, msPer, TIME_UNIT_NAMES } from '../../base/units.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { timesLike } from '../../input/moments.ts';
 import { naming, noticeIf } from '../../input/notices.ts';
@@ -7,7 +8,6 @@ import { type Row, type Table, tableOf } from '../../input/table.ts';
 import { inZone, zoneIn, zoneNotices } from '../../input/time-zones.ts';
 import type { Notice } from '../../notices/notice.ts';
 import { isDiskName } from '../../topology/node-names.ts';
-import { DAY_MS, MINUTE_MS, msPer, TIME_UNIT_NAMES } from '../../units.ts';
 import { withoutNonOutageAlerts } from './alerts.ts';
 import { type LoggedFailure, type NoticeHandler, requireEndAfterStart } from './failure.ts';
 import { parseMachineNames } from './machine-list.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { FieldError, type FieldIssue } from '../../errors.ts';
+import { FieldError, type FieldIssue } from '../../base/errors.ts';
 import { isObject, show } from '../../input/fields.ts';
 import { nextStartOf, repeatIssueOf, type Schedule, startsOf, timesOf } from '../../input/repeats.ts';
 import { duration, positiveDuration } from '../../input/units.ts';

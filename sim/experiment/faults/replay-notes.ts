@@ -1,8 +1,8 @@
+import { formatMs } from '../../base/units.ts';
 import { naming, noticeIf } from '../../input/notices.ts';
 import type { Notice } from '../../notices/notice.ts';
 import { isDiskName } from '../../topology/node-names.ts';
 import { listed } from '../../topology/notes.ts';
-import { formatMs } from '../../units.ts';
 import { type Warning, warning } from '../warning.ts';
 import type { LoggedFailure } from './failure.ts';
 import type { OutageReplayPlan } from './replay.ts';

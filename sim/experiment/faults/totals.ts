@@ -1,5 +1,5 @@
-import { sumOf } from '../../collections.ts';
-import { FieldError, type FieldIssue } from '../../errors.ts';
+import { sumOf } from '../../base/collections.ts';
+import { FieldError, type FieldIssue } from '../../base/errors.ts';
 import { show } from '../../input/fields.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { MAX_DISKS } from '../../topology/too-large.ts';

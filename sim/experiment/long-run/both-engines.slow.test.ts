@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import { judgeRun, type RunRecord } from '../../record/schema.ts';
 import { BASE, ROWS } from './testdata/both-engines.ts';
 import { drawBusyDisks } from './testdata/busy-disks.ts';

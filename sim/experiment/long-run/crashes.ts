@@ -1,4 +1,4 @@
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import type { NodeId } from '../../host.ts';
 import type { OmissionFacts } from '../../notices/record.ts';
 import { hasTag } from '../../record/schema.ts';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { RECORD_MESSAGES } from '../../../reports/answer/messages/record.ts';
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import { judgeRun } from '../../record/schema.ts';
 import { isLongRun } from '../real-size.ts';
 import { HOUR_MS, longRun, playScenario, TB, trialOf, withScenarioFile } from './testdata/runs.ts';

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { folderForTest } from '../../testdata/folders.ts';
 import { runTrial } from '../trial.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import { copiesTogetherNotices } from './copies-apart.ts';
 
 /** A node's name is its rack, its host and its disk. */

@@ -3,7 +3,7 @@ import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import { codeIn } from '../../algorithms/codes/code.ts';
 import { DOMAIN_LEVELS, type DomainLevel, domainNameOf, domainSizes } from '../../algorithms/codes/domain-limit.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
-import { groupBy, sumOf } from '../../collections.ts';
+import { groupBy, sumOf } from '../../base/collections.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { UnfinishedMoves } from '../../record/schema.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';

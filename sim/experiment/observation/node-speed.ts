@@ -1,4 +1,4 @@
-import { meanOf } from '../../collections.ts';
+import { meanOf } from '../../base/collections.ts';
 import type { NodeInfo } from '../../record/cluster/node-table.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { type ClusterNode, machineSpecOfNode } from '../cluster/components.ts';

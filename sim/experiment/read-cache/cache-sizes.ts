@@ -1,4 +1,4 @@
-import { mapValues } from '../../collections.ts';
+import { mapValues } from '../../base/collections.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';

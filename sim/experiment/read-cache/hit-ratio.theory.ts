@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
-import { exp, pow } from '../../math.ts';
+import { exp, pow } from '../../base/math.ts';
 import { type CachedRun, playCached } from '../../testdata/read-caches.ts';
 
 const TOLERANCE = 0.03;

@@ -1,4 +1,4 @@
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import type { ReplayHooks, ReplayPass } from './pass.ts';
 import type { AlgorithmCall } from './result.ts';
 

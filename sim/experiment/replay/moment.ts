@@ -1,5 +1,5 @@
-import { UserError } from '../../errors.ts';
-import { seconds } from '../../units.ts';
+import { UserError } from '../../base/errors.ts';
+import { seconds } from '../../base/units.ts';
 import type { ClusterInterceptors } from '../cluster/tap.ts';
 import type { Subrun } from '../observation/watcher.ts';
 import { isLongRun } from '../real-size.ts';

@@ -1,5 +1,5 @@
-import { propertiesOf } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { propertiesOf } from '../../base/collections.ts';
+import { UserError } from '../../base/errors.ts';
 import type { ClusterInterceptors } from '../cluster/tap.ts';
 import { PluginError } from '../custom/plugin-error.ts';
 import type { Subrun, TrialWatcher } from '../observation/watcher.ts';

@@ -1,5 +1,5 @@
-import { propertiesOf } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { propertiesOf } from '../../base/collections.ts';
+import { UserError } from '../../base/errors.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { OutcomeHandler } from '../../store/client/outcome.ts';
 import type { StoreEvent } from '../../store/events.ts';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { messageOf } from '../../errors.ts';
-import { writeAtomically } from '../../files.ts';
+import { messageOf } from '../../base/errors.ts';
+import { writeAtomically } from '../../base/files.ts';
 import { isDebugged } from '../custom/inspector.ts';
 import type { LoadedScenario } from '../scenario/loaded-scenario.ts';
 import { TrialCache } from './trial-cache.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { quotedForWindows } from '../../shell.ts';
+import { quotedForWindows } from '../../base/shell.ts';
 
 it.each([
   ['scenarios\\a.yaml', 'scenarios\\a.yaml'],

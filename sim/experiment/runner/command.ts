@@ -1,6 +1,6 @@
+import { joinNames } from '../../base/names.ts';
+import { quoteForShell } from '../../base/shell.ts';
 import { commandLine } from '../../installation.ts';
-import { joinNames } from '../../names.ts';
-import { quoteForShell } from '../../shell.ts';
 import { narrowAlgorithmList } from '../scenario/file/algorithm-list.ts';
 import { isAtOrBelow } from '../scenario/file/override.ts';
 import { type SettingAssignment, settingText } from '../scenario/file/set-path.ts';

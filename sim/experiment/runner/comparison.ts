@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { promisify } from 'node:util';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { version } from '../../installation.ts';
 import { type Comparison, RECORD_VERSION } from '../../record/schema.ts';
 import { hasCustomAlgorithms } from '../custom/plugins.ts';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { messageOf, UserError } from '../../errors.ts';
+import { messageOf, UserError } from '../../base/errors.ts';
 import { type BatchScenario, plannedTrials } from './batch-plan.ts';
 import { computeCacheKeys } from './trial-keys.ts';
 

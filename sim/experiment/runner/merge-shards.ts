@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { UserError } from '../../errors.ts';
-import { writeAtomically } from '../../files.ts';
+import { UserError } from '../../base/errors.ts';
+import { writeAtomically } from '../../base/files.ts';
 import { hasComparison, readComparisonWithRecords, readRecords } from '../../record/comparison-file.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { trialsOfShard } from '../../record/shard.ts';

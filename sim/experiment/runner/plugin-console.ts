@@ -1,7 +1,7 @@
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import { parentPort } from 'node:worker_threads';
-import { formatCallTime } from '../../units.ts';
+import { formatCallTime } from '../../base/units.ts';
 import { readWatchdogState } from '../custom/call-guard.ts';
 import type { Subrun } from '../observation/watcher.ts';
 

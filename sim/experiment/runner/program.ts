@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { basename, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
+import { ScratchFolder, writeAtomically } from '../../base/files.ts';
 import { build } from '../../bundler.ts';
-import { ScratchFolder, writeAtomically } from '../../files.ts';
 import { builtEntry, HOME } from '../../installation.ts';
 
 /** A module bundled with all its imports into one JavaScript file. */

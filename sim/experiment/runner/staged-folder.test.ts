@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { writeTables } from '../../../reports/export/tables.ts';
-import * as files from '../../files.ts';
+import * as files from '../../base/files.ts';
 import { RECORD_VERSION } from '../../record/schema.ts';
 import { folderForTest } from '../../testdata/folders.ts';
 import { StagedFolder } from './staged-folder.ts';

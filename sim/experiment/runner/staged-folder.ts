@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { messageOf, UserError } from '../../errors.ts';
+import { messageOf, UserError } from '../../base/errors.ts';
 import {
   type FileKind,
   isReplaceable,
@@ -12,7 +12,7 @@ import {
   ScratchFolder,
   withFolderLock,
   writeAtomically,
-} from '../../files.ts';
+} from '../../base/files.ts';
 import { COMPARISON_FILE, writeComparison } from '../../record/comparison-file.ts';
 import type { Comparison } from '../../record/schema.ts';
 

@@ -3,8 +3,8 @@ import { readdir, readFile, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
-import { messageOf } from '../../errors.ts';
-import { isReplaceable, removeGeneratedFile, writeAtomically } from '../../files.ts';
+import { messageOf } from '../../base/errors.ts';
+import { isReplaceable, removeGeneratedFile, writeAtomically } from '../../base/files.ts';
 
 const ENTRY_NAME = /^[0-9a-f]+\.gz$/;
 

@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { UserError } from '../../errors.ts';
-import { ScratchFolder } from '../../files.ts';
+import { UserError } from '../../base/errors.ts';
+import { ScratchFolder } from '../../base/files.ts';
 import { readUncheckedRecord } from '../../record/read.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Ablation } from '../ablation.ts';

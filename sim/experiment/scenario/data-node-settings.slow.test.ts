@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { folderForFile } from '../../testdata/folders.ts';
 import { layOutClusterNodes, machineSpecOfNode } from '../cluster/components.ts';
 import { initialState, MisfitError } from '../long-run/start/start.ts';

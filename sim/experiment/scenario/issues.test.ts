@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { issuesOf } from '../../errors.ts';
+import { issuesOf } from '../../base/errors.ts';
 import { folderForTest } from '../../testdata/folders.ts';
 import { loadScenario } from './load.ts';
 

@@ -2,8 +2,8 @@ import { type AlgorithmRegistry, findAlgorithm } from '../../algorithms/algorith
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
-import { groupBy, itemAt } from '../../collections.ts';
-import { FieldError } from '../../errors.ts';
+import { groupBy, itemAt } from '../../base/collections.ts';
+import { FieldError } from '../../base/errors.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
 import { selectsDiskPreset } from './file/named-disks.ts';
 import { formatWithUnit } from './file/quantities.ts';

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 
 /** Returns the processor time in ms since its last call; 0 at the first. */
 export type CpuTimeMeter = () => number;

@@ -1,4 +1,4 @@
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { Outcome } from '../../store/client/outcome.ts';
 import type { StoredObject } from '../../traffic/request.ts';

@@ -1,9 +1,9 @@
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
+import { formatBytes, formatMs } from '../../base/units.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import { deadlineMsFor } from '../../store/client/deadline.ts';
 import type { OutcomeHandler } from '../../store/client/outcome.ts';
 import type { StoredObject } from '../../traffic/request.ts';
-import { formatBytes, formatMs } from '../../units.ts';
 import { orphanGraceMsOf } from '../cluster/settings.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 

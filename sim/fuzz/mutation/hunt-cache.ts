@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { writeAtomically } from '../../files.ts';
+import { writeAtomically } from '../../base/files.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { drawTrial } from '../fuzz-trial.ts';
 import { type Hunt, type HuntLimits, huntSchema } from './hunt.ts';

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { writeAtomically } from '../../files.ts';
+import { writeAtomically } from '../../base/files.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { Hunt, HuntLimits } from './hunt.ts';
 import { formatTrialSize } from './hunt.ts';

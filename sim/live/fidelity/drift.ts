@@ -1,6 +1,6 @@
 import { extent, linearRegression, linearRegressionLine, sum } from 'simple-statistics';
+import { exp, ln } from '../../base/math.ts';
 import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
-import { exp, ln } from '../../math.ts';
 import { type MachineUse, stealFactor } from './machine-use.ts';
 import type { Batch } from './protocol.ts';
 import { type ReferenceRun, referenceMsIn } from './reference-task.ts';

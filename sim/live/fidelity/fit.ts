@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { exp, ln } from '../../math.ts';
+import { exp, ln } from '../../base/math.ts';
 import type { Corrections } from './machine-model.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { EventEmitter, once, setMaxListeners } from 'node:events';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import type { NodeId } from '../../host.ts';
 import { NodeProcess } from '../serve/node-process.ts';
 import type { Batch, ProcessCommand, ProcessStart, Report } from './protocol.ts';

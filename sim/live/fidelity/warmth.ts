@@ -1,5 +1,5 @@
 import { sum, sumNthPowerDeviations } from 'simple-statistics';
-import { ln } from '../../math.ts';
+import { ln } from '../../base/math.ts';
 import { type CpuWarmthSpec, costFactorAfterSleep } from '../../simulator/warm-caches.ts';
 import type { DurationSample } from './protocol.ts';
 

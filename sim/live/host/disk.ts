@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { byName } from '../../base/names.ts';
 import type { Disk, DiskHandler, DiskResult, FileInfo, FileSystemSpace } from '../../host.ts';
-import { byName } from '../../names.ts';
 import { makeDurableFolder, syncPath } from './durable.ts';
 import { type Reserve, spaceAt } from './file-system.ts';
 import type { Lifeline } from './lifeline.ts';

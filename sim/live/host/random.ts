@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import seedrandom from 'seedrandom';
+import { cos, ln } from '../../base/math.ts';
 import type { Random, RandomStream } from '../../host.ts';
-import { cos, ln } from '../../math.ts';
 
 /** Random streams by purpose, from one seed: a given one, or one that the operating system draws. */
 export class LiveRandom implements Random {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { byName } from '../../names.ts';
+import { byName } from '../../base/names.ts';
 import type { ByteRange } from '../../store/messages/block.ts';
 import type { ListEntry } from '../../store/messages/metadata.ts';
 import { type Attributes, MAX_COMPOSED_BLOCKS, type ObjectVersion } from '../../store/model.ts';

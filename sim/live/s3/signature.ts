@@ -1,5 +1,5 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
-import { byName } from '../../names.ts';
+import { byName } from '../../base/names.ts';
 import { invalid, S3Error } from './errors.ts';
 import { cut, type S3Request, uriDecode, uriEncode, uriEncodePath } from './request.ts';
 

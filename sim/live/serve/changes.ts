@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
-import { propertiesOf } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { propertiesOf } from '../../base/collections.ts';
+import { UserError } from '../../base/errors.ts';
 import { type Difference, differences } from '../../store/change-settings.ts';
 import type { NodeStatus } from '../../store/messages/admin.ts';
 import type { MetadataRequest } from '../../store/messages/metadata.ts';

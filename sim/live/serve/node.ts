@@ -1,6 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import { PluginError } from '../../experiment/custom/plugin-error.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Address } from '../host/connection.ts';

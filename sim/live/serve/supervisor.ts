@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { UserError } from '../../errors.ts';
-import { formatBytes } from '../../units.ts';
+import { UserError } from '../../base/errors.ts';
+import { formatBytes } from '../../base/units.ts';
 import { hostAndPort } from '../host/connection.ts';
 import { type ClusterConfig, type NodeConfig, withRole } from './config.ts';
 import { listenError } from './free-ports.ts';

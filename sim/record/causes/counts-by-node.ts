@@ -1,5 +1,5 @@
+import { byName } from '../../base/names.ts';
 import type { NodeId } from '../../host.ts';
-import { byName } from '../../names.ts';
 
 const MAX_NODES = 4;
 

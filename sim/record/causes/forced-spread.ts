@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import { DOMAIN_LEVELS, type DomainLevel } from '../../algorithms/codes/domain-limit.ts';
-import { groupBy, itemAt } from '../../collections.ts';
+import { groupBy, itemAt } from '../../base/collections.ts';
 import { roundValue } from '../round.ts';
 import type { DomainForcedSkew } from '../schema.ts';
 

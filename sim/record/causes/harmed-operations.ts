@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import type { NodeId } from '../../host.ts';
 import type { TimeBuckets } from '../buckets.ts';
 import type { ScenarioLatencyLimits } from '../harm/slow-limit.ts';

@@ -1,4 +1,4 @@
-import { itemAt, recordOf } from '../../collections.ts';
+import { itemAt, recordOf } from '../../base/collections.ts';
 import type { TimeBuckets } from '../buckets.ts';
 import { roundTime } from '../round.ts';
 import type { RunRecord } from '../schema.ts';

@@ -1,4 +1,4 @@
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 
 /**
  * How evenly a load is spread over nodes of given weights. All measures are of load per weight, each node counted by

@@ -1,5 +1,5 @@
 import type { PartitionEntry } from '../../algorithms/cluster-map.ts';
-import { itemAt, recordOf } from '../../collections.ts';
+import { itemAt, recordOf } from '../../base/collections.ts';
 import type { TimeBuckets } from '../buckets.ts';
 import { roundNullable } from '../round.ts';
 import type { RunRecord } from '../schema.ts';

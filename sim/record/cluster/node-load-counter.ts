@@ -1,4 +1,4 @@
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import type { TrackedNode } from './node-table.ts';
 
 /** Load of one node over a span of time. */

@@ -1,5 +1,5 @@
 import { errorFunction } from 'simple-statistics';
-import { cbrt, exp, ln } from '../../math.ts';
+import { cbrt, exp, ln } from '../../base/math.ts';
 
 /** Steps of the numerical integration, enough for an error below 0.5 %. */
 const INTEGRATION_STEPS = 240;

@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import type { TimeBuckets } from '../buckets.ts';
 import type { ResourceRecord } from '../schema.ts';
 import type { GaugeSource, LinkGauge } from './gauges.ts';

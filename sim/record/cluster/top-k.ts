@@ -1,5 +1,5 @@
-import { itemAt } from '../../collections.ts';
-import { byName } from '../../names.ts';
+import { itemAt } from '../../base/collections.ts';
+import { byName } from '../../base/names.ts';
 
 /** One of the heaviest items of a stream. Its true weight is in `[weight − error, weight]`. */
 export interface HeavyItem {

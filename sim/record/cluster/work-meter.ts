@@ -1,4 +1,4 @@
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { exactOrAbsent } from '../figure-value.ts';
 import { type Figure, IO_PER_OP_FIGURES, type RunRecord } from '../schema.ts';
 import type { GaugeSource } from './gauges.ts';

@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import type { TimeBuckets } from '../buckets.ts';
 import { absent, exact, exactOrLowerBound, type FigureValue, ONGOING_LOWER_BOUND_REASON } from '../figure-value.ts';
 import type { EndedOperation } from '../operations.ts';

@@ -1,4 +1,4 @@
-import { SECOND_MS } from '../../units.ts';
+import { SECOND_MS } from '../../base/units.ts';
 import { absent, exact, type FigureValue } from '../figure-value.ts';
 
 /** With fewer requests, one failure would pass for an outage. */

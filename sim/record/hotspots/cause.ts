@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import type { HotspotCause } from '../schema.ts';
 import type { SampledNodeRequest } from './node-work.ts';
 

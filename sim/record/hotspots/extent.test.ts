@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { syntheticRecord } from '../../../reports/testdata/synthetic.ts';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { TimeBuckets } from '../buckets.ts';
 import { NODE_STATES, ResourcesByNode } from '../schema.ts';
 import { HeatLevels } from './extent.ts';

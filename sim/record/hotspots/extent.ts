@@ -1,4 +1,4 @@
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import type { TimeBuckets } from '../buckets.ts';
 import { type BucketSpan, type NodeRecord, QUEUEING_UTILISATION, type ResourcesByNode } from '../schema.ts';
 import { bucketsWhileNodeRuns, peerComparer } from './peers.ts';

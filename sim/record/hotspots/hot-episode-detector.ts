@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 
 /** The rule by which a load counts as a hotspot. */
 export interface HotspotRule {

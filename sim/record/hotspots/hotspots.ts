@@ -1,6 +1,6 @@
 import { sumSimple } from 'simple-statistics';
-import { itemAt, meanOf } from '../../collections.ts';
-import { byName } from '../../names.ts';
+import { itemAt, meanOf } from '../../base/collections.ts';
+import { byName } from '../../base/names.ts';
 import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { TimeBuckets } from '../buckets.ts';

@@ -1,5 +1,5 @@
 import { isReserved } from '../../algorithms/new-data/reserve.ts';
-import { StreamSample } from '../../collections.ts';
+import { StreamSample } from '../../base/collections.ts';
 import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { TimeBuckets } from '../buckets.ts';

@@ -1,5 +1,5 @@
-import { itemAt } from '../../collections.ts';
-import { byName } from '../../names.ts';
+import { itemAt } from '../../base/collections.ts';
+import { byName } from '../../base/names.ts';
 import { CappedList } from '../cluster/capped-list.ts';
 import { NodeRequestCounter, type NodeRequestsAndWeight } from '../cluster/node-load-counter.ts';
 import type { TrackedNode } from '../cluster/node-table.ts';

@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { type BucketSpan, NODE_STATES, type NodeRecord } from '../schema.ts';
 
 /** Returns a node's mean over a span, and the mean of the other data nodes, which is null if none of them ran. */

@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { roundNullable, roundTime } from '../round.ts';
 import { NODE_STATES, type NodeState, type OwnershipSeries } from '../schema.ts';
 import type { MoveTimeline } from './timeline.ts';

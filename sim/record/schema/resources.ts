@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { groupBy, meanOf } from '../../collections.ts';
+import { groupBy, meanOf } from '../../base/collections.ts';
 import { RESOURCES, type Resource, ROLES } from '../../notices/resources.ts';
 import { series } from './fields.ts';
 

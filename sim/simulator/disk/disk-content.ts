@@ -1,5 +1,5 @@
+import { byName } from '../../base/names.ts';
 import type { DiskRecord, FileInfo, RandomStream } from '../../host.ts';
-import { byName } from '../../names.ts';
 import type { NamedFile } from './disk-damage.ts';
 import type { DiskOperation } from './disk-operation.ts';
 import { SimulatedFile } from './simulated-file.ts';

@@ -1,4 +1,4 @@
-import { lastOf } from '../../collections.ts';
+import { lastOf } from '../../base/collections.ts';
 import type { DiskRecord } from '../../host.ts';
 
 const FIRST_CHUNK_BYTES = 1024;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import type { SimulatedNode } from '../node.ts';
 import { defineFault } from './fault.ts';
 import { interceptMessages } from './shared/intercept-messages.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { percent } from '../../base/units.ts';
 import type { RandomStream } from '../../host.ts';
-import { percent } from '../../units.ts';
 import { type DiskOperation, type DiskOperationKind, type DiskOverlay, ERROR_RESULTS } from '../disk/disk-operation.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { defineFault, type FaultContext } from './fault.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { percent } from '../../units.ts';
+import { percent } from '../../base/units.ts';
 import { defineFault } from './fault.ts';
 import { interceptMessages } from './shared/intercept-messages.ts';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { formatExactMs } from '../../base/units.ts';
 import type { NodeId, RandomStream } from '../../host.ts';
 import { readableIssues } from '../../input/readable-issues.ts';
-import { formatExactMs } from '../../units.ts';
 import type { EventHandler } from '../kernel/kernel.ts';
 import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';

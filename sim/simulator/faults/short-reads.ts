@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { percent } from '../../base/units.ts';
 import type { RandomStream } from '../../host.ts';
-import { percent } from '../../units.ts';
 import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
 import { applyOverlays } from './shared/apply-overlays.ts';

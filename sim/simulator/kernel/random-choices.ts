@@ -1,4 +1,4 @@
-import { exp, ln } from '../../math.ts';
+import { exp, ln } from '../../base/math.ts';
 import { SeededStream } from './random-stream.ts';
 
 /** Random choices for one purpose. Each purpose has its own stream, so a new draw changes no draw elsewhere. */

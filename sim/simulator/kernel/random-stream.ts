@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom';
-import { exp, ln } from '../../math.ts';
+import { exp, ln } from '../../base/math.ts';
 import type { Digest } from './digest.ts';
 import type { DrawLog } from './draw-log.ts';
 import { EXPONENTIAL_TABLES, NORMAL_TABLES } from './ziggurat.ts';

@@ -1,4 +1,4 @@
-import { exp, ln } from '../../math.ts';
+import { exp, ln } from '../../base/math.ts';
 
 /**
  * Tables of the ziggurat method (Marsaglia and Tsang, 2000) with 256 layers of equal area for the

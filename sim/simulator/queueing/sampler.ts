@@ -1,5 +1,5 @@
+import { exp, ln } from '../../base/math.ts';
 import type { RandomStream } from '../../host.ts';
-import { exp, ln } from '../../math.ts';
 import { type CpuSpec, type Distribution, quantilePoints, type ServiceTime } from '../spec.ts';
 
 /** The hot path compares kinds by their index in this list. */

@@ -1,6 +1,6 @@
 import { parseOptions } from '../../algorithms/algorithm.ts';
+import { didYouMean } from '../../base/names.ts';
 import type { Host } from '../../host.ts';
-import { didYouMean } from '../../names.ts';
 import { AccessLog } from './access-log.ts';
 import { adaptiveConcurrency } from './adaptive-concurrency.ts';
 import type { LayerSettings } from './layer-config.ts';

@@ -1,4 +1,4 @@
-import { lowerMedian } from '../../collections.ts';
+import { lowerMedian } from '../../base/collections.ts';
 /** What an attempt says about its data node: `fault`, `success` (the node answered as it should), or `nothing`. */
 export type AttemptVerdict = 'success' | 'fault' | 'nothing';
 

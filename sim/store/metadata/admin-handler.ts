@@ -1,4 +1,4 @@
-import { byName } from '../../names.ts';
+import { byName } from '../../base/names.ts';
 import type { AdminLosses, AdminState } from '../messages/admin.ts';
 import { type MetadataReply, type MetadataRequest, mapBytes } from '../messages/metadata.ts';
 import { traceKey } from './key-trace.ts';

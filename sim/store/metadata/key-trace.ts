@@ -1,5 +1,5 @@
+import { seconds } from '../../base/units.ts';
 import type { NodeId } from '../../host.ts';
-import { seconds } from '../../units.ts';
 import type { AdminTraced, BlockTrace, HolderTrace } from '../messages/admin.ts';
 import type { BlockRef } from '../model.ts';
 import { isMember } from './state/node-table.ts';

@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { Document, isScalar, visit } from 'yaml';
-import { UserError } from '../../errors.ts';
-import { writeAtomically } from '../../files.ts';
+import { UserError } from '../../base/errors.ts';
+import { writeAtomically } from '../../base/files.ts';
 
 const FILE_HEADER = `# Each data node is a backend: queueDepth is its slots, and seek its service time.
 # For one backend fewer, add the fault { kind: disable, target: data-1, at: 0 }.

@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path';
 import { forecastPolicies } from '../../../reports/compare/backends/forecasts.ts';
 import { isForecastVoid } from '../../../reports/compare/backends/voiding.ts';
 import { buildScorecard } from '../../../reports/compare/statistics/scorecard.ts';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { scenarioNames } from '../../experiment/scenario/file/find.ts';
 import type { ComparisonOptions } from '../compare/options.ts';
 import { namedVariants } from '../compare/options.ts';

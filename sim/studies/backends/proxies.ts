@@ -1,4 +1,4 @@
-import { mapValues } from '../../collections.ts';
+import { mapValues } from '../../base/collections.ts';
 import type { ProxyName } from './log/proxied-request.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import type { ParsedScenarioFault, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import { MAX_KEY_BYTES } from '../../store/client/validate.ts';
 import type { BackendFit, Fit } from './fit/fit.ts';

@@ -1,5 +1,5 @@
 import { quantile } from 'simple-statistics';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { noticeIf } from '../../input/notices.ts';
 import type { Notice } from '../../notices/notice.ts';
 import type { BackendModelOfPeriod, ProxyLogAnalysis } from '../../record/schema.ts';

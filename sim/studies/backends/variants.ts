@@ -1,11 +1,11 @@
 import { balancers } from '../../algorithms/balancers/registry.ts';
-import { mapValues } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { mapValues } from '../../base/collections.ts';
+import { UserError } from '../../base/errors.ts';
+import { didYouMean } from '../../base/names.ts';
 import { expandOverrides } from '../../experiment/scenario/file/algorithm-list.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { parseJsonOrText } from '../../experiment/scenario/file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
-import { didYouMean } from '../../names.ts';
 import type { ComparisonOptions } from '../compare/options.ts';
 import type { Fit } from './fit/fit.ts';
 import type { ProxyName } from './log/proxied-request.ts';

@@ -1,5 +1,5 @@
 import { meanWithInterval } from '../../../reports/compare/statistics/paired.ts';
-import { ln, log1p } from '../../math.ts';
+import { ln, log1p } from '../../base/math.ts';
 import type { Notice } from '../../notices/notice.ts';
 import type { Figure } from '../../record/schema.ts';
 import { LEVEL_RATIO } from './load-limit.ts';

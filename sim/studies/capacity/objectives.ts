@@ -1,10 +1,10 @@
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
+import { didYouMean } from '../../base/names.ts';
 import { assumedDiskBytes } from '../../experiment/cluster/assumed-disks.ts';
 import { metadataSettingsOf } from '../../experiment/long-run/start/settings.ts';
 import type { EarlyStopRule, ProbeRecord } from '../../experiment/observation/probe.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
-import { didYouMean } from '../../names.ts';
 import { isClientFigure } from '../../record/figures.ts';
 import {
   definitionOf,

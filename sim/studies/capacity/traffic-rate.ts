@@ -1,4 +1,4 @@
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import type { ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { listCauses } from '../../../reports/compare/answer.ts';
-import { ScratchFolder } from '../../files.ts';
+import { ScratchFolder } from '../../base/files.ts';
 import type { RandomStream } from '../../host.ts';
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
 import { planComparison } from '../compare/plan.ts';

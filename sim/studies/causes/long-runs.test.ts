@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { comparingLong } from '../../../reports/testdata/comparing-long.ts';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import type { Figure } from '../../record/schema.ts';
 import { explainLongRun } from './long-runs.ts';
 

@@ -1,5 +1,5 @@
 import { harmedRequests } from '../../../reports/compare/answer.ts';
-import { isUserError } from '../../errors.ts';
+import { isUserError } from '../../base/errors.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchScenario } from '../../experiment/runner/batch-plan.ts';
 import type { RunProbes } from '../../experiment/runner/trial-runner.ts';

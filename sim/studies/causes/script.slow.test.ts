@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { ScratchFolder } from '../../base/files.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import { runProbe, runTrial } from '../../experiment/trial.ts';
-import { ScratchFolder } from '../../files.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { hasUnrecordedTargets, omittableEntriesOf, recordedFaultTargets } from './script.ts';
 

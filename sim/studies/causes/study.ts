@@ -7,7 +7,7 @@ import {
   harmedRequests,
 } from '../../../reports/compare/answer.ts';
 import { buildScorecard } from '../../../reports/compare/statistics/scorecard.ts';
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import type { LongRunFocus } from '../../experiment/ablation.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchPlan, BatchScenario } from '../../experiment/runner/batch-plan.ts';

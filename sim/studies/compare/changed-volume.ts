@@ -1,4 +1,4 @@
-import { isUserError } from '../../errors.ts';
+import { isUserError } from '../../base/errors.ts';
 import { storedBytesOf } from '../../experiment/long-run/start/start.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import { isAtOrBelow } from '../../experiment/scenario/file/override.ts';

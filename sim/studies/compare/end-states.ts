@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { groupBy, mapValues } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { groupBy, mapValues } from '../../base/collections.ts';
+import { UserError } from '../../base/errors.ts';
 import type { ClusterSource } from '../../experiment/cluster/source.ts';
 import { limitsOf } from '../../experiment/long-run/omissions/played-run.ts';
 import { disksOf } from '../../experiment/long-run/start/disks.ts';

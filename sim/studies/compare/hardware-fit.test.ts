@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { summariseLoggedLatencies } from '../../record/operations.ts';

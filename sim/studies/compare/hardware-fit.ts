@@ -1,10 +1,10 @@
+import { exp, ln } from '../../base/math.ts';
+import { quoteForShell } from '../../base/shell.ts';
 import { defaultDataMachine } from '../../experiment/cluster/machines.ts';
 import type { Override } from '../../experiment/scenario/file/override.ts';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
-import { exp, ln } from '../../math.ts';
 import type { LogLatencyComparison } from '../../record/schema.ts';
-import { quoteForShell } from '../../shell.ts';
 import { meanOf, withMean } from '../../simulator/queueing/sampler.ts';
 import { type ComparedLatency, largestLatencyError, MAX_LATENCY_RATIO } from './log-agreement-times.ts';
 

@@ -1,4 +1,4 @@
-import { ln } from '../../math.ts';
+import { ln } from '../../base/math.ts';
 import { Histogram } from '../../record/histogram.ts';
 import { roundValue } from '../../record/round.ts';
 import type { LoggedLatencies, LogLatencyComparison, OperationStatsRecord } from '../../record/schema.ts';

@@ -1,12 +1,12 @@
-import { propertiesOf } from '../../collections.ts';
-import { isUserError } from '../../errors.ts';
+import { propertiesOf } from '../../base/collections.ts';
+import { isUserError } from '../../base/errors.ts';
+import { withScratchFolder } from '../../base/files.ts';
 import type { BatchPlan } from '../../experiment/runner/batch-plan.ts';
 import { runBatch } from '../../experiment/runner/run-batch.ts';
 import { isAtOrBelow, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import { trafficOf } from '../../experiment/trial.ts';
-import { withScratchFolder } from '../../files.ts';
 import { readComparisonWithRecords } from '../../record/comparison-file.ts';
 import type { LogLatencyComparison, RunRecord } from '../../record/schema.ts';
 import type { TraceSpec } from '../../traffic/schema.ts';

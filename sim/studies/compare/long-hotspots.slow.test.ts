@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { answerComparison, findHotHours } from '../../../reports/compare/answer.ts';
 import { hotspotsSection } from '../../../reports/page/sections/hotspot-table.ts';
 import { comparisonOf } from '../../audit/in-process.ts';
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import { HOUR_MS, playScenario, TB } from '../../experiment/long-run/testdata/runs.ts';
 
 const DISK = { seek: '10ms', bandwidthPerS: 100e6, capacity: 4 * TB };

@@ -1,11 +1,11 @@
-import { FieldError, UserError } from '../../errors.ts';
+import { FieldError, UserError } from '../../base/errors.ts';
+import { firstToken } from '../../base/names.ts';
 import { asAvailabilityLimit } from '../../experiment/scenario/file/failed-share.ts';
 import { unknownFigureErrors } from '../../experiment/scenario/file/figure-names.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { parseQuantities } from '../../experiment/scenario/file/quantities.ts';
 import { shareIssueOf } from '../../experiment/scenario/file/share-limits.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
-import { firstToken } from '../../names.ts';
 import { allFigureLabels } from '../../record/loads.ts';
 import { definitionOf } from '../../record/schema.ts';
 

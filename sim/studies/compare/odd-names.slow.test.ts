@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { joinNames, splitNames } from '../../base/names.ts';
 import { overrides, parseOverride } from '../../experiment/scenario/file/override.ts';
 import { parseSweep } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { HOME } from '../../installation.ts';
-import { joinNames, splitNames } from '../../names.ts';
 import { setArguments } from '../changed-variant.ts';
 import type { ComparisonOptions } from './options.ts';
 import { planComparison } from './plan.ts';

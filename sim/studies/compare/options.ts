@@ -1,7 +1,7 @@
+import { splitNames } from '../../base/names.ts';
 import { ALGORITHM_LIST_KEYS } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { parseJsonOrText, type Sweep } from '../../experiment/scenario/file/set-path.ts';
-import { splitNames } from '../../names.ts';
 import type { ComparisonShard } from '../../record/shard.ts';
 import type { TraceOptions } from '../trace-options.ts';
 import type { AskedObjectives } from './objectives.ts';

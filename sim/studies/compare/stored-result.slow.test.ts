@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
-import { ScratchFolder } from '../../files.ts';
+import { ScratchFolder } from '../../base/files.ts';
 import { writeComparison } from '../../record/comparison-file.ts';
 import * as pages from './cached-page.ts';
 import { writeReports } from './run.ts';

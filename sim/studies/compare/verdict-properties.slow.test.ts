@@ -6,7 +6,7 @@ import { decide } from '../../../reports/compare/decision/decide.ts';
 import { buildScorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { incident, type Suffering } from '../../../reports/testdata/incidents.ts';
 import { raceOf } from '../../../reports/testdata/racing.ts';
-import { mapValues, recordOf } from '../../collections.ts';
+import { mapValues, recordOf } from '../../base/collections.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 

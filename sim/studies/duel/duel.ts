@@ -1,8 +1,8 @@
 import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
+import { ln } from '../../base/math.ts';
 import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { chunkRemovals, type Reducer, shrink } from '../../fuzz/shrink.ts';
-import { ln } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
 import { RandomChoices } from '../../simulator/kernel/random-choices.ts';
 import { type Case, caseKey, drawCase, mutateCase, singleIngredientCases } from './cases.ts';

@@ -1,11 +1,11 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { isUserError } from '../../errors.ts';
+import { isUserError } from '../../base/errors.ts';
+import { ScratchFolder, writeAtomically } from '../../base/files.ts';
 import { type RunTrials, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
-import { ScratchFolder, writeAtomically } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
 
 /** Runs all variants of a scenario on one seed, and gives their records. */

@@ -1,4 +1,4 @@
-import { meanOf } from '../../collections.ts';
+import { meanOf } from '../../base/collections.ts';
 import { type Case, caseKey } from './cases.ts';
 import { type DuelTrialOutcome, logRatioGap, MIN_GAP, type Pair } from './duel.ts';
 

@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import type { RandomStream } from '../../host.ts';
 import type { FailureSource } from './failure-source.ts';
 import { fatalSets, nodesAt, type SetFamily } from './fatal-sets.ts';

@@ -1,5 +1,5 @@
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { isGuarded } from '../../topology/rules.ts';
 import { OPERATOR_MS, type System } from '../../topology/systems.ts';
 import { domainsOf, type Hazard } from './model.ts';

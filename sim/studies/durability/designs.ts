@@ -6,7 +6,7 @@ import { fittedOptions } from '../../algorithms/placements/fitted-options.ts';
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { ownersWithinDomainLimit } from '../../algorithms/placements/shared/within-limit.ts';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { layOutClusterNodes } from '../../experiment/cluster/components.ts';
 import { devicesToDataNodes } from '../../experiment/cluster/layout.ts';
 import { withFreshPrograms } from '../../experiment/custom/fresh-programs.ts';

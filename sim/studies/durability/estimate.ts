@@ -1,5 +1,5 @@
 import { mean, rootMeanSquare, sampleVariance, sumSimple } from 'simple-statistics';
-import { exp } from '../../math.ts';
+import { exp } from '../../base/math.ts';
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
 import { type Cause, causesOf } from './causes.ts';
 import type { Model } from './model.ts';

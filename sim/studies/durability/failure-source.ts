@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
+import { log1p } from '../../base/math.ts';
 import type { RandomStream } from '../../host.ts';
-import { log1p } from '../../math.ts';
 import { domainsOf, type FailureEvent, type Hazard, type HazardEffect, type Model } from './model.ts';
 import { weightedDraw } from './statistics.ts';
 

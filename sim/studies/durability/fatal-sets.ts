@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
+import { byName } from '../../base/names.ts';
 import type { RandomStream } from '../../host.ts';
-import { byName } from '../../names.ts';
 import type { Scatter } from '../../topology/replica-sets/scatter.ts';
 import type { Branch } from '../../topology/replica-sets/set-tree.ts';
 import { domainsOf, fatalFailures, type Model, type RedundancyLayout } from './model.ts';

@@ -1,9 +1,9 @@
 import { max, min, sumSimple } from 'simple-statistics';
-import { groupBy } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { groupBy } from '../../base/collections.ts';
+import { UserError } from '../../base/errors.ts';
+import { log2 } from '../../base/math.ts';
+import { parseDuration } from '../../base/units.ts';
 import type { LoggedFailure } from '../../experiment/faults/failure.ts';
-import { log2 } from '../../math.ts';
-import { parseDuration } from '../../units.ts';
 import { independentFailures } from './hazards.ts';
 import { DAY_MS, type Hazard, YEAR_MS } from './model.ts';
 import { binomialChance, poissonInterval } from './statistics.ts';

@@ -1,5 +1,5 @@
-import { groupBy } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { groupBy } from '../../base/collections.ts';
+import { UserError } from '../../base/errors.ts';
 import type { LoggedFailure } from '../../experiment/faults/failure.ts';
 import { isDiskName, NodeNames } from '../../topology/node-names.ts';
 import type { Hardware } from './designs.ts';

@@ -1,6 +1,6 @@
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
-import { groupBy } from '../../collections.ts';
-import { expm1 } from '../../math.ts';
+import { groupBy } from '../../base/collections.ts';
+import { expm1 } from '../../base/math.ts';
 import type { Scatter } from '../../topology/replica-sets/scatter.ts';
 
 export const DAY_MS = 86_400_000;

@@ -7,7 +7,7 @@ import {
   formatNumber,
   formatPercent,
 } from '../../../reports/answer/format.ts';
-import { exp } from '../../math.ts';
+import { exp } from '../../base/math.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { DesignRisk, DurabilityAssessment } from './durability.ts';
 import { DAY_MS } from './model.ts';

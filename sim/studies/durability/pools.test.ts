@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { codeOf } from '../../algorithms/codes/code.ts';
-import { DAY_MS, HOUR_MS } from '../../units.ts';
+import { DAY_MS, HOUR_MS } from '../../base/units.ts';
 import { dumpsOf, folderWith, mappingOf, SMALL } from '../what-if/testdata/clusters.ts';
 import { assessDurability } from './durability.ts';
 import { YEAR_MS } from './model.ts';

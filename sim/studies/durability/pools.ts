@@ -1,6 +1,6 @@
 import { sumSimple } from 'simple-statistics';
 import { type Code, codeOf } from '../../algorithms/codes/code.ts';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { ListedPool } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';

@@ -1,8 +1,8 @@
 import { mean, probit } from 'simple-statistics';
-import { sumOf } from '../../collections.ts';
+import { sumOf } from '../../base/collections.ts';
+import { SECOND_MS } from '../../base/units.ts';
 import { domainsAt } from '../../topology/domains.ts';
 import { SYSTEMS } from '../../topology/systems.ts';
-import { SECOND_MS } from '../../units.ts';
 import type { Design, Hardware } from './designs.ts';
 import { distinctAmong, type RedundancyLayout } from './model.ts';
 

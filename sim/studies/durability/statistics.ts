@@ -1,6 +1,6 @@
 import { gammaln, sumSimple } from 'simple-statistics';
+import { exp, ln, log1p } from '../../base/math.ts';
 import type { RandomStream } from '../../host.ts';
-import { exp, ln, log1p } from '../../math.ts';
 
 const TAIL = 0.025;
 const BISECTION_STEPS = 50;

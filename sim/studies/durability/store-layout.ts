@@ -1,5 +1,5 @@
 import type { Code } from '../../algorithms/codes/code.ts';
-import { groupBy, sumOf } from '../../collections.ts';
+import { groupBy, sumOf } from '../../base/collections.ts';
 import type { Balancing } from '../../topology/systems.ts';
 import { type ListedStore, listedSets } from '../what-if/listed-store.ts';
 import type { RedundancyLayout } from './model.ts';

@@ -1,12 +1,12 @@
 import { resolve } from 'node:path';
 import { sumSimple } from 'simple-statistics';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
+import { exp, ln } from '../../base/math.ts';
+import { didYouMean } from '../../base/names.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { numbersLike } from '../../input/numbers.ts';
 import { tableOf } from '../../input/table.ts';
 import { readText } from '../../input/text.ts';
-import { exp, ln } from '../../math.ts';
-import { didYouMean } from '../../names.ts';
 
 /** A Weibull survival curve of drives. */
 export interface Survival {

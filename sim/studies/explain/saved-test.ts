@@ -3,12 +3,12 @@ import { dirname, relative, resolve, sep } from 'node:path';
 import { inspect } from 'node:util';
 import type { RebalancePartition } from '../../algorithms/rebalancers/rebalancer.ts';
 import { risingMoves } from '../../algorithms/rebalancers/shared/rising-moves.ts';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
+import { writeAtomically } from '../../base/files.ts';
 import { withSaltedPlacement } from '../../experiment/cluster/seeded-layout.ts';
 import { pluginsOf } from '../../experiment/custom/plugins.ts';
 import type { LastAlgorithmCalls, PlacementCall, PlanCall } from '../../experiment/replay/result.ts';
 import type { ClusterSpec, Family } from '../../experiment/schema/scenario-schema.ts';
-import { writeAtomically } from '../../files.ts';
 import type { ReplayedTrial } from './explain.ts';
 import { formatMoment, replayClockOf } from './words/screen.ts';
 

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { GateReport } from '../../../reports/gate/result.ts';
 import { findWorstTrial } from '../../../reports/gate/worst-first.ts';
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import { filesChangedSince } from './changed-files.ts';
 import { type Bases, explainRegressions, variantsToExplain } from './first-divergence.ts';
 import { git } from './revision/git.ts';

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { acceptedSince } from '../../../reports/gate/acceptances.ts';
 import { type Baseline, readBaseline } from '../../../reports/gate/baseline.ts';
 import { failuresWithoutBaseline } from '../../../reports/gate/suite.ts';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { isCheckout } from '../../installation.ts';
 import { acceptHints } from './hints.ts';
 import { baselineAt } from './renewed-baselines.ts';

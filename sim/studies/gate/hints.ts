@@ -1,8 +1,8 @@
 import { formatList } from '../../../reports/answer/format.ts';
 import { type JudgedFigure, needsSecondLook } from '../../../reports/gate/result.ts';
 import { acceptHint } from '../../../reports/gate/words.ts';
+import { quoteForShell } from '../../base/shell.ts';
 import { commandLine } from '../../installation.ts';
-import { quoteForShell } from '../../shell.ts';
 import type { RevisionRun } from './revision-suite.ts';
 import { DEFAULT_FOLDERS, type SuiteOptions } from './suite.ts';
 

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { type Baseline, parseBaseline, readBaselines } from '../../../reports/gate/baseline.ts';
 import { historyOf, type Revision } from '../../../reports/gate/output/history.ts';
 import { acceptHint } from '../../../reports/gate/words.ts';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { requireKnown } from '../known-names.ts';
 import { git } from './revision/git.ts';
 import type { SuiteOptions } from './suite.ts';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { formatList } from '../../../reports/answer/format.ts';
 import type { Base } from '../../../reports/gate/suite.ts';
-import { groupBy, mapValues } from '../../collections.ts';
-import { messageOf } from '../../errors.ts';
+import { groupBy, mapValues } from '../../base/collections.ts';
+import { messageOf } from '../../base/errors.ts';
 import { customFilesOf } from './revision/base-install.ts';
 import { findSharedCode } from './revision/base-packages.ts';
 import { baselineCommit } from './revision/baseline-commit.ts';

@@ -1,8 +1,8 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { failurePage, traitsPage } from '../../../reports/gate/output/page.ts';
 import { failingFigures } from '../../../reports/gate/words.ts';
+import { writeGeneratedFile } from '../../base/files.ts';
 import { displayPath } from '../../experiment/scenario/file/find.ts';
-import { writeGeneratedFile } from '../../files.ts';
 import { writeReports } from '../compare/run.ts';
 import type { GateRun } from './against-baselines.ts';
 import type { SuiteOptions } from './suite.ts';

@@ -1,7 +1,7 @@
 import { relative, resolve } from 'node:path';
 import { formatShortList } from '../../../reports/answer/format.ts';
 import type { Measurement } from '../../../reports/gate/measurement.ts';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { isCheckout } from '../../installation.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { installChangedPackages } from './revision/base-install.ts';

@@ -11,13 +11,13 @@ import {
 } from '../../../reports/gate/judge/traits.ts';
 import { ALL_COSTS, isCost, type JudgedTrait } from '../../../reports/gate/result.ts';
 import type { MeasuredStart, MeasuredTrait } from '../../../reports/traits/grade.ts';
-import { groupBy } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { groupBy } from '../../base/collections.ts';
+import { UserError } from '../../base/errors.ts';
+import { didYouMean } from '../../base/names.ts';
 import { isLoadedPlugin } from '../../experiment/custom/plugins.ts';
 import { type Config, readConfig } from '../../experiment/scenario/file/config.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
-import { didYouMean } from '../../names.ts';
 import { COSTS } from '../traits/costs.ts';
 import { Examiner } from '../traits/examiner.ts';
 import { failedTraits, TRAITS_VERSION } from '../traits/measure.ts';

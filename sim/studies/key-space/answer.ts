@@ -5,8 +5,8 @@ import { line } from '../../../reports/answer/lines.ts';
 import { describeAccessPattern, formatKey, formatKeyPrefixOrRange } from '../../../reports/answer/messages/hotspot.ts';
 import type { StudyReport } from '../../../reports/answer/study.ts';
 import { keyHeatmapChart } from '../../../reports/page/sections/key-map.ts';
+import { quoteForShell } from '../../base/shell.ts';
 import { commandLine } from '../../installation.ts';
-import { quoteForShell } from '../../shell.ts';
 import type { mapTrace } from '../../traffic/key-space/map-trace.ts';
 
 type MappedTrace = Awaited<ReturnType<typeof mapTrace>>;

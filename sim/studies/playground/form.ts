@@ -1,8 +1,8 @@
 import { capitalised } from '../../../reports/answer/format.ts';
 import { colourClass, SIDE_BY_SIDE_COLOUR_INDEXES } from '../../../reports/page/colours.ts';
 import { type Html, html } from '../../../reports/page/html.ts';
-import { groupBy } from '../../collections.ts';
-import { SECOND_MS } from '../../units.ts';
+import { groupBy } from '../../base/collections.ts';
+import { SECOND_MS } from '../../base/units.ts';
 import type { MenuChoice, PlaygroundConfig } from './model/config.ts';
 import { minReplaceAfterMs } from './model/repair.ts';
 

@@ -4,7 +4,7 @@ import { gzipBase64 } from '../../../reports/page/document/bundle.ts';
 import { scriptedPage } from '../../../reports/page/document/scripted-page.ts';
 import { topBar } from '../../../reports/page/document/top-bar.ts';
 import { html, rawHtml } from '../../../reports/page/html.ts';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { failureLogSpeedUpNotices, withTimeScaledRepair } from '../../experiment/faults/scaled-repair.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Bundle, CustomCode } from './bundle.ts';

@@ -1,5 +1,5 @@
 import { dirname, join, relative, sep } from 'node:path';
-import { mapValues } from '../../collections.ts';
+import { mapValues } from '../../base/collections.ts';
 import { isArrayOrPlainObject } from '../../experiment/custom/load-plugins.ts';
 import { isLoadedPlugin, type PluginOrigin } from '../../experiment/custom/plugins.ts';
 import type { PluginInfo } from './model/config.ts';

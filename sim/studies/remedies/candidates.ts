@@ -1,7 +1,7 @@
+import { quoteForShell } from '../../base/shell.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { rawVariantScenario } from '../../experiment/scenario/variant.ts';
 import type { TriedChange } from '../../record/schema.ts';
-import { quoteForShell } from '../../shell.ts';
 import type { TrafficCourse } from '../../traffic/course/traffic-course.ts';
 import { overlaps, type Settings, setArguments } from '../changed-variant.ts';
 import { applicableChanges, type ConfigChange } from './catalogue.ts';

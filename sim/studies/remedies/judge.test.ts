@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { cutShort } from '../../../reports/testdata/comparing.ts';
 import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
-import { mapValues } from '../../collections.ts';
+import { mapValues } from '../../base/collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { findRejection, headroomInStdDevs } from './judge.ts';
 

@@ -7,9 +7,9 @@ import {
   isRequestLossFigure,
 } from '../../../reports/compare/answer.ts';
 import { type FailedRequirement, failedRequirements } from '../../../reports/compare/statistics/requirements.ts';
-import { meanOf } from '../../collections.ts';
+import { meanOf } from '../../base/collections.ts';
+import { ln } from '../../base/math.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
-import { ln } from '../../math.ts';
 import {
   type FigureChange,
   harmBeyondObjective,

@@ -1,6 +1,6 @@
 import { harmedRequests } from '../../../reports/compare/answer.ts';
 import { MIN_LARGE_GAP_BY_KIND } from '../../../reports/compare/statistics/harm/gaps.ts';
-import { meanOf } from '../../collections.ts';
+import { meanOf } from '../../base/collections.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { Remedy } from '../../record/schema.ts';
 import { OVERLOAD_FACTOR } from './overload.ts';

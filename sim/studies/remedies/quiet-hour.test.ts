@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { DAY_MS, HOUR_MS } from '../../base/units.ts';
 import type { ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
 import type { LongRunRecord } from '../../record/schema.ts';
 import type { TrafficCourse } from '../../traffic/course/traffic-course.ts';
-import { DAY_MS, HOUR_MS } from '../../units.ts';
 import { quieterHours } from './quiet-hour.ts';
 
 /** A day whose traffic is lightest at 03:00. */

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { curveOf, plottedMetricForRemedy } from '../../../reports/charts/data/curves.ts';
 import { lacksRoom } from '../../../reports/compare/answer.ts';
-import { isUserError } from '../../errors.ts';
+import { isUserError } from '../../base/errors.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { trafficOf } from '../../experiment/trial.ts';

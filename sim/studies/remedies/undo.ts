@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { formatList } from '../../../reports/answer/format.ts';
-import { propertiesOf } from '../../collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';

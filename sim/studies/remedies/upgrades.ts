@@ -1,10 +1,10 @@
 import { ROLE_NOUNS } from '../../../reports/answer/messages/resources.ts';
+import { parseBitRate } from '../../base/units.ts';
 import { mergeMachineSpec } from '../../experiment/cluster/machines.ts';
 import { roundUpToEthernetGbps } from '../../experiment/demand/limiting-defaults.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
 import { GROUPS, RESOURCES, type ResourcePool, ROLES, settingOf } from '../../notices/resources.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
-import { parseBitRate } from '../../units.ts';
 import type { Settings } from '../changed-variant.ts';
 
 /** The upgrade factors to try. Several are needed, since a saturated resource does not show how much it lacks. */

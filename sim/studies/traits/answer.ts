@@ -11,7 +11,7 @@ import {
   worstStart,
 } from '../../../reports/traits/grade.ts';
 import { highest } from '../../algorithms/traits/trait.ts';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import { SEEDS } from './measure.ts';
 import type { MeasuredCost, TraitFigure, TraitsFigures } from './result.ts';

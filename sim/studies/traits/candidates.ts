@@ -1,4 +1,4 @@
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { isPluginPath } from '../../experiment/custom/load-plugins.ts';
 import { importPlugin } from '../../experiment/custom/plugin-file.ts';
 import { parseAlgorithmList, parseOneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';

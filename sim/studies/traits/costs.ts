@@ -6,7 +6,7 @@ import { NEW_CLUSTER } from '../../algorithms/placements/traits/starts.ts';
 import { viewOf } from '../../algorithms/rebalancers/traits/scene.ts';
 import { AT_REST } from '../../algorithms/rebalancers/traits/starts.ts';
 import { equalWeights, times } from '../../algorithms/traits/trait.ts';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { balancerOf, type Choice, placementOf, rebalancerOf } from './measure.ts';
 

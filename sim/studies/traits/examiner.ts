@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
-import { itemAt } from '../../collections.ts';
-import { messageOf } from '../../errors.ts';
+import { itemAt } from '../../base/collections.ts';
+import { messageOf } from '../../base/errors.ts';
 import { createWatchdogState } from '../../experiment/custom/call-guard.ts';
 import { CALL_CPU_LIMIT_MS, watchForHang } from '../../experiment/custom/hang-watch.ts';
 import { v8FlagsIfSupported } from '../../experiment/platform.ts';

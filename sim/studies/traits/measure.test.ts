@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { traitVerdictOf } from '../../../reports/traits/grade.ts';
 import type { BalancerDefinition } from '../../algorithms/balancers/balancer.ts';
 import { primaryFirst } from '../../algorithms/balancers/primary-first.ts';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { traitResult, traitsStudy } from './answer.ts';
 import { COSTS } from './costs.ts';
 import { measureOne } from './testdata/bugs.ts';

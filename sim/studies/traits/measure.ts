@@ -20,8 +20,8 @@ import {
   type TraitGroup,
   times,
 } from '../../algorithms/traits/trait.ts';
-import { sumOf } from '../../collections.ts';
-import { messageOf } from '../../errors.ts';
+import { sumOf } from '../../base/collections.ts';
+import { messageOf } from '../../base/errors.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 
 /** Raise this version when a trait's run or scale changes, so that the gate never compares incompatible values. */

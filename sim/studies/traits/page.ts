@@ -7,7 +7,7 @@ import { studyTable } from '../../../reports/page/study-table.ts';
 import { formatTraitValue } from '../../../reports/traits/format.ts';
 import { traitMatrix } from '../../../reports/traits/matrix.ts';
 import { type Flaw, flawList, traitsDocument } from '../../../reports/traits/page.ts';
-import { itemAt } from '../../collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { formatCost } from './answer.ts';
 import type { MeasuredCost } from './result.ts';
 import type { Examination, ExaminedAlgorithm } from './study.ts';

@@ -1,6 +1,6 @@
 import { medianWithInterval } from '../../../reports/statistics/median.ts';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import type { TraitCandidate } from './candidates.ts';
 import { COSTS, type Cost, MAX_CALL_MS, unitOf } from './costs.ts';

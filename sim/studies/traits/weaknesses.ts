@@ -1,5 +1,5 @@
 import { type GradedStart, type MeasuredTrait, traitVerdictOf, worstStart } from '../../../reports/traits/grade.ts';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import type { ExaminedAlgorithm } from './study.ts';
 
 /** A trait that an algorithm attempts and does not do well. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import { publishWatchdogStateTo } from '../../experiment/custom/call-guard.ts';
 import { forbidNondeterminism } from '../../experiment/custom/forbidden.ts';
 import { withClusterPluginsLoaded } from '../../experiment/custom/load-plugins.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sumOf } from '../../collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import type { WhatIfQuestion } from './question.ts';
 import { ask as askListing } from './testdata/ask-listing.ts';
 import { ask, dumpsOf, folderWith, SMALL } from './testdata/clusters.ts';

@@ -1,9 +1,9 @@
 import { sumSimple } from 'simple-statistics';
-import { lowestEnough } from '../../bisection.ts';
-import { UserError } from '../../errors.ts';
-import { ln, log1p } from '../../math.ts';
+import { lowestEnough } from '../../base/bisection.ts';
+import { UserError } from '../../base/errors.ts';
+import { ln, log1p } from '../../base/math.ts';
+import { DAY_MS } from '../../base/units.ts';
 import { notice } from '../../notices/notice.ts';
-import { DAY_MS } from '../../units.ts';
 import type { GrowthRate, WhatIfQuestion } from './question.ts';
 import type { DiskFill, Growth, HostShare, Stage, WhatIf } from './result.ts';
 

@@ -1,4 +1,4 @@
-import { meanOf } from '../../collections.ts';
+import { meanOf } from '../../base/collections.ts';
 import { maxObjectBytesForTimeout } from '../../experiment/demand/demand.ts';
 import { readTracePacing } from '../../experiment/demand/trace-pace.ts';
 import type { LongRunSnapshot } from '../../experiment/long-run/moment.ts';

@@ -1,5 +1,5 @@
-import { groupBy } from '../../collections.ts';
-import { UserError } from '../../errors.ts';
+import { groupBy } from '../../base/collections.ts';
+import { UserError } from '../../base/errors.ts';
 import type { Device } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';
 import { findTarget, type WhatIfQuestion } from './question.ts';

@@ -1,4 +1,4 @@
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { Trial } from '../../experiment/trial-input.ts';

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { UserError } from '../../errors.ts';
+import { UserError } from '../../base/errors.ts';
 import { displayPath } from '../../experiment/scenario/file/find.ts';
 import { notice } from '../../notices/notice.ts';
 import { hasCephDumps } from '../../topology/read.ts';

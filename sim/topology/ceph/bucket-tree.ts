@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { Device } from '../device.ts';
 

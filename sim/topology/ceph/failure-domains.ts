@@ -1,4 +1,4 @@
-import { sumOf } from '../../collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { type Device, storedOn } from '../device.ts';
 import { domainsAt } from '../domains.ts';
 import { type Level, SYSTEMS } from '../systems.ts';

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../collections.ts';
+import { groupBy, sumOf } from '../../base/collections.ts';
 import { type Device, type Listing, type ListingReadOptions, storedOn } from '../device.ts';
 import { likePeers } from '../state.ts';
 import { levelsKeptApart, widestDomains } from './failure-domains.ts';

@@ -1,4 +1,4 @@
-import { bytesPer, splitSize } from '../../units.ts';
+import { bytesPer, splitSize } from '../../base/units.ts';
 import { printedBytes } from '../sizes.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { InputError } from '../../input/input-error.ts';
 import { noticeIf } from '../../input/notices.ts';
 import { copies, type Device, deviceOn, type ListingFormat } from '../device.ts';

@@ -1,4 +1,4 @@
-import { sumOf } from '../../collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { type Device, type Listing, type ListingReadOptions, type MissingCopies, storedOn } from '../device.ts';
 import { racksOf } from '../replica-sets/holders.ts';
 

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { hasJson, jsonIn } from '../../input/embedded-json.ts';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';

@@ -1,4 +1,4 @@
-import { sumOf } from '../../collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { domainsAt, type Placed } from '../domains.ts';
 import type { Level } from '../systems.ts';
 import { type ListedOwnership, racksOf, withData } from './holders.ts';

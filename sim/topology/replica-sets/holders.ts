@@ -1,5 +1,5 @@
-import { groupBy } from '../../collections.ts';
-import { byName } from '../../names.ts';
+import { groupBy } from '../../base/collections.ts';
+import { byName } from '../../base/names.ts';
 import type { Device } from '../device.ts';
 import type { Placed } from '../domains.ts';
 

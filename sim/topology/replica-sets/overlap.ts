@@ -1,6 +1,6 @@
 import { sumSimple } from 'simple-statistics';
-import { sumOf } from '../../collections.ts';
-import { expm1 } from '../../math.ts';
+import { sumOf } from '../../base/collections.ts';
+import { expm1 } from '../../base/math.ts';
 import type { Layouts, ReplicaSets } from './replica-sets.ts';
 import type { Scatter } from './scatter.ts';
 

@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom';
-import { sumOf } from '../../collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import type { Balancing, Level } from '../systems.ts';
 import { awareness, PLANNED_COPIES, rackAwareness } from './bounds.ts';
 import { type Holder, type ListedOwnership, type WeightedReplicaSet, withData } from './holders.ts';

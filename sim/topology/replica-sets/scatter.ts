@@ -1,4 +1,4 @@
-import { expm1, log1p } from '../../math.ts';
+import { expm1, log1p } from '../../base/math.ts';
 import type { CopyBounds } from './bounds.ts';
 import { fitTilts } from './fit-tilts.ts';
 import { type ListedOwnership, withData } from './holders.ts';

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../collections.ts';
+import { groupBy, sumOf } from '../../base/collections.ts';
 import type { Level } from '../systems.ts';
 import type { CopyBounds } from './bounds.ts';
 import type { NumberedHolder } from './holders.ts';

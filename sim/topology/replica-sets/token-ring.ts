@@ -1,4 +1,4 @@
-import { sumOf } from '../../collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { type Holder, type ListedOwnership, type WeightedReplicaSet, withData } from './holders.ts';
 
 /** Cassandra's ring: a replica set for each token range, in the order of the tokens, with the token's node first. */

@@ -1,5 +1,5 @@
 import { shuffleInPlace } from 'simple-statistics';
-import { groupBy } from '../../collections.ts';
+import { groupBy } from '../../base/collections.ts';
 import { FlowNode, maxFlowShortfall } from '../max-flow.ts';
 import { type ListedOwnership, type WeightedReplicaSet, withData } from './holders.ts';
 

@@ -1,6 +1,6 @@
-import { sumOf } from '../../collections.ts';
+import { sumOf } from '../../base/collections.ts';
+import { MINUTE_MS, SECOND_MS } from '../../base/units.ts';
 import { startsOf } from '../../input/repeats.ts';
-import { MINUTE_MS, SECOND_MS } from '../../units.ts';
 import { GeneratedPlan, pausesOf } from '../generated.ts';
 import type { LoadPlan, NetGrowth, RequestRates } from '../load-plan.ts';
 import { type DiurnalPhase, diurnalFactor, type FactorKnot, phaseKinds, type Redirect } from '../models/phases.ts';

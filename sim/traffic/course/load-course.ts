@@ -1,4 +1,4 @@
-import { HOUR_MS, MINUTE_MS } from '../../units.ts';
+import { HOUR_MS, MINUTE_MS } from '../../base/units.ts';
 import type { LoadPlan, NetGrowth, RequestRates } from '../load-plan.ts';
 
 /**

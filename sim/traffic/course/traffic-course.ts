@@ -1,5 +1,5 @@
-import { itemAt } from '../../collections.ts';
-import { MINUTE_MS, SECOND_MS } from '../../units.ts';
+import { itemAt } from '../../base/collections.ts';
+import { MINUTE_MS, SECOND_MS } from '../../base/units.ts';
 import type { NetGrowth } from '../load-plan.ts';
 import { type PlannedLoad, TrafficPlan } from '../plan.ts';
 import { type LoadCourse, type LoadPart, ROUNDING_MS } from './load-course.ts';

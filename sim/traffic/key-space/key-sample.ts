@@ -1,5 +1,5 @@
-import { StreamSample } from '../../collections.ts';
-import { byName } from '../../names.ts';
+import { StreamSample } from '../../base/collections.ts';
+import { byName } from '../../base/names.ts';
 import { mix32, seedOf, toUnit } from '../hash.ts';
 import type { Operation } from '../request.ts';
 

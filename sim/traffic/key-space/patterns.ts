@@ -1,6 +1,6 @@
 import { sampleCorrelation } from 'simple-statistics';
-import { groupBy } from '../../collections.ts';
-import { byName } from '../../names.ts';
+import { groupBy } from '../../base/collections.ts';
+import { byName } from '../../base/names.ts';
 import type { SampledKey, SampledRequest, SortedSample } from './key-sample.ts';
 import { groupTails } from './tails.ts';
 

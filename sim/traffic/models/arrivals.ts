@@ -1,8 +1,8 @@
 import { z } from 'zod';
+import { exp } from '../../base/math.ts';
 import type { RandomStream } from '../../host.ts';
 import { numberField, strict } from '../../input/fields.ts';
 import { positiveDuration } from '../../input/units.ts';
-import { exp } from '../../math.ts';
 import { closedLoopSchema } from '../closed-loop.ts';
 import { kindsFor } from './kinds.ts';
 

@@ -1,6 +1,6 @@
+import { percent } from '../../base/units.ts';
 import type { RandomStream } from '../../host.ts';
 import { notNegative, strict } from '../../input/fields.ts';
-import { percent } from '../../units.ts';
 import { type RequestShape, type ShapeName, shapeNames, shapes } from './shapes.ts';
 
 type Weights = { readonly [name in ShapeName]?: number | undefined };

@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { cos } from '../../base/math.ts';
 import { fraction, notNegative, strict, wholeFromOne } from '../../input/fields.ts';
 import { duration, positiveDuration } from '../../input/units.ts';
-import { cos } from '../../math.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { kindsFor } from './kinds.ts';
 

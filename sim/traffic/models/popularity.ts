@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { expm1, pow } from '../../base/math.ts';
 import type { RandomStream } from '../../host.ts';
 import { fraction, notNegative, numberField, strict } from '../../input/fields.ts';
-import { expm1, pow } from '../../math.ts';
 import { mix32 } from '../hash.ts';
 import { kindsFor } from './kinds.ts';
 import { ZipfPopularity } from './zipf.ts';

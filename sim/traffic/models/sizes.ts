@@ -1,8 +1,8 @@
 import { z } from 'zod';
+import { cos, exp, ln } from '../../base/math.ts';
+import { formatBytes, percent } from '../../base/units.ts';
 import { fraction, notNegative, numberField, positive, strict } from '../../input/fields.ts';
 import { byteSize } from '../../input/units.ts';
-import { cos, exp, ln } from '../../math.ts';
-import { formatBytes, percent } from '../../units.ts';
 import { mix32, mixPair, toUnit } from '../hash.ts';
 import { kindsFor } from './kinds.ts';
 

@@ -1,5 +1,5 @@
+import { exp, expm1, ln, log1p } from '../../base/math.ts';
 import type { RandomStream } from '../../host.ts';
-import { exp, expm1, ln, log1p } from '../../math.ts';
 
 /**
  * Exact Zipf draws for any exponent from 0 and any count, in constant time and memory: rejection-inversion

@@ -1,4 +1,4 @@
-import { expm1, ln } from '../../math.ts';
+import { expm1, ln } from '../../base/math.ts';
 import { firstWhere } from '../trace/sorted-order.ts';
 import type { PopularityCurve } from './schema.ts';
 

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
+import { didYouMean } from '../../base/names.ts';
 import { readText } from '../../input/text.ts';
 import { HOME } from '../../installation.ts';
-import { didYouMean } from '../../names.ts';
 import { readTrace, type TraceReadOptions } from '../trace/read-trace.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { fitProfile, type ProfileLabel } from './fit.ts';

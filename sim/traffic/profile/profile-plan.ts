@@ -1,6 +1,6 @@
-import { itemAt, sumOf } from '../../collections.ts';
+import { itemAt, sumOf } from '../../base/collections.ts';
+import { exp, log1p, pow } from '../../base/math.ts';
 import type { RandomStream } from '../../host.ts';
-import { exp, log1p, pow } from '../../math.ts';
 import { mixPair, toUnit } from '../hash.ts';
 import type { LoadPlan, NetGrowth, Recording } from '../load-plan.ts';
 import { folderOf, KeySpace } from '../models/keys.ts';

@@ -1,5 +1,5 @@
 import { LRUCache } from 'lru-cache';
-import { expm1, log1p } from '../../math.ts';
+import { expm1, log1p } from '../../base/math.ts';
 
 /** The probabilities at which a distribution is kept: dense at both ends, where caches and tails are decided. */
 export const probabilities: readonly number[] = [

@@ -1,5 +1,5 @@
+import { msPer } from '../../base/units.ts';
 import { noticeIf } from '../../input/notices.ts';
-import { msPer } from '../../units.ts';
 import { LogClock } from './shared/clock.ts';
 import type { Field } from './shared/fields.ts';
 

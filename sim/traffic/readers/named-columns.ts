@@ -1,9 +1,9 @@
+import { bytesPer, msPer, SECOND_MS, splitSize } from '../../base/units.ts';
 import { InputError } from '../../input/input-error.ts';
 import { type Times, type TimeUnit, timesLike } from '../../input/moments.ts';
 import { noticeIf } from '../../input/notices.ts';
 import { numbersLike } from '../../input/numbers.ts';
 import type { Notice } from '../../notices/notice.ts';
-import { bytesPer, msPer, SECOND_MS, splitSize } from '../../units.ts';
 import { BadField, type NamedFields, type TraceFormat } from './format.ts';
 import type { LoggedRequest } from './logged-request.ts';
 import { accessLog, type LineReader } from './shared/access-log.ts';

@@ -1,5 +1,5 @@
+import { didYouMean } from '../../base/names.ts';
 import type { TimeUnit } from '../../input/moments.ts';
-import { didYouMean } from '../../names.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { arc, identities } from './arc.ts';
 import { azureBlob } from './azure-blob.ts';

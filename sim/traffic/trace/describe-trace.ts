@@ -1,4 +1,4 @@
-import { exp, ln } from '../../math.ts';
+import { exp, ln } from '../../base/math.ts';
 import { tallyKeys, tallyOperations, tallyTimes } from './tally.ts';
 import type { Trace } from './trace.ts';
 

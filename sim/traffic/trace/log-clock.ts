@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
+import { DAY_MS } from '../../base/units.ts';
 import { datesLike } from '../../input/dates.ts';
-import { DAY_MS } from '../../units.ts';
 import { readLines } from '../readers/shared/lines.ts';
 import { TIME_OF_DAY } from '../trace-moment.ts';
 import { TrafficError } from '../traffic-error.ts';

@@ -1,4 +1,4 @@
-import { SECOND_MS } from '../../units.ts';
+import { SECOND_MS } from '../../base/units.ts';
 import type { TraceSpec } from '../schema.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { msFromStart } from './log-clock.ts';

@@ -1,4 +1,4 @@
-import { seconds } from '../../units.ts';
+import { seconds } from '../../base/units.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { TraceBuilder } from './builder.ts';
 import { freeMemory, memoryLimit } from './memory-limit.ts';

@@ -1,4 +1,4 @@
-import { ln } from '../../math.ts';
+import { ln } from '../../base/math.ts';
 import { mixPair, toUnit } from '../hash.ts';
 
 /**

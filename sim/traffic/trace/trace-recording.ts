@@ -1,4 +1,4 @@
-import { SECOND_MS } from '../../units.ts';
+import { SECOND_MS } from '../../base/units.ts';
 import { mix32 } from '../hash.ts';
 import type { NetGrowth, Recording, RequestRates } from '../load-plan.ts';
 import { operations } from '../request.ts';

@@ -1,4 +1,4 @@
-import { itemAt } from '../../../../sim/collections.ts';
+import { itemAt } from '../../../../sim/base/collections.ts';
 import { countLatencies, type RequestGroup, type RequestTally } from '../../../../sim/record/schema.ts';
 import { countSlow, type RunRequestStats, type SlowRequestThreshold, slowLimitOf } from './slow-limits.ts';
 

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../../sim/collections.ts';
+import { groupBy, sumOf } from '../../../../sim/base/collections.ts';
 import { HIGH_UTILISATION } from '../../../../sim/record/schema.ts';
 
 /** Among idle nodes, none is worth naming. */

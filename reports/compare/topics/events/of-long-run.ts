@@ -1,4 +1,4 @@
-import { itemAt } from '../../../../sim/collections.ts';
+import { itemAt } from '../../../../sim/base/collections.ts';
 import type { LongRunIncident, LongRunRecord } from '../../../../sim/record/schema.ts';
 import { type BusyNode, keepBusiest, peakOver } from './busiest.ts';
 import type { EventRow, RunEvent } from './rows.ts';

@@ -1,4 +1,5 @@
-import { groupBy, itemAt, sumOf } from '../../../../sim/collections.ts';
+import { groupBy, itemAt, sumOf } from '../../../../sim/base/collections.ts';
+import { SECOND_MS } from '../../../../sim/base/units.ts';
 import {
   definitionOf,
   hasTag,
@@ -6,7 +7,6 @@ import {
   requestScopeOf,
   SATURATED_UTILISATION,
 } from '../../../../sim/record/schema.ts';
-import { SECOND_MS } from '../../../../sim/units.ts';
 import { latencyQuantileMs } from '../../statistics/harm/incident.ts';
 import { countRequests, outcomesByBucket, type RequestOutcomes } from '../../statistics/harm/outcomes.ts';
 import { MIN_P99_SAMPLE_SIZE } from '../../statistics/harm/slow-limits.ts';

@@ -1,5 +1,5 @@
 import { max, mean, min, sum } from 'simple-statistics';
-import { groupBy, itemAt, sumOf } from '../../../../sim/collections.ts';
+import { groupBy, itemAt, sumOf } from '../../../../sim/base/collections.ts';
 import { type BusyNode, keepBusiest } from './busiest.ts';
 
 /** From this many on, events of one kind count as repeated although they strike different nodes. */

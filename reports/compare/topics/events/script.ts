@@ -1,4 +1,4 @@
-import { sumOf } from '../../../../sim/collections.ts';
+import { sumOf } from '../../../../sim/base/collections.ts';
 import { hasTag, isOperatorQuery, type RunRecord, type TransferRecord } from '../../../../sim/record/schema.ts';
 import { nameFault, nameKindOfPhase } from '../../../answer/messages/script.ts';
 

@@ -1,4 +1,4 @@
-import { itemAt } from '../../../../sim/collections.ts';
+import { itemAt } from '../../../../sim/base/collections.ts';
 import { DECISION_BY_OPERATOR, type RunRecord, type TransferRecord } from '../../../../sim/record/schema.ts';
 import { countWithNoun, formatNames } from '../../../answer/format.ts';
 import type { RecordWithLongRun } from '../../statistics/long-runs.ts';

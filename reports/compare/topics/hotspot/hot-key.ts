@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { groupBy, meanOf } from '../../../../sim/collections.ts';
+import { groupBy, meanOf } from '../../../../sim/base/collections.ts';
 import {
   type HeatWindow,
   NODE_STATES,

@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { meanOf } from '../../../../sim/collections.ts';
+import { meanOf } from '../../../../sim/base/collections.ts';
 import {
   type Hotspot,
   type HotspotCause,

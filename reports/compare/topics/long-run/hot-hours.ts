@@ -1,4 +1,4 @@
-import { groupBy, mapValues, meanOf, sumOf } from '../../../../sim/collections.ts';
+import { groupBy, mapValues, meanOf, sumOf } from '../../../../sim/base/collections.ts';
 import {
   HIGH_UTILISATION,
   isSlowdown,

@@ -1,5 +1,5 @@
 import { mean } from 'simple-statistics';
-import { sumOf } from '../../../../sim/collections.ts';
+import { sumOf } from '../../../../sim/base/collections.ts';
 import {
   isAbout,
   isLatency,

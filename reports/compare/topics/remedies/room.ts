@@ -1,4 +1,4 @@
-import { meanOf } from '../../../../sim/collections.ts';
+import { meanOf } from '../../../../sim/base/collections.ts';
 import { isAbout, isRoomAssumed, type RunRecord } from '../../../../sim/record/schema.ts';
 
 /** A disk is far fuller than the mean from this share of its capacity on. */

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../../sim/collections.ts';
+import { groupBy } from '../../../../sim/base/collections.ts';
 import { type Notice, notice } from '../../../../sim/notices/notice.ts';
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
 import { formatNotice } from '../../../answer/notices.ts';

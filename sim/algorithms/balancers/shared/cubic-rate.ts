@@ -1,4 +1,4 @@
-import { cbrt } from '../../../math.ts';
+import { cbrt } from '../../../base/math.ts';
 
 /** Rates are per interval of this many ms. */
 const INTERVAL_MS = 20;

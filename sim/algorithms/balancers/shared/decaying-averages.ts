@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { exp } from '../../../base/math.ts';
 import type { NodeId } from '../../../host.ts';
-import { exp } from '../../../math.ts';
 import type { Backend } from '../balancer.ts';
 import { carryOver, Table } from './table.ts';
 

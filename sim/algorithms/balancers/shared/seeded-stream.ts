@@ -1,6 +1,6 @@
 import seedrandom from 'seedrandom';
+import { cos, ln } from '../../../base/math.ts';
 import type { RandomStream } from '../../../host.ts';
-import { cos, ln } from '../../../math.ts';
 
 /** A stream for tests and benchmarks of algorithms alone; in a run the host gives the streams. */
 export function seededStream(seed: number): RandomStream {

@@ -1,4 +1,4 @@
-import { itemAt } from '../../../collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import type { NodeId } from '../../../host.ts';
 import { hashKey } from '../../hashes/hash.ts';
 import type { AttemptOutcome, Backend, Balancer, BalancerContext, LoadFeedback } from '../balancer.ts';

@@ -1,5 +1,5 @@
-import { sumOf } from '../../../collections.ts';
-import { formatNumber } from '../../../units.ts';
+import { sumOf } from '../../../base/collections.ts';
+import { formatNumber } from '../../../base/units.ts';
 import {
   averaged,
   type Bar,

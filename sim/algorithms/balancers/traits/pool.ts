@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import type { RandomStream } from '../../../host.ts';
 import { hashKey } from '../../hashes/hash.ts';
 import { Shares } from '../../traits/shares.ts';

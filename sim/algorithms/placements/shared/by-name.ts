@@ -1,4 +1,4 @@
-import { byName } from '../../../names.ts';
+import { byName } from '../../../base/names.ts';
 import type { PlacementNode } from '../placement.ts';
 import { compareIds } from './hash-ring.ts';
 

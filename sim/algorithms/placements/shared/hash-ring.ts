@@ -1,5 +1,5 @@
+import { byName } from '../../../base/names.ts';
 import type { NodeId } from '../../../host.ts';
-import { byName } from '../../../names.ts';
 import { type MarkedPoints, markedPoints, merged, sorted } from './marked-points.ts';
 
 /** The points of a node, computed from its id and their number. */

@@ -1,4 +1,4 @@
-import { ln } from '../../../math.ts';
+import { ln } from '../../../base/math.ts';
 import { murmur3, murmur3Word, nextHashOfAtLeast } from '../../hashes/hash.ts';
 import type { PlacementNode } from '../placement.ts';
 import { FewCheapest, type NodeCosts } from './few-cheapest.ts';

@@ -1,5 +1,5 @@
+import { ln } from '../../../base/math.ts';
 import type { NodeId } from '../../../host.ts';
-import { ln } from '../../../math.ts';
 import { type DomainLimit, exceedsLimit, shareDomain } from '../../codes/domain-limit.ts';
 import { murmur3 } from '../../hashes/hash.ts';
 import type { PlacementNode } from '../placement.ts';

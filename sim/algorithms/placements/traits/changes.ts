@@ -1,4 +1,4 @@
-import { itemAt } from '../../../collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import {
   type Bar,
   equalWeights,

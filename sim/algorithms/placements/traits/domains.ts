@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { type Bar, equalWeights, type Scale, type Start, type TraitGroup, times, trait } from '../../traits/trait.ts';
 import type { PlacementNode } from '../placement.ts';
 import { distinctDomains } from '../shared/replica-sets.ts';

@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { Shares } from '../../traits/shares.ts';
 import { NAMINGS, type Naming, type Scale, type Start, type Started } from '../../traits/trait.ts';
 import type { Placement, PlacementNode, PlacementTable, ReplicaSet } from '../placement.ts';

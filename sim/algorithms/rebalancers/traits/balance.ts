@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { Shares } from '../../traits/shares.ts';
 import { highest, optional, type Scale, type TraitGroup, type TraitResult, trait } from '../../traits/trait.ts';
 import type { Course, RebalancerSubject } from './course.ts';

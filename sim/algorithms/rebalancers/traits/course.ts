@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { compareIds } from '../../placements/shared/hash-ring.ts';
 import { Shares } from '../../traits/shares.ts';
 import { type Bar, type Started, sharedRun, type TraitResult } from '../../traits/trait.ts';

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { highest, optional, type Scale, type TraitGroup, type TraitResult } from '../../traits/trait.ts';
 import { type Played, reads, readsWork } from './balance.ts';
 import { type Course, partitionOf, type RebalancerSubject, USUAL_ROUNDS } from './course.ts';

@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { distinctDomains } from '../../placements/shared/replica-sets.ts';
 import { type Bar, highest, optional, type Scale, type TraitGroup } from '../../traits/trait.ts';
 import { zonesOf } from '../shared/test-cluster.ts';

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { RandomStream } from '../../../host.ts';
 import { seededStream } from '../../balancers/shared/seeded-stream.ts';
 import { createPlacement } from '../../placements/registry.ts';

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { UserError } from '../../../errors.ts';
+import { UserError } from '../../../base/errors.ts';
 import { reproductionCommand } from '../../../experiment/runner/command.ts';
 import { StagedFolder } from '../../../experiment/runner/staged-folder.ts';
 import { resolveVariant } from '../../../experiment/scenario/load.ts';

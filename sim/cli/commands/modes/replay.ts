@@ -1,11 +1,11 @@
 import { type Command, Option } from 'commander';
+import { parseDuration } from '../../../base/units.ts';
 import { type Family, families } from '../../../experiment/schema/scenario-schema.ts';
 import type { ComparisonPlan } from '../../../studies/compare/plan.ts';
 import { chooseTrial, explain, familyUnderTest } from '../../../studies/explain/explain.ts';
 import { prepareTestSaver } from '../../../studies/explain/saved-test.ts';
 import { describeMoment } from '../../../studies/explain/words/moment.ts';
 import { describeSlowestRequest } from '../../../studies/explain/words/request.ts';
-import { parseDuration } from '../../../units.ts';
 import { setExitCode } from '../../failure.ts';
 import { interruptible } from '../../interrupt.ts';
 import { numberParser, type RunOptions } from '../../options.ts';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withScratchFolder } from '../../../files.ts';
+import { withScratchFolder } from '../../../base/files.ts';
 import { importModule } from './import-module.ts';
 
 it('tries a user’s module on a thread, where it cannot end the command', () =>

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withScratchFolder, writeAtomically } from '../../../files.ts';
+import { withScratchFolder, writeAtomically } from '../../../base/files.ts';
 import { HOME, TYPESCRIPT_LOADERS } from '../../../installation.ts';
 import { digestLoadedCode } from './loaded-code.ts';
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withScratchFolder, writeAtomically } from '../../../files.ts';
+import { withScratchFolder, writeAtomically } from '../../../base/files.ts';
 import type { ExternalRead } from './observed-reads.ts';
 
 /** The observer cannot be removed, so it gets a process of its own. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { seededStream } from '../../../algorithms/balancers/shared/seeded-stream.ts';
-import { propertiesOf } from '../../../collections.ts';
+import { propertiesOf } from '../../../base/collections.ts';
 import { needsPosix } from '../../../testdata/posix.ts';
 import { balancerProgram, programFolder, survivorsOf } from '../../../testdata/programs.ts';
 import { valueAt } from '../../scenario/file/set-path.ts';

@@ -1,7 +1,7 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
-import { ScratchFolder } from '../../../files.ts';
+import { ScratchFolder } from '../../../base/files.ts';
 import { processTreeCpuMeter } from '../../watchdog/processor-time.ts';
 import { type ExceededTimeLimit, TimeBudget, type TimeLimit, tickMsOf } from '../../watchdog/time-budget.ts';
 import { kickWatchdog } from '../call-guard.ts';

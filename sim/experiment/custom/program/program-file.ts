@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
-import { UserError } from '../../../errors.ts';
+import { UserError } from '../../../base/errors.ts';
 import { refuseWindows } from '../../platform.ts';
 import { inputFileChannel } from '../modules/import-module.ts';
 

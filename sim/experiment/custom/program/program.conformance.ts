@@ -4,7 +4,7 @@ import { afterAll, expect } from 'vitest';
 import type { CustomBalancer } from '../../../algorithms/balancers/balancer.ts';
 import type { CustomPlacement } from '../../../algorithms/placements/placement.ts';
 import type { CustomRebalancer } from '../../../algorithms/rebalancers/rebalancer.ts';
-import { UserError } from '../../../errors.ts';
+import { UserError } from '../../../base/errors.ts';
 import { programAsDefinition, programOptionsSchema } from './definitions.ts';
 import { Program } from './program.ts';
 import { isProgramPath, readProgramAndSource } from './program-file.ts';

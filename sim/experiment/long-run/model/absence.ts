@@ -1,5 +1,5 @@
-import { itemAt, sumOf } from '../../../collections.ts';
-import { SECOND_MS } from '../../../units.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
+import { SECOND_MS } from '../../../base/units.ts';
 import type { ClientTraffic, TrafficStep, WrittenObjects } from './client-traffic.ts';
 import type { PartitionOutages } from './outages.ts';
 

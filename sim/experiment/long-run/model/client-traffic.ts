@@ -1,9 +1,9 @@
 import { LRUCache } from 'lru-cache';
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
+import { SECOND_MS } from '../../../base/units.ts';
 import type { TrafficCourse, TrafficSlice } from '../../../traffic/course/traffic-course.ts';
 import type { NetGrowth } from '../../../traffic/load-plan.ts';
 import { TrafficPlan } from '../../../traffic/plan.ts';
-import { SECOND_MS } from '../../../units.ts';
 import { hasReadCache } from '../../cluster/machines.ts';
 import { blockBytesOf } from '../../cluster/settings.ts';
 import { estimateUtilisation } from '../../demand/demand.ts';

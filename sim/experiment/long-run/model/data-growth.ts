@@ -1,4 +1,4 @@
-import { SECOND_MS } from '../../../units.ts';
+import { SECOND_MS } from '../../../base/units.ts';
 import type { InitialClusterState } from '../start/start.ts';
 import { certainGrowthPerS } from './client-traffic.ts';
 import type { ModelCluster } from './model-cluster.ts';

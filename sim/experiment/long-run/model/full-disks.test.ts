@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
+import { HOUR_MS } from '../../../base/units.ts';
 import { trialOf } from '../../../testdata/trials.ts';
 import { SYSTEMS } from '../../../topology/systems.ts';
-import { HOUR_MS } from '../../../units.ts';
 import { trafficOf } from '../../trial.ts';
 import { LongRun } from '../long-run.ts';
 import { longRunInput } from '../long-trial.ts';

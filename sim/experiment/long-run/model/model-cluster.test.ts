@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { trialOf } from '../../../testdata/trials.ts';
 import { trafficOf } from '../../trial.ts';
 import { LongRun } from '../long-run.ts';

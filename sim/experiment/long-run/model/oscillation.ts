@@ -1,4 +1,4 @@
-import { itemAt } from '../../../collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import type { MetadataSettings } from '../../../store/metadata/config.ts';
 
 /** A rebalancer counts as oscillating once it has moved a partition's replicas this many times each, per fault. */

@@ -1,6 +1,6 @@
-import { lowestEnough } from '../../../bisection.ts';
-import { sumOf } from '../../../collections.ts';
-import { exp } from '../../../math.ts';
+import { lowestEnough } from '../../../base/bisection.ts';
+import { sumOf } from '../../../base/collections.ts';
+import { exp } from '../../../base/math.ts';
 
 /**
  * A disk or link serves first come, first served, so all its work waits equally long. Each kind of work keeps only so

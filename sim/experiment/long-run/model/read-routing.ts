@@ -1,7 +1,7 @@
 import { createBalancer } from '../../../algorithms/balancers/registry.ts';
 import { BackendTestBed, type BalancerSubject } from '../../../algorithms/balancers/traits/pool.ts';
 import { COLD } from '../../../algorithms/balancers/traits/starts.ts';
-import { itemAt } from '../../../collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import { withFreshPrograms } from '../../custom/fresh-programs.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';

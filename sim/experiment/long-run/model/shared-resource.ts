@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { ResourceDemand } from '../../../simulator/flows/fair-rates.ts';
 import type { TrafficStep } from './client-traffic.ts';
 import { type Claim, keptRate, type Operation, shareOfTransfers, syncsOf, windowOf } from './queue.ts';

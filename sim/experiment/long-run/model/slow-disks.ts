@@ -1,4 +1,4 @@
-import { propertiesOf } from '../../../collections.ts';
+import { propertiesOf } from '../../../base/collections.ts';
 import type { NodeId } from '../../../host.ts';
 import type { FaultKind } from '../../../simulator/faults/fault.ts';
 

@@ -1,4 +1,4 @@
-import { SECOND_MS } from '../../../units.ts';
+import { SECOND_MS } from '../../../base/units.ts';
 import type { InitialClusterState } from '../start/start.ts';
 
 /** Planning costs more with more replicas, so a plan is reused for one transfer's duration per this many replicas. */

@@ -1,4 +1,4 @@
-import { groupBy, itemAt } from '../../../collections.ts';
+import { groupBy, itemAt } from '../../../base/collections.ts';
 import { type FlowRate, fairRates } from '../../../simulator/flows/fair-rates.ts';
 import type { SharedResource, TransferDemand } from './shared-resource.ts';
 

@@ -1,6 +1,6 @@
-import { lastOf } from '../../../collections.ts';
+import { lastOf } from '../../../base/collections.ts';
+import { MINUTE_MS } from '../../../base/units.ts';
 import type { NodeId } from '../../../host.ts';
-import { MINUTE_MS } from '../../../units.ts';
 import type { ModelCluster } from '../model/model-cluster.ts';
 import type { MoveRecorder } from './moves.ts';
 import type { ClusterCondition, Period, PeriodObserver } from './period.ts';

@@ -1,4 +1,4 @@
-import { itemAt } from '../../../collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import { type Moment, strainsOf } from '../moment.ts';
 import type { ClusterCondition } from './period.ts';
 

@@ -1,4 +1,4 @@
-import { lastOf } from '../../../collections.ts';
+import { lastOf } from '../../../base/collections.ts';
 import type { TimeInterval } from '../../../record/moves/spans.ts';
 import { roundTime } from '../../../record/round.ts';
 import type { LongRunRecord } from '../../../record/schema.ts';

@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
-import { itemAt } from '../../../collections.ts';
-import { ln } from '../../../math.ts';
+import { itemAt } from '../../../base/collections.ts';
+import { ln } from '../../../base/math.ts';
 import type { TrafficCourse, TrafficSlice } from '../../../traffic/course/traffic-course.ts';
 import type { ModelTransfer } from '../model/model-transfers.ts';
 import type { CopyingStrain, Moment } from '../moment.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { HOUR_MS } from '../../../units.ts';
+import { HOUR_MS } from '../../../base/units.ts';
 import type { ModelTransfer } from '../model/model-transfers.ts';
 import { partial } from '../testdata/made-up.ts';
 import { type MoveReason, MoveRecorder } from './moves.ts';

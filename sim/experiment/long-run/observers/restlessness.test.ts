@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DAY_MS } from '../../../units.ts';
+import { DAY_MS } from '../../../base/units.ts';
 import { RestlessnessWatch } from './restlessness.ts';
 
 /** Eight days with these moves of 1 GB. */

@@ -1,6 +1,6 @@
+import { DAY_MS, HOUR_MS } from '../../../base/units.ts';
 import type { NodeId } from '../../../host.ts';
 import type { LongRunRecord } from '../../../record/schema.ts';
-import { DAY_MS, HOUR_MS } from '../../../units.ts';
 
 /** A rebalancer has rested if it has moved nothing for this long. Its own waits between moves are far shorter. */
 const MIN_REST_MS = HOUR_MS;

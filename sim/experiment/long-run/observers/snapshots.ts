@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { NodeId } from '../../../host.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
 import type { MissedWrites } from '../model/absence.ts';

@@ -1,8 +1,8 @@
+import { formatSettingValue } from '../../../base/units.ts';
 import { roundValue } from '../../../record/round.ts';
 import { definitionOf, isOperatorQuery, splitFigureName } from '../../../record/schema.ts';
 import type { TrafficCourse } from '../../../traffic/course/traffic-course.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
-import { formatSettingValue } from '../../../units.ts';
 import { assumedDiskBytes } from '../../cluster/assumed-disks.ts';
 import { storesAllKeys } from '../../demand/stored-keys.ts';
 import { settingText } from '../../scenario/file/set-path.ts';

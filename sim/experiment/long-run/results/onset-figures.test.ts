@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MINUTE_MS } from '../../../units.ts';
+import { MINUTE_MS } from '../../../base/units.ts';
 import { onsetAt, playedOnset } from '../testdata/made-up-onsets.ts';
 import { latenciesInOnsets, latencyOfOnsets } from './onset-figures.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { itemAt } from '../../../collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import { levelOf, momentWith, partial } from '../testdata/made-up.ts';
 import { onsetAt, playedOnset } from '../testdata/made-up-onsets.ts';
 import { episodeOf, figuresOf, measurementsOf, type Readings, trackerWith } from '../testdata/made-up-windows.ts';

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { hasTag, type TrialSetupSummary } from '../../../record/schema.ts';
 import { type TrafficCourse, TrafficPart } from '../../../traffic/course/traffic-course.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { HOUR_MS, MINUTE_MS } from '../../../base/units.ts';
 import { TrafficPart } from '../../../traffic/course/traffic-course.ts';
-import { HOUR_MS, MINUTE_MS } from '../../../units.ts';
 import { trafficOf } from '../../trial.ts';
 import { LongRun } from '../long-run.ts';
 import { ClientTraffic } from '../model/client-traffic.ts';

@@ -1,4 +1,4 @@
-import { mapValues } from '../../../collections.ts';
+import { mapValues } from '../../../base/collections.ts';
 import { definitionOf } from '../../../record/schema.ts';
 import type { LongRunInput } from '../input.ts';
 import type { Moment } from '../moment.ts';

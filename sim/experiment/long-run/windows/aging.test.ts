@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { groupBy, itemAt, sumOf } from '../../../collections.ts';
+import { groupBy, itemAt, sumOf } from '../../../base/collections.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { Rig } from '../../../store/datanode/testdata/data-node-rig.ts';
 import { deleteRequest, testBlock } from '../../../store/datanode/testdata/test-block.ts';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { folderForTest } from '../../../testdata/folders.ts';
 import { trafficOf } from '../../trial.ts';
 import { longRunInput } from '../long-trial.ts';

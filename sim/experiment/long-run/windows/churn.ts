@@ -1,5 +1,5 @@
 import { blockName, partitionOf } from '../../../algorithms/hashes/hash.ts';
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { TrafficPart } from '../../../traffic/course/traffic-course.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';

@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { qualifiedFigureName, readBuiltInFigure } from '../../../record/schema.ts';
 import type { TrafficCourse } from '../../../traffic/course/traffic-course.ts';
 import type { LongRunInput } from '../input.ts';

@@ -1,5 +1,5 @@
-import { groupBy, sumOf } from '../../../collections.ts';
-import { SECOND_MS } from '../../../units.ts';
+import { groupBy, sumOf } from '../../../base/collections.ts';
+import { SECOND_MS } from '../../../base/units.ts';
 import { blockBytesOf } from '../../cluster/settings.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 import type { BulkObject } from '../../workload/bulk-fill.ts';

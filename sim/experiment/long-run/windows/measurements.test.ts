@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { itemAt } from '../../../collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import { conditionWith, levelOf, momentWith, NO_COPYING } from '../testdata/made-up.ts';
 import { episodeOf, measurementsOf, trackerWith } from '../testdata/made-up-windows.ts';
 import { type Measurements, meanSuccess } from './measurements.ts';

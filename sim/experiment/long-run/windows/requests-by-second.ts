@@ -1,5 +1,5 @@
+import { SECOND_MS } from '../../../base/units.ts';
 import { WorstAvailability } from '../../../record/harm/worst-availability.ts';
-import { SECOND_MS } from '../../../units.ts';
 import { type Ended, RepeatedRequests } from './repeated-requests.ts';
 
 /** The failures of the start are over once none has come for this many seconds, which is a client's usual deadline. */

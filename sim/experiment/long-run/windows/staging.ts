@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { PlannedMove, Rebalancer } from '../../../algorithms/rebalancers/rebalancer.ts';
-import { mapValues } from '../../../collections.ts';
+import { mapValues } from '../../../base/collections.ts';
 import type { LinkOverlay } from '../../../simulator/fabric.ts';
 import type { MetadataReply } from '../../../store/messages/metadata.ts';
 import type { NodeCommand } from '../../../store/messages/node.ts';

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { NodeId } from '../../../host.ts';
 import { isSlowdown } from '../../../record/schema.ts';
 import type { ParsedScenarioFault } from '../../schema/scenario-schema.ts';

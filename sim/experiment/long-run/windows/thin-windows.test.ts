@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mapValues } from '../../../collections.ts';
+import { mapValues } from '../../../base/collections.ts';
 import { partial } from '../testdata/made-up.ts';
 import { RepeatedRequests } from './repeated-requests.ts';
 import { lengthenedFigures, lowerBoundOf, shareOfLoad } from './thin-windows.ts';

@@ -1,4 +1,4 @@
-import { mapValues } from '../../../collections.ts';
+import { mapValues } from '../../../base/collections.ts';
 import { exact } from '../../../record/figure-value.ts';
 import { samplesNeededFor } from '../../../record/figures.ts';
 import { type RunRecord, requestScopeOf, wholeRunQuantileLevelOf } from '../../../record/schema.ts';

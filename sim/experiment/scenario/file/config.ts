@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { FieldError, messageOf, UserError } from '../../../errors.ts';
+import { FieldError, messageOf, UserError } from '../../../base/errors.ts';
 import { accepted, strict, text, wholeFromOne } from '../../../input/fields.ts';
 import { fieldIssueOf } from '../../../input/readable-issues.ts';
 import { importDataModule, inputFileChannel } from '../../custom/modules/import-module.ts';

@@ -1,6 +1,6 @@
 import { AlgorithmError } from '../../../algorithms/algorithm.ts';
 import { createRebalancer, rebalancers } from '../../../algorithms/rebalancers/registry.ts';
-import type { FieldIssue } from '../../../errors.ts';
+import type { FieldIssue } from '../../../base/errors.ts';
 import { externalProgramOf } from '../../custom/fresh-programs.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';

@@ -1,6 +1,6 @@
-import { FieldError, type FieldIssue, formatIssue } from '../../../errors.ts';
+import { FieldError, type FieldIssue, formatIssue } from '../../../base/errors.ts';
+import { closestName } from '../../../base/names.ts';
 import { isObject } from '../../../input/fields.ts';
-import { closestName } from '../../../names.ts';
 import { allFigureLabels } from '../../../record/loads.ts';
 import { isAbout } from '../../../record/schema.ts';
 import { valueAt } from './set-path.ts';

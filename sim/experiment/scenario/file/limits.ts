@@ -1,10 +1,10 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
-import { FieldError } from '../../../errors.ts';
+import { FieldError } from '../../../base/errors.ts';
+import { parseByteSize, parseDuration } from '../../../base/units.ts';
 import { show } from '../../../input/fields.ts';
 import { MAX_CORES, MAX_DISK_QUEUE_DEPTH } from '../../../simulator/spec.ts';
 import { MAX_OBJECT_BYTES } from '../../../store/client/validate.ts';
 import { MAX_DISKS } from '../../../topology/too-large.ts';
-import { parseByteSize, parseDuration } from '../../../units.ts';
 
 /** Limits on the sizes in a scenario. They are checked on the raw scenario, before anything of that size is built. */
 

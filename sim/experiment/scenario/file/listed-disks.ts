@@ -1,5 +1,5 @@
+import { parseByteSize } from '../../../base/units.ts';
 import { isObject } from '../../../input/fields.ts';
-import { parseByteSize } from '../../../units.ts';
 import type { ClusterSource } from '../../cluster/source.ts';
 import { leafPaths } from './left-out.ts';
 import { type SettingAssignment, valueAt, withSetting } from './set-path.ts';

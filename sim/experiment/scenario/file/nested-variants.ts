@@ -1,4 +1,4 @@
-import { mapValues, propertiesOf } from '../../../collections.ts';
+import { mapValues, propertiesOf } from '../../../base/collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { type Warning, warning } from '../../warning.ts';
 import { isAtOrBelow } from './override.ts';

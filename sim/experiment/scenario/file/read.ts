@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
-import { type FieldIssue, messageOf, UserError } from '../../../errors.ts';
+import { type FieldIssue, messageOf, UserError } from '../../../base/errors.ts';
 import { isLogFormatFile } from '../../custom/load-plugins.ts';
 import { importDataModule, inputFileChannel, mayExportDefault } from '../../custom/modules/import-module.ts';
 import { displayPath, isYamlOrJson } from './find.ts';

@@ -12,10 +12,10 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
-import { messageOf, UserError } from '../../../errors.ts';
+import { messageOf, UserError } from '../../../base/errors.ts';
+import { firstToken } from '../../../base/names.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { readText } from '../../../input/text.ts';
-import { firstToken } from '../../../names.ts';
 import { resolveYamlAliases } from './aliases.ts';
 import { checkNesting, MAX_NESTING, nestingDepthError } from './limits.ts';
 

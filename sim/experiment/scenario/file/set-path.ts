@@ -1,7 +1,7 @@
-import { propertiesOf } from '../../../collections.ts';
-import { FieldError, UserError } from '../../../errors.ts';
+import { propertiesOf } from '../../../base/collections.ts';
+import { FieldError, UserError } from '../../../base/errors.ts';
+import { firstToken } from '../../../base/names.ts';
 import { isObject } from '../../../input/fields.ts';
-import { firstToken } from '../../../names.ts';
 
 /** One `--set path=value`, or an entry of a variant's `set`. */
 export interface SettingAssignment {

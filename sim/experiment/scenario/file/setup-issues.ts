@@ -1,4 +1,4 @@
-import { type FieldIssue, issuesOf } from '../../../errors.ts';
+import { type FieldIssue, issuesOf } from '../../../base/errors.ts';
 import { TargetResolver } from '../../../simulator/faults/targets.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { World } from '../../../simulator/world.ts';

@@ -1,4 +1,4 @@
-import { FieldError, type FieldIssue } from '../../../errors.ts';
+import { FieldError, type FieldIssue } from '../../../base/errors.ts';
 import { isObject, show } from '../../../input/fields.ts';
 import { RESERVED_FIGURES } from '../../../record/reserved-figures.ts';
 import { definitionOf, splitFigureName } from '../../../record/schema.ts';

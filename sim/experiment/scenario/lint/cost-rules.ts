@@ -1,4 +1,4 @@
-import { closestName } from '../../../names.ts';
+import { closestName } from '../../../base/names.ts';
 import { OTHER_KINDS, REQUEST_KINDS } from '../../../store/messages/kinds.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 import { type Warning, warning } from '../../warning.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { isLongRun, otherBytesOn } from '../../real-size.ts';
 import { dataNodeIds } from '../../schema/scenario-schema.ts';
 import { type Warning, warning } from '../../warning.ts';

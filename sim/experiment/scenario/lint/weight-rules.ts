@@ -1,7 +1,7 @@
 import type { Backend } from '../../../algorithms/balancers/balancer.ts';
 import { createBalancer } from '../../../algorithms/balancers/registry.ts';
 import { hashKey } from '../../../algorithms/hashes/hash.ts';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { mergeMachineSpec } from '../../cluster/machines.ts';
 import { installDeterministicGlobals } from '../../custom/deterministic-globals.ts';

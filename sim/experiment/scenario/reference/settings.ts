@@ -1,5 +1,5 @@
+import { formatSettingValue } from '../../../base/units.ts';
 import { meanOf } from '../../../simulator/queueing/sampler.ts';
-import { formatSettingValue } from '../../../units.ts';
 import { type MachineSpec, mergeMachineSpec } from '../../cluster/machines.ts';
 import { fractionUnitAt, numericUnitAt } from '../file/quantities.ts';
 import { scenarioJsonSchema } from './json-schema.ts';

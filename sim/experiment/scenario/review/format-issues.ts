@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
-import { mapValues, propertiesOf } from '../../../collections.ts';
-import type { FieldIssue } from '../../../errors.ts';
+import { mapValues, propertiesOf } from '../../../base/collections.ts';
+import type { FieldIssue } from '../../../base/errors.ts';
 import { isObject, show } from '../../../input/fields.ts';
 import { commandLine } from '../../../installation.ts';
 import { isAtOrBelow, type Override } from '../file/override.ts';

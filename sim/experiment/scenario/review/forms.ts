@@ -1,4 +1,4 @@
-import { propertiesOf } from '../../../collections.ts';
+import { propertiesOf } from '../../../base/collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { EFFECTIVELY_UNLIMITED } from '../../schema/backfill-rate.ts';
 import { numericUnitAt } from '../file/quantities.ts';

@@ -1,4 +1,4 @@
-import type { FieldIssue } from '../../../errors.ts';
+import type { FieldIssue } from '../../../base/errors.ts';
 import type { Path } from './schema-nodes.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { propertiesOf } from '../../../collections.ts';
+import { propertiesOf } from '../../../base/collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { families } from '../../schema/scenario-schema.ts';
 import { asAvailabilityLimit } from '../file/failed-share.ts';

@@ -1,5 +1,5 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
-import { propertiesOf } from '../../../collections.ts';
+import { propertiesOf } from '../../../base/collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { allFigureLabels } from '../../../record/loads.ts';
 import { isArrayOrPlainObject, isPluginPath } from '../../custom/load-plugins.ts';

@@ -1,6 +1,6 @@
-import { groupBy, propertiesOf } from '../../../collections.ts';
-import { type FieldIssue, formatIssue } from '../../../errors.ts';
-import { firstToken } from '../../../names.ts';
+import { groupBy, propertiesOf } from '../../../base/collections.ts';
+import { type FieldIssue, formatIssue } from '../../../base/errors.ts';
+import { firstToken } from '../../../base/names.ts';
 import { valueAt } from '../file/set-path.ts';
 import { USER_KEYED_PATHS } from './schema-nodes.ts';
 

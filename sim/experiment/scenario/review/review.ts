@@ -1,6 +1,6 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
-import { mapValues, propertiesOf } from '../../../collections.ts';
-import { type FieldIssue, formatIssue, issuesOf } from '../../../errors.ts';
+import { mapValues, propertiesOf } from '../../../base/collections.ts';
+import { type FieldIssue, formatIssue, issuesOf } from '../../../base/errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { isArrayOrPlainObject } from '../../custom/load-plugins.ts';
 import { ValidationStepBudget } from './budget.ts';

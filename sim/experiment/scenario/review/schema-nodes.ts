@@ -1,6 +1,6 @@
-import { propertiesOf } from '../../../collections.ts';
+import { propertiesOf } from '../../../base/collections.ts';
+import { firstToken } from '../../../base/names.ts';
 import { isObject } from '../../../input/fields.ts';
-import { firstToken } from '../../../names.ts';
 import { isLoadField, loadFormOf } from '../../../traffic/schema.ts';
 import { scenarioJsonSchema } from '../reference/json-schema.ts';
 import {

@@ -1,5 +1,5 @@
+import { parseByteSize, splitSize } from '../../../base/units.ts';
 import { isObject } from '../../../input/fields.ts';
-import { parseByteSize, splitSize } from '../../../units.ts';
 import { families } from '../../schema/scenario-schema.ts';
 import { valueAt } from '../file/set-path.ts';
 import { findRelatedSettings, type SettingMatch, suggestSettings, type UnknownFieldQuery } from './field-search.ts';

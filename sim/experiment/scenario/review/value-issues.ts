@@ -1,5 +1,5 @@
-import { propertiesOf } from '../../../collections.ts';
-import type { FieldIssue } from '../../../errors.ts';
+import { propertiesOf } from '../../../base/collections.ts';
+import type { FieldIssue } from '../../../base/errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { isAtOrBelow } from '../file/override.ts';
 import { pathAfterVariantApplied, type ScenarioWorkingCopy } from './draft.ts';

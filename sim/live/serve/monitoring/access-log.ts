@@ -1,7 +1,7 @@
 import { mkdir, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { messageOf, UserError } from '../../../errors.ts';
+import { messageOf, UserError } from '../../../base/errors.ts';
 import type { Access } from '../../s3/access.ts';
 
 const BATCH_MS = 100;

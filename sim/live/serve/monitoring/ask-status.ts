@@ -1,4 +1,4 @@
-import { UserError } from '../../../errors.ts';
+import { UserError } from '../../../base/errors.ts';
 import { readContact, type ServeOptions } from '../machine.ts';
 import { queryCluster } from './query-cluster.ts';
 import { type ClusterStatus, statusOf } from './status.ts';

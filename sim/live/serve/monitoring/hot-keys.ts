@@ -1,4 +1,4 @@
-import { byName } from '../../../names.ts';
+import { byName } from '../../../base/names.ts';
 import { TopK } from '../../../record/cluster/top-k.ts';
 
 export interface KeyRequestCount {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { propertiesOf } from '../../../collections.ts';
-import { messageOf } from '../../../errors.ts';
+import { propertiesOf } from '../../../base/collections.ts';
+import { messageOf } from '../../../base/errors.ts';
 import { type Address, hostAndPort } from '../../host/connection.ts';
 import { metricsOf } from './metrics.ts';
 import type { ClusterSnapshot } from './query-cluster.ts';

@@ -1,6 +1,6 @@
 import { cpSync, existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { ScratchFolder } from '../../../files.ts';
+import { ScratchFolder } from '../../../base/files.ts';
 import type { DiskHandler, DiskResult } from '../../../host.ts';
 import type { MetadataSettings } from '../../../store/metadata/config.ts';
 import { MetadataMachine } from '../../../store/metadata/state/apply.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { resolve } from 'node:path';
-import { messageOf, UserError } from '../../../errors.ts';
+import { messageOf, UserError } from '../../../base/errors.ts';
 import type { AdminState } from '../../../store/messages/admin.ts';
 import { type ClusterConfig, componentFor, withRole } from '../config.ts';
 import { checkOwner, lockFolder } from '../folders.ts';

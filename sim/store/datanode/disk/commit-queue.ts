@@ -1,4 +1,4 @@
-import { lastOf } from '../../../collections.ts';
+import { lastOf } from '../../../base/collections.ts';
 import type { DiskHandler, DiskResult, Host } from '../../../host.ts';
 import type { Segment } from './segment.ts';
 

@@ -1,5 +1,5 @@
+import { percent } from '../../../base/units.ts';
 import type { TimerHandler } from '../../../host.ts';
-import { percent } from '../../../units.ts';
 import type { AttemptVerdict } from '../traffic-window.ts';
 import { EJECTED, type PooledBackend } from './backend-pool.ts';
 import type { OutlierEjectionConfig } from './config.ts';

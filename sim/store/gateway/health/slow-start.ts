@@ -1,5 +1,5 @@
+import { exp, ln } from '../../../base/math.ts';
 import type { TimerHandler } from '../../../host.ts';
-import { exp, ln } from '../../../math.ts';
 import type { BackendHealth, PooledBackend } from './backend-pool.ts';
 import type { SlowStartConfig } from './config.ts';
 import type { BackendPolicy, PolicyContext } from './policy.ts';

@@ -1,4 +1,4 @@
-import { lowerMedian } from '../../../collections.ts';
+import { lowerMedian } from '../../../base/collections.ts';
 import type { NodeHealth } from '../../messages/metadata.ts';
 
 /** A node with this many times the traffic of the others is hot. */

@@ -1,6 +1,6 @@
-import { lowerMedian } from '../../../collections.ts';
+import { lowerMedian } from '../../../base/collections.ts';
+import { percent } from '../../../base/units.ts';
 import type { NodeId } from '../../../host.ts';
-import { percent } from '../../../units.ts';
 import type { HealthReport, NodeHealth } from '../../messages/metadata.ts';
 import type { MetadataSettings } from '../config.ts';
 import { HoldDown } from './hold-down.ts';

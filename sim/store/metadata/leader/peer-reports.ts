@@ -1,5 +1,5 @@
+import { byName } from '../../../base/names.ts';
 import type { NodeId } from '../../../host.ts';
-import { byName } from '../../../names.ts';
 import type { HealthReport, NodeHealth } from '../../messages/metadata.ts';
 import type { MetadataSettings } from '../config.ts';
 import { HoldDown } from './hold-down.ts';

@@ -1,5 +1,5 @@
+import { byName } from '../../../base/names.ts';
 import type { NodeId } from '../../../host.ts';
-import { byName } from '../../../names.ts';
 import type { Leader } from '../leader/leader.ts';
 
 /** Something that lowers the redundancy of a partition. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { itemAt } from '../../../collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import { parseMetadataConfig } from '../config.ts';
 import { mayCommit } from './apply-partitions.ts';
 import { newNodeRecord } from './node-table.ts';

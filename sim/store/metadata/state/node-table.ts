@@ -1,6 +1,6 @@
 import type { Fullness, Liveness, MapNode, Membership } from '../../../algorithms/cluster-map.ts';
+import { byName } from '../../../base/names.ts';
 import type { NodeId } from '../../../host.ts';
-import { byName } from '../../../names.ts';
 import type { NodeDescription } from '../../messages/node.ts';
 
 /** The reason for a state, and its start in cluster time. */

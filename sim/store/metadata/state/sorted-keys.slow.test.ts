@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { byName } from '../../../names.ts';
+import { byName } from '../../../base/names.ts';
 import { SortedKeys } from './sorted-keys.ts';
 
 describe('sorted keys', () => {

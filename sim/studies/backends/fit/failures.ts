@@ -1,5 +1,5 @@
 import { median, sum } from 'simple-statistics';
-import { ln } from '../../../math.ts';
+import { ln } from '../../../base/math.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import { isWithin, type Period } from '../log/period.ts';
 import type { ProxiedRequest } from '../log/proxied-request.ts';

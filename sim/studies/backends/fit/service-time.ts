@@ -1,5 +1,5 @@
 import { mean, min, quantile } from 'simple-statistics';
-import { ln } from '../../../math.ts';
+import { ln } from '../../../base/math.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Period } from '../log/period.ts';
 import { changePoints } from './change-points.ts';

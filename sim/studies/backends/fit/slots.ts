@@ -1,5 +1,5 @@
 import { chunk, mean, median, mode, quantile } from 'simple-statistics';
-import { ln } from '../../../math.ts';
+import { ln } from '../../../base/math.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Visit } from './visits.ts';
 

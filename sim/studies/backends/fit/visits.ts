@@ -1,5 +1,5 @@
-import { groupBy } from '../../../collections.ts';
-import { byName } from '../../../names.ts';
+import { groupBy } from '../../../base/collections.ts';
+import { byName } from '../../../base/names.ts';
 import type { Attempt, ProxiedRequest } from '../log/proxied-request.ts';
 
 /** One attempt of a request, as its backend saw it. */

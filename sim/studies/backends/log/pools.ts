@@ -1,6 +1,6 @@
 import { formatShortList } from '../../../../reports/answer/format.ts';
-import { groupBy } from '../../../collections.ts';
-import { UserError } from '../../../errors.ts';
+import { groupBy } from '../../../base/collections.ts';
+import { UserError } from '../../../base/errors.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import type { ProxyEntry } from './proxied-request.ts';
 

@@ -1,5 +1,5 @@
-import { groupBy } from '../../../collections.ts';
-import { UserError } from '../../../errors.ts';
+import { groupBy } from '../../../base/collections.ts';
+import { UserError } from '../../../base/errors.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import type { Notice, NoticeKind } from '../../../notices/notice.ts';
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';

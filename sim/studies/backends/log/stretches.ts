@@ -1,6 +1,6 @@
 import { max, median, quantile, sum } from 'simple-statistics';
-import { lowerMedian } from '../../../collections.ts';
-import { log2 } from '../../../math.ts';
+import { lowerMedian } from '../../../base/collections.ts';
+import { log2 } from '../../../base/math.ts';
 import { Column } from '../../../traffic/trace/column.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Period } from './period.ts';

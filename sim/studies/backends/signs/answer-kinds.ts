@@ -1,5 +1,5 @@
 import { median, mode } from 'simple-statistics';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { isAnswered, type Visit } from '../fit/visits.ts';
 import { type ByBackend, medianMs } from './measures.ts';
 import { withoutIds } from './routes.ts';

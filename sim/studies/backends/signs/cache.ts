@@ -1,5 +1,5 @@
 import { median } from 'simple-statistics';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import type { Sign } from '../../../record/schema.ts';
 import { type ByBackend, openRequestCounter, shareOf, withRelativeLatency } from './measures.ts';
 

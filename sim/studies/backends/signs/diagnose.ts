@@ -1,5 +1,5 @@
 import { isHashPolicy } from '../../../../reports/compare/backends/voiding.ts';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import type { ProxyLogAnalysis, Sign, Suspect } from '../../../record/schema.ts';
 import { isAnswered, type Visit, visitsByBackend } from '../fit/visits.ts';
 import { inferWeights } from '../fit/weights.ts';

@@ -1,4 +1,4 @@
-import { ln } from '../../../math.ts';
+import { ln } from '../../../base/math.ts';
 import type { SignOf } from '../../../record/schema.ts';
 import { changePoints } from '../fit/change-points.ts';
 import type { Visit } from '../fit/visits.ts';

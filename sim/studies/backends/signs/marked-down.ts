@@ -1,4 +1,4 @@
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import type { Sign } from '../../../record/schema.ts';
 import { isServed, type ProxiedRequest } from '../log/proxied-request.ts';
 import type { ProxyLog } from '../log/read-log.ts';

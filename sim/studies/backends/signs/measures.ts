@@ -1,5 +1,5 @@
 import { chunk, mean, median, quantile, sampleCorrelation } from 'simple-statistics';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Visit } from '../fit/visits.ts';
 

@@ -1,5 +1,5 @@
 import { median, min, quantile, sum } from 'simple-statistics';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import type { Suspect } from '../../../record/schema.ts';
 import type { Visit } from '../fit/visits.ts';
 import { type ByBackend, medianMs, openRequestCounter, shareOf, withRelativeLatency } from './measures.ts';

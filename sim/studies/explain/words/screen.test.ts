@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { HOUR_MS } from '../../../units.ts';
+import { HOUR_MS } from '../../../base/units.ts';
 import { formatMoment } from './screen.ts';
 
 it.each([

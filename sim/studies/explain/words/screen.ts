@@ -1,8 +1,8 @@
 import { type Clock, formatShortList, formatWhen } from '../../../../reports/answer/format.ts';
 import { fittedTable, MAX_COLUMNS } from '../../../../reports/export/terminal.ts';
+import { formatCallTime } from '../../../base/units.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
 import type { ClusterSpec, Family } from '../../../experiment/schema/scenario-schema.ts';
-import { formatCallTime } from '../../../units.ts';
 import type { ReplayedTrial } from '../explain.ts';
 
 /** Helpers for the output of `replay`, which fits 30 lines of 100 columns whatever the size of the cluster. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readdir, realpath, symlink } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
-import { makeFolder } from '../../../files.ts';
+import { makeFolder } from '../../../base/files.ts';
 import { HOME } from '../../../installation.ts';
 import { git } from './git.ts';
 

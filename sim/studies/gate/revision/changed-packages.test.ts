@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { withScratchFolder, writeAtomically } from '../../../files.ts';
+import { withScratchFolder, writeAtomically } from '../../../base/files.ts';
 import { changedPackages } from './changed-packages.ts';
 
 type Versions = Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 import type { Baseline } from '../../../../reports/gate/baseline.ts';
 import { type CountedSteps, judgeStepCounts, judgeStoredSteps } from '../../../../reports/gate/judge/steps.ts';
 import type { GateReport, JudgedFigure } from '../../../../reports/gate/result.ts';
-import { messageOf } from '../../../errors.ts';
+import { messageOf } from '../../../base/errors.ts';
 import { isCheckout } from '../../../installation.ts';
 import type { Worktree } from '../revision/worktree.ts';
 import type { Runner, Suite } from '../suite.ts';

@@ -1,10 +1,10 @@
 import { parse } from 'yaml';
-import { mapValues, propertiesOf } from '../../../collections.ts';
+import { mapValues, propertiesOf } from '../../../base/collections.ts';
+import { parseDuration } from '../../../base/units.ts';
 import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
 import { parseScenarioQuantities } from '../../../experiment/scenario/file/quantities.ts';
 import { valueAt } from '../../../experiment/scenario/file/set-path.ts';
 import { applySettings } from '../../../experiment/scenario/variant.ts';
-import { parseDuration } from '../../../units.ts';
 import type { Edits, MenuChoice, PlaygroundConfig } from './config.ts';
 import { isMachineLoss } from './repair.ts';
 import { scaledTraffic } from './scaled-traffic.ts';

@@ -1,8 +1,8 @@
 import { answerComparison, formatMeanWithSeedCount } from '../../../../reports/compare/answer.ts';
 import { cellOf, type ScorecardRow } from '../../../../reports/compare/statistics/scorecard.ts';
+import { formatMs } from '../../../base/units.ts';
 import { type Notice, noticeKey } from '../../../notices/notice.ts';
 import { type Comparison, RECORD_VERSION, type RunRecord } from '../../../record/schema.ts';
-import { formatMs } from '../../../units.ts';
 import type { AddedFault } from './config.ts';
 import { durationForMoves } from './repair.ts';
 

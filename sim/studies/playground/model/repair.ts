@@ -1,5 +1,5 @@
+import { SECOND_MS } from '../../../base/units.ts';
 import type { RunRecord } from '../../../record/schema.ts';
-import { SECOND_MS } from '../../../units.ts';
 import type { AddedFault, TimingSettings } from './config.ts';
 
 /** Works out how long a playground run must be for a repair to be visible. */

@@ -1,4 +1,4 @@
-import { mapValues, propertiesOf } from '../../../collections.ts';
+import { mapValues, propertiesOf } from '../../../base/collections.ts';
 import { recordedRate } from '../../../traffic/profile/profile-plan.ts';
 import { scaledFields } from '../../../traffic/scaled-fields.ts';
 import { type LoadSpec, trafficSchema } from '../../../traffic/schema.ts';

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
-import { propertiesOf } from '../../../collections.ts';
-import { messageOf } from '../../../errors.ts';
+import { propertiesOf } from '../../../base/collections.ts';
+import { messageOf } from '../../../base/errors.ts';
 import { guardedPlugin } from '../../../experiment/custom/plugins.ts';
 import type { TrialProgressLabel } from '../../../experiment/observation/activity.ts';
 import type { TrialWatcher } from '../../../experiment/observation/watcher.ts';

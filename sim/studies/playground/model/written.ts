@@ -1,5 +1,5 @@
 import { parse, stringify } from 'yaml';
-import { mapValues } from '../../../collections.ts';
+import { mapValues } from '../../../base/collections.ts';
 import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
 import type { ResolvedVariant } from '../../../experiment/scenario/loaded-scenario.ts';
 import { parseScenario, parseVariant, resolveAndAttachPilotVariant } from '../../../experiment/scenario/variant.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { judgeTraits, storedValuesOf } from '../../../../reports/gate/judge/traits.ts';
 import type { MeasuredTrait } from '../../../../reports/traits/grade.ts';
 import { completed } from '../../../algorithms/algorithm.ts';
-import { itemAt } from '../../../collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import type { Family } from '../../../experiment/schema/scenario-schema.ts';
 import { HOME } from '../../../installation.ts';
 import { failedTraits, measurementsOf } from '../measure.ts';

@@ -1,5 +1,5 @@
 import { rjenkins3 } from '../../../algorithms/placements/crush/rjenkins.ts';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { type Flow, type FlowResource, fairRates, type ResourceDemand } from '../../../simulator/flows/fair-rates.ts';
 import type { CephCluster, OsdDisk, Pg } from '../pgs/cluster.ts';
 import { type PgMove, upDisks } from '../pgs/moves.ts';

@@ -1,6 +1,6 @@
 import { codeOf } from '../../../algorithms/codes/code.ts';
-import { groupBy } from '../../../collections.ts';
-import { UserError } from '../../../errors.ts';
+import { groupBy } from '../../../base/collections.ts';
+import { UserError } from '../../../base/errors.ts';
 import { MAX_PARTITIONS } from '../../../store/metadata/config.ts';
 import { nextPowerOfTwo, stableMod } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { LatencyScene } from '../latency.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { HostLoss, SettledCluster } from '../growth.ts';
 import { type CephCluster, inService } from '../pgs/cluster.ts';

@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { racksOf, withData } from '../../../topology/replica-sets/holders.ts';
 import { ownership, randomRing } from '../../../topology/replica-sets/token-ring.ts';
 import { type ListedCluster, type ListedMember, partitionsOf, remainingTree } from './cluster.ts';

@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
-import { HOUR_MS } from '../../../units.ts';
+import { HOUR_MS } from '../../../base/units.ts';
 import { assessListing } from '../listing/assess.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';

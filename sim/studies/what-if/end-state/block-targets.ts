@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { mostInRack } from '../../../topology/replica-sets/bounds.ts';
 import { racksOf } from '../../../topology/replica-sets/holders.ts';
 import { branchesOf, type Polynomial } from '../../../topology/replica-sets/set-tree.ts';

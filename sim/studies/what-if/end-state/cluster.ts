@@ -1,5 +1,5 @@
 import type { Code } from '../../../algorithms/codes/code.ts';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { type Domain, domainTree, type Placed } from '../../../topology/domains.ts';
 import { mostInRack } from '../../../topology/replica-sets/bounds.ts';
 import { type Holder, racksOf } from '../../../topology/replica-sets/holders.ts';

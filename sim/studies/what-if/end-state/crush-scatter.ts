@@ -1,6 +1,6 @@
 import seedrandom from 'seedrandom';
-import { groupBy, itemAt, sumOf } from '../../../collections.ts';
-import { pow } from '../../../math.ts';
+import { groupBy, itemAt, sumOf } from '../../../base/collections.ts';
+import { pow } from '../../../base/math.ts';
 import { domainsAt } from '../../../topology/domains.ts';
 import type { Balancing, Level } from '../../../topology/systems.ts';
 import {

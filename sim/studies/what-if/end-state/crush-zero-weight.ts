@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import type { ListedMember } from './cluster.ts';
 import type { DiskShares } from './water-fill.ts';
 import { chancesToBeDrawn, weightedChoice } from './weighted-draws.ts';

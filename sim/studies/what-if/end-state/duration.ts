@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../collections.ts';
+import { groupBy, sumOf } from '../../../base/collections.ts';
 import { type Domain, domainTree } from '../../../topology/domains.ts';
 import type { Rates } from '../question.ts';
 import type { Duration, MoveBottleneck } from '../result.ts';

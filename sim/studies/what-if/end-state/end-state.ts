@@ -1,5 +1,5 @@
 import { median } from 'simple-statistics';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { domainTree } from '../../../topology/domains.ts';
 import type { PlacementFailure } from '../result.ts';
 import {

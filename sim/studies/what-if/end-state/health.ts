@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { overlapWith, type ReplicaOverlap } from '../../../topology/replica-sets/overlap.ts';
 import type { Health, Undecided, UnseenCopies } from '../result.ts';
 import { type ListedCluster, type ListedMember, partitionsOf } from './cluster.ts';

@@ -1,5 +1,5 @@
-import { groupBy, sumOf } from '../../../collections.ts';
-import { byName } from '../../../names.ts';
+import { groupBy, sumOf } from '../../../base/collections.ts';
+import { byName } from '../../../base/names.ts';
 import type { MissingCopies } from '../../../topology/device.ts';
 import { rackOf } from '../../../topology/replica-sets/holders.ts';
 import { type ListedCluster, type ListedMember, replicaBytesOn } from './cluster.ts';

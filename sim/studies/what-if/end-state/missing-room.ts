@@ -1,4 +1,4 @@
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
 import type { DiskFill } from '../result.ts';
 import { EPSILON, roomIn } from './water-fill.ts';

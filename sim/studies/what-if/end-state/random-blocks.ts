@@ -1,5 +1,5 @@
-import { lowestEnough } from '../../../bisection.ts';
-import { sumOf } from '../../../collections.ts';
+import { lowestEnough } from '../../../base/bisection.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { racksOf } from '../../../topology/replica-sets/holders.ts';
 import { blockTargets } from './block-targets.ts';
 import {

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../collections.ts';
+import { groupBy, sumOf } from '../../../base/collections.ts';
 import { hasListedTokens } from '../../../topology/replica-sets/token-ring.ts';
 import {
   firstDiskToFill,

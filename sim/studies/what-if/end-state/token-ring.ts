@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { WeightedReplicaSet } from '../../../topology/replica-sets/holders.ts';
 import {
   drawTokens,

@@ -1,5 +1,5 @@
-import { lowestEnough } from '../../../bisection.ts';
-import { sumOf } from '../../../collections.ts';
+import { lowestEnough } from '../../../base/bisection.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
 
 /** Fills a tree of failure domains like water: the level rises alike in all disks, until a disk or a domain is full. */

@@ -1,5 +1,5 @@
-import { lowestEnough } from '../../../bisection.ts';
-import { groupBy, sumOf } from '../../../collections.ts';
+import { lowestEnough } from '../../../base/bisection.ts';
+import { groupBy, sumOf } from '../../../base/collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
 import type { Balancing } from '../../../topology/systems.ts';
 import {

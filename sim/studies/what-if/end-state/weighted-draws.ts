@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 
 /** Returns a function that draws an item by its weight. */
 export function weightedChoice<Item>(items: readonly Item[], weigh: (item: Item) => number, random: () => number) {

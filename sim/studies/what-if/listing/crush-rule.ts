@@ -1,6 +1,6 @@
 import { quantile } from 'simple-statistics';
 import { parseCode } from '../../../algorithms/codes/code.ts';
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
 import { levelsKeptApart, pgsOn, widestDomains } from '../../../topology/ceph/failure-domains.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { WhatIf } from '../result.ts';
 import { ask } from '../testdata/ask-listing.ts';
 import { cephTree, type Disk } from '../testdata/drawn-clusters.ts';

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
-import { groupBy, itemAt, sumOf } from '../../../collections.ts';
+import { groupBy, itemAt, sumOf } from '../../../base/collections.ts';
 import { needsShared } from '../../../testdata/shared-data.ts';
 import { loadCluster } from '../pgs/load.ts';
 import { outcomeOf } from '../pgs/outcome.ts';

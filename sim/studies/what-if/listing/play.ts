@@ -1,7 +1,7 @@
 import { mean } from 'simple-statistics';
 import { formatPercent } from '../../../../reports/answer/format.ts';
 import { describeBlocker } from '../../../../reports/compare/answer.ts';
-import { UserError } from '../../../errors.ts';
+import { UserError } from '../../../base/errors.ts';
 import { defaultBackfillSpeed } from '../../../experiment/cluster/imported-system.ts';
 import { LongRun } from '../../../experiment/long-run/long-run.ts';
 import { longRunInput } from '../../../experiment/long-run/long-trial.ts';

@@ -1,4 +1,4 @@
-import { itemAt, sumOf } from '../../../collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { notice } from '../../../notices/notice.ts';
 import { pgsOn, widestDomains } from '../../../topology/ceph/failure-domains.ts';
 import { type Device, storedOn } from '../../../topology/device.ts';

@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { type Device, storedOn } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
 import { firstDiskToFill, type SettledCluster } from '../growth.ts';

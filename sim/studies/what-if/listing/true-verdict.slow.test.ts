@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { WhatIf } from '../result.ts';
 import { ask as askListing } from '../testdata/ask-listing.ts';
 import {

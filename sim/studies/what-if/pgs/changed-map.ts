@@ -1,4 +1,4 @@
-import { UserError } from '../../../errors.ts';
+import { UserError } from '../../../base/errors.ts';
 import type { Dumps } from '../../../topology/ceph/osd-map/dumps.ts';
 import {
   withCrush,

@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { ambiguousStraws } from '../../../topology/ceph/osd-map/crush-tree.ts';
 import type { Dumps } from '../../../topology/ceph/osd-map/dumps.ts';

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { UserError } from '../../../errors.ts';
+import { UserError } from '../../../base/errors.ts';
 import { type Dumps, readChangedDumps, readDumps } from '../../../topology/ceph/osd-map/dumps.ts';
 import { blameErrorsOn, type WhatIfQuestion } from '../question.ts';
 import { changedMap } from './changed-map.ts';

@@ -1,5 +1,5 @@
-import { UserError } from '../../../errors.ts';
-import { quotedForSh } from '../../../shell.ts';
+import { UserError } from '../../../base/errors.ts';
+import { quotedForSh } from '../../../base/shell.ts';
 import { COMPAT } from '../../../topology/ceph/osd-map/crush-tree.ts';
 import { withLost, withoutWeight, withReweight, withTarget } from '../../../topology/ceph/osd-map/edits.ts';
 import {

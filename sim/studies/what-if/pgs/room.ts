@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { type Block, placesIn } from '../../../topology/ceph/osd-map/pool-rule.ts';
 import { FlowNode, maxFlowShortfall } from '../../../topology/max-flow.ts';
 import { type CephCluster, inService, type OsdDisk, type Pg } from './cluster.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { ask, dumpsOf, folderWith, mappingOf, RULES, SMALL, withScripts } from '../testdata/clusters.ts';
 
 const idOf = (name: string | null) => Number(name?.slice('osd.'.length));

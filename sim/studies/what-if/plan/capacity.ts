@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { hashShare } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { CephCluster } from '../pgs/cluster.ts';
 import type { Fills } from '../pgs/fills.ts';

@@ -1,5 +1,5 @@
 import { noItem } from '../../../algorithms/placements/crush/crush-map.ts';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import type { CephCluster, OsdDisk, Pg } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import { allMoves, movesOf, type PgMove } from '../pgs/moves.ts';

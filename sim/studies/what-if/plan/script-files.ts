@@ -1,6 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isReplaceable, makeFolder, moveGeneratedFile, requireReplaceable, writeAtomically } from '../../../files.ts';
+import {
+  isReplaceable,
+  makeFolder,
+  moveGeneratedFile,
+  requireReplaceable,
+  writeAtomically,
+} from '../../../base/files.ts';
 
 const NAMES = ['plan.sh', 'undo.sh'];
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { sumOf } from '../../../collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 
 /** Clusters with known bytes at any point of a change, and their listings. Sizes are in TiB. */
 

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../collections.ts';
+import { groupBy, sumOf } from '../../../base/collections.ts';
 import { dumpsAround, dumpsOf, mappingOf, SMALL } from './clusters.ts';
 import { type Disk, type Drawn, disksOf, SHARDS_ON_SMALLEST } from './drawn-clusters.ts';
 

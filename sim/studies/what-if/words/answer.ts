@@ -11,9 +11,9 @@ import {
   shorten,
 } from '../../../../reports/answer/format.ts';
 import type { DiskFillPanel, KeyFigure, StudyReport } from '../../../../reports/answer/study.ts';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
+import { quoteForShell } from '../../../base/shell.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
-import { quoteForShell } from '../../../shell.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import { type DiskFill, fullestFirst, hasFills, type MoveBottleneck, type Plan, type WhatIf } from '../result.ts';
 import { describeFailingHosts, growthPicture, growthTable, isNamed } from './growth.ts';

@@ -3,7 +3,7 @@ import { countWithNoun, formatBytes, formatList, formatNumber, shorten } from '.
 import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
 import type { StudyReport } from '../../../../reports/answer/study.ts';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import { type EachLoss, type Loss, verdictOf } from '../result.ts';
 import { describeChanges, formatFill, hasDoubtfulInput } from './phrases.ts';

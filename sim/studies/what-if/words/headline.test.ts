@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { HOUR_MS } from '../../../base/units.ts';
 import { notice } from '../../../notices/notice.ts';
-import { HOUR_MS } from '../../../units.ts';
 import type { WhatIf } from '../result.ts';
 import { ask, SMALL } from '../testdata/clusters.ts';
 import { headlineAndReason } from './headline.ts';

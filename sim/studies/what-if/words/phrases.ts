@@ -7,8 +7,8 @@ import {
   formatPercentRange,
   formatShortList,
 } from '../../../../reports/answer/format.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../base/units.ts';
 import type { NoticeKind } from '../../../notices/notice.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../units.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 

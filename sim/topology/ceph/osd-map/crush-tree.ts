@@ -1,6 +1,6 @@
 import type { CrushBucket } from '../../../algorithms/placements/crush/crush-map.ts';
+import { pow } from '../../../base/math.ts';
 import { InputError } from '../../../input/input-error.ts';
-import { pow } from '../../../math.ts';
 import { type Crush, FULL_WEIGHT, fixedWeight, type OsdMap, type OsdMapBucket, type Pool } from './osd-map.ts';
 
 /** The key of the weight set that serves every pool without one of its own. */

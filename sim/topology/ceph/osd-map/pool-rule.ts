@@ -1,7 +1,7 @@
 import { type CrushBucket, type CrushStep, crushKnobs } from '../../../algorithms/placements/crush/crush-map.ts';
 import { CrushMapper } from '../../../algorithms/placements/crush/crush-mapper.ts';
 import { OutOfTries } from '../../../algorithms/placements/crush/descent.ts';
-import { groupBy } from '../../../collections.ts';
+import { groupBy } from '../../../base/collections.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { treeOf } from './crush-tree.ts';
 import { type Crush, type Location, locationsIn, type OsdMap, type Pool, realName } from './osd-map.ts';

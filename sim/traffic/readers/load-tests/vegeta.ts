@@ -1,6 +1,6 @@
-import { mapValues } from '../../../collections.ts';
+import { mapValues } from '../../../base/collections.ts';
+import { msPer } from '../../../base/units.ts';
 import type { TimeUnit } from '../../../input/moments.ts';
-import { msPer } from '../../../units.ts';
 import { BadField } from '../format.ts';
 import { accessLog, type LineReader } from '../shared/access-log.ts';
 import { fieldNamed } from '../shared/fields.ts';

@@ -1,5 +1,5 @@
+import { DAY_MS } from '../../../base/units.ts';
 import { daysSinceEpoch } from '../../../input/calendar.ts';
-import { DAY_MS } from '../../../units.ts';
 
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 

@@ -1,4 +1,4 @@
-import { msPer } from '../../../units.ts';
+import { msPer } from '../../../base/units.ts';
 import type { LoggedRequest } from '../logged-request.ts';
 import { LogClock, timeOfDay } from './clock.ts';
 import { checkerNamed } from './probes.ts';

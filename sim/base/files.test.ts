@@ -3,9 +3,9 @@ import { chmod, readdir, readFile, stat, symlink, writeFile } from 'node:fs/prom
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import { folderForFile } from '../testdata/folders.ts';
+import { needsPosix } from '../testdata/posix.ts';
 import { makeFolder, writeAtomically } from './files.ts';
-import { folderForFile } from './testdata/folders.ts';
-import { needsPosix } from './testdata/posix.ts';
 
 const folder = folderForFile();
 
