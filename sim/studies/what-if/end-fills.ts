@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { Device } from '../../topology/device.ts';
 import { hasCephDumps } from '../../topology/read.ts';
-import { assessByRule } from './end-state/assess.ts';
+import { assessByRule } from './by-rule/assess.ts';
 import { readListing } from './listing/assess.ts';
 import { withCrushRule } from './listing/crush-rule.ts';
 import { loadCluster } from './pgs/load.ts';

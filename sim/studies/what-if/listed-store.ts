@@ -2,8 +2,8 @@ import type { Code } from '../../algorithms/codes/code.ts';
 import type { Topology } from '../../topology/read.ts';
 import type { ReplicaSets } from '../../topology/replica-sets/replica-sets.ts';
 import type { Balancing } from '../../topology/systems.ts';
-import { partitionsOf, withSets } from './end-state/cluster.ts';
-import { startOf } from './end-state/start.ts';
+import { partitionsOf, withSets } from './by-rule/cluster.ts';
+import { startOf } from './by-rule/start.ts';
 
 /** A listing whose data is placed by its own store's rule. */
 export interface ListedStore {

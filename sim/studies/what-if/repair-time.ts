@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { hasCephDumps } from '../../topology/read.ts';
-import { assessCeph } from './ceph/assess.ts';
+import { assessCeph } from './dumps/assess.ts';
 import { assessListing } from './listing/assess.ts';
 import type { WhatIfQuestion } from './question.ts';
 

@@ -5,8 +5,8 @@ import { Bench } from 'tinybench';
 import { readDumps } from '../../topology/ceph/osd-map/dumps.ts';
 import { FULL_WEIGHT, osdMapOf } from '../../topology/ceph/osd-map/osd-map.ts';
 import { mapPgs } from '../../topology/ceph/osd-map/pg-mapping.ts';
-import { assessCeph } from './ceph/assess.ts';
-import { assessEachLoss } from './ceph/each-loss.ts';
+import { assessCeph } from './dumps/assess.ts';
+import { assessEachLoss } from './dumps/each-loss.ts';
 
 const DISKS = 876;
 const HOSTS = 36;

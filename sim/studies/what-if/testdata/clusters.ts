@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { folderForTest } from '../../../testdata/folders.ts';
-import { assessCeph } from '../ceph/assess.ts';
+import { assessCeph } from '../dumps/assess.ts';
 import { loadCluster } from '../pgs/load.ts';
 import type { WhatIfQuestion } from '../question.ts';
 

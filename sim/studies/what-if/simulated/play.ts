@@ -14,7 +14,7 @@ import type { LongRunRecord, MoveBlocker } from '../../../record/schema.ts';
 import { domainTree } from '../../../topology/domains.ts';
 import type { Topology } from '../../../topology/read.ts';
 import { limitOn, SYSTEMS, type System } from '../../../topology/systems.ts';
-import { missingRoom } from '../end-state/missing-room.ts';
+import { missingRoom } from '../by-rule/missing-room.ts';
 import type { LatencyScene } from '../latency.ts';
 import { isDraining, resolveChanges } from '../listed-changes.ts';
 import { type OnStage, type Rates, ratesOf, throttledProgress, type WhatIfQuestion } from '../question.ts';
