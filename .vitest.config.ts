@@ -4,7 +4,6 @@ import { V8_FLAGS } from './sim/experiment/runner/v8-flags.ts';
 import { TIME_LIMIT_MS, WAIT_LIMIT_MS } from './sim/testdata/time-limit.ts';
 
 const files = (ending: string) => [`{sim,reports,scenarios}/**/*.${ending}.ts`];
-const INSTALLED = ['sim/cli/package/*.suite.ts'];
 
 const LIMITS = { testTimeout: TIME_LIMIT_MS, hookTimeout: TIME_LIMIT_MS, expect: { poll: { timeout: WAIT_LIMIT_MS } } };
 
@@ -13,19 +12,24 @@ const SHARED = { isolate: false, execArgv: [...V8_FLAGS] };
 /** Real processes keep their time-outs only with the cores to themselves. */
 const ALONE = { fileParallelism: false, maxConcurrency: 2 };
 
-/** `npm test` runs `quick`, and `npm run test:NAME` each of the others. */
-const SUITES = {
-  quick: { ...SHARED, include: files('test'), exclude: files('{slow,data,programs}.test') },
-  slow: { ...SHARED, include: files('slow.test') },
-  data: { ...SHARED, include: files('data.test') },
-  programs: { ...SHARED, include: files('programs.test') },
-  theory: { include: files('theory') },
-  pages: { include: files('pages') },
-  live: { ...ALONE, include: files('suite'), exclude: [...INSTALLED, ...files('{ceph,docs}.suite')] },
-  ceph: { ...ALONE, include: files('ceph.suite') },
-  docs: { ...ALONE, include: files('docs.suite') },
-  installed: { ...ALONE, include: INSTALLED },
+/** `npm run test:NAME` runs the files that end in `.NAME.test.ts`. */
+const NAMED = {
+  slow: SHARED,
+  data: SHARED,
+  programs: SHARED,
+  theory: {},
+  pages: {},
+  live: ALONE,
+  ceph: ALONE,
+  docs: ALONE,
+  installed: ALONE,
 };
+
+/** `npm test` runs `quick`, which has all other tests. */
+const SUITES = [
+  { name: 'quick', ...SHARED, include: files('test'), exclude: files(`{${Object.keys(NAMED)}}.test`) },
+  ...Object.entries(NAMED).map(([name, options]) => ({ name, ...options, include: files(`${name}.test`) })),
+];
 
 const tags = [{ name: 'full', description: 'A costly test, which the short run of CI leaves out.' }];
 
@@ -43,9 +47,9 @@ export default defineConfig({
   test: {
     maxWorkers: '100%',
     reporters: ['default', skipped],
-    projects: Object.entries(SUITES).map(([name, suite], groupOrder) => ({
+    projects: SUITES.map((suite, groupOrder) => ({
       // Compiled modules are kept by their content, for later runs and for the other suites.
-      test: { name, ...suite, ...LIMITS, tags, experimental: { fsModuleCache: true }, sequence: { groupOrder } },
+      test: { ...suite, ...LIMITS, tags, experimental: { fsModuleCache: true }, sequence: { groupOrder } },
     })),
   },
 });

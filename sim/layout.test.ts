@@ -37,7 +37,7 @@ const RULES = [
   },
   {
     rule: 'tests get temporary folders from sim/testdata/folders.ts',
-    files: /\.(test|suite|pages|theory|conformance)\.ts$|testdata.(?!folders\.ts$)/,
+    files: /\.(test|conformance)\.ts$|testdata.(?!folders\.ts$)/,
     pattern: /\bmkdtemp\w*\(.*/g,
     bad: ['await mkdtemp(prefix)', 'fs.mkdtempSync(prefix)'],
     good: ['folderForTest()', '/^(rm|mkdtemp)(Sync)?$/'],

@@ -12,7 +12,7 @@ function commandsInMessages(): string[] {
     .flatMap((top) =>
       readdirSync(join(HOME, top), { recursive: true, encoding: 'utf8' }).map((file) => join(top, file)),
     )
-    .filter((file) => /(?<!\.test|\.suite)\.ts$/.test(file));
+    .filter((file) => /(?<!\.test)\.ts$/.test(file));
   return sources.flatMap((file) => {
     const text = readFileSync(join(HOME, file), 'utf8');
     const calls = text.matchAll(/commandLine\((['"`])(.*?)\1(?:, '\w+')?\)(?:\}((?: (?:\$\{[^{}`]*\}|[^\s`$])+)*))?/g);

@@ -10,7 +10,7 @@ import { HOME } from '../installation.ts';
 import { evenkeel, shell } from '../testdata/command-line.ts';
 import { COMMANDS } from './command-list.ts';
 
-/** The command line in a user's project. `installed.suite.ts` installs it there for real. */
+/** The command line in a user's project. `package.installed.test.ts` installs it there for real. */
 
 let root = '';
 beforeEach(() => {

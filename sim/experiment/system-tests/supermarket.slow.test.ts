@@ -5,7 +5,7 @@ import { expectTheory } from '../../testdata/theory.ts';
 
 /**
  * One case for each number of choices. Cases that need more customers, up to millions near load 1, are in
- * `supermarket.theory.ts`.
+ * `supermarket.theory.test.ts`.
  */
 describe('the supermarket model, 1,000 servers behind the shipped power-of-two', () => {
   it.each([
