@@ -6,10 +6,10 @@ import { isForBalance } from '../cluster-map.ts';
 import type { CustomRebalancer, PlannedMove, RebalancePartition, RebalanceView } from './rebalancer.ts';
 import { predictBalance, predictHeat } from './shared/balance.ts';
 import {
+  arbitraryClusters,
   type ClusterKind,
   type ClusterShape,
   frozen,
-  shapes,
   viewOf,
   withSpareCapacity,
 } from './shared/conformance-cluster.ts';
@@ -79,8 +79,8 @@ export function rebalancerConformance<Options>(
 ): void {
   const definition = completed(given);
   const build = () => definition.create(undefined, parseOptions('rebalancer', definition, promises.options));
-  const still = shapes(promises, ['active', 'joining']);
-  const changing = shapes(promises, ['active', 'joining', 'draining']);
+  const still = arbitraryClusters(promises, ['active', 'joining']);
+  const changing = arbitraryClusters(promises, ['active', 'joining', 'draining']);
 
   algorithmSuite('rebalancer', definition, promises.options, () => {
     it('plans at most one move a partition, from an owner to a node that accepts and owns nothing of it', () => {

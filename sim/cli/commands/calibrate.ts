@@ -28,7 +28,7 @@ export interface SetupOptions {
 
 /** `evenkeel calibrate`: measures this machine, and writes the file that `--machine` takes. */
 export function calibrateCommand(): Command {
-  return withSetupOptions(new Command('calibrate'))
+  return withCalibrationOptions(new Command('calibrate'))
     .description('measure this machine inside a running store, and write a file for --machine')
     .option('--out <file>', 'the machine file; an earlier one is replaced', MACHINE_FILE)
     .addOption(
@@ -46,7 +46,7 @@ export function calibrateCommand(): Command {
     });
 }
 
-export function withSetupOptions(command: Command): Command {
+export function withCalibrationOptions(command: Command): Command {
   return command
     .addOption(
       new Option('--data <dir>', 'a folder on the disk to measure; nothing stays there').default(

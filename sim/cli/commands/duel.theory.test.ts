@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readComparisonWithRecords } from '../../record/comparison-file.ts';
 import { duelOfFaultyAndHealthy } from '../../studies/duel/testdata/faulty-and-healthy.ts';
-import type { DuelFigures } from '../../studies/duel/verdict.ts';
+import type { DuelJson } from '../../studies/duel/verdict.ts';
 import { evenkeel } from '../../testdata/command-line.ts';
 import { folderForFile } from '../../testdata/folders.ts';
 
@@ -23,7 +23,7 @@ describe('evenkeel duel', () => {
   it('writes the same bytes with any number of workers, and scenarios that compare reproduces', async () => {
     const busiest = balancer('busiest', 'eligible.reduce((a, b) => (b.inFlight > a.inFlight ? b : a))');
     const first = await duel(busiest, 'least-outstanding');
-    const { worst }: DuelFigures = JSON.parse(first.stdout);
+    const { worst }: DuelJson = JSON.parse(first.stdout);
     expect(worst.map(({ confirmed }) => confirmed)).toEqual([true, false]);
     const [{ file, subject, opponent }] = worst;
     const files = () => readdirSync(dirname(file)).map((name) => readFileSync(join(dirname(file), name), 'utf8'));
@@ -45,7 +45,7 @@ describe('evenkeel duel', () => {
   });
 
   it('confirms nothing between equals', async () => {
-    const { worst }: DuelFigures = JSON.parse((await duel('random', 'random')).stdout);
+    const { worst }: DuelJson = JSON.parse((await duel('random', 'random')).stdout);
     expect(worst.map(({ objection }) => objection)).toEqual(['not-significant', 'not-significant']);
   });
 

@@ -22,7 +22,7 @@ import { openReport } from '../output/open-report.ts';
 import { createBatchProgress } from '../output/progress.ts';
 import { requireWritableFile } from '../output/result-files.ts';
 import { runTrials } from '../run-comparison.ts';
-import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCalibration } from './calibrate.ts';
+import { MACHINE_FILE, type SetupOptions, withCalibrationOptions, withSetup, writeCalibration } from './calibrate.ts';
 
 interface LiveOptions extends RunOptions, SetupOptions {
   readonly rounds?: number;
@@ -40,7 +40,7 @@ export function liveCommand(): Command {
         .argParser(wholeNumberParser(1, MAX_SEEDS))
         .conflicts('seeds'),
     );
-  withRunOptions(withSetupOptions(command), 'reports/out/live');
+  withRunOptions(withCalibrationOptions(command), 'reports/out/live');
   command.options.find(({ long }) => long === '--watch')?.hideHelp();
   return command.action((reference: string, options: LiveOptions) =>
     withSetup(options, (setup) => runLive(reference, options, setup, command.parent?.args.slice(1) ?? [])),

@@ -12,14 +12,14 @@ import type { Objection } from '../../notices/duel.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { Figure } from '../../record/schema.ts';
 import { duelChart } from './picture.ts';
-import type { DuelFigures, DuelScore, WorstCase } from './verdict.ts';
+import type { DuelJson, DuelScore, WorstCase } from './verdict.ts';
 
-type Compared = DuelFigures['figure'];
+type Compared = DuelJson['figure'];
 
 /** With these objections a loss is not confirmed, yet the algorithm may well be worse than its opponent. */
 const INCONCLUSIVE_OBJECTIONS: readonly Objection[] = ['no-samples', 'unfinished', 'violated', 'fails-more'];
 
-export function duelStudy(figures: DuelFigures, command: string): StudyReport {
+export function duelStudy(figures: DuelJson, command: string): StudyReport {
   const { figure, worst, base, cases, trials } = figures;
   const names = worst.map(({ subject }) => subject.variant);
   const rows = [
@@ -67,7 +67,7 @@ export function duelStudy(figures: DuelFigures, command: string): StudyReport {
 }
 
 /** Orders the two worst cases: a confirmed loss first, then the user's own algorithm, then the larger loss. */
-function rankWorstCases([one, other]: DuelFigures['worst']): DuelFigures['worst'] {
+function rankWorstCases([one, other]: DuelJson['worst']): DuelJson['worst'] {
   const size = ({ difference }: WorstCase) => Math.abs(difference?.relative?.value ?? 0);
   const lead =
     Number(other.confirmed) - Number(one.confirmed) ||
@@ -79,12 +79,12 @@ function rankWorstCases([one, other]: DuelFigures['worst']): DuelFigures['worst'
 /**
  * True if no loss of the user's own algorithm was confirmed. The headline says so, even if its shipped opponent lost.
  */
-function isCustomAlgorithmUnbeaten(worst: DuelFigures['worst']): boolean {
+function isCustomAlgorithmUnbeaten(worst: DuelJson['worst']): boolean {
   const [first, second] = rankWorstCases(worst);
   return !first.isCustom && second.isCustom && !second.confirmed;
 }
 
-function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<StudyReport, 'headline' | 'lines'> {
+function answerOf({ worst, figure, cases, violation }: DuelJson): Pick<StudyReport, 'headline' | 'lines'> {
   const [first, second] = rankWorstCases(worst);
   const label = shorten(labelInSentence(figure.label), 40);
   const formatBothMeans = ({ subject, opponent }: WorstCase) =>
@@ -166,7 +166,7 @@ function describeCase({ subject, opponent, ingredients, drawn }: WorstCase): str
   );
 }
 
-function nextSteps({ worst, violation }: DuelFigures): NonNullable<StudyReport['steps']> {
+function nextSteps({ worst, violation }: DuelJson): NonNullable<StudyReport['steps']> {
   const losses = rankWorstCases(worst).filter(({ confirmed }) => confirmed);
   return [
     ...(violation === null ? [] : [{ title: 'To replay the violation', lines: [violation.command] }]),
@@ -174,7 +174,7 @@ function nextSteps({ worst, violation }: DuelFigures): NonNullable<StudyReport['
   ];
 }
 
-function noticesOf({ family, worst, base, cases, trials }: DuelFigures): Notice[] {
+function noticesOf({ family, worst, base, cases, trials }: DuelJson): Notice[] {
   const { nodes, rate, seconds, subject } = base;
   const unconfirmed = worst.flatMap(({ subject, opponent, ingredients, objection }) => {
     if (objection === null) return [];

@@ -1,14 +1,14 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { shorten } from '../../../reports/answer/format.ts';
 import { variantColour } from '../../../reports/charts/parts/layers.ts';
-import type { DuelFigures } from './verdict.ts';
+import type { DuelJson } from './verdict.ts';
 
 /** A chart with a row for each case and a mark for each run. `colours` is in the order of `names`. */
 export function duelChart(
   points: readonly { readonly title: string; readonly variant: string; readonly value: number }[],
   names: readonly string[],
   colours: readonly number[],
-  { label, unit }: DuelFigures['figure'],
+  { label, unit }: DuelJson['figure'],
   widthPx: number,
 ): TopLevelSpec {
   const values = points.map(({ value }) => value);

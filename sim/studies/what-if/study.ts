@@ -9,7 +9,7 @@ import { assessEachLoss } from './dumps/each-loss.ts';
 import { jsonOf } from './json.ts';
 import { measureLatency } from './latency.ts';
 import { assessListing } from './listing/assess.ts';
-import { replaceScripts } from './plan/script-files.ts';
+import { writeScriptsKeepingOld } from './plan/script-files.ts';
 import { blameErrorsOn, type OnStage, type WhatIfQuestion } from './question.ts';
 import { whatIfStudy } from './words/answer.ts';
 import { eachLossStudy } from './words/each-loss.ts';
@@ -29,7 +29,7 @@ export async function studyWhatIf(
   onStage: OnStage,
 ) {
   const answer = await answerQuestion(question, root, command, onStage);
-  const { written, aside } = await replaceScripts(resolve(root, question.out), answer.scripts);
+  const { written, aside } = await writeScriptsKeepingOld(resolve(root, question.out), answer.scripts);
   const scripts = written.map((file) => displayPath(root, file));
   const study = answer.describe(scripts);
   const moved = aside === undefined ? [] : [notice('scripts-aside', 'decisive', { folder: displayPath(root, aside) })];

@@ -27,7 +27,7 @@ export interface ClusterShape {
 }
 
 /** Nodes in rows of three zones: those of a row are alike, so that nothing hinders a spread by weight. */
-export function shapes(kind: ClusterKind, memberships: readonly Membership[]): fc.Arbitrary<ClusterShape> {
+export function arbitraryClusters(kind: ClusterKind, memberships: readonly Membership[]): fc.Arbitrary<ClusterShape> {
   const weight = kind.weights === 'equal' ? fc.constant(1) : fc.integer({ min: 1, max: 3 });
   const size = kind.evens === 'replicas' ? fc.constant(600) : fc.integer({ min: 0, max: 1_000 });
   const heat = fc.oneof({ arbitrary: fc.nat(20), weight: 5 }, { arbitrary: fc.nat(500), weight: 1 });

@@ -16,7 +16,7 @@ const NAMES = ['plan.sh', 'undo.sh'];
  *
  * @throws WriteError
  */
-export async function replaceScripts(folder: string, scripts: Readonly<Record<string, string>>) {
+export async function writeScriptsKeepingOld(folder: string, scripts: Readonly<Record<string, string>>) {
   const isOwn = (name: string) =>
     existsSync(join(folder, name)) && isReplaceable(join(folder, name), 'script of a plan');
   const old = NAMES.filter(isOwn);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ask, dumpsOf, folderWith, mappingOf, SMALL, withScripts } from '../testdata/clusters.ts';
 import { runScript } from '../testdata/stand-in-ceph.ts';
 import { whatIfStudy } from '../words/answer.ts';
-import { replaceScripts } from './script-files.ts';
+import { writeScriptsKeepingOld } from './script-files.ts';
 
 const small = dumpsOf(SMALL);
 const crush = small['crush-dump'];
@@ -116,14 +116,14 @@ it('moves the scripts of each earlier answer aside', async () => {
   const folder = folderWith();
   const scriptFor = (purpose: string) => `#!/bin/sh\n# ${purpose}, from epoch 1 of the OSD map.`;
   for (const text of ['first', 'second'].map(scriptFor))
-    await replaceScripts(folder, { 'plan.sh': text, 'undo.sh': text });
-  expect(await replaceScripts(folder, {})).toEqual({ written: [], aside: `${folder}/earlier/2` });
+    await writeScriptsKeepingOld(folder, { 'plan.sh': text, 'undo.sh': text });
+  expect(await writeScriptsKeepingOld(folder, {})).toEqual({ written: [], aside: `${folder}/earlier/2` });
   expect(readdirSync(folder)).toEqual(['earlier']);
   expect([1, 2].map((number) => readFileSync(`${folder}/earlier/${number}/undo.sh`, 'utf8'))).toEqual(
     ['first', 'second'].map(scriptFor),
   );
   writeFileSync(`${folder}/plan.sh`, 'mine');
-  await expect(replaceScripts(folder, { 'plan.sh': scriptFor('third') })).rejects.toThrow('in the way');
-  await replaceScripts(folder, {});
+  await expect(writeScriptsKeepingOld(folder, { 'plan.sh': scriptFor('third') })).rejects.toThrow('in the way');
+  await writeScriptsKeepingOld(folder, {});
   expect(readFileSync(`${folder}/plan.sh`, 'utf8')).toBe('mine');
 });
