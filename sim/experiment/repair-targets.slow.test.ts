@@ -32,3 +32,21 @@ describe.each([
     expect(new Set(repairs.map(({ to }) => domainOf.get(to)))).toEqual(new Set([domainOf.get('data-3')]));
   });
 });
+
+it('takes a new host for a copy that had to share one before', async () => {
+  // Each partition begins with its three copies on two hosts, so host q keeps a copy of each when data-1 dies.
+  const hosts = [...'pppqqqppqqrr'];
+  const overrides = Object.fromEntries(hosts.map((host, i) => [`data-${i + 1}`, { host }]));
+  const record = await playScenario({
+    duration: '4h',
+    cluster: { zones: 1, data: { count: 6, standby: 6, overrides }, rebalancer: 'none', stored: '20%' },
+    traffic: { rate: 10, keys: { count: 100 } },
+    faults: [
+      { kind: 'add-nodes', target: 'role:data', at: '1h' },
+      { kind: 'crash', mode: 'machine', target: 'data-1', at: '2h' },
+    ],
+  });
+  const receivers = record.longRun?.moves?.entries.map(({ to }) => overrides[to]?.host);
+  expect(receivers).toContain('r');
+  expect(receivers).not.toContain('q');
+});
