@@ -187,7 +187,13 @@ it.concurrent('works from a packed file, in a CommonJS project', { tags: 'full' 
   expect(gunzipSync(readFileSync(file)).length).toBeLessThan(20_000_000);
   const paths = (await shell(`tar tzf '${file}'`)).stdout.split('\n');
   expect(paths).toContain('package/.built/sim-cli-main.mjs');
-  expect(paths.filter((path) => /\.test\.|testdata|\.(png|svg)$/.test(path))).toEqual([]);
+  expect(paths.filter((path) => /\.test\.|testdata/.test(path))).toEqual([]);
+  // `--help` points to the installed manual, so its pictures belong in the package. Users commit it, so no others do.
+  const shown = (await shell(`cd '${HOME}' && git grep -ho 'pictures/[a-z-]*\\.png' -- 'sim/docs/*.md'`)).stdout;
+  const pictures = shown.trim().split('\n');
+  expect(new Set(paths.filter((path) => /\.(png|svg)$/.test(path)))).toEqual(
+    new Set(pictures.map((picture) => `package/sim/docs/${picture}`)),
+  );
   expect(['.built', 'sim/index.js', 'sim/cli/api/compare.js'].filter((path) => existsSync(path))).toEqual([]);
   const project = await newProject('commonjs', installPackedFile);
   const { run, write } = project;
