@@ -130,6 +130,11 @@ describe('the table of events', () => {
     expect(tableOf([...WEEK, round])?.rows[3]?.[1]).toBe('data-1 restarted over 2 h');
   });
 
+  it('counts the events that a row does not name, in words that cannot be read as more hours', () => {
+    const faults = [1, 3, 4].map((node): Fault => ['slow-disk', `data-${node}`, 2]);
+    expect(tableOf([...WEEK, [90, faults]])?.rows[3]?.[1]).toBe('data-1 slow for 2 h and 2 more events');
+  });
+
   it('keeps a repeat apart that is much slower', () => {
     const script = [40, 45, 50, 900].map((ms, i): Incident => [i, [['slow-disk', `data-${i}`, 2]], p99(ms)]);
     expect(tableOf(script)?.rows.map((row) => row.slice(1))).toEqual([

@@ -122,7 +122,7 @@ export function nameEvents({ events, times }: EventRow, form?: 'with-length'): s
     return `${shorten(what, MAX_EVENT_LENGTH)}${form && forMs ? ` ${span} ${formatMs(forMs)}` : ''}`;
   };
   const named = events.length > MAX_NAMED ? events.slice(0, 1) : events;
-  const others = named.length < events.length ? [`${events.length - named.length} more`] : [];
+  const others = named.length < events.length ? [countWithNoun(events.length - named.length, 'more event')] : [];
   const repeats = times > 1 ? [`${times - 1} like it`] : [];
   return formatList([...named.map(nameOf), ...others, ...repeats]);
 }
