@@ -61,9 +61,18 @@ export function judgeRun(run: JudgedRun | null | undefined, objective: Objective
 }
 
 /** Whether the disks start within a limit on the fullest disk, and one is over it before the run ends. */
-export function passesLimitOnTheWay({ figures, longRun }: JudgedRun, { figure, max = Infinity }: Objective): boolean {
-  const isPassed = (figures[figure]?.onTheWay ?? -Infinity) > max;
-  return isPassed && (longRun?.disks.every(({ before }) => (before ?? 0) <= max) ?? false);
+export function passesLimitOnTheWay(run: JudgedRun, { figure, max = Infinity }: Objective): boolean {
+  return (run.figures[figure]?.onTheWay ?? -Infinity) > max && disksStartWithin(run, max);
+}
+
+/** The worst value that an objective limits. For the fullest disk, that is its peak if the disks start within limit. */
+export function worstLimitedValue(run: JudgedRun, { figure, max = Infinity }: Objective): number | null {
+  const { value = null, onTheWay } = run.figures[figure] ?? {};
+  return onTheWay !== undefined && disksStartWithin(run, max) ? onTheWay : value;
+}
+
+function disksStartWithin({ longRun }: JudgedRun, max: number): boolean {
+  return longRun?.disks.every(({ before }) => (before ?? 0) <= max) ?? false;
 }
 
 /** The value on which the verdict on an objective rests: a peak that missed it, or a later value that met it. */

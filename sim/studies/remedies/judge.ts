@@ -15,9 +15,9 @@ import {
   harmBeyondObjective,
   isLatency,
   judgeRun,
-  passesLimitOnTheWay,
   type RemedyRejection,
   type RunRecord,
+  worstLimitedValue,
 } from '../../record/schema.ts';
 import { measureHarm } from '../causes/measured-harm.ts';
 import { losesMoreRequests } from './losses.ts';
@@ -159,8 +159,7 @@ function distanceOfValue(run: RunOrProbeRecord, objective: RecordedObjective): n
   if (judgeRun(run, objective) === 'met') return 0;
   const { figure: name, max, min } = objective;
   const figure = run.figures[name];
-  const worst = passesLimitOnTheWay(run, objective) ? figure?.onTheWay : figure?.value;
-  const value = worst ?? Number.MAX_SAFE_INTEGER;
+  const value = worstLimitedValue(run, objective) ?? Number.MAX_SAFE_INTEGER;
   const limit = min !== undefined && value < min ? min : (max ?? min ?? 0);
   if (value <= (max ?? Infinity) && value >= (min ?? -Infinity) && !figure?.atLeast) return 1 / 2;
   // Availability is near 1, so its distance is that of the lost shares.
