@@ -52,6 +52,8 @@ export interface EventTable {
   readonly seed: number | null;
   /** The seed that `busiest` and `untilMs` are of, if the other figures are means over several. */
   readonly busiestSeed: number | null;
+  /** In a long run, the time step over which `busiest` is a mean. A shorter burst can be much busier. */
+  readonly busiestStepMs: number | undefined;
   readonly clock: 'trial' | 'run';
   /** Whether an event begins before an earlier one is over. Requests and load then count for the later one. */
   readonly hasOverlaps: boolean;
@@ -77,7 +79,7 @@ export function hasSeveralEvents({ rows }: EventTable): boolean {
  *   each seed has its own layout, and the names must be those that the pictures show.
  */
 export function tabulateEvents(
-  about: Pick<EventTable, 'variant' | 'clock' | 'latencies'>,
+  about: Pick<EventTable, 'variant' | 'clock' | 'latencies' | 'busiestStepMs'>,
   seeds: readonly RowsOfSeed[],
   stand: { readonly worst: number; readonly shown: number },
 ): EventTable | null {

@@ -57,7 +57,8 @@ export function eventsOfRuns(worst: RunRecord, runs: readonly RunRecord[], compa
     rows: run.longRun ? rowsOfLongRun(run.longRun) : rowsOfTrial(run, latencies, isProxy),
   }));
   const clock = worst.longRun ? 'run' : 'trial';
-  return tabulateEvents({ variant, clock, latencies }, seeds, { worst: worst.seed, shown: compared.seed });
+  const about = { variant, clock, latencies, busiestStepMs: worst.longRun?.load?.widthMs } as const;
+  return tabulateEvents(about, seeds, { worst: worst.seed, shown: compared.seed });
 }
 
 /** The events that a headline can choose from: those of a long run with several. */
@@ -91,7 +92,7 @@ export function formatEventTable(table: EventTable, { variants, rows: figures }:
   const all: Column[] = [
     ['when', ({ atMs, times }) => `${times > 1 ? 'from ' : ''}${formatTimeOn(table.clock, atMs)}`],
     ['event', (row) => nameEvents(row, 'with-length')],
-    [table.busiestSeed === null ? 'busiest' : `busiest (seed ${table.busiestSeed})`, formatBusiest],
+    [titleOfBusiest(table), formatBusiest],
     ['moved', (row) => formatMoved(row, table.clock)],
     ['took', (row) => (row.isUnfinished ? 'did not finish' : formatTimeOfMoves(row))],
     ...table.latencies.map(latencyColumn),
@@ -143,6 +144,14 @@ function formatLatency({ latencies, onset }: EventRow, name: string): string {
 function formatAvailability({ worstAvailability, onset }: EventRow): string {
   const shares = [worstAvailability, onset?.availabilityAfter ?? worstAvailability];
   return [...new Set(shares.map((share) => formatValue(share, 'fraction')))].join(', then ');
+}
+
+function titleOfBusiest({ busiestStepMs, busiestSeed }: EventTable): string {
+  const remarks = [
+    busiestStepMs !== undefined && `${formatMs(busiestStepMs)} mean`,
+    busiestSeed !== null && `seed ${busiestSeed}`,
+  ].filter(Boolean);
+  return remarks.length === 0 ? 'busiest' : `busiest (${remarks.join(', ')})`;
 }
 
 function formatBusiest({ busiest: [first, ...others] }: EventRow): string {
