@@ -1,9 +1,10 @@
 import { beforeAll, expect, it } from 'vitest';
 import { cutShort } from '../../../reports/testdata/comparing.ts';
+import { MODELLED_DAY } from '../../../reports/testdata/modelled-day.ts';
 import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
 import { mapValues } from '../../base/collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import { findRejection, headroomInStdDevs } from './judge.ts';
+import { figureChangeOf, findRejection, headroomInStdDevs } from './judge.ts';
 
 const FAST = { figure: 'getP99Ms', max: 100 };
 
@@ -99,4 +100,17 @@ it('rejects a change that leaves the question unfinished, unless the untreated r
   const [cut = done] = cutShort([done], 'only');
   expect(findRejection(cut, done, [])).toMatchObject({ kind: 'unfit', why: 'did not finish' });
   expect(findRejection(cut, cut, [])).toBeNull();
+});
+
+it.each([
+  ['peaks if the disks start within the limit', 0.5, { before: 0.94, after: 0.86 }],
+  ['final values if a disk starts above the limit', 0.85, { before: 0.9, after: 0.7 }],
+])('compares the fullest disk by its %s', (_, startFill, change) => {
+  const filled = (value: number, onTheWay: number): RunRecord => ({
+    ...record,
+    scenario: { ...record.scenario, slo: [{ figure: 'fullestDisk', max: 0.8 }] },
+    longRun: { ...MODELLED_DAY, disks: MODELLED_DAY.disks.map((disk) => ({ ...disk, before: startFill })) },
+    figures: { fullestDisk: { label: '', unit: 'fraction', better: 'lower', value, onTheWay } },
+  });
+  expect(figureChangeOf('fullestDisk', [filled(0.9, 0.94)], [filled(0.7, 0.86)])).toMatchObject(change);
 });

@@ -115,7 +115,7 @@ function findNewFailure(run: RunRecord, untreated: RunRecord): FailedRequirement
 function losesTooMany(
   availability: string,
   run: RunOrProbeRecord,
-  untreated: RunOrProbeRecord,
+  untreated: RunRecord,
   objectives: readonly RecordedObjective[],
 ): boolean {
   const own = objectives.filter(({ figure }) => availabilityFigureOf(figure) === availability);
@@ -189,12 +189,15 @@ export function headroomInStdDevs(runs: readonly RunOrProbeRecord[], objectives:
 /** A figure's mean over the runs without a change, and its mean over the runs with the change. */
 export function figureChangeOf(
   figure: string,
-  before: readonly RunOrProbeRecord[],
+  before: readonly RunRecord[],
   after: readonly RunOrProbeRecord[],
 ): FigureChange {
   const runs = { before, after };
+  // The run without the change decides whether peaks or final values are compared, so that both sides are alike.
+  const longRun = before[0]?.longRun;
+  const objective = before[0]?.scenario.slo.find((each) => each.figure === figure) ?? { figure };
   const meanIn = (side: readonly RunOrProbeRecord[]) =>
-    meanOf(side.map(({ figures }) => figures[figure]?.value ?? null));
+    meanOf(side.map(({ figures }) => worstLimitedValue({ figures, longRun }, objective)));
   const lowerBounds = (['before', 'after'] as const).filter((side) =>
     runs[side].some(({ figures }) => figures[figure]?.atLeast),
   );
