@@ -1,2 +1,0 @@
-// Other revisions import this path, for `--against`.
-export * from './scenario/load.ts';

@@ -1,2 +1,0 @@
-// `gate --against` in other revisions imports this path, so the file must stay here.
-export * from '../scenario/file/override.ts';

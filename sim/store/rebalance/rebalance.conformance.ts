@@ -1,2 +1,0 @@
-/** Scenarios and algorithms of 0.1 import this path; it stays for them. */
-export * from '../../algorithms/rebalancers/rebalance.conformance.ts';
