@@ -1,10 +1,10 @@
 /** An error in a user's file. */
 export class InputError extends Error {
-  /** The message without the file's name, such as `is a zip archive; unpack it: unzip FILE`. */
+  /** The message without the file's name, such as `is empty`. */
   readonly what: string;
   readonly line: number | undefined;
 
-  constructor(what: string, { line, cause }: { readonly line?: number; readonly cause?: unknown } = {}) {
+  constructor(what: string, { line, cause }: { readonly line?: number | undefined; readonly cause?: unknown } = {}) {
     super(line === undefined ? what : `line ${line}: ${what}`, { cause });
     this.what = what;
     this.line = line;
@@ -12,9 +12,7 @@ export class InputError extends Error {
 
   /** The full message for the user, with the file's name filled in. */
   about(file: string): string {
-    if (this.line !== undefined) return `${file}:${this.line}: ${this.what}`;
-    const argument = /^[\w./-]+$/.test(file) ? file : `'${file}'`;
-    return `${file} ${this.what.replaceAll('FILE', () => argument)}`;
+    return this.line === undefined ? `${file} ${this.what}` : `${file}:${this.line}: ${this.what}`;
   }
 }
 

@@ -1,5 +1,6 @@
 import { atLine, InputError } from './input-error.ts';
 import { lineCount, rowsOf } from './quoted-rows.ts';
+import { requireUtf8 } from './text.ts';
 
 /**
  * Parses tables as people, Windows and spreadsheets save them. The first lines reveal the separator, the header and
@@ -54,7 +55,7 @@ export interface Table<Column extends string> extends Omit<TableShape<Column>, '
 export interface Row<Column extends string> {
   /** Line number in the file, from 1. */
   readonly line: number;
-  /** The cell's text; '' if the cell is empty or the table lacks the column. */
+  /** The cell's text; '' if the cell is empty or the table lacks the column. @throws InputError if it is not UTF-8 */
   cell(column: Column): string;
 }
 
@@ -97,6 +98,8 @@ export function tableOf<Column extends string>(
   const lines = text.split(/\r\n|\n|\r/);
   const shape = tableShapeOf(lines.slice(0, MAX_LINES), aliases, options);
   if (shape === undefined) return undefined;
+  // With its invalid byte ignored, the title `Duration (µs)` would mean seconds.
+  for (const column of Object.keys(aliases) as Column[]) requireUtf8(shape.title(column) ?? '', shape.head);
   const rows: Row<Column>[] = [];
   let next = 1;
   for (const [at, row] of rowsOf(lines, shape.separator).entries()) {
@@ -104,7 +107,7 @@ export function tableOf<Column extends string>(
     next += lineCount(row);
     const cells = at < shape.head ? undefined : atLine(line, () => shape.cells(row));
     if (cells !== undefined && !isTotal(cells))
-      rows.push({ line, cell: (column) => cells[shape.columns[column] ?? cells.length] ?? '' });
+      rows.push({ line, cell: (column) => requireUtf8(cells[shape.columns[column] ?? cells.length] ?? '', line) });
   }
   return { ...shape, rows, samples: (column) => rows.flatMap(({ cell }) => cell(column) || []) };
 }
@@ -154,7 +157,9 @@ function layoutOf<Column extends string>(
   const shape: TableShape<Column> = {
     head: at + 1,
     columns,
-    ignored: titles.filter((title, position) => title !== '' && !named.has(position)),
+    ignored: titles
+      .filter((title, position) => title !== '' && !named.has(position))
+      .map((title) => title.toWellFormed()),
     separator,
     title: (column) => titles[columns[column] ?? titles.length],
     samples: (column) => body.flatMap((cells) => cells[columns[column] ?? cells.length] || []),
@@ -212,7 +217,8 @@ export function plainTitle(title: string): string {
 
 /**
  * Splits a line into at most `most` cells, of which the last takes the rest of the line. Undefined if a quote is not
- * closed.
+ * closed. CSV libraries do not fit: d3-dsv and Papa Parse misread a blank before a quote, and let a stray quote swallow
+ * later lines, while csv-parse is several times slower.
  */
 function splitCells(line: string, separator: string, most?: number): string[] | undefined {
   if (separator.trim() === '' && separator !== '\t') return line.trim().split(separator === ' ' ? / +/ : / {2,}/);

@@ -28,7 +28,7 @@ export function firstDivergenceOf(
   return { event: describeDifference(event), decision: decision === undefined ? '' : describeDifference(decision) };
 }
 
-/** A decision's other fields repeat its words as data, and an older revision may lack them. */
+/** A decision's other fields repeat its words as data, and are too long to print. */
 function compared({ event }: LoggedEvent): LoggedEvent['event'] {
   const { kind, by, subject, chose, why, rejected } = event;
   return kind === 'decision' ? { kind, by, subject, chose, why, rejected } : event;

@@ -4,7 +4,7 @@ import { type BenchmarkTask, GROUPS } from './tasks.ts';
 
 /**
  * One side of a wall-clock comparison: a process that reports its tasks and times them on request. This file and the
- * benchmarks are copied into the other revision, so they may import no code that older revisions lack.
+ * benchmarks are copied into the other revision, so they may import no code that the last release lacks.
  */
 
 /**

@@ -5,8 +5,8 @@ import { exp, ln } from '../../base/math.ts';
 import { didYouMean } from '../../base/names.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { numbersLike } from '../../input/numbers.ts';
+import { readText } from '../../input/read-text.ts';
 import { tableOf } from '../../input/table.ts';
-import { readText } from '../../input/text.ts';
 
 /** A Weibull survival curve of drives. */
 export interface Survival {

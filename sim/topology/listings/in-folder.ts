@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { InputError } from '../../input/input-error.ts';
-import { readText } from '../../input/text.ts';
+import { readText } from '../../input/read-text.ts';
 import { listed } from '../notes.ts';
 
 const MAX_FILES = 200;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { didYouMean } from '../../base/names.ts';
-import { readText } from '../../input/text.ts';
+import { readText } from '../../input/read-text.ts';
 import { HOME } from '../../installation.ts';
 import { readTrace, type TraceReadOptions } from '../trace/read-trace.ts';
 import { TrafficError } from '../traffic-error.ts';

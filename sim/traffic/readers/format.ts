@@ -1,6 +1,7 @@
 import { show } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { TimeUnit } from '../../input/moments.ts';
+import { describeInvalidBytes } from '../../input/text.ts';
 import type { Notice } from '../../notices/notice.ts';
 import type { RecordedOperation } from '../request.ts';
 import type { LoggedRequest } from './logged-request.ts';
@@ -98,7 +99,8 @@ export interface TraceFormat {
 /** A malformed line: which field, what was found, what is accepted. */
 export class BadField extends InputError {
   constructor(field: string, found: string | undefined, accepted: string) {
-    super(`field ${field}: ${found === undefined ? 'missing' : `found ${show(found)}`}; accepted: ${accepted}`);
+    const problem = `${found === undefined ? 'missing' : `found ${show(found)}`}; accepted: ${accepted}`;
+    super(`field ${field}: ${found?.isWellFormed() === false ? describeInvalidBytes(found) : problem}`);
   }
 }
 

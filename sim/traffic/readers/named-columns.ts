@@ -3,6 +3,7 @@ import { InputError } from '../../input/input-error.ts';
 import { type Times, type TimeUnit, timesLike } from '../../input/moments.ts';
 import { noticeIf } from '../../input/notices.ts';
 import { numbersLike } from '../../input/numbers.ts';
+import { requireUtf8 } from '../../input/text.ts';
 import type { Notice } from '../../notices/notice.ts';
 import { BadField, type NamedFields, type TraceFormat } from './format.ts';
 import type { LoggedRequest } from './logged-request.ts';
@@ -118,6 +119,8 @@ class NamedReader implements LineReader {
     this.#rows = rows;
     this.quotedBetween = rows.head > 0 ? rows.separator : undefined;
     this.#columns = rows.header.columns;
+    // With its invalid byte ignored, the title `latency_µs` would mean seconds.
+    for (const { title } of Object.values(rows.header.candidates).flat()) requireUtf8(title, rows.head || undefined);
     const { time, date, key, url, request } = this.#columns;
     this.#time = time ?? date;
     this.#key = key ? 'key' : (url ?? request) ? undefined : 'name';
@@ -291,7 +294,7 @@ class NamedReader implements LineReader {
     });
     // Most times are in ISO format, which this parser reads fastest.
     const ms = this.#clock.iso(text, 0, text.length);
-    return Number.isNaN(ms) ? this.#times.ms(text) : ms;
+    return Number.isNaN(ms) ? this.#times.ms(requireUtf8(text)) : ms;
   }
 
   /** A number of bytes; -1 where the cell is empty. */

@@ -17,7 +17,7 @@ import { vegeta } from './load-tests/vegeta.ts';
 import { metaCache, tectonic } from './meta.ts';
 import { mooncake } from './mooncake.ts';
 import { jsonLines, missingColumn, table } from './named-columns.ts';
-import { splitByLength } from './shared/lines.ts';
+import { splitByLength } from './shared/splitters.ts';
 import { wrappedFormat } from './shared/wrapping.ts';
 import { spacedLogs } from './spaced-logs.ts';
 import { swim } from './swim.ts';

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { type FieldIssue, messageOf, UserError } from '../../../base/errors.ts';
+import { isPipe } from '../../../input/pipes.ts';
 import { isLogFormatFile } from '../../custom/load-plugins.ts';
 import { importDataModule, inputFileChannel, mayExportDefault } from '../../custom/modules/import-module.ts';
 import { displayPath, isYamlOrJson } from './find.ts';
@@ -35,7 +36,7 @@ export function ignoreNoScenarioExport(error: unknown): undefined {
  */
 export async function readScenario(path: string, file: string, load = importDataModule): Promise<RawScenarioFile> {
   inputFileChannel.publish(path);
-  if (isYamlOrJson(path)) {
+  if (isYamlOrJson(path) || isPipe(path)) {
     const text = await ScenarioDocument.read(path, file);
     return { file, text, raw: text.raw };
   }

@@ -15,7 +15,8 @@ import {
 import { messageOf, UserError } from '../../../base/errors.ts';
 import { firstToken } from '../../../base/names.ts';
 import { InputError } from '../../../input/input-error.ts';
-import { readText } from '../../../input/text.ts';
+import { readText } from '../../../input/read-text.ts';
+import { describeInvalidBytes } from '../../../input/text.ts';
 import { resolveYamlAliases } from './aliases.ts';
 import { checkNesting, MAX_NESTING, nestingDepthError } from './limits.ts';
 
@@ -26,7 +27,7 @@ export class ScenarioDocument {
   readonly #aliases: ReadonlyMap<Alias, Node>;
   readonly #lines = new LineCounter();
 
-  /** Reads a file in any encoding. @throws UserError if it is unreadable, no text, or malformed. */
+  /** @throws UserError if it is unreadable, no text, or malformed. */
   static async read(path: string, file: string): Promise<ScenarioDocument> {
     const text = await readText(path).catch((error: unknown) => {
       throw error instanceof InputError ? new UserError(`${file}: ${error.message}`) : error;
@@ -38,6 +39,7 @@ export class ScenarioDocument {
   constructor(text: string, file: string) {
     refuseDeepNesting(text, file);
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: true });
+    this.#refuseInvalidBytes(file);
     this.#refuseCommaInNumber(text, file);
     const { errors } = this.#document;
     if (errors.length > 0)
@@ -90,6 +92,16 @@ export class ScenarioDocument {
       rest = rest.slice(step.name.length + 1);
     }
     return { node, at };
+  }
+
+  /** Comments may be in any encoding, but keys and values must be UTF-8. */
+  #refuseInvalidBytes(file: string): void {
+    visit(this.#document, {
+      Scalar: (_, { value, range }) => {
+        if (typeof value === 'string' && !value.isWellFormed())
+          throw new UserError(`${file}${this.placeAt(range?.[0] ?? 0)}: ${describeInvalidBytes(value)}`);
+      },
+    });
   }
 
   /** Rejects a number with commas: within braces, YAML reads `count: 25,000` as the value 25 and a further key. */

@@ -5,8 +5,8 @@ import { z } from 'zod';
 import { hasJson } from '../../../input/embedded-json.ts';
 import { isObject } from '../../../input/fields.ts';
 import { InputError } from '../../../input/input-error.ts';
+import { readText, whyUnreadable } from '../../../input/read-text.ts';
 import { readableIssues } from '../../../input/readable-issues.ts';
-import { readText, whyUnreadable } from '../../../input/text.ts';
 import { parseCephJson } from '../json.ts';
 
 const MAX_POOL_SIZE = 64;

@@ -89,11 +89,14 @@ export class Header {
   unread(unused: readonly ColumnName[]): readonly string[] {
     // Only a server's log has known irrelevant fields. In a user's own table, `pool` or `version` may mean anything.
     const isOfServer = this.columns.status !== undefined;
-    return this.titles.filter((title, at) => {
-      const column = meaningOf(title)?.column;
-      if (column === undefined || unused.includes(column)) return title !== '' && !(isOfServer && isIrrelevant(title));
-      return this.columns[column]?.at !== at && column !== 'duration' && !REPEATED.includes(column);
-    });
+    return this.titles
+      .filter((title, at) => {
+        const column = meaningOf(title)?.column;
+        if (column === undefined || unused.includes(column))
+          return title !== '' && !(isOfServer && isIrrelevant(title));
+        return this.columns[column]?.at !== at && column !== 'duration' && !REPEATED.includes(column);
+      })
+      .map((title) => title.toWellFormed());
   }
 }
 
