@@ -1,22 +1,17 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { buildSync } from 'esbuild';
-import { beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
+import { beforeAll, describe, expect, it, type TestContext } from 'vitest';
 import { HOME } from '../../installation.ts';
 import { folderForTest } from '../../testdata/folders.ts';
-import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
+import { EVENKEEL, eventually, SERVE, Serving } from '../testdata/serving.ts';
 import { freePorts } from './free-ports.ts';
 
-const EVENKEEL = [process.execPath, join(HOME, 'sim/cli/start.mjs')] as const;
-const SERVE: readonly [string, ...string[]] = [...EVENKEEL, 'serve'];
 const ports = await freePorts(100);
 const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
-const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: WAIT_LIMIT_MS, interval: 50 });
 
 // Builds the program once for all.
 beforeAll(() => new Serving(tmpdir(), ['--help']).ended);
@@ -517,36 +512,5 @@ class Project {
     });
     expect(answer.status, request[1]).toBe(status);
     return answer.text;
-  }
-}
-
-class Serving {
-  readonly child;
-  readonly ended: Promise<unknown>;
-  output = '';
-
-  constructor(cwd: string, options: readonly string[], [program, ...words] = SERVE, env = {}) {
-    this.child = spawn(program, [...words, ...options], {
-      cwd,
-      env: { PATH: process.env['PATH'], npm_config_update_notifier: 'false', ...env },
-    });
-    this.ended = once(this.child, 'close').then(([code]) => code);
-    for (const stream of [this.child.stdout, this.child.stderr]) stream.on('data', (text) => (this.output += text));
-  }
-
-  async prints(pattern: RegExp): Promise<void> {
-    await eventually(() => this.child.exitCode ?? expect(this.output).toMatch(pattern));
-    expect(this.output).toMatch(pattern);
-  }
-
-  pids(name = '\\S+'): number[] {
-    return [...this.output.matchAll(new RegExp(` ${name} +serves at \\S+ pid (\\d+)`, 'g'))].map(([, pid]) =>
-      Number(pid),
-    );
-  }
-
-  stop(signal: NodeJS.Signals): Promise<unknown> {
-    this.child.kill(signal);
-    return this.ended;
   }
 }
