@@ -69,6 +69,37 @@ export function examplesOf(page: string): { readonly examples: Example[]; readon
   return { examples, unbacked };
 }
 
+/** A table of the keys of `--json`. */
+export interface KeyTable {
+  /** The heading of its section, and the title of its column of keys. */
+  readonly title: string;
+  readonly keys: readonly string[];
+}
+
+/**
+ * Finds the columns whose title names `--json`, and those called "key" or "field" in a section that has named it. A
+ * row's `{ a, b }` gives the keys inside its key.
+ */
+export function keyTablesOf(page: string): readonly KeyTable[] {
+  const sections = page.replace(BLOCK, '').split(/^(?=#+ )/m);
+  return sections.flatMap((section) =>
+    [...section.matchAll(/(?:^\|.*\n)+/gm)].flatMap(({ 0: table, index }) => {
+      const [head = [], , ...rows] = table.split('\n').map((line) => line.split(/ *(?<!\\)\| */).slice(1, -1));
+      const isAboutJson = section.slice(0, index).includes('--json');
+      const column = head.findIndex(
+        (name) => name.includes('--json') || (isAboutJson && /^(key|field)s?\b/.test(name)),
+      );
+      if (column < 0) return [];
+      const keys = rows.flatMap((row) => {
+        const outer = row[column]?.match(/(?<=`)[\w.[\]]+(?=`)/g) ?? [];
+        const inner = /`\{ (.*?) \}`/.exec(row.join())?.[1]?.split(', ') ?? [];
+        return outer.flatMap((key) => [key, ...inner.map((each) => `${key}.${each}`)]);
+      });
+      return { title: `${/^#+ (.*)/.exec(section)?.[1]}: ${head[column]}`.replaceAll('`', ''), keys };
+    }),
+  );
+}
+
 const SCRIPTS: Readonly<Record<string, string>> = JSON.parse(readPage('package.json')).scripts;
 const START = 'node sim/cli/start.mjs';
 const CALL = /npx --no-install evenkeel\b|npm (?:(start)|run (?:--silent )?([\w:]+))(?: --(?=\s|$))?/g;
