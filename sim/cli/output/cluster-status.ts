@@ -5,6 +5,7 @@ import { formatBytes } from '../../base/units.ts';
 import { hostAndPort } from '../../live/host/connection.ts';
 import { printable } from '../../live/serve/monitoring/access-log.ts';
 import { describeFatalLoss } from '../../live/serve/monitoring/fatal-loss.ts';
+import { describeNeededAgain } from '../../live/serve/monitoring/needed-again.ts';
 import type { ClusterStatus, Problem, ServedNodeStatus } from '../../live/serve/monitoring/status.ts';
 import { describeHalt } from '../../live/serve/warnings.ts';
 
@@ -57,6 +58,8 @@ function describeProblem(problem: Problem, { replication, code }: ClusterStatus)
       return `${describeFatalLoss(problem)} (${countWithNoun(problem.partitions, 'partition')})`;
     case 'file-system-full':
       return `the file system of ${problem.node} is full: ${formatBytes(problem.freeBytes, 1024)} free`;
+    case 'needed-again':
+      return describeNeededAgain(problem.node);
     case 'none-up':
       return `no ${problem.role} node is up`;
     case 'safe-mode':

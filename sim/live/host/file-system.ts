@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import type { FileSystemSpace } from '../../host.ts';
+import { PRIVATE_FILE } from './durable.ts';
 
 const MAX_RESERVE_BYTES = 1024 * 1024;
 /** The reserve is given up in steps, since whatever filled the file system would take all of it at once. */
@@ -75,7 +76,7 @@ export class Reserve {
     if (lackedBytes <= 0 || (spaceAt(this.#folder)?.freeBytes ?? Infinity) < 8 * this.#wantedBytes) return;
     try {
       // Zeros would take no space where files are compressed.
-      fs.appendFileSync(this.#path, randomBytes(lackedBytes));
+      fs.appendFileSync(this.#path, randomBytes(lackedBytes), { mode: PRIVATE_FILE });
     } catch (error) {
       if (!isNoSpace(error)) throw error;
     }

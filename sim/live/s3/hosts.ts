@@ -1,15 +1,17 @@
 import { S3Error } from './errors.ts';
-import { isBucketName } from './layout.ts';
 
 /** What the header `Host` says: the endpoint's name, and in a virtual host the bucket before it. */
 
-/** The bucket in `BUCKET.localhost` or `BUCKET.DOMAIN`; undefined if the path names it. */
+/**
+ * The bucket in `BUCKET.localhost` or `BUCKET.DOMAIN`; undefined if the path names it. A mistyped or invalid name still
+ * counts as the bucket, or the request would reach the bucket that its key happens to begin with.
+ */
 export function bucketInHost(host: string, domain = 'localhost'): string | undefined {
   const name = nameOf(host);
   const parent = [domain, 'localhost'].find((each) => isWithin(name, each));
-  if (parent === undefined) return undefined;
-  const bucket = name.slice(0, -parent.length - 1);
-  return isBucketName(bucket) ? bucket : undefined;
+  // `s3.localhost` is a common name for an endpoint, and too short for a bucket.
+  if (parent === undefined || name === parent || name === 's3.localhost') return undefined;
+  return name.slice(0, -parent.length - 1);
 }
 
 export function isLoopback(host: string): boolean {

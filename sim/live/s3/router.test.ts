@@ -25,6 +25,15 @@ describe('virtual hosts', () => {
     expect(await keys('b')).toEqual(['box/box/nested', 'box/by-path', 'box/report.pdf', 'box/short-name']);
   });
 
+  it.each(['fotos', 'fo', 'my_photos'])('never takes a request for %s.localhost to another bucket', async (name) => {
+    const { send, keys } = await startRig();
+    await send('PUT /box/a', {}, 'kept');
+    const host = `${name}.localhost`;
+    expect((await send('DELETE /box/a', { host })).code).toBe('NoSuchBucket');
+    expect((await send('PUT /box/b', { host }, 'astray')).code).toBe('NoSuchBucket');
+    expect(await keys('b')).toEqual(['box/a']);
+  });
+
   it('keeps web pages out', async () => {
     const { send } = await startRig(1_000, { domain: 's3.test' });
     expect((await send('GET /', { host: 'box.s3.test' })).all('Name')).toEqual(['box']);

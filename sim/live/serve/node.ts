@@ -15,6 +15,7 @@ import { answeringProbes, type ProcessStatusReply } from './monitoring/query-clu
 import { loadNativeChecksum } from './native-checksum.ts';
 import { type Child, type Parent, runChild } from './node-process.ts';
 import { Notices } from './notices.ts';
+import { closeToOthers } from './permissions.ts';
 import { ROLES, type RunningRole } from './roles.ts';
 
 /** Entry point of a node's process. */
@@ -61,6 +62,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
   await lockFolder(folder, 'node');
   let current = assignmentIn(start.bootstrap, name, 0) ?? (await nextAssignment(link, name));
   claimFolder(folder, name, current.config);
+  closeToOthers(folder);
 
   if (!(await loadNativeChecksum())) log('has no native CRC-32C for this machine, so large objects are slower');
   const { meter, accessLog, onAccess } = await startMonitoring(start, log);

@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { median, sum } from 'simple-statistics';
 import { Bench } from 'tinybench';
 import { HOME } from '../../installation.ts';
+import { CREDENTIALS, signedRequest } from '../testdata/signed-request.ts';
 import { freePorts } from './free-ports.ts';
 
 /** Gets of a large object from `serve`. Needs Linux, for the processor time and memory of the nodes. */
@@ -49,7 +50,9 @@ class ServedCluster {
     const file = { basePort, metadata: nodes(3), dataNodes: nodes(3), gateways: nodes(1), s3: { port } };
     writeFileSync(join(folder, 'cluster.json'), JSON.stringify(file));
     const words = [resolve(this.#checkout, 'sim/cli/start.mjs'), 'serve', 'cluster.json'];
-    const child = spawn(process.execPath, words, { cwd: folder, env: {}, stdio: ['ignore', 'pipe', 'inherit'] });
+    // The cluster secret is left to its default.
+    const env = { ...CREDENTIALS, EVENKEEL_SECRET: '' };
+    const child = spawn(process.execPath, words, { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] });
     const ended = once(child, 'close');
     this.#port = port;
     this.stop = async () => {
@@ -86,7 +89,7 @@ class ServedCluster {
   }
 
   async #send(method: string, path: string, body: readonly Buffer[] = []): Promise<void> {
-    const outgoing = request({ host: '127.0.0.1', port: this.#port, method, path });
+    const outgoing = request(signedRequest(this.#port ?? 0, method, path.slice(1)));
     const answered = new Promise<IncomingMessage>((resolve, reject) =>
       outgoing.on('response', resolve).on('error', reject),
     );

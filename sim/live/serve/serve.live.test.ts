@@ -312,7 +312,7 @@ describe.concurrent('evenkeel serve', () => {
     expect(JSON.parse(json)).toMatchObject({ leader: 'metadata-1', hotKeys: [{ key: 'bucket/hot' }, {}] });
     expect(JSON.parse(json).nodes[1].usedBytes).toBeGreaterThan(2 * bodyOf(1).length);
     await shows('requests_total{node="gateway-1",operation="GetObject",status="200"} 20\n');
-    project.save({ secretFile: undefined }, 'stranger.yaml');
+    project.save({ secretFile: undefined, data: 'elsewhere' }, 'stranger.yaml');
     expect(await status(2, 'stranger.yaml')).toContain('without the cluster secret');
 
     for (const pid of serving.pids('data-2')) process.kill(pid, 'SIGSTOP');
@@ -333,6 +333,34 @@ describe.concurrent('evenkeel serve', () => {
     expect(readFileSync(join(project.folder, 'reports/out/runs/web-day/random-seed-1.json'), 'utf8')).toContain(
       'bucket/hot',
     );
+  });
+
+  it("is private by default, and runs the guide's first example", async (context) => {
+    const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(1), s3: { accessLog: 'logs/a.log' } });
+    const serving = await project.ready();
+    const credentials = /ready; .* the S3 key is in (\S+)/.exec(serving.output)?.[1] ?? '';
+    await project.answers(403, 'PUT', '');
+
+    const guide = readFileSync(join(HOME, 'sim/docs/guides/serve.md'), 'utf8');
+    const [, example = ''] = [...guide.matchAll(/```sh\n([^`]*)/g)].map(([, text]) => text);
+    const script = example.replaceAll(':9000', /S3 at http:\S+(:\d+)/.exec(serving.output)?.[1] ?? '');
+    writeFileSync(join(project.folder, 'package.json'), 'words of an object');
+    await eventually(async () => {
+      const pasted = new Serving(project.folder, [], ['sh', '-c', script]);
+      expect([await pasted.ended, pasted.output]).toEqual([0, expect.stringContaining('words of an object')]);
+    });
+    await eventually(async () => expect((await project.run('status', 'cluster.yaml')).output).toContain('notes/first'));
+    expect(await project.run('status', 'cluster.yaml', '--data', 'elsewhere')).toMatchObject({ code: 2 });
+
+    await serving.stop('SIGTERM');
+    const secrets = [credentials, join(project.data, 'cluster.secret')].map((file) =>
+      readFileSync(file, 'utf8').trim().split(' ').at(-1),
+    );
+    for (const secret of secrets) expect(serving.output).not.toContain(secret);
+    const created = [project.data, join(project.folder, 'logs')].flatMap((folder) =>
+      ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })].map((name) => join(folder, name)),
+    );
+    expect(created.filter((path) => (statSync(path).mode & 0o077) !== 0)).toEqual([]);
   });
 
   it('refuses an edit to a port that another program has', async (context) => {
@@ -439,10 +467,12 @@ class Project {
   readonly #cluster: object;
   readonly #started: Serving[] = [];
 
-  constructor(context: TestContext, cluster: object) {
+  constructor(context: TestContext, cluster: { dataNodes: unknown[]; [field: string]: unknown }) {
     this.folder = folderForTest({ context });
     this.data = join(this.folder, 'evenkeel-data');
-    this.#cluster = { gateways: nodes(1), partitions: 4, metrics: { enabled: false }, ...cluster };
+    const replication = 'code' in cluster ? undefined : Math.min(3, cluster.dataNodes.length);
+    const usual = { gateways: nodes(1), partitions: 4, metrics: { enabled: false }, s3: { anonymous: true } };
+    this.#cluster = { ...usual, replication, ...cluster };
     this.save({});
     context.onTestFinished(async ({ task }) => {
       await Promise.all(this.#started.map((each) => each.stop('SIGTERM')));

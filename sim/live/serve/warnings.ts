@@ -1,6 +1,7 @@
 import type { AdminState } from '../../store/messages/admin.ts';
 import { type ClusterConfig, withRole } from './config.ts';
 import { describeFatalLoss, fatalLossIn } from './monitoring/fatal-loss.ts';
+import { describeNeededAgain, nodesNeededAgain } from './monitoring/needed-again.ts';
 
 /** Logs the states of the cluster that need an operator, when they begin and when they end. */
 export class Warnings {
@@ -8,22 +9,33 @@ export class Warnings {
   readonly #log: (line: string) => void;
   #epoch = 0;
   #fatalLoss = '';
+  #neededAgain: readonly string[] = [];
 
   constructor(log: (line: string) => void) {
     this.#log = log;
   }
 
-  onState({ map, nodesAhead = [] }: AdminState, config: ClusterConfig): void {
+  onState(state: AdminState, config: ClusterConfig): void {
+    const { map, nodesAhead = [] } = state;
     const wasHalted = this.isHalted;
     this.isHalted = nodesAhead.length > 0;
     if (this.isHalted !== wasHalted)
       for (const line of this.isHalted ? describeHalt(nodesAhead) : ['metadata serves again']) this.#log(line);
-    if (this.isHalted || map.epoch === this.#epoch) return;
+    if (this.isHalted) return;
+    this.#reportNeededAgain(nodesNeededAgain(state));
+    if (map.epoch === this.#epoch) return;
     this.#epoch = map.epoch;
     const loss = fatalLossIn(map, withRole(config, 'data'));
     const line = loss === null ? '' : `warning: ${describeFatalLoss(loss)}`;
     if (line !== this.#fatalLoss) this.#log(line || 'data is placed to survive the loss of any zone again');
     this.#fatalLoss = line;
+  }
+
+  #reportNeededAgain(nodes: readonly string[]): void {
+    for (const node of nodes) if (!this.#neededAgain.includes(node)) this.#log(`warning: ${describeNeededAgain(node)}`);
+    for (const node of this.#neededAgain)
+      if (!nodes.includes(node)) this.#log(`${node} is not needed any more, and has left`);
+    this.#neededAgain = nodes;
   }
 }
 

@@ -21,9 +21,10 @@ export interface RequestParts {
 export const sha256 = (bytes: string | Buffer) => createHash('sha256').update(bytes).digest('hex');
 const hmac = (key: Buffer, text: string) => createHmac('sha256', key).update(text).digest();
 
-/** Sends an S3 request for `bucket/key` to loopback, with Signature Version 4. `fetch` would normalize the key. */
-export async function sendSigned(port: number, method: string, name: string, parts: RequestParts = {}) {
-  const { query = {}, body = '' } = parts;
+/** The options of an S3 request for `bucket/key` to loopback, with Signature Version 4. */
+export function signedRequest(port: number, method: string, name: string, parts: RequestParts = {}) {
+  const { query = {}, body } = parts;
+  const payload = body === undefined ? 'UNSIGNED-PAYLOAD' : sha256(body);
   const time = new Date().toISOString().replace(/[-:]|\.\d+/g, '');
   const scope = `${time.slice(0, 8)}/us-east-1/s3/aws4_request`;
   const path = `/${uriEncodePath(name)}`;
@@ -34,24 +35,23 @@ export async function sendSigned(port: number, method: string, name: string, par
     ...parts.headers,
     host: `127.0.0.1:${port}`,
     'x-amz-date': time,
-    'x-amz-content-sha256': sha256(body),
+    'x-amz-content-sha256': payload,
   };
   const names = Object.keys(signed).sort().join(';');
   const lines = sorted(signed).map((header) => header.join(':'));
-  const canonical = [method, path, search, ...lines, '', names, sha256(body)].join('\n');
+  const canonical = [method, path, search, ...lines, '', names, payload].join('\n');
   const key = scope.split('/').reduce<Buffer>(hmac, Buffer.from(`AWS4${CREDENTIALS.EVENKEEL_SECRET_KEY}`));
   const signature = hmac(key, ['AWS4-HMAC-SHA256', time, scope, sha256(canonical)].join('\n')).toString('hex');
   const credential = `${CREDENTIALS.EVENKEEL_ACCESS_KEY}/${scope}`;
   const authorization = `AWS4-HMAC-SHA256 Credential=${credential}, SignedHeaders=${names}, Signature=${signature}`;
   const headers = { ...signed, authorization };
-  const sent = request({
-    host: '127.0.0.1',
-    port,
-    method,
-    path: search ? `${path}?${search}` : path,
-    headers,
-    agent: false,
-  });
+  return { host: '127.0.0.1', port, method, path: search ? `${path}?${search}` : path, headers };
+}
+
+/** `fetch` would normalize the key. */
+export async function sendSigned(port: number, method: string, name: string, parts: RequestParts = {}) {
+  const { body = '' } = parts;
+  const sent = request({ ...signedRequest(port, method, name, { ...parts, body }), agent: false });
   const reply: IncomingMessage = (await once(sent.end(body), 'response'))[0];
   return { status: reply.statusCode, headers: reply.headers, body: await buffer(reply) };
 }

@@ -2,6 +2,7 @@ import { mkdir, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf, UserError } from '../../../base/errors.ts';
+import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../host/durable.ts';
 import type { Access } from '../../s3/access.ts';
 
 const BATCH_MS = 100;
@@ -54,7 +55,7 @@ export class AccessLogWriter {
 /** @throws UserError if the file can't be written. */
 export async function createAccessLog(path: string): Promise<void> {
   try {
-    await mkdir(dirname(path), { recursive: true });
+    await mkdir(dirname(path), { recursive: true, mode: PRIVATE_FOLDER });
     await append(path, Buffer.alloc(0));
   } catch (error) {
     throw new UserError(`the access log ${path} can't be written: ${messageOf(error)}`);
@@ -63,7 +64,7 @@ export async function createAccessLog(path: string): Promise<void> {
 
 /** One write, so that gateways can share the file. It is opened each time, so renaming it rotates the log. */
 async function append(path: string, lines: Buffer): Promise<void> {
-  const file = await open(path, 'a', 0o640);
+  const file = await open(path, 'a', PRIVATE_FILE);
   try {
     if ((await file.write(lines)).bytesWritten < lines.length) throw new Error('its disk is full');
   } finally {

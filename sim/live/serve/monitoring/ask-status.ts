@@ -1,5 +1,5 @@
 import { UserError } from '../../../base/errors.ts';
-import { readContact, type ServeOptions } from '../machine.ts';
+import { AS_FOR_SERVE, readContact, type ServeOptions } from '../machine.ts';
 import { queryCluster } from './query-cluster.ts';
 import { type ClusterStatus, statusOf } from './status.ts';
 
@@ -10,9 +10,7 @@ export async function askStatus(options: ServeOptions): Promise<ClusterStatus> {
   const answers = Array.from(snapshot.processes.values(), ({ kind }) => kind);
   if (snapshot.state === undefined && answers.includes('rejected') && !answers.includes('process.state'))
     throw new UserError(
-      secret === undefined
-        ? 'the nodes refuse a connection without the cluster secret: set EVENKEEL_SECRET or secretFile as for serve'
-        : 'the nodes refuse this cluster secret: set EVENKEEL_SECRET or secretFile as for serve',
+      `the nodes refuse ${secret === undefined ? 'a connection without the' : 'this'} cluster secret: ${AS_FOR_SERVE}`,
     );
   if (snapshot.state !== undefined && !('leader' in snapshot.state))
     throw new UserError('the cluster runs a version of evenkeel without status: start evenkeel serve again');

@@ -5,7 +5,7 @@ import { messageOf, UserError } from '../../../base/errors.ts';
 import type { AdminState } from '../../../store/messages/admin.ts';
 import { type ClusterConfig, componentFor, withRole } from '../config.ts';
 import { checkOwner, lockFolder } from '../folders.ts';
-import { readContact, type ServeOptions } from '../machine.ts';
+import { AS_FOR_SERVE, readContact, type ServeOptions } from '../machine.ts';
 import { MetadataLink } from '../metadata-link.ts';
 import { queryCluster } from '../monitoring/query-cluster.ts';
 import { keepCopy, type MemberFolder, makeSoleVoter, readMember } from './member-folder.ts';
@@ -48,7 +48,7 @@ export async function recover(options: RecoverOptions): Promise<Recovery> {
     const isRejected = running.every(({ name }) => processes.get(name)?.kind === 'rejected');
     throw new UserError(
       isRejected
-        ? `the connection is refused by ${names}: set EVENKEEL_SECRET or secretFile as for serve`
+        ? `the connection is refused by ${names}: ${AS_FOR_SERVE}`
         : `metadata has no leader, but still runs on ${names}: stop serve on every machine first`,
     );
   }
