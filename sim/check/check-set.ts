@@ -89,7 +89,7 @@ export class CheckSet {
 
   constructor(input: CheckerConfig) {
     const { writeQuorum, dataShards = 1, blocksOn = () => [] } = input;
-    this.missing = new CopyLossTracker(writeQuorum, dataShards, input.damage ?? NO_DAMAGE);
+    this.missing = new CopyLossTracker(writeQuorum, dataShards, input.damage ?? NO_DAMAGE, input.noLoss);
     this.shards = dataShards > 1 ? new ShardPositionCheck(writeQuorum) : undefined;
     this.model = new SampledKeyHistories(input.mostKeys ?? MAX_CHECKED_KEYS);
     this.stored = new PartitionSizeTracker(input.blocksOf, dataShards);

@@ -3,6 +3,7 @@ import type { FocusName } from '../mutants/mutant.ts';
 import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { withDrawnCode } from './draw-code.ts';
 import { asLongTrial, withLongFaults } from './draw-long.ts';
+import { asOldShardsTrial, withOldShards } from './draw-old-shards.ts';
 import { OLDER_DISK, withOlderMetadata } from './draw-rollback.ts';
 import type { FaultSource, Mode } from './fault-source.ts';
 import { NUDGED_WEIGHT } from './fault-sources.ts';
@@ -431,6 +432,13 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     about: 'a data node goes on from an older copy of its disk, among restarts, elections and moves',
     faults: [OLDER_DISK, OLDER_DISK, RESTARTED_NODES, DISRUPTED_MEMBERS, ...sourcesOfKinds('set-weight')],
     shape: (input) => withManyKeys(withThreeMembers(input)),
+  },
+  'old-shards': {
+    about: 'old disks are put back under an erasure code, after their nodes have taken other positions',
+    faults: [RESTARTED_NODES, DISRUPTED_MEMBERS],
+    mode: 'all',
+    shape: asOldShardsTrial,
+    script: withOldShards,
   },
   'long-faults': {
     about: 'faults of any kind that last for minutes, and so outlast the default timers',

@@ -63,7 +63,8 @@ describe('drawn trials', () => {
       for (const { mode, input, seed } of drawn) {
         const times = (input.faults ?? []).map(({ at }) => Number(at));
         expect(times, `${focus} ${seed}`).toEqual(times.toSorted((a, b) => a - b));
-        if (mode === 'all') expect(withinTolerance(input), `${focus} ${seed}`).toBe(true);
+        // A story that puts its disks back goes beyond the tolerance on purpose.
+        if (mode === 'all' && !input.checks?.noLoss) expect(withinTolerance(input), `${focus} ${seed}`).toBe(true);
       }
     }
   });

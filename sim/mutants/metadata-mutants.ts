@@ -189,4 +189,18 @@ export const METADATA_MUTANTS: readonly Mutant[] = [
     because: 'a sector that reads again has destroyed nothing, so it excuses no loss',
     focus: 'bad-sectors',
   },
+  {
+    id: 'misplaced-shards-ignored',
+    description: "an old disk's shards are not read if its node has taken another position of their partition",
+    edits: [
+      {
+        file: 'sim/store/metadata/leader/inventories.ts',
+        find: 'if (state.code.striped) this.#noteMisplaced(id, partition, inventory.blocks);',
+        replace: '',
+      },
+    ],
+    expects: ['I1'],
+    because: 'with the disks that are put back, every block has enough shards',
+    focus: 'old-shards',
+  },
 ];

@@ -77,6 +77,68 @@ describe('an old disk that is put back after its partition has moved away', () =
   });
 });
 
+describe('old disks whose nodes have taken other positions of the stripe', () => {
+  /** Puts the disks of a 2+1 stripe into other owners, as `order` says; null is an empty disk. */
+  function withShards(order: readonly (number | null)[], thenMs = SETTLE_MS): OnePartition {
+    const store = new OnePartition(codeOf(2, 1));
+    const owners = store.owners();
+    store.crash(owners);
+    const images = owners.map((id) => store.world.imageOf(id));
+    for (const [position, id] of owners.entries()) {
+      const image = images[order[position] ?? -1];
+      if (image === undefined) store.world.wipeDisk(id);
+      else store.world.swapDisk({ ...image, id }, 'original');
+    }
+    store.start(owners, thenMs);
+    return store;
+  }
+
+  it.each([
+    ['one of the last two shards is misplaced', [null, 0, 2]],
+    ['the last two shards have changed places', [1, 0, null]],
+    ['all shards are misplaced', [1, 2, 0]],
+  ])('give back every object if %s', (_, order) => {
+    const store = withShards(order);
+    store.verify();
+    expect(store.status()).toMatchObject({ lostBlocks: 0, partitionsLacking: [1, 0, 0, 0] });
+  });
+
+  it('keep a misplaced shard that is too little by itself', () => {
+    const store = withShards([null, 0, null]);
+    expect(store.status().lostBlocks).toBe(PUTS.length);
+    expect(store.events.filter(({ kind }) => kind === 'block-removed' || kind === 'copied')).toEqual([]);
+  });
+});
+
+describe('a former owner of a partition with lost blocks', () => {
+  it.each([
+    ['two copies', codeOf(1, 1), 0],
+    ['2+1, with the last shards of those blocks', codeOf(2, 1), 1],
+  ])('leaves, keeps its files, and is not adopted and dropped in a circle under %s', (_, code, survivors) => {
+    const store = new OnePartition(code);
+    store.wipe(store.owners().slice(survivors));
+    store.write([[100, 100]]);
+    store.drain();
+    store.run(SETTLE_MS);
+    expect([store.statusOf(store.node)?.membership, store.choices()]).toEqual(['left', ['leave alone']]);
+    expect(store.events.filter(({ kind }) => kind === 'block-removed')).toEqual([]);
+  });
+
+  it('gives its shards back if their new owner loses them', () => {
+    const store = new OnePartition(codeOf(2, 1));
+    const [, second = '', third = ''] = store.owners();
+    const oldDisk = store.world.imageOf(second);
+    store.wipe([second, third]);
+    store.drain();
+    store.run(SETTLE_MS);
+    store.wipe(store.owners().slice(0, 1));
+    store.crash([second]);
+    store.world.swapDisk(oldDisk, 'original');
+    store.start([second]);
+    store.verify();
+  });
+});
+
 describe('a node that has left and starts again', () => {
   it('drops its copy unseen if the owners are whole', () => {
     const store = afterLeaving();

@@ -7,6 +7,7 @@ import type { Command, CommandResult } from '../state/commands.ts';
 import type { MetadataState } from '../state/state.ts';
 import { FailureDetector } from './failure-detector.ts';
 import { MemberVersions } from './member-versions.ts';
+import { MisplacedShards } from './misplaced-shards.ts';
 import { NodeUsage } from './node-usage.ts';
 import { Outbox } from './outbox.ts';
 import { Outliers } from './outliers.ts';
@@ -40,6 +41,7 @@ export class Leader {
   readonly usage: NodeUsage;
   readonly traffic: ReplicaTraffic;
   readonly unreadable: UnreadableCopies;
+  readonly misplaced: MisplacedShards;
   readonly versions: MemberVersions;
   readonly outbox = new Outbox();
   readonly #reign: string;
@@ -68,6 +70,7 @@ export class Leader {
     this.usage = new NodeUsage(settings.capacity);
     this.traffic = new ReplicaTraffic(settings.trafficSettleMs);
     this.unreadable = new UnreadableCopies(state);
+    this.misplaced = new MisplacedShards(state);
     this.versions = new MemberVersions(log, state);
   }
 

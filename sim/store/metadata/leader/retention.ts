@@ -51,10 +51,10 @@ export class Retention {
    * an inventory yet. That may be the last copy, so the node must neither drop it nor leave.
    */
   mayHaveLostBlock({ node, partition: number }: PartitionCopy): boolean {
-    const { state, clock } = this.#leader;
+    const { state, clock, misplaced } = this.#leader;
     const partition = state.partitions[number];
     if (partition === undefined || !partition.lacksBlocks(clock.nowMs())) return false;
-    return this.#reviews.has(node) || !this.#watch.agrees(node, partition);
+    return this.#reviews.has(node) || !(this.#watch.agrees(node, partition) || misplaced.areSpare(partition, node));
   }
 
   #isSafe(node: NodeId, partition: Partition | undefined): boolean {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type MetadataConfig, parseMetadataConfig } from '../config.ts';
+import { MisplacedShards } from '../leader/misplaced-shards.ts';
 import { UnreadableCopies } from '../leader/unreadable-copies.ts';
 import { newNodeRecord } from '../state/node-table.ts';
 import { MetadataState } from '../state/state.ts';
@@ -50,9 +51,10 @@ describe('the repair queue', () => {
     lack(2, 'a', 'z', 90);
     lack(2, 'b', 'z', 95);
     lack(3, 'c', 'w', 200);
-    const order = repairTasks({ state, unreadable: new UnreadableCopies(state) }, 100).map(
-      ({ partition, node, remaining }) => `${partition} ${node} ${remaining}`,
-    );
+    const order = repairTasks(
+      { state, unreadable: new UnreadableCopies(state), misplaced: new MisplacedShards(state) },
+      100,
+    ).map(({ partition, node, remaining }) => `${partition} ${node} ${remaining}`);
     expect(order).toEqual(['2 a 1', '2 b 1', '1 a 2', '0 a 2']);
   });
 });
