@@ -1,5 +1,12 @@
+import { escapeControlCharacters } from './control-characters.ts';
+
 /** The base of all errors that bad input or the user's machine causes, and not a defect in evenkeel. */
-export abstract class ExpectedError extends Error {}
+export abstract class ExpectedError extends Error {
+  constructor(message: string, options?: ErrorOptions) {
+    // The message may quote any part of the input, and a terminal would obey its control characters.
+    super(escapeControlCharacters(message), options);
+  }
+}
 
 /**
  * A wrong flag, file or scenario. The message is one line that names the place, what was found and what is accepted;

@@ -33,15 +33,16 @@ export function isGzip(start: Buffer): boolean {
 /**
  * Reads a whole text file or pipe, plain or gzipped.
  *
+ * @param accepted - The size that the refusal of a larger file asks for.
  * @throws InputError if the file is unreadable, larger than `maxBytes`, or not text.
  */
-export async function readText(path: string, maxBytes = MAX_BYTES): Promise<string> {
-  const text = decode(await readUnpacked(path, maxBytes));
+export async function readText(path: string, maxBytes = MAX_BYTES, accepted = 'less'): Promise<string> {
+  const text = decode(await readUnpacked(path, maxBytes, accepted));
   if (text.trim() === '') throw new InputError('is empty');
   return text.normalize('NFC');
 }
 
-async function readUnpacked(path: string, maxBytes: number): Promise<Buffer> {
+async function readUnpacked(path: string, maxBytes: number, accepted: string): Promise<Buffer> {
   try {
     const stored = await buffer(createReadStream(rereadablePath(path, maxBytes), { end: maxBytes }));
     if (stored.length <= maxBytes) return isGzip(stored) ? gunzipSync(stored, { maxOutputLength: maxBytes }) : stored;
@@ -50,5 +51,5 @@ async function readUnpacked(path: string, maxBytes: number): Promise<Buffer> {
     // Too much unpacked data is a RangeError.
     if (!(error instanceof RangeError)) throw new InputError(whyUnreadable(error), { cause: error });
   }
-  throw new InputError(`is larger than ${Math.floor(maxBytes / MIB)} MiB; accepted: less`);
+  throw new InputError(`is larger than ${Math.floor(maxBytes / MIB)} MiB; accepted: ${accepted}`);
 }

@@ -89,7 +89,7 @@ export function parseDeviceTable(text: string): Listing | undefined {
       const capacityBytes = capacities[at];
       const usage = usageOf(capacityBytes, used[at], free[at]);
       const share = (weight(row) ?? (capacityBytes ?? 0) / TIB) * (reweight(row) ?? 1);
-      const state = HEALTHY.test(row.cell('state')) ? undefined : row.cell('state');
+      const state = HEALTHY.test(row.cell('state')) ? undefined : row.cell('state').replace(/\s+/g, ' ');
       if (state === undefined && ((share === 0 && !usage.usedBytes) || capacityBytes === 0)) return [];
       if (row.cell('host') === '' && isNamed)
         throw new InputError('host: found nothing; accepted: a name on each line');

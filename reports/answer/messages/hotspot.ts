@@ -1,14 +1,15 @@
+import { withoutControlCharacters } from '../../../sim/base/control-characters.ts';
 import type { RunMoment } from '../../../sim/notices/comparison.ts';
 import type { Resource } from '../../../sim/notices/resources.ts';
 import type { HotspotCause, KeyAccessPattern, Overload } from '../../../sim/record/schema.ts';
 import { formatMs, formatPercent, formatWhen, shorten } from '../format.ts';
 
 /**
- * Formats a key from a user's log, replacing control characters so that a terminal does not obey them. A long key loses
- * its middle, since neighbouring keys differ at their ends.
+ * Formats a key from a user's log, replacing the control characters that an earlier release may have recorded. A long
+ * key loses its middle, since neighbouring keys differ at their ends.
  */
 export function formatKey(key: string, limit = 64): string {
-  const characters = [...key.replace(/\p{C}/gu, '\ufffd')];
+  const characters = [...withoutControlCharacters(key, '\ufffd')];
   if (characters.length > limit) characters.splice(Math.floor(limit / 2), characters.length - limit + 1, '…');
   return characters.join('');
 }

@@ -5,6 +5,7 @@ import { countWithNoun, formatBytes, formatMs, formatNumber, formatPercent } fro
 import { line } from '../../../reports/answer/lines.ts';
 import { formatNotice } from '../../../reports/answer/notices.ts';
 import { ruledTable } from '../../../reports/export/terminal.ts';
+import { withoutControlCharacters } from '../../base/control-characters.ts';
 import type { TraceDescription } from '../../traffic/trace/describe-trace.ts';
 import type { FileOrigin } from '../../traffic/trace/scan-trace.ts';
 import { answerText } from './answer.ts';
@@ -105,12 +106,7 @@ function formatCount(count: number): string {
   return formatNumber(count, 16);
 }
 
-/** Replaces control characters, which a trace may contain and a terminal would interpret. */
-function withoutControlCharacters(text: string): string {
-  return text.replace(/\p{C}/gu, '\ufffd');
-}
-
 function printableText(text: string): string {
-  const safe = withoutControlCharacters(text);
+  const safe = withoutControlCharacters(text, '\ufffd');
   return safe.length > KEY_WIDTH ? `${safe.slice(0, KEY_WIDTH - 1)}…` : safe;
 }

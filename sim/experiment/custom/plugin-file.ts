@@ -5,6 +5,7 @@ import { basename, isAbsolute } from 'node:path';
 import { z } from 'zod';
 import { isDefinition } from '../../algorithms/algorithm.ts';
 import { propertiesOf } from '../../base/collections.ts';
+import { controlCharacterIn } from '../../base/control-characters.ts';
 import { FieldError, issuesOf, messageOf, UserError } from '../../base/errors.ts';
 import { accepted, isObject, notNegative, strict, text, wholeFromOne } from '../../input/fields.ts';
 import { checkResultSchema, figureSchema } from '../../record/schema/verdicts.ts';
@@ -20,6 +21,10 @@ import { isProgramPath, readProgramAndSource } from './program/program-file.ts';
 
 const oneOf = ({ options }: { readonly options: readonly string[] }) => z.enum(options, accepted(options.join(', ')));
 const name = text.regex(/^[a-z][a-z0-9-]*$/i, accepted('a letter, then letters, digits and hyphens'));
+const label = text.refine(
+  (words) => controlCharacterIn(words, 'name') === undefined,
+  accepted('one line without control characters'),
+);
 const create = z.function();
 const options = z
   .custom((value) => 'safeParse' in propertiesOf(value), {
@@ -28,7 +33,7 @@ const options = z
   .optional();
 const prose = z.unknown().optional();
 const algorithm = z.object({
-  name: z.string(),
+  name: label,
   summary: prose,
   source: prose,
   complexity: prose,
@@ -42,7 +47,7 @@ const FIELDS: Readonly<Record<PluginKind, z.ZodObject>> = {
   balancer: algorithm,
   placement: algorithm,
   rebalancer: algorithm,
-  figure: strict({ name, label: text, unit: oneOf(unit), better: oneOf(better), options, create }),
+  figure: strict({ name, label, unit: oneOf(unit), better: oneOf(better), options, create }),
   check: strict({ name, statement: text, kind: oneOf(checkResultSchema.shape.kind).optional(), options, create }),
   layer: strict({ name, options, create }),
   'log format': strict({

@@ -3,6 +3,7 @@ import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { groupBy, itemAt } from '../../base/collections.ts';
+import { withoutControlCharacters } from '../../base/control-characters.ts';
 import { FieldError } from '../../base/errors.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
 import { selectsDiskPreset } from './file/named-disks.ts';
@@ -41,7 +42,7 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
   const refusal = (found: string, accepted: string, key?: string) =>
     new FieldError([{ file: base.file, path: 'sweep', key, found, accepted }]);
   const values = written.map((value) =>
-    (typeof value === 'string' ? value : JSON.stringify(value)).replaceAll(',', ' '),
+    withoutControlCharacters(typeof value === 'string' ? value : JSON.stringify(value)).replaceAll(',', ' '),
   );
   const labels = values.map((text, i) => formatWithUnit({ path, value: written[i] }) ?? text);
   const repeated = labels.find((label, i) => labels.indexOf(label) < i);

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { sumSimple } from 'simple-statistics';
+import { withoutControlCharacters } from '../../base/control-characters.ts';
 import { UserError } from '../../base/errors.ts';
 import { exp, ln } from '../../base/math.ts';
 import { didYouMean } from '../../base/names.ts';
@@ -92,9 +93,7 @@ function parseDriveModels(text: string) {
         throw new InputError(
           `found a survival of ${survival} (${lower} to ${upper}); accepted: shares from 0 to 1, the lower first`,
         );
-      const name = cell('model')
-        .toLowerCase()
-        .replace(/[\s\p{Cc}]+/gu, ' ');
+      const name = withoutControlCharacters(cell('model')).toLowerCase().replace(/\s+/g, ' ');
       return {
         name,
         days: number('drive_days'),

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { withoutControlCharacters } from '../../base/control-characters.ts';
 import { fraction, notNegative, positive, strict, wholeFromOne, wholeFromZero } from '../../input/fields.ts';
 import { mixSchema } from '../models/mix.ts';
 import { probabilities } from './quantiles.ts';
@@ -50,6 +51,9 @@ const classSchema = strict({
   mix: mixSchema.optional(),
 });
 
+/** A text that reports print. */
+const printed = z.string().overwrite((text) => withoutControlCharacters(text));
+
 /**
  * A model of traffic that was fitted to a recorded trace. It takes a few kilobytes, holds statistics but no records,
  * and can be played without the trace.
@@ -57,21 +61,21 @@ const classSchema = strict({
 export const profileSchema = strict({
   kind: z.literal('evenkeel-traffic-profile'),
   version: z.literal(1),
-  name: z.string().min(1),
+  name: printed.min(1),
   /** Where the figures come from. */
   provenance: strict({
-    source: z.string(),
-    licence: z.string(),
-    file: z.string(),
-    format: z.string(),
+    source: printed,
+    licence: printed,
+    file: printed,
+    format: printed,
     /** SHA-256 of the input file. */
-    sha256: z.string(),
+    sha256: printed,
     bytes: wholeFromOne,
     lines: wholeFromOne,
     /** Day of the first request, if the trace's clock has an origin. */
-    date: z.string().optional(),
+    date: printed.optional(),
     /** The program that wrote the profile. */
-    tool: z.string(),
+    tool: printed,
   }),
   requests: wholeFromOne,
   /** How many of the requests are listings. Popularity and classes leave them out. */

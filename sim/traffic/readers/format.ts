@@ -1,4 +1,4 @@
-import { show } from '../../input/fields.ts';
+import { showLogged } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { TimeUnit } from '../../input/moments.ts';
 import { describeInvalidBytes } from '../../input/text.ts';
@@ -99,7 +99,7 @@ export interface TraceFormat {
 /** A malformed line: which field, what was found, what is accepted. */
 export class BadField extends InputError {
   constructor(field: string, found: string | undefined, accepted: string) {
-    const problem = `${found === undefined ? 'missing' : `found ${show(found)}`}; accepted: ${accepted}`;
+    const problem = `${found === undefined ? 'missing' : `found ${showLogged(found)}`}; accepted: ${accepted}`;
     super(`field ${field}: ${found?.isWellFormed() === false ? describeInvalidBytes(found) : problem}`);
   }
 }

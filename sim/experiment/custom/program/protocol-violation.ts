@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
+import { withoutControlCharacters } from '../../../base/control-characters.ts';
 import { formatTimeLimit } from '../../watchdog/time-budget.ts';
 import { MAX_LINE_BYTES, type PipeReadResult } from './pipe.ts';
 
@@ -61,7 +62,5 @@ function quoted(text: string): string {
 /** Shortens error output by cutting out the middle: Go and Java print the cause of a crash first, Python last. */
 function excerpt(text: string, maxChars: number): string {
   const short = text.length <= maxChars ? text : `${text.slice(0, maxChars / 2)} … ${text.slice(-maxChars / 2)}`;
-  return stripVTControlCharacters(short.trim().toWellFormed())
-    .replace(/\s*\n\s*/g, ' | ')
-    .replace(/\p{Cc}/gu, ' ');
+  return withoutControlCharacters(stripVTControlCharacters(short.trim().toWellFormed()).replace(/\s*\n\s*/g, ' | '));
 }

@@ -8,7 +8,8 @@ import { MAX_DISKS } from '../../../topology/too-large.ts';
 
 /** Limits on the sizes in a scenario. They are checked on the raw scenario, before anything of that size is built. */
 
-const MAX_VARIANTS = 10_000;
+/** Each variant is validated as a whole scenario, so this many take a few seconds. */
+const MAX_VARIANTS = 2_000;
 export const MAX_SCENARIO_SEEDS = 100_000;
 export const MAX_NESTING = 100;
 const MAX_YEARS = 10;
@@ -85,7 +86,7 @@ function valuesAt(root: unknown, paths: readonly string[]): (readonly [path: str
   return paths.flatMap((path) => below(root, path.split('.'), []));
 }
 
-function isNested(value: unknown): value is Readonly<Record<string, unknown>> {
+export function isNested(value: unknown): value is Readonly<Record<string, unknown>> {
   if (typeof value !== 'object' || value === null) return false;
   return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
 }

@@ -5,20 +5,27 @@ import {
   isMap,
   isScalar,
   isSeq,
-  Lexer,
   LineCounter,
   type Node,
-  Parser,
-  parseDocument,
+  type Scalar,
   visit,
+  type YAMLMap,
 } from 'yaml';
-import { messageOf, UserError } from '../../../base/errors.ts';
+import { FieldError, messageOf, UserError } from '../../../base/errors.ts';
 import { firstToken } from '../../../base/names.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { readText } from '../../../input/read-text.ts';
 import { describeInvalidBytes } from '../../../input/text.ts';
 import { resolveYamlAliases } from './aliases.ts';
-import { checkNesting, MAX_NESTING, nestingDepthError } from './limits.ts';
+import { checkNesting } from './limits.ts';
+import {
+  ACCEPTED_LENGTH,
+  MAX_FILE_BYTES,
+  MAX_SYNTAX_ERRORS,
+  parseWithinLimits,
+  repeatedKeyErrors,
+} from './parse-yaml.ts';
+import { controlCharacterIssue } from './printable.ts';
 
 /** A YAML or JSON scenario, with the source position of each value. */
 export class ScenarioDocument {
@@ -29,7 +36,7 @@ export class ScenarioDocument {
 
   /** @throws UserError if it is unreadable, no text, or malformed. */
   static async read(path: string, file: string): Promise<ScenarioDocument> {
-    const text = await readText(path).catch((error: unknown) => {
+    const text = await readText(path, MAX_FILE_BYTES, ACCEPTED_LENGTH).catch((error: unknown) => {
       throw error instanceof InputError ? new UserError(`${file}: ${error.message}`) : error;
     });
     return new ScenarioDocument(text, file);
@@ -37,18 +44,26 @@ export class ScenarioDocument {
 
   /** Parses YAML or JSON. @throws UserError with line and column on a syntax error. */
   constructor(text: string, file: string) {
-    refuseDeepNesting(text, file);
-    this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: true });
-    this.#refuseInvalidBytes(file);
-    this.#refuseCommaInNumber(text, file);
+    this.#document = parseWithinLimits(text, file, this.#lines);
     const { errors } = this.#document;
-    if (errors.length > 0)
-      throw new UserError(errors.map(({ message, pos: [at] }) => `${file}${this.placeAt(at)}: ${message}`).join('\n'));
+    visit(this.#document, {
+      Scalar: (_, scalar) => this.#refuseInvalidBytes(scalar, file),
+      Map: (_, map) => {
+        this.#refuseCommaInNumber(map, text, file);
+        for (const error of repeatedKeyErrors(map)) errors.push(error);
+      },
+    });
+    if (errors.length > 0) {
+      const first = errors.toSorted((a, b) => a.pos[0] - b.pos[0]).slice(0, MAX_SYNTAX_ERRORS);
+      throw new UserError(first.map(({ message, pos: [at] }) => `${file}${this.placeAt(at)}: ${message}`).join('\n'));
+    }
     // `$schema` is only for editors.
     if (isMap(this.#document.contents)) this.#document.delete('$schema');
     this.#aliases = resolveYamlAliases(this.#document.contents, ({ range }, problem) => {
       throw new UserError(`${file}${this.placeAt(range?.[0] ?? 0)}: ${problem}`);
     });
+    // The YAML library would search the whole document for each alias.
+    for (const [alias, target] of this.#aliases) alias.resolve = () => (isAlias(target) ? undefined : target);
     try {
       this.raw = this.#document.toJS({ maxAliasCount: -1 });
     } catch (error) {
@@ -56,6 +71,8 @@ export class ScenarioDocument {
     }
     // The depth is checked again, because YAML aliases can nest deeper than the text does.
     checkNesting(file, this.raw);
+    const issue = controlCharacterIssue(this.raw);
+    if (issue !== undefined) throw new FieldError([issue], { file, position: this.positionOf(issue.path, issue.key) });
   }
 
   /** The keys of a top-level field, in the order in which the file has them. */
@@ -95,44 +112,26 @@ export class ScenarioDocument {
   }
 
   /** Comments may be in any encoding, but keys and values must be UTF-8. */
-  #refuseInvalidBytes(file: string): void {
-    visit(this.#document, {
-      Scalar: (_, { value, range }) => {
-        if (typeof value === 'string' && !value.isWellFormed())
-          throw new UserError(`${file}${this.placeAt(range?.[0] ?? 0)}: ${describeInvalidBytes(value)}`);
-      },
-    });
+  #refuseInvalidBytes({ value, range }: Scalar, file: string): void {
+    if (typeof value === 'string' && !value.isWellFormed())
+      throw new UserError(`${file}${this.placeAt(range?.[0] ?? 0)}: ${describeInvalidBytes(value)}`);
   }
 
   /** Rejects a number with commas: within braces, YAML reads `count: 25,000` as the value 25 and a further key. */
-  #refuseCommaInNumber(text: string, file: string): void {
-    visit(this.#document, {
-      Map: (_, { flow, items }) => {
-        for (const [i, { value }] of items.entries()) {
-          if (!flow || !isScalar(value) || !value.range || items[i + 1]?.value !== null) continue;
-          const [at] = value.range;
-          const [found] = /^\d+(,\d[\w.]*)+/.exec(text.slice(at)) ?? [];
-          if (found !== undefined)
-            throw new UserError(
-              `${file}${this.placeAt(at)}: found ${found}; accepted: a number without commas, such as 25000 or 0.5`,
-            );
-        }
-      },
-    });
+  #refuseCommaInNumber({ flow, items }: YAMLMap, text: string, file: string): void {
+    for (const [i, { value }] of items.entries()) {
+      if (!flow || !isScalar(value) || !value.range || items[i + 1]?.value !== null) continue;
+      const [at] = value.range;
+      const [found] = /^\d+(,\d[\w.]*)+/.exec(text.slice(at)) ?? [];
+      if (found !== undefined)
+        throw new UserError(
+          `${file}${this.placeAt(at)}: found ${found}; accepted: a number without commas, such as 25000 or 0.5`,
+        );
+    }
   }
 
   #resolved(node: unknown): unknown {
     return isAlias(node) ? this.#aliases.get(node) : node;
-  }
-}
-
-/** Measures the nesting depth before parsing, because the YAML library recurses and would overflow the stack. */
-function refuseDeepNesting(text: string, file: string): void {
-  const parser = new Parser();
-  for (const token of new Lexer().lex(text)) {
-    Array.from(parser.next(token));
-    // The parser's stack also holds the document and the open scalar, hence the two extra levels.
-    if (parser.stack.length > MAX_NESTING + 2) throw nestingDepthError(file);
   }
 }
 

@@ -79,8 +79,9 @@ function clusterIssues({ cluster, ...rest }: Scenario): FieldIssue[] {
   if (new Set(zones).size !== zones.length)
     issues.push({ path: 'cluster.zones', found: `a name twice in ${zones.join(', ')}`, accepted: 'distinct names' });
   const nodes = dataNodeIds({ cluster, ...rest });
+  const positions = new Map(nodes.map((id, at) => [id, at]));
   for (const [id, override] of Object.entries(data.overrides)) {
-    if (!nodes.includes(id))
+    if (!positions.has(id))
       issues.push({
         path: 'cluster.data.overrides',
         key: id,
@@ -88,7 +89,7 @@ function clusterIssues({ cluster, ...rest }: Scenario): FieldIssue[] {
         accepted: `data-1 to data-${nodes.length}${didYouMean(id, nodes)}`,
       });
     // A node on standby may open a new zone.
-    if (override.zone !== undefined && nodes.indexOf(id) < data.count)
+    if (override.zone !== undefined && (positions.get(id) ?? -1) < data.count)
       issues.push(...unknownNames(`cluster.data.overrides.${id}.zone`, [override.zone], zones));
   }
   return issues;

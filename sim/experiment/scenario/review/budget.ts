@@ -9,6 +9,8 @@ const STEPS = {
   'load a variant': 1_000,
   'load the scenario': 15_000,
   'pass an entry': 0.3,
+  'pass a field': 4,
+  'explain a field': 1_500,
 } as const;
 
 /** Bounds the work of one review. It counts steps and not time, so that a file gets the same message everywhere. */

@@ -62,6 +62,7 @@ function* nameIssuesAt(
     yield* choiceNameIssues(root, place, parent);
   if (!isArrayOrPlainObject(value)) return;
   if (Array.isArray(value)) return yield* entryNameIssues(root, place, value);
+  root.budget.spend('pass a field', Object.keys(value).length);
   const isByPath = toDottedPath(path) === 'sweep' || (path[0] === 'variants' && path[2] === 'set' && path.length === 3);
   if (isByPath && isObject(value)) return yield* pathNameIssues(root, place, value);
   yield* misplacedPartsOf(place, root.value);

@@ -110,6 +110,14 @@ export function selectedUnionMember({ schema, value }: SettingNode): TaggedUnion
  * The object schema that applies to a value: that of the selected kind, or the one that has most of the value's fields.
  */
 export function objectSchemaAt(place: SettingNode): Schema | undefined {
+  if (!objectSchemas.has(place)) objectSchemas.set(place, chooseObjectSchema(place));
+  return objectSchemas.get(place);
+}
+
+/** Cached, because each field of a group asks, and the choice takes a pass over all its fields. */
+const objectSchemas = new WeakMap<SettingNode, Schema | undefined>();
+
+function chooseObjectSchema(place: SettingNode): Schema | undefined {
   if (taggedUnionMembers(place.schema).length > 0) return selectedUnionMember(place)?.form;
   const written = isObject(place.value) ? Object.keys(place.value) : [];
   const known = ({ properties = {} }: Schema) => written.filter((name) => Object.hasOwn(properties, name)).length;

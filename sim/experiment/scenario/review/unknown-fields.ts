@@ -30,6 +30,7 @@ export function explainUnknownField(
   name: string,
   value: unknown,
 ): NameOrShapeIssue[] {
+  root.budget.spend('explain a field');
   const siblings = fieldsOf(group).filter((field) => nameOf(field) !== '$schema');
   const settings = searchedSettings(root, group);
   const choice = selectedUnionMember(group);

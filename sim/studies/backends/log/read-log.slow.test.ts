@@ -13,6 +13,17 @@ const times = '0.030, 0.120';
 const msec = '1773478801.260';
 
 describe("a proxy's log", () => {
+  it('keeps no credential of a URL', async () => {
+    const line = `${combined.replace('/a%20b', '/a?id=42&token=x')} 4 "web@docker" "http://ann:pw@10.0.0.2:80/" 9ms`;
+    const attempts = [{ backend: '10.0.0.2:80' }];
+    expect(await read([line])).toMatchObject({ requests: [{ target: '/a?id=42&token=2d711642b726', attempts }] });
+  });
+
+  it("refuses an escape code in a backend's name", async () => {
+    const line = `${combined} 4 "web" "http://a\x1b[8m:80" 9ms`;
+    await expect(read([line])).rejects.toThrow('line 1: found the control character U+001B in "a\\u001b[8m:80"');
+  });
+
   it.each<[string, string, LogOptions?]>([
     ['names', `${combined} rt=0.160 ua="${addresses}" us="502, 200" uct="-, 0.001" urt="${times}" msec=${msec}`],
     ['names without quotes', `${combined} upstream_addr: ${addresses} upstream_time=${times} rt=0.160 ${msec}`],

@@ -21,7 +21,8 @@ export function parseTraefikJson(request: LoggedRequest, line: string): ProxyEnt
 /** Traefik's time stamp is the start of the request, and it logs no status for a connection upgraded to a WebSocket. */
 function traefikEntry({ timeMs, status }: LoggedRequest, pool: string | undefined, url: string, tookMs: number) {
   if ((url === '-' && status !== 503) || tookMs < 0) return undefined;
-  const backend = url.replace(/^\w+:\/\/|\/$/g, '');
+  // A backend's name is its address, without a password or a query.
+  const backend = url.replace(/^(?:\w+:\/\/)?(?:[^/?#]*@)?|\/?(?:[?#].*)?$/g, '');
   const attempts = url === '-' ? [] : [attemptOf(backend, tookMs, status > 0 ? status : SWITCHING_PROTOCOLS)];
   return { proxy: 'Traefik', pool, stampMs: timeMs, ageMs: 0, attempts } satisfies ProxyEntry;
 }

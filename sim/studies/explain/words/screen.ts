@@ -1,5 +1,6 @@
 import { type Clock, formatShortList, formatWhen } from '../../../../reports/answer/format.ts';
 import { fittedTable, MAX_COLUMNS } from '../../../../reports/export/terminal.ts';
+import { withoutControlCharacters } from '../../../base/control-characters.ts';
 import { formatCallTime } from '../../../base/units.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
 import type { ClusterSpec, Family } from '../../../experiment/schema/scenario-schema.ts';
@@ -23,7 +24,7 @@ export function formatMoment(atMs: number | null, clock: Clock = 'trial'): strin
 
 /** Cuts text to one terminal line, and removes control characters that an algorithm or a log may have put into it. */
 export function fitToLine(text: string): string {
-  const flat = text.replace(/\p{Cc}+/gu, ' ');
+  const flat = withoutControlCharacters(text);
   return flat.length > MAX_COLUMNS ? `${flat.slice(0, MAX_COLUMNS - 1)}…` : flat;
 }
 

@@ -2,6 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { withoutControlCharacters } from '../../../base/control-characters.ts';
 import { hasJson } from '../../../input/embedded-json.ts';
 import { isObject } from '../../../input/fields.ts';
 import { InputError } from '../../../input/input-error.ts';
@@ -12,11 +13,11 @@ import { parseCephJson } from '../json.ts';
 const MAX_POOL_SIZE = 64;
 
 /** A name with its control characters replaced, because names are printed to the terminal. */
-const name = z.string().transform((text) => text.replace(/\p{Cc}/gu, ' '));
+const name = z.string().transform((text) => withoutControlCharacters(text));
 const count = z.int().min(0);
 const bytes = z.number().min(0);
 const shards = z.coerce.number().int().min(0).optional();
-const osdLists = z.array(z.object({ pgid: z.string(), osds: z.array(count) })).default([]);
+const osdLists = z.array(z.object({ pgid: name, osds: z.array(count) })).default([]);
 /** Ceph keeps a ratio in 32 bits, and prints 0.9 as 0.8999999762. */
 const ratio = (usual: number) =>
   z
@@ -34,7 +35,7 @@ const osdDump = z.object({
     .regex(/^(?![0-]+$)[\da-f-]+$/)
     .optional()
     .catch(undefined),
-  flags: z.string().default(''),
+  flags: name.default(''),
   require_osd_release: name.default(''),
   require_min_compat_client: name.default(''),
   full_ratio: ratio(0.95),
@@ -61,10 +62,10 @@ const osdDump = z.object({
   osds: z.array(z.object({ osd: count, up: z.literal([0, 1]), weight: z.number().min(0).max(1) })),
   pg_upmap: osdLists,
   pg_upmap_items: z
-    .array(z.object({ pgid: z.string(), mappings: z.array(z.object({ from: z.int(), to: z.int() })) }))
+    .array(z.object({ pgid: name, mappings: z.array(z.object({ from: z.int(), to: z.int() })) }))
     .default([]),
   pg_temp: osdLists,
-  erasure_code_profiles: z.record(z.string(), z.object({ k: shards, m: shards, plugin: name.optional() })).default({}),
+  erasure_code_profiles: z.record(name, z.object({ k: shards, m: shards, plugin: name.optional() })).default({}),
 });
 
 /** Ceph prints these steps of a rule by number. Source: `CrushWrapper::dump_rule` and `crush_opcodes`. */
@@ -152,8 +153,8 @@ const df = z
   });
 
 const pgStat = z.object({
-  pgid: z.string(),
-  state: z.string().default(''),
+  pgid: name,
+  state: name.default(''),
   up: z.array(count).optional(),
   acting: z.array(count).optional(),
   stat_sum: z.object({

@@ -1,4 +1,4 @@
-import { show } from '../../../input/fields.ts';
+import { showLogged } from '../../../input/fields.ts';
 import type { TimeUnit } from '../../../input/moments.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import { plainTitle } from '../../../input/table.ts';
@@ -202,6 +202,6 @@ class JmeterReader implements LineReader {
   }
 
   #leaveOut(label: string): void {
-    if (this.#leftOut.count++ === 0) this.#leftOut.example = show(label);
+    if (this.#leftOut.count++ === 0) this.#leftOut.example = showLogged(label);
   }
 }

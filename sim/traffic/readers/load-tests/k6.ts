@@ -1,3 +1,4 @@
+import { withoutCredentials } from '../../../input/credentials.ts';
 import type { TimeUnit } from '../../../input/moments.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import type { Notice } from '../../../notices/notice.ts';
@@ -129,7 +130,7 @@ class K6Reader implements LineReader {
     this.#countUnsized(next, 1);
     const url = row('url');
     if (WHOLE_URL.test(url) && !PLACEHOLDER.test(url) && !DOLLAR_PLACEHOLDER.test(url)) this.#held = next;
-    else if (this.#grouped.count++ === 0) this.#grouped.example = url;
+    else if (this.#grouped.count++ === 0) this.#grouped.example = withoutCredentials(url);
     return isComplete;
   }
 

@@ -267,10 +267,10 @@ function takeUrl(request: LoggedRequest, text: string, from: number, to: number)
     request.target = text.slice(from, to);
     return;
   }
-  const path = text.indexOf('/', site);
-  const hasPath = path >= 0 && path < to;
-  request.host = text.slice(site, hasPath ? path : to);
-  request.target = hasPath ? text.slice(path, to) : '/';
+  const url = text.slice(site, to);
+  const end = url.search(/[/?#]|$/);
+  request.host = url.slice(0, end);
+  request.target = url[end] === '/' ? url.slice(end) : `/${url.slice(end)}`;
 }
 
 function takeWrittenTime(request: LoggedRequest, text: string, from: number, to: number): boolean {

@@ -1,4 +1,3 @@
-import { show } from '../../../input/fields.ts';
 import { BadField } from '../format.ts';
 
 /** The fields of a line that is a JSON object. @throws BadField if it is none */
@@ -23,7 +22,7 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
 
 /** Creates the error for a malformed field of a JSON line. */
 export function badValue(field: string, value: unknown, accepted: string): BadField {
-  return new BadField(field, value === undefined ? undefined : show(value), accepted);
+  return new BadField(field, value === undefined ? undefined : JSON.stringify(value), accepted);
 }
 
 /** The value at the first of these paths that has one. */
