@@ -865,6 +865,9 @@ export type SettingHints = {
     /** allows faults that affect nothing, which otherwise fail the run; a fault fitted to a log may need
      * this */
     idleFaults?: boolean;
+    /** every acknowledged object must be readable at the end, however many disks the faults took; for
+     * faults that put old disks back */
+    noLoss?: boolean;
     /** whether the trial is run again, with and without observers, and must give the same events @default
      * false */
     determinism?: boolean;

@@ -1,6 +1,6 @@
 import type { AdminState } from '../../../store/messages/admin.ts';
 
-/** The nodes that had left, and whose copies metadata has adopted since. Only the map still says that they have left. */
+/** The nodes that had left, and whose copies metadata has adopted since. The map still says that they have left. */
 export function nodesNeededAgain({ map, nodes }: Pick<AdminState, 'map' | 'nodes'>): string[] {
   const left = new Set(map.nodes.filter(({ membership }) => membership === 'left').map(({ id }) => id));
   return nodes.filter(({ node, membership }) => left.has(node) && membership !== 'left').map(({ node }) => node);
