@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { resetSVGDefIds } from 'vega';
 import { writeGeneratedFile } from '../../sim/base/files.ts';
 import { CHARTS } from '../charts/all.ts';
+import { decideObjectives } from '../compare/answer.ts';
 import { scriptedPage } from './document/scripted-page.ts';
 import { drawChart, type RenderedChart } from './figures/draw.ts';
 import { NODE_STATE_PATTERNS } from './figures/figure.ts';
@@ -35,15 +36,12 @@ export async function renderReport(input: ReportInput): Promise<string> {
 
   const content = await reportBody(parts, drawings);
   const specs = Object.fromEntries([...drawings].map(([id, { spec }]) => [id, spec]));
-  const missed = new Set(
-    scorecard.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(({ variant }) => variant),
-  );
   const summary = summaryJsonScript({
     scenario: comparison.scenario,
     question: records[0]?.scenario.question ?? '',
     verdict: answer.headline,
     failures: answer.failures.filter(({ kind }) => kind !== 'missed').length,
-    isMissedByAll: missed.size > 0 && scorecard.variants.every((variant) => missed.has(variant)),
+    isMissedByAll: decideObjectives(answer) === 'unmet',
     variants: scorecard.variants.length,
     seeds: scorecard.seeds.length,
     hasDropped: scorecard.dropped.length > 0,

@@ -17,10 +17,14 @@ interface CommandEntry {
   readonly page: string;
   /** Example command lines, without the program's name. A subcommand's help shows the examples that call it. */
   readonly examples: readonly string[];
+  /** When the command exits with 1, if its answer can be "no". */
+  readonly failsIf?: string;
   /** Set if the command changes evenkeel's own sources, which the installed package does not have. */
   readonly needsSources?: true;
   load(): Promise<Command>;
 }
+
+const OBJECTIVES_UNMET = 'there are objectives, and no variant meets all of them';
 
 export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   run: {
@@ -32,6 +36,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
       'run scale-out --seed 7 --at 12s',
       'run demo --variant random --request slowest',
     ],
+    failsIf: OBJECTIVES_UNMET,
     load: async () => (await import('./commands/run.ts')).runCommand(),
   },
   compare: {
@@ -44,6 +49,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
       'compare demo --balancers power-of-two,./my-balancer.ts --watch',
       'compare node-loss --seeds 10 --junit junit.xml --markdown result.md',
     ],
+    failsIf: OBJECTIVES_UNMET,
     load: async () => (await import('./commands/compare.ts')).compareCommand(),
   },
   gate: {
@@ -76,6 +82,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
       'what-if --cluster dumps --add host06=2 --lose osd.50',
       'what-if --cluster dumps --balance 69%',
     ],
+    failsIf: 'the data does not fit, some is lost, or the listing cannot tell',
     load: async () => (await import('./commands/what-if.ts')).whatIfCommand(),
   },
   capacity: {
@@ -87,6 +94,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
       'capacity web-day --variants power-of-two --lose zone:a --growth 5%/month',
       'capacity web-day --variants power-of-two --rate 2000',
     ],
+    failsIf: "no variant keeps the objectives, or with --growth none carries today's rate",
     load: async () => (await import('./commands/capacity.ts')).capacityCommand(),
   },
   durability: {
@@ -144,6 +152,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
     summary: 'merge the shards of a comparison',
     page: 'sim/docs/reference/commands.md',
     examples: ['merge shard-1/web-day shard-2/web-day'],
+    failsIf: OBJECTIVES_UNMET,
     load: async () => (await import('./commands/merge.ts')).mergeCommand(),
   },
   serve: {

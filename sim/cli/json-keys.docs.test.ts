@@ -94,6 +94,12 @@ const CALLS = {
   ],
 };
 
+/** The exit code of each call, for the commands with a call that does not pass. */
+const EXIT_CODES: Readonly<Record<string, readonly number[]>> = {
+  compare: [1, 0, 0],
+  whatIf: [1, 0, 1, 0, 1, 1, 1, 0, 1, 0, 1],
+};
+
 /** For each table, its command and the path of the objects that it describes. */
 const PLACES: Record<string, readonly [command: keyof typeof CALLS, path: string]> = {
   'guides/duel.md, Studying a worst case: field': ['duel', 'worst'],
@@ -121,9 +127,9 @@ it('knows the command of every table', () => {
 
 it.each(Object.entries(CALLS))('%s prints every key of its tables', async (command, calls) => {
   const outputs: unknown[] = [];
-  for (const words of calls) {
+  for (const [at, words] of calls.entries()) {
     const { code, stdout, stderr } = await evenkeel(...words, '--json', '--out', join(folder, 'out'));
-    expect(code, stderr).toBe(0);
+    expect.soft(code, `${words.join(' ')}\n${stderr}`).toBe(EXIT_CODES[command]?.[at] ?? 0);
     outputs.push(JSON.parse(stdout));
   }
   const missing = tables.flatMap(({ name, keys }) => {

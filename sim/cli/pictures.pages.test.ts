@@ -15,6 +15,7 @@ import { folderForTest } from '../testdata/folders.ts';
 
 interface Picture {
   readonly commands: string;
+  readonly exitCode?: number;
   /** The page that the commands write, below `reports/out`. */
   readonly file: string;
   /** The selectors of the elements that the picture shows. */
@@ -43,6 +44,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
   },
   'what-if': {
     commands: 'npx --no-install evenkeel what-if --cluster scenarios/examples/small-24 --lose host05',
+    exitCode: 1,
     file: 'what-if/report.html',
     parts: ['.first .picture'],
   },
@@ -51,7 +53,8 @@ const PICTURES: Readonly<Record<string, Picture>> = {
       npx --no-install evenkeel gate accept --reason "The first version"
       git init --quiet && git add . && git -c user.name=Test -c user.email=test@example.com commit --quiet -m First
       sed -i.bak 's/Math.min/Math.max/' scenarios/my-balancer.ts
-      npx --no-install evenkeel gate || [ $? = 1 ]`,
+      npx --no-install evenkeel gate`,
+    exitCode: 1,
     file: 'gate/my-cluster/gate.html',
     parts: ['h1', '.answer', '.lede', '.seeds', '.run-map'],
   },
@@ -69,12 +72,12 @@ describe.skipIf(!HAS_CHROMIUM)('the picture', () => {
   });
   afterAll(() => browser?.close());
 
-  for (const [name, { commands, file, parts }] of Object.entries(PICTURES))
+  for (const [name, { commands, exitCode = 0, file, parts }] of Object.entries(PICTURES))
     it(`${name} shows what its commands write today`, { tags: name === 'week' ? [] : 'full' }, async ({ expect }) => {
       const project = folderForTest();
       await createProject(project);
       const { code, stdout, stderr } = await runInProject(project, commands);
-      expect(code, stdout + stderr).toBe(0);
+      expect(code, stdout + stderr).toBe(exitCode);
 
       // The page's script would draw the charts again, to fit the machine's fonts.
       const { page } = await open(browser, join(project, 'reports/out', file), { script: false, scale: 1.5 });

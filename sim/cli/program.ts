@@ -25,9 +25,10 @@ export async function createCliParser(words: readonly string[]): Promise<Command
       const { quiet, json } = command.optsWithGlobals<{ readonly quiet?: true; readonly json?: true }>();
       if (quiet !== true && json !== true) (await import('./output/progress.ts')).showTraceReadProgress();
     });
-  for (const [name, { group, summary, page, examples, needsSources, load }] of Object.entries(COMMANDS)) {
+  for (const [name, { group, summary, page, examples, failsIf, needsSources, load }] of Object.entries(COMMANDS)) {
     if (needsSources && isPackaged) continue;
     const command = words.includes(name) || words.includes('completion') ? await load() : new Command(name);
+    if (failsIf) command.addHelpText('after', `\nExits with 1 if ${failsIf}.`);
     addExamplesAndManual(command, examples, page);
     for (const sub of command.commands) {
       const call = `${name} ${sub.name()}`;

@@ -27,6 +27,11 @@ export function absent(why: string): FigureValue {
   return { value: null, why };
 }
 
+/** No value, because what the figure measures never happened. Unlike a missing sample, this fails no objective. */
+export function nothingToMeasure(why: string): FigureValue {
+  return { ...absent(why), hadNothingToMeasure: true };
+}
+
 export function exactOrAbsent(value: number | null | undefined, whyAbsent: string): FigureValue {
   return value === null || value === undefined ? absent(whyAbsent) : exact(value);
 }

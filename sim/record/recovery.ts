@@ -1,5 +1,5 @@
 import type { FigureInputs } from './figure-inputs.ts';
-import { absent, exact, exactOrLowerBound, type FigureValue } from './figure-value.ts';
+import { absent, exact, exactOrLowerBound, type FigureValue, nothingToMeasure } from './figure-value.ts';
 import type { LatencyHistogramSeries } from './latency-track.ts';
 
 /** The p99 has recovered if it is below this multiple of its level before the faults. */
@@ -18,6 +18,7 @@ export function timeToRecoverMs(run: FigureInputs): FigureValue {
   const before = phases.find(({ name }) => name === 'before');
   const ends = faults.flatMap(({ endMs }) => endMs ?? []);
   const endMs = Math.max(...ends);
+  if (faults.length === 0) return nothingToMeasure('no fault struck');
   if (ends.length === 0 || endMs >= durationMs) return absent('no fault ended, or the last one outlasted the traffic');
   if (before === undefined || before.p99Ms === null) return absent('no answer was measured before the first fault');
   const notYet = exactOrLowerBound(durationMs - endMs, 'clients had not recovered when the traffic ended');

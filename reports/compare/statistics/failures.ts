@@ -1,5 +1,6 @@
 import {
   type CheckResult,
+  hasNothingToJudge,
   isRefusedDeparture,
   isUnexpectedViolation,
   judgedValue,
@@ -44,6 +45,16 @@ export function countSeeds(slo: SloOutcome): number {
 /** Whether an objective is neither met on every seed, nor missed on any. */
 export function isSloMissingSamples(slo: SloOutcome): boolean {
   return slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length > 0;
+}
+
+/** Counts the seeds that have no verdict although there was something to judge, as with a lower bound. */
+export function countOpenSeeds({ unjudgedSeeds, nothingToJudgeSeeds }: SloOutcome): number {
+  return unjudgedSeeds.length - nothingToJudgeSeeds.length;
+}
+
+/** Whether an objective lets its variant pass: no seed missed it, and none left it open. */
+export function isPassed(slo: SloOutcome): boolean {
+  return slo.failedSeeds.length === 0 && countOpenSeeds(slo) === 0;
 }
 
 /** Whether the metadata service permanently refused a drain that the scenario ordered. */
@@ -112,10 +123,12 @@ export function sloOutcomes(trials: Trials) {
         const found = record?.figures[slo.figure];
         const verdict = judgeRun(record, slo);
         const value = judgedValue(record, slo) ?? Number.NaN;
-        return { seed, value, verdict, why: found?.why ?? (found?.notPlayed && explainNotPlayed(found.notPlayed)) };
+        const why = found?.why ?? (found?.notPlayed && explainNotPlayed(found.notPlayed));
+        return { seed, value, verdict, why, hasNothingToJudge: hasNothingToJudge(found) };
       });
       const judged = samples.filter(({ verdict }) => verdict !== 'not-judged');
       const unjudged = samples.filter(({ verdict }) => verdict === 'not-judged');
+      const explained = unjudged.find((sample) => !sample.hasNothingToJudge) ?? unjudged[0];
       const failed = samples.filter(({ verdict }) => verdict === 'missed');
       const values = judged.map(({ value }) => value);
       const isTooLow = min !== null && failed.length > 0 && failed.every(({ value }) => value < min);
@@ -142,8 +155,10 @@ export function sloOutcomes(trials: Trials) {
          * bound.
          */
         unjudgedSeeds: unjudged.map(({ seed }) => seed),
-        /** The reason why the objective was not judged, taken from the first such seed. */
-        whyUnjudged: unjudged[0] ? (unjudged[0].why ?? 'the run did not measure this figure') : null,
+        /** Those of the unjudged seeds on which the thing that it limits never happened, such as a repair. */
+        nothingToJudgeSeeds: unjudged.filter((sample) => sample.hasNothingToJudge).map(({ seed }) => seed),
+        /** Why the objective was not judged, taken from the first seed that left it open, if one did. */
+        whyUnjudged: explained ? (explained.why ?? 'the run did not measure this figure') : null,
         /** Whether the end of a run cut the figure short, so that the worst value is a lower bound. */
         atLeast: isWorstHighest && records.some((record) => record.figures[slo.figure]?.atLeast === true),
         worst: values.length === 0 ? null : isWorstHighest ? Math.max(...values) : Math.min(...values),

@@ -9,6 +9,7 @@ import { planComparison } from '../../studies/compare/plan.ts';
 import { runComparisonTrials, runnerOptionsOf, writeReports } from '../../studies/compare/run.ts';
 import { findRemedies } from '../../studies/remedies/study.ts';
 import { exitCodeOf, outcomeOf } from '../failure.ts';
+import { objectivesOutcomeOf } from '../objectives-outcome.ts';
 import { remediesOption, sweepOption, withRunOptions } from '../options.ts';
 import { comparisonAsJson } from '../output/comparison.ts';
 import type { CompareOptions } from './options.ts';
@@ -18,7 +19,8 @@ import { optionsToArguments } from './words.ts';
 export type { CompareOptions };
 
 /**
- * The output of `evenkeel compare --json`, and the exit code that the command would have.
+ * The output of `evenkeel compare --json`, and the exit code that the command would have: 1 if no variant meets every
+ * objective.
  *
  * @example `const headline = ({ answer }: CompareResult) => answer?.sentence`
  */
@@ -71,7 +73,8 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
   if (causes) trials = { ...trials, comparison: await findCausesByReplay(plan, trials, signal).catch(keepIfAborted) };
   if (run.remedies) trials = { ...trials, comparison: await findRemedies(plan, trials, signal).catch(keepIfAborted) };
   const report = await writeReports(root, trials, run);
-  return { ...comparisonAsJson(root, { ...trials, report }), exitCode: exitCodeOf(outcomeOf(trials)) };
+  const exitCode = exitCodeOf({ ...outcomeOf(trials), ...objectivesOutcomeOf(trials) });
+  return { ...comparisonAsJson(root, { ...trials, report }), exitCode };
 }
 
 /** Parses a program's options with the command line's parser, so that both are validated alike. */

@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import { sum } from 'simple-statistics';
 import { HOME, MANUAL } from '../../installation.ts';
+import { NOT_PASSED } from '../failure.ts';
 
 /** The words of each command's line that say which question it is, since another checkout may ask it otherwise. */
 const QUESTION =
@@ -26,23 +27,30 @@ function questionsIn(checkout: string): ReadonlyMap<string, string> {
 }
 
 /** Starts a command in a process group of its own. Node cannot ask for a group's processor time, but a shell can. */
-function start(checkout: string, command: string) {
-  const child = spawn('sh', ['-c', `${command} >&2 && times`], { cwd: checkout, detached: true });
+function start(checkout: string, command: string, out: string) {
+  const script = `${withFlags(command, out)} >&2; code=$?; times; exit $code`;
+  const child = spawn('sh', ['-c', script], { cwd: checkout, detached: true });
   const isRunning = () => child.exitCode === null && child.signalCode === null;
   const signal = (name: NodeJS.Signals) => child.pid !== undefined && isRunning() && process.kill(-child.pid, name);
   const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   async function processorSeconds(): Promise<number> {
     const [times, output] = await ended;
-    if (child.exitCode !== 0) throw new Error(`${command} failed in ${checkout}:\n${output}`);
+    // A missed objective is an answer too. Node also exits with 1 if it cannot start, but then there is no page.
+    const hasAnswered = child.exitCode === 0 || (child.exitCode === NOT_PASSED && hasPage(out));
+    if (!hasAnswered) throw new Error(`${command} failed in ${checkout}:\n${output}`);
     return sum([...times.matchAll(/(\d+)m([\d.]+)s/g)].map(([, min, s]) => 60 * Number(min) + Number(s)));
   }
   return { isRunning, signal, processorSeconds };
 }
 
+function hasPage(out: string): boolean {
+  return existsSync(out) && readdirSync(out, { recursive: true }).some((file) => String(file).endsWith('.html'));
+}
+
 /** The processor seconds of each command. Only one of them runs at any moment. */
 async function timeInTurns(commands: readonly (readonly [checkout: string, command: string])[]): Promise<number[]> {
   const out = mkdtempSync(join(tmpdir(), 'evenkeel-questions-'));
-  const runs = commands.map(([checkout, command], i) => start(checkout, withFlags(command, join(out, String(i)))));
+  const runs = commands.map(([checkout, command], i) => start(checkout, command, join(out, String(i))));
   // Ctrl-C does not reach the other process groups.
   const killAll = () => {
     for (const run of runs) run.signal('SIGKILL');

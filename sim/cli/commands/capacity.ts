@@ -7,7 +7,7 @@ import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { capacityStudy } from '../../studies/capacity/answer.ts';
 import { planCapacity } from '../../studies/capacity/plan.ts';
 import type { CapacityResult } from '../../studies/capacity/result.ts';
-import { capacityFigures } from '../../studies/capacity/result.ts';
+import { capacityFigures, missesCapacityGoal } from '../../studies/capacity/result.ts';
 import { type SearchOptions, searchCapacity } from '../../studies/capacity/search.ts';
 import { runnerOptionsOf } from '../../studies/compare/run.ts';
 import { setExitCode } from '../failure.ts';
@@ -76,7 +76,7 @@ async function capacity(reference: string, options: CapacityOptions, command: Co
     capacityFigures(result),
     options,
   );
-  setExitCode(found);
+  setExitCode({ ...found, missesGoal: missesCapacityGoal(result) });
 }
 
 const PER_MONTH: Readonly<Record<string, number>> = {

@@ -15,7 +15,8 @@ async function resultOf(cluster: string, words: string) {
 
 describe('evenkeel what-if', () => {
   it('answers on one screen', async () => {
-    const { stdout } = await whatIf(SMALL, '--drain host:host03');
+    const { code, stdout } = await whatIf(SMALL, '--drain host:host03');
+    expect(code).toBe(1);
     expect(stdout.replace(/\s+/g, ' ')).toMatch(
       /^After draining host03, the data does not fit: osd.1 reaches 93.2 %.* 90 %.* 19.4 TB move .*--balance/,
     );

@@ -6,6 +6,8 @@ export type RunMessage = { readonly file: string } | RunEnd;
 
 export interface RunEnd {
   readonly exitCode: number;
+  /** Whether the run gave its answer and nothing broke. A missed objective is such an answer. */
+  readonly hasAnswered: boolean;
   /** Whether another run in this process would give the same records as one in a new process. */
   readonly canRunAgain: boolean;
 }

@@ -83,6 +83,14 @@ it('starts a new process after code that uses globals, and leaves none behind if
   expect(await once(watcher, 'close')).toEqual([null, 'SIGKILL']);
 });
 
+it('keeps its process after a missed objective', async () => {
+  const { printed, nextRun } = startWatching(['--slo', 'getP50Ms=0.001ms']);
+  const pid = await nextRun();
+  write('mine.ts', balancer(1));
+  expect(await nextRun()).toBe(pid);
+  expect(printed.stdout.match(/✗\smissed/g)).toHaveLength(2);
+});
+
 it('reads a changed configuration', async () => {
   write('evenkeel.config.ts', "export default { out: 'one' };");
   const { printed, nextRun } = startWatching([]);

@@ -1,6 +1,6 @@
 import type { ClusterMap, PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
-import { absent, exactOrLowerBound, type FigureValue } from '../figure-value.ts';
+import { exactOrLowerBound, type FigureValue, nothingToMeasure } from '../figure-value.ts';
 import { type FaultRecord, hasTag } from '../schema.ts';
 
 export type StartedFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
@@ -42,7 +42,7 @@ export class DrainDurationTracker {
           return { ms: Math.min(endMs, cutMs) - startMs, why: endMs > cutMs ? whyCut : undefined };
         }),
       );
-    if (drains.length === 0) return absent('no node was drained');
+    if (drains.length === 0) return nothingToMeasure('no node was drained');
     return exactOrLowerBound(Math.max(0, ...drains.map(({ ms }) => ms)), drains.findLast(({ why }) => why)?.why);
   }
 

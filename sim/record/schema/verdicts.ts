@@ -9,6 +9,10 @@ export const figureSchema = z.strictObject({
   value: z.number().nullable().describe('null where the run gave no sample for it'),
   atLeast: z.literal(true).optional().describe('the run ended first: the value is a lower bound'),
   isEndless: z.literal(true).optional().describe('the state that it times never ends, so it keeps no maximum'),
+  hadNothingToMeasure: z
+    .literal(true)
+    .optional()
+    .describe('the value is null because what it measures never happened; absent in older records'),
   why: z.string().optional().describe('why the value is null or a lower bound'),
   notPlayed: z.string().optional().describe('what a long run left out that could turn a met objective on this figure'),
   afterMoves: z.number().optional().describe('in a long run, the value once a heat rebalancer has worked'),
@@ -58,6 +62,11 @@ export function judgeObjective(
 export function judgeRun(run: JudgedRun | null | undefined, objective: Objective): ReturnType<typeof judgeObjective> {
   if (run && passesLimitOnTheWay(run, objective)) return 'missed';
   return judgeObjective(run?.figures[objective.figure], objective);
+}
+
+/** Whether what a figure measures never happened, and would not have happened in what a long run left out. */
+export function hasNothingToJudge(figure: Pick<Figure, 'hadNothingToMeasure' | 'notPlayed'> | undefined): boolean {
+  return figure?.hadNothingToMeasure === true && figure.notPlayed === undefined;
 }
 
 /** Whether the disks start within a limit on the fullest disk, and one is over it before the run ends. */

@@ -40,6 +40,11 @@ export interface CapacityResult {
   readonly method: readonly string[];
 }
 
+/** Whether no variant keeps the objectives: at any level searched or, with `--growth`, at today's rate. */
+export function missesCapacityGoal({ capacities: [leader], growth }: Pick<CapacityResult, 'capacities' | 'growth'>) {
+  return leader?.held == null || (growth !== undefined && leader.held < growth.fromRate);
+}
+
 /** The figures that `capacity --json` prints. `low` and `high` are the 95 % interval of `meanLimit`. */
 export function capacityFigures({ sought, fixedQuantity, capacities, saturation, growth, busiest }: CapacityResult) {
   const capacity = capacities.map(({ variant, held, estimate, ...more }) => ({

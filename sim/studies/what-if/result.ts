@@ -266,6 +266,16 @@ export function verdictOf({ health, fits }: Loss) {
   return fits ? 'safe' : 'no fit';
 }
 
+/** Whether the data does not fit, some of it is lost, or the listing leaves one of the two open. */
+export function failsOrMayFail(result: WhatIf | EachLoss): boolean {
+  const fails = ({ fits, health }: Pick<WhatIf, 'fits' | 'health'>) => fits === false || health.lost > 0;
+  if ('each' in result) return result.losses.some(fails);
+  // A listing that is only read back gets no verdict.
+  if (result.reading && !result.reading.isPlayedOut) return false;
+  const isOpen = ({ about }: Undecided) => about === 'loss' || (about !== 'writes' && hasFills(result));
+  return fails(result) || (result.undecided ?? []).some(isOpen);
+}
+
 /** Without capacities the percentages mean nothing, and only bytes are given. */
 export function hasFills({ fits, listing }: Pick<WhatIf, 'fits' | 'listing'>): boolean {
   return listing?.hasCapacities ?? fits !== null;

@@ -11,6 +11,7 @@ import { measureLatency } from './latency.ts';
 import { assessListing } from './listing/assess.ts';
 import { writeScriptsKeepingOld } from './plan/script-files.ts';
 import { blameErrorsOn, type OnStage, type WhatIfQuestion } from './question.ts';
+import { failsOrMayFail } from './result.ts';
 import { whatIfStudy } from './words/answer.ts';
 import { eachLossStudy } from './words/each-loss.ts';
 import { describeParsedListing } from './words/parsed-listing.ts';
@@ -36,6 +37,7 @@ export async function studyWhatIf(
   return {
     study: { ...study, notices: [...(study.notices ?? []), ...moved] },
     figures: { ...jsonOf(answer.result), scripts },
+    missesGoal: failsOrMayFail(answer.result),
   };
 }
 

@@ -1,15 +1,16 @@
 import { digitsToTellApart, formatObjectiveLimits, formatValue, shorten } from '../../../answer/format.ts';
 import { NO_VALUE } from '../../decision/cell-text.ts';
 import { describeUnjudgedSeeds } from '../../decision/failures.ts';
-import { countSeeds, type SloOutcome } from '../../statistics/failures.ts';
+import { countOpenSeeds, countSeeds, type SloOutcome } from '../../statistics/failures.ts';
 import { cellOf, rowOf, type Scorecard } from '../../statistics/scorecard.ts';
 
 /** What can become of an objective over all seeds, the worst first. The first outcome that applies counts. */
 const OUTCOMES = [
   { sign: '✗', meaning: 'missed', tone: 'bad', seeds: (slo) => slo.failedSeeds.length },
-  { sign: '?', meaning: 'not judged', tone: 'muted', seeds: (slo) => slo.unjudgedSeeds.length },
+  { sign: '?', meaning: 'not judged', tone: 'muted', seeds: countOpenSeeds },
   { sign: '(✓)', meaning: 'met only after the moves', tone: 'muted', seeds: (slo) => slo.metAfterMovesSeeds },
   { sign: '✓', meaning: 'met', tone: 'good', seeds: (slo) => slo.metSeeds },
+  { sign: '○', meaning: 'nothing to judge', tone: 'muted', seeds: (slo) => slo.nothingToJudgeSeeds.length },
 ] as const satisfies readonly { sign: string; meaning: string; tone: string; seeds(slo: SloOutcome): number }[];
 
 /** A figure in the table of variants, with its objectives. Terminal, page and Markdown all show it alike. */
@@ -80,7 +81,10 @@ export function formatColumnValue(column: FigureColumn, variant: string): string
 
 export function describeMark({ meaning, share, slo }: ObjectiveMark): string {
   const limits = formatObjectiveLimits(slo.max, slo.min, slo.unit);
-  const outcome = meaning === 'not judged' ? '' : `${meaning}${share ? ` on ${shareInWords(share)}` : ''}`;
+  const outcome =
+    meaning === 'not judged' || meaning === 'nothing to judge'
+      ? ''
+      : `${meaning}${share ? ` on ${shareInWords(share)}` : ''}`;
   const open = slo.unjudgedSeeds.length === 0 ? '' : `${describeUnjudgedSeeds(slo)} (${slo.whyUnjudged})`;
   return `${limits}: ${[outcome, open].filter(Boolean).join(', ')}`;
 }
