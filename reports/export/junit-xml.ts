@@ -10,8 +10,8 @@ export interface TestCase {
   readonly name: string;
   readonly failure?: TestProblem | undefined;
   readonly error?: TestProblem | undefined;
-  /** Whether the test case was skipped. A string gives the reason. */
-  readonly skipped?: boolean | string;
+  /** Why the test case was skipped. */
+  readonly skipped?: string | false;
   readonly output?: string;
 }
 
@@ -31,6 +31,9 @@ const builder = new XMLBuilder({
 /** The characters that XML 1.0 forbids, even as character references. */
 const FORBIDDEN = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
+/** Reporters parse the time of each suite and case. Judging takes none, and the same result must give the same bytes. */
+const TIME = 0;
+
 export function junitDocument(name: string, suites: readonly TestSuite[]): string {
   const all = suites.flatMap(({ cases }) => cases);
   const testsuite = suites.map((suite) => ({ ...suiteTotals(suite), testcase: suite.cases.map(caseElement) }));
@@ -46,6 +49,7 @@ function suiteTotals({ name, cases }: TestSuite) {
     $failures: count('failure'),
     $errors: count('error'),
     $skipped: count('skipped'),
+    $time: TIME,
   };
 }
 
@@ -53,16 +57,19 @@ function caseElement({ className, name, failure, error, skipped, output }: TestC
   return {
     $classname: className,
     $name: name,
-    // GitLab requires a time for each test case, and judging a figure takes no measurable time.
-    $time: 0,
+    $time: TIME,
     failure: failure && problemElement(failure),
     error: error && problemElement(error),
-    skipped: typeof skipped === 'string' ? { $message: skipped } : skipped ? '' : undefined,
+    skipped: skipped ? reasonElement(skipped) : undefined,
     'system-out': output,
   };
 }
 
-/** GitLab shows the element's text, other tools its message, so both hold the reason. */
 function problemElement({ message, type }: TestProblem) {
-  return { $message: message, $type: type, '#text': message };
+  return { ...reasonElement(message), $type: type };
+}
+
+/** GitLab shows the element's text, other tools its message, so both hold the reason. */
+function reasonElement(reason: string) {
+  return { $message: reason, '#text': reason };
 }

@@ -1,6 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import { INCOMPARABLE } from './judge/figure.ts';
 import { withAccepted, withNewMarked, withReplayed } from './judge/second-base.ts';
 import { junitXml } from './output/junit.ts';
 import { gateMarkdown } from './output/markdown.ts';
@@ -63,12 +64,16 @@ const result = (figures: JudgedFigure[], violated: GateViolation[] = [], more: P
 
 describe('the result', () => {
   it.each([
-    ['passed', [figure('same'), figure('different'), figure('unclear'), figure('improved')], []],
+    ['passed', [figure('same'), figure('different'), figure('unclear', { seeds: 28 }), figure('improved')], []],
+    ['passed', [figure('unclear', { chance: null })], []],
+    ['cannot-judge', [figure('same'), figure('unclear')], []],
+    ['cannot-judge', [figure('same'), figure('not-comparable')], []],
+    ['regressed', [figure('unclear'), figure('not-comparable'), figure('regressed')], []],
     ['regressed', [figure('same'), figure('regressed')], []],
     ['regressed', [figure('regressed'), figure('cannot-judge', { isCheck: true })], []],
     ['cannot-judge', [figure('same'), figure('cannot-judge', { isCheck: true })], []],
     ['cannot-judge', [], []],
-    ['cannot-judge', [figure('regressed'), figure('cannot-judge')], []],
+    ['regressed', [figure('regressed'), figure('cannot-judge')], []],
     ['liveness-violated', [figure('regressed')], [violation('liveness')]],
     ['correctness-violated', [], [violation('liveness'), violation('correctness')]],
   ] satisfies [string, JudgedFigure[], GateViolation[]][])('is %s', (verdict, figures, violated) => {
@@ -127,7 +132,7 @@ describe('its outputs', () => {
   });
 
   it('end with an unclear figure and the way to decide it, and skip it in JUnit', () => {
-    const open = [figure('unclear', { seeds: 28 }), figure('unclear', { variant: 'ring', head: 10.5 })];
+    const open = [figure('unclear', { seeds: 28 }), figure('unclear', { variant: 'ring', head: 10.5, seeds: 28 })];
     const passed = result(open, [], { toDecide: 'run this' });
     const sentence = 'get p99 of crash p2c may be worse by 10 % [8, 12] with 1 % allowed, and 1 more figure';
     expect(rowsOf(passed).at(-1)).toBe(
@@ -137,6 +142,22 @@ describe('its outputs', () => {
     expect(gateMarkdown(passed)).toContain('to decide, run this');
     expect(junitXml(passed).match(/<skipped/g)).toHaveLength(2);
     expect(result([...open, figure('regressed')], [], { toDecide: 'run this' })).not.toHaveProperty('toDecide');
+  });
+
+  it('fail a figure that is unclear after one look, as an error in JUnit, unless another has regressed', () => {
+    const open = result([figure('unclear')], [], { toDecide: 'run this' });
+    expect(rowsOf(open).at(-1)).toMatch(/^gate cannot judge .* to decide, run this$/);
+    expect(junitXml(open)).toContain('errors="1" skipped="0"');
+    expect(githubAnnotations(open)).toHaveLength(1);
+    expect(junitXml(result([figure('unclear'), figure('regressed')]))).toMatch(/<skipped [^>]*>not judged: get p99/);
+  });
+
+  it('give the values of a figure that is not comparable, if they differ', () => {
+    const other = { chance: null, allowed: null, interval: null, note: INCOMPARABLE.settings };
+    const rows = rowsOf(result([figure('not-comparable', other), figure('not-comparable', { ...other, head: 10 })]));
+    expect(rows.filter((row) => row.startsWith('not judged'))).toEqual([
+      'not judged crash p2c: Get, p99 10 ms → 11 ms, worse by 10 %; the baseline has other settings',
+    ]);
   });
 
   const mixed = result(
@@ -252,7 +273,7 @@ describe('a second base', () => {
 
   it.each([
     ['not-comparable', 'regressed', 'regressed'],
-    ['not-comparable', 'cannot-judge', 'not-comparable'],
+    ['not-comparable', 'cannot-judge', 'cannot-judge'],
     ['regressed', 'same', 'regressed'],
   ] as const)('joins %s of an older model and %s of its replay', (stored, replayed, judgement) => {
     const ofReplay = [
@@ -260,12 +281,13 @@ describe('a second base', () => {
       figure('improved', { variant: 'other' }),
       figure(replayed),
     ];
-    expect(withReplayed([figure(stored)], ofReplay)).toMatchObject([{ judgement }]);
+    const note = stored === 'not-comparable' ? INCOMPARABLE.model : '';
+    expect(withReplayed([figure(stored, { note })], ofReplay)).toMatchObject([{ judgement }]);
   });
 
   it('tells once of a check that has lost its verdict, also if only the replay shows it', () => {
     const ofReplay = [figure('same'), check];
-    expect(withReplayed([figure('not-comparable')], ofReplay)).toEqual(ofReplay);
+    expect(withReplayed([figure('not-comparable', { note: INCOMPARABLE.model })], ofReplay)).toEqual(ofReplay);
     expect(withReplayed(ofReplay, ofReplay)).toEqual(ofReplay);
   });
 });

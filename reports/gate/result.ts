@@ -9,8 +9,8 @@ const interval = z.tuple([z.number(), z.number()]).readonly().nullable();
 
 /**
  * `different` is a significant change within the allowance; `unclear` exceeds the allowance, but not significantly, or
- * is a lower bound. `not-comparable` has a baseline of an older model. `accepted` fails against another revision, but
- * keeps a baseline that was renewed since. Only `regressed` and `cannot-judge` fail a gate.
+ * is a lower bound. `not-comparable` has a baseline of an older model or of other settings. `accepted` fails against
+ * another revision, but keeps a baseline that was renewed since.
  */
 const judgement = z.enum([
   'same',
@@ -44,14 +44,14 @@ const judgedFigure = z.strictObject({
   worse: number.describe('by how much, in the unit: below 0 is better'),
   interval: interval.describe('95 % interval of `worse` over the seeds; null unless the policy is paired'),
   allowed: number.describe('how much worse it may be, in the unit; null where the policy knows no such limit'),
-  chance: number.describe('p-value of exceeding the allowance; null unless the policy is paired'),
+  chance: number.describe('p-value of the test behind the judgement; null unless the policy is paired'),
   seeds: z.number().int().optional().describe('set if the figure was judged a second time, on this many seeds'),
   sameCourse: z.boolean().nullable().describe('whether all of its trials have the fingerprints of the baseline'),
   note: z.string(),
   verdict: z
     .enum(['met', 'met-after-moves', 'missed', 'not-judged'])
     .optional()
-    .describe('of a budget: what `run` would say of it as an objective, on the worst seed; it changes no exit code'),
+    .describe('of a budget: what `run` would say of it as an objective, on the worst seed'),
   why: z.string().optional().describe('why that verdict is not simply that of the budget'),
   reason: z.string().optional().describe('why it was accepted'),
 });
@@ -119,7 +119,10 @@ export const resultSchema = z.strictObject({
   against: z.string().describe('what it was compared with'),
   changed: z.array(z.string()).readonly().optional().describe('scenario files and custom code known to have changed'),
   figures: z.array(judgedFigure).readonly(),
-  toDecide: z.string().optional().describe('how to decide the paired figures that stay unclear, if the gate passed'),
+  toDecide: z
+    .string()
+    .optional()
+    .describe('how to decide the paired figures that stay unclear, unless the gate fails anyway'),
   grownWork: z
     .array(grownCount)
     .readonly()
@@ -144,12 +147,13 @@ export type GateViolation = z.infer<typeof violation>;
 
 /**
  * Builds the gate's result with its verdict. Violated checks outrank regressions, because an incorrect store makes
- * every figure meaningless.
+ * every figure meaningless. A regression outranks what can't be judged, because it often causes that too.
  */
 export function resultOf(parts: Omit<GateReport, 'version' | 'verdict'>): GateReport {
   const { toDecide, ...rest } = parts;
   const verdict = verdictOf(parts);
-  return { version: RESULT_VERSION, verdict, ...rest, ...(verdict === 'passed' && toDecide && { toDecide }) };
+  const isOpen = verdict === 'passed' || verdict === 'cannot-judge';
+  return { version: RESULT_VERSION, verdict, ...rest, ...(isOpen && toDecide && { toDecide }) };
 }
 
 function verdictOf({
@@ -160,11 +164,8 @@ function verdictOf({
 }: Pick<GateReport, 'figures' | 'violated' | 'wallClock' | 'traits'>): GateReport['verdict'] {
   if (violated.some(({ kind }) => kind === 'correctness')) return 'correctness-violated';
   if (violated.length > 0) return 'liveness-violated';
-  const unjudged = figures.filter((row) => row.judgement === 'cannot-judge');
-  if (figures.length === 0 || unjudged.some((row) => !row.isCheck)) return 'cannot-judge';
-  // A regression outranks checks without a verdict, because an algorithm that does less work often causes both.
   if ([...figures, ...wallClock, ...traits].some((row) => row.judgement === 'regressed')) return 'regressed';
-  return unjudged.length > 0 ? 'cannot-judge' : 'passed';
+  return figures.length === 0 || figures.some(failsGate) || figures.some(lacksSecondLook) ? 'cannot-judge' : 'passed';
 }
 
 export function failsBesideFigures({
@@ -192,7 +193,7 @@ export function hasRegressed(
 }
 
 export function failsGate({ judgement }: JudgedFigure): boolean {
-  return judgement === 'regressed' || judgement === 'cannot-judge';
+  return judgement === 'regressed' || judgement === 'cannot-judge' || judgement === 'not-comparable';
 }
 
 /**
@@ -201,6 +202,11 @@ export function failsGate({ judgement }: JudgedFigure): boolean {
  */
 export function needsSecondLook({ judgement, chance }: JudgedFigure): boolean {
   return chance !== null && (judgement === 'unclear' || judgement === 'regressed');
+}
+
+/** Whether a figure is unclear after only one look. Passing it would pass most regressions that spare some seeds. */
+export function lacksSecondLook(row: JudgedFigure): boolean {
+  return needsSecondLook(row) && row.judgement === 'unclear' && row.seeds === undefined;
 }
 
 /** Whether a row counts work or steps. Such a row names a cause, where a latency shows only the effect. */

@@ -1,11 +1,13 @@
+import { mapValues } from '../../sim/base/collections.ts';
 import { formatList } from '../answer/format.ts';
 import type { Baseline, Environment } from './baseline.ts';
+import { isOfOlderModel } from './judge/figure.ts';
 import { findGrownWork } from './judge/grown-work.ts';
 import { type GateCase, judge, orphanedBaselineRow, unjudgedRow } from './judge/judge.ts';
 import type { Measurement } from './measurement.ts';
 import { modelVersionOf } from './model-version.ts';
 import type { Policies } from './policy.ts';
-import { failsGate, type JudgedFigure } from './result.ts';
+import type { JudgedFigure } from './result.ts';
 import { acceptHint } from './words.ts';
 
 /** The measurement of one scenario of the suite, with the policies by which it is judged. */
@@ -18,7 +20,7 @@ export interface SuiteRun {
 }
 
 /** The earlier measurement of a scenario, against which this run is judged. */
-export type Base = Pick<Baseline, 'measurement' | 'environment'>;
+export type Base = Pick<Baseline, 'measurement' | 'further' | 'environment'>;
 
 /**
  * Judges every scenario that ran, and checks that every baseline still has a scenario. A baseline without one is
@@ -51,9 +53,25 @@ export function caseOf({ measurement, policies, environment }: SuiteRun, base: B
   return { baseline: base?.measurement, head: measurement, policies, modelsAhead };
 }
 
+/** A measurement on the seeds of a second look, without what its baseline holds already or that look does not need. */
+export function furtherToStore(measurement: Measurement): Measurement {
+  const variants = mapValues(measurement.variants, ({ shape, work, ...variant }) => ({ ...variant, checks: {} }));
+  return { ...measurement, variants };
+}
+
+/** A baseline on the seeds of a second look; undefined if it does not hold them. */
+export function onFurtherSeeds(base: Base): Base | undefined {
+  if (base.further === undefined) return undefined;
+  const variants = mapValues(base.further.variants, (variant, name) => ({
+    ...base.measurement.variants[name],
+    ...variant,
+  }));
+  return { environment: base.environment, measurement: { ...base.further, variants } };
+}
+
 /** Names the scenarios with figures that went unjudged for the model of their baselines. */
 export function describeOlderModels(figures: readonly JudgedFigure[], hint = acceptHint()): readonly string[] {
-  const names = new Set(figures.flatMap(({ judgement, scenario }) => (judgement === 'not-comparable' ? scenario : [])));
+  const names = new Set(figures.filter(isOfOlderModel).map(({ scenario }) => scenario));
   if (names.size === 0) return [];
   return [
     `not judged: figures of ${formatList([...names])}, whose baseline an older model measured. ` +
@@ -62,12 +80,12 @@ export function describeOlderModels(figures: readonly JudgedFigure[], hint = acc
 }
 
 /**
- * The figures that fail even when a run is compared with itself: a broken budget, a missing sample, or too few seeds.
- * Accepting a new baseline cannot fix these.
+ * Judges runs against themselves. What fails even so, a new baseline cannot fix: a broken budget, a missing sample, or
+ * too few seeds.
  */
-export function failuresWithoutBaseline(runs: readonly SuiteRun[]): readonly JudgedFigure[] {
+export function judgeWithoutBaseline(runs: readonly SuiteRun[]): readonly JudgedFigure[] {
   const cases = runs.map(({ measurement, policies }) => ({ baseline: measurement, head: measurement, policies }));
-  return [...runs.flatMap(failedVariants), ...judge(cases)].filter(failsGate);
+  return [...runs.flatMap(failedVariants), ...judge(cases)];
 }
 
 export function failedVariants({ measurement, failures }: SuiteRun): readonly JudgedFigure[] {

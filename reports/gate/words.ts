@@ -3,6 +3,7 @@ import { commandLine } from '../../sim/installation.ts';
 import { likelySubject } from '../../sim/record/schema.ts';
 import { countWithNoun, formatList, formatNumber, formatValue, labelInSentence } from '../answer/format.ts';
 import { describeFirstViolation } from '../compare/statistics/witness.ts';
+import { isOfOlderModel } from './judge/figure.ts';
 import {
   type Divergence,
   failsGate,
@@ -12,6 +13,7 @@ import {
   isCount,
   type JudgedFigure,
   type JudgedTask,
+  lacksSecondLook,
   needsSecondLook,
 } from './result.ts';
 import { worstFirst } from './worst-first.ts';
@@ -19,8 +21,8 @@ import { worstFirst } from './worst-first.ts';
 const MAX_NAMED_VARIANTS = 3;
 
 /** The judged figures that fail the gate. */
-export function failingFigures({ figures }: GateReport): readonly JudgedFigure[] {
-  return worstFirst(figures.filter(failsGate));
+export function failingFigures({ figures, verdict }: GateReport): readonly JudgedFigure[] {
+  return worstFirst(figures.filter((row) => failsGate(row) || (verdict === 'cannot-judge' && lacksSecondLook(row))));
 }
 
 export function describeGrownCount(row: GrownCount): string {
@@ -77,7 +79,9 @@ export function describeFigure(row: JudgedFigure): string {
   const what = label === '' ? scenarioAndVariant(row) : `${label} of ${scenarioAndVariant(row)}`;
   if (row.judgement === 'cannot-judge') return `${what} can't be judged: ${row.note}`;
   const { before, now, change, sure, allowed } = tableRowOf(row);
-  if (row.judgement === 'not-comparable') return `${what}: ${before} under an older model, now ${now}`;
+  if (isOfOlderModel(row)) return `${what}: ${before} under an older model, now ${now}`;
+  if (row.judgement === 'not-comparable')
+    return `${what}: ${before} with the earlier settings, now ${now}${change && `, ${change}`}`;
   if (row.judgement === 'accepted') {
     const loss = row.worse === null ? row.note : [`${before} → ${now}`, change].filter(Boolean).join(', ');
     return `${what}: ${loss}; reason: ${row.reason}`;
@@ -140,8 +144,7 @@ export function gateHeadline({ verdict, figures, violated, wallClock, traits = [
     [count('same'), 'the same'],
   ] as const;
   const phrases = parts.filter(([number]) => number > 0).map(([number, what]) => `${number} ${what}`);
-  const outcome = verdict === 'passed' && count('not-comparable') > 0 ? 'not judged' : verdict.replaceAll('-', ' ');
-  return `gate ${outcome} against ${against}: ${phrases.join(', ') || 'nothing was measured'}`;
+  return `gate ${verdict.replaceAll('-', ' ')} against ${against}: ${phrases.join(', ') || 'nothing was measured'}`;
 }
 
 /** Names the worst paired figure that stays unclear, and the way to decide it. Undefined if there is no such way. */
@@ -169,26 +172,35 @@ export type FigureTableRow = ReturnType<typeof tableRowOf>;
 export function tableRowsOf({ figures }: Pick<GateReport, 'figures'>) {
   const of = (judgement: JudgedFigure['judgement']) => withJudgement(figures, judgement);
   return {
-    judged: (['regressed', 'accepted', 'unclear', 'improved', 'different'] as const).flatMap(of).map(tableRowOf),
+    judged: (['regressed', 'accepted', 'unclear', 'not-comparable', 'improved', 'different'] as const)
+      .flatMap(of)
+      .map(tableRowOf),
     unjudged: of('cannot-judge').map(describeFigure),
   };
 }
 
 /**
  * What the terminal and the Markdown summary show of the figures: each accepted worsening, the changes beyond their
- * allowance, and what can't be judged.
+ * allowance or beside a baseline that is not comparable, and what can't be judged.
  */
 export function summariseFigures({ figures }: Pick<GateReport, 'figures'>) {
   const of = (judgement: JudgedFigure['judgement']) => withJudgement(figures, judgement);
   return {
     accepted: of('accepted').map(describeFigure),
-    judged: (['regressed', 'unclear', 'improved'] as const).flatMap((judgement) => withEachFigureOnce(of(judgement))),
+    judged: (['regressed', 'unclear', 'not-comparable', 'improved'] as const).flatMap((judgement) =>
+      withEachFigureOnce(of(judgement)),
+    ),
     unjudged: of('cannot-judge').map(describeFigure),
   };
 }
 
 function withJudgement(figures: readonly JudgedFigure[], judgement: JudgedFigure['judgement']): JudgedFigure[] {
-  return worstFirst(figures.filter((row) => row.judgement === judgement));
+  return worstFirst(figures.filter((row) => row.judgement === judgement && hasChanged(row)));
+}
+
+/** Whether a row tells of a change. A figure that is not comparable may still have its earlier value. */
+export function hasChanged({ judgement, base, head }: JudgedFigure): boolean {
+  return judgement === 'not-comparable' ? base !== head : judgement !== 'same';
 }
 
 /** One change moves the same count or latency in many variants. The largest stands for all. */
@@ -209,7 +221,7 @@ function tableRowOf(row: JudgedFigure) {
   const { base, head } = worstSeed ?? row;
   const value = (figure: number | null, atLeast?: true) => (unit === null ? '' : formatValue(figure, unit, atLeast));
   return {
-    judgement,
+    judgement: judgement === 'not-comparable' ? ('not judged' as const) : judgement,
     variant: row.variant,
     where: scenarioAndVariant(row),
     figure: label,

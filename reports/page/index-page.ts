@@ -16,6 +16,8 @@ const summarySchema = z.object({
   failures: z.number().optional(),
   /** Whether every variant missed an objective. */
   isMissedByAll: z.boolean().optional(),
+  /** Whether the page tells why the gate failed. */
+  isFailedGate: z.boolean().optional(),
   /** The number of variants compared. Absent in the page of a study, such as `what-if`. */
   variants: z.number().optional(),
   seeds: z.number().optional(),
@@ -33,7 +35,8 @@ export function summaryJsonScript(summary: ReportSummary): Html {
 }
 
 /**
- * Writes an `index.html` that lists all reports in a folder and its subfolders, newest first. Other files are skipped.
+ * Writes an `index.html` that lists all reports in a folder and its subfolders: the pages of a failed gate, and
+ * then the others, newest first. Other files are skipped.
  *
  * @returns The path of the index, and the number of reports that it lists.
  */
@@ -46,7 +49,8 @@ export async function writeIndex(outDir: string): Promise<{ path: string; report
     const { mtime } = await stat(join(folder, file));
     if (summary) reports.push({ file: file.split(sep).map(encodeURIComponent).join('/'), summary, mtime });
   }
-  reports.sort((a, b) => b.mtime.getTime() - a.mtime.getTime());
+  const rankOf = ({ isFailedGate }: ReportSummary) => (isFailedGate ? 0 : 1);
+  reports.sort((a, b) => rankOf(a.summary) - rankOf(b.summary) || b.mtime.getTime() - a.mtime.getTime());
 
   const list =
     reports.length === 0
@@ -71,9 +75,10 @@ function reportRow(file: string, summary: ReportSummary, written: Date): Html {
   const { failures: count = 0 } = summary;
   const failures = count > 0 && html` <span class="bad">${countWithNoun(count, 'failure')}.</span>`;
   const missed = summary.isMissedByAll && html` <span class="bad">No variant met all objectives.</span>`;
+  const failed = summary.isFailedGate && html`<span class="bad">The gate failed.</span> `;
   const { variants, seeds = 0, hasDropped } = summary;
   return html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario || decodeURIComponent(file), 60)}</a></td>
-<td class="long">${shorten(summary.question, 300)}<br><b>${verdict}</b>${failures}${missed}</td>
+<td class="long">${shorten(summary.question, 300)}<br>${failed}<b>${verdict}</b>${failures}${missed}</td>
 <td>${variants === undefined ? '–' : `${variants} × ${hasDropped ? 'up to ' : ''}${countWithNoun(seeds, 'seed')}`}</td>
 <td>${written.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`;
 }

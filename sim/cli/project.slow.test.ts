@@ -57,7 +57,7 @@ it.each([
   const { defaults, steps } = await jobOf('packages/app', 'evenkeel.yml');
   expect(defaults.run['working-directory']).toBe('packages/app');
   expect(steps).toContainEqual({ run: install, 'working-directory': '.' });
-  expect(steps).toContainEqual({ run: `${exec} vitest run scenarios` });
+  expect(steps).toContainEqual({ run: `${exec} vitest run scenarios --passWithNoTests` });
   expect(steps.at(-1).with.path).toBe('packages/app/reports/out');
   expect((await jobOf('other', 'evenkeel-other.yml')).defaults.run['working-directory']).toBe('other');
 });

@@ -49,8 +49,6 @@ describe('the gate', () => {
 
   it.each([
     ['no baseline', undefined, measurement([10]), policies],
-    ['other seeds', measurement([10, 10]), measurement([10]), policies],
-    ['another scenario digest', measurement([10]), measurement([10], { digest: 'd2' }), policies],
     ['a seed without a sample', measurement([10, 10]), measurement([10, null]), policies],
     ['a NaN', measurement([10]), measurement([Number.NaN]), policies],
     ['another unit', measurement([10]), measurement([10], { unit: 'bytes' }), policies],
@@ -76,7 +74,24 @@ describe('the gate', () => {
     expect(judgements(before, of('d2', mine('fedcba9876543210'), 12))).toEqual(['regressed']);
     expect(judgements(before, of('d2', { ...mine('fedcba9876543210'), 'traffic.rate': 90 }, 10))).toEqual([
       'cannot-judge',
+      'not-comparable',
     ]);
+  });
+
+  it.each([
+    ['other seeds', measurement([13, 14, 12])],
+    ['another scenario digest', measurement([12, 14], { digest: 'd2' })],
+  ])('gives the figures before and after with %s, and judges only budgets', (_name, head) => {
+    const rowsOf = (asked: Policies) => judge([{ baseline: measurement([9, 11]), head, policies: asked }]);
+    expect(rowsOf(policies)).toMatchObject([
+      { figure: '', judgement: 'cannot-judge' },
+      { figure: 'p99', judgement: 'not-comparable', base: 10, head: 13, worse: 3 },
+    ]);
+    expect(rowsOf({ p99: { ...policies['p99'], better: 'higher' } } as Policies)[1]?.worse).toBe(-3);
+    expect(rowsOf({ p99: { kind: 'budget', max: 13 } })[1]).toMatchObject({
+      judgement: 'regressed',
+      worstSeed: { seed: 2, base: 11, head: 14 },
+    });
   });
 
   it('cannot judge a figure that neither side measured', () => {

@@ -7,6 +7,7 @@ import {
   type Judgement,
   needsSecondLook,
 } from '../result.ts';
+import { INCOMPARABLE, isOfOlderModel } from './figure.ts';
 
 /** Joins the judgements of one run against two bases: its baselines, and the code of a revision. */
 
@@ -29,21 +30,21 @@ export function withAccepted(
     const own = ofRenewed.filter((each) => isOfSameVariant(each, row));
     const same = own.find(({ figure }) => figure === row.figure);
     // A check has a row only if it has lost its verdict.
-    const isKept = same ? WITHIN.includes(same.judgement) : row.isCheck && own.some(({ policy }) => policy !== null);
+    const isKept = same ? WITHIN.includes(same.judgement) : row.isCheck && isCompared(own);
     return isKept ? { ...row, judgement: 'accepted', reason } : row;
   });
 }
 
-/**
- * Replaces what a baseline of an older model cannot judge with the judgement against its code on today's model. What
- * that cannot judge either stays as it is, since an upgrade alone must fail no gate.
- */
+/** Whether the rows of a variant compare it with its baseline. */
+function isCompared(rows: readonly JudgedFigure[]): boolean {
+  return rows.some(({ policy }) => policy !== null) && rows.every(({ note }) => note !== INCOMPARABLE.settings);
+}
+
+/** Replaces what a baseline of an older model cannot judge with the judgement against its code on today's model. */
 export function withReplayed(ofBaselines: readonly JudgedFigure[], ofReplay: readonly JudgedFigure[]): JudgedFigure[] {
-  const figures = ofBaselines.map((row) => {
-    if (row.judgement !== 'not-comparable') return row;
-    const replayed = ofReplay.find((each) => isOfSameFigure(each, row));
-    return replayed === undefined || replayed.judgement === 'cannot-judge' ? row : replayed;
-  });
+  const figures = ofBaselines.map(
+    (row) => (isOfOlderModel(row) && ofReplay.find((each) => isOfSameFigure(each, row))) || row,
+  );
   // Only two runs on one model show that a check has lost its verdict.
   const lostChecks = ofReplay.filter(
     (row) => row.isCheck && !ofBaselines.some((each) => each.isCheck && isOfSameVariant(each, row)),

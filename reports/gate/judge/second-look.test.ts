@@ -6,7 +6,7 @@ import { judgeLooks } from '../power/looks.ts';
 import { findWorstTrial } from '../worst-first.ts';
 import { type GateCase, judge } from './judge.ts';
 import { withAccepted } from './second-base.ts';
-import { scenariosForSecondLook, seedsOfSecondLook } from './second-look.ts';
+import { figuresForSecondLook, seedsOfSecondLook, withSecondLook } from './second-look.ts';
 
 type Values = (number | null)[];
 
@@ -57,30 +57,42 @@ describe('the second look', () => {
     expect(verdictOf([...CLEAR, null, ...further(130).slice(1)])).toMatchObject({ judgement: 'regressed', head: 132 });
   });
 
+  it('cannot judge an unclear figure if a further seed has no sample', () => {
+    expect(verdictOf([...UNCLEAR, null, ...further(130).slice(1)])?.judgement).toBe('cannot-judge');
+  });
+
+  it('fails harm that strikes a third of the seeds, if its mean exceeds the allowance', () => {
+    const struck = (ms: number) => Array.from({ length: 28 }, (_, i) => (i % 3 === 0 ? ms + i : 100));
+    expect(judgeLooks([caseOf(struck(200))], false).figures[0]?.judgement).toBe('unclear');
+    expect(verdictOf(struck(200))).toMatchObject({ judgement: 'regressed', allowed: 10, note: '', seeds: 28 });
+    expect(verdictOf(struck(200))?.chance).toBeLessThan(0.005);
+  });
+
+  it('passes a mean within the allowance, however certain it is', () => {
+    expect(verdictOf([...CLEAR, ...Array(21).fill(102)])).toMatchObject({ judgement: 'different', seeds: 28 });
+  });
+
   it('asks for half the level', () => {
     // Seeds that differ widely leave the verdict to the rank test.
     const before = Array.from({ length: 28 }, (_, i) => (i % 2 ? 50 : 150));
-    const close = caseOf(
-      [...UNCLEAR, ...further(110.5)].map((ms, i) => ms - 100 + (before[i] ?? 0)),
-      before,
-    );
-    const at = (level: number) => judgeLooks([close], true, level).figures[0];
-    const chance = at(0.01)?.chance ?? 0;
-    expect([at(2.1 * chance)?.judgement, at(1.9 * chance)?.judgement]).toEqual(['regressed', 'unclear']);
+    const now = before.map((ms, i) => ms + (i % 4 === 3 ? -15 : 15) + i / 2 + (i < 7 ? 5 : 0));
+    const rowAt = (level: number) => withSecondLook(judge([caseOf(UNCLEAR)]), [caseOf(now, before)], level)[0];
+    const chance = rowAt(0.5)?.chance ?? 0;
+    expect([rowAt(2.1 * chance)?.judgement, rowAt(1.9 * chance)?.judgement]).toEqual(['regressed', 'unclear']);
   });
 
-  it('is skipped if another figure fails the gate, or the change was accepted', () => {
+  it('is skipped if another figure has regressed, or the change was accepted', () => {
     const rows = judge([caseOf(UNCLEAR)]);
     const others = (judgement: 'regressed' | 'cannot-judge' | 'same') =>
       rows.map((row) => ({ ...row, figure: 'other', chance: null, judgement }));
-    expect(scenariosForSecondLook([...rows, ...others('same')])).toEqual(['s']);
-    expect(scenariosForSecondLook([...rows, ...others('regressed')])).toEqual([]);
-    expect(scenariosForSecondLook([...rows, ...others('cannot-judge')])).toEqual([]);
+    expect(figuresForSecondLook([...rows, ...others('same')])).toEqual(rows);
+    expect(figuresForSecondLook([...rows, ...others('cannot-judge')])).toEqual(rows);
+    expect(figuresForSecondLook([...rows, ...others('regressed')])).toEqual([]);
     const accepted = withAccepted(rows, judge([caseOf(UNCLEAR, UNCLEAR)]), new Map([['s', 'on purpose']]));
-    expect([accepted[0]?.judgement, scenariosForSecondLook(accepted)]).toEqual(['accepted', []]);
+    expect([accepted[0]?.judgement, figuresForSecondLook(accepted)]).toEqual(['accepted', []]);
   });
 
-  it('finds nearly all regressions that one look often misses, with no more false alarms', () => {
+  it('finds nearly all regressions that one look often misses, and fails under 1 % of harmless changes', () => {
     const random = seedrandom.alea('second look');
     const noise = () => 10.6 * Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random());
     const refusals = (shift: number, runs: number) => {
@@ -93,9 +105,10 @@ describe('the second look', () => {
     };
     const [once = 0, twice = 0] = refusals(25, 200);
     expect([once < 0.65, twice > 0.93]).toEqual([true, true]);
-    // A change that is exactly as bad as allowed raises the most false alarms.
-    const [before = 0, after = 0] = refusals(10, 1_000);
-    expect(after).toBeLessThanOrEqual(before);
+    expect(refusals(0, 1_000)[1]).toBeLessThan(0.01);
+    // A change exactly as bad as allowed fails if the means of both looks exceed it. They correlate by 1/2, so that
+    // happens in 1/4 + arcsin(1/2) / 2π = 1/3 of the runs.
+    expect(refusals(10, 1_000)[1]).toBeCloseTo(1 / 3, 1);
     expect(firstLookOf(caseOf([...CLEAR, ...further(1)])).head).toMatchObject({ seeds: [1, 2, 3, 4, 5, 6, 7] });
   });
 });

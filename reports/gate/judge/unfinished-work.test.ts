@@ -3,6 +3,7 @@ import type { Figure } from '../../../sim/record/schema.ts';
 import { type Measurement, measurementOf } from '../measurement.ts';
 import { describeAccepted } from '../output/accepted.ts';
 import type { Policy } from '../policy.ts';
+import { needsSecondLook } from '../result.ts';
 import { describeFigure } from '../words.ts';
 import { findIdlePolicies, judge } from './judge.ts';
 
@@ -110,4 +111,15 @@ it.each<[Measurement, Policy, string | undefined]>([
   expect(/the policy on timeToBalanceMs cannot fail for v: (.*)/.exec(text)?.[1]).toEqual(
     reason && expect.stringContaining(reason),
   );
+});
+
+it('asks for a second look if the moves no longer finish on a few seeds, but not if they never did', () => {
+  const needs = (cutBefore: number) => {
+    const row = judged('paired', measured(100, cutBefore), measured(50, 3)) ?? expect.unreachable();
+    return [row.judgement, needsSecondLook(row)];
+  };
+  expect([needs(0), needs(3)]).toEqual([
+    ['unclear', true],
+    ['unclear', false],
+  ]);
 });

@@ -42,8 +42,11 @@ export function judgeWithBounds(
   // Old baselines mark no lower bounds, so a seed with the same value counts as unchanged.
   const signs = changed.map((seed) => Number(now.includes(seed)) - Number(before.includes(seed)));
   // All differences have the same size here, so the signed-rank test acts as a sign test.
-  if (policy.kind === 'paired' ? oneSidedSignedRankTest(signs) <= level : signs.includes(1))
+  const chance = oneSidedSignedRankTest(signs);
+  if (policy.kind === 'paired' ? chance <= level : signs.includes(1))
     return cannotJudge(`${note}; if that is no fault, try a longer duration or accept the current figures`);
+  // More seeds can tell whether the moves now finish less often.
+  if (signs.includes(1)) return { ...bounded, judgement: 'unclear', chance };
   return now.length > 0 || compared.judgement === 'regressed' ? { ...bounded, judgement: 'unclear' } : bounded;
 }
 

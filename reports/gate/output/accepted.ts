@@ -3,7 +3,7 @@ import type { Baseline } from '../baseline.ts';
 import type { IdlePolicy } from '../judge/judge.ts';
 
 /** A baseline that `gate accept` has written. */
-export interface StoredBaseline extends Pick<Baseline, 'measurement' | 'traits'> {
+export interface StoredBaseline extends Pick<Baseline, 'measurement' | 'further' | 'traits'> {
   /** The file's path, for display. */
   readonly file: string;
   /** What differs from the baseline that it replaces; undefined if it is the first. */
@@ -24,12 +24,13 @@ export function describeAccepted(stored: readonly StoredBaseline[]): string {
   return `Stored ${counted(stored.length, 'baseline')}. Commit ${them} with your change.\n${lines.join('\n')}\n`;
 }
 
-function describeContent({ measurement: { variants, seeds }, traits }: StoredBaseline): string {
+function describeContent({ measurement: { variants, seeds }, further, traits }: StoredBaseline): string {
   const figures = new Set(Object.values(variants).flatMap((variant) => Object.keys(variant.figures)));
   const names = formatList(Object.keys(variants));
   const algorithms = Object.keys(traits?.algorithms ?? {}).length;
   const withTraits = algorithms === 0 ? '' : `, and the traits of ${counted(algorithms, 'algorithm')}`;
-  return `${counted(figures.size, 'figure')} of ${names} on ${counted(seeds.length, 'seed')}${withTraits}`;
+  const again = further === undefined ? '' : ` (${further.seeds.length} for a second look)`;
+  return `${counted(figures.size, 'figure')} of ${names} on ${counted(seeds.length, 'seed')}${again}${withTraits}`;
 }
 
 function describeChanges({ changes }: StoredBaseline): readonly string[] {

@@ -12,16 +12,19 @@ import type { StudyReport } from '../../answer/study.ts';
 import { staticPageWithHeader } from '../../page/document/style.ts';
 import { axisEndLabels, dotAxis, dotPlot } from '../../page/first-screen/dots.ts';
 import { type Html, html } from '../../page/html.ts';
+import { summaryJsonScript } from '../../page/index-page.ts';
 import { studyTable } from '../../page/study-table.ts';
 import { gradedStarts } from '../../traits/grade.ts';
 import { type MatrixRow, traitMatrix } from '../../traits/matrix.ts';
 import { flawList, traitsDocument } from '../../traits/page.ts';
+import { isOfOlderModel } from '../judge/figure.ts';
 import type { Measurement } from '../measurement.ts';
 import { type GateReport, isCount, type JudgedFigure } from '../result.ts';
 import {
   describeDivergence,
   describeFigure,
   describeGrownCount,
+  describeUndecided,
   describeViolation,
   type FigureTableRow,
   tableRowsOf,
@@ -60,6 +63,7 @@ export async function failurePage(result: GateReport, sides: Sides, reportFile: 
     ...result.violated.filter(isOwn).map(describeViolation),
     ...judged.slice(0, Math.min(1, regressed.length)).map((row) => describeRegression(row, regressed.length - 1)),
     ...unjudged,
+    ...(regressed.length > 0 ? [] : describeOpen({ ...result, figures })),
   ];
   const causes = [
     ...(result.changed ?? []).map((file) => html`<p><code>${file}</code> has changed.</p>`),
@@ -85,7 +89,7 @@ ${worst && (await runMapsOfWorstTrial(worst, sides.runs))}
 <section>${judged.length > 0 && studyTable(changesTable(judged))}</section>
 <h2>Find the cause</h2>${causes}
 <p>The <a href="${reportFile}">report of this run</a> shows its nodes and requests. It ranks the variants against each
-other, not against the baseline.</p>`;
+other, not against the baseline.</p>${indexEntry(result, scenario, headline)}`;
   return staticPageWithHeader(title, body);
 }
 
@@ -102,9 +106,13 @@ export function traitsPage(
       const start = trait && gradedStarts(trait).find(({ name }) => name === row.start);
       return trait && start ? { trait, start, comparison: `The change: ${formatValues(row)}` } : [];
     });
+    // Both rows are graded by one rule, or giving up a group of traits would look like an improvement.
+    const attempted = [...before, ...now].filter(({ isAttempted }) => isAttempted);
+    const graded = [...attempted.map(({ name }) => name), ...own.map(({ trait }) => trait)];
+    const alike = (traits: typeof now) => traits.map((each) => ({ ...each, isAttempted: graded.includes(each.name) }));
     const rows = [
-      { name: `${algorithm} now`, isOwn: true, traits: now },
-      { name: 'before', isOwn: false, traits: before },
+      { name: `${algorithm} now`, isOwn: true, traits: alike(now) },
+      { name: 'before', isOwn: false, traits: alike(before) },
     ];
     return [flawList(`The worst changes of ${algorithm}`, flaws), traitMatrix('All traits', rows, own[0]?.trait)];
   });
@@ -112,8 +120,25 @@ export function traitsPage(
   const headline = firstFittingHeadline(`${all}${lost.length > 1 ? ', most of all' : ':'} "${lost[0]?.trait}"`, all);
   const advice = [...weighChanges(result), ...adviceOnTraits(result)].map(capitalised);
   const body = html`<p class="answer">${headline}</p><p class="lede">${advice.join('. ')}.</p>${sections.flat()}
-<section><h2>What regressed</h2><ul>${lost.map((row) => html`<li>${describeTrait(row)}</li>`)}</ul></section>`;
+<section><h2>What regressed</h2><ul>${lost.map((row) => html`<li>${describeTrait(row)}</li>`)}</ul></section>
+${indexEntry(result, 'traits', headline)}`;
   return traitsDocument(`Traits fail the gate against ${result.against}`, body);
+}
+
+function indexEntry({ against }: GateReport, name: string, verdict: string): Html {
+  const question = `Is anything worse than in ${against}?`;
+  return summaryJsonScript({
+    scenario: `${name}: gate`,
+    question,
+    verdict: verdict.replace(/\.$/, ''),
+    isFailedGate: true,
+  });
+}
+
+/** Says what keeps a scenario from passing, where no figure has regressed and none lacks a value. */
+function describeOpen(result: GateReport): string[] {
+  const older = result.figures.some(isOfOlderModel) && 'The gate cannot judge a baseline of an older model';
+  return [describeUndecided(result), older].flatMap((text) => (text ? capitalised(text) : []));
 }
 
 function shorterHeadlines(violatedChecks: number, regressions: readonly FigureTableRow[]): string[] {

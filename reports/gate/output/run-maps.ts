@@ -16,14 +16,18 @@ export interface Runs {
   readonly now: readonly RunRecord[];
 }
 
+function isOf({ variant, seed }: WorstTrial, record: RunRecord): boolean {
+  return record.variant.name === variant && record.seed === seed;
+}
+
 /** The charts' data for one trial, with its two sides as the variants `before` and `now`. */
-function sidesOfTrial({ variant, seed, figure }: WorstTrial, { comparison, before, now }: Runs) {
-  const isOfTrial = (record: RunRecord) => record.variant.name === variant && record.seed === seed;
+function sidesOfTrial(worst: WorstTrial, { comparison, before, now }: Runs) {
+  const { seed, figure } = worst;
   // A long run and an ordinary one have no axis in common.
-  const isLong = now.some((record) => isOfTrial(record) && record.longRun);
+  const isLong = now.some((record) => isOf(worst, record) && record.longRun);
   const records = Object.entries({ before, now }).flatMap(([name, side]) =>
     side
-      .filter((record) => isOfTrial(record) && isLong === (record.longRun !== undefined))
+      .filter((record) => isOf(worst, record) && isLong === (record.longRun !== undefined))
       .map((record) => ({
         ...withUserNodeNames(record),
         // The scenario may have had another name.
@@ -41,7 +45,7 @@ function sidesOfTrial({ variant, seed, figure }: WorstTrial, { comparison, befor
   });
 }
 
-/** The run map of the worst trial, before and after the change. */
+/** The run map of the worst trial, before and after the change, with the command that replays it. */
 export async function runMapsOfWorstTrial(worst: WorstTrial, runs: Runs): Promise<Html> {
   const { variant, seed, figure } = worst;
   const page = sidesOfTrial(worst, runs);
@@ -49,5 +53,7 @@ export async function runMapsOfWorstTrial(worst: WorstTrial, runs: Runs): Promis
   const hint = html`<p class="key">The run before the change is not stored. <code>gate --against REVISION</code> plays
 and shows it.</p>`;
   const figureHtml = await staticRunMapFigure(`${variant} on seed ${seed}, ${why}`, page);
-  return html`${figureHtml}${page.variants.length === 1 && hint}`;
+  const { command } = runs.now.find((record) => isOf(worst, record)) ?? {};
+  const replay = command && html`<p>To play this seed again:</p><pre class="study">${command}</pre>`;
+  return html`${figureHtml}${page.variants.length === 1 && hint}${replay}`;
 }

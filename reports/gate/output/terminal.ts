@@ -102,7 +102,7 @@ function countRows(parts: readonly Part[]): number {
 
 function figureRow({ judgement, where, figure, isCount, before, now, change, allowed, note }: FigureTableRow): string {
   const values = `${isCount ? `${labelInSentence(figure)}:` : figure} ${before} → ${now}${change && `, ${change}`}`;
-  const limit = judgement === 'improved' || change === '' ? '' : `allowed: ${allowed}`;
+  const limit = judgement === 'improved' || change === '' || allowed === '' ? '' : `allowed: ${allowed}`;
   return `${colourJudgement(judgement)} ${where}: ${[values, limit, note].filter(Boolean).join('; ')}`;
 }
 

@@ -37,7 +37,7 @@ describe('the power of a gate', () => {
 
   it('is full for a regression far above the noise, without false alarms', () => {
     const { wholeRuns, drawn } = estimateGatePower(quiet, [], once(0.75, 1), RUNS);
-    expect(wholeRuns).toEqual({ runs: 6, alarms: 0, secondLooks: 0, failed: [] });
+    expect(wholeRuns).toEqual({ runs: 6, alarms: 0, secondLooks: 0, undecided: 0, failed: [] });
     for (const { alarms, figures } of drawn) {
       expect(alarms.hits).toBe(0);
       expect(figures.map(({ seen }) => seen?.hits)).toEqual([RUNS]);
@@ -50,18 +50,20 @@ describe('the power of a gate', () => {
     expect(rates?.figures[0]?.seen?.hits).toBeLessThanOrEqual(RUNS / 10);
   });
 
-  it('grows with the second look, which harmless changes trigger without raising an alarm', () => {
+  it('grows with the second look, which harmless changes trigger, though they seldom raise an alarm', () => {
     const noisy = suite(...[...'abcdef'].map((name) => build(name, 0.1)));
     const power = estimateGatePower(noisy, [], [...once(1), { share: 1, looksAgain: true }], RUNS);
     const [first, second] = power.drawn;
     expect(first?.figures[0]).toMatchObject({ seeds: SEEDS });
     expect(first?.figures[0]?.seen?.hits).toBeLessThan(0.6 * RUNS);
     expect(second?.figures[0]?.seen?.hits).toBeGreaterThan(0.85 * RUNS);
-    expect([first?.secondLooks.hits, second?.alarms.hits]).toEqual([0, 0]);
+    expect(first?.secondLooks.hits).toBe(0);
+    expect(second?.alarms.interval[0]).toBeLessThan(0.01);
+    expect(power.wholeRuns.undecided).toBeGreaterThan(0);
     expect(second?.secondLooks.hits).toBeGreaterThan(RUNS / 10);
     expect(second?.secondLooks.hits).toBeLessThan(RUNS / 2);
     expect(power.wholeRunsWithSecondLook.secondLooks).toBeGreaterThan(0);
-    expect(powerForReadme(power)).toMatch(/all seeds, second look.*second looks \| {2}\| \d/s);
+    expect(powerForReadme(power)).toMatch(/all seeds, one look.*second looks \| {2}\| \d/s);
   });
 
   it('is zero with too few seeds, and the gate always fails', () => {

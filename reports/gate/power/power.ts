@@ -1,5 +1,5 @@
 import type { Measurement } from '../measurement.ts';
-import { failsGate, type JudgedFigure } from '../result.ts';
+import { failsGate, type JudgedFigure, lacksSecondLook } from '../result.ts';
 import { type Builds, unchangedCase } from './draw.ts';
 import { type GateMode, judgeLooks } from './looks.ts';
 import { detectionRate, type FigurePlace, resampleErrorRates } from './rates.ts';
@@ -62,6 +62,7 @@ function judgeAllBuildPairs(suite: readonly Builds[], looksAgain: boolean) {
     runs: pairs.length,
     alarms: rows.filter((failed) => failed.length > 0).length,
     secondLooks,
+    undecided: judged.filter(({ figures }) => figures.some(lacksSecondLook)).length,
     failed: rows.flat(),
   };
 }
@@ -77,7 +78,7 @@ function judgePlantedRegression(
     return changed.scenario === plain.head.scenario ? { ...plain, head: changed } : plain;
   });
   const { scenario, variant, figure } = place;
-  const row = judgeLooks(cases, false).figures.find(
+  const row = judgeLooks(cases, true).figures.find(
     (judged) => judged.scenario === scenario && judged.variant === variant && judged.figure === figure,
   );
   if (row === undefined) throw new RangeError(`found no figure ${figure} of ${scenario} ${variant} in the suite`);

@@ -32,9 +32,10 @@ export function powerForReadme(power: GatePower): string {
 function falseAlarmTable({ wholeRuns, wholeRunsWithSecondLook: twice, drawn }: GatePower): TitledTable {
   return {
     title:
-      `Harmless changes: ${wholeRuns.alarms} of ${wholeRuns.runs} whole runs raised a false alarm, of each change ` +
-      `against each other. With \`--against\`, ${twice.secondLooks} took a second look, and ${twice.alarms} ` +
-      'raised one. More runs are drawn from the same trials, on each seed two changes by chance:',
+      `Harmless changes: ${twice.alarms} of ${twice.runs} whole runs raised a false alarm, of each change against ` +
+      `each other, and ${twice.secondLooks} took a second look. That holds for the plain gate and for \`--against\`. ` +
+      `With baselines that allow only one look, ${wholeRuns.alarms} raised one, and ${wholeRuns.undecided} could not ` +
+      'be judged. More runs are drawn from the same trials, on each seed two changes by chance:',
     head: [`of ${drawn[0]?.alarms.runs} drawn runs`, ...modeHeadings({ drawn })],
     rows: [
       ['false alarms', ...drawn.map(({ alarms }) => describeRate(alarms))],
@@ -73,7 +74,7 @@ function plantedRegressionTable({ drawn, planted: regressions }: GatePower): Tit
 function modeHeadings({ drawn }: Pick<GatePower, 'drawn'>): readonly string[] {
   return drawn.map(
     ({ share, looksAgain }) =>
-      (share === 1 ? 'all seeds' : `${formatPercent(share)} of the seeds`) + (looksAgain ? ', second look' : ''),
+      (share === 1 ? 'all seeds' : `${formatPercent(share)} of the seeds`) + (looksAgain ? '' : ', one look'),
   );
 }
 

@@ -114,7 +114,10 @@ async function runShard(root: string, { plans }: Suite, options: GateOptions): P
 function withSuiteOptions(command: Command): Command {
   return withBaselineOptions(withCacheOptions(command))
     .option('--suite <dir>', 'folder of the gate scenarios', DEFAULT_FOLDERS.suite)
-    .option('--merge <folders...>', 'run no trials; read the results from the output folders of all --shard runs')
+    .option(
+      '--merge <folders...>',
+      'read the trials from the output folders of all --shard runs; run only the further seeds of a second look',
+    )
     .addOption(jobsOption())
     .option('--quiet', 'print no progress');
 }

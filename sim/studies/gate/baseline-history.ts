@@ -3,11 +3,12 @@ import type { GateReport } from '../../../reports/gate/result.ts';
 import { findWorstTrial } from '../../../reports/gate/worst-first.ts';
 import { messageOf } from '../../base/errors.ts';
 import { filesChangedSince } from './changed-files.ts';
-import { type Bases, explainRegressions, variantsToExplain } from './first-divergence.ts';
+import { explainRegressions, variantsToExplain } from './first-divergence.ts';
 import { git } from './revision/git.ts';
 import { type Worktree, withWorktree } from './revision/worktree.ts';
 import { playAtRevision } from './revision-suite.ts';
-import type { SuiteOptions, SuiteTrials } from './suite.ts';
+import type { Look } from './second-look.ts';
+import type { SuiteOptions } from './suite.ts';
 
 type Failures = Pick<GateReport, 'figures' | 'violated'>;
 
@@ -18,23 +19,24 @@ type Failures = Pick<GateReport, 'figures' | 'violated'>;
 export async function explainByHistory(
   root: string,
   failures: Failures,
-  runs: readonly SuiteTrials[],
-  bases: Bases,
+  looks: readonly Look[],
   options: SuiteOptions,
   interrupt: AbortSignal,
 ) {
-  const nothing = { changed: [], divergences: [], played: [], notes: [] };
-  const regressed = runs.filter((run) => variantsToExplain(root, run, failures.figures).length > 0);
+  const nothing = { changed: [], divergences: [], looks, notes: [] };
+  const regressed = looks.filter(({ run }) => variantsToExplain(root, run, failures.figures).length > 0);
   if (regressed.length === 0) return nothing;
   try {
     const folder = resolve(root, options.baselines);
     const commit = await git(root, 'log', '-1', '--format=%H', '--', folder).catch(() => '');
     if (commit === '') throw new Error('no commit holds the baselines');
     return await withWorktree(root, commit, interrupt, async (tree) => {
-      const divergences = await explainRegressions(root, tree, failures.figures, regressed, bases);
-      const played = [];
-      for (const run of regressed) played.push(await playWorstTrial(root, tree, failures, run, bases, options));
-      return { ...nothing, changed: await filesChangedSince(tree, root, regressed), divergences, played };
+      const divergences = await explainRegressions(root, tree, failures.figures, regressed);
+      const played: Look[] = [];
+      for (const look of looks)
+        played.push(regressed.includes(look) ? await withWorstTrial(root, tree, failures, look, options) : look);
+      const runs = regressed.map(({ run }) => run);
+      return { ...nothing, changed: await filesChangedSince(tree, root, runs), divergences, looks: played };
     });
   } catch (error) {
     interrupt.throwIfAborted();
@@ -44,19 +46,19 @@ export async function explainByHistory(
 }
 
 /** Plays the worst seed by the commit's code. Only runs that took the baseline's course are kept. */
-async function playWorstTrial(
+async function withWorstTrial(
   root: string,
   tree: Worktree,
   failures: Failures,
-  run: SuiteTrials,
-  bases: Bases,
+  look: Look,
   options: SuiteOptions,
-) {
-  const { measurement, file = run.planned.loaded.file } = bases.get(run.measurement.scenario) ?? {};
+): Promise<Look> {
+  const { run, base } = look;
+  const { measurement, file = run.planned.loaded.file } = base ?? {};
   const worst = findWorstTrial(failures, measurement, run.measurement);
-  if (worst === undefined) return { run, measurement, records: [] };
+  if (worst === undefined) return look;
   const once = { ...run, planned: { ...run.planned, seeds: [worst.seed] } };
   const { records } = await playAtRevision(root, tree, once, file, options, () => {});
   const known = measurement?.variants[worst.variant]?.fingerprints ?? [];
-  return { run, measurement, records: records.filter(({ fingerprint }) => known.includes(fingerprint)) };
+  return { ...look, records: records.filter(({ fingerprint }) => known.includes(fingerprint)) };
 }

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { acceptedSince } from '../../../reports/gate/acceptances.ts';
 import { type Baseline, readBaseline } from '../../../reports/gate/baseline.ts';
-import { failuresWithoutBaseline } from '../../../reports/gate/suite.ts';
+import { judgeWithoutBaseline } from '../../../reports/gate/suite.ts';
 import { UserError } from '../../base/errors.ts';
 import { isCheckout } from '../../installation.ts';
 import { acceptHints } from './hints.ts';
@@ -47,7 +47,7 @@ export async function baselinesForBroken(
 /** A scenario that runs is broken too if it gives no value for a gated figure. */
 function describeMissingFigure({ run, measurement }: RevisionRun, { commit }: Worktree): string | undefined {
   if (measurement === undefined) return undefined;
-  const missing = failuresWithoutBaseline([{ ...suiteRun(run), measurement, failures: [] }]).find(
+  const missing = judgeWithoutBaseline([{ ...suiteRun(run), measurement, failures: [] }]).find(
     // A row without a policy is of a figure that the revision lacks altogether, which makes it new.
     ({ judgement, policy }) => judgement === 'cannot-judge' && policy !== null && policy !== 'budget',
   );

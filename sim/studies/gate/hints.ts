@@ -3,8 +3,7 @@ import { type JudgedFigure, needsSecondLook } from '../../../reports/gate/result
 import { acceptHint } from '../../../reports/gate/words.ts';
 import { quoteForShell } from '../../base/shell.ts';
 import { commandLine } from '../../installation.ts';
-import type { RevisionRun } from './revision-suite.ts';
-import { DEFAULT_FOLDERS, type SuiteOptions } from './suite.ts';
+import { DEFAULT_FOLDERS, type SuiteOptions, type SuiteTrials } from './suite.ts';
 
 /** The advice to accept the whole suite, or the scenarios selected by `--only`. */
 export function acceptHints(options: SuiteOptions) {
@@ -19,15 +18,15 @@ export function acceptHints(options: SuiteOptions) {
  */
 export function decideHint(
   figures: readonly JudgedFigure[],
-  secondLooks: readonly Pick<RevisionRun, 'run'>[],
+  secondLooks: readonly SuiteTrials[],
   revision: string | undefined,
   options: SuiteOptions,
 ): string | undefined {
   const open = figures.filter(needsSecondLook);
   if (open.length === 0) return undefined;
   const edits = secondLooks
-    .filter(({ run }) => open.some(({ scenario }) => scenario === run.measurement.scenario))
-    .map(({ run: { planned } }) => `\`seeds: ${planned.seeds.length}\` in ${planned.loaded.file}`);
+    .filter(({ measurement }) => open.some((row) => row.scenario === measurement.scenario && row.seeds !== undefined))
+    .map(({ planned }) => `\`seeds: ${planned.seeds.length}\` in ${planned.loaded.file}`);
   const words = [commandLine('gate', 'gate'), '--against', quoteForShell(revision ?? 'REVISION')];
   const command = [...words, ...selectionFlags(options)].join(' ');
   return edits.length === 0 ? `run ${command}` : `set ${formatList(edits)}, and run ${command}`;

@@ -1,10 +1,13 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { failurePage, traitsPage } from '../../../reports/gate/output/page.ts';
+import type { GateReport } from '../../../reports/gate/result.ts';
 import { failingFigures } from '../../../reports/gate/words.ts';
-import { writeGeneratedFile } from '../../base/files.ts';
+import { hasIndex, writeIndex } from '../../../reports/page/index-page.ts';
+import { removeGeneratedFile, writeGeneratedFile } from '../../base/files.ts';
 import { displayPath } from '../../experiment/scenario/file/find.ts';
 import { writeReports } from '../compare/run.ts';
 import type { GateRun } from './against-baselines.ts';
+import type { Look } from './second-look.ts';
 import type { SuiteOptions } from './suite.ts';
 
 /**
@@ -12,29 +15,34 @@ import type { SuiteOptions } from './suite.ts';
  */
 export async function writeGateReports(
   root: string,
-  { runs, bases, played, worse, result }: GateRun,
+  { runs, looks, worse, result }: GateRun,
   options: SuiteOptions & { readonly report?: true },
 ): Promise<readonly string[]> {
   const failed = new Set([...failingFigures(result), ...result.violated].map(({ scenario }) => scenario));
-  const paths: string[] = [];
-  for (const run of runs) {
-    const { scenario } = run.measurement;
-    const before = played.find((each) => each.run.measurement.scenario === scenario);
-    const { trials, measurement } = before?.run ?? run;
-    if (options.report !== true && !failed.has(scenario)) continue;
+  const pages: string[] = [];
+  for (const { trials, measurement } of runs) {
+    if (options.report !== true && !failed.has(measurement.scenario)) continue;
     const report = await writeReports(root, trials, options);
-    const page = failed.has(scenario) ? join(dirname(report), 'gate.html') : report;
-    const records = { comparison: trials.comparison, before: before?.records ?? [], now: trials.records };
-    const sides = {
-      baseline: before?.measurement ?? bases.get(scenario)?.measurement,
-      now: measurement,
-      runs: records,
-    };
-    if (page !== report) await writeGeneratedFile(page, 'page', await failurePage(result, sides, basename(report)));
-    paths.push(displayPath(root, page));
+    const look = looks.find(({ run }) => run.measurement.scenario === measurement.scenario);
+    pages.push(look && failed.has(measurement.scenario) ? await writeFailurePage(result, look, report) : report);
   }
-  if (worse.length === 0) return paths;
-  const page = resolve(root, options.out, 'traits.html');
-  await writeGeneratedFile(page, 'page', await traitsPage(result, worse));
-  return [...paths, displayPath(root, page)];
+  const out = resolve(root, options.out);
+  const traits = join(out, 'traits.html');
+  if (worse.length === 0) removeGeneratedFile(traits, 'page');
+  else {
+    await writeGeneratedFile(traits, 'page', await traitsPage(result, worse));
+    pages.push(traits);
+  }
+  // The index of an earlier run may still tell of a failure.
+  if (pages.length > 0 || hasIndex(out)) await writeIndex(out);
+  return pages.map((page) => displayPath(root, page));
+}
+
+/** Writes the page beside the scenario's report, and returns its path. */
+async function writeFailurePage(result: GateReport, { run, base, records }: Look, report: string): Promise<string> {
+  const page = join(dirname(report), 'gate.html');
+  const runs = { comparison: run.trials.comparison, before: records, now: run.trials.records };
+  const sides = { baseline: base?.measurement, now: run.measurement, runs };
+  await writeGeneratedFile(page, 'page', await failurePage(result, sides, basename(report)));
+  return page;
 }

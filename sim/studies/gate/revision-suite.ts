@@ -7,6 +7,7 @@ import type { RunRecord } from '../../record/schema.ts';
 import { installChangedPackages } from './revision/base-install.ts';
 import { measureBase } from './revision/base-revision.ts';
 import { shareCache, type Worktree } from './revision/worktree.ts';
+import type { EarlierSide } from './second-look.ts';
 import { type Runner, type SuiteOptions, type SuiteTrials, suiteRun } from './suite.ts';
 import { baseScenarios, findBaseScenario } from './unjudged.ts';
 
@@ -67,6 +68,23 @@ export async function playAtRevision(
     if (!(error instanceof UserError) || tree.interrupt.aborted) throw error;
     return { run, file, measurement: undefined, records: [], refusal: error };
   }
+}
+
+/** The other revision as the earlier side of a second look, which plays it again. */
+export function revisionSide(
+  root: string,
+  tree: Worktree,
+  { file, measurement }: RevisionRun,
+  options: SuiteOptions,
+  note: Runner['note'],
+): EarlierSide {
+  return {
+    variants: Object.keys(measurement?.variants ?? {}),
+    async beside(run) {
+      const played = await playAtRevision(root, tree, run, file, options, note);
+      return played.refusal ?? { run, base: revisionAsBaseline(played), records: played.records };
+    },
+  };
 }
 
 /** An easier scenario can hide worse code, and a harder one can fail good code, so the reader must know of either. */

@@ -239,11 +239,11 @@ function storedTraitValues(baseline: Baseline | undefined, use: AlgorithmUse) {
   return baseline?.traits?.version === TRAITS_VERSION ? baseline.traits.algorithms[baselineKey(use)] : undefined;
 }
 
-/** A baseline has no examples, and does not say which groups its version attempted. */
+/** A baseline has no examples. It does not say which groups its version attempted, so today's stand in. */
 function withStoredValues(trait: MeasuredTrait, stored: StoredValues): MeasuredTrait {
   const valuesOf = (start: MeasuredStart) => stored[storageKey(trait, start)] ?? null;
   const starts = trait.starts.map((start) => ({ name: start.name, values: valuesOf(start), example: '' }));
-  return { ...trait, isAttempted: true, starts };
+  return { ...trait, starts };
 }
 
 function judgeTraitChanges(use: AlgorithmUse, ...sides: Parameters<typeof judgeTraits>): JudgedTrait[] {
