@@ -31,7 +31,7 @@ const builder = new XMLBuilder({
 /** The characters that XML 1.0 forbids, even as character references. */
 const FORBIDDEN = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
-/** Reporters parse the time of each suite and case. Judging takes none, and the same result must give the same bytes. */
+/** Reporters parse the time of each suite and case. Judging takes none that could be measured. */
 const TIME = 0;
 
 export function junitDocument(name: string, suites: readonly TestSuite[]): string {

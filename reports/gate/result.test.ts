@@ -1,7 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { INCOMPARABLE } from './judge/figure.ts';
 import { withAccepted, withNewMarked, withReplayed } from './judge/second-base.ts';
 import { junitXml } from './output/junit.ts';
 import { gateMarkdown } from './output/markdown.ts';
@@ -11,6 +10,7 @@ import {
   failsBesideFigures,
   type GateReport,
   type GateViolation,
+  INCOMPARABLE,
   type JudgedFigure,
   type JudgedTrait,
   type Judgement,
@@ -154,9 +154,11 @@ describe('its outputs', () => {
 
   it('give the values of a figure that is not comparable, if they differ', () => {
     const other = { chance: null, allowed: null, interval: null, note: INCOMPARABLE.settings };
-    const rows = rowsOf(result([figure('not-comparable', other), figure('not-comparable', { ...other, head: 10 })]));
+    const changes = [{}, { head: 10 }, { variant: 'ring', head: 9.5, worse: -0.5 }];
+    const rows = rowsOf(result(changes.map((change) => figure('not-comparable', { ...other, ...change }))));
     expect(rows.filter((row) => row.startsWith('not judged'))).toEqual([
       'not judged crash p2c: Get, p99 10 ms → 11 ms, worse by 10 %; the baseline has other settings',
+      'not judged crash ring: Get, p99 10 ms → 9.5 ms, better by 5 %; the baseline has other settings',
     ]);
   });
 

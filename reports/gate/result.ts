@@ -209,6 +209,16 @@ export function lacksSecondLook(row: JudgedFigure): boolean {
   return needsSecondLook(row) && row.judgement === 'unclear' && row.seeds === undefined;
 }
 
+/** Why the figures of a baseline can't be held against this run's. */
+export const INCOMPARABLE = {
+  model: 'an older model measured the baseline',
+  settings: 'the baseline has other settings',
+} as const;
+
+export function isOfOlderModel({ note }: JudgedFigure): boolean {
+  return note === INCOMPARABLE.model;
+}
+
 /** Whether a row counts work or steps. Such a row names a cause, where a latency shows only the effect. */
 export function isCount(row: JudgedFigure): boolean {
   return isIoPerOpFigure(row.figure, row) || Object.values(STEP_LABELS).includes(row.label);

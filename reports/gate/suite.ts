@@ -1,13 +1,13 @@
 import { mapValues } from '../../sim/base/collections.ts';
 import { formatList } from '../answer/format.ts';
 import type { Baseline, Environment } from './baseline.ts';
-import { isOfOlderModel } from './judge/figure.ts';
 import { findGrownWork } from './judge/grown-work.ts';
 import { type GateCase, judge, orphanedBaselineRow, unjudgedRow } from './judge/judge.ts';
 import type { Measurement } from './measurement.ts';
 import { modelVersionOf } from './model-version.ts';
 import type { Policies } from './policy.ts';
 import type { JudgedFigure } from './result.ts';
+import { isOfOlderModel } from './result.ts';
 import { acceptHint } from './words.ts';
 
 /** The measurement of one scenario of the suite, with the policies by which it is judged. */

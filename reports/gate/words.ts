@@ -3,7 +3,6 @@ import { commandLine } from '../../sim/installation.ts';
 import { likelySubject } from '../../sim/record/schema.ts';
 import { countWithNoun, formatList, formatNumber, formatValue, labelInSentence } from '../answer/format.ts';
 import { describeFirstViolation } from '../compare/statistics/witness.ts';
-import { isOfOlderModel } from './judge/figure.ts';
 import {
   type Divergence,
   failsGate,
@@ -11,6 +10,7 @@ import {
   type GateViolation,
   type GrownCount,
   isCount,
+  isOfOlderModel,
   type JudgedFigure,
   type JudgedTask,
   lacksSecondLook,
@@ -187,9 +187,11 @@ export function summariseFigures({ figures }: Pick<GateReport, 'figures'>) {
   const of = (judgement: JudgedFigure['judgement']) => withJudgement(figures, judgement);
   return {
     accepted: of('accepted').map(describeFigure),
-    judged: (['regressed', 'unclear', 'not-comparable', 'improved'] as const).flatMap((judgement) =>
-      withEachFigureOnce(of(judgement)),
-    ),
+    judged: [
+      ...(['regressed', 'unclear', 'improved'] as const).flatMap((judgement) => withEachFigureOnce(of(judgement))),
+      // These change in both directions, so none can stand for another.
+      ...of('not-comparable').map(tableRowOf),
+    ],
     unjudged: of('cannot-judge').map(describeFigure),
   };
 }

@@ -46,6 +46,12 @@ it.each<[string, Reading[], string, string]>([
   expect(comparisonJunit([answer]).includes('<failure')).toBe(verdict === 'unmet');
 });
 
+it('says in JUnit whether an objective was missed or left open', () => {
+  const junitOf = (reading: Reading) => comparisonJunit([answerComparison(trialsWith({ only: [MET, reading] }))]);
+  expect(junitOf(MISSED)).toContain('<failure message="missed on seed 2');
+  expect(junitOf({ value: null })).toContain('<failure message="not judged on seed 2');
+});
+
 it('needs one variant that meets the objective on all seeds', () => {
   expect(decide(trialsWith({ a: [MISSED, MISSED], b: [MET, MET] }))).toBe('met');
   expect(decide(trialsWith({ a: [MISSED, MET], b: [MET, MISSED] }))).toBe('unmet');

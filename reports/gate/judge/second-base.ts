@@ -1,13 +1,14 @@
 import type { Measurement } from '../measurement.ts';
 import {
   failsGate,
+  INCOMPARABLE,
+  isOfOlderModel,
   isOfSameFigure,
   isOfSameVariant,
   type JudgedFigure,
   type Judgement,
   needsSecondLook,
 } from '../result.ts';
-import { INCOMPARABLE, isOfOlderModel } from './figure.ts';
 
 /** Joins the judgements of one run against two bases: its baselines, and the code of a revision. */
 

@@ -123,3 +123,10 @@ it('asks for a second look if the moves no longer finish on a few seeds, but not
     ['unclear', false],
   ]);
 });
+
+it('asks for a second look if some seeds got worse, though another never finishes', () => {
+  const head = measured(100, 1);
+  head.variants['v']?.figures['bytesMoved']?.values.fill(400, 9);
+  const row = judged('paired', measured(100, 1), head) ?? expect.unreachable();
+  expect([row.judgement, needsSecondLook(row)]).toEqual(['unclear', true]);
+});

@@ -47,7 +47,10 @@ export function judgeWithBounds(
     return cannotJudge(`${note}; if that is no fault, try a longer duration or accept the current figures`);
   // More seeds can tell whether the moves now finish less often.
   if (signs.includes(1)) return { ...bounded, judgement: 'unclear', chance };
-  return now.length > 0 || compared.judgement === 'regressed' ? { ...bounded, judgement: 'unclear' } : bounded;
+  // They can also tell whether the seeds that did finish have got worse.
+  if (compared.judgement === 'regressed' || compared.judgement === 'unclear')
+    return { ...bounded, judgement: 'unclear', chance: compared.chance };
+  return now.length > 0 ? { ...bounded, judgement: 'unclear' } : bounded;
 }
 
 /** Whether even the worst values would pass against this baseline, as they do if it has only lower bounds. */

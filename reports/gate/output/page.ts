@@ -17,9 +17,8 @@ import { studyTable } from '../../page/study-table.ts';
 import { gradedStarts } from '../../traits/grade.ts';
 import { type MatrixRow, traitMatrix } from '../../traits/matrix.ts';
 import { flawList, traitsDocument } from '../../traits/page.ts';
-import { isOfOlderModel } from '../judge/figure.ts';
 import type { Measurement } from '../measurement.ts';
-import { type GateReport, isCount, type JudgedFigure } from '../result.ts';
+import { type GateReport, isCount, isOfOlderModel, type JudgedFigure } from '../result.ts';
 import {
   describeDivergence,
   describeFigure,

@@ -2,7 +2,7 @@ import { type GateCase, judgeCase, significanceLevel } from '../judge/judge.ts';
 import { figuresForSecondLook, withSecondLook } from '../judge/second-look.ts';
 import { firstLookOf } from './draw.ts';
 
-/** A way to run the gate: on a share of each scenario's seeds, and with a second look, or with an old baseline's one. */
+/** A way to run the gate: on a share of each scenario's seeds, and with a second look or without. */
 export interface GateMode {
   readonly share: number;
   readonly looksAgain: boolean;

@@ -1,7 +1,9 @@
+import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { describeAccepted } from '../../../reports/gate/output/accepted.ts';
 import { describeViolation } from '../../../reports/gate/words.ts';
 import { acceptSuite } from '../../studies/gate/accept.ts';
+import { clearEarlierFailure } from '../../studies/gate/reports.ts';
 import { planSuite } from '../../studies/gate/suite.ts';
 import { exitCodeOf } from '../failure.ts';
 import { type SuiteFlags, withRunner } from './runner.ts';
@@ -21,7 +23,10 @@ export function acceptCommand(): Command {
 async function accept(root: string, options: SuiteFlags & { readonly reason: string }): Promise<void> {
   const suite = await planSuite(root, options);
   const outcome = await withRunner(root, options, (runner) => acceptSuite(root, suite, options, runner));
-  if (outcome.kind === 'stored') process.stdout.write(describeAccepted(outcome.baselines));
+  if (outcome.kind === 'stored') {
+    await clearEarlierFailure(resolve(root, options.out));
+    process.stdout.write(describeAccepted(outcome.baselines));
+  }
   if (outcome.kind !== 'violated') return;
   for (const violation of outcome.violations) process.stderr.write(`${describeViolation(violation)}\n`);
   process.exitCode = exitCodeOf({ violated: outcome.violations });

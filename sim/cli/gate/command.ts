@@ -9,7 +9,7 @@ import { requireReplaceable } from '../../base/files.ts';
 import { isPackaged } from '../../installation.ts';
 import { type GateRun, gateAgainstBaselines } from '../../studies/gate/against-baselines.ts';
 import { gateAgainstRevision } from '../../studies/gate/against-revision.ts';
-import { writeGateReports } from '../../studies/gate/reports.ts';
+import { TRAITS_PAGE, writeGateReports } from '../../studies/gate/reports.ts';
 import { DEFAULT_FOLDERS, planSuite, type Suite, suiteRun } from '../../studies/gate/suite.ts';
 import { exitCodeOf } from '../failure.ts';
 import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
@@ -72,7 +72,7 @@ async function gate(root: string, options: GateOptions): Promise<void> {
     return writeResultFiles(root, {}, { markdown: () => `## ${escapeMarkdown(skipped)}\n` });
   }
   await validateResultFilePaths(root, options, options.baselines);
-  requireReplaceable(resolve(root, options.out, 'traits.html'), 'page');
+  requireReplaceable(resolve(root, options.out, TRAITS_PAGE), 'page');
   const suite = await planSuite(root, options);
   if (options.shard !== undefined) return runShard(root, suite, options);
   const judged = await withRunner(root, options, (runner) =>

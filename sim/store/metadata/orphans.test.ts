@@ -29,6 +29,16 @@ function holdersOf(made: TestCluster, block: string): NodeId[] {
   return [...made.nodes.values()].filter((node) => node.blocks.has(block)).map((node) => node.id);
 }
 
+it('asks for the inventory of every copy that differs, though the first ones never stop differing', () => {
+  const made = new TestCluster({ orphans: { ...orphans, graceMs: 600_000, everyMs: 100 } });
+  for (const zone of [1, 2, 3]) made.addNode(`data-${zone}`, `z${zone}`);
+  made.run(5_000);
+  for (const partition of [0, 1, 2, 3]) made.write(`late-${partition}`, { partition });
+  made.run(60_000);
+  const asked = made.nodes.get('data-1')?.received.flatMap((each) => (each.kind === 'inventory' ? each.partition : []));
+  expect(new Set(asked?.slice(-4))).toEqual(new Set([0, 1, 2, 3]));
+});
+
 describe('an orphan', () => {
   it('is deleted on every node once it is older than the grace, and refused to a commit ever after', () => {
     const made = cluster();

@@ -10,6 +10,8 @@ import type { GateRun } from './against-baselines.ts';
 import type { Look } from './second-look.ts';
 import type { SuiteOptions } from './suite.ts';
 
+export const TRAITS_PAGE = 'traits.html';
+
 /**
  * Writes the HTML reports and returns their paths. Each takes a second, so by default only failing scenarios get one.
  */
@@ -18,6 +20,8 @@ export async function writeGateReports(
   { runs, looks, worse, result }: GateRun,
   options: SuiteOptions & { readonly report?: true },
 ): Promise<readonly string[]> {
+  const out = resolve(root, options.out);
+  await clearEarlierFailure(out);
   const failed = new Set([...failingFigures(result), ...result.violated].map(({ scenario }) => scenario));
   const pages: string[] = [];
   for (const { trials, measurement } of runs) {
@@ -26,16 +30,18 @@ export async function writeGateReports(
     const look = looks.find(({ run }) => run.measurement.scenario === measurement.scenario);
     pages.push(look && failed.has(measurement.scenario) ? await writeFailurePage(result, look, report) : report);
   }
-  const out = resolve(root, options.out);
-  const traits = join(out, 'traits.html');
-  if (worse.length === 0) removeGeneratedFile(traits, 'page');
-  else {
-    await writeGeneratedFile(traits, 'page', await traitsPage(result, worse));
-    pages.push(traits);
+  if (worse.length > 0) {
+    pages.push(resolve(out, TRAITS_PAGE));
+    await writeGeneratedFile(resolve(out, TRAITS_PAGE), 'page', await traitsPage(result, worse));
   }
-  // The index of an earlier run may still tell of a failure.
-  if (pages.length > 0 || hasIndex(out)) await writeIndex(out);
+  if (pages.length > 0) await writeIndex(out);
   return pages.map((page) => displayPath(root, page));
+}
+
+/** Forgets an earlier failure, once the suite has run again. Its trials have already removed their scenarios' pages. */
+export async function clearEarlierFailure(out: string): Promise<void> {
+  removeGeneratedFile(join(out, TRAITS_PAGE), 'page');
+  if (hasIndex(out)) await writeIndex(out);
 }
 
 /** Writes the page beside the scenario's report, and returns its path. */

@@ -22,6 +22,11 @@ it.each([
   expect(() => parse(withLength(nodes, 2_001_000))).toThrow(ACCEPTED);
 });
 
+it('has no more room for the entries of another group', () => {
+  const others = 'cluster:\n  settings:\n    gateway:\n      a: 1\n      b: 2';
+  expect(() => parse(withLength(others, 2_000_200))).toThrow(ACCEPTED);
+});
+
 it('stops unpacking a file that cannot fit', async () => {
   const file = join(folderForTest(), 'a.yaml');
   await writeFile(file, gzipSync(Buffer.alloc(35_000_000, '#'), { level: 1 }));
