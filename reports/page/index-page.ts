@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join, resolve, sep } from 'node:path';
+import { join, posix, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { isReplaceable, writeAtomically } from '../../sim/base/files.ts';
 import { countWithNoun, shorten } from '../answer/format.ts';
@@ -43,12 +43,15 @@ export function summaryJsonScript(summary: ReportSummary): Html {
 export async function writeIndex(outDir: string): Promise<{ path: string; reports: number }> {
   const folder = resolve(outDir);
   const files = await pagesIn(folder);
-  const reports = [];
+  const found = [];
   for (const file of files) {
     const summary = readSummary(await readFile(join(folder, file), 'utf8'));
     const { mtime } = await stat(join(folder, file));
-    if (summary) reports.push({ file: file.split(sep).map(encodeURIComponent).join('/'), summary, mtime });
+    if (summary) found.push({ file: file.split(sep).map(encodeURIComponent).join('/'), summary, mtime });
   }
+  // The report beside a failed gate's page may recommend the very variant that regressed, so only that page links it.
+  const failed = found.flatMap(({ file, summary }) => (summary.isFailedGate ? posix.dirname(file) : []));
+  const reports = found.filter(({ file }) => !failed.some((each) => file === `${each}/report.html`));
   const rankOf = ({ isFailedGate }: ReportSummary) => (isFailedGate ? 0 : 1);
   reports.sort((a, b) => rankOf(a.summary) - rankOf(b.summary) || b.mtime.getTime() - a.mtime.getTime());
 

@@ -50,8 +50,8 @@ export async function runMapsOfWorstTrial(worst: WorstTrial, runs: Runs): Promis
   const { variant, seed, figure } = worst;
   const page = sidesOfTrial(worst, runs);
   const why = figure ? `where ${labelInSentence(figure.label)} changed most` : 'where a check was violated';
-  const hint = html`<p class="key">The run before the change is not stored. <code>gate --against REVISION</code> plays
-and shows it.</p>`;
+  const hint = html`<p class="key">The run before the change is not stored. The gate plays and shows it
+if a git commit holds the baselines with their code.</p>`;
   const figureHtml = await staticRunMapFigure(`${variant} on seed ${seed}, ${why}`, page);
   const { command } = runs.now.find((record) => isOf(worst, record)) ?? {};
   const replay = command && html`<p>To play this seed again:</p><pre class="study">${command}</pre>`;

@@ -12,6 +12,7 @@ import { writeDurably } from '../host/durable.ts';
 export const SECRET_FILE = 'cluster.secret';
 /** In the format of the AWS tools' shared credentials file. */
 export const CREDENTIALS_FILE = 's3.credentials';
+export const IGNORE_FILE = '.gitignore';
 
 /** Undefined if none was generated. @throws UserError if its file is damaged */
 export function readGeneratedSecret(data: string): string | undefined {
@@ -20,7 +21,7 @@ export function readGeneratedSecret(data: string): string | undefined {
 
 export function generateSecret(data: string): string {
   const secret = randomBytes(32).toString('hex');
-  write(join(data, SECRET_FILE), `${secret}\n`);
+  writeSecret(data, SECRET_FILE, `${secret}\n`);
   return secret;
 }
 
@@ -34,7 +35,7 @@ export function readGeneratedKey(data: string): Record<string, string> | undefin
 export function generateKey(data: string): Record<string, string> {
   const id = `EK${randomBytes(9).toString('hex').toUpperCase()}`;
   const key = randomBytes(20).toString('hex');
-  write(join(data, CREDENTIALS_FILE), `[default]\naws_access_key_id = ${id}\naws_secret_access_key = ${key}\n`);
+  writeSecret(data, CREDENTIALS_FILE, `[default]\naws_access_key_id = ${id}\naws_secret_access_key = ${key}\n`);
   return { [id]: key };
 }
 
@@ -49,6 +50,13 @@ function readFields(path: string, fields: readonly RegExp[]): readonly string[] 
   const found = fields.flatMap((field) => field.exec(text)?.[1] ?? []);
   if (found.length === fields.length) return found;
   throw new UserError(`${path}: is damaged; accepted: what serve wrote. If the file is removed, serve makes a new one`);
+}
+
+/** The default data folder lies in the user's project, where `git add .` would commit the secrets. */
+function writeSecret(data: string, name: string, text: string): void {
+  const ignoring = join(data, IGNORE_FILE);
+  if (!existsSync(ignoring)) write(ignoring, `/${IGNORE_FILE}\n/${SECRET_FILE}*\n/${CREDENTIALS_FILE}*\n`);
+  write(join(data, name), text);
 }
 
 function write(path: string, text: string): void {

@@ -1,6 +1,6 @@
 import { chmodSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { CREDENTIALS_FILE, SECRET_FILE } from './credentials.ts';
+import { CREDENTIALS_FILE, IGNORE_FILE, SECRET_FILE } from './credentials.ts';
 import { isClaimed, OWNER_FILE, STATE_FILE } from './folders.ts';
 
 /** What `serve` writes into its data folder, and a node into its own. A crash may leave `NAME.new` beside a file. */
@@ -20,7 +20,7 @@ export function closeToOthers(folder: string): void {
       const path = join(folder, name);
       if (isClaimed(path)) closeToOthers(path);
       else if (own.includes(name.replace(/\.new$/, ''))) closeTree(path);
-      else if (name !== 'lost+found') holdsOtherFiles = true;
+      else if (name !== 'lost+found' && name !== IGNORE_FILE) holdsOtherFiles = true;
     }
     if (!holdsOtherFiles) close(folder);
   });

@@ -1,0 +1,1 @@
+export default { name: 'mine', create: () => ({ update() {}, onDone() {}, pick: (all) => all[0] }) };
