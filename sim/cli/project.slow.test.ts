@@ -90,7 +90,7 @@ it('takes folders and result files from the configuration, unless the command li
        traffic: { rate: 100, keys: { count: 10 } }, variants: { 'a|<b>': {}, c: {} },
        slo: { getP50Ms: { max: 0.001 } } }`,
   );
-  expect(await evenkeel('compare', 'web-day', '--markdown', 'm.md')).toMatchObject({ code: 0 });
+  expect(await evenkeel('compare', 'web-day', '--markdown', 'm.md')).toMatchObject({ code: 1 });
   expect(await read('built/hides/comparison.json')).toContain('npx --no-install evenkeel compare web-day');
   expect(await read('m.md')).toContain('| a\\|&lt;b> ');
   expect((await read('j.xml')).match(/<failure [^>]*/g)).toEqual(
