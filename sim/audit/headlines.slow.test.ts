@@ -141,7 +141,7 @@ it.each([
   expect((await answerTo(cluster, traffic, [{ ...fault, target: 'data-1' }])).kinds).toEqual(['under-replicated']);
 });
 
-describe.each(['none', '30gb'])('with %s stored', (stored) => {
+describe.each(['none', '30GiB'])('with %s stored', (stored) => {
   it.each([
     [{ target: TWO, mode: 'machine' }, 'data-lost'],
     [{ target: TWO, duration: 8_000 }, 'data-unreadable'],

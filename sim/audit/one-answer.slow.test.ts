@@ -166,7 +166,7 @@ it.each([
   [700, true],
   [780, false],
 ])('moves only the indices of Elasticsearch, within its watermark: %i GiB used', async (used, fits) => {
-  const nodes = [1, 2, 3, 4].map((n) => `300gb ${used}gb 1000gb es-${n}`);
+  const nodes = [1, 2, 3, 4].map((n) => `300GiB ${used}gb 1000GiB es-${n}`);
   const file = fileOf(['disk.indices disk.used disk.total node', ...nodes].join('\n'));
   const answer = await study('what-if --lose es-2 --code 2 --backfill-rate 60', file);
   const run = await longRun('rack-loss', { 'cluster.import': file, 'cluster.code': 2, 'faults.0.target': 'es-2' });

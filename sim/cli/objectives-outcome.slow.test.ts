@@ -30,7 +30,7 @@ async function codeOf(...words: string[]): Promise<number> {
 
 describe.each([
   ['an ordinary run', []],
-  ['a long run', ['--set', 'cluster.stored=10gb']],
+  ['a long run', ['--set', 'cluster.stored=10GiB']],
 ])('%s', (_, engine) => {
   const run = (...words: string[]) => codeOf('run', saved('calm'), ...engine, ...words, ...out('run'));
 

@@ -10,7 +10,7 @@ const SCENARIO = `
 duration: 6s
 seeds: 1
 cluster: { data: { count: 4 }, metadata: { count: 3 }, partitions: 8 }
-traffic: { rate: 200, keys: { count: 40 }, sizes: 4kb, mix: { get: 80%, put: 20% } }
+traffic: { rate: 200, keys: { count: 40 }, sizes: 4KiB, mix: { get: 80%, put: 20% } }
 faults:
   - { kind: wipe-disk, target: data-1, at: 500ms, duration: 200ms }
   - { kind: crash, mode: machine, target: leader, at: 2s }

@@ -93,7 +93,7 @@ describe('generated traffic', () => {
   });
 
   it('requests only objects of its key space, whose size never changes', () => {
-    const sizes = { kind: 'lognormal', medianBytes: '64kb', sigma: 1.5, maxBytes: '1mb' };
+    const sizes = { kind: 'lognormal', medianBytes: '64KiB', sigma: 1.5, maxBytes: '1MiB' };
     const plan = new GeneratedPlan(specOf({ sizes, mix: { get: 1, put: 1 } }), 2000, 7);
     const stored = new Map([...plan.keySpace].map(({ key, sizeBytes }) => [key, sizeBytes]));
     expect(stored.size).toBe(plan.keyCount);

@@ -7,7 +7,7 @@ cluster:
   data: { count: 6 }
   partitions: 32
   settings: { metadata: { heartbeatMs: 500, leaseMs: 1500, suspectAfterMs: 1200, downAfterMs: 1500, replaceAfterMs: 3000 } }
-traffic: { rate: 30, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64kb }, mix: { get: 1 } }
+traffic: { rate: 30, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64KiB }, mix: { get: 1 } }
 faults:
   - { at: 2s, kind: crash, target: data-2, duration: 6s }
 variants: { short: {}, long: { set: { duration: 30s } } }

@@ -10,7 +10,7 @@ cluster:
   partitions: 32
   rebalancer: goals
   settings: { metadata: { heartbeatMs: 500, leaseMs: 1500, suspectAfterMs: 1200, downAfterMs: 1500, replaceAfterMs: 3000 } }
-traffic: { rate: 30, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64kb }, mix: { get: 1 } }
+traffic: { rate: 30, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64KiB }, mix: { get: 1 } }
 faults: [{ at: 1s, kind: crash, mode: machine, target: data-2 }]
 variants: { short: {}, long: { set: { duration: 30s } } }
 answeredBy: [timeToBalanceMs, bytesMoved]

@@ -4,7 +4,7 @@ hypothesis: One that never repairs has not moved less.
 duration: 20s
 seeds: 8
 cluster: { data: { count: 6 }, partitions: 16, settings: { metadata: { replaceAfterMs: 10000 } } }
-traffic: { rate: 30, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64kb }, mix: { get: 1 } }
+traffic: { rate: 30, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64KiB }, mix: { get: 1 } }
 faults: [{ at: 1s, kind: crash, mode: machine, target: [data-1, data-4] }]
 variants:
   repairs: { set: { cluster.settings.metadata.zoneGuard.wholeZone: true } }

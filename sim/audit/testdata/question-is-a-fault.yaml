@@ -5,7 +5,7 @@ duration: 12s
 warmup: 1s
 seeds: 1
 cluster: { data: { count: 3 }, partitions: 16, balancer: random }
-traffic: { rate: 100, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64kb }, mix: { get: 1 } }
+traffic: { rate: 100, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64KiB }, mix: { get: 1 } }
 faults: [{ at: 4s, kind: slow-disk, target: data-1, factor: 20, duration: 2s }]
 variants:
   plain: {}

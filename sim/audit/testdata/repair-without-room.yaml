@@ -5,6 +5,6 @@ duration: 12s
 seeds: 1
 fill: bulk
 cluster: { zones: [a], data: { count: 6 }, partitions: 32, code: 3+2, settings: { metadata: { replaceAfterMs: 10000 } } }
-traffic: { rate: 30, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64kb }, mix: { get: 1 } }
+traffic: { rate: 30, keys: { count: 80 }, sizes: { kind: fixed, bytes: 64KiB }, mix: { get: 1 } }
 faults: [{ at: 1s, kind: crash, mode: machine, target: data-1 }, { at: 2s, kind: crash, mode: machine, target: data-2 }]
 variants: { a: {} }

@@ -29,7 +29,7 @@ describe('client settings of a scenario', () => {
   });
 
   it('reach the clients, with units converted', () => {
-    const client = { cacheBytes: '64mb', staleWithin: '2s', hedge: {}, retryBudget: { ratio: 0.02 }, reads: 'any' };
+    const client = { cacheBytes: '64MiB', staleWithin: '2s', hedge: {}, retryBudget: { ratio: 0.02 }, reads: 'any' };
     expect(configOf({ client })).toMatchObject({
       cacheBytes: 64 * 1024 * 1024,
       staleWithinMs: 2_000,

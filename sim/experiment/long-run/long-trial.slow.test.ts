@@ -70,7 +70,7 @@ describe('a trial on an import with used bytes', () => {
   it.each([
     [{ 'cluster.stored': 'imported', faults: [DELAY] }, 'cannot play the fault delay; accepted: crash'],
     [{ 'cluster.stored': '80%', 'cluster.partitions': 2 }, 'larger than osd.0, 4 TB; use --set cluster.partitions=256'],
-    [{ 'cluster.stored': '1pb' }, 'at most what the disks hold, 32 TB'],
+    [{ 'cluster.stored': '1PiB' }, 'at most what the disks hold, 32 TB'],
     [{ 'cluster.stored': 'lots' }, "a percentage such as '70%', imported or none"],
     [{ 'cluster.stored': '0%' }, 'more than 0, or none'],
   ])('refuses %j', async (settings, message) => {

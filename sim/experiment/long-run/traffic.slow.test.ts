@@ -13,7 +13,7 @@ function scenario({ cluster, data, traffic, ...rest }: Record<string, unknown>) 
   return {
     duration: '24h',
     cluster: { data: disks, partitions: 64, stored: '25%', ...propertiesOf(cluster) },
-    traffic: { rate: 10, sizes: '16kb', keys: KEYS, ...propertiesOf(traffic) },
+    traffic: { rate: 10, sizes: '16KiB', keys: KEYS, ...propertiesOf(traffic) },
     ...rest,
   };
 }

@@ -5,7 +5,7 @@ import { runTrial } from '../trial.ts';
 
 const SETTINGS = { metadata: { settleMs: 100, hysteresisMs: 100 } };
 const { cluster } = smallScenario();
-const traffic = { rate: 50, keys: { count: 150 }, sizes: { kind: 'fixed', bytes: '64kb' } } as const;
+const traffic = { rate: 50, keys: { count: 150 }, sizes: { kind: 'fixed', bytes: '64KiB' } } as const;
 const scenario = smallScenario({
   duration: '12s',
   cluster: { ...cluster, data: { count: 6, standby: 1 }, settings: SETTINGS },

@@ -139,24 +139,24 @@ describe('small pages beside other loads', () => {
       duration: '2s',
       fill: 'bulk',
       cluster: {
-        data: { count: 1, cacheBytes: '1mb', disk: { seek: 0.1 }, ...data },
+        data: { count: 1, cacheBytes: '1MiB', disk: { seek: 0.1 }, ...data },
         replication: 1,
         writeQuorum: 1,
         settings,
       },
-      traffic: { loads: { pages: load(100, 50, '10kb'), other } },
+      traffic: { loads: { pages: load(100, 50, '10KiB'), other } },
     } as object);
     const record = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
     return [figure(record, 'pages.cacheHitRatio'), figure(record, 'other.cacheHitRatio')] as const;
   };
 
   it('stay cached beside objects of many blocks that are larger than the cache, or than its limit', async () => {
-    expect(await ratios(load(5, 3, '2mb'), {})).toEqual([1, 0]);
-    expect(await ratios(load(10, 8, '500kb'), { cacheMaxObjectBytes: '100kb' })).toEqual([1, 0]);
+    expect(await ratios(load(5, 3, '2MiB'), {})).toEqual([1, 0]);
+    expect(await ratios(load(10, 8, '500KiB'), { cacheMaxObjectBytes: '100KiB' })).toEqual([1, 0]);
   });
 
   it('outlast a scan only under segmented LRU', async () => {
-    const scan = load(150, 1_000, '60kb');
+    const scan = load(150, 1_000, '60KiB');
     expect((await ratios(scan, {}))[0]).toBeLessThan(0.3);
     expect((await ratios(scan, { cachePolicy: 'segmented-lru' }))[0]).toBeGreaterThan(0.9);
   });
@@ -170,7 +170,7 @@ describe('a long run that adds fast disks', () => {
       keys: 200,
       duration: '2s',
       traffic: { rate: 200 },
-      cluster: { stored: '10gb', zones: ['a'], partitions: 32, balancer: 'peak-ewma' },
+      cluster: { stored: '10GiB', zones: ['a'], partitions: 32, balancer: 'peak-ewma' },
       data: {
         standby: 6,
         disk: { seek: 8 },

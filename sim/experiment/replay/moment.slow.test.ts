@@ -24,7 +24,7 @@ function growing(cluster: object, changes: Partial<ScenarioInput> = {}): Trial {
       settings: { metadata: { settleMs: 200 } },
       ...cluster,
     },
-    traffic: { rate: 30, keys: { count: 100 }, sizes: { kind: 'fixed', bytes: '8kb' }, mix: { get: 1 } },
+    traffic: { rate: 30, keys: { count: 100 }, sizes: { kind: 'fixed', bytes: '8KiB' }, mix: { get: 1 } },
     faults: [{ kind: 'add-nodes', target: ['data-7'], at: '1s' }],
     fill: 'bulk',
     ...changes,
@@ -90,7 +90,7 @@ describe('a replay', () => {
 
   it.each([
     ['an ordinary trial', {}],
-    ['a long run', { stored: '10gb' }],
+    ['a long run', { stored: '10GiB' }],
   ])('calls those moves started that the record of %s has', async (_name, cluster) => {
     const trial = growing(cluster);
     const record = await runTrial(trial);
@@ -109,7 +109,7 @@ describe('a replay', () => {
   it('follows the second playing of a long run that the latency limit slows', async () => {
     const settings = { metadata: { settleMs: 200, transfers: { clientP99LimitMs: 1 } } };
     const traffic = { rate: 150, keys: { count: 100 }, mix: { get: 1 } };
-    const trial = growing({ stored: '10gb', gateways: { count: 1 }, settings }, { traffic, duration: '8s' });
+    const trial = growing({ stored: '10GiB', gateways: { count: 1 }, settings }, { traffic, duration: '8s' });
     const { longRun } = await runTrial(trial);
     const atMs = 1.5 * (longRun?.throttled?.unthrottledEndMs ?? Infinity);
     expect(longRun?.endMs).toBeGreaterThan(atMs);

@@ -88,7 +88,7 @@ describe('the slowest request', () => {
 
   it.each([
     ['a put to replicated metadata', { metadata: { count: 3 } }, { mix: { put: 1 } }],
-    ['a get of many coded blocks', { code: '2+1' }, { rate: 3, sizes: { kind: 'fixed', bytes: '20mb' } }],
+    ['a get of many coded blocks', { code: '2+1' }, { rate: 3, sizes: { kind: 'fixed', bytes: '20MiB' } }],
     ['a coded put', { code: '2+1' }, { mix: { put: 1 } }],
   ])('is followed down to the disks as %s', async (_name, cluster, traffic) => {
     const { steps } = await slowest(cluster, traffic);

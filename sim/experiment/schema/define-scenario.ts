@@ -78,7 +78,7 @@ export function defineScenario(scenario: Hinted<WithUnits<ScenarioDefinition>>):
 export function defineScenario(
   scenario: Hinted<WithUnits<Short<ScenarioDefinition>>>,
 ): WithUnits<Short<ScenarioDefinition>>;
-/** Also accepts `zones: 3`, `disk: 'nvme'`, `sizes: '1mb'`, a bare limit under `slo` and variants without `set`. */
+/** Also accepts `zones: 3`, `disk: 'nvme'`, `sizes: '1MiB'`, a bare limit under `slo` and variants without `set`. */
 export function defineScenario(scenario: Hinted<TerseScenario>): TerseScenario;
 export function defineScenario(scenario: object): object {
   return scenario;

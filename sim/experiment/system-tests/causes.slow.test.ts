@@ -13,7 +13,7 @@ import { runTrial } from '../trial.ts';
 const TRAFFIC = {
   rate: 150,
   keys: { count: 100, popularity: { kind: 'uniform' } },
-  sizes: { kind: 'fixed', bytes: '8kb' },
+  sizes: { kind: 'fixed', bytes: '8KiB' },
   mix: { get: 0.9, put: 0.1 },
 } as const;
 const AVAILABLE = { availability: { min: 0.999 } };

@@ -7,7 +7,7 @@ import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 
-const traffic = { rate: 2, keys: { count: 1_000 }, sizes: { kind: 'fixed', bytes: '8kb' }, mix: { get: 1 } } as const;
+const traffic = { rate: 2, keys: { count: 1_000 }, sizes: { kind: 'fixed', bytes: '8KiB' }, mix: { get: 1 } } as const;
 
 async function run(changes: Partial<ScenarioInput>) {
   const scenario = smallScenario({ duration: '45s', fill: 'bulk', traffic, ...changes });
@@ -41,7 +41,7 @@ it('fills a new node about as fast as its link allows, and no faster', async () 
       network: { bandwidthPerS: 125e6 },
       settings: { metadata: { transfers: { bytesPerSecond: 1e9, perNode: 16 } } },
     },
-    traffic: { ...traffic, sizes: { kind: 'fixed', bytes: '8mb' } },
+    traffic: { ...traffic, sizes: { kind: 'fixed', bytes: '8MiB' } },
     faults: [{ kind: 'add-nodes', target: 'data-16', at: '1s' }],
   });
   const bytesPerS = (1_000 * (figures['bytesMoved']?.value ?? 0)) / (figures['balanceCopyingMs']?.value ?? 0);

@@ -9,7 +9,7 @@ it('a node that no gateway reaches is suspect meanwhile, even with heartbeats an
     traffic: {
       rate: 100,
       keys: { count: 150, popularity: { kind: 'uniform' } },
-      sizes: { kind: 'fixed', bytes: '8kb' },
+      sizes: { kind: 'fixed', bytes: '8KiB' },
       mix: { put: 1 },
     },
     faults: [{ kind: 'partition', target: 'role:gateway', other: ['data-2'], at: '1s', duration: '7s' }],

@@ -15,7 +15,7 @@ function run(cluster: Cluster): Promise<RunRecord> {
     traffic: {
       rate: 200,
       keys: { count: 600, popularity: { kind: 'zipf', exponent: 1.1 } },
-      sizes: { kind: 'fixed', bytes: '4kb' },
+      sizes: { kind: 'fixed', bytes: '4KiB' },
       mix: { get: 0.98, put: 0.02 },
     },
   });

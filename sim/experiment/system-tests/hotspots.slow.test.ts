@@ -20,7 +20,7 @@ const odd = (override: object): Cluster => ({
   data: { count: 9, disk: { seek: 16 }, overrides: { 'data-2': override } },
 });
 const slowDisk = (target: string, factor: number) => ({ kind: 'slow-disk', target, at: '1s', duration: '4s', factor });
-const large = { name: 'n2', host: 'n2', weight: 5, disk: { capacity: '16tb' } };
+const large = { name: 'n2', host: 'n2', weight: 5, disk: { capacity: '16TiB' } };
 const single = { zones: ['a'], replication: 1, writeQuorum: 1 };
 
 /** Nine nodes, each of which serves 61 reads a second. */
@@ -88,7 +88,7 @@ const PLANTED: [string, HotspotCause, Changes][] = [
     { kind: 'cold-cache' },
     {
       cluster: {
-        data: { count: 9, cacheBytes: '1gb', disk: { seek: 16 } },
+        data: { count: 9, cacheBytes: '1GiB', disk: { seek: 16 } },
         settings: { gateway: { healthChecks: false } },
       },
       traffic: reads(900),
@@ -99,8 +99,8 @@ const PLANTED: [string, HotspotCause, Changes][] = [
     'a disk that turns slow behind a cache',
     { kind: 'slow-device' },
     {
-      cluster: { data: { count: 9, cacheBytes: '10mb', disk: { seek: 16 } } },
-      traffic: { ...reads(400), sizes: { kind: 'fixed', bytes: '64kb' } },
+      cluster: { data: { count: 9, cacheBytes: '10MiB', disk: { seek: 16 } } },
+      traffic: { ...reads(400), sizes: { kind: 'fixed', bytes: '64KiB' } },
       faults: [slowDisk('data-2', 6)],
     },
   ],
@@ -111,8 +111,8 @@ const PLANTED: [string, HotspotCause, Changes][] = [
     { kind: 'repair' },
     {
       duration: '8s',
-      cluster: { data: { count: 9, disk: { bandwidthPerS: '20mb' } } },
-      traffic: { ...reads(30), sizes: { kind: 'fixed', bytes: '512kb' } },
+      cluster: { data: { count: 9, disk: { bandwidthPerS: '20MiB' } } },
+      traffic: { ...reads(30), sizes: { kind: 'fixed', bytes: '512KiB' } },
       faults: [{ kind: 'wipe-disk', target: 'data-2', at: '100ms', duration: '100ms' }],
     },
   ],
@@ -151,7 +151,7 @@ it('calls all replicas of a steadily hot key hot for the whole run, although the
 });
 
 it('calls saturation everywhere an overload, and names the tenant with the work, not the requests', async () => {
-  const backup = { ...reads(100), sizes: { kind: 'fixed', bytes: '8mb' } } as const;
+  const backup = { ...reads(100), sizes: { kind: 'fixed', bytes: '8MiB' } } as const;
   const { hotspots, overloads } = await play({
     cluster: { data: { count: 3 } },
     traffic: { loads: { users: reads(200), backup } },

@@ -57,7 +57,7 @@ describe('read errors', () => {
 
   it.each([
     ['two copies', { replication: 2, data: { count: 6 } }],
-    ['2+1 on flash with a cache', { code: '2+1', data: { count: 6, disk: { kind: 'nvme' }, cacheBytes: '20kb' } }],
+    ['2+1 on flash with a cache', { code: '2+1', data: { count: 6, disk: { kind: 'nvme' }, cacheBytes: '20KiB' } }],
   ])('that never pass are repaired around under %s, before another machine is lost', async (_, cluster) => {
     const faults = [unreadable(1), { kind: 'crash', mode: 'machine', target: 'data-2', at: 180_000 }];
     const record = await play(200_000, { ...cluster, partitions: 32 }, faults, {
@@ -269,9 +269,9 @@ describe('a machine that is destroyed while its process is down', () => {
   it.each([
     ['crash', 'none'],
     ['sync-failure', 'none'],
-    ['crash', '2tb'],
+    ['crash', '2TiB'],
   ])('loses its data and stays down after a %s, with %s stored', async (kind, stored) => {
-    const cluster = { replication: 2, partitions: 32, stored, data: { count: 4, disk: { capacity: '4tb' } } };
+    const cluster = { replication: 2, partitions: 32, stored, data: { count: 4, disk: { capacity: '4TiB' } } };
     const outcome = async (faults: object[]) => {
       const { figures } = await play(20_000, cluster, faults, { traffic: { rate: 10, mix: { get: 1, put: 1 } } });
       return [figures['lostPartitions']?.value, figures['underReplicatedSeconds']?.atLeast];
@@ -282,7 +282,7 @@ describe('a machine that is destroyed while its process is down', () => {
   });
 });
 
-describe.each(['none', '20gb'])('two faults on the only node, with %s stored,', (stored) => {
+describe.each(['none', '20GiB'])('two faults on the only node, with %s stored,', (stored) => {
   const FAULTS = {
     crash: { kind: 'crash', duration: 10_000 },
     'lasting crash': { kind: 'crash' },

@@ -86,7 +86,7 @@ it('gives bytes and time of an unfinished repair as lower bounds', async () => {
       // Busy disks would make the time a lower bound for another reason.
       cluster: {
         ...cluster,
-        data: { count: 6, disk: { bandwidthPerS: '1mb' } },
+        data: { count: 6, disk: { bandwidthPerS: '1MiB' } },
         settings: { dataNode: { scrub: 'off' } },
       },
       traffic: {
@@ -94,7 +94,7 @@ it('gives bytes and time of an unfinished repair as lower bounds', async () => {
         rate: 2,
         mix: { get: 1 },
         keys: { count: 2_000 },
-        sizes: { kind: 'fixed', bytes: '128kb' },
+        sizes: { kind: 'fixed', bytes: '128KiB' },
       },
       faults: [{ kind: 'crash', target: 'data-1', at: '1s' }],
     });

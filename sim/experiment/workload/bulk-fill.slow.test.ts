@@ -88,25 +88,25 @@ describe('a bulk fill', () => {
   it('keeps the metadata leader with long keys on slow links', async () => {
     const { puts, record } = await run({
       fill: 'bulk',
-      cluster: { ...cluster, data: { count: 18 }, metadata: { count: 5 }, network: { bandwidthPerS: '1mb' } },
+      cluster: { ...cluster, data: { count: 18 }, metadata: { count: 5 }, network: { bandwidthPerS: '1MiB' } },
       traffic: { ...keysOf(0), keys: { count: 1_100, prefix: 'x'.repeat(900) }, sizes: { kind: 'fixed', bytes: 100 } },
     });
     expect([puts, violations(record)]).toEqual([0, []]);
   });
 
   it('commits before blocks become orphans where one disk of many is very slow', async () => {
-    const data = { count: 60, overrides: { 'data-1': { disk: { bandwidthPerS: '200kb' } } } };
+    const data = { count: 60, overrides: { 'data-1': { disk: { bandwidthPerS: '200KiB' } } } };
     const settings = { metadata: { orphans: { graceMs: 15_000, mismatchMs: 1_000, everyMs: 1_000 } } };
     const { puts } = await run({
       fill: 'bulk',
       cluster: { ...cluster, data, partitions: 256, settings },
-      traffic: { ...keysOf(3_800), sizes: { kind: 'fixed', bytes: '32kb' } },
+      traffic: { ...keysOf(3_800), sizes: { kind: 'fixed', bytes: '32KiB' } },
     });
     expect(puts).toBe(0);
   });
 
   it('commits with a write quorum where one disk is full', async () => {
-    const data = { count: 6, overrides: { 'data-1': { disk: { capacity: '200kb' } } } };
+    const data = { count: 6, overrides: { 'data-1': { disk: { capacity: '200KiB' } } } };
     const { puts, record } = await run({ fill: 'bulk', cluster: { ...cluster, data }, traffic: keysOf(100) });
     expect(puts).toBe(0);
     expect(readBack(record)).toBe('100 keys read back');
@@ -115,8 +115,8 @@ describe('a bulk fill', () => {
   it('writes to nodes that a move is filling, so that they need no repair', async () => {
     const scenario = smallScenario({
       fill: 'bulk',
-      cluster: { ...cluster, layout: 'fixed', data: { count: 9, disk: { bandwidthPerS: '40mb' } } },
-      traffic: { rate: 1, keys: { count: 1_200 }, sizes: { kind: 'fixed', bytes: '2mb' }, mix: { get: 1 } },
+      cluster: { ...cluster, layout: 'fixed', data: { count: 9, disk: { bandwidthPerS: '40MiB' } } },
+      traffic: { rate: 1, keys: { count: 1_200 }, sizes: { kind: 'fixed', bytes: '2MiB' }, mix: { get: 1 } },
       variants: { only: { rebalancer: 'optimal' } },
     });
     const causes = new Set<string | undefined>();
@@ -133,7 +133,7 @@ describe('a bulk fill', () => {
       run({
         fill: 'bulk',
         cluster: { ...cluster, settings: { client: { deadlineMs } } },
-        traffic: { ...keysOf(1), sizes: { kind: 'fixed', bytes: '60mb' }, mix: { get: 0, head: 1 } },
+        traffic: { ...keysOf(1), sizes: { kind: 'fixed', bytes: '60MiB' }, mix: { get: 0, head: 1 } },
         checks: { determinism: true },
       });
     await expect(within(50)).rejects.toThrow(/of 62.9 MB could not be read within 50 ms.*deadlineMs/);
@@ -141,7 +141,7 @@ describe('a bulk fill', () => {
   });
 
   it('says which object does not fit', async () => {
-    const data = { count: 6, disk: { capacity: '200kb' } };
+    const data = { count: 6, disk: { capacity: '200KiB' } };
     await expect(run({ fill: 'bulk', cluster: { ...cluster, data } })).rejects.toThrow(/could not be stored \(.*space/);
   });
 
@@ -166,11 +166,11 @@ function objects(length: number, sizeBytes = 0) {
 }
 
 it.each([
-  [20_000, 1_000, '8mb', 'clients'],
-  [20_001, 0, '8mb', 'bulk'],
-  [500, 256 * 2 ** 20, '8mb', 'bulk'],
-  [500, 4 * 2 ** 20, '8mb', 'clients'],
-  [500, 4 * 2 ** 20, '64kb', 'bulk'],
+  [20_000, 1_000, '8MiB', 'clients'],
+  [20_001, 0, '8MiB', 'bulk'],
+  [500, 256 * 2 ** 20, '8MiB', 'bulk'],
+  [500, 4 * 2 ** 20, '8MiB', 'clients'],
+  [500, 4 * 2 ** 20, '64KiB', 'bulk'],
 ])('fills %i objects of %i bytes in blocks of %s by %s', (count, bytes, blockBytes, method) => {
   const scenario = smallScenario({ fill: undefined, cluster: { ...cluster, settings: { client: { blockBytes } } } });
   expect(choosePreloadMethod(variantOf(scenario, 'only').scenario, objects(count, bytes))).toBe(method);

@@ -31,7 +31,7 @@ it('reads back the keys within reach, though the timeouts of the others use up i
 });
 
 it('reads back past a client’s cache, which may hold stale versions and lost bodies', async () => {
-  const cluster = { data: { count: 3 }, partitions: 8, client: { cacheBytes: '8mb', staleWithin: '60s' } };
+  const cluster = { data: { count: 3 }, partitions: 8, client: { cacheBytes: '8MiB', staleWithin: '60s' } };
   const traffic = { rate: 100, keys: { count: 10 }, mix: { get: 0.8, put: 0.2 } };
   const scenario = smallScenario({ duration: '1s', cluster, traffic });
   const { checks } = await runTrial(trialOf(variantOf(scenario, 'only'), 1));

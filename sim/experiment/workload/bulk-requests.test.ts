@@ -18,7 +18,7 @@ it('reads back no faster than a store with short timeouts can answer', async () 
         gateway: { attemptTimeoutMs: 50 },
       },
     },
-    traffic: { rate: 10, keys: { count: 60 }, sizes: { kind: 'fixed', bytes: '256kb' }, mix: { get: 1 } },
+    traffic: { rate: 10, keys: { count: 60 }, sizes: { kind: 'fixed', bytes: '256KiB' }, mix: { get: 1 } },
   });
   const { checks } = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
   expect(checks.find(({ id }) => id === 'I8-answers')).toMatchObject({ verdict: 'held', detail: '' });

@@ -8,10 +8,10 @@ const run = (changes: Partial<ScenarioInput>): Promise<RunRecord> =>
   runTrial(trialOf(variantOf(smallScenario({ duration: '2s', ...changes }), 'only'), 1));
 
 describe('several loads at once', () => {
-  const users = { rate: 100, keys: { count: 60 }, sizes: { kind: 'fixed', bytes: '8kb' } } as const;
+  const users = { rate: 100, keys: { count: 60 }, sizes: { kind: 'fixed', bytes: '8KiB' } } as const;
 
   it('have separate figures: a noisy neighbour delays the others', async () => {
-    const scans = { ...users, rate: 350, sizes: { kind: 'fixed', bytes: '1mb' } } as const;
+    const scans = { ...users, rate: 350, sizes: { kind: 'fixed', bytes: '1MiB' } } as const;
     const alone = await run({ traffic: { loads: { users } } });
     const crowded = await run({ traffic: { loads: { users, scans } } });
     const p99 = ({ figures }: RunRecord, name: string) => figures[name]?.value ?? 0;
@@ -61,7 +61,7 @@ describe('a closed loop', () => {
 describe('puts of ranges', () => {
   it('make data nodes read the blocks at their ends, and pass the checks', async () => {
     const cluster = { data: { count: 6 }, partitions: 32, settings: { client: { blockBytes: 2_000 } } };
-    const traffic = { rate: 30, keys: { count: 8 }, sizes: { kind: 'fixed', bytes: '8kb' } } as const;
+    const traffic = { rate: 30, keys: { count: 8 }, sizes: { kind: 'fixed', bytes: '8KiB' } } as const;
     const whole = await run({ cluster, traffic: { ...traffic, mix: { get: 1, put: 1 } } });
     const ranged = await run({ cluster, traffic: { ...traffic, mix: { get: 1, putRange: 1 } } });
     expect(ranged.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);

@@ -66,7 +66,7 @@ it.each([
   { code: '2+1' },
   { balancer: './mine.ts', placement: { name: 'ring' }, rebalancer: 'none' },
   { balancer: { name: 'power-of-d', options: { d: 3 } }, settings: { dataNode: { scrub: 'off' } } },
-  { dataNodes: [{ capacity: '1.5gb', weight: 0.5 }, { drain: true }, {}, {}] },
+  { dataNodes: [{ capacity: '1.5GiB', weight: 0.5 }, { drain: true }, {}, {}] },
 ])('reads back the configuration of %j', (written) => {
   const folder = folderForTest();
   const claimed = configOf(parseClusterFile(written), '127.0.0.1');

@@ -144,7 +144,7 @@ describe.concurrent('evenkeel serve', () => {
   });
 
   it('frees the space of deleted objects on a small disk', async (context) => {
-    const dataNodes = nodes(1).map((node) => ({ ...node, capacity: '8mb' }));
+    const dataNodes = nodes(1).map((node) => ({ ...node, capacity: '8MiB' }));
     const settings = { metadata: { garbageGraceMs: 500 } };
     const project = new Project(context, { metadata: nodes(1), dataNodes, settings });
     await project.serve().prints(/ready; S3/);

@@ -109,7 +109,7 @@ function drawScenario(random: RandomStream) {
       traffic: {
         rate: 300,
         keys: { count: 300, popularity: { kind: 'uniform' } },
-        sizes: { kind: 'fixed', bytes: '16kb' },
+        sizes: { kind: 'fixed', bytes: '16KiB' },
         mix: { get: 1 },
         phases,
       },

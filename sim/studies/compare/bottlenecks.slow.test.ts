@@ -188,7 +188,7 @@ it('gives one line to a slow disk that the symptom names', async () => {
 });
 
 it('fits the pace of a log to the links', async () => {
-  const traffic = { trace: 'scenarios/examples/nginx.log.gz', largest: '1mb' };
+  const traffic = { trace: 'scenarios/examples/nginx.log.gz', largest: '1MiB' };
   const { scenario } = resolveVariant(load(links(8e6, 9, 2, 9), { traffic }), 'only');
   if (!('trace' in scenario.traffic)) expect.fail('no trace');
   const pace = await chooseReplayPace(ROOT, scenario, scenario.traffic);

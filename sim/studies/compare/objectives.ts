@@ -19,7 +19,7 @@ export interface Objective {
 
 /**
  * Parses `--slo`: comma-separated limits such as `getP99Ms=50`, `getP99Ms<=50ms`, `availability>=99.9%`,
- * `bytesMoved=2gb`.
+ * `bytesMoved=2GiB`.
  *
  * @param loads - The names of the scenario's loads, with which a figure may begin: `users.getP99Ms=50`.
  */

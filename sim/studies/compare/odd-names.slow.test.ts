@@ -8,7 +8,7 @@ import { setArguments } from '../changed-variant.ts';
 import type { ComparisonOptions } from './options.ts';
 import { planComparison } from './plan.ts';
 
-const LOAD = { rate: 20, keys: { count: 10 }, sizes: '4kb' };
+const LOAD = { rate: 20, keys: { count: 10 }, sizes: '4KiB' };
 
 describe.each(['rate=5', '3 copies, random', 'v1.5', 'a = 0.5, b: "it\'s"', 'etc..', 'v1,v1'])(
   'the name %s',

@@ -10,7 +10,7 @@ const USUAL = { set: [], cache: false, out: '', variants: ['random'] } as const;
 
 it("puts the objectives of --slo on the right side, beside the scenario's", async () => {
   const load = (text: string) => loadScenarioWithOptions(HOME, 'web-day', { ...USUAL, slo: parseObjectives(text) });
-  expect((await load('getP99Ms=1s,goodputPerS=5,bytesMoved>1kb,worstAvailability=90%')).scenario.slo).toEqual({
+  expect((await load('getP99Ms=1s,goodputPerS=5,bytesMoved>1KiB,worstAvailability=90%')).scenario.slo).toEqual({
     availability: { min: 0.999 },
     getP99Ms: { max: 1_000 },
     worstAvailability: { min: 0.9 },
@@ -39,7 +39,7 @@ describe('--trace on a scenario whose traffic has no requests', () => {
   it.each([
     [undefined, {}],
     [null, {}],
-    [{ sizes: '1mb' }, {}],
+    [{ sizes: '1MiB' }, {}],
     [
       { clients: 7, sample: '50%', timeScale: 3 },
       { clients: 7, sample: 0.5, timeScale: 3 },

@@ -110,7 +110,7 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
   });
 
   it('loses a node for good, and shows its whole repair', async () => {
-    const slowly = sets('faults=[]', 'traffic.rate=20', 'cluster.settings.metadata.transfers.bytesPerSecond=30kb');
+    const slowly = sets('faults=[]', 'traffic.rate=20', 'cluster.settings.metadata.transfers.bytesPerSecond=30KiB');
     const { page, complaints } = await opened([OWN_PARTS, '--variants', "it's <i>mine</i>", ...slowly]);
     await fingerprintsOn(page);
     await page.locator('.tile').first().click();

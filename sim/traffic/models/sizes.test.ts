@@ -25,7 +25,7 @@ describe('sizes', () => {
   });
 
   it('by Pareto have the tail of their exponent, within their limits', () => {
-    const sizes = sizesOf({ kind: 'pareto', minBytes: 1000, shape: 1.2, maxBytes: '1mb' });
+    const sizes = sizesOf({ kind: 'pareto', minBytes: 1000, shape: 1.2, maxBytes: '1MiB' });
     for (const times of [2, 10, 100]) {
       const expected = Math.exp(-1.2 * Math.log(times));
       expect(Math.abs(shareAbove(sizes, 1000 * times) - expected)).toBeLessThan(fourSigma(expected));
@@ -35,10 +35,10 @@ describe('sizes', () => {
   });
 
   it('by two classes have their shares and medians', () => {
-    const exact = sizesOf({ kind: 'bimodal', smallBytes: 10, largeBytes: '4mb', largeShare: 0.05 });
+    const exact = sizesOf({ kind: 'bimodal', smallBytes: 10, largeBytes: '4MiB', largeShare: 0.05 });
     expect(new Set(exact)).toEqual(new Set([10, 4 << 20]));
     expect(Math.abs(shareAbove(exact, 10) - 0.05)).toBeLessThan(fourSigma(0.05));
-    const spread = sizesOf({ kind: 'bimodal', smallBytes: 1000, largeBytes: '1gb', largeShare: 0.5, sigma: 1 });
+    const spread = sizesOf({ kind: 'bimodal', smallBytes: 1000, largeBytes: '1GiB', largeShare: 0.5, sigma: 1 });
     expect(Math.abs(shareAbove(spread, 1000) - 0.75)).toBeLessThan(fourSigma(0.75));
     expect(Math.abs(shareAbove(spread, 1 << 30) - 0.25)).toBeLessThan(fourSigma(0.25));
   });
@@ -46,7 +46,7 @@ describe('sizes', () => {
   it.each([-0.9, -0.4, 0.6])(
     'correlate with popularity as asked (%d), and are the same sizes together',
     (correlation) => {
-      const plain = { kind: 'lognormal', medianBytes: '1mb', sigma: 1 };
+      const plain = { kind: 'lognormal', medianBytes: '1MiB', sigma: 1 };
       const sizes = sizesOf({ kind: 'correlated', correlation, sizes: plain });
       const order = Array.from(sizes.keys()).sort((a, b) => (sizes[a] ?? 0) - (sizes[b] ?? 0));
       const middle = (count - 1) / 2;

@@ -52,7 +52,7 @@ it('names key, nodes, cost and remedy, and takes less traffic for no remedy', ()
     compared({
       today: { p99Ms: 20, hot: [300, 300], settings: { 'traffic.hottestKeyFactor': '1' } },
       doubled: HOT,
-      cache: { p99Ms: 30, hot: [50, 50], settings: { cache: '1mb' } },
+      cache: { p99Ms: 30, hot: [50, 50], settings: { cache: '1MiB' } },
     }),
   );
   expect([headline, ...why]).toEqual([
@@ -79,7 +79,7 @@ it('measures a key’s share in the windows that its phase fills', () => {
 });
 
 it('does not say that a remedy moves no data if moves were not measured', () => {
-  const cache = { p99Ms: 30, hot: [50, 50], settings: { cache: '1mb' } } as const;
+  const cache = { p99Ms: 30, hot: [50, 50], settings: { cache: '1MiB' } } as const;
   const lead = summariseHotspot(compared({ doubled: HOT, cache }, false));
   expect(lead?.findings.filter(({ label }) => label === 'price')).toEqual([]);
   expect(lead?.facts).toMatchObject({ remedy: { bytesMoved: null } });

@@ -8,7 +8,7 @@ cluster: { import: ./four-hosts-80-percent.json, partitions: 64 }
 traffic:
   rate: 60
   keys: { count: 400, popularity: { kind: uniform } }
-  sizes: { kind: fixed, bytes: 256kb }
+  sizes: { kind: fixed, bytes: 256KiB }
   mix: { get: 0.9, put: 0.1 }
 faults:
   - { at: 2s, kind: drain, target: 'host:store4' }

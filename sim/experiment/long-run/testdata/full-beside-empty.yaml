@@ -9,7 +9,7 @@ cluster: { import: ./half-full-half-empty.json, partitions: 64 }
 traffic:
   rate: 60
   keys: { count: 400, popularity: { kind: uniform } }
-  sizes: { kind: fixed, bytes: 256kb }
+  sizes: { kind: fixed, bytes: 256KiB }
   mix: { get: 0.9, put: 0.1 }
 faults:
   - { at: 19s, kind: ask-plan }

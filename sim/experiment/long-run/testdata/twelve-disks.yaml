@@ -7,5 +7,5 @@ cluster:
   data: { count: 12, standby: 3, disk: { capacity: 8000000000000 } }
   stored: 40%
   partitions: 128
-traffic: { rate: 60, keys: { count: 50, popularity: { kind: uniform } }, sizes: { kind: fixed, bytes: 1kb }, mix: { get: 1 } }
+traffic: { rate: 60, keys: { count: 50, popularity: { kind: uniform } }, sizes: { kind: fixed, bytes: 1KiB }, mix: { get: 1 } }
 variants: { default: {} }

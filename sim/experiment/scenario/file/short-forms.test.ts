@@ -5,7 +5,7 @@ import { expandShortForms } from './short-forms.ts';
 
 const short = defineScenario({
   cluster: { zones: 2, data: { count: 4 } },
-  traffic: { loads: { web: { rate: 10, keys: { count: 5 }, sizes: '1kb' } } },
+  traffic: { loads: { web: { rate: 10, keys: { count: 5 }, sizes: '1KiB' } } },
   faults: [{ kind: 'partition', target: { random: 1, of: 'data-*' }, other: ['gateway-*'], at: 0 }],
   slo: { 'web.getP99Ms': '0.1s', availability: '99%', putP99Ms: { min: 1 } },
 });

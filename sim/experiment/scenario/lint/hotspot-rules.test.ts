@@ -32,10 +32,13 @@ it.each<Case>([
   ['keys are hashed', { cluster: hashed, traffic: load }],
   ['a key salt has no effect', { cluster: hashed, traffic: { rate: 9, keys: { count: 9 }, salt: 4 } }],
   ['sweeps', { cluster: ordered, traffic: { ...load, keys: { ...keys, popularity: { kind: 'scan' } } } }],
-  ['that the log touches', { cluster: ordered, traffic: { trace: 'scenarios/examples/nginx.log.gz', largest: '1mb' } }],
+  [
+    'that the log touches',
+    { cluster: ordered, traffic: { trace: 'scenarios/examples/nginx.log.gz', largest: '1MiB' } },
+  ],
   [
     'blocks of a large object',
-    { cluster: ordered, traffic: { keys, rate: 9, sizes: { kind: 'fixed', bytes: '20mb' } } },
+    { cluster: ordered, traffic: { keys, rate: 9, sizes: { kind: 'fixed', bytes: '20MiB' } } },
   ],
   ['splits into 1 at most', { ...long, cluster: { ...split, placement: 'ring' }, traffic: load }],
   ['a split takes about 30 s', { cluster: split, traffic: load }],
@@ -51,7 +54,7 @@ it.each<Case>([
 ])('does not warn of %s', async (_name, changes) => expect(await warningsOf(changes)).toEqual([]));
 
 it.each<Case>([
-  ['cluster.keyLayout', { cluster: { ...ordered, stored: '1gb' } }],
+  ['cluster.keyLayout', { cluster: { ...ordered, stored: '1GiB' } }],
   [
     'traffic.loads.a.mix.putMultipart',
     { cluster: ordered, traffic: { loads: { a: { ...load, mix: { putMultipart: 1 } } } } },

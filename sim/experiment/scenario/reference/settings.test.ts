@@ -24,7 +24,7 @@ describe('the reference of settings', () => {
       ({ unit, meaning }) => unit.includes('0 to 1') || (/^(whole )?number$/.test(unit) && hasUnit.test(meaning)),
     );
     const advice =
-      'These settings would refuse 10%, 1s or 16mb. End each name in Share, Ratio, Ms or Bytes, or add it to ' +
+      'These settings would refuse 10%, 1s or 16MiB. End each name in Share, Ratio, Ms or Bytes, or add it to ' +
       'sim/experiment/scenario/file/quantities.ts and sim/experiment/schema/with-units.ts';
     expect(
       plain.map(({ path }) => path),
@@ -34,9 +34,9 @@ describe('the reference of settings', () => {
 
   it.each([
     ['cluster.settings.gateway.attemptTimeoutMs', 'time', '1s'],
-    ['cluster.settings.metadata.transfers.bytesPerSecond', 'size/s', '32mb'],
+    ['cluster.settings.metadata.transfers.bytesPerSecond', 'size/s', '32MiB'],
     ['cluster.network.lossRate', 'share', '0'],
-    ['cluster.data.disk.capacity', 'size', '64gb'],
+    ['cluster.data.disk.capacity', 'size', '64GiB'],
     ['cluster.data.cpu.costs', '', expect.stringContaining('block.read 0.15ms + 0.0005ms/KiB')],
     ['cluster.balancer', 'file, name', 'power-of-two'],
     ['hotspot.for', 'time', '1s'],

@@ -4,7 +4,7 @@ fill: bulk
 duration: 3s
 cluster:
   zones: 1
-  data: { count: 9, standby: 1, disk: { kind: hdd, capacity: 8tb } }
+  data: { count: 9, standby: 1, disk: { kind: hdd, capacity: 8TiB } }
   partitions: 128
   settings: { metadata: { settleMs: 250, replaceAfterMs: 2s } }
   stored: 20e12

@@ -7,7 +7,7 @@ cluster:
   data: { count: 12, disk: hdd }
   partitions: 64
   settings: { metadata: { settleMs: 250, replaceAfterMs: 2s } }
-traffic: { rate: 20, keys: { count: 100, popularity: { kind: uniform } }, sizes: 12mb, mix: { putMultipart: 80%, get: 20% } }
+traffic: { rate: 20, keys: { count: 100, popularity: { kind: uniform } }, sizes: 12MiB, mix: { putMultipart: 80%, get: 20% } }
 variants:
   copies: { code: 3 }
   coded: { code: 4+2 }
