@@ -1,5 +1,12 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { chooseBins, fillGapsWithZero, MAX_TIME_BINS, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
+import {
+  chooseBins,
+  fillGapsWithZero,
+  MAX_TIME_BINS,
+  maxPerBin,
+  ratePerBin,
+  type SeriesWithGaps,
+} from './data/bins.ts';
 import type { CurveMetric, PlottedMetric } from './data/curves.ts';
 import { sendOrResponseTimeLabel } from './data/names.ts';
 import type { TimeAxis } from './data/time-axis.ts';
@@ -50,7 +57,7 @@ export function curvePairSpec(pair: RunAndReplayCurves, widthPx: number): TopLev
   const binMs = bins.merged * bucketMs;
   const pointsOf = (values: SeriesWithGaps) =>
     labelExpr !== undefined
-      ? sumPerBin(fillGapsWithZero(values), bins).map((amount) => (1_000 * amount) / binMs)
+      ? ratePerBin(fillGapsWithZero(values), bins, bucketMs)
       : maxPerBin(values, bins).map((level) => (level === null ? null : Math.max(floor, level)));
   const curves = [real, changed, ...(withoutCause ? [withoutCause] : [])];
   const values = curves.flatMap(({ name, values: series }) =>

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { chooseBins, maxPerBin, meanPerBin, sumPerBin } from './bins.ts';
+import { chooseBins, maxPerBin, meanPerBin, ratePerBin } from './bins.ts';
 
 describe('thinning', () => {
   it('keeps the highest value and the sum, whatever the number of bins', () => {
@@ -12,13 +12,18 @@ describe('thinning', () => {
           const bins = chooseBins(series.length, limit);
           expect(bins.count).toBeLessThanOrEqual(limit);
           expect(Math.max(...maxPerBin(series, bins).map((value) => value ?? -1))).toBe(Math.max(...series));
-          expect(sumPerBin(series, bins).reduce((sum, value) => sum + value, 0)).toBe(
-            series.reduce((sum, value) => sum + value, 0),
-          );
+          const secondsOf = (bin: number) => Math.min(bins.merged, series.length - bin * bins.merged);
+          expect(
+            ratePerBin(series, bins, 1_000).reduce((sum, rate, bin) => sum + rate * secondsOf(bin), 0),
+          ).toBeCloseTo(series.reduce((sum, value) => sum + value, 0));
         },
       ),
       { seed: 1, numRuns: 100 },
     );
+  });
+
+  it('keeps a steady rate up to the end, where the last bin is short', () => {
+    expect(ratePerBin([5, 5, 5, 5, 5], chooseBins(5, 2), 100)).toEqual([50, 50]);
   });
 
   it('keeps gaps instead of turning them into zeros', () => {

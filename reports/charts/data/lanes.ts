@@ -16,7 +16,7 @@ import {
   sumOutcomes,
 } from '../../compare/statistics/harm/outcomes.ts';
 import { hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
-import { type Bins, reduceBins, sumPerBin } from './bins.ts';
+import { type Bins, ratePerBin, reduceBins } from './bins.ts';
 import { courseBetween } from './course.ts';
 import { latencySeries, measuredLatencies } from './latency-series.ts';
 import { bytesInService } from './ownership.ts';
@@ -54,7 +54,7 @@ export function measuredLanes(record: RunRecord, bins: Bins, figures: LaneFigure
   const { op, load } = requestScopeOf(figures.latency);
   return {
     copying: Object.entries(record.ledger.movedBytes).flatMap(([cause, bytes]) =>
-      points(sumPerBin(bytes, bins).map((sum) => (sum * SECOND_MS) / widthMs || null)).map((each) => ({
+      points(ratePerBin(bytes, bins, record.buckets.widthMs).map((rate) => rate || null)).map((each) => ({
         ...each,
         cause,
       })),

@@ -8,6 +8,7 @@ import { ruledTable } from '../../../reports/export/terminal.ts';
 import { withoutControlCharacters } from '../../base/control-characters.ts';
 import type { TraceDescription } from '../../traffic/trace/describe-trace.ts';
 import type { FileOrigin } from '../../traffic/trace/scan-trace.ts';
+import { ratesPerBin } from '../../traffic/trace/tally.ts';
 import { answerText } from './answer.ts';
 
 /** The width of the rate chart, which together with its axis fits into 80 columns. */
@@ -92,9 +93,9 @@ function traceFigureRows(trace: TraceDescription): readonly (readonly [label: st
   ];
 }
 
-function rateChart({ rate: { binMs, requests }, durationMs }: TraceDescription): string {
-  const perSecond = requests.map((count, i) => (1_000 * count) / Math.min(binMs, durationMs - i * binMs));
-  const title = `requests/s over time, one column is ${formatMs(binMs)}`;
+function rateChart({ rate, durationMs }: TraceDescription): string {
+  const perSecond = ratesPerBin(rate, durationMs);
+  const title = `requests/s over time, one column is ${formatMs(rate.binMs)}`;
   const format = (value: number) => formatNumber(value).padStart(8);
   // Repeat a single value, since the plot needs two points to draw a line.
   const series = perSecond.length === 1 ? [...perSecond, ...perSecond] : perSecond;

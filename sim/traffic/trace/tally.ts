@@ -1,3 +1,4 @@
+import { sumOf } from '../../base/collections.ts';
 import { operations, type RecordedOperation } from '../request.ts';
 import { firstWhere, sortedOrder } from './sorted-order.ts';
 import type { Trace } from './trace.ts';
@@ -64,4 +65,17 @@ export function tallyTimes(timeMs: Float64Array, binMs: number, durationMs: numb
     bins[bin] = (bins[bin] ?? 0) + 1;
   }
   return bins;
+}
+
+/**
+ * Requests per second in each bin. A log ends with a request, so a last bin of a few milliseconds would show a spike.
+ * A last bin that is cut short therefore shares one rate with the bin before it.
+ */
+export function ratesPerBin(
+  { binMs, requests }: { readonly binMs: number; readonly requests: readonly number[] },
+  durationMs: number,
+): number[] {
+  const joinedFrom = Math.max(0, requests.length - (durationMs < requests.length * binMs ? 2 : 1));
+  const joined = sumOf(requests.slice(joinedFrom), (count) => count) / (durationMs - joinedFrom * binMs);
+  return requests.map((count, bin) => 1_000 * (bin < joinedFrom ? count / binMs : joined));
 }
