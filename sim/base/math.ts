@@ -53,3 +53,7 @@ export const log2: (x: number) => number = stdLog2;
 export const pow: (base: number, exponent: number) => number = stdPow;
 /** The sine of an angle in radians. */
 export const sin: (x: number) => number = stdSin;
+
+export function greatestCommonDivisor(a: number, b: number): number {
+  return b === 0 ? a : greatestCommonDivisor(b, a % b);
+}

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { greatestCommonDivisor } from '../../base/math.ts';
 import type { Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
 import { wholeWeights } from './shared/eligible.ts';
 import { fullHash, haproxyHashes } from './shared/haproxy.ts';
@@ -34,10 +35,6 @@ export function haproxyMap(weights: readonly number[]): Int32Array {
     scores[best] = (scores[best] ?? 0) - total;
     return best;
   });
-}
-
-function greatestCommonDivisor(a: number, b: number): number {
-  return b === 0 ? a : greatestCommonDivisor(b, a % b);
 }
 
 /**

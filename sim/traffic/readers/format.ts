@@ -68,6 +68,8 @@ export interface TraceFormat {
   readonly gridMs: number;
   /** True if times count from 1970: the trace then has a date. */
   readonly hasEpoch: boolean;
+  /** True if a line counts the requests of a period. The scan then finds the period, and uses it as `gridMs`. */
+  readonly hasCounts?: boolean;
   /** Size in bytes of objects without a recorded size. */
   readonly unknownSizeBytes: number;
   /** The same for objects that the trace writes, if it differs. */

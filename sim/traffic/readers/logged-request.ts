@@ -36,6 +36,8 @@ export class LoggedRequest {
   pool = '';
   /** The health checker that the User-Agent header names. */
   checker = '';
+  /** The number of equal requests that the line stands for. */
+  count = 1;
 
   clear(): void {
     this.timeMs = -1;
@@ -59,5 +61,6 @@ export class LoggedRequest {
     this.isUnforwarded = false;
     this.pool = '';
     this.checker = '';
+    this.count = 1;
   }
 }

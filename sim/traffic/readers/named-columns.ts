@@ -3,6 +3,7 @@ import { InputError } from '../../input/input-error.ts';
 import { type Times, type TimeUnit, timesLike } from '../../input/moments.ts';
 import { noticeIf } from '../../input/notices.ts';
 import { numbersLike } from '../../input/numbers.ts';
+import { plainTitle } from '../../input/table.ts';
 import { requireUtf8 } from '../../input/text.ts';
 import type { Notice } from '../../notices/notice.ts';
 import { BadField, type NamedFields, type TraceFormat } from './format.ts';
@@ -31,6 +32,8 @@ const URL = fieldNamed('url');
 const REQUEST_LINE = /^[A-Z-]+ (?:[/*-]|https?:|.* HTTP\/)/;
 const TIME_OF_DAY = /^\d\d?:\d\d/;
 const TIME_UNITS: readonly TimeUnit[] = ['s', 'ms', 'µs', 'ns'];
+/** The requests of a line are in memory together. */
+const MAX_COUNT = 1_000_000;
 
 /** The words that tables use for each HTTP method. */
 const WORDS: Readonly<Record<string, string>> = {
@@ -99,12 +102,14 @@ export function missingColumn(lines: readonly string[]): string | undefined {
 class NamedReader implements LineReader {
   readonly gridMs: number = 0;
   readonly hasEpoch: boolean = false;
+  readonly hasCounts: boolean;
   readonly quotedBetween: string | undefined;
   readonly #rows: Rows;
   readonly #columns: Header['columns'];
   readonly #time: PlacedColumn | undefined;
   /** The column with the objects' names; undefined if their URLs name them. */
   readonly #key: 'key' | 'name' | undefined;
+  readonly #count: PlacedColumn | undefined;
   readonly #unit: TimeUnit | undefined;
   readonly #clock = new LogClock();
   #times: Times | undefined;
@@ -125,6 +130,10 @@ class NamedReader implements LineReader {
     this.#time = time ?? date;
     this.#key = key ? 'key' : (url ?? request) ? undefined : 'name';
     this.#unit = unit;
+    this.#count = requestCountColumn(this.#columns);
+    this.hasCounts = this.#count !== undefined;
+    // Skipping malformed lines cannot help here, so the file is refused as a whole.
+    for (const cells of rows.samples) this.#refuseMisleadingRow(cells);
     const samples = this.#timeSamples();
     try {
       const ms = samples.map((text) => this.#timeMs(text));
@@ -157,6 +166,8 @@ class NamedReader implements LineReader {
     if (!this.#takeOperation(cells, request)) return false;
     this.#takeObject(cells, request);
     this.#takeSizes(cells, request);
+    this.#refuseMisleadingRow(cells);
+    this.#takeCount(cells, request);
     return true;
   }
 
@@ -184,6 +195,7 @@ class NamedReader implements LineReader {
       samples: [first = []],
     } = this.#rows;
     const unused: ColumnName[] = (['key', 'name'] as const).filter((column) => column !== this.#key);
+    if (this.#count === undefined) unused.push('count');
     if (this.#key !== undefined && this.#columns.bucket === undefined) unused.push('host');
     // Next to a date column, a `time` column with a small value such as 12 is no time stamp, so it is reported as
     // unread.
@@ -240,6 +252,32 @@ class NamedReader implements LineReader {
     request.method = 'GET';
     this.#assumesGets = true;
     return true;
+  }
+
+  #takeCount(cells: Cells, request: LoggedRequest): void {
+    const text = cellOf(cells, this.#count);
+    if (this.#count === undefined || NULL_MARKER.test(text)) return;
+    request.count = this.#number(this.#count, text);
+    if (!(Number.isInteger(request.count) && request.count >= 0 && request.count <= MAX_COUNT))
+      throw new BadField(this.#count.title, text, `a whole number of requests, up to ${MAX_COUNT}`);
+  }
+
+  /** Refuses a row that would be played with too few requests, or with objects that are too large. */
+  #refuseMisleadingRow(cells: Cells): void {
+    const { sampling, size, sent, received } = this.#columns;
+    const rate = cellOf(cells, sampling);
+    if (Number(rate) > 0 && Number(rate) !== 1)
+      throw new InputError(
+        `field ${sampling?.title} is ${rate}, so the log has only a sample of the requests; accepted: a full log, ` +
+          'or this log with the field renamed and your real rate in --rate',
+      );
+    if (this.#count === undefined || !(this.#number(this.#count, cellOf(cells, this.#count)) > 1)) return;
+    const bytes = [size, sent, received].find((column) => column && !/size|length/i.test(column.title));
+    if (bytes !== undefined)
+      throw new InputError(
+        `field ${bytes.title} may hold the bytes of one request, or of all that ${this.#count.title} counts; ` +
+          'accepted: the bytes of one request, in a field named size',
+      );
   }
 
   #takeSizes(cells: Cells, request: LoggedRequest): void {
@@ -351,6 +389,15 @@ class NamedReader implements LineReader {
   #title(column: ColumnName): string {
     return this.#columns[column]?.title ?? column;
   }
+}
+
+/** The column that says how many requests a row stands for; undefined if its title seems to count something else. */
+function requestCountColumn({ count, status, duration, offset }: Header['columns']): PlacedColumn | undefined {
+  const title = plainTitle(count?.title ?? '');
+  // A server numbers its requests, and counts the earlier hits of a cached object.
+  if (status !== undefined && /^(?:requestcount|hits)$/.test(title)) return undefined;
+  // A row with an offset or a duration is one call, which may count its bytes or its results.
+  return title === 'count' && (offset ?? duration) !== undefined ? undefined : count;
 }
 
 function cellOf(cells: Cells, column: PlacedColumn | undefined): string {
