@@ -81,13 +81,11 @@ A failure log covers weeks, but an ordinary run simulates every request and cove
 speeds the log up. \`timeScale: fit\` skips the quiet periods in which no machine fails, returns or is being repaired,
 and speeds up the rest evenly.
 
-evenkeel can speed up heartbeats, timeouts and repairs by the same factor as the outages. A repair then overlaps the
-next outage only if it would in your cluster. For this, evenkeel needs \`repairTime\`, the time that your cluster takes
-to copy the data of a lost machine. With \`fit\` or \`--failures\`, the default is 6 hours. To change it, add an option
-such as \`--set faults.0.repairTime=3h\`.
-
-If you give \`timeScale\` a number and omit \`repairTime\`, repairs run at their real speed while days of the log pass.
-evenkeel warns about this.
+evenkeel speeds up heartbeats, timeouts and repairs by the same factor as the outages. A repair then overlaps the next
+outage only if it would in your cluster. For this, evenkeel needs \`repairTime\`, the time that your cluster takes to
+copy the data of a lost machine. The default is 6 hours. To change it, add an option such as
+\`--set faults.0.repairTime=3h\`. Since \`repairTime\` sets the speed of repairs, a sped-up log refuses
+\`cluster.backfillRate\`.
 
 Requests are never sped up. With \`fit\`, latencies and availability therefore describe the time around the outages, and
 not the whole period of the log.

@@ -118,7 +118,6 @@ it.each([
   ['node,start,end\nant bee,1,2', "separate several with commas: 'ant bee'"],
   ['node,time,event\na,1,up\nb,2,down', 'without a start are left out: a'],
   ['node,start,end,cause\na,1,,reboot\nb,2,,disk', 'is temporary: a'],
-  ['node,start,end\na,46082.4167,46082.5\nb,46085.25,46086', 'read as ms'],
   ['node,date,duration\na,2025-02-03,1h\nb,2025-02-03,1h\nc,2025-02-04,1h', 'or last no time: b'],
   ['node,start,end\na,2025-02-03,2025-02-03', 'or last no time: a'],
   ['node,start,end,duration\na,2025-02-03 10:00,2025-02-06 10:00,20 min', 'end and duration disagree'],
@@ -127,3 +126,18 @@ it.each([
 ])('names what it does not use of %j', (text, note) => {
   expect(noted(text).notes).toEqual([expect.stringContaining(note)]);
 });
+
+it.each([
+  'a,46082.4167,46082.5\nb,46085.25,46086',
+  'a,46082.4167,46082.5',
+  'a,202405130815,202405130940',
+  'a,240513,240514\nb,240601,240603',
+])('refuses numbers that may be dates, unless the header gives their unit: %j', (rows) => {
+  expect(() => noted(`node,start,end\n${rows}`)).toThrow('which may be dates or ms; accepted: dates such as');
+  expect(noted(`node,start (ms),end (ms)\n${rows}`).failures[0]?.startMs).toBe(Number(rows.split(',')[1]));
+});
+
+it.each(['a,60000,90000', 'a,60000,90000\nb,120000,150000', 'a,20240513,20240514\nb,20240601,20240603'])(
+  'reads plain ms and dates without separators: %j',
+  (rows) => expect(noted(`node,start,end\n${rows}`).notes).toEqual([]),
+);

@@ -3,7 +3,7 @@ import { groupBy } from '../../base/collections.ts';
 import { DAY_MS, MINUTE_MS, msPer, TIME_UNIT_NAMES } from '../../base/units.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { timesLike } from '../../input/moments.ts';
-import { naming, noticeIf } from '../../input/notices.ts';
+import { naming } from '../../input/notices.ts';
 import { type Row, type Table, tableOf } from '../../input/table.ts';
 import { inZone, zoneIn, zoneNotices } from '../../input/time-zones.ts';
 import type { Notice } from '../../notices/notice.ts';
@@ -69,6 +69,8 @@ const TIME_OF_DAY = /^\d\d?:\d\d(?::\d\d)?(?: ?[ap]m)?$/i;
 const TEMPORARY_CAUSE = /\b(?:reboot|restart|upgrade|update|patch|maintenance)/i;
 /** The spreadsheet day number of 1 January 2000. Smaller numbers are not taken for dates. */
 const MIN_DATE_NUMBER = 36_526;
+/** A date with hours and minutes, written without separators, is at least 200001010000. */
+const MIN_TIMESTAMP_NUMBER = 2e11;
 
 interface Line {
   readonly row: Row<Column>;
@@ -120,6 +122,7 @@ export function parseOutageTable(text: string, warn: NoticeHandler = () => {}): 
     }),
   );
   const spaced = lines.flatMap(({ failure: { node } }) => (/\s\D/.test(node) ? node : []));
+  if (clock.isUnitAssumed) refuseDateNumbers(lines);
   warn([...naming('machines-as-one', spaced, {}), ...clockNotices(lines, clock)]);
   if (hasEnds || columns.event === undefined) return wholeOutages(lines, table.title('event') ?? '', warn);
   refuseAmbiguousStartEvents(events);
@@ -157,19 +160,31 @@ function wholeOutages(lines: readonly Line[], title: string, warn: NoticeHandler
   return failures;
 }
 
+/**
+ * Refuses start times such as 46082.42 or 202405130815, which are dates. Milliseconds since a log began are spread
+ * widely, whereas dates lie close together and far from 0.
+ */
+function refuseDateNumbers(lines: readonly Line[]): void {
+  if (lines.length === 0) return;
+  const [first, last] = extent(lines.map(({ failure }) => failure.startMs));
+  const areClose = last > first ? last < 1.05 * first : !Number.isInteger(first) || first >= MIN_TIMESTAMP_NUMBER;
+  if (first >= MIN_DATE_NUMBER && areClose)
+    throw new InputError(
+      `has times such as ${first}, which may be dates or ms; accepted: dates such as 2024-05-13 08:15, ` +
+        'or a unit in the header, as in node,start (ms),end (ms)',
+    );
+}
+
 /** Notices about signs that the outages' times were misread, such as a missing time zone or hour. */
 function clockNotices(lines: readonly Line[], clock: ReturnType<typeof timeReaders>): Notice[] {
   const machines = (isSo: (line: Line) => boolean) => lines.filter(isSo).map(({ failure }) => failure.node);
   const byStart = groupBy(lines, ({ failure }) => failure.startMs);
-  const [first, last] = lines.length > 0 ? extent([...byStart.keys()]) : [0, 0];
-  const mayBeDates = clock.isUnitAssumed && first >= MIN_DATE_NUMBER && last > first && last < 1.05 * first;
   const needsHour = ({ row, failure: { startMs, endMs } }: Line) =>
     endMs === startMs || (endMs !== null && byStart.get(startMs)?.[0]?.row !== row);
   const disagrees = ({ row, failure: { startMs, endMs } }: Line) =>
     endMs !== null && Math.abs(endMs - startMs - clock.statedMs(row)) > Math.max(5 * MINUTE_MS, (endMs - startMs) / 2);
   return [
     ...clock.notices,
-    ...noticeIf(mayBeDates, 'dates-as-ms', { example: first }),
     ...naming(
       'outages-without-hour',
       machines((line) => clock.lacksHour(line.row) && needsHour(line)),

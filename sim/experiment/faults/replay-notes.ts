@@ -17,7 +17,7 @@ const MIN_SKIP_RATIO = 1.1;
 /** Describes a replay, such as `outages.csv: 31 days of outages in 32 s, without quiet time; ceph-07 is data-1`. */
 export function describeLogReplay(
   file: string,
-  { outages, loggedMs, timeScale, standIns }: OutageReplayPlan,
+  { outages, loggedMs, timeScale, standIns, sample }: OutageReplayPlan,
   endMs: number,
 ): string {
   const firstMs = outages[0]?.startMs ?? 0;
@@ -25,27 +25,23 @@ export function describeLogReplay(
   const lastMs = Math.max(firstMs, ...times.filter(Number.isFinite));
   const isCut = loggedMs > MIN_SKIP_RATIO * timeScale * (lastMs - firstMs);
   const names = Array.from(standIns, ([logged, target]) => (logged === target ? logged : `${logged} is ${target}`));
-  return `${file}: ${formatMs(loggedMs)} of outages in ${formatMs(lastMs - firstMs)}${isCut ? ', without quiet time' : ''}; ${listed(names)}`;
+  const played = `${formatMs(loggedMs)} of outages in ${formatMs(lastMs - firstMs)}`;
+  const sampled = sample ? `a sample of ${sample.size} of its ${sample.of} machines is played, one on each node: ` : '';
+  return `${file}: ${played}${isCut ? ', without quiet time' : ''}; ${sampled}${listed(names)}`;
 }
 
-/**
- * Warns of replay settings that are probably unintended. `replacedMs` is the delay from a loss to an unscaled repair,
- * and `copyMs` is the shortest possible repair.
- */
+/** Warns of replay settings that are probably unintended. `copyMs` is the shortest possible repair. */
 export function replayWarnings(
   path: string,
   { nodes, timeScale: wanted }: FailureLogSpec,
-  { outages, omitted, timeScale, repairTime, standIns, unknown, widened }: OutageReplayPlan,
-  { replacedMs, copyMs }: { readonly replacedMs: number; readonly copyMs: number },
+  { outages, omitted, timeScale, repairTime, unknown, widened }: OutageReplayPlan,
+  copyMs: number,
 ): readonly Warning[] {
-  const targets = new Set(standIns.values()).size;
   const warnings: Warning[] = [];
   const hosts = [...new Set(widened)];
   if (hosts.length > 0) warnings.push(warning(`${path}.nodes`, 'outages-of-whole-hosts', { names: hosts }));
   if (nodes === undefined && unknown.size > 0)
     warnings.push(warning(`${path}.nodes`, 'outages-of-unknown-nodes', { names: [...unknown] }));
-  else if (standIns.size > targets)
-    warnings.push(warning(`${path}.nodes`, 'outages-in-turns', { machines: standIns.size, nodes: targets }));
   const played = outages.length;
   if (wanted === 'fit' && omitted > 0)
     warnings.push(warning(`${path}.timeScale`, 'outages-omitted', { played, all: played + omitted }));
@@ -53,8 +49,6 @@ export function replayWarnings(
     const facts = { repairMs: repairTime / timeScale, maxScale: repairTime / copyMs };
     warnings.push(warning(`${path}.timeScale`, 'repair-cannot-scale', facts));
   }
-  if (timeScale > 1 && repairTime === undefined)
-    warnings.push(warning(`${path}.repairTime`, 'repair-not-scaled', { timeScale, replacedMs }));
   return warnings;
 }
 

@@ -30,11 +30,11 @@ describe('a log replayed on another cluster', () => {
   it('runs faster, from its first failure or later on, and ends with the scenario', () => {
     const log = [failure('x', 10 * HOUR, 11 * HOUR), failure('y', 14 * HOUR, 20 * HOUR), failure('z', 40 * HOUR, null)];
     const replayed = (more: object, endMs = 60_000) =>
-      times(planOutageReplay(log, settings({ timeScale: 3_600, ...more }), stage(['a', 'b'], endMs)));
+      times(planOutageReplay(log, settings({ timeScale: 3_600, ...more }), stage(['a', 'b', 'c'], endMs)));
     expect(replayed({ at: 500 })).toEqual([
       ['a', 500, 1_500],
       ['b', 4_500, 10_500],
-      ['a', 30_500, Number.POSITIVE_INFINITY],
+      ['c', 30_500, Number.POSITIVE_INFINITY],
     ]);
     expect(replayed({ from: '2h', downFor: '3h' })).toEqual([
       ['a', 2_000, 8_000],
@@ -44,13 +44,13 @@ describe('a log replayed on another cluster', () => {
     expect(replayed({}, 4_000)).toEqual([['a', 0, 1_000]]);
   });
 
-  it('maps several machines to one node, and merges overlapping failures', () => {
+  it('gives each machine its own node, and merges its overlapping failures', () => {
     const log = [
       failure('x', 0, 50),
       failure('y', 10, 20),
-      failure('z', 30, 90),
+      failure('x', 30, 90),
       failure('x', 95, 99),
-      failure('z', 200, 200),
+      failure('x', 200, 200),
     ];
     expect(times(planOutageReplay(log, settings(), stage(['a', 'b'])))).toEqual([
       ['a', 0, 90],
@@ -61,6 +61,16 @@ describe('a log replayed on another cluster', () => {
     expect(times(planOutageReplay(log, settings({ nodes: { y: 'gateway-1' } }), stage(['a'])))).toEqual([
       ['gateway-1', 10, 20],
     ]);
+  });
+
+  it('samples a larger fleet, so that a node fails as often as a machine did', () => {
+    const log = Array.from({ length: 60 }, (_, i) => failure(`m${i % 30}`, 10 * i, 10 * i + 5));
+    for (const more of [{}, { nodes: ['a', 'b', 'c'] }]) {
+      const { outages, standIns, sample, unknown } = planOutageReplay(log, settings(more), stage(['a', 'b', 'c']));
+      expect(outages.map(({ target }) => target).join('')).toBe('abcabc');
+      expect([...standIns.keys()]).toEqual(['m0', 'm10', 'm20']);
+      expect([sample, unknown.size]).toEqual([{ size: 3, of: 30 }, 0]);
+    }
   });
 
   it('targets machines by their names, or those of their hosts, where the cluster has them', () => {
@@ -86,7 +96,7 @@ describe('a log replayed on another cluster', () => {
 describe('a fitted log', () => {
   const RUN = 40_000;
   const fitting = (log: readonly LoggedFailure[], more: object = {}, endMs = RUN) =>
-    planOutageReplay(log, settings({ timeScale: 'fit', ...more }), stage(['a', 'b', 'c'], endMs));
+    planOutageReplay(log, settings({ timeScale: 'fit', ...more }), stage(['a', 'b', 'c', 'd'], endMs));
 
   it('plays a month in the available time, and keeps the ratios of durations', () => {
     const log = [

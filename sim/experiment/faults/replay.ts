@@ -15,11 +15,13 @@ export interface OutageReplayPlan {
   readonly standIns: ReadonlyMap<string, string>;
   /** Logged machines that are missing from a cluster whose names otherwise match. */
   readonly unknown: ReadonlySet<string>;
+  /** How many of the log's machines are played, if there are too few nodes for all. */
+  readonly sample: { readonly size: number; readonly of: number } | undefined;
   /** The machines that fail as a whole, since the cluster does not have the disk that the log names. */
   readonly widened: readonly string[];
   /** The logged failures that were mapped onto the cluster, sorted by start. */
   readonly failures: readonly LoggedFailure[];
-  /** True if the cluster has none of the log's machine names, so that they are assigned to its nodes round robin. */
+  /** True if the cluster has none of the log's machine names, so that its nodes stand in for them. */
   readonly isInTurn: boolean;
   readonly timeScale: number;
   /** The real time to copy a lost machine's data; absent if repairs are not sped up with the log. */
@@ -44,8 +46,8 @@ const ASSUMED_REPAIR_MS = 21_600_000;
 /**
  * Maps a recorded log onto a cluster, in compressed time.
  *
- * Several logged machines may share a node; their overlapping failures become one outage. This keeps the log's
- * correlations: bursts, and machines that fail repeatedly.
+ * A logged machine always has the same node, which keeps the log's correlations: bursts, and machines that fail
+ * repeatedly. Overlapping failures of a node become one outage.
  */
 export function planOutageReplay(
   failures: readonly LoggedFailure[],
@@ -59,11 +61,11 @@ export function planOutageReplay(
     .map((failure) => narrowToDisk(failure, known))
     .sort((a, b) => a.startMs - b.startMs);
   const firstMs = wanted[0]?.startMs ?? 0;
-  const standIns = new LoggedMachineToNodeMap(log.nodes, nodes, wanted);
   const chosen = wanted.filter(({ startMs }) => startMs >= firstMs + from && startMs < firstMs + until);
+  const standIns = new LoggedMachineToNodeMap(log.nodes, nodes, wanted, [...new Set(chosen.map(({ node }) => node))]);
   const logged = mergeOverlapping(
     chosen.flatMap(({ node, startMs, endMs: fixedMs, cause }) => {
-      const target = standIns.of(node);
+      const target = standIns.assigned.get(node);
       return target === undefined ? [] : [{ target, startMs, endMs: fixedMs ?? startMs + downFor, cause }];
     }),
   );
@@ -80,6 +82,10 @@ export function planOutageReplay(
     standIns: new Map([...standIns.assigned].filter(([name]) => names.has(name))),
     failures: chosen.filter(({ node }) => standIns.assigned.has(node)),
     unknown: standIns.unknown,
+    sample:
+      standIns.surplus > 0
+        ? { size: standIns.assigned.size, of: standIns.assigned.size + standIns.surplus }
+        : undefined,
     widened: wanted.flatMap(({ node, disk }) => (disk && standIns.assigned.get(node)?.startsWith('host:') ? node : [])),
     isInTurn: log.nodes === undefined && [...standIns.assigned.keys()].every((name) => !known.targetOf(name)),
     timeScale,
@@ -103,7 +109,7 @@ function toScenarioTime(
     outages.map((outage) => ({ ...outage, startMs: time(outage.startMs), endMs: time(outage.endMs) }));
   if (timeScale !== 'fit') {
     const outages = mapTimes(logged, (ms) => (at ?? 0) + (ms - originMs) / timeScale);
-    return { outages, timeScale, repairTime };
+    return { outages, timeScale, repairTime: repairTime ?? (timeScale > 1 ? ASSUMED_REPAIR_MS : undefined) };
   }
   const atMs = at ?? budget.atMs;
   const repairMs = repairTime ?? ASSUMED_REPAIR_MS;
