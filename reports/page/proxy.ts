@@ -41,7 +41,6 @@ export function asProxyRecord(record: RunRecord): RunRecord {
     requests: undefined,
     epochs: [],
     decisions: { entries: [], omitted: 0 },
-    notices: record.notices?.filter(({ kind }) => kind !== 'bulk-fill'),
   };
 }
 

@@ -42,14 +42,13 @@ describe('results of client operations', () => {
     expect(finish().figures['remembered']?.value).toBe(0.5);
   });
 
-  it('leaves out what was called after the run, and says what ended after it', () => {
+  it('leaves out what was called after the run, and counts what ended after it only in the totals', () => {
     const { at, finish } = stage();
     at(10_005, 'client-0', operation({ latencyMs: 10 }));
     at(10_500, 'client-0', operation({ latencyMs: 10 }));
     const record = finish();
     expect(record.operations[0]?.requests).toBe(1);
     expect(record.operations[0]?.series.requests.at(-1)).toBe(0);
-    expect(record.notices).toMatchObject([{ kind: 'after-last-bucket', facts: { operations: 1 } }]);
   });
 
   it('takes buckets with few answers together for the worst p99', () => {

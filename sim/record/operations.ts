@@ -35,8 +35,6 @@ export interface UnansweredRequests {
 export class ClientOperationStats {
   readonly #all: OperationStats;
   readonly #byOp: Record<OperationEndEvent['op'], OperationStats>;
-  /** The number of operations that ended after the last bucket. They are in the totals, but in no series. */
-  late = 0;
   /** Latencies of all kinds of operations together, by bucket. */
   readonly track: LatencyHistogramSeries;
   readonly worstP99 = new WorstP99Tracker();
@@ -56,7 +54,6 @@ export class ClientOperationStats {
     if (measured) stats.total.record(event);
     if (measured && event.status === 'ok') this.worstP99.record(event.latencyMs);
     if (inAxis) stats.bucket.record(event);
-    else this.late++;
   }
 
   /** Adds lost requests to the current bucket only. {@link addUnanswered} adds them to the totals when the run ends. */

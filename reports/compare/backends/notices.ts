@@ -23,7 +23,6 @@ export function backendNotices(log: ProxyLogAnalysis, advice: Advice, policy: st
     advice.kind === 'mismatch' && mismatchNotice(advice, policy),
     ...signs.filter((sign) => sign !== diagnosed).map(beside),
     signs.some(failsWithoutErrors) && notice('bad-answers-counted', 'decisive', {}),
-    diagnosed !== undefined && !hasReliableForecast(advice) && notice('replay-lacks-sign', 'decisive', {}),
     ...amongErrors.map((suspect) => notice('replay-suspect', diagnosed ? 'detail' : 'decisive', { suspect })),
     ...(hasReliableForecast(advice) ? assumptionNotices(log) : []),
     unseen.length > 0 &&

@@ -39,10 +39,6 @@ describe('a bulk fill', () => {
     const put = await run(common);
     const loaded = await run({ ...common, fill: 'bulk' });
     expect([put.puts, loaded.puts]).toEqual([common.traffic.keys.count, 0]);
-    expect([put, loaded].map(({ record }) => record.notices?.some(({ kind }) => kind === 'bulk-fill'))).toEqual([
-      false,
-      true,
-    ]);
     expect(loaded.blocks).toEqual(put.blocks);
     expect(readBack(loaded.record)).toBe(readBack(put.record));
     expect(violations(loaded.record)).toEqual([]);

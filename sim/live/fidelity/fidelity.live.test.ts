@@ -22,7 +22,7 @@ const evenkeel = (...words: string[]) =>
 describe('a short scenario in both worlds', { tags: 'full' }, () => {
   let result: RealProcessComparison | undefined;
   let printed = '';
-  let notes: readonly string[] = [];
+  let commands: readonly string[] = [];
   const figure = (wanted: string) => {
     const found = result?.trials[0]?.figures.find(({ id }) => id === wanted);
     const simulated = found?.simulated ?? Number.NaN;
@@ -36,7 +36,7 @@ describe('a short scenario in both worlds', { tags: 'full' }, () => {
     printed = (await evenkeel('live', QUICK, '--seed=2', ...options)).stdout;
     const { comparison, records } = await readComparisonWithRecords(join(cwd, 'out/quick'));
     result = comparison.live;
-    notes = records.flatMap((record) => record.notices?.map(({ kind }) => kind) ?? []);
+    commands = records.map(({ command }) => command);
   });
 
   it('begins its rounds at the given seed', () => {
@@ -49,7 +49,7 @@ describe('a short scenario in both worlds', { tags: 'full' }, () => {
   });
 
   it('is filled by puts in both, whatever the scenario says', () => {
-    expect(notes.join()).not.toContain('bulk-fill');
+    expect(commands).toEqual([expect.stringMatching(/--set fill=clients(?!.*fill=bulk)/)]);
   });
 
   it('shows both in the terminal and on the page, unjudged after so short a warm-up', () => {

@@ -60,7 +60,7 @@ export function duelStudy(figures: DuelJson, command: string): StudyReport {
       spec: (widthPx) => duelChart(points, names, colours, figure, widthPx),
     },
     notices: noticesOf(figures),
-    more: ranked.map(describeCase),
+    more: [...ranked.map(describeCase), ...describeMethod(figures)],
     steps: nextSteps(figures),
     command,
   };
@@ -174,18 +174,19 @@ function nextSteps({ worst, violation }: DuelJson): NonNullable<StudyReport['ste
   ];
 }
 
-function noticesOf({ family, worst, base, cases, trials }: DuelJson): Notice[] {
-  const { nodes, rate, seconds, subject } = base;
-  const unconfirmed = worst.flatMap(({ subject, opponent, ingredients, objection }) => {
+function describeMethod({ base: { nodes, rate, seconds, subject } }: DuelJson): string[] {
+  return [
+    `Each case adds conditions to the base case: ${nodes} healthy data nodes and ${rate} evenly spread gets/s for ` +
+      `${seconds} s`,
+    `Figures are means over ${subject.values.length} seeds that the search did not use. A difference is that of the ` +
+      `algorithm that the row names, or of ${subject.variant} in the base case`,
+  ];
+}
+
+function noticesOf({ worst }: DuelJson): Notice[] {
+  return worst.flatMap(({ subject, opponent, ingredients, objection }) => {
     if (objection === null) return [];
     const facts = { subject: subject.variant, opponent: opponent.variant, ingredients, objection };
     return notice('duel-unconfirmed', INCONCLUSIVE_OBJECTIONS.includes(objection) ? 'decisive' : 'detail', facts);
   });
-  const isOpen = unconfirmed.length === worst.length || isCustomAlgorithmUnbeaten(worst);
-  return [
-    ...unconfirmed,
-    notice('duel-search', isOpen ? 'decisive' : 'detail', { cases, trials }),
-    notice('duel-base', 'detail', { family, nodes, rate, seconds }),
-    notice('duel-seeds', 'detail', { seeds: subject.values.length, first: subject.variant }),
-  ];
 }

@@ -13,7 +13,6 @@ import {
 import { highest } from '../../algorithms/traits/trait.ts';
 import { itemAt } from '../../base/collections.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
-import { SEEDS } from './measure.ts';
 import type { MeasuredCost, TraitFigure, TraitsFigures } from './result.ts';
 import type { Examination, ExaminedAlgorithm } from './study.ts';
 import { bestAt, type GroupSummary, groupsOf, type Weakness, weaknessesOf } from './weaknesses.ts';
@@ -56,7 +55,6 @@ export function traitsStudy({ family, algorithms }: Examination, command: string
       return notice('failed-runs', 'decisive', { name, runs: 1 + more.length, failure: first.example });
     }),
     ...(family === 'balancer' ? algorithms.filter(({ isOwn }) => isOwn).flatMap(leakNotices) : []),
-    notice('traits-method', 'detail', { seeds: SEEDS }),
   ];
   const answer = own?.isOwn ? answerForOwnAlgorithm(own, others) : answerForAllAlgorithms(algorithms);
   const question = own?.isOwn

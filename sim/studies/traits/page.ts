@@ -9,9 +9,14 @@ import { traitMatrix } from '../../../reports/traits/matrix.ts';
 import { type Flaw, flawList, traitsDocument } from '../../../reports/traits/page.ts';
 import { itemAt } from '../../base/collections.ts';
 import { formatCost } from './answer.ts';
+import { SEEDS } from './measure.ts';
 import type { MeasuredCost } from './result.ts';
 import type { Examination, ExaminedAlgorithm } from './study.ts';
 import { bestAt, weaknessesOf } from './weaknesses.ts';
+
+const METHOD =
+  `Each value is the mean of ${SEEDS} short runs that drive the algorithm without the store, from its worst initial ` +
+  'state. The values show how the algorithm behaves. To see what your clients would notice, run compare.';
 
 /** The answer, the worst traits of the user's algorithm, the matrix of all grades, and the costs. */
 export function traitsPage({ algorithms }: Examination, study: StudyReport): Promise<string> {
@@ -23,7 +28,8 @@ ${notes.map(({ text }) => html`<p class="warnings">${sentencesAsParagraph([text]
 ${flawList(`The worst traits of ${own.name}`, flaws)}${traitMatrix('All traits', algorithms, flaws[0]?.trait.name)}
 <section><h2>Cost</h2><p class="look">Times are this machine's. Their ratios to the fastest say more.</p>
 ${costTables(algorithms)}</section>
-<section><h2>Method and limits</h2>${details.map(({ text }) => html`<p>${sentencesAsParagraph([text])}</p>`)}
+<section><h2>Method and limits</h2><p>${METHOD}</p>
+${details.map(({ text }) => html`<p>${sentencesAsParagraph([text])}</p>`)}
 <h2>Repeat it</h2><pre class="study">${study.command}</pre></section>`;
   return traitsDocument(study.question, body);
 }
