@@ -17,9 +17,12 @@ export function noticeOfWarning({ path, message, notice: stored }: Stored[number
 
 /**
  * The warnings to print before a run. Warnings about input files wait for the answer's notes if all of them fit there.
+ * An idle cluster matters only if the variants tie, which the answer tells.
  */
 export function warningsToPrintBeforeRun(warnings: Stored): Stored {
-  const urgent = warnings.filter((warning) => noticeOfWarning(warning).severity !== 'detail');
+  const urgent = warnings.filter(
+    (warning) => noticeOfWarning(warning).severity !== 'detail' && warning.notice?.kind !== 'idle',
+  );
   const waiting = urgent.filter((warning) => isInputNotice(noticeOfWarning(warning)));
   return waiting.length > MAX_NOTES ? urgent : urgent.filter((warning) => !waiting.includes(warning));
 }

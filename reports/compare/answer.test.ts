@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { notice, textNotices } from '../../sim/notices/notice.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { toStoredWarnings } from '../answer/warnings.ts';
+import { toStoredWarnings, warningsToPrintBeforeRun } from '../answer/warnings.ts';
 import { comparisonJunit } from '../export/junit.ts';
 import { comparisonMarkdown } from '../export/markdown.ts';
 import { comparing, type Values } from '../testdata/comparing.ts';
@@ -124,6 +124,30 @@ describe('the notes', () => {
     const warnings = toStoredWarnings(found.map((each) => ({ path: 'traffic', notice: each })));
     const { alarm, notes } = answerTo({ ...clear, comparison: { ...clear.comparison, warnings } });
     expect([alarm, ...notes.map(({ kind }) => kind)]).toEqual([null, 'text', 'one-seed']);
+  });
+
+  it.each([
+    [10, true],
+    [7.9, false],
+  ])('say that no request queues only after a tie: a median of %d ms against 10 ms', (median, isTold) => {
+    const { comparison, records } = comparing({
+      getP99Ms: { far: [20, 30], near: [30, 20] },
+      getP50Ms: { far: [10, 10], near: [median, median] },
+    });
+    const idle = notice('idle', 'decisive', { busyShare: 0.01, rate: 900, nodes: null });
+    const warnings = toStoredWarnings([{ path: 'traffic', notice: idle }]);
+    expect(warningsToPrintBeforeRun(warnings)).toEqual([]);
+    expect(noticeIn({ records, comparison: { ...comparison, warnings } }, 'idle') !== undefined).toBe(isTold);
+  });
+
+  it.each([
+    [{}, false],
+    [{ answeredBy: ['peakToMean'] }, true],
+  ])('give the imbalance of chance only if the request imbalance is asked about: %j', (scenario, isTold) => {
+    const level = { random: around(1.8), least: around(1.8) };
+    const getP99Ms = { random: around(800), least: around(20) };
+    const input = comparing({ getP99Ms, peakToMean: level, randomPeakToMean: level }, scenario);
+    expect(noticeIn(input, 'chance-is-high') !== undefined).toBe(isTold);
   });
 
   it('do not repeat the doubt about one seed', () => {

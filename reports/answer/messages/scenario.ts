@@ -17,8 +17,9 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `the run lasts ${durationMs} ms: a plain number is milliseconds; write '${durationMs}s' for seconds`,
   'no-blocks': () => 'no request reads or writes a block: data nodes have nothing to do',
   idle: ({ busyShare, rate }) =>
-    `data nodes are busy for ${formatRoughPercent(busyShare)} of the busiest second: no request queues, so all balancers ` +
-    `perform alike; 50 % takes about ${Math.round(0.5 / busyShare)} times as many requests${rateOption(rate)}`,
+    `data nodes are busy for ${formatRoughPercent(busyShare)} of the busiest second: no request queues, so balancers ` +
+    `may differ more under load; 50 % takes about ${Math.round(0.5 / busyShare)} times as many requests` +
+    rateOption(rate),
   'limiting-defaults': ({ pools, defaults, set, rate }) => {
     const isPeak = pools.some(({ mean, peak }) => peak > MIN_PEAK_TO_MEAN * mean);
     const traffic =

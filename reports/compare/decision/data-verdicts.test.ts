@@ -225,3 +225,35 @@ it.each([
   }));
   expect(notices.filter(({ kind }) => kind === 'shares-follow-speed')).toMatchObject(expected);
 });
+
+describe('later goals among more than twelve variants', () => {
+  type Moves = [imbalance: number, overLeast: number, hours: number];
+  const uneven = Object.fromEntries(Array.from({ length: 10 }, (_, i): [string, Moves] => [`v${i}`, [1.8, 1, 5]]));
+  const judge = (some: Record<string, Moves>, own: string[]) => {
+    const all = { ...some, ...uneven };
+    const moved = mapValues(all, ([, overLeast]) => around(overLeast).map(() => overLeast));
+    const figures = {
+      ownedPeakToMean: mapValues(all, ([imbalance]) =>
+        around(imbalance).map((noisy) => (imbalance < 1.5 ? imbalance : noisy)),
+      ),
+      bytesMoved: moved,
+      bytesMovedOverLeast: moved,
+      timeToBalanceMs: mapValues(all, ([, , hours]) => around(hours).map((each) => each * 3.6e6)),
+    };
+    const four = mapValues(figures, (values) => mapValues(values, (bySeed) => bySeed.slice(0, 4)));
+    return answerOf(comparing(four, { own }), ({ variant }) => ({
+      variant: { ...variant, settings: { 'cluster.rebalancer': variant.name } },
+    }));
+  };
+
+  it('decide against the baseline, although a third variant moves less by leaving work undone', () => {
+    const { best, headline } = judge({ mine: [1.03, 1, 13], quick: [1.03, 1, 4.7], lazy: [1.12, 0.85, 5] }, ['mine']);
+    expect(best).toEqual(['quick']);
+    expect(headline).not.toContain('1st');
+  });
+
+  it('decide between two rivals of the baseline', () => {
+    const answer = judge({ today: [1.8, 1, 5], slow: [1.03, 1, 13], quick: [1.03, 1, 4.7] }, []);
+    expect(answer.best).toEqual(['quick']);
+  });
+});

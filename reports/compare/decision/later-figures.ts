@@ -9,7 +9,9 @@ import {
   type ScorecardRow,
 } from '../statistics/scorecard.ts';
 import { ALPHA } from '../statistics/significance.ts';
+import { isFarWorseIn } from '../statistics/wide-gaps.ts';
 import { variantsBarredBy } from './bars.ts';
+import { shouldRankBaseline } from './ranking.ts';
 import { withinTie } from './ties.ts';
 
 /** A variant, with the rival that beats it in a figure. */
@@ -42,7 +44,10 @@ export function lossesInLaterGoals(order: readonly string[], row: ScorecardRow, 
     // A variant that its rival beats in this goal already is out for that reason.
     losses.push(...found.filter(({ variant, rival }) => !beatsSignificantly(row, rival, variant)));
     tied = tied.filter((name) => found.every(({ variant }) => variant !== name));
-    rivals = withinTie(later, rankVariants(later, rivals)).filter((name) => tied.includes(name));
+    // A value that only looks good must not push the sound rivals out of the tie.
+    const sound = rankSoundVariants(later, rivals, scorecard);
+    if (sound.length > 0) rivals = withinTie(later, sound);
+    rivals = rivals.filter((name) => tied.includes(name));
   }
   return losses;
 }
@@ -59,12 +64,26 @@ function lossesInFigure(
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Loss[] {
-  const flattered = variantsBarredBy(row, scorecard);
-  const order = rankVariants(row, rivals).filter((other) => !flattered.includes(other));
+  const order = rankSoundVariants(row, rivals, scorecard);
   return variants.flatMap((variant) => {
-    const rival = order.find((other) => beatsBeyondTieMargin(row, other, variant));
+    const rival = order.find(
+      (other) => beatsBeyondTieMargin(row, other, variant) || isFarAheadUntested(row, other, variant, scorecard),
+    );
     return rival === undefined ? [] : { variant, figure: row.figure, rival };
   });
+}
+
+/** Sorts the variants by a figure, the best first, and leaves out those that may not lead in it. */
+function rankSoundVariants(row: ScorecardRow, variants: readonly string[], scorecard: Scorecard): string[] {
+  const flattered = variantsBarredBy(row, scorecard);
+  return rankVariants(row, variants).filter((variant) => !flattered.includes(variant));
+}
+
+/** A ranking tests no two rivals of the baseline against each other, so a wide gap decides between them. */
+function isFarAheadUntested(row: ScorecardRow, better: string, worse: string, scorecard: Scorecard): boolean {
+  if (!shouldRankBaseline(scorecard) || [better, worse].includes(scorecard.baseline)) return false;
+  const ours = cellOf(row, better);
+  return ours?.atLeast === false && isFarWorseIn(row.figure, cellOf(row, worse)?.bySeed ?? [], ours.bySeed);
 }
 
 /** Whether a variant beats another significantly, and by more than a tie. */

@@ -57,12 +57,8 @@ export function findRequestVolumeBias(figure: string, best: readonly string[], l
 
 function wholeRunNotices(scorecard: Scorecard): Notice[] {
   const { variants, isLeftOut } = scorecard.wholeRunEvenness;
-  if (isLeftOut)
-    return [
-      notice('evenness-not-compared', 'decisive', { variants, hasObjective: hasIncomparableEvennessSlo(scorecard) }),
-    ];
-  const isHeadline = scorecard.rows.some(
-    ({ figure, headline }) => headline !== null && definitionOf(figure).isWindowed,
-  );
-  return isHeadline && variants.length > 0 ? [notice('evenness-over-whole-run', 'detail', {})] : [];
+  if (!isLeftOut) return [];
+  return [
+    notice('evenness-not-compared', 'decisive', { variants, hasObjective: hasIncomparableEvennessSlo(scorecard) }),
+  ];
 }

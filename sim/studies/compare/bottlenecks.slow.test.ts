@@ -206,15 +206,6 @@ it('looks for no later peak while all but the disks are idle', async () => {
   expect(refinedUtilisationEstimate(variant.scenario, plan)).toEqual(estimateUtilisation(variant.scenario, plan));
 });
 
-it.each([
-  [{}, true],
-  [{ 'data-1': { disk: 'hdd' } }, false],
-])('calls idle balancers alike only on equal disks: %j', async (overrides, isAlike) => {
-  const variants = { a: { balancer: 'random' }, b: { balancer: 'peak-ewma' } };
-  const { warnings } = await lint(ROOT, load({ variants, 'cluster.data.overrides': overrides }), ['a', 'b']);
-  expect(warnings.some(({ notice }) => notice.kind === 'idle')).toBe(isAlike);
-});
-
 it('gives the p99 of puts for an incident under writes', async () => {
   const faults = [{ kind: 'delay', target: 'gateway-1', byMs: 200, at: '1s', duration: '1s' }];
   const { answer } = await play({ faults, 'traffic.mix': { put: 1 }, slo: { putP99Ms: { max: 100 } } });
