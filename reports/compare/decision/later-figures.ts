@@ -37,7 +37,7 @@ export function lossesInLaterGoals(order: readonly string[], row: ScorecardRow, 
   let tied = withinTie(row, order);
   // While the lead over the others may be chance, this goal is not decided, and a later one must elect nobody.
   if (tied.length < order.length && !row.apart.some(({ better }) => tied.includes(better))) return [];
-  let rivals = tied.filter(mayBeEqual);
+  let rivals: readonly string[] = tied.filter(mayBeEqual);
   const losses: Loss[] = [];
   for (const later of asked.slice(asked.indexOf(row.figure) + 1).flatMap((figure) => rowOf(scorecard, figure) ?? [])) {
     const found = lossesInFigure(tied, rivals, later, scorecard);
