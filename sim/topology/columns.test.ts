@@ -54,6 +54,7 @@ describe('what a listing holds beside its disks', () => {
     [3, NODETOOL],
     [undefined, NODETOOL.replace(' (effective)', '')],
     [2, SWIFT.replace('3.000000', '2.000000')],
+    [2, SWIFT.replace('3.000000', '2.500000')],
     [2, `${listing('garage-layout-show')}Partitions are replicated 2 times on at least 2 distinct zones.`],
   ])('gives %s copies', (copies, text) => {
     expect(readTopology(text).settings.replication).toBe(copies);
@@ -68,22 +69,24 @@ describe('what a listing holds beside its disks', () => {
     [{ capacityBytes: 4e12, usedBytes: 1e11 }, 'host,capacity (terabytes),used (GBytes)\na,4,100'],
     [{ capacityBytes: 4 * TIB }, 'host,size (tebibytes)\na,4'],
     [{ usedBytes: 3e12, otherBytes: 2e12 }, 'host,size,used,avail\na,4TB,1TB,1TB'],
+    [{ usedBytes: 3e10 }, 'host,size,used %\na,4TB,0.75%'],
+    [{ usedBytes: 3e10 }, 'host,size,used %\na,4TB,0.75\nb,4TB,1.5'],
+    [{ usedBytes: 3.6e12 }, 'host,size,used\na,3.6TB,3.64TB'],
+    [{ capacityBytes: 4e12, usedBytes: 3e12 }, 'host,weight,used,free\na,1,3TB,1TB'],
+    [{ name: 'a/sdb/1' }, 'host,disk,size,state\na,sdb,4TB,failed\na,sdb,4TB,up'],
     [{ host: 'a' }, 'host,size,used\nTotal,8 TB,2 TB\nAverage,4TB,25 %\na,4 TB,1 TB'],
   ])('is used: %j', (device, text) => {
     expect(readTopology(text).devices[0]).toMatchObject(device);
   });
 
   it.each([
-    ['healthy: 192.0.2.10 (down, leaving)', NODETOOL.replace('UN ', 'DL ')],
-    ['no whole number of copies', NODETOOL.replace('75.0', '40.0')],
-    ['healthy: osd.1 (down)', OLD_TREE],
+    [
+      'no whole number of copies',
+      `${NODETOOL.replace('75.0', '40.0')}Datacenter: west\nUN  db9  1 TB  256  35.0%  5d1f  r1`,
+    ],
+    ['by the weight of their bucket: a', DF_TREE.replace('-3         3.63869', '-3         5.00000')],
     ['with their data: osd.1 (out)', DF_TREE.replace('0.50000', '      0')],
-    ['by the weight of their bucket: b', DF_TREE.replace(/^ 1 .*/m, '...')],
-    ['healthy: b (failed)', 'host,weight,status\na,1,up\nb,1,failed'],
     ['unassigned shards (6)', listing('cat-allocation')],
-    ['14 replicas are not used', SWIFT.replace('3.000000', '14.000000')],
-    ['only 4 of its 40 devices', SWIFT.replace('4 devices', '40 devices')],
-    ['worker1 (decommission in progress)', HDFS.replace('Normal', 'Decommission in progress')],
     ['Missing blocks (7)', `Under replicated blocks: 0\nMissing blocks: 7\n${HDFS}`],
     ['dispersion is 12.5', SWIFT.replace('0.00 dispersion', '12.50 dispersion')],
     ['take data in a run: b', 'shards disk.used disk.total node\n4 1gb 9gb a\n0 0b 9gb b'],
@@ -91,10 +94,7 @@ describe('what a listing holds beside its disks', () => {
     ['not used: Disks, Draining', 'host,Disks,size,Draining,owner\na,12,4TB,yes,me'],
     ['not used: Replicas', 'host,size,Replicas\na,4TB,2'],
     ['no rack, and so share one: b, d', 'host,rack,size\na,r1,4TB\nb,,4TB\nc,r2,4TB\nd,,4TB'],
-    ['counted twice: a/sdb', 'host,disk,size\na,sdb,4TB\nb,sdb,4TB\na,sdb,4TB'],
     ['one host: n[1-4]', 'host,size\nn[1-4],4TB'],
-    ['more than their capacity: a', 'host,size,used\na,4TB,5TB'],
-    ['if 0.8 means 80 %', 'host,size,used %\na,4TB,0.75'],
   ])('is named: %s', (caution, text) => {
     expect(cautionsOf(readTopology(text)).join()).toContain(caution);
   });
@@ -119,6 +119,50 @@ describe('what a listing holds beside its disks', () => {
     const taken = (...named: string[]) => readTopology(TIERS, { oneClass: { named, setting: '' } }).devices;
     expect([taken(), taken('a')]).toMatchObject([[{ name: 'b' }], [{ name: 'a' }]]);
   });
+});
+
+describe('a listing that contradicts itself', () => {
+  const disk = (id: number) => ({ id, name: `osd.${id}`, type: 'osd', crush_weight: 1, kb: 1_000 });
+  const host = (kb: number) => ({ id: -1, name: 'a', type: 'host', children: [0, 1], kb });
+  const flat = (total: string) => `ID WEIGHT REWEIGHT SIZE USE\n0 1.0 1.0 1.0 TiB 0 B\nTOTAL ${total} 0 B`;
+
+  it.each([
+    ['the host b counts disks that are not listed', DF_TREE.replace(/\n 1 .*/s, '')],
+    ['the host a counts disks', DF_TREE.replace(/^ 0 .*/m, '...')],
+    ['the rack r1 counts disks', DF_TREE.replace(/\n-5 .*/s, '')],
+    ['the host a counts disks', OLD_TREE.replace(/\n 1 .*/s, '')],
+    ['the row TOTAL counts disks', flat('2.0 TiB')],
+    ['the host a counts disks', JSON.stringify({ nodes: [host(2_000), disk(0)] })],
+    ['its summary counts disks', JSON.stringify({ nodes: [disk(0)], summary: { total_kb: 2_000 } })],
+    ['it lists 4 of its 40 devices', SWIFT.replace('4 devices', '40 devices')],
+    ['it lists 2 of its 3 live nodes', HDFS.slice(0, HDFS.lastIndexOf('Name: '))],
+    ['its nodes own 225.0 % together', NODETOOL.trimEnd().replace(/\n.*$/, '')],
+    ['found 192.0.2.10 again', NODETOOL + NODETOOL],
+    ['lists sdb on a more than once', 'host,disk,size\na,sdb,4TB\nb,sdb,4TB\na,sdb,4TB'],
+    ["line 2: used: found '5TB'; accepted: at most the capacity", 'host,size,used\na,4TB,5TB'],
+    ["line 2: free: found '5TB'; accepted: at most the capacity", 'host,size,free\na,4TB,5TB'],
+    ['can be 75 % or 0.75 %', 'host,size,used %\na,4TB,0.75'],
+    ['can be 25 % or 0.25 %', 'host,size,free (%)\na,4TB,0.25'],
+    ["line 3: used: found 'n/a'", 'host,weight,used\na,1,1TB\nb,1,n/a'],
+    ['a percentage beside a column capacity', 'host,weight,used %\na,1,40'],
+    ['a column capacity or used beside it', 'host,weight,free\na,1,1TB'],
+  ])('is refused: %s', (complaint, text) => {
+    expect(() => readTopology(text)).toThrow(complaint);
+  });
+
+  it.each([
+    ['text that is filtered by class', DF_TREE.replace('-5         3.63869', '-5         5.00000')],
+    ['JSON that is filtered by class', JSON.stringify({ nodes: [host(1_000), disk(0)], summary: { total_kb: 1_000 } })],
+    ['a total that differs by rounding', flat('1.1 TiB')],
+  ])('is not %s', (_, text) => {
+    expect(() => readTopology(text)).not.toThrow();
+  });
+});
+
+it('a ring with many replicas needs its code', () => {
+  const ring = SWIFT.replace('3.000000', '14.000000');
+  expect(() => readTopology(ring)).toThrow(/has 14 replicas.*--code/);
+  expect(readTopology(ring, { hasCode: true }).devices).toHaveLength(4);
 });
 
 it('a folder of dumps has the disks of its listing, and their pools', async () => {

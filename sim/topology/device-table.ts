@@ -1,10 +1,10 @@
 import { groupBy } from '../base/collections.ts';
 import { bytesPer, splitSize } from '../base/units.ts';
 import { atLine, InputError, inField } from '../input/input-error.ts';
-import { naming, noticeIf } from '../input/notices.ts';
+import { naming } from '../input/notices.ts';
 import { numbersLike } from '../input/numbers.ts';
 import { type Row, type Table, tableOf } from '../input/table.ts';
-import { type Notice, notice } from '../notices/notice.ts';
+import type { Notice } from '../notices/notice.ts';
 import { type Device, deviceOn, type Listing, TIB } from './device.ts';
 import { MIN_UNITLESS_BYTES } from './sizes.ts';
 
@@ -45,6 +45,8 @@ const ROUNDING = 0.03;
 
 /** Zones are read from the first of these columns that has more than one value. */
 const ZONE_COLUMNS = ['zone', 'datacenter', 'room', 'region'] as const;
+const SIZE_COLUMNS = ['capacity', 'used', 'free'] as const;
+type SizeColumn = (typeof SIZE_COLUMNS)[number];
 
 /**
  * Parses a table with a header and one line for each disk or host. Undefined if it has neither weights nor capacities.
@@ -58,31 +60,18 @@ export function parseDeviceTable(text: string): Listing | undefined {
   const levels = ZONE_COLUMNS.filter((column) => table.columns[column] !== undefined);
   const divides = (column: Column) => new Set(table.rows.map((row) => place(row, column))).size > 1;
   const zone = levels.find(divides) ?? levels[0] ?? 'zone';
-  const unused = [...table.ignored, ...levels.flatMap((level) => (level !== zone && table.title(level)) || [])];
+  const sized = SIZE_COLUMNS.filter((column) => hasSizes(table, column));
+  const skipped = [
+    ...levels.filter((level) => level !== zone),
+    ...SIZE_COLUMNS.filter((each) => !sized.includes(each)),
+  ];
+  const unused = [...table.ignored, ...skipped.flatMap((column) => table.title(column) ?? [])];
   const titled = groupBy(unused, (title) => [REDUNDANCY_TITLES, SIGNIFICANT_TITLES].find((kind) => kind.test(title)));
   const unusedOf = (kind?: RegExp) =>
     naming('columns-unused', titled.get(kind) ?? [], {}, kind ? 'decisive' : 'detail');
-  const notices = [...unusedOf(SIGNIFICANT_TITLES), ...unusedOf()];
-  const sizes = (column: 'capacity' | 'used' | 'free', wholes: readonly number[] = []) => {
-    try {
-      return readSizes(table, column, wholes);
-    } catch (error) {
-      // Beside weights, a column such as `size` or `usage` may mean something else.
-      const isNeeded =
-        (table.columns.weight === undefined && column !== 'free') || unitInTitle(table, column) === 'bytes';
-      if (isNeeded || !(error instanceof InputError)) throw error;
-      notices.push(notice('column-unreadable', 'decisive', { error: error.message }));
-      return [];
-    }
-  };
   const weight = numberReader(table, 'weight');
-  const capacities = sizes('capacity');
   const reweight = numberReader(table, 'reweight');
-  const used = sizes('used', capacities);
-  const free = capacities.length > 0 ? sizes('free', capacities) : [];
-  const freeTitle = table.title('free');
-  if (capacities.length === 0 && freeTitle)
-    notices.push(notice('free-without-capacity', 'decisive', { title: freeTitle }));
+  const { capacities, used, free } = readSizeColumns(table, sized);
   const isNamed = table.samples('host').length > 0;
   const devices = table.rows.flatMap((row, at) =>
     atLine(row.line, () => {
@@ -109,7 +98,7 @@ export function parseDeviceTable(text: string): Listing | undefined {
   );
   return {
     devices,
-    notices: [...notices, ...spreadsheetNotices(table, devices)],
+    notices: [...unusedOf(SIGNIFICANT_TITLES), ...unusedOf(), ...spreadsheetNotices(devices)],
     codeNotices: unusedOf(REDUNDANCY_TITLES),
   };
 }
@@ -126,13 +115,10 @@ function usageOf(capacityBytes?: number, usedBytes?: number, freeBytes?: number)
   return { capacityBytes, usedBytes: usedBytes ?? takenBytes };
 }
 
-/** Notices about likely damage from a spreadsheet, which saves a merged cell only once, and 80 % as 0.8. */
-function spreadsheetNotices(table: Table<Column>, devices: readonly Device[]): Notice[] {
+/** Notices about likely damage from a spreadsheet, which saves a merged cell only once. */
+function spreadsheetNotices(devices: readonly Device[]): Notice[] {
   const hosts = (isSo: (device: Device) => boolean) => devices.filter(isSo).map(({ host }) => host);
   const levels = (['zone', 'rack'] as const).filter((level) => devices.some((each) => each[level]));
-  const fillOf = ({ usedBytes = 0, capacityBytes }: Device) => usedBytes / (capacityBytes || Infinity);
-  const fullest = devices.reduce((most, each) => Math.max(most, fillOf(each)), 0);
-  const areShares = unitInTitle(table, 'used') === '%' && fullest > 0 && fullest <= 0.01;
   return [
     ...levels.flatMap((level) =>
       naming(
@@ -146,13 +132,56 @@ function spreadsheetNotices(table: Table<Column>, devices: readonly Device[]): N
       hosts(({ host }) => /\[\d+[-,].*\]|\d\.\.+\w|\w, ?\w/.test(host)),
       {},
     ),
-    ...naming(
-      'hosts-over-capacity',
-      hosts((each) => fillOf(each) > 1),
-      {},
-    ),
-    ...noticeIf(areShares, 'shares-as-percent', { title: table.title('used') ?? '' }),
   ];
+}
+
+/** Whether the table has these sizes. Beside weights, a column such as `size` or `usage` may hold words instead. */
+function hasSizes(table: Table<Column>, column: SizeColumn): boolean {
+  if (table.columns[column] === undefined) return false;
+  const isNeeded = table.columns.weight === undefined && column !== 'free';
+  return isNeeded || table.samples(column).some((cell) => /^[\d.,]/.test(cell));
+}
+
+/** The bytes in each row of these columns; empty for the others. @throws InputError if they contradict each other */
+function readSizeColumns(table: Table<Column>, columns: readonly SizeColumn[]) {
+  const read = (column: SizeColumn, wholes: readonly number[]) =>
+    columns.includes(column) ? withinCapacities(table, column, readSizes(table, column, wholes), wholes) : [];
+  const capacities = read('capacity', []);
+  const used = read('used', capacities);
+  const free = read('free', capacities);
+  if (capacities.length > 0 || free.length === 0) return { capacities, used, free };
+  if (used.length > 0) return { capacities: used.map((bytes, at) => bytes + (free[at] ?? 0)), used, free };
+  throw new InputError(
+    `has a column ${table.title('free')}, which gives no usage by itself; accepted: a column capacity or used beside it`,
+  );
+}
+
+/** Caps sizes that only rounding puts above their disk's capacity. @throws InputError for larger ones */
+function withinCapacities(table: Table<Column>, column: Column, sizes: readonly number[], wholes: readonly number[]) {
+  return table.rows.map(({ line, cell }, at) => {
+    const bytes = sizes[at] ?? 0;
+    // A failed disk may be listed without a size.
+    const capacityBytes = wholes[at] || Number.POSITIVE_INFINITY;
+    if (bytes <= (1 + ROUNDING) * capacityBytes) return Math.min(bytes, capacityBytes);
+    throw new InputError(
+      `${table.title(column)}: found '${cell(column)}'; accepted: at most the capacity, '${cell('capacity')}'. ` +
+        'Check the units of both columns',
+      { line },
+    );
+  });
+}
+
+/** A spreadsheet saves 80 % as 0.8. @throws InputError if the numbers of a column of percentages may be such shares */
+function refuseShares(table: Table<Column>, column: Column, values: readonly number[]): void {
+  const bare = table.rows.flatMap((row, at) => (splitSize(row.cell(column))[1] ? [] : { row, value: values[at] ?? 0 }));
+  const first = bare.find(({ value }) => value > 0);
+  if (first === undefined || bare.some(({ value }) => value > 1)) return;
+  const asShare = Number((100 * first.value).toPrecision(12));
+  throw new InputError(
+    `${table.title(column)}: found '${first.row.cell(column)}', which can be ${asShare} % or ${first.value} %; ` +
+      `accepted: a % sign in each cell, as in ${asShare}%`,
+    { line: first.row.line },
+  );
 }
 
 function unitInTitle(table: Table<Column>, column: Column): string | undefined {
@@ -164,22 +193,25 @@ function unitInTitle(table: Table<Column>, column: Column): string | undefined {
   return ['%', ...UNITS.toReversed()].find((unit) => short.includes(unit));
 }
 
-/** The size in bytes in each row of a column; empty if the table lacks the column. Percentages refer to `wholes`. */
+/** The size in bytes in each row of a column. Percentages refer to `wholes`. */
 function readSizes(table: Table<Column>, column: Column, wholes: readonly number[]): number[] {
-  const title = table.title(column);
-  if (title === undefined) return [];
+  const title = table.title(column) ?? column;
   const counts = table.samples(column).map((cell) => splitSize(cell)[0]);
   const numberOf = numbersLike(counts, table.separator);
   const values = table.rows.map(({ line, cell }) =>
     atLine(line, () => inField(title, () => numberOf(splitSize(cell(column))[0]))),
   );
   const usual = unitInTitle(table, column) ?? (values.some((value) => value >= MIN_UNITLESS_BYTES) ? 'b' : '');
+  if (usual === '%' && wholes.length > 0) refuseShares(table, column, values);
   return table.rows.map(({ line, cell }, at) => {
     const value = values[at] ?? 0;
     const unit = splitSize(cell(column))[1] || usual;
     const bytes = value === 0 ? 0 : value * (unit === '%' ? (wholes[at] ?? Number.NaN) / 100 : bytesPer(unit, 1000));
     if (bytes >= 0) return Math.round(bytes);
-    throw new InputError(`${title}: found '${cell(column)}'; accepted: a size with its unit, such as 4 TB`, { line });
+    const other = unit === '%' && wholes.length === 0 ? ', or a percentage beside a column capacity' : '';
+    throw new InputError(`${title}: found '${cell(column)}'; accepted: a size with its unit, such as 4 TB${other}`, {
+      line,
+    });
   });
 }
 

@@ -169,7 +169,7 @@ describe('listings of other stores', () => {
       'Datacenter: west\nUJ  db9  1,5 TB  256  ?  5d1f  1a',
       { zone: 'west', rack: '1a', weight: 1, usedBytes: 1536 * GIB },
     ],
-    ['nodetool-status', 'DN  db9  ?  16  3.1%  5d1f  r9', { host: 'db9', rack: 'r9', usedBytes: undefined }],
+    ['nodetool-status', 'DN  db9  ?  16  0.0%  5d1f  r9', { host: 'db9', rack: 'r9', usedBytes: undefined }],
     ['cat-allocation', '0 0b 1gb 1gb 2gb 50 h9 192.0.2.9 Iron Fist', { name: 'Iron Fist', usedBytes: GIB }],
     ['cat-allocation', '0     h9 192.0.2.9 starting', { name: 'search-2' }],
     [

@@ -27,6 +27,11 @@ export function applicableNotices({ system, notices }: Topology): readonly Notic
   return system.balancing ? notices.filter(({ kind }) => !OF_LONG_RUNS.includes(kind)) : notices;
 }
 
+/** Where the data does not fit, the disks of other classes may be the room that it lacks, so the answer names them. */
+export function raisedForMisfit(each: Notice): Notice {
+  return each.kind === 'classes-left-out' ? { ...each, severity: 'decisive' } : each;
+}
+
 /** Names a rule that an answer has used, with its source. */
 export function ruleNotice({ name, sources }: System, used: StoreRule, severity: Severity): Notice {
   return notice('store-rule', severity, { system: name, source: sources[used.rule] ?? null, ...used });

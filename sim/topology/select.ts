@@ -25,7 +25,11 @@ export interface SelectedDeviceClass {
   readonly others: readonly Device[];
 }
 
-/** Selects the disks for a run, with notices about the disks left out. @throws InputError if no disk is selected */
+/**
+ * Selects the disks for a run, with notices about the disks left out.
+ *
+ * @throws InputError if no disk is selected, or one is listed twice
+ */
 export function selectDevices(listed: readonly Device[], { root, class: wanted, oneClass }: DeviceFilter) {
   const found = listed.filter(({ weight }) => weight > 0);
   const all = found.filter((device) => wanted === undefined || isInClass(device, wanted));
@@ -43,6 +47,7 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
   const [taken = wanted, ...rivalClasses] = oneClass && !wanted ? likeliestClasses(rooted, oneClass.named) : [];
   const isTaken = (each: Device) => each.root === rooted[0]?.root && (!taken || isInClass(each, taken));
   const devices = rooted.filter(isTaken).map((device) => (taken ? { ...device, deviceClass: taken } : device));
+  refuseRepeatedDisks(devices);
   const left = rooted.filter((each) => !isTaken(each));
   const atRisk = namesOnlySelectedDevices(oneClass?.named ?? [], devices, left)
     ? []
@@ -55,16 +60,15 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
     ...gone.filter((each) => !isEmptied(each)),
     ...left.filter(({ targetState }) => targetState === 'lost'),
   ]);
-  const ailing = inStates(devices.filter(({ state }) => state));
   const otherRoots = root === undefined ? [...roots.keys()].filter((name) => name !== rooted[0]?.root) : [];
   const ofClass = { taken: taken ?? '', setting: oneClass?.setting ?? '' };
+  const others = left.map(({ name, deviceClass }) => ({ name, deviceClass }));
   return {
     devices,
     selection:
       taken === undefined
         ? undefined
         : { name: taken, rivalClasses, others: found.filter((each) => !isInClass(each, taken)) },
-    stateNotices: noticeIf(ailing.length > 0, 'disks-as-healthy', { disks: ailing }),
     notices: [
       ...noticeIf(
         devices.every(({ host }) => /^osd\.\d+$/.test(host)),
@@ -73,9 +77,13 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
       ),
       ...noticeIf(atRisk.length > 0, 'classes-at-risk', { ...ofClass, others: maxFillByClass(atRisk) }),
       ...noticeIf(holding.length > 0, 'disks-left-out', { disks: holding, haveData: true }),
-      ...naming('disks-repeated', repeatedDiskNames(devices), {}),
       ...naming('roots-left-out', otherRoots, {}),
-      ...noticeIf(left.length > atRisk.length, 'classes-left-out', { ...ofClass, disks: left.length }, 'detail'),
+      ...noticeIf(
+        left.length > atRisk.length,
+        'classes-left-out',
+        { ...ofClass, disks: left.length, others },
+        'detail',
+      ),
       ...noticeIf(emptied.length > 0, 'disks-left-out', { disks: emptied, haveData: false }, 'detail'),
     ],
   };
@@ -107,11 +115,16 @@ function maxFillByClass(devices: readonly Device[]) {
   );
 }
 
-/** The disks that are listed more than once. Disks that are named after their host may repeat, and are skipped. */
-function repeatedDiskNames(devices: readonly Device[]): string[] {
+/** Disks that are named after their host may repeat, and so may a failed disk beside its replacement. */
+function refuseRepeatedDisks(devices: readonly Device[]): void {
   const named = devices.filter(({ name, host }) => name !== host);
-  const byPath = groupBy(named, ({ name, host }) => `${host}/${name}`);
-  return [...byPath].flatMap(([path, { length }]) => (length > 1 ? path : []));
+  const alike = groupBy(named, ({ zone, rack, host, name, state }) => JSON.stringify([zone, rack, host, name, state]));
+  const repeated = [...alike.values()].find(({ length }) => length > 1)?.[0];
+  if (repeated === undefined) return;
+  throw new InputError(
+    `lists ${repeated.name} on ${repeated.host} more than once; accepted: one line for each disk. ` +
+      'Delete the repeated lines, or give each disk a name of its own',
+  );
 }
 
 function classesOf({ deviceClass, tiers = [deviceClass] }: Device): readonly string[] {

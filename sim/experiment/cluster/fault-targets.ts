@@ -53,8 +53,13 @@ export function withFaultTargetsResolved(scenario: Scenario, file: string): Scen
     const [zone, ...others] = new Set(nodes.filter(({ rack }) => rack === name).map((node) => node.zone));
     return zone === undefined || others.length > 0 ? undefined : `rack:${zone}/${name}`;
   };
+  // The numbers of a listed cluster may have gaps, so that the node called `data-9` has a lower id.
+  const renumbered = new Map(nodes.flatMap(({ id, name = '' }) => (isBeyondCount(name, scenario) ? [[name, id]] : [])));
+  const isAdding = (path: string) => scenario.faults[Number(path.split('.')[1])]?.kind === 'add-nodes';
   const resolved = (written: string, path: string): string => {
     const [, prefix = '', name = written] = /^(host|rack|rack-of):(.*)/.exec(written) ?? [];
+    const id = isAdding(path) ? undefined : renumbered.get(name);
+    if (id !== undefined && prefix !== 'host') return written.replace(name, id);
     if (GENERIC.test(name) || (prefix === 'host' && nodes.some(({ host }) => host === name))) return written;
     if (prefix === 'rack-of') return `rack-of:${resolved(name, path)}`;
     if (prefix === 'rack') return rackCalled(name) ?? written;
@@ -70,6 +75,10 @@ export function withFaultTargetsResolved(scenario: Scenario, file: string): Scen
     ]);
   };
   return { ...scenario, faults: mapFaultTargets(scenario.faults, resolved) };
+}
+
+function isBeyondCount(name: string, { cluster }: Scenario): boolean {
+  return Number(/^data-(\d+)$/.exec(name)?.[1]) > cluster.data.count;
 }
 
 /** Replaces node ids such as `data-6` in a message of the store with the names of the imported disks. */

@@ -1,3 +1,5 @@
+import type { UsualNode } from './layout.ts';
+
 /** Where an imported cluster came from, and how it was read. */
 export interface ClusterSource {
   readonly path: string;
@@ -9,6 +11,7 @@ export interface ClusterSource {
   readonly code: string;
   /** The data nodes as the file lists them, by id: the overrides before the scenario's own are merged in. */
   readonly nodes: Readonly<Record<string, object>>;
+  readonly usualNode: UsualNode;
   /** What the scenario writes under `cluster.data` for this cluster, and not for one that it replaces. */
   readonly written: object;
 }

@@ -21,22 +21,25 @@ const MIN_GROWTH = 2;
  * Retargets the faults of a scenario whose data nodes were replaced by an imported cluster of `count` nodes. Standby
  * nodes still come after all others. If a fault names a node that the cluster lacks, the last node that no fault names
  * takes its place, so that two faults do not hit the same node.
+ *
+ * @param troubled - The nodes that are down, leaving or joining. The cluster counts as lacking them.
  */
 export function withSubstituteTargets(
   faults: Faults,
   before: DataNodeCounts,
   count: number,
+  troubled: ReadonlySet<string> = new Set(),
 ): { faults: Faults } & Pick<RawScenarioWithWarnings, 'warnings'> {
   const named = new Set(targetsIn(faults));
-  const free = Array.from({ length: count }, (_, i) => `data-${count - i}`);
+  const free = Array.from({ length: count }, (_, i) => `data-${count - i}`).filter((id) => !troubled.has(id));
   const unnamed = free.filter((name) => !named.has(name));
   const standIns = new Map<string, string>();
   for (const name of named) {
     const number = nodeNumberOf(name);
     if (number > before.count && number <= before.count + before.standby)
       standIns.set(name, `data-${count + number - before.count}`);
-    else if (number > count && number <= before.count)
-      standIns.set(name, unnamed.shift() ?? free[standIns.size % count] ?? name);
+    else if ((number > count || troubled.has(name)) && number <= before.count)
+      standIns.set(name, unnamed.shift() ?? free[standIns.size % free.length] ?? name);
   }
   const slowed = count >= MIN_GROWTH * before.count ? soleSlowNode(faults) : undefined;
   if (slowed !== undefined && nodeNumberOf(slowed) <= before.count) standIns.set(slowed, 'hottest');

@@ -26,7 +26,7 @@ export function toFaultSpecs(
   registry = validationOnlyFaultRegistry(),
 ): readonly FaultSpec[] {
   const schema = faultSchema(registry);
-  return faults.map(({ at, duration, every: _every, repeatOf, ...rest }, position) => {
+  return faults.map(({ at, duration, every: _every, isListed: _isListed, repeatOf, ...rest }, position) => {
     const place = `faults.${position}`;
     const times = { ...timeField(place, 'at', at), ...timeField(place, 'duration', duration) };
     const parsed = schema.safeParse({ ...rest, ...times });

@@ -44,9 +44,9 @@ export function withFaultsRepeated(raw: unknown, file: string): unknown {
   return { ...raw, faults: [...originals, ...repeats] };
 }
 
-/** The faults without their repeats. */
+/** The faults without their repeats, and without those that play the states of an imported cluster. */
 export function writtenFaults<Each extends Fault>(faults: readonly Each[]): Each[] {
-  return faults.filter(({ repeatOf }) => repeatOf === undefined);
+  return faults.filter(({ repeatOf, isListed }) => repeatOf === undefined && !isListed);
 }
 
 /** The position of the fault that the one at this position repeats, or else its own. */

@@ -21,6 +21,10 @@ export const crash = defineFault({
           'machine that never returns loses its data',
       ),
     lost: z.number().min(0).max(1).default(0).describe('probability that a target stays down, as after a power loss'),
+    diskFailed: z
+      .boolean()
+      .optional()
+      .describe('a target that never returns loses its data, even if only its process ends'),
     cause: z.string().optional().describe('shown in the report'),
   },
   detail: ({ lost }) => (lost > 0 ? `${percent(lost)} for good` : ''),
@@ -29,12 +33,12 @@ export const crash = defineFault({
     const why = cause === undefined ? '' : ` (${cause})`;
     return `crash ${mode === 'machine' ? 'the machine of ' : ''}${target}${forGood}${why}`;
   },
-  start: ({ world, targets, params: { mode, lost }, endMs, random }) => {
+  start: ({ world, targets, params: { mode, lost, diskFailed }, endMs, random }) => {
     const releases = targets.flatMap(({ id, life }) => {
       const forGood = (life > 0 && lost > 0 && random.next() < lost) || endMs === Number.POSITIVE_INFINITY;
       const release = world.holdDown(id, { mode, forGood });
       // A machine that never comes back is gone with its data: as much is lost as with a disk that is destroyed.
-      if (release && forGood && mode === 'machine') world.wipeDisk(id);
+      if (release && forGood && (mode === 'machine' || diskFailed)) world.wipeDisk(id);
       return release ?? [];
     });
     return holdingFault(releases);

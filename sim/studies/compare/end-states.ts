@@ -18,6 +18,7 @@ import { roundValue } from '../../record/round.ts';
 import { type LongRunRecord, NEARLY_FULL, type RunRecord } from '../../record/schema.ts';
 import { writePrecheckedRecord } from '../../record/write.ts';
 import { type Device, deviceOn } from '../../topology/device.ts';
+import { raisedForMisfit } from '../../topology/rules.ts';
 import type { EndFills } from '../what-if/end-fills.ts';
 import type { WhatIfQuestion } from '../what-if/question.ts';
 
@@ -59,15 +60,23 @@ export async function correctFinalDiskFills(
         ? questionOf(longRun, scenario, source)
         : undefined;
     const end = longRun && question && (await ask(question, joiningDisks(longRun, scenario)));
-    const ended =
+    const filled =
       longRun && end && hasSameDisks(end, scenario) && !losesOnlyAtOnce(end, longRun)
         ? checkRecord(withOpenObjectives(withFills(record, longRun, end), resolved), variant.name)
         : record;
+    const ended = withOtherClassesNamed(filled, loaded);
     const trial = comparison.trials.find((each) => each.variant === variant.name && each.seed === seed);
     if (trial && ended !== record) await writePrecheckedRecord(join(folder, trial.file), ended);
     all.push(ended);
   }
   return all;
+}
+
+function withOtherClassesNamed(record: RunRecord, { warnings = [] }: LoadedScenario): RunRecord {
+  const { endState, obstacle } = record.longRun ?? {};
+  const fits = endState?.fits ?? obstacle?.kind !== 'space';
+  const raised = warnings.flatMap(({ notice: each }) => (raisedForMisfit(each) === each ? [] : raisedForMisfit(each)));
+  return fits || raised.length === 0 ? record : { ...record, notices: [...(record.notices ?? []), ...raised] };
 }
 
 function ignoreUserError(error: unknown): undefined {

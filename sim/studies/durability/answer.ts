@@ -7,6 +7,7 @@ import {
   formatMs,
   formatNumber,
   formatPercent,
+  formatShortList,
   shorten,
 } from '../../../reports/answer/format.ts';
 import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
@@ -37,7 +38,7 @@ export function durabilityStudy(
   replay: string,
 ): StudyReport {
   const [base] = result.durability;
-  const { nodes, hosts, datacenter } = result.assumptions.cluster;
+  const { nodes, hosts, datacenter, notInService } = result.assumptions.cluster;
   const where = datacenter ? ` in ${shorten(datacenter, 24)}` : '';
   const byLog = opposingRiskByLog(result);
   const chance = describeChance(base, byLog);
@@ -62,6 +63,10 @@ export function durabilityStudy(
       ),
       line('cause', describeMainCause(result)),
       ...describeSafestDesign(labelledDesigns(result)),
+      line(
+        'setup',
+        notInService.length > 0 ? `a year that starts healthy, with ${formatShortList(notInService)} in service` : '',
+      ),
     ],
     notices: [...result.notices, ...noticesOf(result)].sort((a, b) => explainsRange(b) - explainsRange(a)),
     keyFigures: [

@@ -82,7 +82,7 @@ export async function importedHardware(root: string, file: string, wanted: DiskS
     const { zones, data } = devicesToDataNodes(topology.devices, { each: 'disk' });
     return { ...hardwareOf({ zones, data }), topology };
   };
-  const whole = await read({ byPool: true });
+  const whole = await read({ byPool: true, hasCode: wanted.hasCode });
   const within = (hardware: Hardware) =>
     hardware.nodes.length < whole.nodes.length ? { ...hardware, whole } : hardware;
   if (wanted.byPool && whole.topology.pools.length > 0) {

@@ -272,6 +272,7 @@ function assumptionsOf(
       isByRule: store !== undefined,
       datacenter: topology?.datacenter ?? null,
       system: topology?.system.name ?? null,
+      notInService: topology?.devices.flatMap(({ name, state }) => (state ? `${name} (${state})` : [])) ?? [],
     },
     copying: 'bytes' in repair ? { bytes: repair.bytes, detectionMs: repair.waitMs } : null,
     survival: ageYears === null ? null : survival,

@@ -13,6 +13,16 @@ function outage(node: string, day: number, days: number | null = null, cause = '
 
 describe('the fit of a log', () => {
   const year = { machines: 50, period: YEAR_MS };
+  const allLost = { ...year, share: 1 };
+
+  it('needs a share if no outage has an end, unless the causes or the user’s rules decide', () => {
+    const log = [outage('a', 0), outage('b', 9, null, 'disk replaced')];
+    expect(() => fitLog(log, year)).toThrow('--share: missing');
+    expect(() => fitLog(log, { ...year, destroys: ['24h'] })).toThrow('--share: missing');
+    expect(fitLog(log, allLost).destructive).toEqual(log);
+    expect(fitLog(log, { ...year, destroys: ['no-end'] }).destructive).toEqual(log);
+    expect(fitLog(log.slice(1), year).destructive).toEqual(log.slice(1));
+  });
 
   it('takes outages for destructive by end, duration and cause, and each only once', () => {
     const log = [
@@ -59,7 +69,7 @@ describe('the fit of a log', () => {
   it.each([10, 50, 200])('keeps the rate of a machine in a cluster of %i, bursts included', (count) => {
     const fit = fitLog(
       [outage('a', 0), outage('b', 9), outage('c', 9.001), outage('d', 9.002), outage('e', 9.1)],
-      year,
+      allLost,
     );
     expect(fit).toMatchObject({ singles: 2, bursts: [{ size: 3, count: 1 }] });
     const { nodes } = uniformHardware(count, 3, 1);
@@ -74,7 +84,7 @@ describe('the fit of a log', () => {
   ])('bounds a rate by the Poisson interval of its count, %i', (length, low, high) => {
     const fit = fitLog(
       Array.from({ length }, (_, i) => outage(`m${i % 50}`, i)),
-      year,
+      allLost,
     );
     expect(logHazards(fit, 'host', 50, 'low')[0]?.severities[0]?.perYear).toBeCloseTo(low / 50, 3);
     expect(logHazards(fit, 'host', 50, 'high')[0]?.severities[0]?.perYear).toBeCloseTo(high / 50, 3);
@@ -86,7 +96,7 @@ describe('the fit of a log', () => {
   ])('tells whether failures %f days apart cluster more than the model', (days, isTooMany) => {
     const fit = fitLog(
       Array.from({ length: 10 }, (_, i) => outage(`m${i}`, i * days)),
-      year,
+      allLost,
     );
     expect(countClosePairs(fit, DAY_MS / 4).isTooMany).toBe(isTooMany);
     expect(upperBoundFit(fit, DAY_MS / 4).bursts).toEqual(isTooMany ? [{ size: 5, count: 2 }] : []);

@@ -44,7 +44,6 @@ export interface LogFit {
   readonly outages: number;
   readonly machines: number;
   readonly periodMs: number;
-  readonly hasEnds: boolean;
   readonly share: number;
   /** True if `share` is taken from Google's trace, because the log shows that machines return, but not which ones. */
   readonly isShareAssumed: boolean;
@@ -91,6 +90,14 @@ export function fitLog(logged: readonly LoggedFailure[], options: FailureLogOpti
   const lastMs = max(whole.map(({ startMs, endMs }) => endMs ?? startMs));
   const ruleOf = (failure: LoggedFailure) => destroys.find((rule) => matchesRule(rule, failure, lastMs));
   const destructive = withoutRepeats(failures.filter((failure) => ruleOf(failure) !== undefined));
+  // Without any end, the default `no-end` and a minimum duration match whatever has happened.
+  const stated = destroys.filter((rule) => (rule === 'no-end' ? options.destroys : parseDuration(rule) === undefined));
+  const isStated = (failure: LoggedFailure) => stated.some((rule) => matchesRule(rule, failure, lastMs));
+  if (!hasEnds && options.share === undefined && !isShareAssumed && !destructive.every(isStated))
+    throw new UserError(
+      '--share: missing, but no outage in the log has an end, so the log does not show which destroyed data; ' +
+        'accepted: the percentage that did, such as --share 2%, or --share 100% if all machines were lost for good',
+    );
   const byRule = groupBy(destructive, ruleOf);
   const guessed = options.destroys ? [] : DISK_WORDS.flatMap((word) => byRule.get(word) ?? []);
   const byCause = groupBy(guessed, ({ cause }) => cause);
@@ -98,7 +105,6 @@ export function fitLog(logged: readonly LoggedFailure[], options: FailureLogOpti
     outages: failures.length,
     machines,
     periodMs,
-    hasEnds,
     share,
     isShareAssumed,
     destructive,

@@ -41,8 +41,7 @@ export function noticesOf({ durability: [base], atLogRate, refused, assumptions 
       : []),
     ...(rated.length > 0 ? [notice('rate-from-log', 'decisive', { lost: lostIn(rated), outages, low, high })] : []),
     ...(log?.machinesFrom === 'log' ? [notice('machines-guessed', 'decisive', { machines: log.machines })] : []),
-    ...logs.flatMap(({ hasEnds, share, guessedCauses, closePairs: { seen, expected, isTooMany }, destructive }) => [
-      ...(hasEnds || share < 1 || destructive === 0 ? [] : [notice('log-without-ends', 'decisive', {})]),
+    ...logs.flatMap(({ guessedCauses, closePairs: { seen, expected, isTooMany } }) => [
       ...(guessedCauses.length > 0 ? [notice('causes-guessed', 'decisive', { causes: [...guessedCauses] })] : []),
       ...(isTooMany ? [notice('failures-cluster', 'decisive', { seen, expected, high })] : []),
     ]),

@@ -4,6 +4,7 @@ import { hasCephDumps } from '../../topology/read.ts';
 import { assessByRule } from './by-rule/assess.ts';
 import { readListing } from './listing/assess.ts';
 import { withCrushRule } from './listing/crush-rule.ts';
+import { withoutRemovedDisks } from './listing/removed-disks.ts';
 import { loadCluster } from './pgs/load.ts';
 import { outcomeOf } from './pgs/outcome.ts';
 import type { WhatIfQuestion } from './question.ts';
@@ -21,7 +22,7 @@ export async function endFillsOf(
   const canUseCrush = joining.length === 0;
   if (await hasCephDumps(resolve(root, question.cluster)))
     return canUseCrush ? outcomeOf((await loadCluster(question, root)).cluster) : undefined;
-  const listed = await readListing(question, root, 'healthy');
+  const listed = await readListing(question, root, 'as listed');
   const topology = canUseCrush ? withCrushRule(listed, question, false) : listed;
   const { balancing } = topology.system;
   // A run fills new nodes, which HDFS leaves to its balancer.
@@ -29,5 +30,6 @@ export async function endFillsOf(
   const tokens = topology.devices[0]?.tokens;
   const added = joining.map((device) => ({ ...device, tokens }));
   const { outcome } = assessByRule(topology, balancing, question, added);
-  return outcome.fullestRange || (!outcome.isEstimate && outcome.fits !== null) ? outcome : undefined;
+  const isKnown = outcome.fullestRange || (!outcome.isEstimate && outcome.fits !== null);
+  return isKnown ? { ...outcome, ...withoutRemovedDisks(outcome, topology) } : undefined;
 }

@@ -162,6 +162,8 @@ export type UnseenCopies = 'missing' | 'elsewhere' | 'rebuilt' | 'third';
 export type Undecided =
   /** Of the layouts that fit the listing, `chance` lose data, stop writes, or have tokens with which the data fits. */
   | { readonly about: 'loss' | 'writes' | 'tokens'; readonly chance: number; readonly unseen?: UnseenCopies }
+  /** The harm is ruled out only if the CRUSH rule keeps the shards of a PG apart at this level. */
+  | { readonly about: 'loss' | 'writes'; readonly chance: 0; readonly level: string }
   /** Whether the data fits if the leaving nodes' shards are all of one tier. */
   | { readonly about: 'tiers'; readonly tiers: readonly { readonly name: string; readonly fits: boolean }[] }
   /** The data does not fit with the most missing copies that the counters allow, but does with the fewest. */

@@ -1,8 +1,10 @@
 import { z } from 'zod';
+import { sumOf } from '../../base/collections.ts';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import { naming } from '../../input/notices.ts';
 import type { Notice } from '../../notices/notice.ts';
+import { cutShortError } from '../cut-short.ts';
 import type { Listing } from '../device.ts';
 import { type Bucket, devicesIn } from './bucket-tree.ts';
 import { parseCephJson } from './json.ts';
@@ -28,6 +30,8 @@ const nodeSchema = z.object({
   kb_used_omap: z.number().optional(),
   pgs: z.number().optional(),
 });
+
+const summarySchema = z.object({ total_kb: z.number() });
 
 export type TreeNode = z.infer<typeof nodeSchema>;
 
@@ -65,7 +69,9 @@ export function listingFromCephJson(text: string): Listing {
     const strays = z.array(nodeSchema).safeParse(fields['stray']).data ?? [];
     const holders = strays.flatMap(({ name, kb_used }) => (kb_used ? name : []));
     const strayed = naming('nodes-left-out', holders, { why: 'no-bucket' });
-    return treeListing(parseOrThrow(z.array(nodeSchema).min(1), nodes, 'nodes'), strayed);
+    const tree = parseOrThrow(z.array(nodeSchema).min(1), nodes, 'nodes');
+    refuseMissingNodes(tree, strays, summarySchema.safeParse(fields['summary']).data?.total_kb);
+    return treeListing(tree, strayed);
   }
   if (fields['crushmap'] !== undefined) {
     const { crushmap, osdmap } = parseOrThrow(reportSchema, value, '');
@@ -75,6 +81,23 @@ export function listingFromCephJson(text: string): Listing {
   if (fields['buckets'] !== undefined)
     return { devices: devicesIn(bucketsFromDump(parseOrThrow(dumpSchema, value, ''))), ...RULES_UNUSED };
   throw new InputError(`has neither nodes nor buckets; ${ACCEPTED}`);
+}
+
+/** In filtered output, a bucket names children that are not printed, but its size is that of the printed ones. */
+function refuseMissingNodes(nodes: readonly TreeNode[], strays: readonly TreeNode[], totalKb = 0): void {
+  const sizes = new Map(nodes.map(({ id, kb = 0 }) => [id, kb]));
+  const short = nodes.findLast(
+    ({ children, kb = 0 }) => children.some((id) => !sizes.has(id)) && kb > sumOf(children, (id) => sizes.get(id) ?? 0),
+  );
+  if (short !== undefined) throw missingDisksError(`the ${short.type} ${short.name}`);
+  const disks = [...nodes, ...strays].filter(({ id }) => id >= 0);
+  // The total may include a disk that is out, which has no size of its own.
+  if (disks.every(({ kb }) => kb) && totalKb > sumOf(disks, ({ kb = 0 }) => kb + 1))
+    throw missingDisksError('its summary');
+}
+
+export function missingDisksError(total: string): InputError {
+  return cutShortError(`${total} counts disks that are not listed`, 'ceph osd df tree');
 }
 
 function parseOrThrow<Schema extends z.ZodType>(schema: Schema, value: unknown, place: string): z.output<Schema> {
@@ -142,7 +165,10 @@ export function bucketsFromDump(
     ...devices.map(({ id, name, class: deviceClass }): [string, Bucket] => {
       const { weight: reweight = 1, up = 1 } = osds.get(id) ?? {};
       const state = stateOf(up ? 'up' : 'down', reweight);
-      return [name, { name, type: 'osd', children: [], weight: (weights.get(id) ?? 0) * reweight, deviceClass, state }];
+      const weight = (weights.get(id) ?? 0) * reweight;
+      // A disk that is down but in may report no size, and gets one by this weight.
+      const former = state === 'down' && { crushWeight: weights.get(id) };
+      return [name, { name, type: 'osd', children: [], weight, ...former, deviceClass, state }];
     }),
     ...buckets.map(({ name, type_name, items }): [string, Bucket] => [
       name,

@@ -1,11 +1,12 @@
-import { sum } from 'simple-statistics';
+import { median } from 'simple-statistics';
+import { sumOf } from '../../base/collections.ts';
 import { atLine, InputError } from '../../input/input-error.ts';
 import { naming } from '../../input/notices.ts';
 import { type ListingFormat, TIB } from '../device.ts';
 import { CEPH_LACKS } from '../lacks.ts';
 import { printedBytes } from '../sizes.ts';
 import { SYSTEMS } from '../systems.ts';
-import { type TreeNode, treeListing } from './tree-json.ts';
+import { missingDisksError, type TreeNode, treeListing } from './tree-json.ts';
 
 const HEADER = /^[ \t#]*ID\s+(?:CLASS\s+)?WEIGHT\s+(?:REWEIGHT|TYPE NAME)/im;
 const ACCEPTED = 'accepted: whole lines as ceph prints them, or ceph osd df tree -f json';
@@ -24,6 +25,8 @@ const WEIGHT_ROUNDING = 0.01;
 interface Row {
   readonly node: TreeNode;
   readonly indent: number;
+  /** The cell in the column SIZE, if there is one. */
+  readonly size: string | undefined;
 }
 
 /** The text of `ceph osd df tree`, `osd df`, `osd tree` and `osd crush tree`, whose columns differ by release. */
@@ -35,16 +38,65 @@ export const cephText: ListingFormat = {
   read(text) {
     const rows = parseRows(text.split(/\r\n|\n|\r/));
     linkChildren(rows);
-    const nodes = rows.map(({ node }) => node);
-    const weights = new Map(nodes.map(({ id, crush_weight = 0 }) => [id, crush_weight]));
-    const short = nodes.filter(
-      ({ id, children, crush_weight = 0 }) =>
-        id < 0 && sum(children.map((child) => weights.get(child) ?? 0)) < (1 - WEIGHT_ROUNDING) * crush_weight,
+    const total = /^\s*TOTAL\s.*/m.exec(text)?.[0];
+    const light = bucketsThatLackWeight(rows);
+    refuseMissingRows(rows, light, total);
+    const names = light.map(({ node }) => node.name);
+    return treeListing(
+      rows.map(({ node }) => node),
+      naming('bucket-lacks-disks', names, {}),
     );
-    const names = short.map(({ name }) => name);
-    return treeListing(nodes, naming('bucket-lacks-disks', names, {}));
   },
 };
+
+/** The buckets that weigh more than the rows below them, from the top down. */
+function bucketsThatLackWeight(rows: readonly Row[]): readonly Row[] {
+  const weights = new Map<number, number>();
+  // A bucket may weigh less than its own children, so each counts with the larger of the two.
+  for (const { node } of rows.toReversed())
+    weights.set(
+      node.id,
+      Math.max(
+        node.crush_weight ?? 0,
+        sumOf(node.children, (child) => weights.get(child) ?? 0),
+      ),
+    );
+  const disks = rows.flatMap(({ node }) => (isWeightedDisk(node) ? (node.crush_weight ?? 0) : []));
+  const halfDisk = disks.length > 0 ? median(disks) / 2 : 0;
+  return rows.filter(({ node: { id, children, crush_weight = 0 } }) => {
+    const lacking = crush_weight - sumOf(children, (child) => weights.get(child) ?? 0);
+    return id < 0 && lacking > Math.min(halfDisk, WEIGHT_ROUNDING * crush_weight);
+  });
+}
+
+/**
+ * A bucket also lacks weight in output that is filtered by class, and in a map that was edited by hand. So rows are
+ * missing only if it lacks size too, or if the text breaks off within it.
+ *
+ * @param light - The buckets that lack weight.
+ * @param total - The row of totals, with which `ceph osd df` ends.
+ */
+function refuseMissingRows(rows: readonly Row[], light: readonly Row[], total: string | undefined): void {
+  const byId = new Map(rows.map((row) => [row.node.id, row]));
+  const childrenOf = ({ node }: Row) => node.children.flatMap((id) => byId.get(id) ?? []);
+  const holdsLastRow = (row: Row): boolean => row === rows.at(-1) || childrenOf(row).slice(-1).some(holdsLastRow);
+  const breaksOff = total === undefined && light.every(holdsLastRow);
+  const short = light.findLast((row) => breaksOff || isLargerThan(row.size, childrenOf(row)));
+  if (short !== undefined) throw missingDisksError(`the ${short.node.type} ${short.node.name}`);
+  const disks = rows.filter(({ node }) => node.id >= 0);
+  // The total may include a disk that is out, whose own row has no size.
+  if (disks.every(({ node }) => node.kb) && isLargerThan(total?.match(SIZE_OR_WORD)?.[1], disks))
+    throw missingDisksError('the row TOTAL');
+}
+
+/** Whether a printed size exceeds that of these rows by more than their rounding explains. */
+function isLargerThan(size: string | undefined, rows: readonly Row[]): boolean {
+  if (size === undefined || !/^\d/.test(size)) return false;
+  const kbOf = (text: string) => printedBytes(text, 1024) / 1024;
+  // Older releases cut digits off, so a size may lack twice as much as by rounding.
+  const mostKb = ({ size: own = '0' }: Row) => 2 * (mostKbOf(own) ?? 0) - kbOf(own);
+  return 2 * kbOf(size) - (mostKbOf(size) ?? 0) > sumOf(rows, mostKb);
+}
 
 function parseRows(lines: readonly string[]): Row[] {
   const [head = 0, second] = lines.flatMap((line, at) => (HEADER.test(line) ? at : []));
@@ -73,7 +125,7 @@ function parseRow(line: string, titles: readonly string[]): Row {
   if (id < 0) {
     const { 1: type, 2: name, index = 0 } = /(?<=\s)([a-z]\S*)\s+(\S+)\s*$/i.exec(line) ?? { 1: '', 2: '' };
     if (!type || !name || !titles.includes('NAME')) throw malformed();
-    return { node: { id, name, type, children: [], crush_weight: weight }, indent: index };
+    return { node: { id, name, type, children: [], crush_weight: weight }, indent: index, size: cell('SIZE') };
   }
   if (cells.length !== titles.length && cell('STATUS') !== 'DNE') throw malformed();
   const node: TreeNode = {
@@ -91,7 +143,7 @@ function parseRow(line: string, titles: readonly string[]): Row {
     kb_used_data: cell('DATA') === cell('USE') ? undefined : mostKbOf(cell('DATA')),
     kb_used_omap: mostKbOf(cell('OMAP')),
   };
-  return { node, indent: line.indexOf(node.name) };
+  return { node, indent: line.indexOf(node.name), size: cell('SIZE') };
 }
 
 /** The largest size that rounds to this text. */

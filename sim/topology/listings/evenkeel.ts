@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { jsonIn } from '../../input/embedded-json.ts';
 import { accepted, notNegative, positive, text, wholeFromOne } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
-import { naming, noticeIf } from '../../input/notices.ts';
+import { naming } from '../../input/notices.ts';
 import { deviceOn, type ListingFormat } from '../device.ts';
 import { SYSTEMS } from '../systems.ts';
 
@@ -40,26 +40,33 @@ export const evenkeel: ListingFormat = {
     const { nodes, replication, code, writeQuorum, partitions } = data;
     const staying = nodes.filter(({ role, membership }) => role === 'data' && membership !== 'left');
     const left = nodes.filter(({ membership }) => membership === 'left').map(({ name }) => name);
-    const renumbered = staying.flatMap(({ name }, i) =>
-      /^data-\d+$/.test(name) && name !== `data-${i + 1}` ? { name, id: `data-${i + 1}` } : [],
-    );
     return {
-      devices: staying.map(({ name, zone, rack, host, weight, usedBytes, capacityBytes, state, membership }) =>
-        deviceOn(host, {
-          name,
-          zone,
-          rack,
-          weight,
-          state: state !== 'up' ? state : membership === 'draining' ? membership : undefined,
-          usedBytes: usedBytes ?? undefined,
-          capacityBytes: capacityBytes ?? undefined,
-        }),
+      devices: inOwnPositions(staying).map(
+        ({ name, zone, rack, host, weight, usedBytes, capacityBytes, state, membership }) =>
+          deviceOn(host, {
+            name,
+            zone,
+            rack,
+            weight,
+            state: state !== 'up' ? state : membership === 'draining' ? membership : undefined,
+            usedBytes: usedBytes ?? undefined,
+            capacityBytes: capacityBytes ?? undefined,
+          }),
       ),
       settings: { replication, code: code ?? undefined, writeQuorum, partitions },
-      notices: [
-        ...naming('nodes-left-out', left, { why: 'left' }, 'detail'),
-        ...noticeIf(renumbered.length > 0, 'nodes-renumbered', { nodes: renumbered }),
-      ],
+      notices: naming('nodes-left-out', left, { why: 'left' }, 'detail'),
     };
   },
 };
+
+/**
+ * A run numbers its nodes without gaps. This order gives a node that is called `data-3` that id, and the gaps to the
+ * other nodes.
+ */
+function inOwnPositions<Node extends { readonly name: string }>(nodes: readonly Node[]): Node[] {
+  const byName = new Map(nodes.map((node) => [node.name, node]));
+  const placed = nodes.map((_, at) => byName.get(`data-${at + 1}`));
+  const taken = new Set(placed);
+  const others = nodes.filter((node) => !taken.has(node));
+  return placed.flatMap((node) => node ?? others.shift() ?? []);
+}

@@ -1,5 +1,6 @@
 import { InputError } from '../../input/input-error.ts';
 import { naming, noticeIf } from '../../input/notices.ts';
+import { cutShortError } from '../cut-short.ts';
 import { copies, type Device, deviceOn, type ListingFormat } from '../device.ts';
 import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
@@ -53,20 +54,21 @@ export const swift: ListingFormat = {
     const dispersion = total('dispersion');
     const found = devices.length;
     const announced = total('devices');
-    const areCopies = Number.isInteger(replicas) && replicas > 0 && replicas <= MAX_COPIES;
+    if (found < announced) throw cutShortError(`it lists ${found} of its ${announced} devices`, 'swift-ring-builder');
+    // With 3.25 replicas, a quarter of the partitions have a fourth, so the other partitions decide what is safe.
+    const width = Math.floor(replicas);
     const partitions = Number(/(\d+) partitions, /.exec(text)?.[1]);
     const overload = Number(/overload factor is ([\d.]+)%/.exec(text)?.[1] ?? 0) / 100;
     return {
       balancing: { kind: 'weight-then-spread', overload, ...(partitions > 0 && { partitions }) },
       devices: hasRegions ? devices : devices.map((device) => ({ ...device, zone: device.rack, rack: '' })),
-      ...(areCopies && { settings: copies(replicas) }),
+      ...(width > 0 && width <= MAX_COPIES && { settings: copies(width) }),
       stateNotices: naming('nodes-left-out', emptying, { why: 'no-weight' }),
       notices: [
-        ...noticeIf(found < announced, 'listing-cut-short', { found, announced, of: 'devices' }),
         ...noticeIf(balance > MAX_BALANCE, 'ring-unbalanced', { balance }),
         ...noticeIf(dispersion > 0, 'ring-dispersed', { dispersion }),
       ],
-      codeNotices: noticeIf(replicas > 0 && !areCopies, 'ring-replicas-unused', { replicas }),
+      ...(width > MAX_COPIES && { unclearWidth: width }),
     };
   },
 };

@@ -77,20 +77,14 @@ export function withCrushRule(topology: Topology, question: WhatIfQuestion, isAt
   };
 }
 
-/** What the rule assumes. The tree does not show whether the CRUSH rule keeps racks or zones apart. */
+/** What the rule assumes. */
 export function crushRuleNotices(topology: Topology, question: WhatIfQuestion): readonly Notice[] {
-  const { lostDevices } = resolveChanges(topology.devices, question, topology);
-  const lostHosts = new Set(Array.from(lostDevices, ({ host }) => host));
-  const ofLevels = levelsAboveHosts(topology, question).flatMap(({ level }) =>
-    noticeIf(lostHosts.size > 1, 'level-assumed-apart', { level }),
-  );
   const { balancing } = withCrushRule(topology, question, false).system;
   const crush = balancing?.kind === 'weight-then-spread' ? balancing.crush : undefined;
   const { followsWeights = false, out = [], zeroWeight = [] } = crush ?? {};
   const isScattered = out.length + zeroWeight.length > 0;
   const isEven = (!isScattered && endsEven(topology, question, false)) || question.balance !== undefined;
   return [
-    ...ofLevels,
     ...(followsWeights ? [notice(isEven ? 'evenly-spread' : 'shares-kept', 'decisive', {})] : []),
     ...noticeIf(isScattered, 'crush-scatters', {}),
   ];
@@ -114,6 +108,17 @@ export function crowdedLevel(topology: Topology, question: WhatIfQuestion): Leve
   const copiesIn = (domains: number) => Math.ceil(copiesOf(topology, question) / domains);
   return levelsAboveHosts(topology, question).find(({ listed, remaining }) => copiesIn(remaining) > copiesIn(listed))
     ?.level;
+}
+
+/**
+ * The level above hosts that is assumed to be kept apart, if disks of several hosts are lost. The tree does not show
+ * the CRUSH rule, and Ceph's default keeps only hosts apart.
+ */
+export function assumedLevel(topology: Topology, question: WhatIfQuestion): Level | undefined {
+  if (topology.system.name !== SYSTEMS.ceph.name) return undefined;
+  const { lostDevices } = resolveChanges(topology.devices, question, topology);
+  const lostHosts = new Set(Array.from(lostDevices, ({ host }) => host));
+  return lostHosts.size > 1 ? levelsAboveHosts(topology, question).at(-1)?.level : undefined;
 }
 
 function levelsAboveHosts(topology: Topology, question: WhatIfQuestion) {

@@ -4,7 +4,7 @@ import { SYSTEMS } from '../../../topology/systems.ts';
 import { daysToLimitOf } from '../growth.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import { hasFills, type Undecided, type WhatIf } from '../result.ts';
-import { crowdedLevel, isCodeAssumed, isFilling } from './crush-rule.ts';
+import { assumedLevel, crowdedLevel, isCodeAssumed, isFilling } from './crush-rule.ts';
 
 /** Clusters in different states may print alike. A verdict holds only if the opposite extreme gets it too. */
 
@@ -54,6 +54,20 @@ export async function overCodes(
     mayLoseData ? [{ about: 'loss', chance: 0, unseen: 'third' }] : [],
     other && { about: 'code', code: other.code, fits: other.fits, otherPercent: other.fullest.percent },
   );
+}
+
+/** Leaves open the harm that only a CRUSH rule for racks or zones would prevent. */
+export async function overCrushRules(
+  usual: Outcome,
+  topology: Topology,
+  question: WhatIfQuestion,
+  outcomeOn: (topology: Topology) => Promise<Outcome>,
+): Promise<Outcome> {
+  const level = assumedLevel(topology, question);
+  if (level === undefined || usual.health.lost > 0) return usual;
+  const { health } = await outcomeOn({ ...topology, system: { ...topology.system, levels: ['host'] } });
+  if (health.lost === 0 && (health.inactive === 0 || usual.health.inactive > 0)) return usual;
+  return withDoubts(usual, [{ about: health.lost > 0 ? 'loss' : 'writes', chance: 0, level }], undefined);
 }
 
 function withDoubts(usual: Outcome, loss: readonly Undecided[], fit: Undecided | undefined): Outcome {

@@ -80,7 +80,7 @@ const disk = (host: number, used: number) => ({ host, size: 1, used, before: use
 const growth = { share: 0.01, days: 30 };
 /** Begins a new rack at each of these hosts. */
 const inRacks = (tree: string, firstHosts: string) =>
-  tree.replaceAll(new RegExp(`.* host n([${firstHosts}])`, 'g'), '-2$1 2.00000 - - - - - rack r$1\n$&');
+  tree.replaceAll(new RegExp(`.* host n([${firstHosts}])`, 'g'), '-2$1 1.00000 - - - - - rack r$1\n$&');
 const kindsOf = ({ notices }: WhatIf) => notices.map(({ kind }) => kind);
 
 it('answers for the device class that fares worst', async () => {
@@ -145,7 +145,7 @@ it.each(['n0', 'r0'])('stops no writes on the loss of %s, although it holds a li
   const tree = inRacks(cephTree(hosts.map((host) => disk(host, host < 2 ? 0.51 : 0.5))), '024');
   const result = await ask(tree, { lose: [lost] });
   expect(result.health).toMatchObject({ inactive: 0, lost: 0 });
-  expect(result.undecided?.map(({ about }) => about)).toEqual(lost === 'r0' ? ['rule'] : undefined);
+  expect(result.undecided?.map(({ about }) => about)).toEqual(lost === 'r0' ? ['writes', 'rule'] : undefined);
   expect(result.listedState).toBeUndefined();
 });
 
@@ -156,13 +156,34 @@ it('takes a rack’s loss for a loss of data if the rule does not keep racks apa
 
 it('says that the racks which remain may be too few', async () => {
   const tree = inRacks(cephTree([0, 1, 2, 3, 4, 5].map((host) => disk(host, 0.3))), '024');
-  expect(await ask(tree, { lose: ['r0'] })).toMatchObject({
-    fits: null,
-    undecided: [{ about: 'rule', level: 'rack' }],
-  });
+  const { fits, undecided } = await ask(tree, { lose: ['r0'] });
+  expect(fits).toBeNull();
+  expect(undecided).toContainEqual({ about: 'rule', level: 'rack' });
   expect(await ask(tree, { lose: ['r0'], code: '2' })).toMatchObject({ fits: true });
-  expect(kindsOf(await ask(tree, { lose: ['r0'] }))).toContain('level-assumed-apart');
-  expect(kindsOf(await ask(tree, { lose: ['n0'] }))).not.toContain('level-assumed-apart');
+});
+
+it('leaves open the harm that only a rule for racks would prevent', async () => {
+  const tree = inRacks(cephTree([0, 1, 2, 3, 4, 5, 6, 7].map((host) => disk(host, 0.3))), '0246');
+  const doubts = async (lose: string, code: string) => (await ask(tree, { lose: [lose], code })).undecided;
+  expect(await doubts('r0', '2')).toEqual([{ about: 'loss', chance: 0, level: 'rack' }]);
+  expect(await doubts('r0', '3')).toEqual([{ about: 'writes', chance: 0, level: 'rack' }]);
+  expect(await doubts('n0', '2')).toBeUndefined();
+});
+
+it('names the disks of another class if the data does not fit without them', async () => {
+  const table = (used: number) =>
+    [
+      'name,host,class,capacity,used',
+      ...[1, 2, 3, 4].map((n) => `d${n},h${n},hdd,4 TB,${used} %`),
+      's,h5,sas,4 TB,0 %',
+    ].join('\n');
+  const noticeAt = async (used: number) =>
+    (await ask(table(used), { lose: ['d1'] })).notices.find(({ kind }) => kind === 'classes-left-out');
+  expect(await noticeAt(80)).toMatchObject({
+    severity: 'decisive',
+    facts: { others: [{ name: 's', deviceClass: 'sas' }] },
+  });
+  expect(await noticeAt(30)).toMatchObject({ severity: 'detail' });
 });
 
 it('forecasts no repair for the loss of one of three hosts', async () => {
