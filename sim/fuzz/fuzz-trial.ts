@@ -1,7 +1,12 @@
 import { checkCrossFieldRules } from '../experiment/scenario/file/validate.ts';
 import { resolveVariant } from '../experiment/scenario/load.ts';
 import type { ResolvedVariant } from '../experiment/scenario/loaded-scenario.ts';
-import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/schema/scenario-schema.ts';
+import {
+  FUZZ_QUESTION,
+  type Scenario,
+  type ScenarioInput,
+  scenarioSchema,
+} from '../experiment/schema/scenario-schema.ts';
 import type { FocusName } from '../mutants/mutant.ts';
 import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { withReadCache } from './draw-cache.ts';
@@ -44,7 +49,7 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
   const blockWrites = focus === undefined ? drawBlockWrites(seed) : undefined;
   const drawn: ScenarioInput = {
     name: focus === undefined ? `fuzz-${seed}` : `fuzz-${focus}-${seed}`,
-    question: 'Does the store keep its promises under these faults?',
+    question: FUZZ_QUESTION,
     hypothesis:
       mode === 'all'
         ? 'It does: no more is broken than it must survive.'

@@ -33,7 +33,7 @@ export const SETTING_MESSAGES: Messages<SettingFacts> = {
   'replaced-by-variant': ({ setting, option, by, variants }) => {
     const names = `the ${variants.length === 1 ? 'variant' : 'variants'} ${formatShortList(variants, 3)}`;
     const given = option === '--set' ? `--set ${setting}` : (option ?? `the scenario's ${setting}`);
-    if (by === setting) return `${given} is replaced by ${names}, whose own \`${by}\` takes precedence`;
+    if (!setting.startsWith(`${by}.`)) return `${given} is replaced by ${names}, whose own \`${by}\` takes precedence`;
     return `${given} is replaced by ${names}, whose \`${by}\` replaces all fields; to keep it, set single fields there`;
   },
   'faults-replaced': ({ kinds }) =>

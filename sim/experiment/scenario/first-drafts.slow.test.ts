@@ -164,11 +164,6 @@ describe('a percentage of failed requests', () => {
     const { slo } = await scenarioOf({ slo: { peakToMean: '120%', failed: '100%' } });
     expect(slo).toEqual({ peakToMean: { max: 1.2 }, availability: { min: 0 } });
   });
-
-  it('gets a warning on other counts', async () => {
-    expect(await warningsOf({ slo: { unknown: '1%' } })).toContain('fraction-of-count');
-    expect(await warningsOf({ slo: { unknown: 0, failed: 1, fullestDisk: '80%' } })).not.toContain('fraction-of-count');
-  });
 });
 
 it.each([

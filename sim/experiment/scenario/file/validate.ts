@@ -163,6 +163,7 @@ function* servingIssues({ cluster, traffic }: Scenario): Generator<FieldIssue> {
       path: 'cluster.clients.count',
       found: `${clients.count} with byLoad`,
       accepted: `at least one for each load, ${loads}`,
+      advice: 'to let loads share processes, write `cluster.clients.byLoad: false`',
     };
   if (settings.metadata['primaries'] === 'stay' && redundancySchemeOf(cluster).striped)
     yield {

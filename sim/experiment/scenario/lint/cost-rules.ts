@@ -1,17 +1,10 @@
-import { closestName } from '../../../base/names.ts';
+import type { FieldIssue } from '../../../base/errors.ts';
+import { didYouMean } from '../../../base/names.ts';
 import { OTHER_KINDS, REQUEST_KINDS } from '../../../store/messages/kinds.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
-import { type Warning, warning } from '../../warning.ts';
-import type { Rule } from './rule.ts';
 
-/** Warns of processor times for a kind of message that the node never gets. */
-export const cpuCostsOfUnknownMessages: Rule = (_scenario, variants) => [
-  ...new Map(
-    variants.flatMap(({ scenario }) => unknownCostsIn(scenario.cluster)).map((each) => [each.path, each]),
-  ).values(),
-];
-
-function unknownCostsIn({ data, gateways, metadata, clients }: ClusterSpec): Warning[] {
+/** Finds processor times for a kind of message that the node never gets. */
+export function unknownCostIssues({ data, gateways, metadata, clients }: ClusterSpec): FieldIssue[] {
   const machines = [
     ['data', data, REQUEST_KINDS.data],
     ...Object.entries(data.overrides).map(([id, node]) => [`data.overrides.${id}`, node, REQUEST_KINDS.data] as const),
@@ -24,12 +17,11 @@ function unknownCostsIn({ data, gateways, metadata, clients }: ClusterSpec): War
     const known = [...kinds, ...OTHER_KINDS];
     return Object.keys(cpu?.costs ?? {})
       .filter((kind) => !known.includes(kind))
-      .map((kind) =>
-        warning(`cluster.${group}.cpu.costs.${kind}`, 'unknown-cost', {
-          kind,
-          nearest: closestName(kind, known) ?? null,
-          kinds,
-        }),
-      );
+      .map((kind) => ({
+        path: `cluster.${group}.cpu.costs`,
+        key: kind,
+        found: `'${kind}', a message that these nodes never get`,
+        accepted: kinds.join(', ') + didYouMean(kind, known),
+      }));
   });
 }

@@ -1,4 +1,6 @@
 import { groupBy } from '../../../base/collections.ts';
+import type { FieldIssue } from '../../../base/errors.ts';
+import { isObject } from '../../../input/fields.ts';
 import { isLongRun, otherBytesOn } from '../../real-size.ts';
 import { dataNodeIds } from '../../schema/scenario-schema.ts';
 import { type Warning, warning } from '../../warning.ts';
@@ -8,6 +10,7 @@ import { isAtOrBelow } from '../file/override.ts';
 import { valueAt } from '../file/set-path.ts';
 import type { LoadedScenario, ResolvedVariant } from '../loaded-scenario.ts';
 import { settingsOfVariant } from '../variant.ts';
+import { placeOfSetting, replacedSettingIssues } from './replaced-settings.ts';
 
 const ALL_NODES = 'cluster.data';
 const OVERRIDES = 'cluster.data.overrides';
@@ -16,31 +19,41 @@ const OVERRIDES = 'cluster.data.overrides';
 interface Unplayed {
   readonly setting: string;
   readonly because: 'listing' | 'overrides' | 'stated-volume' | 'ordinary-run';
-  readonly variant: string;
 }
 
 /** Warns of settings of data nodes that the user gave, and that do not change the cluster that is played. */
 export function unplayedDataNodeWarnings(loaded: LoadedScenario, resolved: readonly ResolvedVariant[]): Warning[] {
   const found = resolved.flatMap((variant) => unplayedIn(loaded, variant));
   return [...groupBy(found, ({ setting, because }) => `${setting} ${because}`).values()].flatMap((same) => {
-    const variants = same.map(({ variant }) => variant);
     return same.slice(0, 1).flatMap(({ setting, because }) => {
       if (because === 'listing') return warning(setting, 'replaced-by-listing', { setting });
-      if (because === 'ordinary-run')
-        return same.length < resolved.length
-          ? []
-          : warning(setting, 'setting-cannot-act', { setting, need: 'long-run' });
-      const by = because === 'overrides' ? OVERRIDES : 'cluster.stored';
-      return warning(by, 'replaced-by-setting', { setting, by, variants });
+      if (because !== 'ordinary-run' || same.length < resolved.length) return [];
+      return warning(setting, 'setting-cannot-act', { setting, need: 'long-run' });
     });
   });
 }
 
-function unplayedIn(loaded: LoadedScenario, { name: variant, scenario }: ResolvedVariant): Unplayed[] {
+/** Finds settings of data nodes that another of the user's settings replaces. */
+export function hiddenDataNodeSettingIssues(loaded: LoadedScenario, variant: ResolvedVariant): FieldIssue[] {
+  return unplayedIn(loaded, variant).flatMap(({ setting, because }) => {
+    // The file's own value is a default for further nodes, or the listed state that `stored` departs from.
+    if (placeOfSetting(loaded, variant, setting) === 'file') return [];
+    if (because === 'stated-volume') {
+      const advice = "write `stored: imported` to play each disk's used bytes";
+      return replacedSettingIssues(loaded, variant, { setting, by: 'cluster.stored' }, advice);
+    }
+    // A group of settings may be overridden only in part.
+    if (because !== 'overrides' || isObject(valueAt(variant.scenario, setting))) return [];
+    const advice = 'every node has its own value there, so change those, or leave them out';
+    return replacedSettingIssues(loaded, variant, { setting, by: OVERRIDES }, advice);
+  });
+}
+
+function unplayedIn(loaded: LoadedScenario, { name, scenario }: ResolvedVariant): Unplayed[] {
   const { clusterSource: source } = loaded;
   const { data, stored = 'imported' } = scenario.cluster;
   const sets = loaded.overrides.filter(({ origin }) => origin === '--set');
-  const chosen = [...sets, ...settingsOfVariant(loaded, variant)].flatMap(({ path, value }) => leafPaths(path, value));
+  const chosen = [...sets, ...settingsOfVariant(loaded, name)].flatMap(({ path, value }) => leafPaths(path, value));
   const written = leafPaths(ALL_NODES, source?.written ?? valueAt(loaded.raw, ALL_NODES));
   const given = new Set([...written, ...chosen].filter((path) => isAtOrBelow({ path }, ALL_NODES)));
   const ids = dataNodeIds(scenario);
@@ -54,12 +67,12 @@ function unplayedIn(loaded: LoadedScenario, { name: variant, scenario }: Resolve
   };
   const unplayed = [...given]
     .filter(isHidden)
-    .map((setting): Unplayed => ({ setting, because: source ? 'listing' : 'overrides', variant }));
+    .map((setting): Unplayed => ({ setting, because: source ? 'listing' : 'overrides' }));
 
   // One note stands for all nodes that have the setting.
   const addFirst = (field: string, because: Unplayed['because'], isUnplayed: (id: string) => boolean) => {
     const id = ids.find((each) => given.has(`${OVERRIDES}.${each}.${field}`) && isUnplayed(each));
-    if (id !== undefined) unplayed.push({ setting: `${OVERRIDES}.${id}.${field}`, because, variant });
+    if (id !== undefined) unplayed.push({ setting: `${OVERRIDES}.${id}.${field}`, because });
   };
   const usedOn = (id: string) => data.overrides[id]?.disk?.used ?? data.disk?.used ?? 0;
   if (!isLongRun(scenario)) addFirst('otherBytes', 'ordinary-run', (id) => otherBytesOn(data, id) <= usedOn(id));

@@ -9,7 +9,6 @@ const hashed = { data: { count: 12 } };
 const ordered = { ...hashed, keyLayout: 'ordered', placement: 'ranges' } as const;
 const split = { ...ordered, rebalancer: 'heat-split' };
 const stay = { ...hashed, settings: { metadata: { primaries: 'stay' } } };
-const limited = { ...hashed, settings: { gateway: { middleware: ['max-per-client'] } } };
 const keys = { count: 2_000, names: 'sequential', popularity: { kind: 'hot-set', keys: 0.003 } } as const;
 const load = { rate: 200, keys };
 const tenants = { loads: { a: { rate: 9, keys: { count: 9 } }, b: { rate: 9, keys: { count: 9 } } } };
@@ -42,14 +41,12 @@ it.each<Case>([
   ],
   ['splits into 1 at most', { ...long, cluster: { ...split, placement: 'ring' }, traffic: load }],
   ['a split takes about 30 s', { cluster: split, traffic: load }],
-  ['use the same client processes', { cluster: limited, traffic: tenants }],
   ['keeps its primaries', { cluster: stay, faults: crash('1s') }],
 ])('warns: %s', async (words, changes) => expect(await warningsOf(changes)).toEqual([expect.stringContaining(words)]));
 
 it.each<Case>([
   ['a hot range', { ...long, cluster: split, traffic: load }],
   ['a tail', { ...long, cluster: split, traffic: { ...load, mix: { insert: 1 } } }],
-  ['tenants apart', { cluster: { ...limited, clients: { byLoad: true } }, traffic: tenants }],
   ['a long outage', { cluster: stay, faults: crash('8s') }],
 ])('does not warn of %s', async (_name, changes) => expect(await warningsOf(changes)).toEqual([]));
 

@@ -1,8 +1,8 @@
-import { HEAT_HOLD_MS, holdMs } from '../../../algorithms/rebalancers/shared/layout.ts';
 import type { NoticeFacts, NoticeKind } from '../../../notices/notice.ts';
 import type { FaultSpec } from '../../../simulator/faults/fault.ts';
 import { clientConfigSchema } from '../../../store/client/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
+import { splitTimeMsOf } from '../../cluster/heat-rebalancers.ts';
 import { partitionsPerRangeOf } from '../../cluster/key-ranges.ts';
 import { metadataSettings } from '../../cluster/settings.ts';
 import { toFaultSpecs } from '../../faults/faults.ts';
@@ -65,21 +65,10 @@ const tooFewParts = warnOfFirstVariant('cluster.keyLayout', 'too-few-parts', (va
 });
 
 const splitUnfinished = warnOfFirstVariant('cluster.keyLayout', 'split-unfinished', (variant) => {
-  const { cluster, warmup } = variant.scenario;
-  const splitMs = cluster.replication * (holdMs.safeParse(cluster.rebalancer.options['holdMs']).data ?? HEAT_HOLD_MS);
-  if (!splitsRanges(variant) || warmup >= splitMs) return undefined;
+  const splitMs = splitTimeMsOf(variant.scenario.cluster);
+  if (!splitsRanges(variant) || variant.scenario.warmup >= splitMs) return undefined;
   return { variant: variant.name, splitMs };
 });
-
-const sharedProcesses = warnOfFirstVariant(
-  'cluster.clients.byLoad',
-  'shared-processes',
-  ({ name, scenario: { cluster, traffic } }) => {
-    const isLimited = [cluster.settings.gateway['middleware']].flat().includes('max-per-client');
-    if (!isLimited || cluster.clients.byLoad || loadsByPath(traffic).length < 2) return undefined;
-    return { variant: name };
-  },
-);
 
 const unnoticedRestart = warnOfFirstVariant(
   'cluster.settings.metadata.primaries',
@@ -99,7 +88,7 @@ function downMsOf({ kind, durationMs = Infinity, downMs = 0 }: FaultSpec): numbe
   return kind === 'crash' ? durationMs : Infinity;
 }
 
-/** Rules that warn where the model of ranges, tenants or primaries differs from what a scenario seems to expect. */
+/** Rules that warn where the model of ranges or primaries differs from what a scenario seems to expect. */
 export const KEY_LAYOUT_RULES: readonly Rule[] = [
   namesAreHashed,
   loadScansRanges,
@@ -107,6 +96,5 @@ export const KEY_LAYOUT_RULES: readonly Rule[] = [
   blocksTogether,
   tooFewParts,
   splitUnfinished,
-  sharedProcesses,
   unnoticedRestart,
 ];

@@ -1,4 +1,5 @@
 import { groupBy } from '../../../base/collections.ts';
+import type { FieldIssue } from '../../../base/errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { type Warning, warning } from '../../warning.ts';
 import { isOmittedByVariant, leafPaths } from '../file/left-out.ts';
@@ -10,11 +11,14 @@ import { rawVariantScenario, settingsOfVariant } from '../variant.ts';
 /** The fields of `cluster.client` that have another name in `cluster.settings.client`. */
 const CLIENT_NAMES: Readonly<Record<string, string>> = { staleWithin: 'staleWithinMs', reads: 'metadataReads' };
 
-/** Warns of values that the user gave, and that a variant, a sweep, a later `--set` or another setting replaces. */
+/** Warns of values that the user gave, and that a variant, a sweep or a later `--set` replaces. */
 export function overriddenSettingWarnings(loaded: LoadedScenario, resolved: readonly ResolvedVariant[]): Warning[] {
   const given = loaded.overrides.filter(({ origin }) => origin !== 'study' && origin !== '--sweep');
-  const losses = resolved.flatMap(({ name: variant }) =>
-    lossesIn(loaded, variant, given).map((loss) => ({ ...loss, variant })),
+  const losses = resolved.flatMap((each) =>
+    [...lossesIn(loaded, each.name, given), ...optionsOverruledBy(loaded, each)].map((loss) => ({
+      ...loss,
+      variant: each.name,
+    })),
   );
   const byVariants = [...groupBy(losses, ({ setting, by }) => `${setting} ${by}`).values()].flatMap((same) => {
     const variants = same.map(({ variant }) => variant);
@@ -22,15 +26,39 @@ export function overriddenSettingWarnings(loaded: LoadedScenario, resolved: read
       return warning(`variants.${variant}`, 'replaced-by-variant', { setting, option, by, variants });
     });
   });
-  return [...replacedByOptions(given, loaded.sweep?.axis.path), ...byVariants, ...replacedBySettings(loaded, resolved)];
+  return [...replacedByOptions(given, loaded.sweep?.axis.path), ...byVariants];
 }
 
-function replacedBySettings(loaded: LoadedScenario, resolved: readonly ResolvedVariant[]): Warning[] {
-  const losses = resolved.flatMap((each) => overruledIn(loaded, each).map((loss) => ({ ...loss, variant: each.name })));
-  return [...groupBy(losses, ({ setting, by }) => `${setting} ${by}`).values()].flatMap((same) => {
-    const variants = same.map(({ variant }) => variant);
-    return same.slice(0, 1).map(({ setting, by }) => warning(by, 'replaced-by-setting', { setting, by, variants }));
-  });
+/** Where a setting can be given. A later place is meant to override an earlier one. */
+const PLACES = ['file', 'option', 'variant'] as const;
+
+export function placeOfSetting({ overrides }: LoadedScenario, { settings }: ResolvedVariant, setting: string) {
+  const gives = (path: string) => isAtOrBelow({ path }, setting) || isAtOrBelow({ path: setting }, path);
+  if (Object.keys(settings).some(gives)) return 'variant';
+  return overrides.some(({ path }) => gives(path)) ? 'option' : 'file';
+}
+
+/** The issue of a setting that another replaces, unless that other is given in a later place, to override it. */
+export function replacedSettingIssues(
+  loaded: LoadedScenario,
+  variant: ResolvedVariant,
+  { setting, by }: Omit<Loss, 'option'>,
+  advice = 'give only one of the two',
+): FieldIssue[] {
+  const rankOf = (path: string) => PLACES.indexOf(placeOfSetting(loaded, variant, path));
+  return rankOf(by) > rankOf(setting) ? [] : [{ path: setting, problem: `is replaced by ${by}`, advice }];
+}
+
+export function overruledSettingIssues(loaded: LoadedScenario, variant: ResolvedVariant): FieldIssue[] {
+  return overruledIn(loaded, variant).flatMap((loss) => replacedSettingIssues(loaded, variant, loss));
+}
+
+/** The values of `--set` that a variant overrides under another name. They still hold for the other variants. */
+function optionsOverruledBy(loaded: LoadedScenario, variant: ResolvedVariant): Loss[] {
+  const placeOf = (path: string) => placeOfSetting(loaded, variant, path);
+  return overruledIn(loaded, variant)
+    .filter(({ setting, by }) => placeOf(setting) === 'option' && placeOf(by) === 'variant')
+    .map((loss) => ({ ...loss, option: '--set' }));
 }
 
 /** The settings of a variant that another of its settings overrides. */

@@ -3,7 +3,6 @@ import type { Comparison } from '../../../record/schema.ts';
 import type { UtilisationEstimate } from '../../demand/demand.ts';
 import type { Scenario } from '../../schema/scenario-schema.ts';
 import type { Warning } from '../../warning.ts';
-import type { PreloadMethod } from '../../workload/fill.ts';
 import type { ResolvedVariant } from '../loaded-scenario.ts';
 import type { KeyRangeTrafficSummary } from './range-traffic.ts';
 import type { HasRequestPredicate } from './sent-requests.ts';
@@ -16,8 +15,6 @@ export interface VariantWithLoadEstimate extends ResolvedVariant {
   readonly sends: HasRequestPredicate;
   /** 0 in a long run, which may have too many to count. */
   readonly keyCount: number;
-  /** Undefined in a long run, whose rebalancer sees no fill. */
-  readonly filledBy: PreloadMethod | undefined;
   /** The mean bytes that a data node stores; computed only if data nodes have caches. */
   readonly bytesPerNode: number;
   /** Whether the first part of a log warms the caches. */

@@ -6,7 +6,7 @@ import type { LoadedScenario } from '../loaded-scenario.ts';
 import { applySettings, parseVariant } from '../variant.ts';
 import { lint } from './lint.ts';
 
-const KINDS = ['replaced-by-variant', 'replaced-by-option', 'replaced-by-setting', 'setting-cannot-act'];
+const KINDS = ['replaced-by-variant', 'replaced-by-option', 'setting-cannot-act'];
 
 /** A scenario with the variants `plain` and `changed`, and these values of `--set`. */
 function load(set: Record<string, unknown>, sets: object = {}, changes: Partial<ScenarioInput> = {}): LoadedScenario {
@@ -52,13 +52,10 @@ describe('a setting that is replaced', () => {
     ]);
   });
 
-  it.each([
-    ['cluster.client.hedge', { quantile: 0.9 }, 'cluster.settings.client.hedge', {}],
-    ['cluster.client.reads', 'any', 'cluster.settings.client.metadataReads', 'leader'],
-    ['cluster.replication', 2, 'cluster.code', '2+1'],
-    ['cluster.data.disk.seek', 20, 'cluster.data.disk', { capacity: 1e12 }],
-  ])('gets a note if another takes precedence: %s=%j, then %s=%j', async (setting, value, by, other) => {
-    expect(await factsOf(load({ [setting]: value, [by]: other }))).toEqual([{ setting, by, variants: ['changed'] }]);
+  it('gets a note if it is of --set, and a variant overrides it under another name', async () => {
+    expect(await factsOf(load({ 'cluster.code': '2+1' }, { 'cluster.replication': 2 }))).toEqual([
+      { setting: 'cluster.replication', option: '--set', by: 'cluster.code', variants: ['changed'] },
+    ]);
   });
 
   it('gets a note if a later --set replaces its group', async () => {
@@ -109,15 +106,6 @@ async function noticesOf(kind: string, loaded: LoadedScenario) {
   const { warnings } = await lint(ROOT, loaded, ['plain', 'changed']);
   return warnings.map(({ notice }) => notice).filter((notice) => notice.kind === kind);
 }
-
-it('warns of the cost of a message that does not exist, or that goes to other nodes', async () => {
-  const kinds = ['default', 'object.lookup', 'raft.append', 'object.look-up', 'gateway.put'];
-  const costs = Object.fromEntries(kinds.map((kind) => [kind, { kind: 'fixed', meanMs: 1 }]));
-  expect(await noticesOf('unknown-cost', load({}, { 'cluster.metadata.cpu.costs': costs }))).toMatchObject([
-    { facts: { kind: 'object.look-up', nearest: 'object.lookup', kinds: expect.arrayContaining(['object.commit']) } },
-    { facts: { kind: 'gateway.put' } },
-  ]);
-});
 
 it('names timers that follow: on the page, or as a note if the variants differ in them', async () => {
   const patient = { 'cluster.settings.metadata.downAfterMs': 40_000 };
