@@ -20,6 +20,7 @@ const result: CapacityResult = {
   setups: [{ dataNodes: 12, requestsPerS: 300, users: 0, disks: [], defaults: { zones: 3 } }],
   condition: 'with zone:a lost',
   easiest: 10,
+  loadMargin: 0,
   current: 'random',
   capacities: [leader, other],
   saturated: { resource: 'disk', role: 'data' },

@@ -54,7 +54,7 @@ export function capacityStudy(result: CapacityResult, command: string): StudyRep
         'variant',
         sought === 'rate' ? 'carries' : 'needs',
         ...(sought === 'rate' ? ['at the peak'] : []),
-        ...(growth ? ['full in, months'] : []),
+        ...(growth ? ['months left'] : []),
         'mean limit (95 %)',
         'seeds',
         'limited by',
@@ -73,7 +73,6 @@ export function capacityStudy(result: CapacityResult, command: string): StudyRep
     notices: [
       ...result.notices,
       ...(hasPeak ? [notice('capacity-peak-queues', 'detail', { peakRate: leader.peakRate ?? 0 })] : []),
-      ...(growth ? [notice('capacity-growth-of-requests', 'decisive', {})] : []),
     ],
     more: describeMethod(result, hasPeak),
     command,
@@ -134,7 +133,7 @@ function headlineOf(result: CapacityResult): string {
 }
 
 function explainHeadline(result: CapacityResult): readonly Line[] {
-  const { capacities, curves, growth } = result;
+  const { capacities, curves, growth, loadMargin } = result;
   const [leader] = capacities;
   const objectives = formatList((curves[0]?.results ?? []).map(describeObjective));
   if (leader?.held == null) {
@@ -145,7 +144,8 @@ function explainHeadline(result: CapacityResult): readonly Line[] {
   const peak = hasPronouncedPeak(leader, result)
     ? `, with ${formatNumber(leader.peakRate ?? 0)} in the busiest second,`
     : '';
-  const kept = `at that load${peak} ${allWithNoun(leader.bySeed.length, 'seed')} kept ${objectives}`;
+  const margin = loadMargin > 0 ? `, even with ${formatPercent(loadMargin)} more to make up for the short runs` : '';
+  const kept = `at that load${peak} ${allWithNoun(leader.bySeed.length, 'seed')} kept ${objectives}${margin}`;
   const others = growth ? [uncapitalised(describeGrowth(leader.held, growth))] : describeOtherVariants(result);
   const beyond = result.sought === 'rate' ? 'a higher load' : 'a smaller cluster';
   return [
@@ -215,9 +215,9 @@ function describeGrowth(capacity: number, growth: TrafficGrowth): string {
   const months = monthsUntilFull(capacity, growth);
   const today = `today's mean of ${formatNumber(growth.fromRate)} requests/s`;
   return months === 0
-    ? `The cluster is full at ${today}`
+    ? `The cluster has no room for more requests at ${today}`
     : `Growing by ${formatPercent(growth.perMonth)} a month from ${today}, ` +
-        `it is full in ${formatNumber(months, 2)} months`;
+        `the requests reach that load in ${formatNumber(months, 2)} months`;
 }
 
 function tableRowOf(

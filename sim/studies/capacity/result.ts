@@ -19,6 +19,8 @@ export interface CapacityResult {
   readonly condition: string;
   /** Each variant's capacity, best variant first. */
   readonly capacities: readonly CapacityRow[];
+  /** The share by which each run exceeds its rate, because it is too short to show a slowly growing queue. */
+  readonly loadMargin: number;
   /** The lowest rate, or the largest node count, in the search range. */
   readonly easiest: number;
   /** The rate or node count at which `saturated` is 100 % busy if evenly loaded, at the mean and at the peak load. */
@@ -36,7 +38,7 @@ export interface CapacityResult {
   /** Each variant's setup, before the search changes its rate or its size. */
   readonly setups: readonly TrialSetupSummary[];
   readonly notices: readonly Notice[];
-  /** Notes for the report on how the cluster was imported and resized. */
+  /** Notes for the report on how the cluster was imported and resized, and how the traffic was scaled. */
   readonly method: readonly string[];
 }
 

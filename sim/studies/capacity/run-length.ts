@@ -11,6 +11,8 @@ import type { Objective } from '../compare/objectives.ts';
 /** Runs are lengthened until they can overlook at most this much overload. */
 const MAX_UNDETECTED_OVERLOAD = 0.002;
 const MAX_MEASURED_MS = 60_000;
+/** A smaller margin is lost in the steps of 5 % between the searched rates. */
+const MIN_LOAD_MARGIN = 0.01;
 
 /** The measuring time that a run needs to detect a slight overload, rounded up to whole seconds. */
 export function neededRunLengthMs(objectives: readonly Objective[]): number {
@@ -18,10 +20,15 @@ export function neededRunLengthMs(objectives: readonly Objective[]): number {
   return 1_000 * Math.ceil(Math.min(MAX_MEASURED_MS, ...lengthsMs) / 1_000);
 }
 
-/** The largest overload that a run of this length fails to detect; null without a latency objective. */
-export function undetectedOverload(objectives: readonly Objective[], measuredMs: number): number | null {
+/**
+ * The share by which a run that cannot be lengthened must exceed a rate to show that the rate is sustainable. It is the
+ * largest overload that such a run fails to detect.
+ */
+export function loadMarginOf(objectives: readonly Objective[], measuredMs: number): number {
   const limitsMs = latencyLimitsMs(objectives);
-  return limitsMs.length === 0 ? null : Math.min(...limitsMs) / measuredMs;
+  if (limitsMs.length === 0 || measuredMs >= neededRunLengthMs(objectives)) return 0;
+  const margin = Math.min(...limitsMs) / measuredMs;
+  return margin < MIN_LOAD_MARGIN ? 0 : margin;
 }
 
 /** A run may be lengthened only if its load is steady and no objective is a total that grows with time. */

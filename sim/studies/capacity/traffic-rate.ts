@@ -51,8 +51,13 @@ function ratesIn(value: unknown, path: string): readonly { readonly path: string
     : [];
 }
 
-/** The number of requests in the busiest second after the warm-up, as a mean over the seeds. */
-export async function peakRateOf(root: string, variant: ResolvedVariant, seeds: number): Promise<number> {
+/** The number of requests in the busiest second after the warm-up, as a mean over the seeds, less the margin. */
+export async function peakRateOf(
+  root: string,
+  variant: ResolvedVariant,
+  seeds: number,
+  loadMargin: number,
+): Promise<number> {
   let sum = 0;
   for (let seed = 1; seed <= seeds; seed++) {
     const kernel = new Kernel(`peak/${seed}`);
@@ -64,5 +69,5 @@ export async function peakRateOf(root: string, variant: ResolvedVariant, seeds: 
       }
     sum += Math.max(0, ...seconds.values());
   }
-  return Number((sum / seeds).toPrecision(3));
+  return Number((sum / seeds / (1 + loadMargin)).toPrecision(3));
 }
