@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { BANDWIDTH_PATTERN, bytesNotBitsHint, decimalSizeAdvice, parseBandwidth } from '../base/units.ts';
+import {
+  BANDWIDTH_PATTERN,
+  formatSettingValue,
+  parseBandwidth,
+  parseByteSize,
+  spellingsOfUnclearRate,
+} from '../base/units.ts';
 import { byteSize, duration } from './units.ts';
 
 describe('units', () => {
@@ -17,9 +23,14 @@ describe('units', () => {
 
   it.each([
     ['512b', 512],
-    ['64kb', 65_536],
-    ['1.5MB', 1_572_864],
-    ['2gb', 2_147_483_648],
+    ['64kb', 64_000],
+    ['1.5MB', 1_500_000],
+    ['8.2MB', 8_200_000],
+    ['2Gb', 2e9],
+    ['8TB', 8e12],
+    ['8tib', 8 * 2 ** 40],
+    ['8T', 8 * 2 ** 40],
+    ['1.7KiB', 1_740],
     ['32 KiB', 32_768],
     ['1.5MiB', 1_572_864],
     ['4K', 4_096],
@@ -48,7 +59,11 @@ it.each([
   ['100Mbit', 12.5e6],
   ['800 bit/s', 100],
   ['16 MiB/s', 16 * 1024 * 1024],
-  ['10Gb/s', 10 * 1024 * 1024 * 1024],
+  ['10Gb/s', 1.25e9],
+  ['400Mb', 50e6],
+  ['10GB/s', 10e9],
+  ['60mb', 60e6],
+  ['200M', 200 * 2 ** 20],
   ['25GBps', undefined],
   ['Gbps', undefined],
 ])('reads the bandwidth %s as %s bytes a second', (text, bytesPerS) => {
@@ -56,19 +71,19 @@ it.each([
   expect(BANDWIDTH_PATTERN.test(text)).toBe(bytesPerS !== undefined);
 });
 
-it('says that 10Gb/s is read as bytes', () => {
-  expect(bytesNotBitsHint('10Gb/s', 1024)).toBe('10Gb/s is read as bytes, which is 85.9 Gbit/s; write 10Gbps for bits');
-  expect(['10Gbps', '10gb', '10GB/s'].map((text) => bytesNotBitsHint(text, 1024))).toEqual([
-    undefined,
-    undefined,
-    undefined,
-  ]);
+it('spells a link’s rate both ways if it could be bits or bytes', () => {
+  for (const text of ['10G', '10g', '10gb', '10 gb/s', '10G/s'])
+    expect(spellingsOfUnclearRate(text), text).toEqual({ bits: '10Gbit/s', bytes: '10GB/s' });
+  for (const text of ['10Gb', '10Gb/s', '10GB', '10gbps', '10GiB/s', '10 Gbit/s'])
+    expect(spellingsOfUnclearRate(text), text).toBeUndefined();
 });
 
-it('says what to write for a size that fits only as a decimal one', () => {
-  expect(decimalSizeAdvice(23 * 2 ** 40, 24e12)).toBe(
-    '. 23 TB is read as 23 TiB, which is 25.3 TB; for the decimal size, write 20.91TiB',
-  );
-  expect(decimalSizeAdvice(23_000 * 2 ** 30, 24e12)).toMatch(/23000 GB is read as .* write 21420.41GiB$/);
-  expect([20, 25].map((size) => decimalSizeAdvice(size * 2 ** 40, 24e12))).toEqual(['', '']);
+it.each([
+  [16 * 2 ** 20, '16MiB'],
+  [60e6, '60MB'],
+  [8e12, '8TB'],
+  [1_234, '1234'],
+])('writes %s bytes as the setting %s, which reads the same', (bytes, text) => {
+  expect(formatSettingValue(bytes, 'size')).toBe(text);
+  expect(parseByteSize(text) ?? Number(text)).toBe(bytes);
 });

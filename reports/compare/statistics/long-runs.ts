@@ -1,5 +1,11 @@
 import type { RunMoment } from '../../../sim/notices/comparison.ts';
-import { isRoomAssumed, isSlowdown, type LongRunRecord, type RunRecord } from '../../../sim/record/schema.ts';
+import {
+  isRoomAssumed,
+  isSlowdown,
+  type LongRunRecord,
+  type RunRecord,
+  startsOverfull,
+} from '../../../sim/record/schema.ts';
 import type { Clock } from '../../answer/format.ts';
 
 /** A p99 that rises by this factor needs an explanation, even if it misses no objective. */
@@ -16,8 +22,9 @@ export function highestFinalDiskFill({ disks, outages }: LongRunRecord): number 
   return disks.reduce((most, { after }) => Math.max(most, after ?? 0), outages?.peakFill ?? 0);
 }
 
-/** Whether moves took a disk past the fill limit of the user's real store, which would have stopped the moves there. */
+/** Whether a disk holds more than it can, or than the user's real store would have moved to it. */
 export function isOverfull(run: LongRunRecord): boolean {
+  if (startsOverfull(run)) return true;
   if (run.endState) return !run.endState.fits;
   const { listing, capacity } = run.assumed;
   return listing?.limitName !== undefined && run.bounds.length > 0 && highestFinalDiskFill(run) > capacity.noBackfill;
@@ -128,9 +135,9 @@ export function seriesClockOf({ longRun }: Partial<Pick<RunRecord, 'longRun'>>):
   return longRun ? 'window' : 'trial';
 }
 
-/** The clock of a check's first violation. A long run checks its faults itself, and all else in windows. */
+/** The clock of a check's first violation. A long run checks its faults and its deadline itself, and all else in windows. */
 export function violationClockOf(record: Pick<RunRecord, 'longRun'>, checkId: string): Clock {
-  return checkId === 'faults-fired' ? decisionClockOf(record) : seriesClockOf(record);
+  return ['faults-fired', 'I8'].includes(checkId) ? decisionClockOf(record) : seriesClockOf(record);
 }
 
 /** Places a span of a long run's window in the whole run. The window's own clock would mean nothing to a reader. */

@@ -1,9 +1,11 @@
-import { seconds } from '../../base/units.ts';
+import { formatMs, HOUR_MS, seconds } from '../../base/units.ts';
 import type { ActualReplicaState } from '../../record/cluster/replica-truth.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { Check } from '../check.ts';
 import type { EndOfRunReachability } from '../reachability.ts';
 import type { ConvergenceDeadline } from './deadline.ts';
+
+type Redundancy = Pick<ActualReplicaState, 'replication' | 'underReplicated' | 'lost' | 'degradedPartitions'>;
 
 /** Checks invariant I8: after the faults, the store restores full redundancy in time. */
 export class ConvergenceCheck extends Check {
@@ -11,7 +13,7 @@ export class ConvergenceCheck extends Check {
   readonly statement =
     'Within the stated time after the last fault and the end of traffic every partition has N complete replicas on running nodes, if there are nodes enough.';
   override readonly kind = 'liveness';
-  readonly #truth: ActualReplicaState;
+  readonly #truth: Redundancy;
   readonly #deadline: ConvergenceDeadline;
   #whole = true;
   #wholeSinceMs = Number.NEGATIVE_INFINITY;
@@ -19,7 +21,7 @@ export class ConvergenceCheck extends Check {
   #notJudged = 'the run has not ended';
   #dueMs = Number.POSITIVE_INFINITY;
 
-  constructor(truth: ActualReplicaState, deadline: ConvergenceDeadline) {
+  constructor(truth: Redundancy, deadline: ConvergenceDeadline) {
     super();
     this.#truth = truth;
     this.#deadline = deadline;
@@ -54,7 +56,7 @@ export class ConvergenceCheck extends Check {
   ): void {
     const lastMs = faults.reduce((last, { startMs, endMs }) => Math.max(last, endMs ?? startMs), trafficEndedMs);
     const dueMs = this.#deadline.dueMs(lastMs, nowMs);
-    const allowed = seconds(dueMs - lastMs);
+    const allowed = formatSpan(dueMs - lastMs);
     this.#dueMs = dueMs;
     const n = this.#truth.replication;
     if (n === 0) {
@@ -64,10 +66,7 @@ export class ConvergenceCheck extends Check {
     } else if (this.#whole && this.#wholeSinceMs <= dueMs) {
       this.tally.pass();
       const healedMs = Math.max(0, this.#wholeSinceMs - lastMs);
-      this.#detail =
-        faults.length === 0
-          ? 'whole at the end; there were no faults'
-          : `whole ${seconds(healedMs)} after the last fault and the end of traffic`;
+      this.#detail = faults.length === 0 ? 'whole at the end; there were no faults' : `whole ${afterCalm(healedMs)}`;
     } else if (!reach.decides) {
       this.#notJudged = 'no majority of metadata can be reached to order repairs';
     } else if (reach.divided) {
@@ -101,5 +100,10 @@ export class ConvergenceCheck extends Check {
 }
 
 function afterCalm(ms: number): string {
-  return `${seconds(ms)} after the last fault and the end of traffic`;
+  return `${formatSpan(ms)} after the last fault and the end of traffic`;
+}
+
+/** An ordinary run may miss its deadline by milliseconds. */
+function formatSpan(ms: number): string {
+  return ms < HOUR_MS ? seconds(ms) : formatMs(ms);
 }

@@ -1,8 +1,10 @@
 import { Command } from 'commander';
+import { propertiesOf } from '../../base/collections.ts';
 import { UserError } from '../../base/errors.ts';
 import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { DEFAULT_OUTPUT_DIR, readConfig } from '../../experiment/scenario/file/config.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
+import { withTimeUnits } from '../../experiment/scenario/file/plain-times.ts';
 import { findCausesByReplay } from '../../studies/causes/study.ts';
 import type { ComparisonOptions } from '../../studies/compare/options.ts';
 import { planComparison } from '../../studies/compare/plan.ts';
@@ -53,7 +55,7 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
     ...parseAsCommandOptions(others),
     out,
     cache,
-    set: overrides('--set', set),
+    set: overrides('--set', propertiesOf(withTimeUnits(set))),
     ...(seeds === undefined ? {} : { seeds: typeof seeds === 'number' ? checkedSeeds(seeds) : seeds }),
     ...(variants === undefined ? {} : { variants }),
     ...(jobs === undefined ? {} : { jobs }),

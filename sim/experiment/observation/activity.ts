@@ -9,5 +9,6 @@ export const TRIAL_PROGRESS_LABELS = [
   'measuring latency',
   'measuring the throttle',
   'playing a fault’s first seconds',
+  'playing a moment as an ordinary run',
 ] as const;
 export type TrialProgressLabel = (typeof TRIAL_PROGRESS_LABELS)[number];

@@ -9,13 +9,18 @@ import { type Family, families } from '../schema/scenario-schema.ts';
 import { selectsDiskPreset } from './file/named-disks.ts';
 import { formatWithUnit } from './file/quantities.ts';
 import { type SettingAssignment, valueAt } from './file/set-path.ts';
-import type { LoadedScenario, ResolvedVariant } from './loaded-scenario.ts';
+import { baselineNameOf, type LoadedScenario, type ResolvedVariant } from './loaded-scenario.ts';
 
 interface Loader {
   /** Reloads the scenario as if with one more `--set`, since the value may name a file that must be read. */
   load(setting: SettingAssignment): Promise<LoadedScenario>;
-  /** Resolves a variant, with extra settings that override the variant's own. */
-  resolve(loaded: LoadedScenario, name: string, overrides: readonly SettingAssignment[]): ResolvedVariant;
+  /** Resolves a variant, with extra settings that override the variant's own, and with the data of `baseline`. */
+  resolve(
+    loaded: LoadedScenario,
+    name: string,
+    overrides: readonly SettingAssignment[],
+    baseline?: ResolvedVariant,
+  ): ResolvedVariant;
 }
 
 /** A variant of the scenario, resolved with each value of the sweep. */
@@ -98,9 +103,11 @@ async function sweepSetting(
     const override = selectsDiskPreset(setting) ? setting : { ...setting, value };
     steps.push({ loaded, overrides: value === undefined ? [] : [override] });
   }
+  const first = itemAt(steps, 0);
+  const baseline = loader.resolve(first.loaded, baselineNameOf(base), first.overrides);
   return Object.keys(base.scenario.variants).map((name) => ({
     name,
-    points: steps.map(({ loaded, overrides }) => loader.resolve(loaded, name, overrides)),
+    points: steps.map(({ loaded, overrides }) => loader.resolve(loaded, name, overrides, baseline)),
   }));
 }
 

@@ -11,7 +11,7 @@ const MAX_DEFAULT_PARTITIONS = 4_096;
 /**
  * Whether a policy chooses the partition of each new block, instead of the partition following from the block's name.
  */
-export function hasNewDataPolicy({ client, settings }: ClusterSpec): boolean {
+export function hasNewDataPolicy({ client, settings }: Pick<ClusterSpec, 'client' | 'settings'>): boolean {
   return (settings.client['newData'] ?? client?.newData) !== undefined;
 }
 

@@ -15,7 +15,7 @@ import { notice } from '../../notices/notice.ts';
 import { exactOrLowerBound } from '../../record/figure-value.ts';
 import { checkRecord } from '../../record/read.ts';
 import { roundValue } from '../../record/round.ts';
-import { type LongRunRecord, NEARLY_FULL, type RunRecord } from '../../record/schema.ts';
+import { type LongRunRecord, NEARLY_FULL, type RunRecord, startsOverfull } from '../../record/schema.ts';
 import { writePrecheckedRecord } from '../../record/write.ts';
 import { type Device, deviceOn } from '../../topology/device.ts';
 import { raisedForMisfit } from '../../topology/rules.ts';
@@ -112,6 +112,7 @@ function questionOf(run: LongRunRecord, { cluster }: TrialScenario, source: Clus
   const isPlain = events.every(({ fault }) => LASTING_FAULTS.includes(fault?.kind ?? ''));
   if (outages || run.addedBytes || events.length === 0 || !isPlain || run.obstacle?.kind === 'refused')
     return undefined;
+  if (startsOverfull(run)) return undefined;
   const stored = (cluster.stored ?? 'imported') === 'imported' ? undefined : String(cluster.stored);
   // Ceph dumps fix the pools and the stored bytes, so they cannot predict a run with another code or amount of data.
   if (source.hasPools && (stored !== undefined || assumed.code !== source.code)) return undefined;

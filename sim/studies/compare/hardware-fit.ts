@@ -88,7 +88,7 @@ function machineSettings({ data, network, zones, racksPerZone }: ClusterSpec): r
       now: MIB / disk.bandwidthBytesPerS,
       least: 1 / 8_000,
       most: 1 / 20,
-      write: (sPerMiB) => `${roundToTwoDigits(1 / sPerMiB)}mb`,
+      write: (sPerMiB) => `${roundToTwoDigits(1 / sPerMiB)}MiB/s`,
     },
   ];
 }

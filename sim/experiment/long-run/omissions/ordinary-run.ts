@@ -5,7 +5,8 @@ import type { TrafficCourse } from '../../../traffic/course/traffic-course.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
 import { assumedDiskBytes } from '../../cluster/assumed-disks.ts';
 import { storesAllKeys } from '../../demand/stored-keys.ts';
-import { settingText } from '../../scenario/file/set-path.ts';
+import { overrides } from '../../scenario/file/override.ts';
+import { type SettingAssignment, settingText } from '../../scenario/file/set-path.ts';
 import type { ParsedScenarioFault, TrialScenario } from '../../schema/scenario-schema.ts';
 import { crashesOf } from '../crashes.ts';
 import { limitsOf, type PlayedRun } from './played-run.ts';
@@ -22,6 +23,10 @@ const MAX_KEYS = 100_000;
  * that moment.
  */
 export function asOrdinaryRun(played: PlayedRun, atMs: number): string[] {
+  return settingsOfMoment(played, atMs).map(settingText);
+}
+
+export function settingsOfMoment(played: PlayedRun, atMs: number): SettingAssignment[] {
   const { scenario, traffic } = played.input;
   const faults = faultsAt(atMs, played);
   const isSample = traffic.course.sampleMs !== undefined;
@@ -41,11 +46,11 @@ export function asOrdinaryRun(played: PlayedRun, atMs: number): string[] {
     ...(faults.some(({ kind }) => kind === 'add-nodes') && { 'cluster.data.standby': standby }),
     ...(JSON.stringify(slo) !== JSON.stringify(Object.entries(scenario.slo)) && { slo: Object.fromEntries(slo) }),
   };
-  return Object.entries(settings).map(([path, value]) => settingText({ path, value }));
+  return overrides('study', settings);
 }
 
 /** Seconds with a few objects say nothing about moves and fills, or about the availability of a whole day. */
-function holdsForMoment(figure: string): boolean {
+export function holdsForMoment(figure: string): boolean {
   const isOfWholeRun = splitFigureName(figure).name === 'availability' || definitionOf(figure).span === 'calm';
   return !isOfWholeRun && definitionOf(figure).inLongRun !== 'flows';
 }
@@ -100,7 +105,7 @@ function trafficAt(atMs: number, { traffic }: TrialScenario, course: TrafficCour
     const fields = {
       ...(load.at && { at: 0 }),
       // A load cannot be taken out, so one that is silent then ends at once.
-      ...((perS === 0 || load.duration !== undefined) && { duration: perS === 0 ? 1 : asTime(DURATION_MS) }),
+      ...((perS === 0 || load.duration !== undefined) && { duration: asTime(perS === 0 ? 1 : DURATION_MS) }),
       ...('every' in load && { every: asTime(DURATION_MS) }),
       ...(hasPhases && { phases: hotKey }),
       ...(hasPhases && perS > 0 && load.arrivals.kind !== 'closed-loop' && { rate: Number(perS.toPrecision(3)) }),

@@ -74,7 +74,9 @@ describe('the first layout', () => {
   it('refuses disks that cannot keep the copies apart, unless a listing says that they are crowded', () => {
     const cluster = smallCluster({ data: { count: 3, disk, overrides: { 'data-1': { disk: { capacity: 7 * GB } } } } });
     expect(() => initialState(cluster, 1)).toThrow(MisfitError);
-    const { assumedRoom, disks } = initialState(cluster, 1, { system: 'Ceph', cautions: [], isCrowded: true });
+    const { assumedRoom, disks } = initialState(cluster, 1, {
+      listing: { system: 'Ceph', cautions: [], isCrowded: true },
+    });
     expect([assumedRoom, disks[0]?.spec.capacityBytes]).toEqual(['crowded', ASSUMED_ROOM * 7 * GB]);
   });
 

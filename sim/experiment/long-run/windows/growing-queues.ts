@@ -1,7 +1,10 @@
+import { sumOf } from '../../../base/collections.ts';
 import { meanUtilisationOver, type RunRecord, SATURATED_UTILISATION } from '../../../record/schema.ts';
 
 /** Under a steady overload, the second half of a window waits three times as long as the first. */
 const MIN_RISE = 1.5;
+/** A queue that has reached its limit varies by no more than this. */
+const MAX_SETTLED_RISE = 1.05;
 
 /** Compares the latency of the requests that were sent in the two halves of a window. */
 export class LatencyTrend {
@@ -35,6 +38,19 @@ export function saturatedAtEnd({ resources = [], buckets, scenario }: RunRecord)
   const to = Math.floor(scenario.durationMs / buckets.widthMs);
   const from = Math.floor((2 * to) / 3);
   return resources.filter((resource) => meanUtilisationOver(resource, { from, to }) >= SATURATED_UTILISATION);
+}
+
+/**
+ * Whether no queue of a saturated device is longer in the last third of a run than in the third before. A queue that
+ * grows steadily from the start is two thirds longer.
+ */
+export function haveQueuesSettled(record: RunRecord): boolean {
+  const third = Math.floor(record.scenario.durationMs / record.buckets.widthMs / 3);
+  const saturated = new Set(saturatedAtEnd(record).flatMap(({ nodes }) => nodes));
+  return record.nodes.every(({ id, series: { queueMean } }) => {
+    const queueIn = (part: number) => sumOf(queueMean.slice(part * third, (part + 1) * third), (length) => length ?? 0);
+    return !saturated.has(id) || queueIn(2) <= MAX_SETTLED_RISE * queueIn(1);
+  });
 }
 
 /** Whether reads time out and are sent again while most disks are saturated. Such retries feed the overload. */

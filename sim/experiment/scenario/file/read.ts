@@ -7,6 +7,7 @@ import { isLogFormatFile } from '../../custom/load-plugins.ts';
 import { importDataModule, inputFileChannel, mayExportDefault } from '../../custom/modules/import-module.ts';
 import { displayPath, isYamlOrJson } from './find.ts';
 import { isAtOrBelow } from './override.ts';
+import { migrateSavedTrial } from './saved-trials.ts';
 import { ScenarioDocument } from './scenario-text.ts';
 import type { SettingAssignment } from './set-path.ts';
 
@@ -38,7 +39,7 @@ export async function readScenario(path: string, file: string, load = importData
   inputFileChannel.publish(path);
   if (isYamlOrJson(path) || isPipe(path)) {
     const text = await ScenarioDocument.read(path, file);
-    return { file, text, raw: text.raw };
+    return { file, text, raw: migrateSavedTrial(path, text.raw) };
   }
   // A file without a default export is not imported, because it may be a script with side effects.
   const importScenario = async () => ((await mayExportDefault(path)) ? load(path) : {});

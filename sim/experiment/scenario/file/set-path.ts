@@ -2,6 +2,7 @@ import { propertiesOf } from '../../../base/collections.ts';
 import { FieldError, UserError } from '../../../base/errors.ts';
 import { firstToken } from '../../../base/names.ts';
 import { isObject } from '../../../input/fields.ts';
+import { withTimeUnits } from './plain-times.ts';
 
 /** One `--set path=value`, or an entry of a variant's `set`. */
 export interface SettingAssignment {
@@ -80,8 +81,9 @@ export function userDefinedNamesIn(value: unknown, path = '', depth = 0): string
   ]);
 }
 
-/** The text that {@link parseSetting} reads as this setting. */
-export function settingText({ path, value }: SettingAssignment): string {
+/** The text that {@link parseSetting} reads as this setting. Times get the units that `--set` asks for. */
+export function settingText({ path, value: plain }: SettingAssignment): string {
+  const value = withTimeUnits(plain, path);
   return `${path}=${typeof value === 'string' && parseJsonOrText(value) === value ? value : JSON.stringify(value)}`;
 }
 

@@ -14,6 +14,7 @@ import { rebalancers } from '../../../algorithms/rebalancers/registry.ts';
 import { FieldError, type FieldIssue, issuesOf } from '../../../base/errors.ts';
 import { log2 } from '../../../base/math.ts';
 import { didYouMean } from '../../../base/names.ts';
+import { formatExactBytes } from '../../../base/units.ts';
 import { allCheckIds } from '../../../check/check-set.ts';
 import { repeatIssueOf } from '../../../input/repeats.ts';
 import { MUTANTS } from '../../../mutants/mutants.ts';
@@ -23,6 +24,7 @@ import { RESERVED_FIGURES } from '../../../record/reserved-figures.ts';
 import { clientConfigSchema } from '../../../store/client/config.ts';
 import { MAX_PARTITIONS, metadataConfigSchema } from '../../../store/metadata/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
+import { assumedDiskBandwidth } from '../../cluster/machines.ts';
 import { toFaultSpecs } from '../../faults/faults.ts';
 import { cycleIssuesOf } from '../../faults/totals.ts';
 import { isLongRun, longRunIssues } from '../../real-size.ts';
@@ -41,6 +43,7 @@ import { unknownFigureIssues } from './figure-names.ts';
 export function checkCrossFieldRules(file: string, scenario: Scenario): void {
   const issues = [
     ...clusterIssues(scenario),
+    ...backfillIssues(scenario),
     ...uploadIssues(scenario),
     ...keyLayoutIssues(scenario),
     ...newDataIssues(scenario),
@@ -113,6 +116,21 @@ function redundancyIssues(cluster: Scenario['cluster']): FieldIssue[] {
       accepted: `at most cluster.replication, ${replication}`,
     });
   return issues;
+}
+
+/** A backfill rate is what the disks achieve. Above an assumed bandwidth, that assumption would decide the answer. */
+function backfillIssues({ cluster }: Scenario): FieldIssue[] {
+  const { backfillRate } = cluster;
+  if (backfillRate === undefined) return [];
+  const assumed = assumedDiskBandwidth(cluster);
+  if (backfillRate <= assumed) return [];
+  return [
+    {
+      path: 'cluster.backfillRate',
+      found: `${formatExactBytes(backfillRate)}/s, but the disks are assumed to reach ${formatExactBytes(assumed)}/s`,
+      accepted: 'a lower rate, or the bandwidth of your disks as cluster.data.disk.bandwidthPerS',
+    },
+  ];
 }
 
 /** Unreferenced blocks are deleted after a grace period, so a longer upload could never commit. */

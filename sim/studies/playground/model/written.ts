@@ -1,6 +1,7 @@
 import { parse, stringify } from 'yaml';
 import { mapValues } from '../../../base/collections.ts';
 import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
+import { hasDurationWithUnit, withTimeUnits } from '../../../experiment/scenario/file/plain-times.ts';
 import type { ResolvedVariant } from '../../../experiment/scenario/loaded-scenario.ts';
 import { parseScenario, parseVariant, resolveAndAttachPilotVariant } from '../../../experiment/scenario/variant.ts';
 import type { ScenarioInput } from '../../../experiment/schema/scenario-schema.ts';
@@ -15,7 +16,10 @@ export type WrittenScenario = Readonly<Record<string, unknown>> & Pick<ScenarioI
 export type PluginsByPath = ReadonlyMap<string, object>;
 
 export function toYaml(scenario: WrittenScenario): string {
-  return stringify(scenario, { aliasDuplicateObjects: false, lineWidth: 100 });
+  return stringify(hasDurationWithUnit(scenario) ? withTimeUnits(scenario) : scenario, {
+    aliasDuplicateObjects: false,
+    lineWidth: 100,
+  });
 }
 
 /** Parses a scenario's YAML, and returns a function that resolves its variants as the loader does. @throws UserError */

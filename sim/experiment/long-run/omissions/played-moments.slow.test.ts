@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { judgeObjective } from '../../../record/schema.ts';
+import { parseSetting } from '../../scenario/file/set-path.ts';
+import { runTrial } from '../../trial.ts';
+import { playScenario, trialOf, withScenarioFile } from '../testdata/runs.ts';
+
+/** For two hours, one key overloads its three disks. */
+function viral(rateFactor: number) {
+  return {
+    duration: '2d',
+    cluster: { data: { count: 6, disk: { kind: 'hdd', capacity: '8TB' } }, stored: '50%', partitions: 32 },
+    traffic: {
+      rate: 100,
+      keys: { count: 200, popularity: { kind: 'uniform' } },
+      mix: { get: 1 },
+      phases: [{ kind: 'flash-crowd', rateFactor, hotKey: { share: '90%' }, at: '30h', duration: '2h' }],
+    },
+    slo: { getP99Ms: 20_000 },
+  };
+}
+
+/** A long run keeps the caches warm, but a restart empties one. */
+const RESTART = {
+  duration: '4h',
+  cluster: {
+    data: { count: 3, disk: { kind: 'hdd', capacity: '8TB' }, cacheBytes: '1GB' },
+    stored: '50%',
+    partitions: 16,
+  },
+  traffic: { rate: 100, keys: { count: 500, popularity: { kind: 'uniform' } }, mix: { get: 1 } },
+  faults: [{ kind: 'crash', target: 'data-2', at: '1h', duration: '1s' }],
+  slo: { getP99Ms: 10 },
+};
+
+const noteOf = ({ notices }) => notices.find(({ kind }) => kind === 'not-played');
+
+describe('an objective that a long run would leave open', () => {
+  it('is missed if the ordinary run of that moment misses it, which its note repeats', async () => {
+    const record = await playScenario(RESTART);
+    const { getP99Ms } = record.figures;
+    expect(judgeObjective(getP99Ms, { max: 10 })).toBe('missed');
+    expect(noteOf(record)).toMatchObject({ severity: 'detail', facts: { isPlayed: true } });
+    const sets = noteOf(record).facts.set.map((text) => Object.values(parseSetting(text)));
+    const ordinary = await withScenarioFile(RESTART, async (file) =>
+      runTrial(await trialOf(file, Object.fromEntries(sets))),
+    );
+    expect(getP99Ms.value).toBe(ordinary.figures.getP99Ms.value);
+    expect(record.longRun.windows.map(({ latencies }) => latencies?.getP99Ms)).toContain(getP99Ms.value);
+  });
+
+  it('is met once the queues have reached their limit', async () => {
+    const record = await playScenario(viral(7));
+    expect(judgeObjective(record.figures.getP99Ms, { max: 20_000 })).toBe('met');
+  });
+
+  it('stays open while the queues still grow', async () => {
+    const record = await playScenario(viral(3));
+    expect(record.figures.getP99Ms.notPlayed).toBe('overload');
+    expect(noteOf(record).severity).toBe('decisive');
+  });
+});
