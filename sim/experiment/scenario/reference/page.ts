@@ -9,12 +9,9 @@ scenario's file, in a variant's \`set\`, or with an option such as
 \`--set cluster.settings.gateway.attemptTimeoutMs=2s\`. To search the fields for a word such as "timeout", run
 \`npx --no-install evenkeel list settings timeout\`.
 
-- A *time* is a number of ms, or a text such as \`250ms\`, \`60s\` or \`2h\`. If the scenario's \`duration\` has a unit, a
-  fault's or phase's time needs one too, in YAML, JSON and \`--set\`. Zero and fields that end in \`Ms\` need none.
-- A *size* is a number of bytes, or a text such as \`64kB\` or \`8TiB\`. In any letter case, kB, MB and TB count in
-  1,000s, and KiB, MiB and TiB in 1,024s. A bare \`8T\` is 8 TiB, as \`df\` prints it.
-- A *size/s* is a size per second, with or without \`/s\`, or a bit rate such as \`25Gbps\`, \`10 Gbit/s\` or \`1Gb/s\`.
-  A link's rate that could be bits or bytes, such as \`10G\` or \`10gb\`, is refused.
+- A *time* is a number of ms, or a text such as \`250ms\`, \`60s\` or \`2h\`.
+- A *size* is a number of bytes, or a text with [a unit](scenarios.md#units), such as \`64kB\` or \`8TiB\`.
+- A *size/s* is a size per second, with or without \`/s\`, or a bit rate such as \`25Gbps\` or \`1Gb/s\`.
 - A *share* is a number such as \`0.3\`, or a percentage such as \`30%\`. Where the unit is *%*, both \`5\` and \`5%\`
   mean five percent.
 - A *file* is the path of a [custom part](scenarios.md#custom-parts), alone or as \`{ name, options }\`.
