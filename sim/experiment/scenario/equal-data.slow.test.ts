@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lacksRoom } from '../../../reports/compare/statistics/long-runs.ts';
+import { lacksRoom, longRunRecords } from '../../../reports/compare/statistics/long-runs.ts';
 import { judgeObjective } from '../../record/schema.ts';
 import { storedBytesOf } from '../long-run/start/start.ts';
 import { playScenario, TB, withScenarioFile } from '../long-run/testdata/runs.ts';
@@ -44,8 +44,8 @@ describe('the variants of a long run', () => {
   it('are played even if they cannot hold it, and then meet no objective', async () => {
     const scenario = { ...SCENARIO, variants: { coded: { code: '4+2' }, three: {} }, slo: { getP99Ms: '1s' } };
     const record = await playScenario(scenario, 'three');
-    expect(record.figures.fullestDisk.value).toBeGreaterThanOrEqual(1.2);
-    expect(lacksRoom(record)).toBe(true);
-    expect(judgeObjective(record.figures.getP99Ms, { max: 1_000 })).toBe('not-judged');
+    expect(record.figures['fullestDisk']?.value).toBeGreaterThanOrEqual(1.2);
+    expect(longRunRecords([record]).some(lacksRoom)).toBe(true);
+    expect(judgeObjective(record.figures['getP99Ms'], { max: 1_000 })).toBe('not-judged');
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgeObjective } from '../../../record/schema.ts';
+import { judgeObjective, type RunRecord } from '../../../record/schema.ts';
 import { parseSetting } from '../../scenario/file/set-path.ts';
 import { runTrial } from '../../trial.ts';
 import { playScenario, trialOf, withScenarioFile } from '../testdata/runs.ts';
@@ -32,7 +32,7 @@ const RESTART = {
   slo: { getP99Ms: 10 },
 };
 
-const noteOf = ({ notices }) => notices.find(({ kind }) => kind === 'not-played');
+const noteOf = ({ notices }: RunRecord) => notices?.find((each) => each.kind === 'not-played');
 
 describe('an objective that a long run would leave open', () => {
   it('is missed if the ordinary run of that moment misses it, which its note repeats', async () => {
@@ -40,22 +40,22 @@ describe('an objective that a long run would leave open', () => {
     const { getP99Ms } = record.figures;
     expect(judgeObjective(getP99Ms, { max: 10 })).toBe('missed');
     expect(noteOf(record)).toMatchObject({ severity: 'detail', facts: { isPlayed: true } });
-    const sets = noteOf(record).facts.set.map((text) => Object.values(parseSetting(text)));
+    const sets = noteOf(record)?.facts.set?.map((text) => Object.values(parseSetting(text))) ?? [];
     const ordinary = await withScenarioFile(RESTART, async (file) =>
       runTrial(await trialOf(file, Object.fromEntries(sets))),
     );
-    expect(getP99Ms.value).toBe(ordinary.figures.getP99Ms.value);
-    expect(record.longRun.windows.map(({ latencies }) => latencies?.getP99Ms)).toContain(getP99Ms.value);
+    expect(getP99Ms?.value).toBe(ordinary.figures['getP99Ms']?.value);
+    expect(record.longRun?.windows?.map(({ latencies }) => latencies?.['getP99Ms'])).toContain(getP99Ms?.value);
   });
 
   it('is met once the queues have reached their limit', async () => {
     const record = await playScenario(viral(7));
-    expect(judgeObjective(record.figures.getP99Ms, { max: 20_000 })).toBe('met');
+    expect(judgeObjective(record.figures['getP99Ms'], { max: 20_000 })).toBe('met');
   });
 
   it('stays open while the queues still grow', async () => {
     const record = await playScenario(viral(3));
-    expect(record.figures.getP99Ms.notPlayed).toBe('overload');
-    expect(noteOf(record).severity).toBe('decisive');
+    expect(record.figures['getP99Ms']?.notPlayed).toBe('overload');
+    expect(noteOf(record)?.severity).toBe('decisive');
   });
 });
