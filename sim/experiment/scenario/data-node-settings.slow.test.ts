@@ -53,6 +53,7 @@ const OF_ONE = {
   otherBytes: 70 * GB,
   'listed.class': 'nvme',
   'listed.disks': 7,
+  'listed.state': 'down',
 };
 const below = (group: string, values: object) =>
   Object.entries(values).map(([field, value]) => ({ path: `${group}.${field}`, value }));
@@ -94,7 +95,7 @@ function playedNodes(scenario: TrialScenario): unknown {
       const { name, host } = cluster.data.overrides[node.id] ?? {};
       return { ...node, name, host, ...machineSpecOfNode(node, cluster) };
     });
-  if (!isLongRun(scenario)) return machinesOf(scenario.cluster);
+  if (!isLongRun(scenario)) return [scenario.faults, machinesOf(scenario.cluster)];
   const { disks, owners, usedBytes } = initialState(scenario.cluster, 1);
   const flows = disks.map(({ id, standby, otherBytes, spec }) => [
     standby,
@@ -102,7 +103,8 @@ function playedNodes(scenario: TrialScenario): unknown {
     spec.capacityBytes,
     usedBytes.get(id),
   ]);
-  return [flows, machinesOf(clusterAtMoment(scenario.cluster, { owners, down: [], transfers: [] } as never))];
+  const inWindows = machinesOf(clusterAtMoment(scenario.cluster, { owners, down: [], transfers: [] } as never));
+  return [scenario.faults, flows, inWindows];
 }
 
 it('tries every setting of data nodes that the schema has', () => {

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { lacksRoom } from '../../../reports/compare/statistics/long-runs.ts';
 import { groupBy, mapValues } from '../../base/collections.ts';
 import { UserError } from '../../base/errors.ts';
 import type { ClusterSource } from '../../experiment/cluster/source.ts';
@@ -73,8 +74,8 @@ export async function correctFinalDiskFills(
 }
 
 function withOtherClassesNamed(record: RunRecord, { warnings = [] }: LoadedScenario): RunRecord {
-  const { endState, obstacle } = record.longRun ?? {};
-  const fits = endState?.fits ?? obstacle?.kind !== 'space';
+  const { longRun } = record;
+  const fits = longRun === undefined || !lacksRoom({ ...record, longRun });
   const raised = warnings.flatMap(({ notice: each }) => (raisedForMisfit(each) === each ? [] : raisedForMisfit(each)));
   return fits || raised.length === 0 ? record : { ...record, notices: [...(record.notices ?? []), ...raised] };
 }

@@ -220,9 +220,9 @@ describe('Elasticsearch', () => {
   });
 
   it('has a generic node in all tiers, and no verdict if its own shards fit into only one', async () => {
-    const rows = ['600GiB a his', '600GiB b his', '600GiB c his', '800GiB d w', '800GiB e w', '600GiB f dim'];
+    const rows = ['600gb a his', '600gb b his', '600gb c his', '800gb d w', '800gb e w', '600gb f dim'];
     const files = {
-      'listing.txt': ['disk.total disk.used node node.role', ...rows.map((row) => `1000GiB ${row}`)].join('\n'),
+      'listing.txt': ['disk.total disk.used node node.role', ...rows.map((row) => `1000gb ${row}`)].join('\n'),
     };
     expect(fillsOf(await ask(files, { drain: ['a'] }))).toEqual([0, 80, 80, 80]);
     expect(await ask(files, { drain: ['f'] })).toMatchObject({ fits: null, undecided: [{ about: 'tiers' }] });

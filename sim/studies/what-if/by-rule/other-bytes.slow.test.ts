@@ -4,7 +4,7 @@ import { ask } from '../testdata/ask-listing.ts';
 const nodes = [1, 2, 3, 4];
 const ELASTICSEARCH = [
   'shards disk.indices disk.used disk.avail disk.total host ip node',
-  ...nodes.map((n) => `100 100GiB 300GiB 700GiB 1000GiB 192.0.2.${n} 192.0.2.${n} n${n}`),
+  ...nodes.map((n) => `100 100gb 300gb 700gb 1000gb 192.0.2.${n} 192.0.2.${n} n${n}`),
 ].join('\n');
 const HDFS = nodes
   .map((n) => `Name: n${n}:9866\nConfigured Capacity: ${1e12}\nDFS Used: ${1e11}\nNon DFS Used: ${2e11}\n`)

@@ -157,7 +157,7 @@ describe('Cassandra', () => {
 
 describe('Elasticsearch', () => {
   const nodes = (length: number, shards: number, used: number) =>
-    ['shards disk.used disk.total node', ...Array.from({ length }, (_, i) => `${shards} ${used}gb 1000GiB e${i}`)].join(
+    ['shards disk.used disk.total node', ...Array.from({ length }, (_, i) => `${shards} ${used}gb 1000gb e${i}`)].join(
       '\n',
     );
   const yellow = `${nodes(4, 40, 400)}\n40 UNASSIGNED`;
@@ -264,7 +264,7 @@ describe('a disk that Ceph has marked out', () => {
 it('names the nodes that are above the limit now, although they end below it', async () => {
   const listing = [
     'shards disk.indices disk.used disk.avail disk.total disk.percent host ip node',
-    ...[87, 86, 50].map((used, i) => `${5 * used} ${used}gb ${used}gb ${100 - used}gb 100GiB ${used} h${i} ip es${i}`),
+    ...[87, 86, 50].map((used, i) => `${5 * used} ${used}gb ${used}gb ${100 - used}gb 100gb ${used} h${i} ip es${i}`),
     '12 UNASSIGNED',
   ].join('\n');
   const { lines } = headlineAndReason(await ask(listing), { cluster: '' });

@@ -328,10 +328,10 @@ it.each([cephTree, catAllocation])('says in the words of --stored that 4.2TB is 
 });
 
 it.each([
-  ['1TiB 1.5TiB', null],
-  ['1.1TiB 1.5TiB', null],
-  ['1TiB 2TiB', true],
-  ['1.3TiB 1.5TiB', false],
+  ['1tb 1.5tb', null],
+  ['1.1tb 1.5tb', null],
+  ['1tb 2tb', true],
+  ['1.3tb 1.5tb', false],
 ])(
   'gives a verdict on the bare sizes %s only if the digits that were cut off cannot change it',
   async (sizes, fits) => {
@@ -372,10 +372,10 @@ it('stops no writes in HDFS for stripes that have no shard to spare', async () =
 });
 
 it.each([
-  ['disk.avail', '450GiB'],
+  ['disk.avail', '450gb'],
   ['disk.percent', '70'],
 ])('has no doubt about sizes that %s narrows down', async (title, cell) => {
-  const rows = [0, 1, 2, 3, 4].map((node) => `300 1TiB ${cell} 1.5TiB n${node}`);
+  const rows = [0, 1, 2, 3, 4].map((node) => `300 1tb ${cell} 1.5tb n${node}`);
   const result = await ask([`shards disk.used ${title} disk.total node`, ...rows].join('\n'), { lose: ['n0'] });
   expect(kindsOf(result)).not.toContain('sizes-cut');
 });
