@@ -152,7 +152,7 @@ function readSizeColumns(table: Table<Column>, columns: readonly SizeColumn[]) {
   if (capacities.length > 0 || free.length === 0) return { capacities, used, free };
   if (used.length > 0) return { capacities: used.map((bytes, at) => bytes + (free[at] ?? 0)), used, free };
   throw new InputError(
-    `has a column ${table.title('free')}, which gives no usage by itself; accepted: a column capacity or used beside it`,
+    `has a column ${table.title('free')}, which alone gives no usage; accepted: a column capacity or used beside it`,
   );
 }
 

@@ -22,8 +22,8 @@ export function describeUndecided(
         return {
           question: `whether ${harm}`,
           why:
-            `the figures assume that the CRUSH rule keeps ${undecided.level}s apart; with Ceph’s default, which keeps ` +
-            `only hosts apart, ${harm} (see ceph osd crush rule dump, or pass a folder of Ceph’s dumps)`,
+            `the figures assume that the CRUSH rule keeps ${undecided.level}s apart; with Ceph’s default, which ` +
+            `keeps only hosts apart, ${harm} (see ceph osd crush rule dump, or pass a folder of Ceph’s dumps)`,
         };
       const layouts = `${formatShare(undecided.chance)} of the layouts that match it`;
       return {
