@@ -23,7 +23,8 @@ export function holdsListedBytes(resized: ClusterSpec, listed: ClusterSpec): boo
 
 /** Whether the bytes fit if the copies of each object are spread as evenly as possible over these failure domains. */
 function fitsApart(cluster: ClusterSpec, bytes: number, domain: (typeof DOMAINS)[number], fill: number): boolean {
-  const serving = disksOf(cluster).filter(({ standby }) => !standby);
+  const isLeaving = (id: string) => ['down', 'leaving'].includes(cluster.data.overrides[id]?.listed?.state ?? '');
+  const serving = disksOf(cluster).filter(({ id, standby }) => !standby && !isLeaving(id));
   const domains = [...groupBy(serving, (disk) => disk[domain] ?? disk.id).values()];
   const maxShare = Math.ceil(cluster.replication / domains.length) / cluster.replication;
   const shares = domains.map((disks) => {
