@@ -1,8 +1,11 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { withScenarioFile } from '../../experiment/long-run/testdata/runs.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { FUZZ_QUESTION } from '../../experiment/schema/scenario-schema.ts';
 import { HOME } from '../../installation.ts';
+import { folderForTest } from '../../testdata/folders.ts';
 import { planComparison } from './plan.ts';
 
 const data = { count: 6 };
@@ -59,4 +62,12 @@ it.each<[string, object]>([
 
 it('fills a variant alike whether or not its rivals run', async () => {
   expect((await plan(heated('weighted-move'), ['plain'])).loaded.scenario.fill).toBe('bulk');
+});
+
+it('asks how to fill if a custom layer needs the puts that would mislead a rebalancer', async () => {
+  const layer = join(folderForTest(), 'layer.mjs');
+  writeFileSync(layer, "export default { name: 'idle', create: () => ({}) };");
+  const fields = { ...heated('weighted-move'), cluster: { data, settings: { gateway: { middleware: [layer] } } } };
+  await expect(plan(fields)).rejects.toThrow('write `fill: bulk`');
+  expect((await plan({ ...fields, fill: 'bulk' })).defaults).toEqual([]);
 });
