@@ -66,6 +66,8 @@ export type SettingHints = {
           class?: "ssd" | "nvme";
           /** number of disks that work in parallel, if the node represents a whole host */
           disks?: number;
+          /** its state at the start of a run; a node that is down does not return */
+          state?: "down" | "leaving" | "joining";
         };
         cpu?: Cpu;
         disk?: Disk;
@@ -120,7 +122,8 @@ export type SettingHints = {
     clients?: {
       /** client processes, which share the traffic @default 3 */
       count?: number;
-      /** assigns the client processes to the loads in turn, so that no two loads share a process */
+      /** assigns the client processes to the loads in turn, so that no two loads share a process; on by
+       * default where max-per-client limits several loads */
       byLoad?: boolean;
       cpu?: Cpu;
       disk?: Disk;
@@ -205,8 +208,9 @@ export type SettingHints = {
     /** hashed, the default, or ordered: neighbouring keys share a partition, as in a store of ranges */
     keyLayout?: "hashed" | "ordered";
     /** bytes on the disks, all replicas counted, as a size, a percentage, imported or none. Any value but
-     * none selects a long run. An imported cluster uses imported by default if the scenario is about
-     * moves or repair */
+     * none selects a long run. An imported cluster uses imported by default if a fault, a figure or an
+     * objective is about moves, repair or fill. The bytes are those under the baseline variant; the
+     * others hold the same users’ data */
     stored?: number | string;
     /** bytes a second that a disk repairs or moves, one transfer at a time; values in
      * `cluster.settings.metadata.transfers` override it */
