@@ -70,13 +70,15 @@ it.each([
   ['40', [40e6, 40e6]],
   ['80-20 MB/s', [20e6, 80e6]],
   ['40MiB/s', [40 * 2 ** 20, 40 * 2 ** 20]],
-  ['400Mb/s', [400e6, 400e6]],
+  ['400Mb/s', [50e6, 50e6]],
+  ['1Gb/s', [125e6, 125e6]],
+  ['40mb', [40e6, 40e6]],
   ['200-400Mbps', [25e6, 50e6]],
   ['500MB/s-1GB/s', [5e8, 1e9]],
 ])('reads the backfill rate %s', (text, rates) => {
   expect(parseBandwidthRange(text)).toEqual(rates);
 });
 
-it.each(['1Gb/s', 'fast', '', '20-', '4,5'])('refuses the backfill rate %j', (text) => {
+it.each(['1Tb/s', 'fast', '', '20-', '4,5'])('refuses the backfill rate %j', (text) => {
   expect(() => parseBandwidthRange(text)).toThrow('400Mbps');
 });

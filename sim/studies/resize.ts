@@ -4,8 +4,7 @@ import { assumedDiskBytes, DEFAULT_DISK_BYTES } from '../experiment/cluster/assu
 import { mapFaultTargets } from '../experiment/cluster/fault-targets.ts';
 import { writtenPositionOf } from '../experiment/faults/failure.ts';
 import { writtenFaults } from '../experiment/faults/repeats.ts';
-import { storedBytesOf } from '../experiment/long-run/start/start.ts';
-import { isLongRun } from '../experiment/real-size.ts';
+import { isLongRun, storedBytesOf } from '../experiment/real-size.ts';
 import { valueAt } from '../experiment/scenario/file/set-path.ts';
 import type { ResolvedVariant } from '../experiment/scenario/loaded-scenario.ts';
 import type { Settings } from './changed-variant.ts';

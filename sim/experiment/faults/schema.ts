@@ -34,8 +34,8 @@ export const failureLogSchema = strict({
     .refine((value) => value > 0, 'accepted: more than 0')
     .optional()
     .describe(
-      'time that your cluster takes to copy the data of a lost machine. If you set this or `fit`, repairs ' +
-        'are sped up as much as the log. Otherwise they run at their real speed',
+      'time that your cluster takes to copy the data of a lost machine. Repairs are sped up as much as the log. ' +
+        'The default is 6 hours with `fit` or a `timeScale` above 1',
     ),
   only: text
     .optional()
@@ -52,8 +52,8 @@ export const failureLogSchema = strict({
     .describe(
       'the targets that fail in place of the logged machines. A list is assigned to the machines in the ' +
         'order of their first failure. A map from logged name to target skips the machines that it does not ' +
-        'name. By default, each machine is the data node or host of the same name. If no name matches, the ' +
-        'machines are assigned to all data nodes in turn',
+        'name. By default, each machine is the data node or host of the same name. If no name matches, each ' +
+        'data node stands for one machine. If there are more machines than targets, an even sample is played',
     ),
   downFor: duration
     .optional()

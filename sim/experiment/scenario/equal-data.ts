@@ -1,5 +1,4 @@
-import { storedBytesOf } from '../long-run/start/start.ts';
-import { isLongRun } from '../real-size.ts';
+import { isLongRun, storedBytesOf } from '../real-size.ts';
 import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import type { ResolvedVariant } from './loaded-scenario.ts';

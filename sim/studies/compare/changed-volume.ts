@@ -1,6 +1,5 @@
 import { isUserError } from '../../base/errors.ts';
-import { storedBytesOf } from '../../experiment/long-run/start/start.ts';
-import { isLongRun } from '../../experiment/real-size.ts';
+import { isLongRun, storedBytesOf } from '../../experiment/real-size.ts';
 import { isAtOrBelow } from '../../experiment/scenario/file/override.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';

@@ -53,7 +53,7 @@ describe('the traffic', () => {
 
   it.each([
     ['5m', '30s'],
-    ['20m', '1'],
+    ['20m', '1ms'],
   ])('of a load that runs for 10 min from %s begins at once, and lasts %s', async (at, duration) => {
     expect(await settings({ traffic: { at, duration: '10m' } })).toMatchObject({
       'traffic.at': '0',
@@ -122,7 +122,7 @@ describe('the faults', () => {
 
   it('have only the current turn of a rolling restart', async () => {
     const target = ['data-1', 'data-2', 'data-3', 'data-4'];
-    const restart = { kind: 'rolling-restart', target, at: NOW_MS - 200_000, duration: 400_000 };
+    const restart = { kind: 'rolling-restart', target, at: NOW_MS - 200_000, duration: 400_000, downMs: 200 };
     expect(await played([restart])).toMatchObject([{ kind: 'crash', target: ['data-3'], at: '5s' }]);
   });
 });

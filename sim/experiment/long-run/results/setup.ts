@@ -4,10 +4,9 @@ import { type TrafficCourse, TrafficPart } from '../../../traffic/course/traffic
 import type { TrafficPlan } from '../../../traffic/plan.ts';
 import { assumedDiskBytes, DEFAULT_DISK_BYTES, hasWrittenDiskSize } from '../../cluster/assumed-disks.ts';
 import { summariseSetup } from '../../observation/setup.ts';
-import { recommendedPartitionCount } from '../../real-size.ts';
+import { recommendedPartitionCount, storedBytesOf } from '../../real-size.ts';
 import type { ResolvedVariant } from '../../scenario/loaded-scenario.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
-import { storedBytesOf } from '../start/start.ts';
 
 /** New objects below this share of the stored ones change no answer. */
 const MIN_ADDED_SHARE = 0.01;

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { ASSUMED_ROOM } from '../../../topology/rules.ts';
+import { storedBytesOf } from '../../real-size.ts';
 import { GB, MB, partial, smallCluster, smallVariant } from '../testdata/made-up.ts';
 import { disksOf, keepsFailureDomainSpread, nodeRenamer, rackName } from './disks.ts';
 import { diskBackfillRateOf, metadataSettingsOf, readOnlyFillOf } from './settings.ts';
-import { initialState, MisfitError, replicaBytesOf, storedBytesOf } from './start.ts';
+import { initialState, MisfitError, replicaBytesOf } from './start.ts';
 
 const disk = { capacity: 100 * GB };
 /** Any three disks may hold a partition. */
