@@ -53,3 +53,11 @@ describe('--trace on a scenario whose traffic has no requests', () => {
     await expect(load(undefined, {})).rejects.toThrow('traffic: missing; accepted');
   });
 });
+
+it('takes the stored bytes of a listing without any from a sweep', async () => {
+  const cluster = 'sim/topology/testdata/swift-ring-builder.txt';
+  const options = { ...USUAL, cluster, set: overrides('--set', { answeredBy: ['bytesMoved'] }) };
+  await expect(loadScenarioWithOptions(HOME, 'rack-loss', options)).rejects.toThrow('gives no used bytes');
+  const sweep = { path: 'cluster.stored', values: ['30%', '50%'] };
+  expect((await loadScenarioWithOptions(HOME, 'rack-loss', { ...options, sweep })).sweep).toBeDefined();
+});
