@@ -23,6 +23,7 @@ import { IMPORT_MESSAGES } from './messages/import.ts';
 import { INPUT_MESSAGES } from './messages/input.ts';
 import type { Messages, NoticeSentences } from './messages/messages.ts';
 import { RECORD_MESSAGES } from './messages/record.ts';
+import { RETIRED_MESSAGES } from './messages/retired.ts';
 import { SCENARIO_MESSAGES } from './messages/scenario.ts';
 import { SETTING_MESSAGES } from './messages/settings.ts';
 import { STORE_MESSAGES } from './messages/store.ts';
@@ -52,6 +53,7 @@ const MESSAGES: Messages<NoticeFacts> = {
   ...CAPACITY_MESSAGES,
   ...DUEL_MESSAGES,
   ...ALGORITHM_MESSAGES,
+  ...RETIRED_MESSAGES,
 };
 
 const KINDS: readonly string[] = Object.keys(MESSAGES);

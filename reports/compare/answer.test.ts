@@ -119,8 +119,11 @@ it('gives no column to a figure in which the variants tie, unless an objective i
 });
 
 describe('the notes', () => {
+  /** Only stored comparisons hold this notice. */
+  const ONE_SEED = { kind: 'one-seed', severity: 'decisive', facts: {} } as const;
+
   it('put what a reader assumed first, and leave the headline alone', () => {
-    const found = [notice('one-seed', 'decisive', {}), ...textNotices(['sizes are guessed'], 'decisive')];
+    const found = [ONE_SEED, ...textNotices(['sizes are guessed'], 'decisive')];
     const warnings = toStoredWarnings(found.map((each) => ({ path: 'traffic', notice: each })));
     const { alarm, notes } = answerTo({ ...clear, comparison: { ...clear.comparison, warnings } });
     expect([alarm, ...notes.map(({ kind }) => kind)]).toEqual([null, 'text', 'one-seed']);
@@ -152,7 +155,7 @@ describe('the notes', () => {
 
   it('do not repeat the doubt about one seed', () => {
     const { comparison, records } = comparing({ getP99Ms: { random: [800], least: [20] } });
-    const warnings = toStoredWarnings([{ path: 'seeds', notice: notice('one-seed', 'decisive', {}) }]);
+    const warnings = toStoredWarnings([{ path: 'seeds', notice: ONE_SEED }]);
     const { why, notes, notices } = answerTo({ records, comparison: { ...comparison, warnings } });
     expect(why).toContainEqual(expect.stringContaining('--seeds'));
     expect([notes, notices[0]?.kind]).toEqual([[], 'one-seed']);

@@ -1,4 +1,4 @@
-import { type Notice, type NoticeFacts, type NoticeKind, notice } from '../notices/notice.ts';
+import { type IssuedKind, type Notice, type NoticeFacts, notice } from '../notices/notice.ts';
 
 /** A notice about a setting that is valid but probably unintended. */
 export interface Warning {
@@ -7,7 +7,7 @@ export interface Warning {
   readonly notice: Notice;
 }
 
-export function warning<Kind extends NoticeKind>(path: string, kind: Kind, facts: NoticeFacts[Kind]): Warning {
+export function warning<Kind extends IssuedKind>(path: string, kind: Kind, facts: NoticeFacts[Kind]): Warning {
   return { path, notice: notice(kind, 'decisive', facts) as Notice };
 }
 

@@ -1,13 +1,13 @@
-import { type Notice, type NoticeFacts, type NoticeKind, notice, type Severity } from '../notices/notice.ts';
+import { type IssuedKind, type Notice, type NoticeFacts, notice, type Severity } from '../notices/notice.ts';
 
-type NamingKind = { [Kind in NoticeKind]: NoticeFacts[Kind] extends { names: unknown } ? Kind : never }[NoticeKind];
+type NamingKind = { [Kind in IssuedKind]: NoticeFacts[Kind] extends { names: unknown } ? Kind : never }[IssuedKind];
 type Others<Facts> = Facts extends unknown ? Omit<Facts, 'names'> : never;
 
 /**
  * One notice if the condition holds, else none. It is decisive by default, since a parser's assumptions may change the
  * answer.
  */
-export function noticeIf<Kind extends NoticeKind>(
+export function noticeIf<Kind extends IssuedKind>(
   isSo: boolean,
   kind: Kind,
   facts: NoticeFacts[Kind],

@@ -3,5 +3,4 @@ export type AlgorithmFacts = {
   'failed-runs': { name: string; runs: number; failure: string };
   'cost-of-program': { name: string };
   'memory-grows': { name: string; smallBytes: number; largeBytes: number };
-  'traits-method': { seeds: number };
 };

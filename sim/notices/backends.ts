@@ -88,7 +88,6 @@ export type BackendsFacts = {
   'policy-assumed': { proxy: string; policy: string; versions: string; source: string };
   'sign-beside': SignFacts & { isAdvised: boolean };
   'bad-answers-counted': None;
-  'replay-lacks-sign': None;
   'replay-suspect': { suspect: Suspect };
   'all-backends-slow': None;
   'slow-without-queue': { names: readonly string[] };

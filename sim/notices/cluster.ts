@@ -25,7 +25,6 @@ export type RuleFacts = {
   'domains-differ': { names: readonly string[]; bytes: number; copies: number };
   'domain-lacks-data': { names: readonly string[]; bytes: number; copies: number };
   'level-not-kept-apart': { level: string; copies: number };
-  'level-assumed-apart': { level: string };
   'worst-class': { name: string; others: readonly { name: string; percent: number; bytes: number }[] };
   'large-node': { bytes: number };
   'store-rule': { system: string; source: string | null } & StoreRule;
@@ -80,9 +79,6 @@ type Risk = { probability: number | null; low: number | null; high: number };
 /** The facts of notices about `durability`. `lost` counts the logged outages that destroyed data. */
 export type DurabilityFacts = {
   'pools-left-out': { names: string[] };
-  'partitions-fixed': { system: string };
-  'code-too-wide': { width: number };
-  'log-without-ends': None;
   'causes-guessed': { causes: { cause: string; count: number }[] };
   'machines-guessed': { machines: number };
   'failures-cluster': { seen: number; expected: number; high: number };

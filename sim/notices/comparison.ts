@@ -41,13 +41,6 @@ export type ComparisonFacts = {
   misfit: Variants;
   /** The longest step of the moves, and the longest that it may be. */
   'throttle-sampled': { ms: number; upToMs: number };
-  /** `ratio` is a variant's user data over the baseline's, and `equalBytes` the raw size at which it would be 1. */
-  /** `isOfDisks`: the codes are alike, so one size suits all variants. */
-  'unequal-data': {
-    isOfDisks?: boolean;
-    baseline: string;
-    others: readonly { variant: string; ratio: number; equalBytes: number }[];
-  };
   'switched-off': { variant: string; policy: string; why: string };
   'expected-violation': { variant: string; check: string; seeds: readonly number[]; detail: string };
   'ends-before-moves': Record<never, never>;
@@ -73,7 +66,6 @@ export type ComparisonFacts = {
   'shares-follow-speed': { ratio: number };
   'chance-favours': { low: ChanceLevel; high: ChanceLevel };
   'chance-is-high': { level: number; variant: string | null };
-  'evenness-over-whole-run': Record<never, never>;
   /** `seeds` is set if other seeds met the objective. */
   'objective-open': Variants & { label: string; why: string; isOfAll: boolean; seeds: readonly number[] | null };
   'objective-missed': Variants & { objective: string };

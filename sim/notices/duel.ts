@@ -4,7 +4,4 @@ export type Objection = 'no-samples' | 'not-significant' | 'ahead' | 'unfinished
 /** The facts of each kind of notice about a duel. */
 export type DuelFacts = {
   'duel-unconfirmed': { subject: string; opponent: string; ingredients: readonly string[]; objection: Objection };
-  'duel-search': { cases: number; trials: number };
-  'duel-base': { family: string; nodes: number; rate: number; seconds: number };
-  'duel-seeds': { seeds: number; first: string };
 };

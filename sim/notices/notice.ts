@@ -7,6 +7,7 @@ import type { ComparisonFacts } from './comparison.ts';
 import type { DuelFacts } from './duel.ts';
 import type { InputFacts } from './input.ts';
 import type { RecordFacts } from './record.ts';
+import type { RetiredFacts } from './retired.ts';
 import type { ImportFacts, ScenarioFacts } from './scenario.ts';
 import type { SettingFacts } from './settings.ts';
 import type { StoreFacts } from './store.ts';
@@ -35,16 +36,18 @@ export type NoticeFacts = TextFacts &
   ComparisonFacts &
   CapacityFacts &
   DuelFacts &
-  AlgorithmFacts;
+  AlgorithmFacts &
+  RetiredFacts;
 
 export type NoticeKind = keyof NoticeFacts;
+export type IssuedKind = Exclude<NoticeKind, keyof RetiredFacts>;
 
 /** A warning, assumption or limitation of an answer, as data. `reports/answer/` ranks and words notices. */
 export type Notice<Kind extends NoticeKind = NoticeKind> = {
   [Each in Kind]: { readonly kind: Each; readonly severity: Severity; readonly facts: Readonly<NoticeFacts[Each]> };
 }[Kind];
 
-export function notice<Kind extends NoticeKind>(
+export function notice<Kind extends IssuedKind>(
   kind: Kind,
   severity: Severity,
   facts: Readonly<NoticeFacts[Kind]>,

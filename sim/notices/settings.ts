@@ -18,16 +18,9 @@ export type SettingFacts = {
   'faults-replaced': { kinds: readonly string[] };
   /** `--set` gave the value. `by` is the path of the sweep, or of a later `--set`. */
   'replaced-by-option': { setting: string; option: 'sweep' | '--set'; by: string };
-  /** In these variants the setting `by` takes precedence. */
-  'replaced-by-setting': { setting: string; by: string; variants: readonly string[] };
   /** Each imported node has its own value for this setting of all data nodes. */
   'replaced-by-listing': { setting: string };
   'setting-cannot-act': { setting: string; need: SettingNeed };
-  /** `kinds` are the requests that the node does get. */
-  'unknown-cost': { kind: string; nearest: string | null; kinds: readonly string[] };
   /** `variant` is null if all variants have these timers. */
   'timers-follow': { timers: readonly { name: string; ms: number }[]; variant: string | null };
-  'backfill-beyond-disk': { backfillRate: number; diskBytesPerS: number };
-  /** `differs`: the variants get different disks, of which `diskBytesPerS` is the fastest. */
-  'disks-from-backfill': { diskBytesPerS: number; differs: boolean };
 };

@@ -10,8 +10,4 @@ export const ALGORITHM_MESSAGES: Messages<AlgorithmFacts> = {
     `${name} seems to leak: it holds ${formatBytes(smallBytes)} with few backends, and only ${formatBytes(largeBytes)} with many`,
     'The run with few is longer and replaces them far more often, so look for state of backends that have left',
   ],
-  'traits-method': ({ seeds }) =>
-    `Each value is the mean of ${seeds} short runs that drive the algorithm without the store, ` +
-    'from its worst initial state. ' +
-    'They show how it behaves, not what clients of your cluster would see; for that, run `compare`',
 };

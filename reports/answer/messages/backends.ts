@@ -66,8 +66,6 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
     return `${found}: ${isAdvised ? condition : remedy}`;
   },
   'bad-answers-counted': () => 'The table counts a 4xx, a redirect or an empty page as an answer, not as an error',
-  'replay-lacks-sign': () =>
-    'The table has the log’s own figures; the report’s charts show a replay without this problem',
   'replay-suspect': ({ suspect }) => {
     if ('count' in suspect) return `Among the errors, ${describeCause(suspect)}`;
     return `${suspect.kind === 'routes' ? 'A hash is not forecast' : 'The forecast may be off'}: ${describeCause(suspect)}`;

@@ -1,5 +1,5 @@
 import type { ChanceLevel, ComparisonFacts, WhyIdentical } from '../../../sim/notices/comparison.ts';
-import { advise, adviseSet } from '../advice.ts';
+import { advise } from '../advice.ts';
 import {
   countWithNoun,
   formatBytes,
@@ -11,7 +11,6 @@ import {
   formatPercent,
   formatSeeds,
   formatShortList,
-  formatSizeSetting,
   formatWhen,
   labelInSentence,
   quantileName,
@@ -57,18 +56,6 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     `A long run only estimates the pace under the latency limit: moves of ${formatMs(ms)} may take up to ` +
     `${formatMs(upToMs)}. ` +
     'For a predictable time, set cluster.backfillRate',
-  'unequal-data': ({ baseline, others, isOfDisks }) => {
-    const held = others.map(({ variant, ratio }) => `${formatName(variant)} holds ${formatNumber(ratio, 3)} times`);
-    const equal = formatSizeSetting(others[0]?.equalBytes ?? 0);
-    const sizes = others.map(
-      ({ variant, equalBytes }) => `${formatSizeSetting(equalBytes)} for ${formatName(variant)}`,
-    );
-    return (
-      `cluster.stored ${isOfDisks ? 'is a share of each variant’s disks' : 'counts raw bytes'}, ` +
-      `so ${formatList(held)} the users’ data of ${formatName(baseline)}. ` +
-      `For equal data, ${isOfDisks ? `use ${adviseSet(`cluster.stored=${equal}`)}` : `set it to ${formatList(sizes)}`}`
-    );
-  },
   'switched-off': ({ variant, policy, why }) =>
     `${variant === policy ? policy : `${variant}: ${policy}`} switched itself off: ${why}`,
   'expected-violation': ({ variant, check, seeds, detail }) =>
@@ -119,8 +106,6 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     variant === null
       ? `${BY_CHANCE} about ${formatNumber(level, 2)} at this duration and rate`
       : `${BY_CHANCE} ${formatChanceLevel({ level, variant })}`,
-  'evenness-over-whole-run': () =>
-    'The evenness of requests is measured over the whole run, since time buckets have too few requests per node',
   'objective-open': ({ label, variants, why, isOfAll, seeds }) =>
     `your objective on ${labelInSentence(label)} is not judged${isOfAll ? '' : ` with ${formatNames(variants)}`}` +
     `${seeds ? ` on ${formatSeeds(seeds)}` : ''}: ${why}`,

@@ -22,14 +22,4 @@ export const DUEL_MESSAGES: Messages<DuelFacts> = {
   'duel-unconfirmed': ({ subject, opponent, ingredients, objection }) =>
     `${subject} did worst ${describeCaseConditions(ingredients)}, but on fresh seeds ` +
     describeWhyUnconfirmed(objection, subject, opponent),
-  'duel-search': ({ cases, trials }) =>
-    `The search tried ${cases} cases in ${trials} trials, so worse ones may exist. --cases searches longer, and ` +
-    '--figure compares something else',
-  'duel-base': ({ family, nodes, rate, seconds }) =>
-    `Both ran as ${family}s. Each case adds conditions to the base case: ${nodes} healthy data nodes and ${rate} ` +
-    `evenly spread gets/s for ${seconds} s`,
-  'duel-seeds': ({ seeds, first }) =>
-    `Figures are means over ${seeds} seeds that the search did not use. A difference is that of the algorithm that ` +
-    `the row names, or of ${first} in the base case. Between equal algorithms, at most one duel in twenty confirms ` +
-    'anything',
 };

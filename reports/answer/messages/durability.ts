@@ -6,12 +6,6 @@ export const DURABILITY_MESSAGES: Messages<DurabilityFacts> = {
   'pools-left-out': ({ names }) =>
     'These pools are left out, ' +
     `since they lie on other disks or have more than 4 spare shards: ${formatShortList(names)}`,
-  'partitions-fixed': ({ system }) => `--partitions is not used, since ${system} itself decides their number`,
-  'code-too-wide': ({ width }) =>
-    `The cluster keeps ${width} copies or shards, more than can be estimated, so the base design is not yours`,
-  'log-without-ends': () =>
-    'No outage in the log has an end. If the log just omits the returns, the risk is far overstated: set --share ' +
-    'to the percentage of outages that destroy data',
   'causes-guessed': ({ causes }) =>
     'Some outages shorter than a day count as destroying data only because their cause names a disk: ' +
     `${formatShortList(

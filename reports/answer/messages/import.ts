@@ -1,6 +1,6 @@
 import type { ImportFacts } from '../../../sim/notices/scenario.ts';
 import { adviseSet } from '../advice.ts';
-import { countWithNoun, formatBytes, formatMs, formatShortList } from '../format.ts';
+import { formatBytes, formatMs, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { IMPORT_ASSUMPTION_MESSAGES } from './rules.ts';
 
@@ -12,38 +12,24 @@ export const IMPORT_MESSAGES: Messages<ImportFacts> = {
         `Times and losses are on evenkeel’s own placement; \`what-if\` gives ${system}’s`
       : `This is evenkeel’s own placement. ${system || 'Your store'} picks other disks, ` +
         `so losses, fills and times differ${system === 'Ceph' ? ': run `what-if`' : ''}`,
-  'binary-option': ({ option, reading }) => `--${option}: ${reading}`,
   'used-bytes-replaced': ({ listedBytes }) =>
     `the scenario’s value replaces the ${formatBytes(listedBytes)} that your cluster holds; ` +
     `to play those, use ${adviseSet('cluster.stored=imported')}`,
   'no-used-bytes': () =>
     'the file gives no used bytes, so only the traffic’s objects move; ' +
     `state yours: ${adviseSet('cluster.stored=70%')}`,
-  'fewer-nodes-than-replicas': ({ replication, writeQuorum }) =>
-    `the imported cluster has fewer nodes than replicas: using ${countWithNoun(replication, 'replica')} ` +
-    `and a write quorum of ${writeQuorum}`,
   'mixed-disk-classes': ({ classes }) =>
     `the data is spread over disks of several classes; choose ${classes.join(' or ')} with cluster.import.class`,
   'outages-of-whole-hosts': ({ names }) =>
     `the cluster lacks the disks that the log names, so their whole hosts fail: ${formatShortList(names)}`,
   'outages-of-unknown-nodes': ({ names }) =>
     `the cluster has no ${formatShortList(names)}: their failures are left out`,
-  'outages-in-turns': ({ machines, nodes }) =>
-    `${machines} machines of the log are mapped onto ${nodes} nodes, ` +
-    'so each node fails more often than one of yours; ' +
-    'select machines with `only`, or import your cluster',
   'outages-omitted': ({ played, all }) =>
     `there is time for the first ${played} of ${all} outages only; ` +
     'select others with `from`, `until` or `only`, or raise `duration`',
   'repair-cannot-scale': ({ repairMs, maxScale }) =>
     `disks can't copy what a machine held in ${formatMs(repairMs)}: redundancy stays reduced for longer than in ` +
     `your cluster; repairs keep up with a \`timeScale\` of at most ${Number(maxScale.toPrecision(2))}`,
-  'repair-not-scaled': ({ timeScale, replacedMs }) =>
-    `the log is sped up ${timeScale} ×, but repairs are not: a machine is replaced after ` +
-    `${formatMs(replacedMs)}, which is ${formatMs(replacedMs * timeScale)} of the log; to speed them up too, ` +
-    'set `repairTime` to the time that your cluster takes to rebuild a lost machine',
-  'backfill-rate-unused': ({ instead }) =>
-    `the backfill rate is ignored: in a sped-up failure log, \`${instead}\` sets how long repairs take`,
   'stand-in-target': ({ target, standIn, disks }) =>
     standIn === 'hottest'
       ? `among ${disks} disks, ${target} may get too few requests, so the fault targets the busiest disk`

@@ -47,12 +47,9 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
     const shares = `${formatPercent(short.got / blocks)} of the blocks in place of ${formatPercent(short.chosen / blocks)}`;
     return [found, `So ${short.node} got ${shares}; see ${setting}`];
   },
-  'bulk-fill': () => 'The store was filled in bulk, so balancers and caches saw no puts before time 0',
   unanswered: ({ requests, cause }) =>
     `${requests} requests were never answered and count as unknown, which lowers availability: ` +
     (cause === 'client-ended' ? "their client's process ended" : 'they were still open when the run was over'),
-  'after-last-bucket': ({ operations }) =>
-    `Operations that ended after the last time bucket, in the totals but not in the series: ${operations}`,
   'not-kept': ({ what, count }) => `The run had ${count} more ${NOT_KEPT[what]} than the record keeps`,
   'blocks-lost': ({ blocks, isRetracted, intactIn }) =>
     intactIn

@@ -29,9 +29,6 @@ export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
     `The ${level}s hold such different amounts that the CRUSH rule seems not to keep them apart, so the figures ` +
     `ignore ${level}s. If a host was just removed, ask again after its rebuild. ` +
     `If a PG does not have ${copies} shards, set --code`,
-  'level-assumed-apart': ({ level }) =>
-    `This assumes that the CRUSH rule keeps ${level}s apart. With Ceph’s default, which keeps only hosts apart, ` +
-    'this loss may stop writes or destroy data: see ceph osd crush rule dump',
   'worst-class': ({ name, others }) =>
     [
       `This answer is for class ${formatName(name)} alone; --class selects another`,

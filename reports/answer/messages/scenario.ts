@@ -10,12 +10,6 @@ import { describeDefaultHardware, nameResourcePool } from './resources.ts';
 const MIN_PEAK_TO_MEAN = 1.25;
 
 export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
-  'binary-size': ({ reading, others }) =>
-    `${reading}; a plain number, such as 4e12, is bytes` +
-    (others.length === 0 ? '' : `. The same holds for ${others.length} more, such as ${others[0]}`),
-  'sub-second-duration': ({ durationMs }) =>
-    `the run lasts ${durationMs} ms: a plain number is milliseconds; write '${durationMs}s' for seconds`,
-  'no-blocks': () => 'no request reads or writes a block: data nodes have nothing to do',
   idle: ({ busyShare, rate }) =>
     `data nodes are busy for ${formatRoughPercent(busyShare)} of the busiest second: no request queues, so balancers ` +
     `may differ more under load; 50 % takes about ${Math.round(0.5 / busyShare)} times as many requests` +
@@ -53,12 +47,6 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'few-requests': ({ requests, times }) =>
     `the played part has few requests (${Math.round(requests)}) and is played ${Math.round(times)} times over: ` +
     'a few objects decide the result; use a longer log',
-  'mixed-fill': ({ byClients, inBulk }) =>
-    `the store is filled by the clients for ${byClients}, but in bulk for ${inBulk}, ` +
-    `so their balancers and rebalancers start differently; use ${adviseSet('fill=clients')}`,
-  'fill-as-heat': ({ variant, puts }) =>
-    `with ${formatName(variant)}, the rebalancer counts the ${puts} puts that preload the store as traffic, ` +
-    `and may move data for them; use ${adviseSet('fill=bulk')}`,
   'fault-in-warmup': ({ fault, isOver, warmupMs }) =>
     `${fault} ${isOver ? 'ends' : 'starts'} within the warm-up: ` +
     `no figure shows ${isOver ? 'it' : 'the state before it'}; start it after ${warmupMs} ms`,
@@ -66,9 +54,6 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `it is a share of the disks, so your options also change the data, from ${formatBytes(writtenBytes)} to ` +
     `${formatBytes(bytes)}; for equal data, use ${adviseSet(`cluster.stored=${formatSizeSetting(writtenBytes)}`)}`,
   'unused-standby': ({ fault }) => `standby nodes are never started; add ${fault} to \`faults\`, or leave them out`,
-  'added-node-runs': ({ node, firstStandby }) =>
-    `${node} runs from the start, so \`add-nodes\` can't add it; ` +
-    `set cluster.data.standby, and add ${firstStandby} or later`,
   'many-requests': ({ requests, shorterMs, canRunLong, isScripted }) =>
     `a trial plays about ${formatNumber(requests / 1e6)} million requests, which takes long to compute; ` +
     (isScripted
@@ -78,9 +63,6 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'few-partitions': ({ nodes, partitions, replicas, enough }) =>
     `${nodes} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: ` +
     `the load is uneven under any balancer; use ${adviseSet(`cluster.partitions=${enough}`)}`,
-  'fraction-of-count': ({ figure, limit }) =>
-    `\`${figure}\` is a count, so a limit of ${limit} allows none. For a share of the requests, ` +
-    'limit `availability` or a percentile',
   'objective-unreachable': ({ cause, limit, bound, op }) => {
     const why = {
       'above-max': `${limit} is above \`max\`, ${bound}`,
@@ -91,9 +73,6 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     }[cause];
     return `${why}; the objective is missed whatever happens`;
   },
-  'objective-unsampled': ({ op, needed, expected }) =>
-    `the objective takes at least ${needed} ${op}s after warm-up, and about ${Math.round(expected)} are expected: ` +
-    `it can't be judged; run longer, or raise the request rate`,
   'equal-variants': ({ other }) =>
     `a variant is identical to ${formatName(other)}: its settings change nothing; set something else, or leave one out`,
   'equal-weights': ({ weights }) =>
@@ -123,12 +102,8 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'split-unfinished': ({ variant, splitMs }) =>
     `a split takes about ${splitMs / 1_000} s, one \`holdMs\` for each replica, so ` +
     `${formatName(variant)} is measured before it can finish; use a \`warmup\` at least that long`,
-  'shared-processes': ({ variant }) =>
-    `with ${formatName(variant)}, all loads use the same client processes, so max-per-client refuses ` +
-    `them together; use ${adviseSet('cluster.clients.byLoad=true')}`,
   'unnoticed-restart': ({ fault, suspectAfterMs }) =>
     `a node that is back from its ${fault} within \`suspectAfterMs\` (${suspectAfterMs} ms) keeps its primaries`,
-  'one-seed': () => 'one seed cannot show a significant difference, so no variant can win; use 5 or more',
   'slow-rebalancers': ({ names, nodes, partitions }) =>
     `"all" leaves out ${names.join(' and ')}: too slow for ${nodes} nodes and ${partitions} partitions; ` +
     `to wait anyway, use ${advise('--rebalancers', `all,${names.join()}`)}`,

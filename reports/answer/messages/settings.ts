@@ -1,7 +1,6 @@
-import { formatSuggestion } from '../../../sim/base/names.ts';
 import { formatExactMs } from '../../../sim/base/units.ts';
 import type { SettingFacts, SettingNeed } from '../../../sim/notices/settings.ts';
-import { formatBytes, formatList, formatShortList } from '../format.ts';
+import { formatList, formatShortList } from '../format.ts';
 import type { Messages } from './messages.ts';
 
 const UNMET: Record<SettingNeed, string> = {
@@ -23,13 +22,6 @@ function wayOn(setting: string): string {
 }
 
 export const SETTING_MESSAGES: Messages<SettingFacts> = {
-  'backfill-beyond-disk': ({ backfillRate, diskBytesPerS }) =>
-    `a disk with a bandwidth of ${formatBytes(diskBytesPerS)}/s cannot reach the backfill rate of ` +
-    `${formatBytes(backfillRate)}/s; if yours are faster, set cluster.data.disk.bandwidthPerS`,
-  'disks-from-backfill': ({ diskBytesPerS, differs }) =>
-    `to reach the backfill rate, your disks are assumed to have a bandwidth of ${differs ? 'up to ' : ''}` +
-    `${formatBytes(diskBytesPerS)}/s, which also lowers latency${differs ? ' in the faster variants' : ''}; ` +
-    'give the real one as cluster.data.disk.bandwidthPerS',
   'replaced-by-variant': ({ setting, option, by, variants }) => {
     const names = `the ${variants.length === 1 ? 'variant' : 'variants'} ${formatShortList(variants, 3)}`;
     const given = option === '--set' ? `--set ${setting}` : (option ?? `the scenario's ${setting}`);
@@ -40,13 +32,8 @@ export const SETTING_MESSAGES: Messages<SettingFacts> = {
     `its \`faults\` replace the scenario's, so it plays no ${formatList(kinds, 'or')}; to keep one, write it there too`,
   'replaced-by-option': ({ setting, option, by }) =>
     `--set ${setting} is replaced by ${option === 'sweep' ? 'the sweep of' : 'the later --set'} ${by}`,
-  'replaced-by-setting': ({ setting, by, variants }) =>
-    `${setting} is replaced by ${by} under ${formatShortList(variants, 3)}; give only one of the two`,
   'replaced-by-listing': ({ setting }) => `${setting} is not played, because your listing gives it${wayOn(setting)}`,
   'setting-cannot-act': ({ setting, need }) => `${setting} ${UNMET[need]}`,
-  'unknown-cost': ({ kind, nearest, kinds }) =>
-    `these nodes get no message of the kind ${kind}, so its cost is ignored; ` +
-    `the kinds of request are ${kinds.join(', ')}${formatSuggestion(nearest ?? undefined, ';')}`,
   'timers-follow': ({ timers, variant }) => {
     const values = timers.map(({ name, ms }) => `${name} ${formatExactMs(ms)}`).join(', ');
     if (variant === null) return `timers that you did not set are derived from those that you did: ${values}`;

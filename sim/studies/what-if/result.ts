@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { type Notice, type NoticeFacts, type NoticeKind, notice, type Severity } from '../../notices/notice.ts';
+import { type IssuedKind, type Notice, type NoticeFacts, notice, type Severity } from '../../notices/notice.ts';
 import type { Device } from '../../topology/device.ts';
 import type { CopyElsewhere, ListedState } from '../../topology/state.ts';
 import type { Balancing } from '../../topology/systems.ts';
@@ -137,8 +137,8 @@ export interface Growth extends Outlook {
 }
 
 type CountedNoticeKind = {
-  [Kind in NoticeKind]: { count: number } extends NoticeFacts[Kind] ? Kind : never;
-}[NoticeKind];
+  [Kind in IssuedKind]: { count: number } extends NoticeFacts[Kind] ? Kind : never;
+}[IssuedKind];
 
 export function countNotices(kind: CountedNoticeKind, severity: Severity, count: number): readonly Notice[] {
   return count > 0 ? [notice<CountedNoticeKind>(kind, severity, { count })] : [];

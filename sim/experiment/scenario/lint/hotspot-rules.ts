@@ -1,4 +1,4 @@
-import type { NoticeFacts, NoticeKind } from '../../../notices/notice.ts';
+import type { IssuedKind, NoticeFacts } from '../../../notices/notice.ts';
 import type { FaultSpec } from '../../../simulator/faults/fault.ts';
 import { clientConfigSchema } from '../../../store/client/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
@@ -13,7 +13,7 @@ import type { Rule, VariantWithLoadEstimate } from './rule.ts';
 const HEAT_SPLIT_TOLERANCE = 1.2;
 
 /** Builds a rule that warns once, about the first variant for which `factsOf` returns facts. */
-function warnOfFirstVariant<Kind extends NoticeKind>(
+function warnOfFirstVariant<Kind extends IssuedKind>(
   path: string,
   kind: Kind,
   factsOf: (variant: VariantWithLoadEstimate) => NoticeFacts[Kind] | undefined,

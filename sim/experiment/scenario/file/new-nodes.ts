@@ -1,9 +1,9 @@
-import { isObject } from '../../input/fields.ts';
-import { MAX_DISKS } from '../../topology/too-large.ts';
-import { valueAt, withSetting } from '../scenario/file/set-path.ts';
-import { scenarioSchema } from '../schema/scenario-schema.ts';
-import { newNodeLike } from './layout.ts';
-import type { ClusterSource } from './source.ts';
+import { isObject } from '../../../input/fields.ts';
+import { MAX_DISKS } from '../../../topology/too-large.ts';
+import { newNodeLike, withOverride } from '../../cluster/layout.ts';
+import type { ClusterSource } from '../../cluster/source.ts';
+import { scenarioSchema } from '../../schema/scenario-schema.ts';
+import { valueAt, withSetting } from './set-path.ts';
 
 const NODES = 'cluster.data.overrides';
 
@@ -28,13 +28,4 @@ export function withNodesBeyondImport(raw: unknown, source: ClusterSource | unde
     return [id, withOverride({ ...place, disk: { capacity: capacity ?? disk.capacity } }, own)] as const;
   });
   return withSetting(raw, { path: NODES, value: { ...nodes, ...Object.fromEntries(added) } });
-}
-
-/** Merges the scenario's override into an imported node. Overriding one field of the disk keeps its other fields. */
-export function withOverride(imported: unknown, own: unknown): object {
-  const base = isObject(imported) ? imported : {};
-  const change = isObject(own) ? own : {};
-  const disk =
-    isObject(base['disk']) && isObject(change['disk']) ? { disk: { ...base['disk'], ...change['disk'] } } : {};
-  return { ...base, ...change, ...disk };
 }
