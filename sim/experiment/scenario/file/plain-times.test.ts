@@ -68,6 +68,7 @@ describe('a trial that an earlier release saved', () => {
     const phases = [{ kind: 'thundering-herd', at: '3s', duration: 200, within: 100 }];
     const { scenario } = await load({
       ...BASE,
+      name: 'failure',
       question: 'What fails on seed 3?',
       traffic: { rate: 50, sizes, phases },
     });
@@ -88,7 +89,7 @@ describe('a trial that an earlier release saved', () => {
   });
 
   it('differs in that from a file of the user’s', async () => {
-    const { scenario } = await load({ ...BASE, traffic: { rate: 50, sizes } });
+    const { scenario } = await load({ ...BASE, question: 'Does mine lose to ring?', traffic: { rate: 50, sizes } });
     expect(scenario.traffic).toMatchObject({ sizes: { smallBytes: 16_000, largeBytes: 4_000_000 } });
   });
 });

@@ -39,7 +39,7 @@ export async function readScenario(path: string, file: string, load = importData
   inputFileChannel.publish(path);
   if (isYamlOrJson(path) || isPipe(path)) {
     const text = await ScenarioDocument.read(path, file);
-    return { file, text, raw: migrateSavedTrial(path, text.raw) };
+    return { file, text, raw: migrateSavedTrial(text.raw) };
   }
   // A file without a default export is not imported, because it may be a script with side effects.
   const importScenario = async () => ((await mayExportDefault(path)) ? load(path) : {});
