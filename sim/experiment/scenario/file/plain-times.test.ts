@@ -82,6 +82,7 @@ describe('a trial that an earlier release saved', () => {
     const question = 'What does the store do when these failures fall within one repair time?';
     const { scenario } = await load({
       ...BASE,
+      name: 'data-loss',
       question,
       traffic: { rate: 50, sizes: { kind: 'fixed', bytes: '4kb' } },
     });
