@@ -208,7 +208,8 @@ function readSizes(table: Table<Column>, column: Column, wholes: readonly number
     const unit = splitSize(cell(column))[1] || usual;
     const bytes = value === 0 ? 0 : value * (unit === '%' ? (wholes[at] ?? Number.NaN) / 100 : bytesPer(unit, 1000));
     if (bytes >= 0) return Math.round(bytes);
-    const other = unit === '%' && wholes.length === 0 ? ', or a percentage beside a column capacity' : '';
+    const ofCapacity = wholes.length > 0 ? ', or a share of the capacity, such as 64%' : '';
+    const other = unit === '%' && wholes.length === 0 ? ', or a percentage beside a column capacity' : ofCapacity;
     throw new InputError(`${title}: found '${cell(column)}'; accepted: a size with its unit, such as 4 TB${other}`, {
       line,
     });

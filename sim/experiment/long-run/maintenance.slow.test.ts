@@ -189,7 +189,7 @@ describe('a rolling restart', () => {
   });
 
   it('stays an ordinary run unless cluster.stored is written', async () => {
-    const faults = [{ kind: 'rolling-restart', target: 'data-*', at: '1s', duration: '9s' }];
+    const faults = [{ kind: 'rolling-restart', target: 'data-*', downMs: 200, at: '1s', duration: '9s' }];
     const isLong = async (settings: object) =>
       isLongRun((await trialOf('heal-a-terabyte.yaml', settings)).variant.scenario);
     expect([await isLong({ faults }), await isLong({ faults, 'cluster.stored': 'imported' })]).toEqual([false, true]);

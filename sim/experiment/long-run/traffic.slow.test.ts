@@ -230,11 +230,11 @@ describe('what is not played', () => {
   it.each<[string, string[], string, Record<string, unknown>]>([
     ['a plain restart', [], 'met', down('data-2')],
     ['the default member’s zone', ['servers'], 'met', down('zone:a')],
-    ['a written sole member’s zone', ['servers'], 'not-judged', { ...down('zone:a'), ...members(1, 3) }],
+    ['a written sole member’s zone', ['servers'], 'missed', { ...down('zone:a'), ...members(1, 3) }],
     ['a zone with a minority', ['servers'], 'met', { ...down('zone:a'), ...members(3, 3) }],
-    ['a zone with the quorum', ['servers'], 'not-judged', { ...down('zone:a'), ...members(3, 2) }],
-    ['the only gateway’s zone', ['servers'], 'not-judged', { ...down('zone:a'), cluster: { gateways: { count: 1 } } }],
-    ['a cache', ['cold-caches'], 'not-judged', { ...down('data-2'), data: { ...fast, cacheBytes: '50%' } }],
+    ['a zone with the quorum', ['servers'], 'missed', { ...down('zone:a'), ...members(3, 2) }],
+    ['the only gateway’s zone', ['servers'], 'missed', { ...down('zone:a'), cluster: { gateways: { count: 1 } } }],
+    ['a cache', ['cold-caches'], 'met', { ...down('data-2'), data: { ...fast, cacheBytes: '50%' } }],
     ['a miss', ['cold-caches'], 'missed', { ...down('data-2'), data: { cacheBytes: '5%' }, slo: { getP99Ms: 1 } }],
     ['missed writes', [], 'met', { ...down('data-2'), traffic: { sizes: 4e6, mix: { get: 1, put: 1 } } }],
     [
@@ -286,7 +286,7 @@ describe('what is not played', () => {
     ['a ramp to the end', [], 'met', pastEnd({ kind: 'ramp', at: 0, duration: '1h', rate: 20 })],
     ['a burst to the end', ['late-phases'], 'met', pastEnd({ kind: 'step', at: '59m', duration: '1m', rate: 20 })],
     ['a count', ['counts'], 'not-judged', { slo: { failed: 0 } }],
-    ['a deadline', ['deadline'], 'met', { ...down('data-2'), convergeWithin: '1s' }],
+    ['a deadline', [], 'met', { ...down('data-2'), convergeWithin: '1s' }],
     [
       'puts beside deletes',
       ['unknown-growth'],

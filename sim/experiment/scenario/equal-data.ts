@@ -17,12 +17,9 @@ export function withDataOf<Variant extends Pick<ResolvedVariant, 'scenario'>>(
   const ownBytes = storedBytesOf(cluster);
   const isShare = String(cluster.stored).endsWith('%');
   const baselineBytes = isShare ? storedBytesOf({ ...baseline, stored: cluster.stored }) : ownBytes;
-  const stored = Math.round((baselineBytes * overheadOf(cluster)) / overheadOf(baseline));
+  const stored = Math.round(
+    (baselineBytes * redundancySchemeOf(cluster).overhead) / redundancySchemeOf(baseline).overhead,
+  );
   if (Math.abs(stored - ownBytes) <= 1) return variant;
   return { ...variant, scenario: { ...scenario, cluster: { ...cluster, stored } }, holdsBaselineData: true };
-}
-
-function overheadOf(cluster: ClusterSpec): number {
-  const { width, dataShards } = redundancySchemeOf(cluster);
-  return width / dataShards;
 }

@@ -358,8 +358,6 @@ describe('the setup', () => {
   it.each([
     ['keys', 10_000, {}],
     ['keys', undefined, { traffic: { rate: 5, workload: 'ycsb-a' } }],
-    ['restartDownMs', 200, { faults: [{ ...CRASH, kind: 'rolling-restart', duration: '1s' }] }],
-    ['restartDownMs', undefined, { faults: [{ ...CRASH, kind: 'rolling-restart', duration: '1s', downMs: 200 }] }],
     ['processCrashes', 1, { faults: [CRASH] }],
     ['processCrashes', undefined, { faults: [{ ...CRASH, mode: 'process' }] }],
     ['processCrashes', undefined, { cluster: SIZED, faults: [CRASH] }],

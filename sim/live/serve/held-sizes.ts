@@ -4,6 +4,7 @@ import { parseByteSize } from '../../base/units.ts';
 import { numericUnitAt } from '../../experiment/scenario/file/quantities.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
+import { defaultNameOf, GROUPS } from './cluster-file.ts';
 import type { ClusterConfig } from './config.ts';
 
 /**
@@ -12,14 +13,12 @@ import type { ClusterConfig } from './config.ts';
  * change their weights, and move data.
  */
 export function withHeldSizes(file: unknown, held: readonly ClusterConfig[]): unknown {
-  const capacities = held.flatMap(({ nodes }) =>
-    nodes.flatMap((node) => (node.role === 'gateway' ? [] : node.capacity)),
-  );
+  const keptCapacities = capacitiesToKeep(file, held);
   const isShipped = rebalancers.has(String(valueAt(file, 'rebalancer.name')));
   const sizeAt = (path: string, text: string) => {
-    const binary = parseByteSize(text.replace(/\/s$/, ''), 1024);
+    const binary = binaryReadingOf(text);
     if (binary === undefined) return text;
-    if (/^(metadata|dataNodes)\.\d+\.capacity$/.test(path)) return capacities.includes(binary) ? binary : text;
+    if (path.endsWith('.capacity')) return keptCapacities.has(path) ? binary : text;
     const unit = numericUnitAt(path);
     if (!unit?.name.startsWith('size')) return text;
     const heldValues = held.map((config) => valueAt(config, path));
@@ -35,4 +34,25 @@ export function withHeldSizes(file: unknown, held: readonly ClusterConfig[]): un
     return isObject(value) ? mapValues(propertiesOf(value), (each, field) => keep(each, [...path, field])) : value;
   };
   return keep(file, []);
+}
+
+function binaryReadingOf(size: unknown): number | undefined {
+  return typeof size === 'string' ? parseByteSize(size.replace(/\/s$/, ''), 1024) : undefined;
+}
+
+/** The paths of the capacities that their nodes hold in 1,024s, and of new nodes that are written like those. */
+function capacitiesToKeep(file: unknown, held: readonly ClusterConfig[]): ReadonlySet<string> {
+  const paths = GROUPS.flatMap(({ field, role }) => {
+    const written = valueAt(file, field);
+    const nodes = (Array.isArray(written) ? written : []).map((node, position) => {
+      const name = valueAt(node, 'name') ?? defaultNameOf(role, position);
+      const known = held.flatMap((config) => config.nodes.filter((each) => each.name === name));
+      const bytes = binaryReadingOf(valueAt(node, 'capacity'));
+      const isHeld = known.some(({ capacity }) => capacity === bytes);
+      return { path: `${field}.${position}.capacity`, bytes, isHeld, isNew: known.length === 0 };
+    });
+    const heldBytes = new Set(nodes.flatMap(({ bytes, isHeld }) => (isHeld ? [bytes] : [])));
+    return nodes.flatMap(({ path, bytes, isHeld, isNew }) => (isHeld || (isNew && heldBytes.has(bytes)) ? path : []));
+  });
+  return new Set(paths);
 }

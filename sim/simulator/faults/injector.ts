@@ -60,6 +60,10 @@ export class FaultInjector {
   constructor(world: World, registry: FaultRegistry, faults: readonly FaultSpec[], options: FaultInjectorOptions = {}) {
     const targets = new TargetResolver(world, options.dynamic);
     const pinned = new Map(options.pinned?.map(({ position, groups }) => [position, groups]));
+    // A draw takes a disk that has failed before the run only if no other is left.
+    const neverDrawn = faults.flatMap(({ atMs, diskFailed, target }) =>
+      atMs === 0 && diskFailed && Array.isArray(target) ? target.map((id): [NodeId, number] => [id, Infinity]) : [],
+    );
     const hitsByOriginal = new Map<number, Map<NodeId, number>>();
     let active = 0;
     this.#omitted = new Set(options.omitted);
@@ -72,7 +76,7 @@ export class FaultInjector {
         explain(where, () => targets.check(selector, options.futureNodes ?? [], bound.acceptedTargets));
       explain(where, () => targets.checkApart(selectors));
       const stream = bound.isPassive ? `passive faults:${index}` : `faults:${active++}`;
-      const hits = hitsByOriginal.get(repeatOf ?? index) ?? new Map<NodeId, number>();
+      const hits = hitsByOriginal.get(repeatOf ?? index) ?? new Map(neverDrawn);
       hitsByOriginal.set(repeatOf ?? index, hits);
       return new ScheduledFault(world, targets, bound, world.kernel.stream(stream), hits, pinned.get(index));
     });

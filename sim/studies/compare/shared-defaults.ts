@@ -6,7 +6,7 @@ import { hasCustomLayer } from '../../experiment/custom/plugins.ts';
 import { requestRatePerS } from '../../experiment/demand/demand.ts';
 import { toFaultSpecs } from '../../experiment/faults/faults.ts';
 import { writtenFaults } from '../../experiment/faults/repeats.ts';
-import { isLongRun } from '../../experiment/real-size.ts';
+import { isLongRun, needsRealSize } from '../../experiment/real-size.ts';
 import { isAtOrBelow, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
@@ -55,15 +55,26 @@ function chooseTimes({ raw, scenario, hasDefaultDuration }: LoadedScenario, vari
     if (hasDefaultDuration) return { warmup: splitMs, duration: splitMs + DEFAULT_DURATION_MS };
     return scenario.duration < splitMs + MIN_MEASURED_MS ? {} : { warmup: splitMs };
   }
+  if (!scenarios.every(isOnlyAboutMoves)) return {};
   const startMs = Math.max(0, ...scenarios.flatMap(startsOfMoves));
   return hasDefaultDuration && startMs >= scenario.duration ? { duration: startMs + DEFAULT_DURATION_MS } : {};
 }
 
 /** Whether nothing is scheduled that a warm-up would hide. */
-function isUneventful({ faults, traffic }: TrialScenario): boolean {
-  const isSteady = ([, load]: ReturnType<typeof loadsByPath>[number]) =>
-    'phases' in load && load.phases.length === 0 && !load.at && load.duration === undefined;
-  return faults.length === 0 && loadsByPath(traffic).every(isSteady);
+function isUneventful(scenario: TrialScenario): boolean {
+  return scenario.faults.length === 0 && hasSteadyTraffic(scenario);
+}
+
+function hasSteadyTraffic({ traffic }: TrialScenario): boolean {
+  return loadsByPath(traffic).every(
+    ([, load]) => 'phases' in load && load.phases.length === 0 && !load.at && load.duration === undefined,
+  );
+}
+
+/** Further calm seconds would dilute any other event, and could turn a missed objective on requests into a met one. */
+function isOnlyAboutMoves(scenario: TrialScenario): boolean {
+  const startsMoves = writtenFaults(scenario.faults).length === startsOfMoves(scenario).length;
+  return startsMoves && hasSteadyTraffic(scenario) && Object.keys(scenario.slo).every(needsRealSize);
 }
 
 /** The times at which metadata starts to repair a lost data node, or to fill a new one. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { cos, exp, ln } from '../../base/math.ts';
-import { formatBytes, percent } from '../../base/units.ts';
+import { formatBytes, formatExactBytes, percent } from '../../base/units.ts';
 import { fraction, notNegative, numberField, positive, strict } from '../../input/fields.ts';
 import { byteSize } from '../../input/units.ts';
 import { mix32, mixPair, toUnit } from '../hash.ts';
@@ -64,14 +64,14 @@ function lognormal(spec: z.output<typeof lognormalSchema>): SizeModel {
       const normal = radius * cos(2 * Math.PI * toUnit(mix32(hash ^ 0x5bd1e995)));
       return Math.round(Math.min(maxBytes, Math.max(minBytes, medianBytes * exp(sigma * normal))));
     },
-    describe: () => `median ${formatBytes(medianBytes, 1024)}, sigma ${sigma}`,
+    describe: () => `median ${formatSize(medianBytes)}, sigma ${sigma}`,
   };
 }
 
 function pareto({ minBytes, maxBytes, shape }: z.output<typeof paretoSchema>): SizeModel {
   return {
     sizeBytes: (hash) => Math.round(Math.min(maxBytes, minBytes * exp(-ln(toUnit(hash)) / shape))),
-    describe: () => `from ${formatBytes(minBytes, 1024)}, Pareto ${shape}`,
+    describe: () => `from ${formatSize(minBytes)}, Pareto ${shape}`,
   };
 }
 
@@ -80,8 +80,7 @@ function bimodal({ smallBytes, largeBytes, largeShare, sigma }: z.output<typeof 
   const large = lognormal({ kind: 'lognormal', medianBytes: largeBytes, sigma });
   return {
     sizeBytes: (hash, rank) => (toUnit(mix32(hash ^ 0x2545f491)) < largeShare ? large : small).sizeBytes(hash, rank),
-    describe: () =>
-      `${formatBytes(smallBytes, 1024)}, or ${formatBytes(largeBytes, 1024)} of ${percent(largeShare, { digits: 3 })}`,
+    describe: () => `${formatSize(smallBytes)}, or ${formatSize(largeBytes)} of ${percent(largeShare, { digits: 3 })}`,
   };
 }
 
@@ -133,9 +132,14 @@ export const sizeKinds = kindsFor<number, SizeModel>()(
     schema: fixedSchema,
     build: ({ bytes: size }) => ({
       sizeBytes: () => Math.round(size),
-      describe: () => `${formatBytes(size, 1024)} each`,
+      describe: () => `${formatSize(size)} each`,
     }),
   },
   ...variable,
   { schema: correlatedSchema, build: correlated },
 );
+
+/** A size that is round in decimal units was written in those. */
+function formatSize(bytes: number): string {
+  return formatBytes(bytes, /[kMGTP]B$/.test(formatExactBytes(bytes)) ? 1000 : 1024);
+}

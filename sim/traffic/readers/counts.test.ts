@@ -16,7 +16,10 @@ function read(...lines: readonly string[]) {
 it.each([
   ['time,key,op,size,count', '0,a,get,9,3', '1,b,get,9,0', '2,b,get,9,2'],
   ['time,key,op,size,hits', '0,a,get,9,4', '1,b,get,9,'],
-  ['{"time":0,"url":"/a","method":"GET","status":200,"size":9,"requests":5}'],
+  [
+    '{"time":0,"url":"/a","method":"GET","status":200,"size":9,"requests":4}',
+    '{"time":1,"url":"/a","method":"GET","status":200,"size":9,"requests":1}',
+  ],
 ])('reads a count as that many requests: %s', async (...lines) => {
   const { count, origin } = await read(...lines);
   expect(count).toBe(5);
@@ -50,4 +53,20 @@ it.each([
   ['time,key,sample_rate', '0,a,0.01', 'field sample_rate is 0.01'],
 ])('refuses %s', async (header, row, message) => {
   await expect(read(header, row)).rejects.toThrow(message);
+});
+
+it('finds the period of rows whose times are off by seconds', async () => {
+  const rows = [0, 61, 120, 182, 240].map((second) => `${1_715_000_000 + second},a,600`);
+  const { timeMs } = await read('time,key,count', ...rows);
+  expect(Math.max(...tallyTimes(timeMs, 1_000, 300_000))).toBeLessThan(30);
+});
+
+it('leaves a period empty whose row counts no request', async () => {
+  const rows = [600, 0, 600].map((count, minute) => `2024-05-13T00:0${minute}:00Z,a,${count}`);
+  const { timeMs } = await read('time,key,count', ...rows);
+  expect([...tallyTimes(timeMs, 60_000, 180_000)].map((count) => Math.round(count / 100))).toEqual([6, 0, 6]);
+});
+
+it('refuses counts that all have one time', async () => {
+  await expect(read('time,key,count', '2024-05-13,a,8640', '2024-05-13,b,8640')).rejects.toThrow('gives no rate');
 });

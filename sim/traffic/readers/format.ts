@@ -39,6 +39,8 @@ export interface TraceRecord {
  * Stateful: a header names the columns of later lines.
  */
 export interface LineParser {
+  /** In a table of counts, the period that a row covers. It is known only after the last line. */
+  periodMs?(): number | undefined;
   /**
    * The records of a line; none for a line that is well formed but no request for an object.
    * @throws InputError when the line is malformed.

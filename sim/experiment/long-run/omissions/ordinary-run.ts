@@ -72,6 +72,8 @@ function faultsAt(atMs: number, played: PlayedRun): ParsedScenarioFault[] {
     const fault = played.input.scenario.faults[position];
     const { startMs = 0, endMs } = planned[position] ?? {};
     if (fault === undefined || isOperatorQuery(fault) || startMs > atMs || (endMs ?? Infinity) <= atMs) return [];
+    // Every run of an imported cluster starts from the listed states.
+    if (fault['isListed']) return [];
     const isRepaired = endMs == null && startMs < sinceMs;
     if (isRepaired && fault.kind === 'wipe-disk') return [];
     // Losses that were repaired one after the other must not strike at once. Their nodes only have to be gone.

@@ -53,6 +53,23 @@ describe('an objective that a long run would leave open', () => {
     expect(judgeObjective(record.figures['getP99Ms'], { max: 20_000 })).toBe('met');
   });
 
+  it('is missed if a node returns with a cold cache only when the traffic has risen', async () => {
+    const traffic = { ...RESTART.traffic, rate: 2, phases: [{ kind: 'step', at: '2h', rate: 250 }] };
+    const faults = [{ ...RESTART.faults[0], duration: '2h' }];
+    const cluster = { ...RESTART.cluster, settings: { metadata: { replaceAfterMs: '1d' } } };
+    const record = await playScenario({ ...RESTART, cluster, traffic, faults, slo: { getP99Ms: 30 } });
+    expect(judgeObjective(record.figures['getP99Ms'], { max: 30 })).toBe('missed');
+  });
+
+  it('stays open if the overload is that of a link, whose queue no record has', async () => {
+    const scenario = viral(3);
+    const patient = { client: { deadlineMs: '1min', gatewayTimeoutMs: '1min' }, gateway: { attemptTimeoutMs: '1min' } };
+    const cluster = { ...scenario.cluster, data: { count: 6, disk: 'nvme' }, gateways: { count: 1 } };
+    const narrow = { ...cluster, network: { bandwidthPerS: '18MB/s' }, settings: patient };
+    const record = await playScenario({ ...scenario, cluster: narrow });
+    expect(record.figures['getP99Ms']?.notPlayed).toBe('overload');
+  });
+
   it('stays open while the queues still grow', async () => {
     const record = await playScenario(viral(3));
     expect(record.figures['getP99Ms']?.notPlayed).toBe('overload');

@@ -1,8 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { propertiesOf } from '../../../base/collections.ts';
 import { longRunSchema, recordSchema } from '../../../record/schema.ts';
 import { withFolder } from '../../../testdata/folders.ts';
 import { overrides } from '../../scenario/file/override.ts';
+import { withTimeUnits } from '../../scenario/file/plain-times.ts';
 import { loadScenario, resolveVariant } from '../../scenario/load.ts';
 import { runTrial, trafficOf } from '../../trial.ts';
 import type { Trial } from '../../trial-input.ts';
@@ -19,7 +21,7 @@ export const RATE = 32 * 1024 * 1024;
 /** A scenario of this folder or of the catalogue, with settings by path. */
 export async function trialOf(name: string, settings: object = {}, variant?: string, seed = 1): Promise<Trial> {
   const root = import.meta.dirname;
-  const sets = overrides('--set', settings);
+  const sets = overrides('--set', propertiesOf(withTimeUnits(settings)));
   const loaded = await loadScenario(root, name.endsWith('.yaml') ? resolve(root, name) : name, sets);
   const { baseline, variants } = loaded.scenario;
   const [first = ''] = Object.keys(variants);
@@ -40,7 +42,7 @@ export async function longRun(...choice: Parameters<typeof trialOf>) {
 export async function withScenarioFile<T>(scenario: object, use: (file: string) => Promise<T>): Promise<T> {
   return withFolder((folder) => {
     const file = join(folder, 'written.yaml');
-    writeFileSync(file, JSON.stringify(scenario));
+    writeFileSync(file, JSON.stringify(withTimeUnits(scenario)));
     return use(file);
   });
 }

@@ -41,15 +41,19 @@ export function saturatedAtEnd({ resources = [], buckets, scenario }: RunRecord)
 }
 
 /**
- * Whether no queue of a saturated device is longer in the last third of a run than in the third before. A queue that
- * grows steadily from the start is two thirds longer.
+ * Whether the queue of every saturated device has kept one length over the last two thirds of a run, as it does at a
+ * limit on requests in flight. The record has no queues of links, so a saturated link never counts as settled.
  */
 export function haveQueuesSettled(record: RunRecord): boolean {
-  const third = Math.floor(record.scenario.durationMs / record.buckets.widthMs / 3);
-  const saturated = new Set(saturatedAtEnd(record).flatMap(({ nodes }) => nodes));
+  const saturated = saturatedAtEnd(record);
+  if (saturated.some(({ resource }) => resource !== 'disk' && resource !== 'cpu')) return false;
+  const ids = new Set(saturated.flatMap(({ nodes }) => nodes));
+  const sixth = Math.floor(record.scenario.durationMs / record.buckets.widthMs / 6);
   return record.nodes.every(({ id, series: { queueMean } }) => {
-    const queueIn = (part: number) => sumOf(queueMean.slice(part * third, (part + 1) * third), (length) => length ?? 0);
-    return !saturated.has(id) || queueIn(2) <= MAX_SETTLED_RISE * queueIn(1);
+    const queues = [2, 3, 4, 5].map((part) =>
+      sumOf(queueMean.slice(part * sixth, (part + 1) * sixth), (length) => length ?? 0),
+    );
+    return !ids.has(id) || Math.max(...queues) <= MAX_SETTLED_RISE * Math.min(...queues);
   });
 }
 

@@ -37,6 +37,11 @@ describe('a time without a unit, beside a duration with one', () => {
     await expect(loading).rejects.toThrow(/--set: faults.0.at: found 5; .* 5s or 5ms$/);
   });
 
+  it('is refused in a file that gets its duration from --set', async () => {
+    const loading = load({ ...BASE, duration: undefined, ...crash({ at: 5 }) }, ['duration=20s']);
+    await expect(loading).rejects.toThrow('faults.0.at: found 5');
+  });
+
   it('is accepted as zero, in a field that ends in Ms, and where --set replaces it', async () => {
     const restart = { kind: 'rolling-restart', target: 'data-*', at: 0, duration: '9s', downMs: 200 };
     expect((await load({ ...BASE, faults: [restart] })).scenario.faults).toMatchObject([{ at: 0, downMs: 200 }]);

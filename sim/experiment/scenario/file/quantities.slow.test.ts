@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { toStoredWarnings } from '../../../../reports/answer/warnings.ts';
 import { HOME } from '../../../installation.ts';
 import { FIGURES } from '../../../record/schema.ts';
 import { faultRegistry } from '../../faults/operations.ts';
@@ -95,15 +94,13 @@ it('takes texts in a typed scenario', () => {
   });
 });
 
-it('says that 100TB is read as TiB', async () => {
-  const path = 'cluster.data.disk.capacity';
-  const message = '100TB is read as 100 TiB, which is 110 TB; a plain number, such as 4e12, is bytes';
-  expect(toStoredWarnings((await load({ [path]: '100TB' })).warnings)).toMatchObject([{ path, message }]);
-  expect((await load({ [path]: '100TiB', question: '4TB' })).warnings).toEqual([]);
+it('reads 100TB as on a disk’s label, without a warning', async () => {
+  const { scenario, warnings } = await load({ 'cluster.data.disk.capacity': '100TB' });
+  expect([scenario.cluster.data.disk?.capacity, warnings]).toEqual([100e12, []]);
 });
 
 it('labels the values of a sweep, and keeps the names of its variants', async () => {
-  const { sweep } = await load({ sweep: { [RATE]: [4e6, '16mb', 4_000_001] } });
+  const { sweep } = await load({ sweep: { [RATE]: [4e6, '16MiB', 4_000_001] } });
   expect(sweep?.axis.labels).toEqual(['4 MB/s', '16 MiB/s', '4\u202f000\u202f001 B/s']);
   expect(sweep?.variants.has('chance bytesPerSecond=4000000')).toBe(true);
   await expect(load({ sweep: { [TIMEOUT]: ['1s', 1_000] } })).rejects.toThrow('found 1 s twice');

@@ -322,9 +322,10 @@ it.each([
   expect(kindsOf(await ask(tree, question)).join()).not.toMatch(/domain-lacks-data|domains-differ/);
 });
 
-it.each([cephTree, catAllocation])('says in the words of --stored that 4.2TB is read as TiB: %o', async (print) => {
+it.each([cephTree, catAllocation])('reads --stored 4.2TB as less than the disks’ 3.96 TiB: %o', async (print) => {
   const listing = print([0, 1, 2, 3].map((host) => ({ ...disk(host, 0.5), size: 0.99 })));
-  await expect(ask(listing, { lose: ['n0'], stored: '4.2TB' })).rejects.toThrow(/^--stored: .* write 3.81TiB$/);
+  await expect(ask(listing, { lose: ['n0'], stored: '4.2TB' })).resolves.toMatchObject({ fits: false });
+  await expect(ask(listing, { lose: ['n0'], stored: '4.2TiB' })).rejects.toThrow(/^--stored: .* 4.35 TB$/);
 });
 
 it.each([
