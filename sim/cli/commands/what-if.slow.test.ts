@@ -39,10 +39,9 @@ describe('evenkeel what-if', () => {
     expect(readFileSync(report, 'utf8')).toContain('days from now');
   });
 
-  it('reads Gb/s of a link as bits, and says that Mb/s of a disk are bytes', async () => {
-    const { duration, notes } = await resultOf(SMALL, '--lose osd.15 --network 25Gb/s --backfill-rate 400Mb/s');
-    expect(duration.fast).toMatchObject({ hostBytesPerS: 25e9 / 8, diskBytesPerS: 400e6 });
-    expect(notes.join()).toContain('write 400Mbps for bits');
+  it('reads Gb/s of a link and Mb/s of a disk as bits', async () => {
+    const { duration } = await resultOf(SMALL, '--lose osd.15 --network 25Gb/s --backfill-rate 400Mb/s');
+    expect(duration.fast).toMatchObject({ hostBytesPerS: 25e9 / 8, diskBytesPerS: 50e6 });
   });
 
   it('shows that backfills slow clients', async () => {

@@ -10,6 +10,7 @@ import { isLongRun } from '../real-size.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { overrides } from './file/override.ts';
 import { lint } from './lint/lint.ts';
+import { checkIntendedInput } from './lint/refusals.ts';
 import { loadScenario, resolveVariant } from './load.ts';
 import { allSettings } from './reference/settings.ts';
 import { applySettings } from './variant.ts';
@@ -84,6 +85,7 @@ async function load(cluster: object, place: Place, settings: readonly Setting[])
   const file = join(folder, 'scenario.json');
   writeFileSync(file, JSON.stringify(applySettings({ ...plain, variants }, place === 'the file' ? settings : [])));
   const loaded = await loadScenario(folder, file, overrides('--set', place === '--set' ? values : {}));
+  await checkIntendedInput(folder, file, loaded, ['only']);
   const { warnings } = await lint(folder, loaded, ['only']);
   return { scenario: resolveVariant(loaded, 'only').scenario, notices: warnings.map(({ notice }) => notice) };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { lacksRoom, longRunRecords } from '../../../reports/compare/statistics/long-runs.ts';
 import { judgeObjective } from '../../record/schema.ts';
+import { storedBytesOf } from '../cluster/stored-bytes.ts';
 import { playScenario, TB, withScenarioFile } from '../long-run/testdata/runs.ts';
-import { storedBytesOf } from '../real-size.ts';
 import { loadScenario, resolveVariant } from './load.ts';
 
 const SCENARIO = {

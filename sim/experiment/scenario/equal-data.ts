@@ -1,4 +1,5 @@
-import { isLongRun, storedBytesOf } from '../real-size.ts';
+import { storedBytesOf } from '../cluster/stored-bytes.ts';
+import { isLongRun } from '../real-size.ts';
 import { redundancySchemeOf } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import type { ResolvedVariant } from './loaded-scenario.ts';

@@ -216,7 +216,7 @@ describe('every', () => {
 
   it('follows a change to faults that were resolved before', async () => {
     const { faults } = await scenarioOf({ duration: '9s', faults: [restart] });
-    const changed = await scenarioOf({ duration: '10s', faults }, 'faults.0.target=data-1');
+    const changed = await scenarioOf({ duration: 10_000, faults }, 'faults.0.target=data-1');
     expect(changed.faults.map(({ target }) => target)).toEqual(['data-1', 'data-1', 'data-1']);
   });
 

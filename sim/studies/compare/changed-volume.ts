@@ -1,5 +1,6 @@
 import { isUserError } from '../../base/errors.ts';
-import { isLongRun, storedBytesOf } from '../../experiment/real-size.ts';
+import { storedBytesOf } from '../../experiment/cluster/stored-bytes.ts';
+import { isLongRun } from '../../experiment/real-size.ts';
 import { isAtOrBelow } from '../../experiment/scenario/file/override.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';

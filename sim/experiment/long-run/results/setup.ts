@@ -3,8 +3,9 @@ import { hasTag, type TrialSetupSummary } from '../../../record/schema.ts';
 import { type TrafficCourse, TrafficPart } from '../../../traffic/course/traffic-course.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';
 import { assumedDiskBytes, DEFAULT_DISK_BYTES, hasWrittenDiskSize } from '../../cluster/assumed-disks.ts';
+import { storedBytesOf } from '../../cluster/stored-bytes.ts';
 import { summariseSetup } from '../../observation/setup.ts';
-import { recommendedPartitionCount, storedBytesOf } from '../../real-size.ts';
+import { recommendedPartitionCount } from '../../real-size.ts';
 import type { ResolvedVariant } from '../../scenario/loaded-scenario.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 

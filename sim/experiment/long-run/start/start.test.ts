@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ASSUMED_ROOM } from '../../../topology/rules.ts';
-import { storedBytesOf } from '../../real-size.ts';
+import { storedBytesOf } from '../../cluster/stored-bytes.ts';
 import { GB, MB, partial, smallCluster, smallVariant } from '../testdata/made-up.ts';
 import { disksOf, keepsFailureDomainSpread, nodeRenamer, rackName } from './disks.ts';
 import { diskBackfillRateOf, metadataSettingsOf, readOnlyFillOf } from './settings.ts';

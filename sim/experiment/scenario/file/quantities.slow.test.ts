@@ -16,14 +16,14 @@ const TIMEOUT = 'cluster.settings.gateway.attemptTimeoutMs';
 
 it.each<[string, number, (value: string | number) => object]>([
   ['1.1s', 1_100, (value) => ({ [TIMEOUT]: value })],
-  ['16mb', 16_777_216, (value) => ({ [RATE]: value })],
+  ['16mb', 16e6, (value) => ({ [RATE]: value })],
   ['16 MiB/s', 16_777_216, (value) => ({ 'variants.chance.set': { [RATE]: value } })],
   ['2m', 120_000, (decayMs) => ({ 'variants.chance.balancer': { name: 'ewma', options: { decayMs } } })],
   ['300us', 0.3, (meanMs) => ({ 'cluster.network.latency.rack': { kind: 'fixed', meanMs } })],
-  ['-1h', -3_600_000, (byMs) => ({ faults: [at(500).clockJump('data-1', { byMs })] })],
+  ['-1h', -3_600_000, (byMs) => ({ faults: [at('500ms').clockJump('data-1', { byMs })] })],
   ['2m', 120, (max) => ({ slo: { unavailableSeconds: { max } } })],
   ['99.9%', 0.999, (min) => ({ 'variants.chance.expect': { figures: { availability: { min } } } })],
-  ['30%', 0.3, (rate) => ({ faults: [{ kind: 'packet-loss', at: 500, target: 'data-1', rate }] })],
+  ['30%', 0.3, (rate) => ({ faults: [{ kind: 'packet-loss', at: '500ms', target: 'data-1', rate }] })],
   ['7 %', 0.07, (put) => ({ 'variants.chance.set': { 'traffic.mix': { get: 0.93, put } } })],
   ['20%', 0.2, (share) => ({ 'traffic.phases': [{ kind: 'hot-key', at: 0, share }] })],
   ['80%', 0.8, (low) => ({ 'variants.chance.rebalancer': { name: 'watermarks', options: { low } } })],

@@ -36,8 +36,9 @@ export function unplayedDataNodeWarnings(loaded: LoadedScenario, resolved: reado
 /** Finds settings of data nodes that another of the user's settings replaces. */
 export function hiddenDataNodeSettingIssues(loaded: LoadedScenario, variant: ResolvedVariant): FieldIssue[] {
   return unplayedIn(loaded, variant).flatMap(({ setting, because }) => {
-    // The file's own value is a default for further nodes, or the listed state that `stored` departs from.
-    if (placeOfSetting(loaded, variant, setting) === 'file') return [];
+    // The file's own value is a default for further nodes, or a hand-written listing that `stored` departs from.
+    const changesListing = because === 'stated-volume' && loaded.clusterSource !== undefined;
+    if (placeOfSetting(loaded, variant, setting) === 'file' && !changesListing) return [];
     if (because === 'stated-volume') {
       const advice = "write `stored: imported` to play each disk's used bytes";
       return replacedSettingIssues(loaded, variant, { setting, by: 'cluster.stored' }, advice);

@@ -1,7 +1,8 @@
 import { parse, stringify } from 'yaml';
 import { mapValues } from '../../../base/collections.ts';
+import { parseDuration } from '../../../base/units.ts';
 import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
-import { hasDurationWithUnit, withTimeUnits } from '../../../experiment/scenario/file/plain-times.ts';
+import { plainTimeIssues } from '../../../experiment/scenario/file/plain-times.ts';
 import type { ResolvedVariant } from '../../../experiment/scenario/loaded-scenario.ts';
 import { parseScenario, parseVariant, resolveAndAttachPilotVariant } from '../../../experiment/scenario/variant.ts';
 import type { ScenarioInput } from '../../../experiment/schema/scenario-schema.ts';
@@ -16,10 +17,10 @@ export type WrittenScenario = Readonly<Record<string, unknown>> & Pick<ScenarioI
 export type PluginsByPath = ReadonlyMap<string, object>;
 
 export function toYaml(scenario: WrittenScenario): string {
-  return stringify(hasDurationWithUnit(scenario) ? withTimeUnits(scenario) : scenario, {
-    aliasDuplicateObjects: false,
-    lineWidth: 100,
-  });
+  // A file may have plain times only beside a plain duration.
+  const durationMs = plainTimeIssues(scenario).length > 0 ? parseDuration(String(scenario['duration'])) : undefined;
+  const written = durationMs === undefined ? scenario : { ...scenario, duration: durationMs };
+  return stringify(written, { aliasDuplicateObjects: false, lineWidth: 100 });
 }
 
 /** Parses a scenario's YAML, and returns a function that resolves its variants as the loader does. @throws UserError */
