@@ -245,7 +245,6 @@ it('says in each command that a large node copies like one disk', async () => {
   for (const words of ['what-if --lose a', 'durability --code 3 --years 200'])
     expect((await study(words, file)).notices[0]).toMatchObject(large);
   expect(await noticesOn('rack-loss', { 'cluster.import': file })).toContainEqual(large);
-  expect(await noticesOn('rack-loss', { 'cluster.import': file, 'cluster.backfillRate': 5e8 })).not.toContainEqual(
-    large,
-  );
+  const fast = { 'cluster.backfillRate': 5e8, 'cluster.data.disk.bandwidthPerS': 2e9 };
+  expect(await noticesOn('rack-loss', { 'cluster.import': file, ...fast })).not.toContainEqual(large);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lacksRoom, longRunRecords } from '../../../reports/compare/statistics/long-runs.ts';
 import { judgeObjective } from '../../record/schema.ts';
+import { planComparison } from '../../studies/compare/plan.ts';
 import { storedBytesOf } from '../cluster/stored-bytes.ts';
 import { playScenario, TB, withScenarioFile } from '../long-run/testdata/runs.ts';
 import { loadScenario, resolveVariant } from './load.ts';
@@ -39,6 +40,12 @@ describe('the variants of a long run', () => {
     expect(await storedIn({ sweep: { 'cluster.data.count': [10, 20] } })).toEqual([48, 48]);
     const byVolume = { variants: { three: {}, coded: { code: '4+2' } }, sweep: { 'cluster.stored': ['30%', '60%'] } };
     expect(await storedIn(byVolume)).toEqual([24, 48, 12, 24]);
+  });
+
+  it('hold the data of the variant that the cluster runs today', async () => {
+    const options = { set: [], code: ['4+2', '3'], current: 'code-3', seeds: [1], out: '', cache: false } as const;
+    const { loaded, variants } = await withScenarioFile(SCENARIO, (file) => planComparison('/', file, options));
+    expect(variants.map((name) => storedBytesOf(resolveVariant(loaded, name).scenario.cluster) / TB)).toEqual([24, 48]);
   });
 
   it('are played even if they cannot hold it, and then meet no objective', async () => {

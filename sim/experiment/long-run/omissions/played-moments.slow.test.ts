@@ -56,7 +56,7 @@ describe('an objective that a long run would leave open', () => {
   it('is missed if a node returns with a cold cache only when the traffic has risen', async () => {
     const traffic = { ...RESTART.traffic, rate: 2, phases: [{ kind: 'step', at: '2h', rate: 250 }] };
     const faults = [{ ...RESTART.faults[0], duration: '2h' }];
-    const cluster = { ...RESTART.cluster, settings: { metadata: { replaceAfterMs: '1d' } } };
+    const cluster = { ...RESTART.cluster, balancer: 'round-robin', settings: { metadata: { replaceAfterMs: '1d' } } };
     const record = await playScenario({ ...RESTART, cluster, traffic, faults, slo: { getP99Ms: 30 } });
     expect(judgeObjective(record.figures['getP99Ms'], { max: 30 })).toBe('missed');
   });
