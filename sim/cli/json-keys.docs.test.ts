@@ -37,8 +37,8 @@ const delayed = file('delayed.json', {
   faults: Array.from({ length: 120 }, (_, at) => ({
     kind: 'delay',
     target: 'gateway-*',
-    at: 20 * at,
-    ...(at % 40 === 0 ? { byMs: 200, duration: 600 } : { byMs: 1, duration: 1 }),
+    at: `${20 * at}ms`,
+    ...(at % 40 === 0 ? { byMs: 200, duration: '600ms' } : { byMs: 1, duration: '1ms' }),
   })),
   checks: { idleFaults: true },
   slowAbove: '4s',

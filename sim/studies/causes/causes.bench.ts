@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { listCauses } from '../../../reports/compare/answer.ts';
 import { ScratchFolder } from '../../base/files.ts';
+import { withTimeUnits } from '../../experiment/scenario/file/plain-times.ts';
 import type { RandomStream } from '../../host.ts';
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
 import { planComparison } from '../compare/plan.ts';
@@ -65,7 +66,7 @@ export async function runCausesBench(): Promise<string> {
     for (let seed = 1; seed <= SCENARIOS; seed++) {
       const { scenario, cause, kinds } = drawScenario(new SeededStream('scenario', String(seed)));
       const file = join(scratch.path, `drawn-${seed}.json`);
-      await writeFile(file, JSON.stringify(scenario));
+      await writeFile(file, JSON.stringify(withTimeUnits(scenario)));
       const named = await causesOf(scratch.path, file, seed);
       if (named === cause) right += 1;
       lines.push(`seed ${seed}: ${kinds}: ${named === cause ? 'right' : `names [${named}], not ${cause}`}`);

@@ -57,8 +57,8 @@ describe('an objective that a long run would leave open', () => {
     const traffic = { ...RESTART.traffic, rate: 2, phases: [{ kind: 'step', at: '2h', rate: 250 }] };
     const faults = [{ ...RESTART.faults[0], duration: '2h' }];
     const cluster = { ...RESTART.cluster, balancer: 'round-robin', settings: { metadata: { replaceAfterMs: '1d' } } };
-    const record = await playScenario({ ...RESTART, cluster, traffic, faults, slo: { getP99Ms: 30 } });
-    expect(judgeObjective(record.figures['getP99Ms'], { max: 30 })).toBe('missed');
+    const record = await playScenario({ ...RESTART, cluster, traffic, faults, slo: { getP99Ms: 15 } });
+    expect(judgeObjective(record.figures['getP99Ms'], { max: 15 })).toBe('missed');
   });
 
   it('stays open if the overload is that of a link, whose queue no record has', async () => {
