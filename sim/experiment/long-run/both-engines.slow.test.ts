@@ -92,6 +92,10 @@ describe('a long run against an ordinary run on the same bytes', () => {
           if (typeof known === 'number') expect.soft(errorOf(figure, ordinary, long), about).toBeLessThanOrEqual(known);
           else expect.soft(Math.abs((x ?? 0) - (y ?? 0)), about).toBeLessThanOrEqual(known.difference);
         }
+        if ('convergeWithin' in row) {
+          const [x, y] = [ordinary, long].map(({ checks }) => checks.find(({ id }) => id === 'I8')?.verdict);
+          expect.soft(y, 'the deadline').toBe(x);
+        }
         for (const { kind, facts } of long.notices ?? []) if (kind === 'not-played') notes.add(facts.what);
       }
       expect([...notes].join(' ')).toBe(NOTES[name] ?? '');

@@ -111,7 +111,6 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
 export const NOTES: Record<string, string> = {
   'fault/zone-a': 'servers',
   'fault/servers': 'servers',
-  'op/missed-deadline': 'deadline',
   'moment/failed-count': 'counts',
   'moment/shrunk-too-far': 'full-queues',
   'write/deletes': 'unknown-growth',
