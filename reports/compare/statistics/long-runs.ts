@@ -135,7 +135,7 @@ export function seriesClockOf({ longRun }: Partial<Pick<RunRecord, 'longRun'>>):
   return longRun ? 'window' : 'trial';
 }
 
-/** The clock of a check's first violation. A long run checks its faults and its deadline itself, and all else in windows. */
+/** The clock of a check's first violation. A long run checks all but its faults and its deadline in windows. */
 export function violationClockOf(record: Pick<RunRecord, 'longRun'>, checkId: string): Clock {
   return ['faults-fired', 'I8'].includes(checkId) ? decisionClockOf(record) : seriesClockOf(record);
 }
