@@ -24,7 +24,12 @@ export default defineScenario({
     copies: {},
     coded: {
       code: '4+2',
-      set: { 'cluster.zones': 3, 'cluster.partitions': 64, faults: [{ ...LOSS, target: 'data-4', at: '1s' }] },
+      set: {
+        'cluster.stored': '45%',
+        'cluster.zones': 3,
+        'cluster.partitions': 64,
+        faults: [{ ...LOSS, target: 'data-4', at: '1s' }],
+      },
     },
   },
   // The layout is fixed, and flows draw next to nothing.

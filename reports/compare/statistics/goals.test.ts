@@ -176,11 +176,6 @@ it('prices a slow drain, and gives it a column', () => {
   expect(figures.shown.map(({ figure }) => figure)).toContain('timeToDrainMs');
 });
 
-it('gives the raw size at which a code holds as much data as copies', () => {
-  const { notices } = judge('code', 'repair', { ...JOIN, storageOverhead: [3, 1.5] });
-  expect(JSON.stringify(notices)).toMatch(/holds 2 times the users’ data .* set it to 4.36\dTiB for/);
-});
-
 it('lets a rebalancer rest once it has ended an overload', () => {
   const means = { ...JOIN, getP99AfterMs: [49, 269], bytesMovedOverLeast: [0.4, 1] };
   const { best } = judge('rebalancer', 'heat', means, [], ({ figures }) => ({

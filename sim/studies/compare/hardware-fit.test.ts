@@ -59,7 +59,7 @@ const NETWORK = `--set 'cluster.network.latency.cross-zone={"kind":"lognormal","
 describe('the settings that bring simulated times to logged ones', () => {
   it.each([
     ['slower disks', { seekMs: 14 }, 0.1, '--set cluster.data.disk.seek=14ms'],
-    ['disks that transfer less', { mibPerS: 30 }, 10, '--set cluster.data.disk.bandwidthPerS=30MiB'],
+    ['disks that transfer less', { mibPerS: 30 }, 10, '--set cluster.data.disk.bandwidthPerS=30MiB/s'],
     ['a slower network, by its writes', { networkMs: 1.9 }, 0.1, NETWORK],
   ])('are found where the log comes from %s', async (_what, machines, largestMib, option) => {
     expect(await fittingOptions(machines, { largestMib })).toEqual([option]);
