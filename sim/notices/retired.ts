@@ -34,6 +34,7 @@ export type RetiredFacts = {
   'unknown-cost': { kind: string; nearest: string | null; kinds: readonly string[] };
   'binary-size': { reading: string; others: readonly string[] };
   'sub-second-duration': { durationMs: number };
+  'equal-weights': { weights: readonly { weight: number; nodes: readonly string[] }[] };
   'no-blocks': None;
   'mixed-fill': { byClients: string; inBulk: string };
   'fill-as-heat': { variant: string; puts: number };

@@ -184,6 +184,7 @@ export const nodeSpecSchema = z.strictObject({
   host: name
     .optional()
     .describe('nodes that name the same host share a machine for the network: messages between them are local'),
+  group: name.optional().describe('its group of hardware, which a fault may target'),
   cpu: cpuSpecSchema,
   disk: diskSpecSchema,
 });

@@ -60,6 +60,10 @@ export const RETIRED_MESSAGES: Messages<RetiredFacts> = {
     (others.length === 0 ? '' : `. The same holds for ${others.length} more, such as ${others[0]}`),
   'sub-second-duration': ({ durationMs }) =>
     `the run lasts ${durationMs} ms: a plain number is milliseconds; write '${durationMs}s' for seconds`,
+  'equal-weights': ({ weights }) =>
+    'the disks differ in capacity, but have equal weights by default, so the smaller fill first; to fill them by ' +
+    'capacity, as `serve` does, write in cluster.data.overrides ' +
+    weights.map(({ weight, nodes }) => `weight: ${weight} for ${formatShortList(nodes)}`).join('; '),
   'no-blocks': () => 'no request reads or writes a block: data nodes have nothing to do',
   'mixed-fill': ({ byClients, inBulk }) =>
     `the store is filled by the clients for ${byClients}, but in bulk for ${inBulk}, ` +

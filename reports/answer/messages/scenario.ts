@@ -2,7 +2,7 @@ import { formatSettingValue, percent } from '../../../sim/base/units.ts';
 import { settingOf } from '../../../sim/notices/resources.ts';
 import type { ExposureFacts, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
 import { advise, adviseSet } from '../advice.ts';
-import { formatBytes, formatList, formatName, formatNumber, formatShortList, formatSizeSetting } from '../format.ts';
+import { formatBytes, formatList, formatName, formatNumber, formatSizeSetting } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeDefaultHardware, nameResourcePool } from './resources.ts';
 
@@ -75,10 +75,6 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   },
   'equal-variants': ({ other }) =>
     `a variant is identical to ${formatName(other)}: its settings change nothing; set something else, or leave one out`,
-  'equal-weights': ({ weights }) =>
-    'the disks differ in capacity, but have equal weights by default, so the smaller fill first; to fill them by ' +
-    'capacity, as `serve` does, write in cluster.data.overrides ' +
-    weights.map(({ weight, nodes }) => `weight: ${weight} for ${formatShortList(nodes)}`).join('; '),
   'slow-start-without-weight': ({ balancer }) =>
     `${balancer} ignores weight, which is all that slow start changes: a node that comes back gets its full load ` +
     'at once; smooth-weighted-round-robin goes by weight',

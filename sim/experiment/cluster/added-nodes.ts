@@ -17,7 +17,7 @@ export const addedCountSchema = z
   .describe('so many new nodes, in place of `target`; it needs no `cluster.data.standby`');
 
 export function addsByCount(fault: unknown): boolean {
-  return isObject(fault) && fault['kind'] === 'add-nodes' && fault['count'] !== undefined;
+  return isObject(fault) && fault['kind'] === 'add-nodes' && (fault['count'] ?? fault['hosts']) !== undefined;
 }
 
 /** The standby nodes that these unvalidated faults need, if any of them adds nodes by count; otherwise 0. */

@@ -63,6 +63,7 @@ export function withFaultTargetsResolved(scenario: Scenario, file: string): Scen
     if (GENERIC.test(name) || (prefix === 'host' && nodes.some(({ host }) => host === name))) return written;
     if (prefix === 'rack-of') return `rack-of:${resolved(name, path)}`;
     if (prefix === 'rack') return rackCalled(name) ?? written;
+    if (nodes.some(({ group }) => group === written)) return `group:${written}`;
     const target = names.targetOf(name) ?? rackCalled(written);
     const [example] = nodes.flatMap((node) => node.name ?? []);
     if (target !== undefined || example === undefined || written === 'servers') return target ?? written;

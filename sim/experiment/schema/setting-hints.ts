@@ -36,15 +36,48 @@ export type SettingHints = {
     zones?: Array<string> | number;
     /** racks in each zone, named r1, r2, …, over which its nodes are spread in turn @default 1 */
     racksPerZone?: number;
-    /** needs a count, unless the cluster is imported */
+    /** needs `count`, `hosts` or `groups`, unless the cluster is imported */
     data?: {
       /** initial data nodes: data-1, data-2, …, which alternate between the zones */
       count?: number;
-      /** further nodes, switched off until the operation add-nodes starts them @default 0 */
+      /** machines, in place of `count`: host-1, host-2, …; they are in one zone unless you write `zones` */
+      hosts?: number;
+      /** disks in each host, which share its link and fail with it; each is a data node; 1 by default */
+      disksPerHost?: number;
+      /** hosts of different hardware, by name, in place of `count`; a fault may target group:NAME */
+      groups?: Record<string, {
+        /** machines of this group, named after it: old-1, old-2, … */
+        hosts?: number;
+        /** disks in each of its hosts; by default `cluster.data.disksPerHost` */
+        disksPerHost?: number;
+        /** the group is switched off until add-nodes names it */
+        standby?: boolean;
+        /** the zone of all its hosts, instead of those assigned in turn */
+        zone?: string;
+        /** the rack of all its hosts, instead of those assigned in turn */
+        rack?: string;
+        /** each disk’s share of the data; by default it follows the capacity */
+        weight?: number;
+        cpu?: Cpu;
+        disk?: Disk;
+        /** memory that serves reads without the disk: a size, or a percentage of the data that the traffic
+         * stores on an average node; none by default */
+        cacheBytes?: number | string;
+        /** lru, the default, or segmented-lru: blocks that were read again are protected from scans */
+        cachePolicy?: "lru" | "segmented-lru";
+        /** size above which gets and puts bypass the cache; by default the size of the cache */
+        cacheMaxObjectBytes?: ByteSize;
+        /** a cache miss waits for a disk read of the same block that is under way; true by default, and false
+         * allows a cache stampede */
+        cacheCoalescesMisses?: boolean;
+        /** the cache outlives a restart of the process alone, as a page cache does; false by default */
+        cacheSurvivesRestart?: boolean;
+      }>;
+      /** further nodes, or further hosts beside `hosts`, switched off until add-nodes starts them @default 0 */
       standby?: number;
-      /** each node’s share of the data, relative to nodes with an override @default 1 */
+      /** each node’s share of the data; by default it follows the capacity @default 1 */
       weight?: number;
-      /** settings of single nodes, by name */
+      /** settings of single nodes or hosts, by name */
       overrides?: Record<string, {
         /** what its operators call it, such as osd.5; faults may use this name */
         name?: string;
@@ -57,6 +90,8 @@ export type SettingHints = {
         rack?: string;
         /** its machine; by default each node has its own */
         host?: string;
+        /** its group of hardware; evenkeel fills this in from `groups` */
+        group?: string;
         /** the part of an imported disk’s used bytes that is not the store’s, and never moves */
         otherBytes?: ByteSize;
         /** what the imported cluster’s file says about this disk; evenkeel fills this in during the import */
@@ -917,8 +952,6 @@ export type SettingHints = {
 
 type Duration = number | string;
 
-type ByteSize = number | string;
-
 type Cpu = {
   /** messages that a node works on at once */
   cores?: number;
@@ -967,6 +1000,8 @@ type Disk = "hdd" | "ssd" | "nvme" | {
   /** changes of one file run one at a time, and those that wait do not count for `queueDepth` */
   serialWrites?: boolean;
 };
+
+type ByteSize = number | string;
 
 type Distribution = {
   kind?: "fixed";

@@ -39,11 +39,10 @@ function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly Clust
   if (faults.length === 0) return;
   const { latency, bandwidthPerS } = cluster.network;
   const world = new World(new Kernel('targets'), { latency, bandwidthBytesPerS: bandwidthPerS, lossRate: 0 }, () => {});
-  for (const { id, role, zone, rack } of nodes)
-    world.addNode(
-      { id, role, zone, rack, host: cluster.data.overrides[id]?.host ?? id, ...mergeMachineSpec(role) },
-      () => {},
-    );
+  for (const { id, role, zone, rack } of nodes) {
+    const { host = id, group } = cluster.data.overrides[id] ?? {};
+    world.addNode({ id, role, zone, rack, host, ...(group && { group }), ...mergeMachineSpec(role) }, () => {});
+  }
   const targets = new TargetResolver(world, new DynamicTargetResolver());
   for (const [position, spec] of toFaultSpecs(writtenFaults(faults)).entries()) {
     const { selectors, acceptedTargets } = validationOnlyFaultRegistry().get(spec.kind).bind(spec);
