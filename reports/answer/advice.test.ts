@@ -26,9 +26,11 @@ it.each(["Bob's rack of old disks", 'a "b" c', 'plain words $& more'])('is never
 });
 
 it('is spelt out in a later sentence of a notice too', () => {
-  const [, ...later] = noticeSentences(
-    notice('sole-metadata-struck', 'decisive', { domains: ['zone a'], variants: [] }),
-  );
+  const [, ...later] = noticeSentences({
+    kind: 'sole-metadata-struck',
+    severity: 'decisive',
+    facts: { domains: ['zone a'], variants: [] },
+  });
   expect(later.join()).toContain('--set cluster.metadata.count=3');
 });
 

@@ -1,6 +1,8 @@
 import type { InState, Named } from './input.ts';
 
 type None = Record<never, never>;
+/** The zones and racks that faults target, as written, such as `zone:a`. */
+type AtDomains = { variants: readonly string[]; domains: readonly string[] };
 
 /** The facts of the kinds of notice that only results of earlier releases hold. Nothing issues them any more. */
 export type RetiredFacts = {
@@ -9,6 +11,8 @@ export type RetiredFacts = {
   /** This notice occurs only in records of earlier releases. */
   'several-datacenters': None;
   'listing-cut-short': { found: number; announced: number; of: 'devices' | 'live nodes' };
+  'sole-metadata-struck': AtDomains;
+  'gateways-spared': AtDomains;
   'disks-as-healthy': InState;
   'disks-repeated': Named;
   'zones-from-attribute': { file: string; attribute: string };

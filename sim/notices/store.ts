@@ -1,9 +1,6 @@
 /** The scope of a notice: its variants (empty if all), and the seed of its figures (null if only one seed ran). */
 export type Under = { variants: readonly string[]; seed: number | null };
 
-/** The zones and racks that faults target, as written, such as `zone:a`. */
-type AtDomains = Pick<Under, 'variants'> & { domains: readonly string[] };
-
 type AtNodes = Under & { nodes: readonly string[]; moreNodes: number };
 
 export type Safeguard = 'gateway-budget' | 'client-budget' | 'all-out';
@@ -14,8 +11,6 @@ export type Lifted = Under & { lifted: readonly Safeguard[]; lost: number; lostW
 /** The facts of each kind of notice about the store: where its own logic decided an outcome. */
 export type StoreFacts = {
   'balancers-of-writes': { hasReads: boolean };
-  'sole-metadata-struck': AtDomains;
-  'gateways-spared': AtDomains;
   'reads-avoided': AtNodes & {
     reason: 'suspect' | 'gray' | 'passive-health' | 'ejected' | 'circuit-open';
     /** The period in which reads avoided the nodes. `toMs` is null if the period lasted to the end of the run. */

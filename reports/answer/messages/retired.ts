@@ -5,12 +5,28 @@ import { adviseSet } from '../advice.ts';
 import { countWithNoun, formatBytes, formatMs, formatName, formatShortList } from '../format.ts';
 import { codeName, formatDiskStates, formatInputNames, MAX_FIELDS, messagesWithNames } from './input.ts';
 import type { Messages } from './messages.ts';
+import { withVariantsAndSeed } from './store.ts';
 
 /** Stored results keep the notices that they were given, although these describe an earlier release. */
 export const RETIRED_MESSAGES: Messages<RetiredFacts> = {
   'copies-unlisted': () => 'the file gives no number of copies; Elasticsearch keeps two by default, which is --code 2',
   'several-datacenters': () => 'a run moves data between datacenters, which Cassandra does not; list one alone',
   'listing-cut-short': ({ found, announced, of }) => `the file lists only ${found} of its ${announced} ${of}`,
+  'sole-metadata-struck': ({ domains, variants }) => [
+    withVariantsAndSeed(
+      { variants, seed: null },
+      `the fault on ${formatShortList(domains, 4)} also hits the only metadata member, ` +
+        'which runs there by default',
+    ),
+    `To replicate metadata: ${adviseSet('cluster.metadata.count=3')}`,
+  ],
+  'gateways-spared': ({ domains, variants }) => [
+    withVariantsAndSeed(
+      { variants, seed: null },
+      `the fault on ${formatShortList(domains, 4)} hits no gateway, since by default they run elsewhere`,
+    ),
+    'To place one there, set cluster.gateways.count or cluster.gateways.racks',
+  ],
   'disks-as-healthy': ({ disks }) => `simulated as healthy: ${formatDiskStates(disks)}`,
   'disks-repeated': messagesWithNames('listed twice, and counted twice'),
   'zones-from-attribute': ({ file, attribute }) =>

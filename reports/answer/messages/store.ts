@@ -1,5 +1,4 @@
 import type { Lifted, Safeguard, StoreFacts, Under } from '../../../sim/notices/store.ts';
-import { adviseSet } from '../advice.ts';
 import {
   countWithNoun,
   formatList,
@@ -47,21 +46,6 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
       ? 'So they change the figures of puts only through the load of reads'
       : 'This traffic has no gets, so all balancers run alike') +
     '; for requests that any node may take, use gets, with as many replicas as nodes',
-  'sole-metadata-struck': ({ domains, variants }) => [
-    withVariantsAndSeed(
-      { variants, seed: null },
-      `the fault on ${formatShortList(domains, 4)} also hits the only metadata member, ` +
-        'which runs there by default',
-    ),
-    `To replicate metadata: ${adviseSet('cluster.metadata.count=3')}`,
-  ],
-  'gateways-spared': ({ domains, variants }) => [
-    withVariantsAndSeed(
-      { variants, seed: null },
-      `the fault on ${formatShortList(domains, 4)} hits no gateway, since by default they run elsewhere`,
-    ),
-    'To place one there, set cluster.gateways.count or cluster.gateways.racks',
-  ],
   'reads-avoided': ({ reason, nodes, moreNodes, span, ...under }) => {
     const { did, setting } = AVOIDED[reason];
     const them = nodes.length + moreNodes === 1 ? 'it' : 'them';
@@ -116,7 +100,7 @@ function formatNodeNames(nodes: readonly string[], more: number): string {
   return formatList([...nodes.map((name) => shorten(name, 24)), ...(more > 0 ? [`${more} more`] : [])]);
 }
 
-function withVariantsAndSeed({ variants, seed }: Under, finding: string): string {
+export function withVariantsAndSeed({ variants, seed }: Under, finding: string): string {
   const names = formatShortList(
     variants.map((name) => formatName(name)),
     4,

@@ -87,8 +87,8 @@ async function runLive(
 async function prepareLiveOptions(reference: string, requested: LiveOptions, setup: LiveSetup) {
   if (requested.watch) throw new UserError('--watch: found with live; accepted with run and compare');
   if (requested.seeds === 'auto') throw new UserError("--seeds: found 'auto' with live; accepted: a number or a list");
-  // Real processes store only the traffic's objects, so simulate no other stored data.
-  const set = [...requested.set, ...overrides('study', { 'cluster.stored': 'none' })];
+  // Real processes store only the traffic's objects, and their rebalancer gets no time before the traffic.
+  const set = [...requested.set, ...overrides('study', { 'cluster.stored': 'none', 'cluster.start': 'placed' })];
   const { loaded, variants } = await planComparison(setup.root, reference, { ...requested, set }, ROUNDS);
   for (const name of variants)
     await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));

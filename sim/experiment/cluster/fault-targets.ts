@@ -1,6 +1,7 @@
 import { FieldError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/names.ts';
 import { isObject } from '../../input/fields.ts';
+import { hasTag } from '../../record/schema.ts';
 import { NodeNames } from '../../topology/node-names.ts';
 import type { Scenario } from '../schema/scenario-schema.ts';
 import { DynamicTargetResolver } from './live-roles.ts';
@@ -34,6 +35,14 @@ export function targetsIn(faults: readonly Fault[]): readonly string[] {
     return name;
   });
   return names;
+}
+
+/** The zones and racks in which faults would harm a service, as their targets name them. Gateways need no disk. */
+export function domainsStruckIn(faults: Scenario['faults'], role: 'metadata' | 'gateway'): string[] {
+  const harmful = faults.filter(
+    ({ kind }) => hasTag(kind, 'process', 'cpu', 'network') || (role === 'metadata' && hasTag(kind, 'disk')),
+  );
+  return [...new Set(targetsIn(harmful))].filter((name) => /^(zone|rack):/.test(name));
 }
 
 /** Matches the fault targets that are valid in every cluster, such as `data-3`, `role:data` or `leader`. */

@@ -16,11 +16,11 @@ export function findDefaultHardwareBottlenecks(
 ): ScenarioFacts['limiting-defaults'] | undefined {
   const { counts, cores, linkBytesPerS } = defaults;
   const lifts = demand
-    .filter(({ mean, peak }) => mean > UTILISATION_TARGETS.most || peak > UTILISATION_TARGETS.second)
+    .filter((pool) => growthNeededBy(pool) > 1)
     .sort((a, b) => b.mean - a.mean)
     .flatMap((pool) => {
       const { resource, role } = pool;
-      const factor = Math.max(pool.mean / UTILISATION_TARGETS.aim, pool.peak / UTILISATION_TARGETS.most);
+      const factor = growthNeededBy(pool);
       const lift = (path: string, value: number) => ({ pool, path, factor, value: Math.ceil(factor * value) });
       if (role === null) return [];
       if (counts[role]) return lift(`cluster.${GROUPS[role]}.count`, counts[role]);
@@ -38,6 +38,12 @@ export function findDefaultHardwareBottlenecks(
     },
   );
   return { pools: lifts.map(({ pool }) => pool), defaults, set };
+}
+
+/** The factor by which a pool that is too busy must grow to have ample room; 1 for any other pool. */
+export function growthNeededBy({ mean, peak }: Pick<ResourcePoolUtilisation, 'mean' | 'peak'>): number {
+  const { aim, most, second } = UTILISATION_TARGETS;
+  return mean > most || peak > second ? Math.max(mean / aim, peak / most) : 1;
 }
 
 /** The slowest standard Ethernet speed, in Gbit/s, that carries this rate. Below 1 Gbit/s, the rate itself. */

@@ -2,7 +2,7 @@ import { propertiesOf } from '../../base/collections.ts';
 import type { NodeId } from '../../host.ts';
 import type { OmissionFacts } from '../../notices/record.ts';
 import { hasTag } from '../../record/schema.ts';
-import { rackSpellings } from '../../simulator/faults/targets.ts';
+import { isNamedBy } from '../../simulator/faults/targets.ts';
 import { type ClusterNode, layOutClusterNodes } from '../cluster/components.ts';
 import { targetsIn } from '../cluster/fault-targets.ts';
 import { estimateUtilisation, UTILISATION_TARGETS } from '../demand/demand.ts';
@@ -35,11 +35,7 @@ export function crashesOf({ input: { scenario }, run }: PlayedMoves): Crash[] {
     const fault = scenario.faults[position];
     if (fault === undefined || !hasTag(fault.kind, 'restarts') || dataNodes === undefined) return [];
     const targets = targetsIn([fault]);
-    const servers = all.filter((node) =>
-      ['servers', `zone:${node.zone}`, ...rackSpellings(node).map((rack) => `rack:${rack}`)].some((name) =>
-        targets.includes(name),
-      ),
-    );
+    const servers = all.filter((node) => targets.some((name) => isNamedBy(name, node)));
     const { startMs = 0, endMs } = planned[position] ?? {};
     const crash = { fault, startMs, endMs: endMs ?? Infinity, dataNodes, servers };
     return fault.kind === 'rolling-restart' ? inTurn(crash) : crash;
@@ -82,13 +78,10 @@ export function describeLostServers(played: PlayedMoves): (OmissionFacts['server
   const lacksGateways = estimateUtilisation(scenario, plan).pools.some(
     ({ role, mean }) => role === 'gateway' && gatewaysLeft < 1 && mean >= UTILISATION_TARGETS.most * gatewaysLeft,
   );
-  const lacksQuorum = metadataLeft <= 1 / 2;
-  const isDefaultMember = lacksQuorum && played.trial.variant.unwritten?.metadataCount === true;
-  const stopsMetadata = lacksQuorum && !(isDefaultMember && lacksGateways);
+  const stopsMetadata = metadataLeft <= 1 / 2;
   return {
     nodes: [...new Set(crashes.flatMap(({ servers }) => servers.map(({ id }) => id)))],
     stops: stopsMetadata ? 'metadata' : lacksGateways ? 'gateways' : null,
-    isDefaultMember,
     atMs: stopsMetadata || gatewaysLeft === 1 ? ofMetadata : ofGateways,
   };
 }

@@ -4,6 +4,7 @@ import { commandLine } from '../../installation.ts';
 import { narrowAlgorithmList } from '../scenario/file/algorithm-list.ts';
 import { isAtOrBelow } from '../scenario/file/override.ts';
 import { type SettingAssignment, settingText } from '../scenario/file/set-path.ts';
+import { withoutSharedDefaults } from '../scenario/shared-settings.ts';
 
 /**
  * The command line that runs the same trials again.
@@ -26,7 +27,7 @@ export function reproductionCommand(
     listed === variants &&
     overrides.some((set) => narrowAlgorithmList(variants, set)) &&
     !overrides.some((set) => isAtOrBelow(set, 'variants'));
-  const settings = overrides.map((set) => {
+  const settings = withoutSharedDefaults(overrides).map((set) => {
     const list = narrowAlgorithmList(listed, set);
     return list === undefined ? `--set ${quoteForShell(settingText(set))}` : quoteForShell(`--${settingText(list)}`);
   });

@@ -135,7 +135,8 @@ export type SettingHints = {
       cacheSurvivesRestart?: boolean;
     };
     gateways?: {
-      /** gateways, each with a balancer of its own @default 2 */
+      /** gateways, each with a balancer of its own; more by default if a zone or rack fails, or a long run
+       * needs them @default 2 */
       count?: number;
       /** the racks in which these nodes are placed in turn, such as r1 or a/r1. Each must hold data nodes.
        * In an imported cluster, these nodes are by default outside its racks */
@@ -144,7 +145,7 @@ export type SettingHints = {
       disk?: Disk;
     };
     metadata?: {
-      /** initial members of the Raft group @default 1 */
+      /** initial members of the Raft group; 3 by default if a zone, a rack or the leader fails @default 1 */
       count?: 1 | 3 | 5;
       /** further metadata nodes, switched off until the operation add-metadata-member starts them @default 0 */
       standby?: number;
@@ -155,7 +156,7 @@ export type SettingHints = {
       disk?: Disk;
     };
     clients?: {
-      /** client processes, which share the traffic @default 3 */
+      /** client processes, which share the traffic; more by default if a long run needs them @default 3 */
       count?: number;
       /** assigns the client processes to the loads in turn, so that no two loads share a process; on by
        * default where max-per-client limits several loads */
@@ -258,6 +259,9 @@ export type SettingHints = {
     layout?: "seeded" | "fixed";
     /** @default "placement-target" */
     rebalancer?: Rebalancer;
+    /** settled: the rebalancer has evened out the data before time 0; placed: the data lies where the
+     * placement puts it. The default is settled if any variant has a fault */
+    start?: "settled" | "placed";
     settings?: {
       client?: {
         /** how long an operation may take in all; the default grows by 1 s per 10 MB above 50 MB, below

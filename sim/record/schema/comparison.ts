@@ -177,7 +177,7 @@ export const comparisonSchema = z.strictObject({
               z.strictObject({
                 path: z.string(),
                 value: z.unknown().optional().describe('absent if the setting is removed'),
-                origin: z.union([z.templateLiteral(['--', z.string()]), z.literal('study')]),
+                origin: z.union([z.templateLiteral(['--', z.string()]), z.enum(['study', 'default'])]),
               }),
             )
             .readonly(),

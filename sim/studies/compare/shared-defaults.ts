@@ -1,3 +1,4 @@
+import { groupBy, itemAt } from '../../base/collections.ts';
 import { FieldError, isUserError } from '../../base/errors.ts';
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts';
 import { followsHeat, splitTimeMsOf } from '../../experiment/cluster/heat-rebalancers.ts';
@@ -7,10 +8,18 @@ import { requestRatePerS } from '../../experiment/demand/demand.ts';
 import { toFaultSpecs } from '../../experiment/faults/faults.ts';
 import { writtenFaults } from '../../experiment/faults/repeats.ts';
 import { isLongRun, needsRealSize } from '../../experiment/real-size.ts';
+import { frontEndsNeededBy } from '../../experiment/scenario/defaults/front-ends.ts';
+import { asOverrides, chooseRunningCluster } from '../../experiment/scenario/defaults/running-cluster.ts';
 import { isAtOrBelow, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario, ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
+import {
+  defaultsTakenAt,
+  SHARED,
+  type SharedDefaults,
+  withDefaults,
+} from '../../experiment/scenario/shared-settings.ts';
 import { openVariantTraffic } from '../../experiment/scenario/traffic.ts';
 import { DEFAULT_DURATION_MS, isFuzzTrial, type TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { choosePreloadMethod, needsPuts, type PreloadMethod } from '../../experiment/workload/fill.ts';
@@ -36,14 +45,49 @@ const MIN_MEASURED_MS = 10 * SECOND_MS;
  */
 export async function chooseSharedDefaults(root: string, loaded: LoadedScenario): Promise<Override[]> {
   if (isFuzzTrial(loaded.scenario)) return [];
-  const variants = Object.keys(loaded.scenario.variants).map((name) => resolveVariant(loaded, name));
+  const variants = variantsOf(loaded);
   // A long run goes on until its moves end, and its rebalancer sees no fill.
   const ordinary = variants.filter(({ scenario }) => !isLongRun(scenario));
-  return overrides('study', {
+  const ofStudy = overrides('study', {
     ...(ordinary.length === variants.length && chooseTimes(loaded, variants)),
     ...chooseClientProcesses(loaded, variants),
     fill: await chooseFill(root, loaded, ordinary),
   });
+  return [...ofStudy, ...(await chooseClusterDefaults(root, loaded))];
+}
+
+/** The defaults that depend on the size of the cluster and its traffic. */
+export async function chooseClusterDefaults(root: string, loaded: LoadedScenario): Promise<Override[]> {
+  const variants = variantsOf(loaded);
+  const running = chooseRunningCluster(variants);
+  const long = variants.flatMap((variant) => {
+    const { scenario, unwritten } = variant;
+    if (!isLongRun(scenario)) return [];
+    const taken = defaultsTakenAt(unwritten?.open ?? [], overrides('default', running));
+    return { ...variant, scenario: withDefaults(scenario, taken) };
+  });
+  return asOverrides({ ...running, ...(await chooseFrontEnds(root, long)) }, variants);
+}
+
+async function chooseFrontEnds(root: string, variants: Variants): Promise<SharedDefaults> {
+  const counts: Record<string, number> = {};
+  // Variants that differ only in their algorithms have the same demand.
+  const byDemand = groupBy(variants, ({ scenario: { traffic, duration, faults, cluster } }) => {
+    const { balancer, placement, rebalancer, ...hardware } = cluster;
+    return JSON.stringify([traffic, duration, faults, hardware]);
+  });
+  for (const variant of Array.from(byDemand.values(), (same) => itemAt(same, 0))) {
+    const open = (['gateways', 'clients'] as const).filter((group) => variant.unwritten?.open.includes(SHARED[group]));
+    const plan = open.length > 0 && (await openVariantTraffic(recordingsIn(root), variant, 1).catch(ignoreUserError));
+    if (!plan) continue;
+    const needed = frontEndsNeededBy(variant.scenario, plan);
+    for (const group of open) counts[SHARED[group]] = Math.max(counts[SHARED[group]] ?? 0, needed[group]);
+  }
+  return counts;
+}
+
+function variantsOf(loaded: LoadedScenario): Variants {
+  return Object.keys(loaded.scenario.variants).map((name) => resolveVariant(loaded, name));
 }
 
 /** The warm-up covers the split of a hot range, and the traffic goes on into the moves that a fault starts. */

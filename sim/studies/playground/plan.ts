@@ -16,7 +16,14 @@ import { commandLine } from '../../installation.ts';
 import { loadProfile } from '../../traffic/profile/profile-file.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
 import type { MenuChoice, PlaygroundConfig, TimingSettings } from './model/config.ts';
-import { toYaml, trialInputKey, variantResolver, type WrittenScenario, withValue } from './model/written.ts';
+import {
+  toYaml,
+  trialInputKey,
+  variantResolver,
+  type WrittenScenario,
+  type WrittenVariant,
+  withValue,
+} from './model/written.ts';
 import { PluginFiles } from './plugin-files.ts';
 import { sortByPurpose } from './purposes.ts';
 import { findUnsupportedReason, type UnsupportedReason } from './unsupported.ts';
@@ -103,7 +110,13 @@ function toWrittenScenario(
     const values = propertiesOf(propertiesOf(sweep)[axis.path]);
     return withValue(variant, axis.path, values[line.variants.indexOf(name)]);
   };
-  const entries = variants.map((variant) => [variant.name, variantOf(variant)]);
+  // The variants that are left out may have decided these defaults.
+  const withChosen = (variant: ResolvedVariant) =>
+    Object.entries(variant.unwritten?.chosen ?? {}).reduce<WrittenVariant>(
+      (written, [path, value]) => withValue(written, path, value),
+      variantOf(variant),
+    );
+  const entries = variants.map((variant) => [variant.name, withChosen(variant)]);
   return { ...top, name: loaded.scenario.name, variants: Object.fromEntries(entries), baseline: variants[0]?.name };
 }
 

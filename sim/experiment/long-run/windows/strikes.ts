@@ -2,7 +2,7 @@ import { sumOf } from '../../../base/collections.ts';
 import type { NodeId } from '../../../host.ts';
 import { isSlowdown } from '../../../record/schema.ts';
 import type { ParsedScenarioFault } from '../../schema/scenario-schema.ts';
-import { crashesOf, describeLostServers, type PlayedMoves } from '../crashes.ts';
+import { crashesOf, type PlayedMoves } from '../crashes.ts';
 import type { ClusterCondition } from '../observers/period.ts';
 
 /** One time at which a fault stops or slows some nodes. */
@@ -24,11 +24,9 @@ export interface Strike {
 export function strikesOf(played: PlayedMoves): Strike[] {
   const { faults } = played.run.script;
   const planned = faults.planned();
-  // Nobody who leaves metadata at its default of one member asks what happens when that member fails.
-  const sparesMember = describeLostServers(played)?.isDefaultMember === true;
   const crashes = crashesOf(played).map(({ dataNodes, servers, ...crash }) => ({
     ...crash,
-    target: [...dataNodes, ...servers.flatMap(({ id, role }) => (sparesMember && role === 'metadata' ? [] : id))],
+    target: [...dataNodes, ...servers.map(({ id }) => id)],
   }));
   const slowdowns = faults.resolvedTargets().flatMap(({ position, groups: { target } }) => {
     const fault = played.input.scenario.faults[position];

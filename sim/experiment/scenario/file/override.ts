@@ -6,8 +6,11 @@ import {
   userDefinedNamesIn,
 } from './set-path.ts';
 
-/** The command-line option that set a value, or `study` if evenkeel chose the value to answer a question. */
-export type Origin = `--${string}` | 'study';
+/**
+ * The command-line option that set a value, or `study` if evenkeel chose the value to answer a question. A `default`
+ * replaces nothing: it holds only in the variants that leave its setting unwritten.
+ */
+export type Origin = `--${string}` | 'study' | 'default';
 
 /** A value that replaces the scenario's own. Later overrides take precedence. */
 export interface Override extends SettingAssignment, ReparsableArgument {

@@ -12,13 +12,16 @@ const SAVED_SIZES = [
   { path: 'traffic.sizes.largeBytes', saved: '4mb', meant: '4MiB' },
 ];
 
+export function isSavedTrial(scenario: unknown): boolean {
+  const title = ['name', 'question']
+    .map((field) => valueAt(scenario, field))
+    .filter((text) => typeof text === 'string');
+  return SAVED_TRIAL.test(title.join(': '));
+}
+
 /** Migrates a trial that evenkeel saved, so that it plays what it played then. Any other file stays as it is. */
 export function migrateSavedTrial(raw: unknown): unknown {
-  const title = ['name', 'question']
-    .map((field) => valueAt(raw, field))
-    .filter((text) => typeof text === 'string')
-    .join(': ');
-  if (!SAVED_TRIAL.test(title)) return raw;
+  if (!isSavedTrial(raw)) return raw;
   return SAVED_SIZES.filter(({ path, saved }) => valueAt(raw, path) === saved).reduce(
     (trial, { path, meant }) => withSetting(trial, { path, value: meant }),
     withTimeUnits(raw),

@@ -13,7 +13,7 @@ const CLIENT_NAMES: Readonly<Record<string, string>> = { staleWithin: 'staleWith
 
 /** Warns of values that the user gave, and that a variant, a sweep or a later `--set` replaces. */
 export function overriddenSettingWarnings(loaded: LoadedScenario, resolved: readonly ResolvedVariant[]): Warning[] {
-  const given = loaded.overrides.filter(({ origin }) => origin !== 'study' && origin !== '--sweep');
+  const given = loaded.overrides.filter(({ origin }) => origin.startsWith('--') && origin !== '--sweep');
   const losses = resolved.flatMap((each) =>
     [...lossesIn(loaded, each.name, given), ...optionsOverruledBy(loaded, each)].map((loss) => ({
       ...loss,

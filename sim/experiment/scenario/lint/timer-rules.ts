@@ -20,12 +20,13 @@ export function adjustedTimerWarnings(loaded: LoadedScenario, variants: readonly
   return [{ path: 'cluster.settings', notice: notice('timers-follow', areShared ? 'detail' : 'decisive', facts) }];
 }
 
-function followedIn(loaded: LoadedScenario, { name, scenario, settings }: VariantWithLoadEstimate) {
+function followedIn(loaded: LoadedScenario, { name, scenario, settings, unwritten }: VariantWithLoadEstimate) {
   const written = rawVariantScenario(loaded, name);
   return CONSTRAINED_TIMER_PATHS.flatMap((timer) => {
     const path = `cluster.settings.${timer}`;
     const ms = valueAt(scenario, path);
     const isWritten = path in settings || valueAt(written, path) !== undefined;
-    return typeof ms === 'number' && !isWritten ? { name: timer.slice(timer.indexOf('.') + 1), ms } : [];
+    const follows = !isWritten && unwritten?.chosen[path] === undefined;
+    return typeof ms === 'number' && follows ? { name: timer.slice(timer.indexOf('.') + 1), ms } : [];
   });
 }

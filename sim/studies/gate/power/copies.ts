@@ -78,7 +78,8 @@ async function measureCopy(
             cached++;
             return measuredTrialSchema.parse(JSON.parse(known));
           }
-          const trial = measuredTrialSchema.parse(await thread.run({ root, reference, variant, seed }));
+          const task = { root, reference, overrides: loaded.overrides, variant, seed };
+          const trial = measuredTrialSchema.parse(await thread.run(task));
           await writeAtomically(file, JSON.stringify(trial));
           return trial;
         }),

@@ -1,6 +1,7 @@
 import { parse, stringify } from 'yaml';
 import { mapValues } from '../../../base/collections.ts';
 import { parseDuration } from '../../../base/units.ts';
+import { asOverrides, chooseRunningCluster } from '../../../experiment/scenario/defaults/running-cluster.ts';
 import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
 import { plainTimeIssues } from '../../../experiment/scenario/file/plain-times.ts';
 import type { ResolvedVariant } from '../../../experiment/scenario/loaded-scenario.ts';
@@ -32,7 +33,9 @@ export function variantResolver(yaml: string, plugins: PluginsByPath): (name: st
   };
   const file = 'scenario';
   const raw = replacePathsWithCustomCode(parse(yaml));
-  const loaded = { file, raw, scenario: parseScenario(file, raw, []), overrides: [] };
+  const asked = { file, raw, scenario: parseScenario(file, raw, []), overrides: [] };
+  const variants = Object.keys(asked.scenario.variants).map((name) => parseVariant(asked, name));
+  const loaded = { ...asked, overrides: asOverrides(chooseRunningCluster(variants), variants) };
   const known = new Map<string, ResolvedVariant>();
   const variantOf = (name: string) => {
     // The digest can stay empty, because only records that are written to disk need one.

@@ -1,0 +1,28 @@
+import { GROUPS, isDataHardware } from '../../../notices/resources.ts';
+import type { TrafficPlan } from '../../../traffic/plan.ts';
+import { domainsStruckIn } from '../../cluster/fault-targets.ts';
+import { busiestResourcePool, estimateUtilisation } from '../../demand/demand.ts';
+import { growthNeededBy } from '../../demand/limiting-defaults.ts';
+import type { TrialScenario } from '../../schema/scenario-schema.ts';
+import { placesLike } from './services.ts';
+
+/**
+ * The number of gateways and of clients that a long run needs, also while a struck zone or rack is away. Its question is
+ * about the disks, so nothing that the user did not describe may limit the traffic.
+ */
+export function frontEndsNeededBy(scenario: TrialScenario, plan: TrafficPlan): Record<'gateways' | 'clients', number> {
+  const { pools, isClosed } = estimateUtilisation(scenario, plan);
+  // A closed loop slows down to what the data nodes serve.
+  const served = isClosed ? 1 / Math.max(1, busiestResourcePool(pools.filter(isDataHardware)).peak) : 1;
+  const needed = (role: 'gateway' | 'client', places: number) => {
+    const { count } = scenario.cluster[GROUPS[role]];
+    const share = served / (places > 1 ? 1 - 1 / places : 1);
+    const growths = pools
+      .filter((pool) => pool.role === role)
+      .map(({ mean, peak }) => growthNeededBy({ mean: share * (isClosed ? peak : mean), peak: share * peak }));
+    const growth = Math.max(...growths);
+    return growth > 1 ? places * Math.ceil((growth * count) / places) : count;
+  };
+  const places = placesLike(domainsStruckIn(scenario.faults, 'gateway'), scenario);
+  return { gateways: needed('gateway', places), clients: needed('client', 1) };
+}
