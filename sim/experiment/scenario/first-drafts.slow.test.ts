@@ -374,9 +374,8 @@ describe('the setup', () => {
     ['overwrittenKeys', 10_000, { cluster: SIZED, traffic: puts, faults: [{ ...CRASH, duration: '1s' }] }],
     ['overwrittenKeys', undefined, { cluster: SIZED, faults: [{ ...CRASH, duration: '1s' }] }],
     ['overwrittenKeys', undefined, { cluster: SIZED, duration: '1d', traffic: puts, faults: [CRASH] }],
-    ['enoughPartitions', 1_024, { cluster: large }],
-    ['enoughPartitions', undefined, { cluster: SIZED }],
-    ['enoughPartitions', undefined, { cluster: { ...large, partitions: 256 } }],
+    ['partitions', 256, { cluster: SIZED }],
+    ['partitions', undefined, { cluster: { ...large, partitions: 256 } }],
     ['diskBytes', 64 * 2 ** 30, { cluster: { ...UNSIZED, stored: '50%' } }],
     ['diskBytes', undefined, { cluster: SIZED }],
   ])('has the default %s: %s in %j', async (part, value, fields) => {

@@ -239,7 +239,8 @@ export type SettingHints = {
     /** W: replicas on which a write is durable before it is acknowledged; k + 1 by default with a k+m
      * erasure code @default 2 */
     writeQuorum?: number;
-    /** units of placement, a power of two; more by default under `client.newData` @default 256 */
+    /** units of placement, a power of two; more by default for many disks, or under `client.newData`
+     * @default 256 */
     partitions?: number;
     /** hashed, the default, or ordered: neighbouring keys share a partition, as in a store of ranges */
     keyLayout?: "hashed" | "ordered";

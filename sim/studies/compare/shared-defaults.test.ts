@@ -52,7 +52,7 @@ it.each<[string, object]>([
   ['the fill is less than a second of traffic', { ...heated('weighted-move'), ...withKeys(20) }],
   ['the file is a saved trial', { ...heated('weighted-move'), question: FUZZ_QUESTION }],
   ['the warm-up is written', { ...ranges, warmup: 0 }],
-  ['a warm-up would hide a fault', { ...ranges, ...crash({ duration: '1s' }) }],
+  ['a warm-up would hide a fault', { cluster: { ...ranges.cluster, start: 'placed' }, ...crash({ duration: '1s' }) }],
   ['a longer run would dilute an objective', { ...crash(), slo: { getP99Ms: 100 } }],
   ['the duration is written', { ...crash(), duration: 30_000 }],
   ['the crash moves no data', crash({ target: 'gateway-1' })],

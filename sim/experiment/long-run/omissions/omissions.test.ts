@@ -132,7 +132,5 @@ it.each([
 ])('says what the servers of %j would have stopped: %s', async (target, stops, turns) => {
   const cluster = { zones: ['a', 'b', 'c'], metadata: { count: 3 }, gateways: { count: 3 } };
   const faults = [{ kind: 'crash', target, at: 5, hits: ['data-1'] }];
-  expect(await found({ cluster }, { faults })).toMatchObject([
-    { what: 'servers', stops, isDefaultMember: false, turns },
-  ]);
+  expect(await found({ cluster }, { faults })).toMatchObject([{ what: 'servers', stops, turns }]);
 });

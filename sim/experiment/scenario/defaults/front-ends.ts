@@ -7,8 +7,8 @@ import type { TrialScenario } from '../../schema/scenario-schema.ts';
 import { placesLike } from './services.ts';
 
 /**
- * The number of gateways and of clients that a long run needs, also while a struck zone or rack is away. Its question is
- * about the disks, so nothing that the user did not describe may limit the traffic.
+ * The number of gateways and of clients that a long run needs, also while a struck zone or rack is away. Its
+ * question is about the disks, so nothing that the user did not describe may limit the traffic.
  */
 export function frontEndsNeededBy(scenario: TrialScenario, plan: TrafficPlan): Record<'gateways' | 'clients', number> {
   const { pools, isClosed } = estimateUtilisation(scenario, plan);

@@ -6,7 +6,7 @@ import { SHARED, type SharedDefaults } from '../shared-settings.ts';
 
 const MEMBERS = 3;
 
-/** Metadata and gateways outlive the loss of any one zone or rack that a variant strikes, and lose their share in it. */
+/** Metadata and gateways lose their share in any one zone or rack that a variant strikes, and outlive that. */
 export function chooseServices(scenarios: readonly TrialScenario[]): SharedDefaults {
   const domains = [...new Set(scenarios.flatMap(({ faults }) => domainsStruckIn(faults, 'metadata')))];
   const ofGateways = scenarios.flatMap(({ faults }) => domainsStruckIn(faults, 'gateway'));
