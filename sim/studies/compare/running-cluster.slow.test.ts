@@ -10,8 +10,8 @@ function play(scenario: object) {
   return withScenarioFile(scenario, async (file) => {
     const { loaded } = await planComparison(HOME, file, { set: [], cache: false, out: '' });
     const record = await runTrial({ root: HOME, variant: resolveVariant(loaded, 'default'), seed: 1, command: '' });
-    const figure = (name: string) => record.figures[name].value;
-    return { record, figure, setup: setupLine([record.scenario.setup]).text };
+    const figure = (name: string) => record.figures[name]?.value ?? Number.NaN;
+    return { record, figure, setup: setupLine([record.scenario.setup].flatMap((each) => each ?? [])).text };
   });
 }
 
@@ -59,7 +59,7 @@ it.each([
 });
 
 describe('a long run', () => {
-  const lasting = (cluster: object, fault: object, mix = { get: 1 }) => ({
+  const lasting = (cluster: object, fault: object, mix: object = { get: 1 }) => ({
     duration: '1h',
     cluster: { stored: '40%', backfillRate: '100MB/s', ...cluster },
     traffic: { rate: 5, sizes: '16KiB', mix },
@@ -80,10 +80,11 @@ describe('a long run', () => {
   it('repairs two of five zones, and advises a replay on the same cluster', async () => {
     const lost = { target: ['zone:d', 'zone:e'], mode: 'machine' };
     const { record, figure, setup } = await play(lasting({ zones: 5, data: disks(10) }, lost));
-    expect(record.figures.timeToFullRedundancyMs.atLeast).toBeUndefined();
+    expect(record.figures['timeToFullRedundancyMs']).not.toHaveProperty('atLeast');
     expect(figure('bytesMoved') / 1.6e12).toBeCloseTo(1, 0.6);
     expect(setup).toContain('repair of the lost zone after 10 min');
-    expect(record.notices.find(({ kind }) => kind === 'not-played').facts.set).toEqual(
+    expect(record.notices?.find(({ kind }) => kind === 'not-played')).toHaveProperty(
+      'facts.set',
       expect.arrayContaining(['cluster.gateways.count=5', 'traffic.keys.popularity={"kind":"uniform"}']),
     );
   });

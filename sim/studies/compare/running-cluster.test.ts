@@ -163,7 +163,7 @@ it('keeps the defaults in a replay without the fault, but not in its command', a
       metadata: { count: 3 },
       gateways: { count: 7 },
     });
-    expect(plannedTrials(planned)[0].command).not.toContain('--set');
+    expect(plannedTrials(planned)[0]?.command).not.toContain('--set');
   });
 });
 
