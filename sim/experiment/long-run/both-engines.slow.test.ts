@@ -83,8 +83,7 @@ describe('a long run against an ordinary run on the same bytes', () => {
       for (const variant of 'variants' in row ? Object.keys(propertiesOf(row.variants)) : ['default']) {
         const ordinary = await playScenario(scenarioOf(row, false), variant);
         const long = await playScenario(scenarioOf(row, true), variant);
-        // The default sole metadata member is the one omission that leaves an objective met.
-        expect.soft(falselyMet(ordinary, long)).toEqual(name === 'fault/zone-a' ? ['getP99Ms', 'availability'] : []);
+        expect.soft(falselyMet(ordinary, long)).toEqual([]);
         for (const figure of Object.keys(TOLERANCE)) {
           const [x, y] = [ordinary, long].map(({ figures }) => figures[figure]?.afterMoves ?? figures[figure]?.value);
           const known = KNOWN_DIFFERENCES[name]?.[figure] ?? 1;

@@ -130,6 +130,11 @@ it.each<[string, object, Record<string, unknown>]>([
     { [GATEWAYS]: expect.toSatisfy((count) => count >= 5 && count <= 8) },
   ],
   [
+    'a closed loop',
+    long({}, { traffic: { sizes: '4MB', arrivals: { kind: 'closed-loop', users: 6, thinkTime: '1ms' } } }),
+    { [GATEWAYS]: 6, [KEYS]: undefined },
+  ],
+  [
     'such links in an ordinary run',
     short({ network: { bandwidthPerS: '10MB/s' } }, traffic({ rate: 20, keys: { count: 9 } })),
     { [GATEWAYS]: undefined },

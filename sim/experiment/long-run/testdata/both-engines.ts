@@ -93,7 +93,7 @@ export const ROWS: Record<string, object> = {
     faults: [away(3, 'data-3', 4), away(5, ['data-1', 'data-2', 'data-3'], 30)],
   },
   'fault/overwritten': { ...writes, 'traffic.keys.count': 60, faults: [away(3, 'partition:7', 600)] },
-  'fault/zone-a': { faults: [away(3, 'zone:a', 30)] },
+  'fault/zone-a': { 'cluster.metadata.count': 3, 'cluster.gateways.count': 3, faults: [away(3, 'zone:a', 30)] },
   'fault/zone-c': { faults: [away(3, 'zone:c', 30)] },
   'fault/servers': { faults: [away(3, 'servers', 10)] },
   'fault/hottest': { 'traffic.keys.popularity': { kind: 'zipf', exponent: 1.2 }, faults: [lose(10, 'hottest')] },

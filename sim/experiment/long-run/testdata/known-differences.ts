@@ -46,7 +46,7 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'time/hot-key': { timeToBalanceMs: 16, availability: 2.9, getP99Ms: 1.8 },
 
   // A long run says that it does not play this.
-  'fault/zone-a': { availability: { difference: 0.47 }, getP99Ms: 430 },
+  'fault/servers': { getP99Ms: 430 },
   'write/deletes': { bytesMoved: 1.8 },
   'cache/cold-restart': {
     timeToFullRedundancyMs: 7.1,

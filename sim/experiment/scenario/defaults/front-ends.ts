@@ -1,4 +1,4 @@
-import { GROUPS, isDataHardware } from '../../../notices/resources.ts';
+import { GROUPS } from '../../../notices/resources.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';
 import { domainsStruckIn } from '../../cluster/fault-targets.ts';
 import { busiestResourcePool, estimateUtilisation } from '../../demand/demand.ts';
@@ -12,8 +12,9 @@ import { placesLike } from './services.ts';
  */
 export function frontEndsNeededBy(scenario: TrialScenario, plan: TrafficPlan): Record<'gateways' | 'clients', number> {
   const { pools, isClosed } = estimateUtilisation(scenario, plan);
-  // A closed loop slows down to what the data nodes serve.
-  const served = isClosed ? 1 / Math.max(1, busiestResourcePool(pools.filter(isDataHardware)).peak) : 1;
+  // A closed loop slows down to what the data nodes serve, and each of its users keeps at most one gateway busy.
+  const most = isClosed ? plan.size.users : Infinity;
+  const served = isClosed ? 1 / Math.max(1, busiestResourcePool(pools.filter(({ role }) => role === 'data')).peak) : 1;
   const needed = (role: 'gateway' | 'client', places: number) => {
     const { count } = scenario.cluster[GROUPS[role]];
     const share = served / (places > 1 ? 1 - 1 / places : 1);
@@ -21,7 +22,7 @@ export function frontEndsNeededBy(scenario: TrialScenario, plan: TrafficPlan): R
       .filter((pool) => pool.role === role)
       .map(({ mean, peak }) => growthNeededBy({ mean: share * (isClosed ? peak : mean), peak: share * peak }));
     const growth = Math.max(...growths);
-    return growth > 1 ? places * Math.ceil((growth * count) / places) : count;
+    return growth > 1 ? Math.max(count, places * Math.ceil(Math.min(most, growth * count) / places)) : count;
   };
   const places = placesLike(domainsStruckIn(scenario.faults, 'gateway'), scenario);
   return { gateways: needed('gateway', places), clients: needed('client', 1) };
