@@ -70,8 +70,8 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'sim/store/metadata/leader/replacement.ts',
-        find: 'whyGuarded(record, nodes, isOut, words, settings.zoneGuard) ??',
-        replace: 'whyGuarded(record, [record], isOut, words, settings.zoneGuard) ??',
+        find: 'whyGuarded(record, nodes, isOut, WORDS, settings.zoneGuard) ??',
+        replace: 'whyGuarded(record, [record], isOut, WORDS, settings.zoneGuard) ??',
       },
     ],
     expects: ['I9-restraint'],

@@ -19,6 +19,8 @@ export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 
   readonly wholeRun: WholeRunEvenness;
   /** Evenness of the data that the cluster map assigns to the nodes when the traffic ends. */
   readonly ownedPeakToMean: number | null;
+  /** The lowest that failure domains allow then, if they force an imbalance. */
+  readonly leastImbalance: number | undefined;
   readonly harm: ClientHarmFigures;
   readonly worstP99Ms: number | null;
   readonly moves: ReturnType<typeof moveFigures>;

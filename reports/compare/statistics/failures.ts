@@ -9,7 +9,7 @@ import {
   type RunRecord,
 } from '../../../sim/record/schema.ts';
 import { explainNotPlayed } from '../../answer/notices.ts';
-import { violationClockOf } from './long-runs.ts';
+import { findFirstOverLimit, violationClockOf } from './long-runs.ts';
 import type { Trials } from './trials.ts';
 import { describeFirstViolation } from './witness.ts';
 
@@ -123,7 +123,7 @@ export function sloOutcomes(trials: Trials) {
         const found = record?.figures[slo.figure];
         const verdict = judgeRun(record, slo);
         const value = judgedValue(record, slo) ?? Number.NaN;
-        const why = found?.why ?? (found?.notPlayed && explainNotPlayed(found.notPlayed));
+        const why = found?.why ?? (found?.notPlayed && explainNotPlayed(found.notPlayed, record?.workLeft));
         return { seed, value, verdict, why, hasNothingToJudge: hasNothingToJudge(found) };
       });
       const judged = samples.filter(({ verdict }) => verdict !== 'not-judged');
@@ -134,6 +134,8 @@ export function sloOutcomes(trials: Trials) {
       const isTooLow = min !== null && failed.length > 0 && failed.every(({ value }) => value < min);
       const isWorstHighest = max !== null && !isTooLow;
       const figure = records.find((record) => record.figures[slo.figure])?.figures[slo.figure];
+      const missed = failed.flatMap(({ seed }) => trials.at(variant, seed) ?? []);
+      const firstOver = slo.figure === 'fullestDisk' ? findFirstOverLimit(missed, records.length) : undefined;
       return {
         figure: slo.figure,
         label: figure?.label ?? slo.figure,
@@ -150,6 +152,7 @@ export function sloOutcomes(trials: Trials) {
         failedSeeds: failed.map(({ seed }) => seed),
         /** Whether a disk passed the limit and then fell, so that the figure's final value understates the miss. */
         isMissedOnTheWay: records.some((record) => passesLimitOnTheWay(record, slo)),
+        ...(firstOver && { firstOver }),
         /**
          * The seeds on which the objective is neither met nor missed, for lack of a record, a sample or a conclusive
          * bound.

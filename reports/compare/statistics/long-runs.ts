@@ -1,4 +1,5 @@
 import type { RunMoment } from '../../../sim/notices/comparison.ts';
+import type { Omission } from '../../../sim/notices/record.ts';
 import {
   isRoomAssumed,
   isSlowdown,
@@ -41,7 +42,17 @@ export function staysFull(run: LongRunRecord): boolean {
   // Older records do not say so, but in them a full disk always fails writes.
   const stillFails = (run.availabilityAfter?.['availability'] ?? 1) < 1;
   const { isLasting = stillFails && highestFinalDiskFill(run) > run.assumed.capacity.noBackfill } = run.firstFull;
-  return Boolean(run.addedBytes) || isLasting;
+  return (run.addedBytes ?? 0) > 0 || isLasting;
+}
+
+/** What a long run leaves out, and would go on changing the cluster after its end. */
+const LATER_CHANGES: readonly Omission['what'][] = ['unknown-growth', 'late-phases', 'full-disk', 'overload'];
+
+/** Whether a longer run would change nothing: the data keeps its size, no moves go on, and no event is left out. */
+export function endsInFinalState({ longRun: { addedBytes, restless, obstacle }, notices = [] }: RecordWithLongRun) {
+  const isMoving = restless !== undefined || obstacle?.kind === 'endless' || obstacle?.kind === 'latency';
+  const omitsChange = notices.some((each) => each.kind === 'not-played' && LATER_CHANGES.includes(each.facts.what));
+  return !addedBytes && !isMoving && !omitsChange;
 }
 
 /** Whether evenkeel's placement stood in for that of the user's store, which would fill and load other disks. */
@@ -158,4 +169,26 @@ export function hasSteepLatencyRise({ figures }: Pick<RunRecord, 'figures'>): bo
   return ['get', 'put'].some(
     (op) => (figures[`${op}P99Ms`]?.value ?? 0) >= MIN_STEEP_RISE * (figures[`${op}P99BeforeMs`]?.value ?? Infinity),
   );
+}
+
+/** When a disk first passes the objective on the fullest disk. */
+export interface FirstOverLimit {
+  readonly atMs: number;
+  readonly limit: number;
+  /** Null if the user's store would fill another disk. */
+  readonly disk: string | null;
+  /** The number of seeds of which this is the earliest, if they differ. */
+  readonly earliestOf: number | null;
+}
+
+/** The earliest of some runs. A computed end state says nothing about the way there, so only its start counts. */
+export function findFirstOverLimit(missed: readonly RunRecord[], allSeeds: number): FirstOverLimit | undefined {
+  const found = longRunRecords(missed).flatMap(({ longRun }) => {
+    const { firstOver, endState } = longRun;
+    if (firstOver === undefined || (endState && firstOver.atMs > 0)) return [];
+    return { ...firstOver, disk: firstOver.atMs === 0 || hasExactFills(longRun) ? firstOver.disk : null };
+  });
+  const [first] = found.sort((a, b) => a.atMs - b.atMs);
+  const isOfAll = found.length === allSeeds && found.every(({ atMs }) => atMs === first?.atMs);
+  return first && { ...first, earliestOf: isOfAll ? null : allSeeds };
 }

@@ -9,13 +9,15 @@ import { NodeRequestCounter } from './node-load-counter.ts';
 import type { TrackedNode } from './node-table.ts';
 import { randomPeakToMean } from './random-peak.ts';
 
-/**
- * Peak-to-mean of stored bytes per weight over the live data nodes; null if nothing is stored. A draining node is meant
- * to be empty, so it must not lower the mean.
- */
+/** A draining node is meant to be empty, so it must not lower the mean. */
+export function takesShare(node: TrackedNode): boolean {
+  return node.live && node.state !== 'draining';
+}
+
+/** Peak-to-mean of stored bytes per weight over the live data nodes; null if nothing is stored. */
 function storedPeakToMean(nodes: readonly TrackedNode[], gauges: Pick<GaugeSource, 'storedBytes'>): number | null {
   const loads = nodes
-    .filter((node) => node.live && node.state !== 'draining')
+    .filter(takesShare)
     .map((node) => ({ load: gauges.storedBytes(node.info.id), weight: node.dataWeight }));
   return evenness(loads)?.peakToMean ?? null;
 }

@@ -1,6 +1,7 @@
 import type { ClusterMap, PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import { exactOrLowerBound, type FigureValue, nothingToMeasure } from '../figure-value.ts';
+import { roundTime } from '../round.ts';
 import { type FaultRecord, hasTag } from '../schema.ts';
 
 export type StartedFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
@@ -35,8 +36,7 @@ export class DrainDurationTracker {
       .filter(({ kind }) => hasTag(kind, 'departs'))
       .flatMap(({ targets, startMs, endMs: cancelledMs }) =>
         targets.map((id) => {
-          const times = this.#emptiedMs.get(id) ?? [];
-          const endMs = times.find((ms) => ms >= startMs) ?? (this.#lastOwned.get(id) === -1 ? startMs : Infinity);
+          const endMs = this.#emptyFromMs(id, startMs);
           const cutMs = Math.min(untilMs, cancelledMs ?? Infinity);
           const whyCut = cutMs < untilMs ? 'a drain was taken back while its node still owned data' : whyUnfinished;
           return { ms: Math.min(endMs, cutMs) - startMs, why: endMs > cutMs ? whyCut : undefined };
@@ -44,6 +44,18 @@ export class DrainDurationTracker {
       );
     if (drains.length === 0) return nothingToMeasure('no node was drained');
     return exactOrLowerBound(Math.max(0, ...drains.map(({ ms }) => ms)), drains.findLast(({ why }) => why)?.why);
+  }
+
+  /** When all nodes of a drain own nothing, and can be removed. A drain that is taken back has no such time. */
+  endOf({ kind, targets, startMs, endMs }: StartedFault): Pick<FaultRecord, 'emptyMs'> {
+    if (!hasTag(kind, 'departs') || endMs !== null || targets.length === 0) return {};
+    const emptyMs = Math.max(...targets.map((id) => this.#emptyFromMs(id, startMs)));
+    return { emptyMs: emptyMs === Infinity ? null : roundTime(emptyMs) };
+  }
+
+  #emptyFromMs(id: NodeId, startMs: number): number {
+    const times = this.#emptiedMs.get(id) ?? [];
+    return times.find((ms) => ms >= startMs) ?? (this.#lastOwned.get(id) === -1 ? startMs : Infinity);
   }
 
   #noteIfEmpty(id: NodeId, partitions: readonly PartitionEntry[], nowMs: number): void {

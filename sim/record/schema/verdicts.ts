@@ -14,7 +14,11 @@ export const figureSchema = z.strictObject({
     .optional()
     .describe('the value is null because what it measures never happened; absent in older records'),
   why: z.string().optional().describe('why the value is null or a lower bound'),
-  notPlayed: z.string().optional().describe('what a long run left out that could turn a met objective on this figure'),
+  notPlayed: z.string().optional().describe('what the run left out that could turn a met objective on this figure'),
+  bestPossible: z
+    .number()
+    .optional()
+    .describe('the lowest imbalance that failure domains allow, if they force one; absent in older records'),
   afterMoves: z.number().optional().describe('in a long run, the value once a heat rebalancer has worked'),
   onTheWay: z.number().optional().describe('in a long run, a worse value that a final figure had for a while'),
   isCustom: z.literal(true).optional().describe("the scenario's own figure; absent in older records"),

@@ -192,8 +192,10 @@ function withFills(record: RunRecord, longRun: LongRunRecord, end: EndFills): Ru
   const figures = { ...record.figures };
   for (const [name, value] of Object.entries(values)) {
     if (!figures[name]) continue;
-    const { why: _, onTheWay: _own, ...figure } = figures[name];
-    figures[name] = { ...figure, value };
+    const { why: _, onTheWay: _own, notPlayed, ...figure } = figures[name];
+    // These fills include the data that found no room on evenkeel's own placement.
+    const isPlaced = notPlayed === 'held-moves' && longRun.obstacle?.kind === 'space' && health.unplaced === 0;
+    figures[name] = { ...figure, value, ...(notPlayed !== undefined && !isPlaced && { notPlayed }) };
   }
   const leastPeak = Math.max(...filled.map(({ before }) => before ?? 0), (fullestRange?.[0] ?? fullest.percent) / 100);
   const peak = exactOrLowerBound(leastPeak, 'only the first and the last fills of your store are known');

@@ -35,9 +35,10 @@ export function judgeBudgets(rows: readonly JudgedFigure[], runs: readonly Suite
     }
     const { notPlayed } = record.figures[figure] ?? {};
     if (verdict !== 'not-judged' || notPlayed === undefined) return { ...row, verdict };
-    const why = explainNotPlayed(notPlayed);
+    const why = explainNotPlayed(notPlayed, record.workLeft);
     const omission = omissionNoticeOf(figure, record);
-    const note = `a long run leaves its budget open. ${omission === undefined ? why : formatNotice(omission)}`;
+    const run = record.longRun ? 'a long run' : 'the run';
+    const note = `${run} leaves its budget open. ${omission === undefined ? why : formatNotice(omission)}`;
     return { ...row, ...(!failsGate(row) && { judgement: 'cannot-judge', note }), verdict, why };
   });
 }

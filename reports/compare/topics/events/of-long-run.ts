@@ -1,6 +1,8 @@
+import { max } from 'simple-statistics';
 import { itemAt } from '../../../../sim/base/collections.ts';
 import type { LongRunIncident, LongRunRecord } from '../../../../sim/record/schema.ts';
 import { type BusyNode, keepBusiest, peakOver } from './busiest.ts';
+import { combineDrainEnds, type DrainEnd } from './drain-end.ts';
 import type { EventRow, RunEvent } from './rows.ts';
 
 /** A row for each incident that a long run has recorded. Older records have none. */
@@ -18,12 +20,22 @@ export function rowsOfLongRun(run: LongRunRecord): EventRow[] {
       hasUnlistedMoves: false,
       tookMs,
       isUnfinished: incident.isUnfinished === true,
+      ...combineDrainEnds(
+        incident.events.map((position) => drainEndOf(itemAt(run.events, position))),
+        max,
+      ),
       latencies,
       worstAvailability,
       ...(onset && { onset }),
       fill: fill && !endState ? fill : null,
     };
   });
+}
+
+/** A long run goes on until its moves are done or stuck. */
+function drainEndOf({ fault }: LongRunRecord['events'][number]): DrainEnd | undefined {
+  if (fault?.emptyMs === undefined) return undefined;
+  return fault.emptyMs === null ? { kind: 'never' } : { kind: 'empty', atMs: fault.emptyMs };
 }
 
 function eventsOf(incident: LongRunIncident, run: LongRunRecord): RunEvent[] {

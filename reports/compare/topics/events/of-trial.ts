@@ -1,3 +1,4 @@
+import { max } from 'simple-statistics';
 import { groupBy, itemAt, sumOf } from '../../../../sim/base/collections.ts';
 import { SECOND_MS } from '../../../../sim/base/units.ts';
 import {
@@ -11,6 +12,7 @@ import { latencyQuantileMs } from '../../statistics/harm/incident.ts';
 import { countRequests, outcomesByBucket, type RequestOutcomes } from '../../statistics/harm/outcomes.ts';
 import { MIN_P99_SAMPLE_SIZE } from '../../statistics/harm/slow-limits.ts';
 import { keepBusiest, peakOver } from './busiest.ts';
+import { combineDrainEnds, type DrainEnd } from './drain-end.ts';
 import type { EventRow } from './rows.ts';
 import { chargeMoves, listScriptedEvents, type MovesOfEvent, type ScriptedEvent } from './script.ts';
 
@@ -125,11 +127,22 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
       hasUnlistedMoves: !isCounted,
       tookMs: isCounted && times.length > 0 ? roundMs(Math.max(...times)) : null,
       isUnfinished: events.some(({ moves }) => moves.isUnfinished),
+      ...combineDrainEnds(
+        events.map((event) => drainEndOf(event, record)),
+        max,
+      ),
       latencies: latenciesIn(record, buckets, latencies),
       worstAvailability: worstAvailabilityIn(outcomes, buckets, bucketsOf.get(undefined) ?? [], widthMs),
       fill: null,
     };
   });
+}
+
+function drainEndOf({ emptyMs }: ScriptedEvent, { scenario, workLeft, standIn }: RunRecord): DrainEnd | undefined {
+  if (emptyMs === undefined || standIn !== undefined) return undefined;
+  if (emptyMs !== null && emptyMs <= scenario.durationMs) return { kind: 'empty', atMs: emptyMs };
+  const isBarred = workLeft?.kind === 'stuck' || workLeft?.heldBy !== undefined;
+  return { kind: emptyMs === null && isBarred ? 'never' : 'late' };
 }
 
 /** To the microsecond, as records have their times. */

@@ -13,6 +13,8 @@ export interface ScriptedEvent {
   readonly startMs: number;
   /** Null if it lasts to the end of the run. */
   readonly endMs: number | null;
+  /** Set for a drain. Null if its nodes still own data when the run ends. */
+  readonly emptyMs?: number | null | undefined;
 }
 
 /** The data that one event made move. */
@@ -31,13 +33,13 @@ export function listScriptedEvents({ faults, scenario, nodes }: RunRecord, isPro
   const names = new Map(nodes.map(({ id, name = id }) => [id, name]));
   const ofFaults = faults
     .filter((fault) => !isOperatorQuery(fault))
-    .map(({ kind, targets, startMs, endMs, refused }) => {
+    .map(({ kind, targets, startMs, endMs, refused, emptyMs }) => {
       const name = nameFault({
         kind: isProxy && kind === 'slow-disk' ? 'slowdown' : kind,
         targets: targets.map((id) => names.get(id) ?? id),
       });
       const what = refused === undefined ? name : `refused ${name}`;
-      return { what, kind, isTraffic: false, targets, startMs, endMs };
+      return { what, kind, isTraffic: false, targets, startMs, endMs, ...(emptyMs !== undefined && { emptyMs }) };
     });
   const ofTraffic = (scenario.trafficPhases ?? []).map(({ kind, load, startMs, endMs }) => ({
     what:

@@ -12,6 +12,7 @@ import { findRefusedMoves, refusalNotice } from '../refusals.ts';
 import { describeOutageTotals } from './outages.ts';
 import {
   describeAssumptions,
+  describeAvailability,
   describeBlocker,
   describeBottlenecks,
   describeClientLatency,
@@ -254,6 +255,25 @@ describe('the answer of a long run', () => {
     }));
     const [said] = JSON.stringify(answerComparison({ comparison, records })).match(/\d+ % at its worst[^"]*/) ?? [];
     expect(said).toContain('80 % at its worst; it stays at 80 % for good');
+  });
+
+  it('says "for good" only if the data keeps its size', () => {
+    const figure = { label: 'Availability', value: 0.9, unit: 'fraction', better: 'higher' } as const;
+    const figures = { availability: figure, worstAvailability: figure };
+    const longRun = { ...healed.longRun, servedMs: 1_000, availabilityAfter: { availability: 0.9 }, addedBytes: 1e9 };
+    expect(describeAvailability({ ...healed, figures, longRun })[0]).toMatch(/; it is 90.% when the run ends$/);
+  });
+
+  it('says when a disk first passed a missed limit, on the earliest seed', () => {
+    const overAt = (atMs: number) => ({
+      ...healed,
+      scenario: { ...healed.scenario, slo: [{ figure: 'fullestDisk', max: 0.7 }] },
+      figures: { fullestDisk: { label: 'Fullest disk', value: 0.9, unit: 'fraction', better: 'lower' } as const },
+      longRun: { ...healed.longRun, firstOver: { atMs, disk: 'd7', limit: 0.7 } },
+    });
+    const said = answerTo(overAt(400 * 3_600_000), overAt(333 * 3_600_000));
+    expect(said).toMatch(/d7 passes 70.% on day 14, 21:00 \(the earliest of 2 seeds\)/);
+    expect(answerTo(overAt(0))).toMatch(/d7 starts above 70.%/);
   });
 
   it('names the limit where it does not fit', () => {

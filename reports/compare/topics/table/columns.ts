@@ -1,5 +1,5 @@
 import { digitsToTellApart, formatObjectiveLimits, formatValue, shorten } from '../../../answer/format.ts';
-import { NO_VALUE } from '../../decision/cell-text.ts';
+import { formatBestPossible, NO_VALUE } from '../../decision/cell-text.ts';
 import { describeUnjudgedSeeds } from '../../decision/failures.ts';
 import { countOpenSeeds, countSeeds, type SloOutcome } from '../../statistics/failures.ts';
 import { cellOf, rowOf, type Scorecard } from '../../statistics/scorecard.ts';
@@ -76,7 +76,8 @@ export function formatColumnValue(column: FigureColumn, variant: string): string
     return formatValue(mean, each.unit, atLeast, digits);
   });
   const own = column.limits.length === 0 ? limitsOf(column.slos, variant) : [];
-  return ([...new Set(texts)].join(' → ') || NO_VALUE) + (own.length > 0 ? ` (limit ${own.join(', ')})` : '');
+  const best = row ? formatBestPossible(cellOf(row, variant), row.unit) : '';
+  return ([...new Set(texts)].join(' → ') || NO_VALUE) + best + (own.length > 0 ? ` (limit ${own.join(', ')})` : '');
 }
 
 export function describeMark({ meaning, share, slo }: ObjectiveMark): string {
@@ -106,6 +107,8 @@ export function explainMarks(columns: readonly FigureColumn[], variants: readonl
     share && `${share}: on ${shareInWords(share)}`,
     values.some((value) => value.startsWith('≥')) && '≥ cut short, so a lower bound',
     values.some((value) => value.includes('→')) && 'peak\u00a0→\u00a0end',
+    columns.some(({ row }) => row?.cells.some(({ bestPossible }) => bestPossible)) &&
+      'at best: with replicas kept apart',
     columns.some(excusesPeak) && 'a run that starts over the limit on fill is judged by its end',
   ].flatMap((entry) => entry || []);
 }

@@ -21,7 +21,10 @@ interface Unjudged {
  * line, since notes can be crowded out.
  */
 export function summariseUnjudgedObjectives({ scorecard, decision, shortlist }: DecidedComparison): Unjudged {
-  const groups = groupBy(scorecard.slos.filter(isSloMissingSamples), sloKey).values();
+  const groups = groupBy(
+    scorecard.slos.filter(isSloMissingSamples),
+    (slo) => `${sloKey(slo)} ${slo.whyUnjudged}`,
+  ).values();
   const notices = [...groups].flatMap((same) => {
     if (!same[0]?.whyUnjudged) return [];
     const variants = same.map(({ variant }) => variant);

@@ -2,6 +2,7 @@ import { SECOND_MS } from '../../../base/units.ts';
 import type { InitialClusterState } from '../start/start.ts';
 import { certainGrowthPerS } from './client-traffic.ts';
 import type { ModelCluster } from './model-cluster.ts';
+import type { ModelNode } from './model-node.ts';
 
 /** Sizes are brought up to date whenever the data has changed by this share. */
 const STEP_SHARE = 0.005;
@@ -42,6 +43,18 @@ export class DataGrowth {
         bytes = Math.min(bytes, room / [...node.held].filter(this.#takesWrites).length);
     }
     return this.#countedMs + Math.max(1, Math.ceil(bytes) / Math.abs(perMs));
+  }
+
+  /** The change of a replica that its size does not show yet, and the rate of that change. */
+  uncountedAt(nowMs: number): { readonly bytes: number; readonly bytesPerMs: number } {
+    const bytesPerMs = this.#toReplicaPerMs(this.#certainPerS);
+    return { bytes: Math.max(0, nowMs - this.#countedMs) * bytesPerMs, bytesPerMs };
+  }
+
+  /** How many of a node's replicas the traffic makes larger or smaller. */
+  changingReplicasOn({ held, refusesWrites }: ModelNode): number {
+    if (this.#certainPerS <= 0) return held.size;
+    return refusesWrites ? 0 : [...held].filter(this.#takesWrites).length;
   }
 
   /** Counts the requests until now. Call it before the traffic changes, or the partitions that take writes do. */

@@ -7,7 +7,7 @@ import {
 } from '../../../record/moves/ownership.ts';
 import type { MoveTimeline } from '../../../record/moves/timeline.ts';
 import type { NodeState, OwnershipSeries } from '../../../record/schema.ts';
-import { isMember } from '../../../store/metadata/state/node-table.ts';
+import { isMember, type RegisteredNode } from '../../../store/metadata/state/node-table.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
 import type { ModelNode } from '../model/model-node.ts';
 import type { Period, PeriodObserver } from './period.ts';
@@ -68,6 +68,10 @@ export class DiskUsageSampler implements PeriodObserver {
   }
 }
 
+export function takesShare(record: RegisteredNode): boolean {
+  return record.liveness === 'up' && isMember(record);
+}
+
 /** Peak to mean of a load per weight, over the disks that placement may count on. */
 export function peakToMeanOf(
   nodes: Iterable<ModelNode>,
@@ -76,7 +80,7 @@ export function peakToMeanOf(
 ): number | null {
   const loads = [...nodes].flatMap((node) => {
     const record = state.nodes.get(node.disk.id);
-    return record?.liveness === 'up' && isMember(record) ? { load: loadOf(node), weight: record.weight } : [];
+    return record && takesShare(record) ? { load: loadOf(node), weight: record.weight } : [];
   });
   return evenness(loads)?.peakToMean ?? null;
 }
