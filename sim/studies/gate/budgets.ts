@@ -37,8 +37,8 @@ export function judgeBudgets(rows: readonly JudgedFigure[], runs: readonly Suite
     if (verdict !== 'not-judged' || notPlayed === undefined) return { ...row, verdict };
     const why = explainNotPlayed(notPlayed, record.workLeft);
     const omission = omissionNoticeOf(figure, record);
-    const run = record.longRun ? 'a long run' : 'the run';
-    const note = `${run} leaves its budget open. ${omission === undefined ? why : formatNotice(omission)}`;
+    const subject = record.longRun ? 'a long run' : 'the run';
+    const note = `${subject} leaves its budget open. ${omission === undefined ? why : formatNotice(omission)}`;
     return { ...row, ...(!failsGate(row) && { judgement: 'cannot-judge', note }), verdict, why };
   });
 }
