@@ -89,6 +89,8 @@ export class SimulatedNode {
   /** The time until which a process that aborts is going to be restarted. */
   supervisedUntilMs = Number.NEGATIVE_INFINITY;
   incarnation = 0;
+  /** False while it stands by. */
+  hasStarted = false;
   /** How many machines had this name before. */
   machine = 0;
   /** False from a machine's crash to its restart: nothing answers, not even a refusal. */

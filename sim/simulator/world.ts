@@ -65,6 +65,7 @@ export class World {
     if (node.running) return false;
     node.life++;
     node.incarnation++;
+    node.hasStarted = true;
     node.running = true;
     node.aborted = false;
     node.outages.clear();

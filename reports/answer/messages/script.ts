@@ -1,4 +1,4 @@
-import { faultKindRow } from '../../../sim/record/schema.ts';
+import { faultKindRow, type NodeRecord } from '../../../sim/record/schema.ts';
 import { formatNames } from '../format.ts';
 
 const PHASE_NOUNS: Readonly<Record<string, string>> = {
@@ -14,6 +14,22 @@ const PHASE_NOUNS: Readonly<Record<string, string>> = {
 export function nameFault({ kind, targets }: { readonly kind: string; readonly targets: readonly string[] }): string {
   if (targets.length === 0) return nameKindOfFault(kind);
   return `${nounOf(kind) ?? `${kind} fault on`} ${formatNames(targets, 4)}`;
+}
+
+type NamedNode = Pick<NodeRecord, 'id' | 'name' | 'host' | 'group'>;
+
+/** The user's names for these nodes. All disks of a group or host go by its name, unless they have their own. */
+export function nameTargets(targets: readonly string[], nodes: readonly NamedNode[]): string[] {
+  const hit = new Set(targets);
+  const spared = nodes.filter(({ id }) => !hit.has(id));
+  const partGroups = new Set(spared.map(({ group }) => group));
+  const partHosts = new Set(spared.map(({ host }) => host));
+  const nameOf = ({ id, name, host, group }: NamedNode) => {
+    if (group !== undefined && !partGroups.has(group)) return `group ${group}`;
+    return name ?? (host !== undefined && !partHosts.has(host) ? host : id);
+  };
+  const names = new Map(nodes.map((node) => [node.id, nameOf(node)]));
+  return [...new Set(targets.map((id) => names.get(id) ?? id))];
 }
 
 export function nameKindOfFault(kind: string): string {

@@ -5,7 +5,7 @@ import type { HeatMetric } from '../data/metrics.ts';
 import type { HeatmapData } from '../data/model.ts';
 import { type Frame, isInFrame, xOf } from './frame.ts';
 import { heatLevel } from './heat-scale.ts';
-import { type Block, nameRoomPx } from './layout.ts';
+import { type Block, GROUP_HEADING_PX, nameRoomPx, rowLabel } from './layout.ts';
 import { CHARACTER_PX, joinMarks, type Marks, type Text, text, widthOf } from './marks.ts';
 
 /** The rows of the run map: each node's name, its load over time, and why it was hot. */
@@ -34,18 +34,22 @@ export function rowMarks(block: Block, frame: Frame, metric: HeatMetric, steps: 
   const hot = new Set(heat.hot.map(({ row }) => heat.rows[row]));
   const length = Math.floor(nameRoomPx(frame) / CHARACTER_PX);
   const names = placed.map(({ row, y, y2 }) =>
-    text(frame.left - 6, (y + y2) / 2, shortenInMiddle(row.name, length), {
+    text(frame.left - 6, (y + y2) / 2, shortenInMiddle(rowLabel(row), length), {
       align: 'right',
       ...(hot.has(row) && { colour: 'ink', weight: 600 }),
     }),
   );
   const hasSections = !frame.isNarrow && new Set(heat.rows.map(({ section }) => section)).size > 1;
+  const begins = (part: 'section' | 'heading', i: number) => heat.rows[i]?.[part] !== heat.rows[i - 1]?.[part];
+  const headings = placed.flatMap(({ row: { heading }, y }, i) =>
+    heading && begins('heading', i) ? text(0, y - GROUP_HEADING_PX / 2 + 1, heading, { colour: 'ink', size: 10 }) : [],
+  );
   const sections = placed
-    .filter(({ row }, i) => hasSections && row.section !== heat.rows[i - 1]?.section)
+    .filter((_, i) => hasSections && (begins('section', i) || begins('heading', i)))
     .map(({ row, y, y2 }) => text(0, (y + y2) / 2, shorten(row.section, 9), { size: 9.5 }));
   return {
     spans: [...cells, ...states].filter((span) => isInFrame(frame, span)),
-    texts: [...names, ...sections, ...endNote(block, frame)],
+    texts: [...names, ...headings, ...sections, ...endNote(block, frame)],
   };
 }
 

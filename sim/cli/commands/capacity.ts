@@ -54,7 +54,7 @@ async function capacity(reference: string, options: CapacityOptions, command: Co
   const plan = await planCapacity(root, reference, options);
   const { name } = plan.planned.loaded.scenario;
   await checkOutputFolder(resolve(root, options.out, name), STUDY_FILES);
-  const progress = capacityProgress(plan.sought, options);
+  const progress = capacityProgress(plan, options);
   const found = await interruptible((interrupt) =>
     withTrialRunner(runnerOptionsOf(root, options), interrupt, (run, probe) =>
       searchCapacity(root, plan, run, options, progress.onState, probe),

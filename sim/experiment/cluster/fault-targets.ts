@@ -5,6 +5,7 @@ import { hasTag } from '../../record/schema.ts';
 import { NodeNames } from '../../topology/node-names.ts';
 import type { Scenario } from '../schema/scenario-schema.ts';
 import { DynamicTargetResolver } from './live-roles.ts';
+import { placesOfDataNodes } from './places.ts';
 
 type Fault = Readonly<Record<string, unknown>>;
 
@@ -59,8 +60,9 @@ export function withFaultTargetsResolved(scenario: Scenario, file: string): Scen
   const nodes = Object.entries(scenario.cluster.data.overrides).map(([id, node]) => ({ id, ...node }));
   const names = new NodeNames(nodes);
   const rackCalled = (name: string) => {
-    const [zone, ...others] = new Set(nodes.filter(({ rack }) => rack === name).map((node) => node.zone));
-    return zone === undefined || others.length > 0 ? undefined : `rack:${zone}/${name}`;
+    const places = placesOfDataNodes(scenario.cluster).filter(({ rack }) => [name, `r${name}`].includes(rack));
+    const [target, ...others] = new Set(places.map(({ zone, rack }) => `rack:${zone}/${rack}`));
+    return others.length > 0 ? undefined : target;
   };
   // The numbers of a listed cluster may have gaps, so that the node called `data-9` has a lower id.
   const renumbered = new Map(nodes.flatMap(({ id, name = '' }) => (isBeyondCount(name, scenario) ? [[name, id]] : [])));
@@ -70,10 +72,12 @@ export function withFaultTargetsResolved(scenario: Scenario, file: string): Scen
     const id = isAdding(path) ? undefined : renumbered.get(name);
     if (id !== undefined && prefix !== 'host') return written.replace(name, id);
     if (GENERIC.test(name) || (prefix === 'host' && nodes.some(({ host }) => host === name))) return written;
+    const isHostLike = ({ host = '' }) => name.length > 1 && host.startsWith(name.slice(0, -1));
+    if (name.endsWith('*') && (name === 'host-*' || nodes.some(isHostLike))) return written;
     if (prefix === 'rack-of') return `rack-of:${resolved(name, path)}`;
     if (prefix === 'rack') return rackCalled(name) ?? written;
     if (nodes.some(({ group }) => group === written)) return `group:${written}`;
-    const target = names.targetOf(name) ?? rackCalled(written);
+    const target = names.targetOf(name) ?? (/^\d+$/.test(written) ? undefined : rackCalled(written));
     const [example] = nodes.flatMap((node) => node.name ?? []);
     if (target !== undefined || example === undefined || written === 'servers') return target ?? written;
     const hint = didYouMean(

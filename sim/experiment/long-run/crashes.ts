@@ -2,12 +2,13 @@ import { propertiesOf } from '../../base/collections.ts';
 import type { NodeId } from '../../host.ts';
 import type { OmissionFacts } from '../../notices/record.ts';
 import { hasTag } from '../../record/schema.ts';
+import { restartTurnsOf } from '../../simulator/faults/rolling-restart.ts';
 import { isNamedBy } from '../../simulator/faults/targets.ts';
 import { type ClusterNode, layOutClusterNodes } from '../cluster/components.ts';
 import { targetsIn } from '../cluster/fault-targets.ts';
 import { estimateUtilisation, UTILISATION_TARGETS } from '../demand/demand.ts';
 import { toFaultSpecs } from '../faults/faults.ts';
-import type { ParsedScenarioFault } from '../schema/scenario-schema.ts';
+import type { ClusterSpec, ParsedScenarioFault } from '../schema/scenario-schema.ts';
 import type { Trial } from '../trial-input.ts';
 import type { LongRunInput } from './input.ts';
 import type { LongRun } from './long-run.ts';
@@ -38,16 +39,19 @@ export function crashesOf({ input: { scenario }, run }: PlayedMoves): Crash[] {
     const servers = all.filter((node) => targets.some((name) => isNamedBy(name, node)));
     const { startMs = 0, endMs } = planned[position] ?? {};
     const crash = { fault, startMs, endMs: endMs ?? Infinity, dataNodes, servers };
-    return fault.kind === 'rolling-restart' ? inTurn(crash) : crash;
+    return fault.kind === 'rolling-restart' ? inTurn(crash, scenario.cluster) : crash;
   });
 }
 
-/** A rolling restart as one crash for each node. */
-function inTurn({ fault, startMs, endMs, dataNodes, servers }: Crash): Crash[] {
+/** A rolling restart as one crash for each host. */
+function inTurn({ fault, startMs, endMs, dataNodes, servers }: Crash, { data }: ClusterSpec): Crash[] {
   const duration = Number(propertiesOf(toFaultSpecs([fault])[0])['downMs']);
   const turns = [
     ...servers.map((server) => ({ dataNodes: [], servers: [server] })),
-    ...dataNodes.map((id) => ({ dataNodes: [id], servers: [] })),
+    ...restartTurnsOf(dataNodes, (id) => data.overrides[id]?.host ?? id).map((ids) => ({
+      dataNodes: ids,
+      servers: [],
+    })),
   ];
   return turns.map((nodes, turn) => {
     const at = startMs + (turn * (endMs - startMs)) / turns.length;

@@ -1,5 +1,6 @@
 import type { DiskMediaType } from '../../record/schema.ts';
 import type { ClusterImportInput } from './cluster-import.ts';
+import type { HostsInput } from './hosts.ts';
 import type { OptionalScenarioField, ScenarioInput } from './scenario-schema.ts';
 import type { SettingHints } from './setting-hints.ts';
 import type { WithUnits } from './with-units.ts';
@@ -18,12 +19,21 @@ type ImportingScenario = Omit<ScenarioInput, 'cluster'> & {
   };
 };
 
+/** A scenario whose data nodes are the disks of `hosts` or `groups`. */
+type ScenarioOfHosts = Omit<ScenarioInput, 'cluster'> & {
+  cluster: Omit<ClusterInput, 'data'> & {
+    data: Omit<ClusterInput['data'], 'count'> &
+      Pick<HostsInput, 'disksPerHost'> &
+      (Required<Pick<HostsInput, 'hosts'>> | Required<Pick<HostsInput, 'groups'>>);
+  };
+};
+
 /**
  * The argument and result of {@link defineScenario}.
  *
  * @example `const longer = (base: ScenarioDefinition) => defineScenario({ ...base, duration: '2m' })`
  */
-export type ScenarioDefinition = ScenarioInput | ImportingScenario;
+export type ScenarioDefinition = ScenarioInput | ScenarioOfHosts | ImportingScenario;
 
 type Widened<T, Field, Extra> = { [Name in keyof T]: Name extends Field ? T[Name] | Extra : T[Name] };
 type TerseLoad<T> = T extends { readonly loads: Readonly<Record<string, infer Load>> }
@@ -32,7 +42,7 @@ type TerseLoad<T> = T extends { readonly loads: Readonly<Record<string, infer Lo
 type TerseNodes<T> = {
   [Name in keyof T]: Name extends 'disk'
     ? T[Name] | DiskMediaType
-    : Name extends 'overrides'
+    : Name extends 'overrides' | 'groups'
       ? TerseGroups<T[Name], string>
       : T[Name];
 };

@@ -58,6 +58,7 @@ const remedySchema = changeSchema.extend({
   isNarrow: z.boolean().describe('a figure is so near its limit that another seed may miss it'),
   price: z.strictObject({
     machines: z.strictObject({ data: count, gateway: count, metadata: count }).describe('added'),
+    hosts: count.optional().describe('the hosts that hold the added data nodes, if the cluster is written as hosts'),
     upgrades: z
       .array(z.strictObject({ resource: z.enum(RESOURCES), factor: z.number() }))
       .optional()

@@ -51,6 +51,8 @@ export interface FaultDefinition<
   readonly acceptedTargets?: string;
   /** Whether the fault may, must or cannot have a `durationMs`. Without one it lasts to the end of the run. */
   readonly duration: D;
+  /** Whether this kind is meant for nodes on standby, or ignores them. By default, a draw takes them last. */
+  readonly standby?: 'wanted' | 'ignored';
   /** Whether this kind only queries the cluster. It then must not change the random draws of other faults. */
   readonly isPassive?: boolean;
   /** The fault's fields beyond kind, target, atMs and durationMs. */
@@ -91,6 +93,7 @@ export interface BoundFault {
   /** Further groups of nodes, by the name of their field. */
   readonly selectors: ReadonlyMap<string, TargetSelector>;
   readonly acceptedTargets: string | undefined;
+  readonly standby: 'wanted' | 'ignored' | undefined;
   readonly isPassive: boolean;
   /** Empty if no parameter decides what the fault does. */
   readonly detail: string;
@@ -155,6 +158,7 @@ export function defineFault<
       detail,
       selectors,
       acceptedTargets: definition.acceptedTargets,
+      standby: definition.standby,
       isPassive: definition.isPassive === true,
       describe: (targetText) => definition.describe({ target: targetText, params: own, detail }),
       start: (context) => definition.start({ ...context, params: own }),

@@ -221,9 +221,13 @@ class ScheduledFault implements EventHandler {
   }
 
   #choose(field: string, selector: TargetSelector): readonly SimulatedNode[] {
+    const { standby } = this.#bound;
+    const hits = (node: SimulatedNode) =>
+      node.hasStarted || standby === 'wanted' ? (this.#hits.get(node.id) ?? 0) : Infinity;
     // A pinned selector is resolved too, so that the fault's later draws stay the same.
-    const resolved = this.#targets.resolve(selector, this.#random, this.#hits);
-    const nodes = this.#pinned[field]?.map((id) => this.#world.node(id)) ?? resolved;
+    const resolved = this.#targets.resolve(selector, this.#random, hits);
+    const chosen = this.#pinned[field]?.map((id) => this.#world.node(id)) ?? resolved;
+    const nodes = standby === 'ignored' ? chosen.filter(({ hasStarted }) => hasStarted) : chosen;
     this.groups[field] = nodes.map(({ id }) => id);
     return nodes;
   }

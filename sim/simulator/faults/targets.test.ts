@@ -25,7 +25,7 @@ describe('targets', () => {
     const resolved = (target: string) => {
       const { world, kernel } = cluster([]);
       world.addNode({ ...world.node('idle-1').spec, id: 'client-1', role: 'client' }, () => {});
-      return new TargetResolver(world).resolve(target, kernel.stream('t'), new Map()).map(({ id }) => id);
+      return new TargetResolver(world).resolve(target, kernel.stream('t'), () => 0).map(({ id }) => id);
     };
     expect(resolved('all')).toEqual([...resolved('servers'), 'client-1']);
   });

@@ -17,18 +17,28 @@ import { setupLine } from '../../../reports/answer/setup.ts';
 import type { StudyRankingChart, StudyReport } from '../../../reports/answer/study.ts';
 import { legendColumnCount, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { notice } from '../../notices/notice.ts';
+import { disksOn } from '../host-count.ts';
 import { isCloseToLeader, monthsUntilFull, type ObjectiveResult, type TrafficGrowth } from './estimate.ts';
 import type { CapacityResult, CapacityRow } from './result.ts';
 
-export const UNITS = { rate: 'requests/s', nodes: 'data nodes' };
 const BOUND_SIGNS = { rate: '≥ ', nodes: '≤ ' };
-const AXIS_TITLES = { rate: 'mean requests/s', nodes: 'data nodes' };
 
 /** Traffic has a real peak, not just random variation, if its busiest second exceeds this multiple of the mean rate. */
 const MAX_STEADY_PEAK_TO_MEAN = 1.25;
 
 /** The chart draws at most one line for each colour of the palette. */
 const MAX_LINES = 8;
+
+/** What the levels of a search count. */
+export function unitOf({ sought, hostsOf }: Pick<CapacityResult, 'sought' | 'hostsOf'>): string {
+  if (sought === 'rate') return 'requests/s';
+  return hostsOf ? 'hosts' : 'data nodes';
+}
+
+function describeSize(size: number, variant: string, { hostsOf }: CapacityResult): string {
+  const disks = hostsOf ? disksOn(size, hostsOf(variant)) : size;
+  return `${size} ${hostsOf ? 'hosts' : 'nodes'}${disks === size ? '' : ` (${disks} disks)`}`;
+}
 
 export function capacityStudy(result: CapacityResult, command: string): StudyReport {
   const { scenario, sought, fixedQuantity, capacities, growth, curves, current } = result;
@@ -40,7 +50,7 @@ export function capacityStudy(result: CapacityResult, command: string): StudyRep
     question:
       sought === 'rate'
         ? `How much load does ${scenario} carry?`
-        : `How many data nodes does ${scenario} need for ${formatNumber(fixedQuantity(leader?.variant ?? ''))} requests/s?`,
+        : `How many ${unitOf(result)} does ${scenario} need for ${formatNumber(fixedQuantity(leader?.variant ?? ''))} requests/s?`,
     subject: `Capacity of ${scenario} · ${countWithNoun(capacities.length, 'variant')}, ${result.condition}`,
     headline: headlineOf(result),
     lines: [
@@ -63,7 +73,7 @@ export function capacityStudy(result: CapacityResult, command: string): StudyRep
     },
     briefRows: rows.filter(([variant], place) => place < MAX_LINES || variant === current),
     picture: {
-      title: `${drawn?.label} over ${sought === 'rate' ? 'load' : 'the number of data nodes'}`,
+      title: `${drawn?.label} over ${sought === 'rate' ? 'load' : `the number of ${unitOf(result)}`}`,
       caption:
         'Each dot is a run on the first seed' +
         `${capacities.length > MAX_LINES ? `, of the best ${MAX_LINES} variants` : ''}. ` +
@@ -80,9 +90,10 @@ export function capacityStudy(result: CapacityResult, command: string): StudyRep
 }
 
 /** Ranks the variants that the chart shows, in the chart's colours. */
-function rankingOf({ sought, capacities }: CapacityResult): StudyRankingChart {
+function rankingOf(result: CapacityResult): StudyRankingChart {
+  const { sought, capacities } = result;
   return {
-    title: sought === 'rate' ? 'Requests/s carried' : 'Data nodes needed',
+    title: sought === 'rate' ? 'Requests/s carried' : `${capitalised(unitOf(result))} needed`,
     note: 'by the worst seed',
     unit: 'count',
     rows: capacities.slice(0, MAX_LINES).map(({ variant, held, bySeed, isOpen }, place) => ({
@@ -112,17 +123,17 @@ function headlineOf(result: CapacityResult): string {
       ...conditions.map((each) => `No answer: a long run cannot judge the objectives ${each}`),
     );
   if (leader?.held == null) {
-    const even = `even at ${formatNumber(easiest)} ${UNITS[sought]}`;
+    const even = `even at ${formatNumber(easiest)} ${unitOf(result)}`;
     return firstFittingHeadline(
       ...conditions.map((each) => `No variant keeps the objectives on every seed ${each}, ${even}`),
     );
   }
   const { variant, held, isOpen } = leader;
   const mean = hasPronouncedPeak(leader, result) ? 'a mean of ' : '';
-  const nodes = `${isOpen ? 'at most ' : ''}${held} nodes`;
+  const nodes = `${isOpen ? 'at most ' : ''}${describeSize(held, variant, result)}`;
   const answer =
     sought === 'rate'
-      ? `${fixedQuantity(variant)} nodes carry ${isOpen ? 'at least ' : ''}${mean}${formatNumber(held)} requests/s`
+      ? `${describeSize(fixedQuantity(variant), variant, result)} carry ${isOpen ? 'at least ' : ''}${mean}${formatNumber(held)} requests/s`
       : `${mean}${formatNumber(fixedQuantity(variant))} requests/s ${mean ? 'takes' : 'take'} ${nodes}`;
   if (capacities.length === 1)
     return firstFittingHeadline(...conditions.map((each) => capitalised(`${answer} ${each}`)));
@@ -149,8 +160,19 @@ function explainHeadline(result: CapacityResult): readonly Line[] {
   const others = growth ? [uncapitalised(describeGrowth(leader.held, growth))] : describeOtherVariants(result);
   const beyond = result.sought === 'rate' ? 'a higher load' : 'a smaller cluster';
   return [
-    ...[kept, ...others].map((text) => line('result', text)),
+    ...[...describeGroupSize(leader.held, leader.variant, result), kept, ...others].map((text) => line('result', text)),
     ...(leader.isUnjudgedBeyond ? [line('doubt', `${beyond} missed no objective, but could not be judged`)] : []),
+  ];
+}
+
+/** Says how many of the needed hosts belong to the group that the search varied. */
+function describeGroupSize(held: number, variant: string, { sought, hostsOf }: CapacityResult): string[] {
+  const counted = sought === 'nodes' ? hostsOf?.(variant) : undefined;
+  if (counted?.group === undefined) return [];
+  const { group, others, hosts } = counted;
+  const beside = others.hosts === 0 ? '' : `, beside ${countWithNoun(others.hosts, 'other host')}`;
+  return [
+    `group ${group} needs ${countWithNoun(held - others.hosts, 'host')}${beside}; the scenario gives it ${hosts}`,
   ];
 }
 
@@ -183,7 +205,7 @@ function describeOtherVariants({
 
 function describeMethod(result: CapacityResult, hasPeak: boolean): readonly string[] {
   const { sought, capacities, saturation, cacheGain, method } = result;
-  const level = (value: number) => `${formatNumber(Number(value.toPrecision(3)))} ${UNITS[sought]}`;
+  const level = (value: number) => `${formatNumber(Number(value.toPrecision(3)))} ${unitOf(result)}`;
   const seeds = capacities.map(({ bySeed }) => bySeed.length);
   return [
     `The answer goes by the worst seed${sought === 'rate' ? ', rounded down to a step of 5 %' : ''}. ` +
@@ -222,7 +244,7 @@ function describeGrowth(capacity: number, growth: TrafficGrowth): string {
 
 function tableRowOf(
   { variant, held, estimate, bySeed, isOpen, limitedBy, peakRate }: CapacityRow,
-  { sought, growth, capacities }: CapacityResult,
+  { sought, growth, capacities, hostsOf }: CapacityResult,
 ): string[] {
   const bound = isOpen ? BOUND_SIGNS[sought] : '';
   // A variant that got fewer seeds than the leader has an interval too wide to be useful.
@@ -230,7 +252,7 @@ function tableRowOf(
   const interval = estimate && hasInterval ? ` (${formatNumber(estimate.low)} to ${formatNumber(estimate.high)})` : '';
   return [
     variant,
-    held === null ? 'none' : `${bound}${formatNumber(held)}${sought === 'rate' ? '/s' : ' nodes'}`,
+    held === null ? 'none' : `${bound}${formatNumber(held)}${sought === 'rate' ? '/s' : hostsOf ? ' hosts' : ' nodes'}`,
     ...(sought === 'rate' ? [peakRate === null ? '' : `${formatNumber(peakRate)}/s`] : []),
     ...(growth ? [held === null ? '' : formatNumber(monthsUntilFull(held, growth), 2)] : []),
     estimate === null ? '' : `${formatNumber(estimate.value)}${interval}`,
@@ -240,11 +262,12 @@ function tableRowOf(
 }
 
 function curvesChart(
-  { sought, capacities, curves, saturation, cacheGain }: CapacityResult,
+  result: CapacityResult,
   drawn: ObjectiveResult | undefined,
   hasPeak: boolean,
   widthPx: number,
 ): TopLevelSpec {
+  const { sought, capacities, curves, saturation, cacheGain } = result;
   const variants = capacities.slice(0, MAX_LINES).map(({ variant }) => variant);
   const values = curves
     .filter(({ variant }) => variants.includes(variant))
@@ -253,7 +276,7 @@ function curvesChart(
   const scale = drawn?.bound === 'max' && limit > 0 ? { domain: [0, 2 * limit] } : { zero: false };
   const x = {
     ...quantitativeField('level'),
-    title: AXIS_TITLES[sought],
+    title: sought === 'rate' ? 'mean requests/s' : unitOf(result),
     scale: { zero: true },
     axis: { tickCount: 6 },
   };

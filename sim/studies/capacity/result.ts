@@ -2,6 +2,7 @@ import type { BusyResources } from '../../../reports/compare/answer.ts';
 import type { Notice } from '../../notices/notice.ts';
 import type { ResourcePool } from '../../notices/resources.ts';
 import type { TrialSetupSummary } from '../../record/schema.ts';
+import { disksOn, type HostCount } from '../host-count.ts';
 import { type Capacity, type LevelResult, monthsUntilFull, type Sought, type TrafficGrowth } from './estimate.ts';
 
 export interface CapacityRow extends Capacity {
@@ -15,6 +16,8 @@ export interface CapacityResult {
   readonly sought: Sought;
   /** The quantity that the search holds fixed: the variant's node count in a rate search, the rate in a node search. */
   readonly fixedQuantity: (variant: string) => number;
+  /** Set if the cluster is written as hosts. All sizes then count hosts, and not data nodes. */
+  readonly hostsOf?: ((variant: string) => HostCount) | undefined;
   /** The fault condition of the runs, in words, such as `without faults`. */
   readonly condition: string;
   /** Each variant's capacity, best variant first. */
@@ -48,11 +51,14 @@ export function missesCapacityGoal({ capacities: [leader], growth }: Pick<Capaci
 }
 
 /** The figures that `capacity --json` prints. `low` and `high` are the 95 % interval of `meanLimit`. */
-export function capacityFigures({ sought, fixedQuantity, capacities, saturation, growth, busiest }: CapacityResult) {
+export function capacityFigures(result: CapacityResult) {
+  const { sought, fixedQuantity, hostsOf, capacities, saturation, growth, busiest } = result;
+  const sizeOf = (variant: string, size: number | null): { nodes: number | null; hosts?: number | null } =>
+    hostsOf ? { nodes: size && disksOn(size, hostsOf(variant)), hosts: size } : { nodes: size };
   const capacity = capacities.map(({ variant, held, estimate, ...more }) => ({
     variant,
     rate: sought === 'rate' ? held : fixedQuantity(variant),
-    nodes: sought === 'nodes' ? held : fixedQuantity(variant),
+    ...sizeOf(variant, sought === 'nodes' ? held : fixedQuantity(variant)),
     meanLimit: estimate?.value ?? null,
     low: estimate?.low ?? null,
     high: estimate?.high ?? null,

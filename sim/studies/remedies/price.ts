@@ -50,6 +50,13 @@ export function costOfRemedy(settings: Settings, shown: readonly RunPair[], all:
     record?.nodes.filter((node) => node.role === role).length ??
     0;
   const added = (role: string) => count(role, first?.after) - count(role, first?.before);
+  const hostsIn = (record?: RunRecord) =>
+    new Set(
+      (record?.longRun?.disks ?? record?.nodes.filter(({ role }) => role === 'data') ?? []).map(
+        ({ id, host = id }) => host,
+      ),
+    ).size;
+  const addsHosts = Object.keys(settings).some((path) => /^cluster\.data\.(groups\..+\.)?hosts$/.test(path));
   const hasSteps = shown.some(({ after }) => after.longRun && settlesBetweenFaults(after));
   const figures = PRICED.flatMap(([isPriced, margin]) =>
     Object.entries(first?.before.figures ?? {})
@@ -80,6 +87,7 @@ export function costOfRemedy(settings: Settings, shown: readonly RunPair[], all:
   const showsWaits = stalls.length > 0 || figures.some(({ figure }) => isLatency(figure));
   return {
     machines: { data: added('data'), gateway: added('gateway'), metadata: added('metadata') },
+    ...(addsHosts && { hosts: hostsIn(first?.after) - hostsIn(first?.before) }),
     cacheShare: 'cluster.data.cacheBytes' in settings ? READ_CACHE_SHARE : 0,
     figures: [...lossesOfLoads(shown), ...figures, ...stalls, ...(showsWaits ? [] : moreSlowRequests(counted))],
   };

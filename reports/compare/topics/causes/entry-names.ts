@@ -5,6 +5,7 @@ import { nameFault, nameKindOfPhase } from '../../../answer/messages/script.ts';
 const GROUPS: Readonly<Record<string, string>> = {
   all: 'all servers and clients',
   servers: 'all servers',
+  'host-*': 'the hosts',
   'role:client': 'the clients',
   'role:data': 'the data nodes',
   'role:gateway': 'the gateways',
@@ -31,6 +32,8 @@ function plainName(entry: ScriptEntry): string {
   if (isTrafficPhase(entry))
     return `the ${nameKindOfPhase(kind)} in ${of[0] === undefined ? 'traffic' : `the ${shorten(of[0])} traffic`}`;
   if (of.length === 0) return `the ${kind} entry`;
-  const targets = of.map((target) => GROUPS[target] ?? target.replace(/^(zone|rack|host):/, '$1 '));
+  const targets = of.map(
+    (target) => GROUPS[target] ?? target.replace(/^host:(?=host)/, '').replace(/^(zone|rack|host|group):/, '$1 '),
+  );
   return `the ${nameFault({ kind, targets })}`;
 }

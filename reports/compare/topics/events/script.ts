@@ -1,6 +1,6 @@
 import { sumOf } from '../../../../sim/base/collections.ts';
 import { hasTag, isOperatorQuery, type RunRecord, type TransferRecord } from '../../../../sim/record/schema.ts';
-import { nameFault, nameKindOfPhase } from '../../../answer/messages/script.ts';
+import { nameFault, nameKindOfPhase, nameTargets } from '../../../answer/messages/script.ts';
 
 /** A fault or a phase of traffic in an ordinary trial. */
 export interface ScriptedEvent {
@@ -30,13 +30,12 @@ export interface MovesOfEvent {
 
 /** The events of an ordinary trial, in order of time. In a replay of a proxy's log, a slow disk is a slow backend. */
 export function listScriptedEvents({ faults, scenario, nodes }: RunRecord, isProxy: boolean): ScriptedEvent[] {
-  const names = new Map(nodes.map(({ id, name = id }) => [id, name]));
   const ofFaults = faults
     .filter((fault) => !isOperatorQuery(fault))
     .map(({ kind, targets, startMs, endMs, refused, emptyMs }) => {
       const name = nameFault({
         kind: isProxy && kind === 'slow-disk' ? 'slowdown' : kind,
-        targets: targets.map((id) => names.get(id) ?? id),
+        targets: nameTargets(targets, nodes),
       });
       const what = refused === undefined ? name : `refused ${name}`;
       return { what, kind, isTraffic: false, targets, startMs, endMs, ...(emptyMs !== undefined && { emptyMs }) };

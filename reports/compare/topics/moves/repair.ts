@@ -5,6 +5,7 @@ import {
   type MoveTimeBreakdown,
   type RunRecord,
 } from '../../../../sim/record/schema.ts';
+import { nameTargets } from '../../../answer/messages/script.ts';
 import { type MoveTimePart, meanMoveTimeParts } from '../../statistics/move-time.ts';
 
 /** A period of reduced redundancy belongs to a crash if the two begin within this time of each other. */
@@ -50,7 +51,10 @@ function repairOf(run: RunRecord): RepairOfRun | undefined {
   if (!ms || atLeast || crash === undefined || !hasOnlyRepairs(run)) return undefined;
   const loss = moveTime?.losses?.findLast(({ nodes }) => nodes.some((id) => crash.targets.includes(id)));
   const lost = [...crash.targets, ...(loss?.nodes ?? [])];
-  const nodes = run.nodes.flatMap(({ id, name = id, role }) => (role === 'data' && lost.includes(id) ? name : []));
+  const nodes = nameTargets(
+    run.nodes.flatMap(({ id, role }) => (role === 'data' && lost.includes(id) ? id : [])),
+    run.nodes,
+  );
   if (nodes.length === 0) return undefined;
   if (isOnlyCause(crash, run)) return { nodes, ms, bytes: figures['bytesMoved']?.value ?? 0, time: loss ?? moveTime };
   const own = loss ? { ms: loss.endMs - loss.startMs, bytes: loss.bytes, time: loss } : listedRepairOf(crash, run);

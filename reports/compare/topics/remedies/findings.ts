@@ -110,7 +110,11 @@ export function describeRemedyCost({ price, overload }: Remedy, terms: Terms, ma
   const machines = (['data', 'gateway', 'metadata'] as const).filter((role) => price.machines[role] > 0);
   const parts = [
     ...(overload?.isWorse ? [`${traffic}, ${describeFigure({ figure: 'availability', ...overload }, terms)}`] : []),
-    ...machines.map((role) => countWithNoun(price.machines[role], `more ${ROLE_NOUNS[role]}`)),
+    ...machines.map((role) =>
+      role === 'data' && price.hosts
+        ? `${countWithNoun(price.hosts, 'more host')} (${countWithNoun(price.machines.data, 'disk')})`
+        : countWithNoun(price.machines[role], `more ${ROLE_NOUNS[role]}`),
+    ),
     ...(price.upgrades ?? []).map(({ resource, factor }) =>
       resource === 'cpu'
         ? `${formatNumber(factor)} times as many cores`

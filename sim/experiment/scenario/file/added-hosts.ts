@@ -20,10 +20,13 @@ export interface Host {
 const isAdding = ({ kind }: Fields) => kind === 'add-nodes';
 
 /** The hosts after the first `running` that these faults add, by number or by name. */
-export function standbyHostsNeededBy(faults: readonly Fields[], running: number): number {
+export function standbyHostsNeededBy(faults: readonly Fields[], running: number, disksPerHost: number): number {
   const counted = sumOf(faults.filter(addsByCount), (fault) => numberAddedBy(fault) ?? 0);
-  const numbers = [...hostsNamedIn(faults)].map((name) => Number(/^host-(\d+)$/.exec(name)?.[1]) - running);
-  const named = numbers.filter((number) => number > 0);
+  const numbers = [...hostsNamedIn(faults)].map((name) => {
+    const [, kind, number] = /^(host|data)-(\d+)$/.exec(name) ?? [];
+    return Math.ceil(Number(number) / (kind === 'data' ? disksPerHost : 1)) - running;
+  });
+  const named = [...new Set(numbers)].filter((number) => number > 0);
   return named.reduce((most, number) => Math.max(most, number), counted + named.length);
 }
 
@@ -33,7 +36,9 @@ export function standbyHostsNeededBy(faults: readonly Fields[], running: number)
  * @throws FieldError if a fault adds disks by number, a running group, or more hosts than stand by
  */
 export function withAddedHostsNamed(faults: readonly Fields[], hosts: readonly Host[]): Fields[] {
-  const taken = hostsNamedIn(faults);
+  const named = hostsNamedIn(faults);
+  const hostOfDisks = hosts.flatMap(({ name, disks }) => new Array<string>(disks).fill(name));
+  const taken = new Set([...named].map((name) => hostOfDisks[Number(/^data-(\d+)$/.exec(name)?.[1]) - 1] ?? name));
   return faults.map((fault, position) => {
     if (!isAdding(fault)) return fault;
     const path = `faults.${fault['repeatOf'] ?? position}`;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { propertiesOf, sumOf } from '../../../base/collections.ts';
 import { FieldError, type FieldIssue } from '../../../base/errors.ts';
 import { didYouMean } from '../../../base/names.ts';
-import { isObject, show } from '../../../input/fields.ts';
+import { isObject } from '../../../input/fields.ts';
 import { fieldIssueOf } from '../../../input/readable-issues.ts';
 import { MAX_DISKS } from '../../../topology/too-large.ts';
 import { targetsIn } from '../../cluster/fault-targets.ts';
@@ -16,12 +16,22 @@ import { valueAt } from './set-path.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
+interface Disk {
+  readonly id: string;
+  readonly host: Host;
+  readonly override: Fields;
+}
+
 const { shape } = scenarioSchema.shape.cluster;
 const writtenSchema = z.object({
   cluster: z.object({
     zones: shape.zones.unwrap().optional(),
     racksPerZone: shape.racksPerZone,
-    data: hostsSchema.extend({ standby: shape.data.shape.standby }),
+    data: hostsSchema.extend({
+      count: shape.data.shape.count.optional(),
+      standby: shape.data.shape.standby,
+      overrides: shape.data.shape.overrides,
+    }),
   }),
 });
 type Written = z.output<typeof writtenSchema>['cluster'];
@@ -38,6 +48,11 @@ const ONE_ZONE = ['a'];
 export function withHostsExpanded(raw: unknown, file: string): unknown {
   const cluster = valueAt(raw, 'cluster');
   const data = valueAt(cluster, 'data');
+  const misplaced = valueAt(cluster, 'hosts');
+  if (typeof misplaced === 'number') {
+    const advice = `write the number of hosts as \`data: { hosts: ${misplaced} }\``;
+    throw new FieldError([{ file, path: 'cluster.hosts', found: misplaced, advice }]);
+  }
   if (!isObject(raw) || !isObject(cluster) || !isObject(data)) return raw;
   const faults = Array.isArray(raw['faults']) && raw['faults'].every(isObject) ? raw['faults'] : undefined;
   try {
@@ -55,10 +70,12 @@ export function isWrittenAsHosts(raw: unknown): boolean {
 function expandHosts(cluster: Fields, data: Fields, faults: readonly Fields[] = []) {
   const { hosts: _hosts, disksPerHost: _disksPerHost, groups: _groups, ...shared } = data;
   const written = parseWritten(cluster);
-  const issue = formIssueOf(data, written.data) ?? capacityIssueOf(data) ?? zoneIssueOf(written);
+  const issue = formIssueOf(data, written.data) ?? capacityIssueOf(data);
   if (issue !== undefined) throw new FieldError([issue]);
   const hosts = hostsOf(written.data, propertiesOf(data['groups']), faults);
   const disks = disksOf(hosts, written, propertiesOf(data['overrides']));
+  const issues = [...overrideIssuesOf(disks, written), zoneIssueOf(disks, written) ?? []].flat();
+  if (issues.length > 0) throw new FieldError(issues);
   const running = disks.filter(({ host }) => !host.isStandby);
   const zones = written.zones ?? [...new Set(running.map(({ override }) => override['zone']))];
   const places = disks.map(({ override }) => override);
@@ -96,23 +113,34 @@ function parseWritten(cluster: Fields): Written {
   throw new FieldError(parsed.error.issues.map((issue) => fieldIssueOf(issue, 'scenario')));
 }
 
-function formIssueOf(data: Fields, { groups, standby }: Written['data']): FieldIssue | undefined {
+function formIssueOf(
+  data: Fields,
+  { count, disksPerHost = 1, groups, standby }: Written['data'],
+): FieldIssue | undefined {
   const [first, second] = ['count', 'hosts', 'groups'].filter((field) => data[field] !== undefined);
-  if (valueAt(data, 'overrides.data-1.name') !== undefined && first === 'count')
+  if (['name', 'host'].every((field) => valueAt(data, `overrides.data-1.${field}`) !== undefined))
     return {
-      path: `cluster.data.${second ?? 'disksPerHost'}`,
+      path: `cluster.data.${['hosts', 'groups'].find((field) => field in data) ?? 'disksPerHost'}`,
       found: 'beside an imported cluster, which has its own hosts',
       accepted: 'one of cluster.import, count, hosts and groups',
     };
   if (second !== undefined)
     return {
-      path: `cluster.data.${second}`,
-      found: `\`${first}\` too`,
+      path: `cluster.data.${first}`,
+      found: `\`${second}\` too`,
       accepted: 'one of count, hosts and groups',
-      ...(second === 'groups' && { advice: 'write all hardware as groups, as in `old: { hosts: 8 }`' }),
+      ...(groups && {
+        advice: `each group has its own hosts, as in cluster.data.groups.${Object.keys(groups)[0]}.hosts`,
+      }),
     };
-  if (first === 'count' || first === undefined)
-    return { path: 'cluster.data.disksPerHost', found: 'no `hosts`', accepted: 'beside `hosts`, in place of `count`' };
+  if (first === undefined) return { path: 'cluster.data.hosts', problem: 'missing', accepted: 'a whole number from 1' };
+  if (count !== undefined && count % disksPerHost !== 0)
+    return {
+      path: 'cluster.data.count',
+      found: count,
+      accepted: `whole hosts of ${disksPerHost} disks`,
+      advice: `set cluster.data.hosts in its place, such as ${Math.ceil(count / disksPerHost)}`,
+    };
   if (groups === undefined) return undefined;
   if (standby > 0)
     return { path: 'cluster.data.standby', found: '`groups` too', accepted: '`standby: true` in the group that joins' };
@@ -135,18 +163,43 @@ function capacityIssueOf(data: Fields): FieldIssue | undefined {
   };
 }
 
-/** A group on standby may open a new zone. */
-function zoneIssueOf({ zones, data: { groups = {} } }: Written): FieldIssue | undefined {
-  const [name, { zone = '' } = {}] =
-    Object.entries(groups).find(([, { zone, standby }]) => zone && !standby && zones?.includes(zone) === false) ?? [];
-  if (name === undefined) return undefined;
-  return { path: `cluster.data.groups.${name}.zone`, found: `'${zone}'`, accepted: zones?.join(', ') };
+/** A host on standby may open a new zone. */
+function zoneIssueOf(disks: readonly Disk[], { zones, data: { overrides } }: Written): FieldIssue | undefined {
+  const isUnknown = ({ host, override }: Disk) =>
+    !host.isStandby && zones?.includes(String(override['zone'])) === false;
+  const { host, override } = disks.find(isUnknown) ?? {};
+  if (host === undefined) return undefined;
+  const zone = override?.['zone'];
+  const own = Object.keys(overrides).find((name) => overrides[name]?.zone === zone);
+  const place = host.settings['zone'] === zone ? `groups.${host.group}` : `overrides.${own}`;
+  return { path: `cluster.data.${place}.zone`, found: `'${zone}'`, accepted: zones?.join(', ') };
+}
+
+function overrideIssuesOf(disks: readonly Disk[], { data: { overrides } }: Written): FieldIssue[] {
+  const path = 'cluster.data.overrides';
+  const hostOf = new Map(
+    disks.flatMap(({ id, host: { name } }) => [
+      [name, name],
+      [id, name],
+    ]),
+  );
+  if (Object.entries(overrides).some(([name, { host }]) => host !== undefined && host !== hostOf.get(name)))
+    return [{ path, found: 'other hosts than those of `hosts` or `groups`', accepted: 'overrides without a `host`' }];
+  const known = [...hostOf.keys()];
+  const unknown = Object.keys(overrides).filter((name) => !hostOf.has(name));
+  return unknown.map((key) => {
+    const accepted = `a host such as ${known[0]}, or data-1 to data-${disks.length}${didYouMean(key, known)}`;
+    return { path, key, found: `'${key}'`, accepted };
+  });
 }
 
 /** The hosts in the order of their disks' numbers. */
 function hostsOf(data: Written['data'], rawGroups: Fields, faults: readonly Fields[]): Host[] {
-  const { hosts = 0, disksPerHost = 1, standby, groups } = data;
-  const spare = Math.max(standby, standbyHostsNeededBy(faults, hosts));
+  const { count = 0, disksPerHost = 1, hosts = count / disksPerHost, standby, groups } = data;
+  const spare = Math.max(
+    count ? Math.ceil(standby / disksPerHost) : standby,
+    standbyHostsNeededBy(faults, hosts, disksPerHost),
+  );
   const batches = groups
     ? Object.entries(groups).map(([group, each]) => ({ group, first: 1, ...each }))
     : [
@@ -171,11 +224,11 @@ function hostsOf(data: Written['data'], rawGroups: Fields, faults: readonly Fiel
 }
 
 /** Gives each disk the settings of its group, then the overrides of its host, then its own. */
-function disksOf(hosts: readonly Host[], { zones = ONE_ZONE, racksPerZone }: Written, overrides: Fields) {
+function disksOf(hosts: readonly Host[], { zones = ONE_ZONE, racksPerZone }: Written, overrides: Fields): Disk[] {
   const turns = new Map<unknown, number>();
   const nextTurn = (among: unknown) => turns.set(among, (turns.get(among) ?? -1) + 1).get(among) ?? 0;
   let numbered = 0;
-  const disks = hosts.flatMap((host) => {
+  return hosts.flatMap((host) => {
     const ids = Array.from({ length: host.disks }, () => `data-${++numbered}`);
     const settings = merged(host.settings, overrides[host.name]);
     // A host stands in one place, so the place of one disk is that of the others too.
@@ -186,16 +239,6 @@ function disksOf(hosts: readonly Host[], { zones = ONE_ZONE, racksPerZone }: Wri
     const ofHost = { ...settings, zone, rack, host: host.name, ...(host.group && { group: host.group }) };
     return ids.map((id) => ({ id, host, override: merged(ofHost, overrides[id]) }));
   });
-  const known = [...hosts.map(({ name }) => name), ...disks.map(({ id }) => id)];
-  const isKnown = new Set(known);
-  const issues = Object.entries(overrides).flatMap(([key, value]): FieldIssue | [] => {
-    const path = 'cluster.data.overrides';
-    if (!isObject(value)) return { path: `${path}.${key}`, found: show(value), accepted: 'settings, by name' };
-    const accepted = `a host such as ${known[0]}, or data-1 to data-${numbered}${didYouMean(key, known)}`;
-    return isKnown.has(key) ? [] : { path, key, found: `'${key}'`, accepted };
-  });
-  if (issues.length > 0) throw new FieldError(issues);
-  return disks;
 }
 
 /** As among data nodes, a kind of disk brings its own speeds, and takes only the size from the more general setting. */

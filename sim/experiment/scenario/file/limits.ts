@@ -16,7 +16,11 @@ const MAX_YEARS = 10;
 const YEAR_MS = 365 * 86_400_000;
 
 const inEachLoad = (path: string) => [`traffic.${path}`, `traffic.loads.*.${path}`];
-const inEachNode = (path: string) => [`cluster.*.${path}`, `cluster.data.overrides.*.${path}`];
+const inEachNode = (path: string) => [
+  `cluster.*.${path}`,
+  `cluster.data.overrides.*.${path}`,
+  `cluster.data.groups.*.${path}`,
+];
 const OBJECT_SIZES = ['bytes', 'minBytes', 'medianBytes', 'smallBytes', 'largeBytes'].map((name) => `sizes.${name}`);
 
 /** The maximum of a number, or the maximum length of a list, by path. `*` stands for any name or position. */

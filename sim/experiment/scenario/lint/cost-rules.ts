@@ -7,7 +7,10 @@ import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 export function unknownCostIssues({ data, gateways, metadata, clients }: ClusterSpec): FieldIssue[] {
   const machines = [
     ['data', data, REQUEST_KINDS.data],
-    ...Object.entries(data.overrides).map(([id, node]) => [`data.overrides.${id}`, node, REQUEST_KINDS.data] as const),
+    ...Object.entries(data.overrides).map(
+      ([id, node]) =>
+        [node.group ? `data.groups.${node.group}` : `data.overrides.${id}`, node, REQUEST_KINDS.data] as const,
+    ),
     ['gateways', gateways, REQUEST_KINDS.gateway],
     ['metadata', metadata, REQUEST_KINDS.metadata],
     ['clients', clients, REQUEST_KINDS.client],

@@ -46,7 +46,8 @@ export function hiddenDataNodeSettingIssues(loaded: LoadedScenario, variant: Res
     // A group of settings may be overridden only in part.
     if (because !== 'overrides' || isObject(valueAt(variant.scenario, setting))) return [];
     const advice = 'every node has its own value there, so change those, or leave them out';
-    return replacedSettingIssues(loaded, variant, { setting, by: OVERRIDES }, advice);
+    const by = variant.scenario.cluster.data.overrides['data-1']?.group ? `${ALL_NODES}.groups` : OVERRIDES;
+    return replacedSettingIssues(loaded, variant, { setting, by }, advice);
   });
 }
 
@@ -54,7 +55,9 @@ function unplayedIn(loaded: LoadedScenario, { name, scenario }: ResolvedVariant)
   const { clusterSource: source } = loaded;
   const { data, stored = 'imported' } = scenario.cluster;
   const sets = loaded.overrides.filter(({ origin }) => origin === '--set');
-  const chosen = [...sets, ...settingsOfVariant(loaded, name)].flatMap(({ path, value }) => leafPaths(path, value));
+  const chosen = [...sets, ...settingsOfVariant(loaded, name)].flatMap(({ path, value }) =>
+    path.endsWith('.disk') && typeof value === 'string' ? `${path}.kind` : leafPaths(path, value),
+  );
   const written = leafPaths(ALL_NODES, source?.written ?? valueAt(loaded.raw, ALL_NODES));
   const given = new Set([...written, ...chosen].filter((path) => isAtOrBelow({ path }, ALL_NODES)));
   const ids = dataNodeIds(scenario);

@@ -79,7 +79,7 @@ export function explainUnknownField(
 }
 
 /**
- * The settings among which to search for an unknown field. Within a fault, a phase or a limit, only that entry's own
+ * The settings among which to search for an unknown field. Within a fault, a phase, a limit or a group of hosts, only that entry's own
  * fields are searched.
  */
 function searchedSettings(root: ValidationRootNode, group: SettingNode): SettingNode[] {
@@ -88,7 +88,8 @@ function searchedSettings(root: ValidationRootNode, group: SettingNode): Setting
   if (
     isEntry ||
     (first === 'variants' && group.path.length > 3 && group.path[2] !== 'set') ||
-    group.path.includes('overrides')
+    group.path.includes('overrides') ||
+    group.path.includes('groups')
   )
     return settingsBelow(group);
   const hasCode = valueAt(root.value, 'cluster.code') !== undefined;
