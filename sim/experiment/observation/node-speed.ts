@@ -4,18 +4,19 @@ import type { TrafficPlan } from '../../traffic/plan.ts';
 import { type ClusterNode, machineSpecOfNode } from '../cluster/components.ts';
 import { defaultDataMachine } from '../cluster/machines.ts';
 import { serviceTimeEstimator } from '../cluster/work.ts';
-import type { ClusterSpec } from '../schema/scenario-schema.ts';
+import type { ResolvedVariant } from '../scenario/loaded-scenario.ts';
 
 const SIZES_SAMPLED = 1_000;
 
 /**
  * Returns a function that gives a data node's speed and fair share of the requests. The share follows the user's
- * weights if there are any, and otherwise read speed. Imported weights are disk sizes, which say nothing about speed.
+ * weights if there are any, and otherwise read speed. Imported and default weights are disk sizes, which say nothing
+ * about speed.
  */
-export function nodeSpeedEstimator(cluster: ClusterSpec, plan: TrafficPlan) {
+export function nodeSpeedEstimator({ scenario: { cluster }, unwritten }: ResolvedVariant, plan: TrafficPlan) {
   const overrides = Object.values(cluster.data.overrides);
   const isImported = overrides.some(({ name, host, disk }) => name && host && disk?.capacity);
-  const hasWeights = !isImported && overrides.some(({ weight }) => weight !== undefined);
+  const hasWeights = !isImported && !unwritten?.weights && overrides.some(({ weight }) => weight !== undefined);
   const bytes = typicalBytes(plan);
   const usualMs = serviceTimeEstimator(defaultDataMachine(cluster))('read', bytes);
   return (node: ClusterNode): Pick<NodeInfo, 'loadWeight' | 'workMs' | 'cacheBytes'> => {
