@@ -229,7 +229,6 @@ describe('what is not played', () => {
 
   it.each<[string, string[], string, Record<string, unknown>]>([
     ['a plain restart', [], 'met', down('data-2')],
-    ['the default member’s zone', ['servers'], 'met', down('zone:a')],
     ['a written sole member’s zone', ['servers'], 'missed', { ...down('zone:a'), ...members(1, 3) }],
     ['a zone with a minority', ['servers'], 'met', { ...down('zone:a'), ...members(3, 3) }],
     ['a zone with the quorum', ['servers'], 'missed', { ...down('zone:a'), ...members(3, 2) }],

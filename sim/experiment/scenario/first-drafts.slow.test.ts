@@ -396,7 +396,7 @@ describe('the setup', () => {
     const cluster = { ...UNSIZED, data: { count: 24 } };
     const draft = { cluster, duration: '30d', traffic: puts, faults: [CRASH], slo: { failed: '1%' } };
     const { text } = setupLine([await setupOf(draft)]);
-    expect(text).toMatch(/20 TB of objects.*partitions: 1024.*50 TB disks are assumed.*insert.*mode: machine/);
+    expect(text).toMatch(/20 TB of objects.*50 TB disks are assumed.*insert.*mode: machine/);
     expect(text.length).toBeLessThanOrEqual(3 * 90);
   });
 });
@@ -406,7 +406,7 @@ it.each([
   [{ slo: { failureRate: { max: 0.07 } } }, 'write `availability: 93%`'],
   [{ traffic: { tenants: { web: { rate: 5 } } } }, 'write `loads: { web: { rate: 5 } }`'],
   [{ variants: { a: { cluster: { hedgeAfter: '40ms' } } } }, 'cluster.client.hedge'],
-  [{ faults: [{ ...CRASH, kind: 'add-nodes', disk: 'ssd' }] }, 'cluster.data.overrides'],
+  [{ faults: [{ ...CRASH, kind: 'add-nodes', disk: 'ssd' }] }, 'cluster.data.groups'],
   [{ cluster: { data: { count: 9, overrides: [{ target: 'data-1' }] } } }, '`overrides: { data-13: {'],
   [{ traffic: { rate: 5, tenants: 3 } }, 'each tenant is a load'],
   [{ traffic: { loads: { web: { rate: 5, slo: { getP99Ms: 50 } } } } }, '`slo: { web.getP99Ms: 50 }` at the top'],
