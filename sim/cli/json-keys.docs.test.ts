@@ -48,9 +48,12 @@ const delayed = file('delayed.json', {
 const long = file('long.json', {
   duration: '2h',
   seeds: 1,
-  cluster: { data: { count: 4, disk: { capacity: '100GiB' } }, zones: 1, partitions: 8, stored: '80GiB' },
+  cluster: { data: { count: 5, disk: { capacity: '100GiB' } }, zones: 1, partitions: 8, stored: '80GiB' },
   traffic: { ...small.traffic, rate: 10 },
-  faults: [{ kind: 'crash', target: 'data-1', at: '1h' }],
+  faults: [
+    { kind: 'drain', target: 'data-5', at: '10min' },
+    { kind: 'crash', target: 'data-1', at: '1h' },
+  ],
 });
 
 const datacenters = file(
