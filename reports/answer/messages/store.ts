@@ -62,7 +62,9 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
       `the store keeps replicas apart, which overrides the weights: ${level} ${shorten(domain)} has ` +
         `${formatPercent(weightShare)} of the weight and gets ${formatPercent(replicaShare)} of the data`,
     ),
-    `To let weight decide, give all nodes the same ${level} (cluster.${level === 'zone' ? 'zones' : 'data.overrides'})`,
+    level === 'host'
+      ? 'To let weight decide, use more hosts, or hosts of more equal size'
+      : `To let weight decide, give all nodes the same ${level} (cluster.${level === 'zone' ? 'zones' : 'racksPerZone'})`,
   ],
   'all-left-out': ({ fromMs, ...proof }) =>
     withProof(`passive health left out every replica, first at ${formatMs(fromMs)}`, proof),

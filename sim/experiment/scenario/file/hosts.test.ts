@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { layOutClusterNodes } from '../../cluster/components.ts';
 import { applySettings, parseScenario, parseVariant } from '../variant.ts';
+import { dataMachines } from '../../cluster/machines.ts';
+import { withGroupsOnMeasuredDisks } from './named-disks.ts';
 import { parseSetting } from './set-path.ts';
 import { settingAndFaultTargetIssues } from './setup-issues.ts';
 
@@ -101,6 +103,12 @@ describe('groups', () => {
     expect(third).toMatchObject({ weight: 3, rack: 'r9' });
     expect(fourth).toMatchObject({ weight: 5, rack: 'r9' });
     expect(third?.disk).toEqual({ kind: 'nvme', capacity: 4e12 });
+  });
+
+  it('take the speeds of a machine file, and keep their sizes', () => {
+    const measured = [{ path: 'cluster.data.disk.seek', value: 7, origin: '--machine' }] as const;
+    const raw = withGroupsOnMeasuredDisks(applySettings(written({ data: GROUPS }), measured), measured);
+    expect(dataMachines(parse(raw).cluster)[0]?.disk).toMatchObject({ seekMs: 7, capacityBytes: 4e12 });
   });
 
   it('use all racks of a zone that they name', () => {
