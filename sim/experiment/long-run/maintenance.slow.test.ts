@@ -195,3 +195,11 @@ describe('a rolling restart', () => {
     expect([await isLong({ faults }), await isLong({ faults, 'cluster.stored': 'imported' })]).toEqual([false, true]);
   });
 });
+
+it('restarts the disks of a host together, so that their outages do not overlap those of the next', async () => {
+  const data = { hosts: 4, disksPerHost: 3, disk: { kind: 'hdd', capacity: 4 * TB } };
+  const faults = [{ kind: 'rolling-restart', target: 'host-*', at: '1h', duration: '1h', downMs: '10m' }];
+  const { figures } = await playScenario(scenario({ cluster: { data }, faults }));
+  expect(figures['underReplicatedSeconds']?.value).toBeGreaterThan(4 * 590);
+  expect(figures['underReplicatedSeconds']?.value).toBeLessThan(4 * 620);
+});

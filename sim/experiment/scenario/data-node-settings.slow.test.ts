@@ -44,13 +44,15 @@ const OF_MACHINES = {
   cacheSurvivesRestart: true,
   weight: 7,
 };
-const OF_ALL = { ...OF_MACHINES, count: 7, standby: 1 };
+const OF_ALL = { ...OF_MACHINES, count: 7, standby: 1, hosts: 7, disksPerHost: 2 };
+const OF_GROUP = { ...OF_MACHINES, hosts: 7, disksPerHost: 7, standby: true, zone: 'seventh', rack: 'seventh' };
 const OF_ONE = {
   ...OF_MACHINES,
   name: 'seventh',
   zone: 'seventh',
   rack: 'seventh',
   host: 'seventh',
+  group: 'seventh',
   otherBytes: 70 * GB,
   'listed.class': 'nvme',
   'listed.disks': 7,
@@ -59,6 +61,7 @@ const OF_ONE = {
 const below = (group: string, values: object) =>
   Object.entries(values).map(([field, value]) => ({ path: `${group}.${field}`, value }));
 const SETTINGS = [...below('cluster.data', OF_ALL), ...below('cluster.data.overrides.data-2', OF_ONE)];
+const GROUP_SETTINGS = below('cluster.data.groups.new', OF_GROUP);
 
 const folder = folderForFile();
 const rows = [1, 2, 3, 4, 5, 6].map((n) => `d${n},h${n},${1_000 * GB},${300 * GB}`);
@@ -73,6 +76,13 @@ const CLUSTERS = {
   'a long run of an imported cluster': { ...IMPORTED, stored: 'imported' },
   'a long run of an imported cluster with a stated volume': { ...IMPORTED, stored: 1_800 * GB },
 };
+
+const GROUPS = { data: { disk: { capacity: 1_000 * GB }, groups: { old: { hosts: 4 }, new: { hosts: 2 } } } };
+const CASES = [
+  ...Object.entries(CLUSTERS).map(([name, cluster]) => [name, cluster, SETTINGS] as const),
+  ['an ordinary run of groups', GROUPS, GROUP_SETTINGS],
+  ['a long run of groups', { ...GROUPS, stored: 1_800 * GB }, GROUP_SETTINGS],
+] as const;
 
 type Setting = (typeof SETTINGS)[number];
 type Place = 'the file' | 'a variant' | '--set';
@@ -94,8 +104,8 @@ async function load(cluster: object, place: Place, settings: readonly Setting[])
 function playedNodes(scenario: TrialScenario): unknown {
   const machinesOf = (cluster: TrialScenario['cluster']) =>
     layOutClusterNodes(cluster).map((node) => {
-      const { name, host } = cluster.data.overrides[node.id] ?? {};
-      return { ...node, name, host, ...machineSpecOfNode(node, cluster) };
+      const { name, host, group } = cluster.data.overrides[node.id] ?? {};
+      return { ...node, name, host, group, ...machineSpecOfNode(node, cluster) };
     });
   if (!isLongRun(scenario)) return [scenario.faults, machinesOf(scenario.cluster)];
   const { disks, owners, usedBytes } = initialState(scenario.cluster, 1);
@@ -110,17 +120,17 @@ function playedNodes(scenario: TrialScenario): unknown {
 }
 
 it('tries every setting of data nodes that the schema has', () => {
-  const tried = SETTINGS.map(({ path }) => `${path.replace('data-2', '*')}.`);
+  const tried = [...SETTINGS, ...GROUP_SETTINGS].map(({ path }) => `${path.replace(/data-2|new/, '*')}.`);
   const isTried = (path: string) => tried.some((each) => each.startsWith(`${path}.`) || `${path}.`.startsWith(each));
   const paths = allSettings().map(({ path }) => path);
   expect(paths.filter((path) => path.startsWith('cluster.data.') && !isTried(path))).toEqual([]);
 });
 
-describe.each(Object.entries(CLUSTERS))('%s', (_, cluster) => {
+describe.each(CASES)('%s', (_, cluster, settings) => {
   it.each<Place>(['the file', 'a variant', '--set'])('plays, refuses or notes each setting in %s', async (place) => {
     const before = JSON.stringify(playedNodes((await load(cluster, place, [])).scenario));
     const dropped: string[] = [];
-    for (const setting of SETTINGS) {
+    for (const setting of settings) {
       try {
         const { scenario, notices } = await load(cluster, place, [setting]);
         const isNoted = notices.some(({ facts }) => 'setting' in facts && facts.setting === setting.path);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { layOutClusterNodes } from '../../cluster/components.ts';
-import { applySettings, parseScenario, parseVariant } from '../variant.ts';
 import { dataMachines } from '../../cluster/machines.ts';
+import { applySettings, parseScenario, parseVariant } from '../variant.ts';
 import { withGroupsOnMeasuredDisks } from './named-disks.ts';
 import { parseSetting } from './set-path.ts';
 import { settingAndFaultTargetIssues } from './setup-issues.ts';
