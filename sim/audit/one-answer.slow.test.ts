@@ -137,14 +137,14 @@ describe('the commands agree on small-24', () => {
       'web1,2026-01-22,1h',
     ];
     const log = fileOf(['node,start,duration', ...lines].join('\n'));
-    const { said, records } = await compare('outages', '--seeds 1', FOLDER, '--failures', log);
+    const skewed = '--set traffic.keys.popularity={"kind":"zipf","exponent":0.99}';
+    const { said, records } = await compare('outages', `--seeds 1 ${skewed}`, FOLDER, '--failures', log);
     expect(said).toContain('web1');
     expect(said).toMatch(/requests fail .* too few copies for 14 min .* 3 outages in 20 days, [\d.]+ MB move/);
     const { owners, disks } = (await longRun('outages', { 'cluster.import': FOLDER })).run.start;
     const away = disks.filter(({ name, host }) => name === 'osd.17' || host === 'host03');
-    // One put a second writes so many of the 500 evenly used keys, in outages of 5, 8 and 4 minutes.
-    const keysIn = (minutes: number) => 500 * (1 - (1 - 1 / 500) ** (60 * minutes));
-    const writtenKeys = { host01: keysIn(5), host03: keysIn(8), 'osd.17': keysIn(4) };
+    // One put a second writes so many of the 500 keys, by Zipf 0.99, in outages of 5, 8 and 4 minutes.
+    const writtenKeys = { host01: 129, host03: 175, 'osd.17': 111 };
     const missedKeys = disks.map(({ id, name, host }) => {
       const [, keys = 0] = Object.entries(writtenKeys).find(([down]) => down === name || down === host) ?? [];
       return (keys * owners.filter((ids) => ids.includes(id)).length) / owners.length;
