@@ -65,7 +65,10 @@ describe('a healthy store is not blamed', () => {
 
   it('for a repair that no disk has room for', async () => {
     const { verdicts } = await play({
-      cluster: { data: { count: 3, overrides: { 'data-1': { disk: { capacity: 1_000_000 } } } }, partitions: 1 },
+      cluster: {
+        data: { count: 3, weight: 1, overrides: { 'data-1': { disk: { capacity: 1_000_000 } } } },
+        partitions: 1,
+      },
       traffic: reads(20, 65_536),
       convergeWithin: 3_000,
     });

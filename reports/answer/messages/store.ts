@@ -64,7 +64,8 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
     ),
     level === 'host'
       ? 'To let weight decide, use more hosts, or hosts of more equal size'
-      : `To let weight decide, give all nodes the same ${level} (cluster.${level === 'zone' ? 'zones' : 'racksPerZone'})`,
+      : `To let weight decide, give all nodes the same ${level} ` +
+        `(cluster.${level === 'zone' ? 'zones' : 'racksPerZone'})`,
   ],
   'all-left-out': ({ fromMs, ...proof }) =>
     withProof(`passive health left out every replica, first at ${formatMs(fromMs)}`, proof),

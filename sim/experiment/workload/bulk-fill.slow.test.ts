@@ -102,7 +102,7 @@ describe('a bulk fill', () => {
   });
 
   it('commits with a write quorum where one disk is full', async () => {
-    const data = { count: 6, overrides: { 'data-1': { disk: { capacity: '200KiB' } } } };
+    const data = { count: 6, weight: 1, overrides: { 'data-1': { disk: { capacity: '200KiB' } } } };
     const { puts, record } = await run({ fill: 'bulk', cluster: { ...cluster, data }, traffic: keysOf(100) });
     expect(puts).toBe(0);
     expect(readBack(record)).toBe('100 keys read back');
