@@ -17,7 +17,7 @@ export interface HostCount {
   readonly others: { readonly hosts: number; readonly disks: number };
 }
 
-/** Among groups, the hardware to buy is that of the last group in service at the end: the one that joins, if any does. */
+/** Among groups, the hardware to buy is the last group in service at the end: the one that joins, if any does. */
 export function hostCountOf({ cluster, faults }: Pick<TrialScenario, 'cluster' | 'faults'>): HostCount {
   const { count, overrides } = cluster.data;
   const disks = dataNodeIds({ cluster }).map((id, at) => ({ ...overrides[id], number: at + 1 }));
