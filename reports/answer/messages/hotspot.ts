@@ -43,7 +43,7 @@ export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: Hot
     'slow-device': 'serving slowly',
     'cold-cache': 'a cold cache',
     repair: 'copies for repair or rebalancing',
-    compaction: 'compaction, which frees the space of moved or deleted data',
+    compaction: 'compaction, which frees the space of overwritten, moved or deleted data',
     requests: 'requests for many keys',
     unknown: 'work that its requests do not explain',
   }[kind];

@@ -1,3 +1,5 @@
+import { placements } from '../../algorithms/placements/registry.ts';
+import { acceptingUnequalWeights } from '../../algorithms/placements/shared/equal-weights.ts';
 import { mapValues } from '../../base/collections.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { mergeMachineSpec } from './machines.ts';
@@ -15,5 +17,10 @@ export function withWeightsByCapacity(cluster: ClusterSpec): ClusterSpec {
     const weight = Number(((node.disk?.capacity ?? unitBytes) / unitBytes).toPrecision(6));
     return node.weight === undefined && weight > 0 && weight !== 1 ? { ...node, weight } : node;
   });
-  return { ...cluster, data: { ...data, overrides } };
+  if (Object.entries(overrides).every(([id, node]) => node === data.overrides[id])) return cluster;
+  // Nobody asked for these weights, so a placement that cannot honour them runs, and its figures show the price.
+  const { name, options } = cluster.placement;
+  const schema = (typeof name === 'string' ? placements.get(name) : name)?.options;
+  const placement = { ...cluster.placement, options: acceptingUnequalWeights(schema, options) };
+  return { ...cluster, placement, data: { ...data, overrides } };
 }

@@ -9,7 +9,9 @@ function mapOf(domains: string, { level = 'zone', weights = [] as number[], plac
   const nodesIn = (letters: string) =>
     [...letters].map((name, i) => ({
       ...nodeOf(`data-${10 + i}`),
-      ...{ zone: 'z', rack: 'r', host: `host-${i}`, [level]: name },
+      zone: level === 'zone' ? name : 'z',
+      rack: level === 'rack' ? name : 'r',
+      host: level === 'host' ? name : `host-${i}`,
       weight: weights[i] ?? 1,
     }));
   const placement = createPlacement('weighted-rendezvous', {}, nodesIn(placedIn));

@@ -1,6 +1,7 @@
 import { isAbsolute, relative, resolve } from 'node:path';
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
+import { acceptingUnequalWeights } from '../../algorithms/placements/shared/equal-weights.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { isPluginPath } from '../../experiment/custom/load-plugins.ts';
 import { importPlugin } from '../../experiment/custom/plugin-file.ts';
@@ -43,9 +44,9 @@ async function contestantOf(root: string, family: Family, word: string): Promise
   const choice = parseOneAlgorithm(family, word, root);
   if (isPluginPath(choice.name)) await importPlugin(family, choice.name, word, family);
   // The search draws unequal weights, so placements that would refuse them are set to ignore them.
-  const options = { unequalWeights: 'ignore', ...choice.options };
-  const isWeightless = family === 'placement' && placements.get(choice.name)?.options.safeParse(options).success;
-  return { ...choice, ...(isWeightless ? { options } : {}) };
+  const schema = family === 'placement' ? placements.get(choice.name)?.options : undefined;
+  const options = acceptingUnequalWeights(schema, { ...choice.options });
+  return { ...choice, ...('unequalWeights' in options && { options }) };
 }
 
 /** A contestant's name in a form that is safe for scenario and file names. */

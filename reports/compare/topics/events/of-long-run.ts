@@ -39,8 +39,12 @@ function drainEndOf({ fault }: LongRunRecord['events'][number]): DrainEnd | unde
 }
 
 function eventsOf(incident: LongRunIncident, run: LongRunRecord): RunEvent[] {
-  return incident.events.flatMap((position) => {
-    const { atMs, what, fault } = itemAt(run.events, position);
+  return startsAmong(incident.events.map((position) => itemAt(run.events, position)));
+}
+
+/** The events that begin a fault. The others end one. */
+export function startsAmong(events: LongRunRecord['events']): RunEvent[] {
+  return events.flatMap(({ atMs, what, fault }) => {
     const forMs = fault?.endMs === undefined ? null : fault.endMs - atMs;
     return fault ? { what, kind: fault.kind, targets: fault.targets.length, forMs } : [];
   });

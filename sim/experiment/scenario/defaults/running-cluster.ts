@@ -1,4 +1,4 @@
-import { isOperatorQuery } from '../../../record/schema.ts';
+import { hasTag, isOperatorQuery } from '../../../record/schema.ts';
 import { isLongRun, MIN_REPLICAS_PER_DISK, recommendedPartitionCount } from '../../real-size.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import { isFuzzTrial, type TrialScenario } from '../../schema/scenario-schema.ts';
@@ -27,7 +27,8 @@ export function chooseRunningCluster(variants: Variants): SharedDefaults {
     ...(scenarios.some(hasEvent) && { [SHARED.start]: 'settled' }),
     ...choosePartitions(takersOf(SHARED.partitions, variants)),
     ...chooseServices(scenarios),
-    ...(long.length > 0 && { ...chooseKeys(long), ...chooseRepairRules(long) }),
+    ...chooseKeys(long),
+    ...(long.some(hasOutage) && chooseRepairRules(long)),
   };
 }
 
@@ -55,4 +56,8 @@ function takersOf(path: string, variants: Variants): TrialScenario[] {
 
 function hasEvent({ faults }: TrialScenario): boolean {
   return faults.some((fault) => !isOperatorQuery(fault) && !fault['isListed']);
+}
+
+function hasOutage({ faults }: TrialScenario): boolean {
+  return faults.some(({ kind }) => hasTag(kind, 'restarts'));
 }

@@ -87,6 +87,14 @@ describe('hosts', () => {
 });
 
 describe('groups', () => {
+  it.each([
+    ['modulo', {}, { unequalWeights: 'ignore' }],
+    ['modulo', { weight: 1 }, {}],
+    ['ring', {}, {}],
+  ])('let the placement %s run on unequal disks with %j', (placement, weight, options) => {
+    expect(parse(written({ placement, data: { ...GROUPS, ...weight } })).cluster.placement.options).toEqual(options);
+  });
+
   it('number standby disks last, and weigh all by their capacity', () => {
     expect(disksOf(written({ data: GROUPS })).slice(5)).toMatchObject([
       { id: 'data-6', host: 'old-3', group: 'old', weight: 1, standby: false },

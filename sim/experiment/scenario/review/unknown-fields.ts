@@ -79,8 +79,8 @@ export function explainUnknownField(
 }
 
 /**
- * The settings among which to search for an unknown field. Within a fault, a phase, a limit or a group of hosts, only that entry's own
- * fields are searched.
+ * The settings among which to search for an unknown field. Within a fault, a phase, a limit or a group of hosts, only
+ * that entry's own fields are searched.
  */
 function searchedSettings(root: ValidationRootNode, group: SettingNode): SettingNode[] {
   const [first = ''] = group.path;

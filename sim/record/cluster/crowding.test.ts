@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import { findDomainCrowding } from './crowding.ts';
+
+/** Six hosts of two disks in three zones, with one stripe of 4+2 on these disks. */
+function stripeOn(...disks: number[]) {
+  const nodes = Array.from({ length: 12 }, (_, i) => ({
+    id: `d${i}`,
+    zone: `z${Math.floor(i / 4)}`,
+    rack: 'r1',
+    host: `h${Math.floor(i / 2)}`,
+  }));
+  const partitions = [{ replicas: disks.map((i) => `d${i}`) }];
+  return { nodes, partitions, replication: 6, dataShards: 4 } as unknown as ClusterMap;
+}
+
+const APART = stripeOn(0, 2, 4, 6, 8, 10);
+
+it('finds shards that come to share a host, although the code outlives that host', () => {
+  expect(findDomainCrowding(APART, stripeOn(3, 2, 4, 6, 8, 10))).toEqual([
+    { level: 'host', partitions: 1, most: 2, before: 1, isFatal: false },
+  ]);
+});
+
+it('finds nothing if a shard only changes its disk', () => {
+  expect(findDomainCrowding(APART, stripeOn(1, 2, 4, 6, 8, 10))).toEqual([]);
+});
