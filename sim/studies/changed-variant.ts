@@ -37,9 +37,14 @@ export function overlaps(path: string, others: readonly string[]): boolean {
 /**
  * The same trials with further arguments of `--set`, which are read as the command line reads them.
  *
+ * @param load - Loads the scenario. By default, the trials keep their cluster's defaults.
  * @throws UserError if they make the scenario invalid
  */
-export async function withSetArguments(subject: BatchScenario, set: readonly string[]): Promise<BatchScenario> {
+export async function withSetArguments(
+  subject: BatchScenario,
+  set: readonly string[],
+  load = loadScenario,
+): Promise<BatchScenario> {
   const { root, reference, loaded } = subject;
-  return { ...subject, loaded: await loadScenario(root, reference, [...loaded.overrides, ...set.map(parseOverride)]) };
+  return { ...subject, loaded: await load(root, reference, [...loaded.overrides, ...set.map(parseOverride)]) };
 }

@@ -1,7 +1,9 @@
 import { groupBy } from '../base/collections.ts';
 import { targetsIn } from '../experiment/cluster/fault-targets.ts';
-import { dataNodeIds, type TrialScenario } from '../experiment/schema/scenario-schema.ts';
+import { placesOfDataNodes } from '../experiment/cluster/places.ts';
+import type { TrialScenario } from '../experiment/schema/scenario-schema.ts';
 import { hasTag } from '../record/schema.ts';
+import { isNamedBy } from '../simulator/faults/targets.ts';
 
 /** The hosts whose number a study varies, in a cluster that is written as `hosts` or `groups`. */
 export interface HostCount {
@@ -20,15 +22,22 @@ export interface HostCount {
 /** Among groups, the hardware to buy is the last group in service at the end: the one that joins, if any does. */
 export function hostCountOf({ cluster, faults }: Pick<TrialScenario, 'cluster' | 'faults'>): HostCount {
   const { count, overrides } = cluster.data;
-  const disks = dataNodeIds({ cluster }).map((id, at) => ({ ...overrides[id], number: at + 1 }));
-  const isTargeted = (group: string | undefined, isKind: (kind: string) => boolean) =>
-    targetsIn(faults.filter(({ kind, duration }) => isKind(kind) && duration === undefined)).some(
-      (target) => target === `group:${group}` || target === `${group}-*`,
-    );
-  const started = disks.filter(
-    ({ number, group }) => number <= count || isTargeted(group, (kind) => hasTag(kind, 'adds')),
-  );
-  const kept = started.filter(({ group }) => !isTargeted(group, (kind) => kind === 'drain' || kind === 'leave'));
+  const disks = placesOfDataNodes(cluster).map((place, at) => ({
+    ...overrides[place.id],
+    ...place,
+    role: 'data',
+    number: at + 1,
+  }));
+  const namedBy = (isKind: (kind: string) => boolean) => {
+    const targets = targetsIn(faults.filter(({ kind, duration }) => isKind(kind) && duration === undefined));
+    return disks.filter((disk) => targets.some((target) => isNamedBy(target, disk)));
+  };
+  // A group that joins in part counts as a whole, and one leaves only with all its disks.
+  const joining = new Set(namedBy((kind) => hasTag(kind, 'adds')).flatMap(({ group }) => group ?? []));
+  const started = disks.filter(({ number, group = '' }) => number <= count || joining.has(group));
+  const leaving = new Set(namedBy((kind) => kind === 'drain' || kind === 'leave'));
+  const staying = new Set(started.filter((disk) => !leaving.has(disk)).map(({ group }) => group));
+  const kept = started.filter(({ group }) => staying.has(group));
   const groups = [...groupBy(kept.length > 0 ? kept : started, ({ group }) => group).values()];
   const varied = groups.pop() ?? [];
   const hostsIn = (own: typeof disks) => new Set(own.map(({ host }) => host)).size;

@@ -18,6 +18,8 @@ export interface LongRunInput {
   readonly scenario: TrialScenario;
   readonly seed: number;
   readonly start: InitialClusterState;
+  /** Set if the start was to be settled, but the rebalancer never rests. */
+  readonly isUnsettled?: true;
   /** The window of the traffic that has the most requests. */
   readonly plan: TrafficPlan;
   readonly traffic: ClientTraffic;

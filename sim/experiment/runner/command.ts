@@ -1,10 +1,10 @@
 import { joinNames } from '../../base/names.ts';
 import { quoteForShell } from '../../base/shell.ts';
 import { commandLine } from '../../installation.ts';
+import { withoutSharedDefaults } from '../scenario/defaults/settings.ts';
 import { narrowAlgorithmList } from '../scenario/file/algorithm-list.ts';
 import { isAtOrBelow } from '../scenario/file/override.ts';
 import { type SettingAssignment, settingText } from '../scenario/file/set-path.ts';
-import { withoutSharedDefaults } from '../scenario/shared-settings.ts';
 
 /**
  * The command line that runs the same trials again.

@@ -1,9 +1,13 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { setupLine } from '../../../reports/answer/setup.ts';
 import { withScenarioFile } from '../../experiment/long-run/testdata/runs.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import { HOME } from '../../installation.ts';
+import { evenkeel } from '../../testdata/command-line.ts';
+import { folderForTest } from '../../testdata/folders.ts';
 import { planComparison } from './plan.ts';
 
 function play(scenario: object) {
@@ -14,6 +18,18 @@ function play(scenario: object) {
     return { record, figure, setup: setupLine([record.scenario.setup].flatMap((each) => each ?? [])).text };
   });
 }
+
+/** Moves the first partition on, whenever it has arrived. */
+const RESTLESS = `export default {
+  name: 'restless',
+  create: () => ({
+    plan({ partitions: [{ replicas, joining, barredFrom }], nodes }) {
+      const { zone } = nodes.find(({ id }) => id === replicas[0]);
+      const to = nodes.find((node) => node.accepts && node.zone === zone && ![...replicas, barredFrom].includes(node.id));
+      return to && joining.length === 0 ? [{ partition: 0, from: replicas[0], to: to.id, cause: 'load', why: 'on' }] : [];
+    },
+  }),
+};`;
 
 const disks = (count: number) => ({ count, disk: { kind: 'hdd', capacity: '1TB' } });
 const traffic = { rate: 20, keys: { count: 1_000 }, sizes: '16KiB' };
@@ -36,6 +52,17 @@ describe.each([
     expect(setup).toContain('a start at rest');
   });
 
+  it('says so if its rebalancer never rests', 'stored' in size ? {} : { tags: 'full' }, async () => {
+    const folder = folderForTest();
+    const { cluster, ...rest } = scenario();
+    const file = join(folder, 'restless.json');
+    writeFileSync(join(folder, 'restless.mjs'), RESTLESS);
+    writeFileSync(file, JSON.stringify({ ...rest, cluster: { ...cluster, rebalancer: './restless.mjs' } }));
+    const said = (await evenkeel('run', file, '--no-causes', '--out', folder)).stdout.replace(/\s+/g, ' ');
+    expect(said).toContain('the rebalancer did not come to rest before time 0');
+    expect(said).not.toContain('a start at rest');
+  });
+
   it('cleans up first if it starts as placed', async () => {
     const { figure, setup } = await play(scenario('placed'));
     expect(figure('bytesMovedWithoutFault')).toBeGreaterThan(0);
@@ -44,9 +71,9 @@ describe.each([
 });
 
 it.each([
-  [{ zones: 3 }, 'zone:a', '3 metadata members, 3 gateways (1 in the struck zone)'],
-  [{ zones: 2, code: 2, writeQuorum: 1 }, 'zone:a', '3 metadata members, 2 gateways (1 in the struck zone)'],
-  [{ zones: 1, racksPerZone: 3 }, 'rack:a/r1', '3 metadata members, 3 gateways (1 in the struck rack)'],
+  [{ zones: 3 }, 'zone:a', '3 metadata members, 3 gateways (1 in a struck zone)'],
+  [{ zones: 2, code: 2, writeQuorum: 1 }, 'zone:a', '3 metadata members, 2 gateways (1 in a struck zone)'],
+  [{ zones: 1, racksPerZone: 3 }, 'rack:a/r1', '3 metadata members, 3 gateways (1 in a struck rack)'],
 ])('keeps serving %j without %s', async (layout, target, words) => {
   const { figure, setup } = await play({
     duration: '20s',

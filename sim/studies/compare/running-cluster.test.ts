@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { withScenarioFile } from '../../experiment/long-run/testdata/runs.ts';
 import { plannedTrials } from '../../experiment/runner/batch-plan.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
+import { loadWithClusterDefaults } from '../../experiment/scenario/with-defaults.ts';
 import { HOME } from '../../installation.ts';
 import { withSetArguments } from '../changed-variant.ts';
 import { planComparison } from './plan.ts';
@@ -82,6 +83,25 @@ it.each<[string, object, Record<string, unknown>]>([
     { [MEMBERS]: 3, 'cluster.metadata.racks': ['a/r1', 'b/r1', 'b/r1'] },
   ],
   [
+    'two of six racks',
+    short({ zones: 1, racksPerZone: 6 }, fault(['rack:r1', 'rack:r2'])),
+    { [GATEWAYS]: 6, 'cluster.metadata.racks': ['a/r1', 'a/r3', 'a/r4'] },
+  ],
+  ['two of three zones', short({}, fault(['zone:a', 'zone:b'])), { [MEMBERS]: 3, 'cluster.metadata.racks': undefined }],
+  [
+    'racks that groups name',
+    short(
+      { data: { groups: { x: { hosts: 2, rack: 'x1' }, y: { hosts: 2, rack: 'y1' }, z: { hosts: 2, rack: 'z1' } } } },
+      fault('rack:x1'),
+    ),
+    { [GATEWAYS]: 3, 'cluster.gateways.racks': ['a/x1', 'a/y1', 'a/z1'] },
+  ],
+  [
+    'racks that only the variants write',
+    short({ data: { hosts: 6 } }, { ...fault('rack:a/r1'), sweep: { 'cluster.racksPerZone': [3, 4] } }),
+    { [GATEWAYS]: 4 },
+  ],
+  [
     'written services',
     short({ metadata: { count: 1 }, gateways: { count: 1 } }, fault('zone:a')),
     { [MEMBERS]: undefined, [GATEWAYS]: undefined },
@@ -155,6 +175,52 @@ it.each<[string, object, Record<string, unknown>]>([
   }
 });
 
+const chosenIn = async (scenario: object, path: string) => {
+  const { loaded, variants } = await plan(scenario);
+  return variants.map((name) => resolveVariant(loaded, name).unwritten?.chosen[path]);
+};
+
+it('keeps the quorum outside the zone that each variant loses', async () => {
+  const variants = { a: { set: fault('zone:a') }, b: { set: fault('zone:b') } };
+  expect(await chosenIn(short({ zones: 2 }, { variants }), 'cluster.metadata.racks')).toEqual([
+    ['a/r1', 'b/r1', 'b/r1'],
+    undefined,
+  ]);
+});
+
+it('gives up a lost zone only in the variants that can keep the copies apart', async () => {
+  const swept = long({}, { ...fault('zone:b'), sweep: { 'cluster.zones': [3, 4] } });
+  expect(await chosenIn(swept, `${GUARD}.wholeZone`)).toEqual([undefined, true]);
+});
+
+it('counts a zone that joins among those that keep the copies apart', async () => {
+  const groups = { old: { hosts: 6 }, new: { hosts: 2, zone: 'd', standby: true } };
+  const faults = [...fault('zone:a').faults, { kind: 'add-nodes', target: 'group:new', at: '6s' }];
+  const scenario = long({ zones: 3, data: { groups, disk: { capacity: '1TB' } } }, { faults });
+  expect(await chosenIn(scenario, `${GUARD}.wholeZone`)).toEqual([true]);
+});
+
+it('weighs a disk that joins an imported cluster by its capacity', async () => {
+  const overrides = { 'data-25': { disk: { capacity: '2TB' } }, 'data-26': { disk: { capacity: '20TB' } } };
+  const cluster = { import: join(HOME, 'scenarios/examples/small-24'), stored: 'imported', data: { overrides } };
+  const { loaded } = await plan(long(cluster, { faults: [{ kind: 'add-nodes', count: 3, at: '1s' }] }));
+  const nodes = resolveVariant(loaded, 'default').scenario.cluster.data.overrides;
+  // Ceph's weights count in TiB.
+  expect(['data-25', 'data-26', 'data-27'].map((id) => nodes[id]?.weight)).toEqual([
+    expect.closeTo(1.82, 1),
+    expect.closeTo(18.2, 0),
+    undefined,
+  ]);
+});
+
+it('tries a remedy with the defaults that its command will get', async () => {
+  await withScenarioFile(short({}, fault('data-1')), async (file) => {
+    const planned = { root: HOME, ...(await planComparison(HOME, file, { set: [], cache: false, out: '' })) };
+    const { loaded } = await withSetArguments(planned, ['cluster.rebalancer=optimal'], loadWithClusterDefaults);
+    expect(resolveVariant(loaded, 'default').scenario.cluster.start).toBe('settled');
+  });
+});
+
 const unlike = short(
   {},
   { variants: { small: {}, large: { set: { 'cluster.data.count': 100, ...fault('zone:a') } } } },
@@ -182,3 +248,12 @@ it('refuses a settled start on listed bytes', async () => {
     /cluster.start.*starts with its listed bytes/,
   );
 });
+
+it.each(['zone:a', 'zone:b', 'rack:r1'])(
+  'refuses a fault on %s of hosts that stand in one by default',
+  async (target) => {
+    await expect(plan(short({ data: { hosts: 4 } }, fault(target)))).rejects.toThrow(
+      /faults.0.target.*all hosts are in one/,
+    );
+  },
+);

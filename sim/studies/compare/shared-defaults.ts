@@ -1,5 +1,4 @@
-import { groupBy, itemAt } from '../../base/collections.ts';
-import { FieldError, isUserError } from '../../base/errors.ts';
+import { FieldError } from '../../base/errors.ts';
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts';
 import { followsHeat, splitTimeMsOf } from '../../experiment/cluster/heat-rebalancers.ts';
 import { blockBytesOf, metadataSettings } from '../../experiment/cluster/settings.ts';
@@ -8,23 +7,14 @@ import { requestRatePerS } from '../../experiment/demand/demand.ts';
 import { toFaultSpecs } from '../../experiment/faults/faults.ts';
 import { writtenFaults } from '../../experiment/faults/repeats.ts';
 import { isLongRun, needsRealSize } from '../../experiment/real-size.ts';
-import { frontEndsNeededBy } from '../../experiment/scenario/defaults/front-ends.ts';
-import { asOverrides, chooseRunningCluster } from '../../experiment/scenario/defaults/running-cluster.ts';
 import { isAtOrBelow, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario, ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
-import {
-  defaultsTakenAt,
-  SHARED,
-  type SharedDefaults,
-  withDefaults,
-} from '../../experiment/scenario/shared-settings.ts';
-import { openVariantTraffic } from '../../experiment/scenario/traffic.ts';
+import { chooseClusterDefaults, openTrafficIfValid } from '../../experiment/scenario/with-defaults.ts';
 import { DEFAULT_DURATION_MS, isFuzzTrial, type TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { choosePreloadMethod, needsPuts, type PreloadMethod } from '../../experiment/workload/fill.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
-import { recordingsIn } from '../../traffic/open.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
 
@@ -45,7 +35,7 @@ const MIN_MEASURED_MS = 10 * SECOND_MS;
  */
 export async function chooseSharedDefaults(root: string, loaded: LoadedScenario): Promise<Override[]> {
   if (isFuzzTrial(loaded.scenario)) return [];
-  const variants = variantsOf(loaded);
+  const variants = Object.keys(loaded.scenario.variants).map((name) => resolveVariant(loaded, name));
   // A long run goes on until its moves end, and its rebalancer sees no fill.
   const ordinary = variants.filter(({ scenario }) => !isLongRun(scenario));
   const ofStudy = overrides('study', {
@@ -54,40 +44,6 @@ export async function chooseSharedDefaults(root: string, loaded: LoadedScenario)
     fill: await chooseFill(root, loaded, ordinary),
   });
   return [...ofStudy, ...(await chooseClusterDefaults(root, loaded))];
-}
-
-/** The defaults that depend on the size of the cluster and its traffic. */
-export async function chooseClusterDefaults(root: string, loaded: LoadedScenario): Promise<Override[]> {
-  const variants = variantsOf(loaded);
-  const running = chooseRunningCluster(variants);
-  const long = variants.flatMap((variant) => {
-    const { scenario, unwritten } = variant;
-    if (!isLongRun(scenario)) return [];
-    const taken = defaultsTakenAt(unwritten?.open ?? [], overrides('default', running));
-    return { ...variant, scenario: withDefaults(scenario, taken) };
-  });
-  return asOverrides({ ...running, ...(await chooseFrontEnds(root, long)) }, variants);
-}
-
-async function chooseFrontEnds(root: string, variants: Variants): Promise<SharedDefaults> {
-  const counts: Record<string, number> = {};
-  // Variants that differ only in their algorithms have the same demand.
-  const byDemand = groupBy(variants, ({ scenario: { traffic, duration, faults, cluster } }) => {
-    const { balancer, placement, rebalancer, ...hardware } = cluster;
-    return JSON.stringify([traffic, duration, faults, hardware]);
-  });
-  for (const variant of Array.from(byDemand.values(), (same) => itemAt(same, 0))) {
-    const open = (['gateways', 'clients'] as const).filter((group) => variant.unwritten?.open.includes(SHARED[group]));
-    const plan = open.length > 0 && (await openVariantTraffic(recordingsIn(root), variant, 1).catch(ignoreUserError));
-    if (!plan) continue;
-    const needed = frontEndsNeededBy(variant.scenario, plan);
-    for (const group of open) counts[SHARED[group]] = Math.max(counts[SHARED[group]] ?? 0, needed[group]);
-  }
-  return counts;
-}
-
-function variantsOf(loaded: LoadedScenario): Variants {
-  return Object.keys(loaded.scenario.variants).map((name) => resolveVariant(loaded, name));
 }
 
 /** The warm-up covers the split of a hot range, and the traffic goes on into the moves that a fault starts. */
@@ -187,23 +143,18 @@ function inputsOfFill(scenario: TrialScenario): string {
   return JSON.stringify([traffic, duration, fill, blockBytesOf(cluster), needsPuts(scenario)]);
 }
 
-/** How each variant would be filled by itself. One whose traffic cannot be opened is refused only if it is to run. */
+/** How each variant would be filled by itself. */
 async function planFills(root: string, variants: Variants) {
   const plans = new Map<string, TrafficPlan | undefined>();
   const fills = [];
   for (const variant of variants) {
     const { name, scenario } = variant;
     const key = inputsOfFill(scenario);
-    if (!plans.has(key))
-      plans.set(key, await openVariantTraffic(recordingsIn(root), variant, 1).catch(ignoreUserError));
+    if (!plans.has(key)) plans.set(key, await openTrafficIfValid(root, variant));
     const plan = plans.get(key);
     if (plan !== undefined) fills.push({ name, scenario, plan, method: choosePreloadMethod(scenario, plan) });
   }
   return fills;
-}
-
-function ignoreUserError(error: unknown): undefined {
-  if (!isUserError(error)) throw error;
 }
 
 function isVaried(variants: Variants, ...paths: string[]): boolean {

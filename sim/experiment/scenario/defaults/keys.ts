@@ -5,7 +5,7 @@ import { storedBytesOf } from '../../cluster/stored-bytes.ts';
 import { storesAllKeys } from '../../demand/stored-keys.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
-import type { SharedDefaults } from '../shared-settings.ts';
+import type { SharedDefaults } from './settings.ts';
 
 /** The largest round number that `keys.count` accepts. */
 const MAX_KEYS = 1e9;

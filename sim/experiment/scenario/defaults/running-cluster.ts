@@ -1,17 +1,18 @@
 import { hasTag, isOperatorQuery } from '../../../record/schema.ts';
 import { isLongRun, MIN_REPLICAS_PER_DISK, recommendedPartitionCount } from '../../real-size.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
-import { isFuzzTrial, type TrialScenario } from '../../schema/scenario-schema.ts';
+import type { TrialScenario } from '../../schema/scenario-schema.ts';
 import { type Override, overrides } from '../file/override.ts';
-import { isSavedTrial } from '../file/saved-trials.ts';
 import { valueAt } from '../file/set-path.ts';
-import type { ResolvedVariant } from '../loaded-scenario.ts';
-import { SHARED, type SharedDefaults } from '../shared-settings.ts';
 import { chooseKeys } from './keys.ts';
 import { chooseRepairRules } from './repair-rules.ts';
 import { chooseServices } from './services.ts';
+import { SHARED, type SharedDefaults } from './settings.ts';
 
-type Variants = readonly Pick<ResolvedVariant, 'scenario' | 'unwritten'>[];
+type Variants = readonly {
+  readonly scenario: TrialScenario;
+  readonly unwritten?: { readonly defaultable: readonly string[] };
+}[];
 
 /**
  * The defaults that make a scenario's cluster one that has been running: at rest, sized for its disks, and built to
@@ -19,13 +20,11 @@ type Variants = readonly Pick<ResolvedVariant, 'scenario' | 'unwritten'>[];
  */
 export function chooseRunningCluster(variants: Variants): SharedDefaults {
   const scenarios = variants.map(({ scenario }) => scenario);
-  // A trial that the fuzzer or a study saved must play as it did when it was found.
-  if (scenarios.some((scenario) => isFuzzTrial(scenario) || isSavedTrial(scenario))) return {};
   const long = scenarios.filter(isLongRun);
   return {
     // Without any event, the rebalancer's first moves are what the scenario asks about.
     ...(scenarios.some(hasEvent) && { [SHARED.start]: 'settled' }),
-    ...choosePartitions(takersOf(SHARED.partitions, variants)),
+    ...choosePartitions(scenariosThatTake(SHARED.partitions, variants)),
     ...chooseServices(scenarios),
     ...chooseKeys(long),
     ...(long.some(hasOutage) && chooseRepairRules(long)),
@@ -35,14 +34,20 @@ export function chooseRunningCluster(variants: Variants): SharedDefaults {
 /** The defaults that change some variant. Without any, the scenario need not be loaded again. */
 export function asOverrides(defaults: SharedDefaults, variants: Variants): Override[] {
   return overrides('default', defaults).filter(({ path, value }) =>
-    takersOf(path, variants).some((scenario) => JSON.stringify(valueAt(scenario, path)) !== JSON.stringify(value)),
+    scenariosThatTake(path, variants).some(
+      (scenario) => JSON.stringify(valueAt(scenario, path)) !== JSON.stringify(value),
+    ),
   );
 }
 
 /** The number of partitions that gives each running disk enough replicas. */
-export function partitionsNeededBy(scenario: TrialScenario, disks = scenario.cluster.data.count): number {
+function partitionsNeededBy(scenario: TrialScenario): number {
   const { width } = redundancySchemeOf(scenario.cluster);
-  return recommendedPartitionCount(disks, width, isLongRun(scenario) ? undefined : MIN_REPLICAS_PER_DISK);
+  return recommendedPartitionCount(
+    scenario.cluster.data.count,
+    width,
+    isLongRun(scenario) ? undefined : MIN_REPLICAS_PER_DISK,
+  );
 }
 
 function choosePartitions(scenarios: readonly TrialScenario[]): SharedDefaults {
@@ -50,8 +55,8 @@ function choosePartitions(scenarios: readonly TrialScenario[]): SharedDefaults {
   return { [SHARED.partitions]: Math.max(1, ...counts) };
 }
 
-function takersOf(path: string, variants: Variants): TrialScenario[] {
-  return variants.flatMap(({ scenario, unwritten }) => (unwritten?.open.includes(path) ? scenario : []));
+function scenariosThatTake(path: string, variants: Variants): TrialScenario[] {
+  return variants.flatMap(({ scenario, unwritten }) => (unwritten?.defaultable.includes(path) ? scenario : []));
 }
 
 function hasEvent({ faults }: TrialScenario): boolean {

@@ -2,19 +2,56 @@ import { isNamedBy } from '../../../simulator/faults/targets.ts';
 import { type ClusterNode, isImported, layOutClusterNodes } from '../../cluster/components.ts';
 import { domainsStruckIn, targetsIn } from '../../cluster/fault-targets.ts';
 import { DEFAULT_GATEWAYS, type TrialScenario } from '../../schema/scenario-schema.ts';
-import { SHARED, type SharedDefaults } from '../shared-settings.ts';
+import { SHARED, type SharedDefaults } from './settings.ts';
 
 const MEMBERS = 3;
 
-/** Metadata and gateways lose their share in any one zone or rack that a variant strikes, and outlive that. */
+/** Enough metadata members and gateways to outlive the loss of a zone or rack that any variant strikes. */
 export function chooseServices(scenarios: readonly TrialScenario[]): SharedDefaults {
-  const domains = [...new Set(scenarios.flatMap(({ faults }) => domainsStruckIn(faults, 'metadata')))];
-  const ofGateways = scenarios.flatMap(({ faults }) => domainsStruckIn(faults, 'gateway'));
-  const isReplicated = scenarios.some((scenario) => strikesLeader(scenario) || hasServicesIn(domains, scenario));
+  const isReplicated = scenarios.some((each) => strikesLeader(each) || struckDomainsOf(each, 'metadata').length > 0);
   return {
-    ...(isReplicated && { [SHARED.members]: MEMBERS, [SHARED.memberRacks]: racksForQuorum(domains, scenarios) }),
-    [SHARED.gateways]: Math.max(DEFAULT_GATEWAYS, ...scenarios.map((each) => placesLike(ofGateways, each))),
+    ...(isReplicated && { [SHARED.members]: MEMBERS }),
+    [SHARED.gateways]: Math.max(DEFAULT_GATEWAYS, ...scenarios.map(countGatewayDomains)),
   };
+}
+
+/** The number of zones if one is struck, or of racks if one of those is; otherwise 1. Each gets a gateway. */
+export function countGatewayDomains(scenario: TrialScenario): number {
+  const domains = struckDomainsOf(scenario, 'gateway');
+  if (domains.some(isRack)) return racksOf(layOutClusterNodes(scenario.cluster)).length;
+  return domains.length > 0 ? scenario.cluster.zones.length : 1;
+}
+
+/** The racks for metadata members and gateways, where dealing them out in turn would not let them survive. */
+export function placeServices(scenario: TrialScenario): SharedDefaults {
+  const domains = struckDomainsOf(scenario, 'metadata');
+  if (domains.length === 0) return {};
+  const nodes = layOutClusterNodes(scenario.cluster);
+  const hasGateway = new Set(nodes.filter(({ role }) => role === 'gateway').map(rackOf));
+  // Groups and overrides may name racks that the turns do not reach.
+  const racks = racksOf(nodes);
+  const missesRacks =
+    struckDomainsOf(scenario, 'gateway').some(isRack) &&
+    scenario.cluster.gateways.count >= racks.length &&
+    racks.some((rack) => !hasGateway.has(rack));
+  return {
+    [SHARED.gatewayRacks]: missesRacks ? racks : undefined,
+    [SHARED.memberRacks]: scenario.cluster.metadata.count === MEMBERS ? racksForQuorum(domains, nodes) : undefined,
+  };
+}
+
+/**
+ * Racks that keep the majority of the members outside the struck domains; undefined if the turns do that already. No
+ * cluster is built to outlive the loss of most of its racks, so that leaves the members where they are too.
+ */
+function racksForQuorum(domains: readonly string[], nodes: readonly ClusterNode[]): string[] | undefined {
+  const isStruck = (node: ClusterNode) => domains.some((name) => isNamedBy(name, node));
+  const struckMembers = nodes.filter((node) => node.role === 'metadata' && !node.standby && isStruck(node));
+  const struck = racksOf(nodes.filter(isStruck));
+  const spared = racksOf(nodes.filter((node) => !isStruck(node)));
+  const [first, second = first] = spared;
+  if (struckMembers.length < 2 || (domains.length > 1 && spared.length < struck.length)) return undefined;
+  return first && second ? [struck[0] ?? first, first, second] : undefined;
 }
 
 function strikesLeader({ faults }: TrialScenario): boolean {
@@ -26,39 +63,14 @@ function strikesLeader({ faults }: TrialScenario): boolean {
 }
 
 /** The services of an imported cluster stand in its zones, but outside its racks. */
-function hasServicesIn(domains: readonly string[], { cluster }: TrialScenario): boolean {
-  return domains.some((name) => name.startsWith('zone:') || !isImported(cluster));
+function struckDomainsOf({ faults, cluster }: TrialScenario, role: 'metadata' | 'gateway'): string[] {
+  return domainsStruckIn(faults, role).filter((name) => !(isRack(name) && isImported(cluster)));
 }
 
-/** The number of zones, or of racks if one is struck. Services are dealt out in turn, so each then has one. */
-export function placesLike(domains: readonly string[], scenario: TrialScenario): number {
-  const { zones, racksPerZone } = scenario.cluster;
-  const racks = domains.filter((name) => name.startsWith('rack:'));
-  if (hasServicesIn(racks, scenario)) return zones.length * racksPerZone;
-  return hasServicesIn(domains, scenario) ? zones.length : 1;
+/** The racks that have a running data node. */
+function racksOf(nodes: readonly ClusterNode[]): string[] {
+  return [...new Set(nodes.filter(({ role, standby }) => role === 'data' && !standby).map(rackOf))];
 }
 
-/**
- * With only two zones or racks, members that are dealt out in turn have their majority in the first. Returns racks that
- * keep the majority outside the struck domains; undefined if that is not needed, or not possible.
- */
-function racksForQuorum(domains: readonly string[], scenarios: readonly TrialScenario[]): string[] | undefined {
-  const layouts = scenarios.map(({ cluster }) =>
-    layOutClusterNodes({ ...cluster, metadata: { ...cluster.metadata, count: MEMBERS, standby: 0 } }),
-  );
-  const losesQuorum = (nodes: readonly ClusterNode[]) =>
-    domains.some((name) => nodes.filter((node) => node.role === 'metadata' && isNamedBy(name, node)).length > 1);
-  if (!layouts.some(losesQuorum)) return undefined;
-  const racksOf = (isStruck: boolean) =>
-    layouts
-      .map((nodes) =>
-        nodes
-          .filter(({ role, standby }) => role === 'data' && !standby)
-          .filter((node) => domains.some((name) => isNamedBy(name, node)) === isStruck)
-          .map(({ zone, rack }) => `${zone}/${rack}`),
-      )
-      .reduce((common, racks) => [...new Set(common)].filter((rack) => racks.includes(rack)));
-  const [first, second = first] = new Set(racksOf(false));
-  const [struck = first] = racksOf(true);
-  return struck && first && second ? [struck, first, second] : undefined;
-}
+const rackOf = ({ zone, rack }: ClusterNode) => `${zone}/${rack}`;
+const isRack = (domain: string) => domain.startsWith('rack:');

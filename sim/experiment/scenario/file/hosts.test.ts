@@ -147,8 +147,10 @@ it.each([
   ['cluster.data.groups.old.standby', written({ data: GROUPS }, { kind: 'add-nodes', target: 'old' })],
   ['faults.0.count', written({ data: HOSTS }, { kind: 'add-nodes', count: 2 })],
   ['faults.0.hosts', written({ data: GROUPS }, { kind: 'add-nodes', hosts: 3 })],
-  ['faults.0.target', written({ data: HOSTS }, { kind: 'crash', target: 'zone:a' })],
-  ['faults.0.target', written({ data: HOSTS }, { kind: 'crash', target: 'rack:r1' })],
+  [
+    'cluster.data.groups.new.weight',
+    written({ data: { groups: { ...GROUPS.groups, old: { ...GROUPS.groups.old, weight: 4 } } } }),
+  ],
 ])('refuses hardware that is unclear, at %s', (path, raw) => {
   expect(() => parse(raw)).toThrow(`s.yaml: ${path}: `);
 });

@@ -5,7 +5,6 @@ import { didYouMean } from '../../../base/names.ts';
 import { isObject } from '../../../input/fields.ts';
 import { fieldIssueOf } from '../../../input/readable-issues.ts';
 import { MAX_DISKS } from '../../../topology/too-large.ts';
-import { targetsIn } from '../../cluster/fault-targets.ts';
 import { placeInTurn } from '../../cluster/places.ts';
 import { splitDiskSizeAndSpeeds } from '../../schema/disks.ts';
 import { hostsSchema } from '../../schema/hosts.ts';
@@ -70,7 +69,7 @@ export function isWrittenAsHosts(raw: unknown): boolean {
 function expandHosts(cluster: Fields, data: Fields, faults: readonly Fields[] = []) {
   const { hosts: _hosts, disksPerHost: _disksPerHost, groups: _groups, ...shared } = data;
   const written = parseWritten(cluster);
-  const issue = formIssueOf(data, written.data) ?? capacityIssueOf(data);
+  const issue = formIssueOf(data, written.data) ?? capacityIssueOf(data) ?? weightIssueOf(written.data);
   if (issue !== undefined) throw new FieldError([issue]);
   const hosts = hostsOf(written.data, propertiesOf(data['groups']), faults);
   const disks = disksOf(hosts, written, propertiesOf(data['overrides']));
@@ -78,8 +77,6 @@ function expandHosts(cluster: Fields, data: Fields, faults: readonly Fields[] = 
   if (issues.length > 0) throw new FieldError(issues);
   const running = disks.filter(({ host }) => !host.isStandby);
   const zones = written.zones ?? [...new Set(running.map(({ override }) => override['zone']))];
-  const places = disks.map(({ override }) => override);
-  checkStruckDomains(faults, cluster, places);
   const overrides = Object.fromEntries(disks.map(({ id, override }) => [id, override]));
   const size = { count: running.length, standby: disks.length - running.length };
   return {
@@ -100,7 +97,6 @@ function completeNodes(cluster: Fields, data: Fields, faults: readonly Fields[] 
     !running.includes(undefined) &&
     new Set(running).size < running.length &&
     nodes.every(({ zone }) => zone === undefined);
-  if (isOfHostsAlone) checkStruckDomains(faults, cluster, nodes);
   return {
     cluster: isOfHostsAlone ? { ...cluster, zones: ONE_ZONE } : cluster,
     faults: withHostsAddedAsNodes(faults, nodes),
@@ -160,6 +156,20 @@ function capacityIssueOf(data: Fields): FieldIssue | undefined {
     path: `cluster.data.groups.${unsized}.disk.capacity`,
     problem: `missing, but the group ${sized} has one`,
     accepted: 'a size here, or one for all groups as cluster.data.disk.capacity',
+  };
+}
+
+/** A written weight may count in terabytes, or in any other unit, so no weight by capacity can be set beside it. */
+function weightIssueOf({ groups = {} }: Written['data']): FieldIssue | undefined {
+  const all = Object.entries(groups);
+  const [weighed, written] = all.find(([, { weight }]) => weight !== undefined) ?? [];
+  const [other] =
+    all.find(([, { weight, disk }]) => weight === undefined && disk?.capacity !== written?.disk?.capacity) ?? [];
+  if (weighed === undefined || other === undefined) return undefined;
+  return {
+    path: `cluster.data.groups.${other}.weight`,
+    problem: `missing, but the group ${weighed} has one, and disks of another size`,
+    accepted: 'a weight for every group, or for none',
   };
 }
 
@@ -250,24 +260,4 @@ function merged(general: Fields, special: unknown): Fields {
     return isObject(usual) && isObject(change) ? [[field, { ...usual, ...change }]] : [];
   });
   return { ...general, ...own, ...Object.fromEntries(parts) };
-}
-
-/** Refuses a fault on a zone or rack that is the whole cluster only because no others are written. */
-function checkStruckDomains(faults: readonly Fields[], cluster: Fields, places: readonly Fields[]): void {
-  const isOne = (level: string) => new Set(places.map((place) => place[level])).size === 1;
-  if (cluster['zones'] !== undefined || !isOne('zone')) return;
-  const edits = {
-    zone: '`cluster.zones: 3`',
-    ...(cluster['racksPerZone'] === undefined && isOne('rack') && { rack: '`cluster.racksPerZone: 4`' }),
-  };
-  for (const [position, fault] of faults.entries()) {
-    for (const [level, edit] of Object.entries(edits)) {
-      const target = targetsIn([fault]).find((name) => name.startsWith(`${level}:`));
-      if (target === undefined) continue;
-      const found = `'${target}', but all hosts are in one ${level}`;
-      throw new FieldError([
-        { path: `faults.${position}.target`, found, advice: `write your ${level}s, as in ${edit}` },
-      ]);
-    }
-  }
 }

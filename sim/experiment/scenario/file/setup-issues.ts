@@ -3,8 +3,10 @@ import { TargetResolver } from '../../../simulator/faults/targets.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { World } from '../../../simulator/world.ts';
 import { type ClusterNode, layOutClusterNodes, roleAndConfigOf } from '../../cluster/components.ts';
+import { targetsIn } from '../../cluster/fault-targets.ts';
 import { DynamicTargetResolver } from '../../cluster/live-roles.ts';
 import { mergeMachineSpec } from '../../cluster/machines.ts';
+import { placesOfDataNodes } from '../../cluster/places.ts';
 import { toFaultSpecs, validationOnlyFaultRegistry } from '../../faults/faults.ts';
 import { writtenFaults } from '../../faults/repeats.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
@@ -54,4 +56,19 @@ function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly Clust
       if (issue !== undefined) yield { ...issue, path: `faults.${position}.${field}` };
     }
   }
+}
+
+/** Refuses a fault on a zone or rack that is the whole cluster only because no others are written. */
+export function wholeClusterStruckIssues({ cluster, faults }: TrialScenario, hasOneDefaultZone: boolean): FieldIssue[] {
+  const places = placesOfDataNodes(cluster);
+  const isOne = (level: 'zone' | 'rack') => new Set(places.map((place) => place[level])).size === 1;
+  if (!hasOneDefaultZone || !isOne('zone')) return [];
+  const edits = { zone: '`cluster.zones: 3`', ...(isOne('rack') && { rack: '`cluster.racksPerZone: 4`' }) };
+  return writtenFaults(faults).flatMap((fault, position) =>
+    Object.entries(edits).flatMap(([level, edit]) => {
+      const target = targetsIn([fault]).find((name) => name.startsWith(`${level}:`));
+      const found = `'${target}', but all hosts are in one ${level}`;
+      return target ? { path: `faults.${position}.target`, found, advice: `write your ${level}s, as in ${edit}` } : [];
+    }),
+  );
 }

@@ -4,21 +4,21 @@ import { isNamedBy } from '../../simulator/faults/targets.ts';
 import { layOutClusterNodes } from '../cluster/components.ts';
 import { domainsStruckIn } from '../cluster/fault-targets.ts';
 import { isLongRun } from '../real-size.ts';
+import { SHARED } from '../scenario/defaults/settings.ts';
 import type { DefaultedSettings } from '../scenario/loaded-scenario.ts';
-import { SHARED } from '../scenario/shared-settings.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 
 type Defaults = TrialSetupSummary['defaults'];
 
 /** Those of the defaults that were chosen for all variants which could turn this variant's answer. */
-export function summariseSharedDefaults(scenario: TrialScenario, unwritten: DefaultedSettings | undefined): Defaults {
+export function summariseChosenDefaults(scenario: TrialScenario, unwritten: DefaultedSettings | undefined): Defaults {
   if (unwritten === undefined) return {};
   const { cluster, faults } = scenario;
-  const { open, chosen } = unwritten;
+  const { defaultable, chosen } = unwritten;
   const valuesAt = (field: string) =>
     Object.entries(chosen).flatMap(([path, value]) => (path.endsWith(field) ? [value] : []));
   const keys = sumOf(valuesAt('.keys.count'), Number);
-  const struck = open.includes(SHARED.gateways) ? mostStruckGateways(scenario) : undefined;
+  const struck = defaultable.includes(SHARED.gateways) ? mostStruckGateways(scenario) : undefined;
   const waits = SHARED.wait in chosen && faults.some(({ kind }) => hasTag(kind, 'restarts'));
   return {
     ...(keys > 0 && { keys }),
@@ -45,4 +45,9 @@ function mostStruckGateways({ cluster, faults }: TrialScenario): Defaults['struc
     }))
     .sort((a, b) => b.gateways - a.gateways);
   return most;
+}
+
+/** The setup of a trial that was to start settled, but whose rebalancer did not come to rest. */
+export function withUnsettledStart(setup: TrialSetupSummary): TrialSetupSummary {
+  return { ...setup, defaults: { ...setup.defaults, isSettled: false } };
 }
