@@ -257,3 +257,15 @@ it.each(['zone:a', 'zone:b', 'rack:r1'])(
     );
   },
 );
+
+it('lets a variant write a setting whose default the others take, without a warning', async () => {
+  const variants = { usual: {}, single: { set: { [MEMBERS]: 1 } } };
+  const scenario = short({}, { ...fault('zone:a'), variants });
+  expect(await chosenIn(scenario, MEMBERS)).toEqual([3, undefined]);
+  expect((await plan(scenario)).warnings.map(({ notice }) => notice?.kind)).not.toContain('replaced-by-variant');
+});
+
+it('plays a trial that a duel saved as it was found', async () => {
+  const saved = { name: 'failure', question: 'What fails on seed 3?', ...fault('zone:a') };
+  expect((await plan(short({ rebalancer: 'optimal' }, saved))).defaults).toEqual([]);
+});

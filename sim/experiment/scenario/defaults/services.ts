@@ -49,9 +49,10 @@ function racksForQuorum(domains: readonly string[], nodes: readonly ClusterNode[
   const struckMembers = nodes.filter((node) => node.role === 'metadata' && !node.standby && isStruck(node));
   const struck = racksOf(nodes.filter(isStruck));
   const spared = racksOf(nodes.filter((node) => !isStruck(node)));
-  const [first, second = first] = spared;
-  if (struckMembers.length < 2 || (domains.length > 1 && spared.length < struck.length)) return undefined;
-  return first && second ? [struck[0] ?? first, first, second] : undefined;
+  const [first] = spared;
+  const losesMost = domains.length > 1 && spared.length < struck.length;
+  if (first === undefined || struckMembers.length < 2 || losesMost) return undefined;
+  return [struck[0] ?? first, first, spared[1] ?? first];
 }
 
 function strikesLeader({ faults }: TrialScenario): boolean {

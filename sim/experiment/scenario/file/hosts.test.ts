@@ -154,3 +154,10 @@ it.each([
 ])('refuses hardware that is unclear, at %s', (path, raw) => {
   expect(() => parse(raw)).toThrow(`s.yaml: ${path}: `);
 });
+
+it.each([undefined, null])('keeps the hosts if an import is set to %s', (value) => {
+  expect(applySettings(written({ data: HOSTS }), [{ path: 'cluster.import', value }])).toHaveProperty(
+    'cluster.data',
+    HOSTS,
+  );
+});
