@@ -64,6 +64,8 @@ export interface HotSpan {
   readonly startMs: number;
   readonly endMs: number;
   readonly hasPause?: true;
+  /** The mean length of the episodes, if the nodes of a long run's window are cool for most of it. */
+  readonly burstMs?: number;
   /** Where the span's window lies in a long run. */
   readonly window?: RunMoment | undefined;
 }
@@ -90,5 +92,8 @@ export function formatHotSpan({ startMs, endMs, hasPause, window }: HotSpan): st
 }
 
 export function describeUtilisation({ busyShare, span }: Omit<HotNodeLoad, 'names'>): string {
-  return `${formatPercent(busyShare)} busy ${formatHotSpan(span)}`;
+  // The run map averages over hours, and so does not show these.
+  const bursts =
+    span.burstMs === undefined ? '' : `in bursts of about ${formatMs(Number(span.burstMs.toPrecision(1)))} `;
+  return `${formatPercent(busyShare)} busy ${bursts}${formatHotSpan(span)}`;
 }

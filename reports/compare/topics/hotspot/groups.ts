@@ -33,7 +33,7 @@ export interface HotspotGroup {
  * Groups a run's hotspots by cause, so that a key, its partition and its nodes are one. Causes with a hot node come
  * first, the worst first. Episodes that ended during warm-up count only for a cause that has no other.
  */
-export function groupHotspots({ hotspots, nodes, scenario }: RunRecord): HotspotGroup[] {
+export function groupHotspots({ hotspots, nodes, scenario, longRun }: RunRecord): HotspotGroup[] {
   const isMeasured = ({ endMs }: Hotspot) => (endMs ?? Infinity) > scenario.warmupMs;
   const isNode = ({ subject }: Hotspot) => subject === 'node';
   const hotKeys = new Set(hotspots.flatMap(({ subject, id }) => (subject === 'key' ? id : [])));
@@ -55,13 +55,19 @@ export function groupHotspots({ hotspots, nodes, scenario }: RunRecord): Hotspot
       cause,
       episodes,
       names: [...new Set(episodes.map(({ id }) => nodes.find((node) => node.id === id)?.name ?? id))],
-      span,
+      span: longRun ? { ...span, ...burstsIn(episodes, scenario.durationMs) } : span,
       busyShare: meanOf(episodes.map(({ busy }) => busy?.share ?? null)),
       resource: episodes[0]?.busy?.resource,
       ended: timed.find(({ endMs }) => (endMs ?? Infinity) >= span.endMs)?.ended ?? '',
       endsInWarmUp,
     };
   });
+}
+
+function burstsIn(episodes: readonly Hotspot[], windowMs: number): Pick<HotSpan, 'burstMs'> {
+  const hotMs = sum(episodes.map(({ startMs, endMs }) => Math.min(windowMs, endMs ?? windowMs) - startMs));
+  const nodes = new Set(episodes.map(({ id }) => id)).size;
+  return hotMs > 0 && 2 * hotMs < nodes * windowMs ? { burstMs: hotMs / episodes.length } : {};
 }
 
 /** The load of a group's hot nodes. Null if no node was hot, or if the record is too old to have their utilisation. */

@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest';
 import type { Hotspot, RunRecord } from '../../../../sim/record/schema.ts';
+import { describeUtilisation } from '../../../answer/messages/hotspot.ts';
 import { hotspotsSection } from '../../../page/sections/hotspot-table.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { answerComparison } from '../../answer.ts';
 import { withDecision } from '../../decision/compared.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
+import { groupHotspots } from './groups.ts';
 import { analyseHotspot } from './hotspot.ts';
 import { summariseHotspot } from './topic.ts';
 
@@ -131,4 +133,20 @@ it('names the nodes and the variant of sequential writes, and advises no salt th
   expect(sentence).toMatch(/With plain.* 90 % of the requests: n1 and n2 are 90 % busy from 100 ms to 400 ms/);
   expect([sentence, ...more].join()).not.toContain('traffic.salt');
   expect(leads.find(({ kind }) => kind === 'hot-nodes')?.facts).toMatchObject({ isSaltUntried: true });
+});
+
+it.each([
+  [2_000, '100 % busy in bursts of about 2 s from the start'],
+  [6_000, '100 % busy from the start'],
+])('tells bursts from lasting heat in a window of a long run: %d of 10,000 ms', (lengthMs, words) => {
+  const hotspots = ['data-1', 'data-2'].map((id, i) => ({
+    ...hot(id, 1, 'a', 'b'),
+    startMs: 4_000 * i,
+    endMs: 4_000 * i + lengthMs,
+  }));
+  const record = { hotspots, nodes: [], scenario: { warmupMs: 0, durationMs: 10_000 }, longRun: {} };
+  const said = groupHotspots(record as unknown as RunRecord).map(({ span }) =>
+    describeUtilisation({ busyShare: 1, span: { ...span, window: { atMs: 0 } as never } }),
+  );
+  expect(said).toEqual([words]);
 });
