@@ -16,7 +16,11 @@ describe('a long run on an imported cluster', () => {
     expect(run.timeToBalanceMs.atLeast).toBe(true);
     expect(run.fullestDisk.value).toBeLessThanOrEqual(0.9);
     expect(run.events).toEqual([
-      { atMs: 2_000, what: 'host store4 (2 disks) drained', fault: { kind: 'drain', targets: ['data-7', 'data-8'] } },
+      {
+        atMs: 2_000,
+        what: 'host store4 (2 disks) drained',
+        fault: { kind: 'drain', targets: ['data-7', 'data-8'], emptyMs: null },
+      },
     ]);
     expect(run.run.observed.decisions.list.entries).toContainEqual(
       expect.objectContaining({ atMs: 19_000, subject: 'status' }),
