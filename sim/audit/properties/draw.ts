@@ -21,7 +21,7 @@ export function drawAudit(seed: number): FuzzTrial {
   const random = new RandomChoices(seed, 'audit');
   const isLong = random.flipCoin(0.4);
   const duration = isLong ? 2_000 : random.pick([6_000, 12_000, 20_000]);
-  const { cluster, count, racks } = drawCluster(random, isLong);
+  const { cluster, count, racks, isImported } = drawCluster(random, isLong);
   const input: ScenarioInput = {
     name: `fuzz-figures-${seed}`,
     question: 'Do the figures obey their laws?',
@@ -37,6 +37,8 @@ export function drawAudit(seed: number): FuzzTrial {
       mix: random.flipCoin(0.8) ? { get: 1 } : { get: 0.7, put: 0.3 },
     },
     faults: drawFaults(random, { count, racks, duration, isLong }),
+    // An ordinary run on imported bytes gives the figures of its moves only if it is asked for them.
+    ...(isImported && !isLong && { answeredBy: ['bytesMoved'] }),
     variants: { drawn: {} },
     seeds: 1,
   };
@@ -123,7 +125,8 @@ function drawCluster(random: RandomChoices, isLong: boolean) {
     rebalancer: random.flipCoin() ? 'placement-target' : drawRebalancer(random, code),
     settings: { metadata: random.flipCoin(0.9) ? SHORT_TIMERS : {} },
   };
-  return { cluster, count, racks: imported ? ['all/r1', 'all/r2'] : zones.slice(0, count).map((zone) => `${zone}/r1`) };
+  const racks = imported ? ['all/r1', 'all/r2'] : zones.slice(0, count).map((zone) => `${zone}/r1`);
+  return { cluster, count, racks, isImported: imported !== undefined };
 }
 
 interface FaultSetting {
