@@ -50,7 +50,8 @@ export function capacityStudy(result: CapacityResult, command: string): StudyRep
     question:
       sought === 'rate'
         ? `How much load does ${scenario} carry?`
-        : `How many ${unitOf(result)} does ${scenario} need for ${formatNumber(fixedQuantity(leader?.variant ?? ''))} requests/s?`,
+        : `How many ${unitOf(result)} does ${scenario} need for ` +
+          `${formatNumber(fixedQuantity(leader?.variant ?? ''))} requests/s?`,
     subject: `Capacity of ${scenario} · ${countWithNoun(capacities.length, 'variant')}, ${result.condition}`,
     headline: headlineOf(result),
     lines: [
@@ -133,7 +134,8 @@ function headlineOf(result: CapacityResult): string {
   const nodes = `${isOpen ? 'at most ' : ''}${describeSize(held, variant, result)}`;
   const answer =
     sought === 'rate'
-      ? `${describeSize(fixedQuantity(variant), variant, result)} carry ${isOpen ? 'at least ' : ''}${mean}${formatNumber(held)} requests/s`
+      ? `${describeSize(fixedQuantity(variant), variant, result)} carry ` +
+        `${isOpen ? 'at least ' : ''}${mean}${formatNumber(held)} requests/s`
       : `${mean}${formatNumber(fixedQuantity(variant))} requests/s ${mean ? 'takes' : 'take'} ${nodes}`;
   if (capacities.length === 1)
     return firstFittingHeadline(...conditions.map((each) => capitalised(`${answer} ${each}`)));

@@ -25,8 +25,10 @@ const RESTLESS = `export default {
   create: () => ({
     plan({ partitions: [{ replicas, joining, barredFrom }], nodes }) {
       const { zone } = nodes.find(({ id }) => id === replicas[0]);
-      const to = nodes.find((node) => node.accepts && node.zone === zone && ![...replicas, barredFrom].includes(node.id));
-      return to && joining.length === 0 ? [{ partition: 0, from: replicas[0], to: to.id, cause: 'load', why: 'on' }] : [];
+      const barred = [...replicas, barredFrom];
+      const to = nodes.find((node) => node.accepts && node.zone === zone && !barred.includes(node.id));
+      if (to === undefined || joining.length > 0) return [];
+      return [{ partition: 0, from: replicas[0], to: to.id, cause: 'load', why: 'on' }];
     },
   }),
 };`;
