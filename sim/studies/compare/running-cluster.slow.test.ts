@@ -114,7 +114,11 @@ describe('a long run', () => {
     expect(setup).toContain('repair of the lost zone after 10 min');
     expect(record.notices?.find(({ kind }) => kind === 'not-played')).toHaveProperty(
       'facts.set',
-      expect.arrayContaining(['cluster.gateways.count=5', 'traffic.keys.popularity={"kind":"uniform"}']),
+      expect.arrayContaining([
+        'cluster.gateways.count=5',
+        'cluster.settings.metadata.zoneGuard.wholeZone=true',
+        'traffic.keys.popularity={"kind":"uniform"}',
+      ]),
     );
   });
 });
