@@ -1,6 +1,7 @@
 import type { LogLatencyComparison } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatValue, quantileName } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
+import { scopeLabel } from '../scope.ts';
 import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textColumnHeadings } from './table.ts';
 
 /**
@@ -12,7 +13,8 @@ export function loggedVsSimulatedSection(found: LogLatencyComparison | undefined
   const { variant, covers, playedMs, perSecond, remedies, command } = found;
   const options = remedies.map(({ option }, i) => html`${i > 0 && ' or '}<code>${option}</code>`);
   const advice = html`<p>${options} brings the times together: add it to the command, and compare again.</p>`;
-  return html`<section id="resemblance"><h2>Does this resemble your cluster?</h2>
+  return html`<section id="resemblance">${scopeLabel('whole run, all variants')}
+<h2>Does this resemble your cluster?</h2>
 <p class="look">How long answers took in the log, and how long they take when ${formatMs(playedMs)} of it are simulated
 with ${variant}, at the log’s own pace of ${formatNumber(perSecond)} requests/s and without faults.</p>
 ${timesTable(found)}

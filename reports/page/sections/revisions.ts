@@ -1,6 +1,7 @@
 import type { Comparison } from '../../../sim/record/schema.ts';
 import { describeFirstDivergence, divergingSeeds } from '../../compare/statistics/revisions.ts';
 import { type Html, html } from '../html.ts';
+import { scopeLabel } from '../scope.ts';
 
 /**
  * The section on the first event and the first decision in which two revisions differ. Null unless revisions are
@@ -11,7 +12,8 @@ export function revisionDivergenceSection(comparison: Comparison): Html | null {
   if (revisions === undefined) return null;
   const diverged = divergingSeeds(comparison);
   const same = seeds.filter((seed) => !diverged.includes(seed));
-  return html`<section id="revisions"><h2>Where do the revisions diverge?</h2>
+  return html`<section id="revisions">${scopeLabel('whole run, all variants')}
+<h2>Where do the revisions diverge?</h2>
 <p class="look">Both ran the same scenario on the same seeds: up to the first event that differs, their event logs are equal; what comes after it may be its consequence.</p>
 <dl class="replay">
 <dt>First event</dt><dd>${describeFirstDivergence(comparison)}.</dd>

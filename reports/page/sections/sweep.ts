@@ -6,6 +6,7 @@ import { cellOf, type ScorecardRow } from '../../compare/statistics/scorecard.ts
 import { drawAtWidth } from '../figures/draw.ts';
 import { html, rawHtml } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
+import { scopeLabel } from '../scope.ts';
 
 /** The width of one sweep chart. It fits a phone, and a wide page shows several charts side by side. */
 const WIDTH_PX = 400;
@@ -30,9 +31,9 @@ export async function sweepCharts(parts: ReportContent) {
     .filter((row, i) => i === 0 || variesByVariant(row))
     .slice(0, MAX_LEADING);
   const others = scorecard.rows.filter((row) => !leading.includes(row) && variesByVariant(row));
-  const curves = html`<div id="sweep">${await grid(leading)}
+  const curves = html`<section id="sweep">${scopeLabel('whole run, all variants')}${await grid(leading)}
 <p class="look">Means over the seeds, with their 95 % band. A dashed line is an objective, which every seed must meet.
-A triangle is a lower bound.</p></div>`;
+A triangle is a lower bound.</p></section>`;
   const rest = others.length === 0 ? null : html`<h2>All other figures that change</h2>${await grid(others)}`;
   return { curves, rest };
 }
