@@ -7,7 +7,6 @@ import { CHARTS } from './all.ts';
 import { defaultViewSelection, type PageData } from './data/model.ts';
 import { pageData } from './data/page-data.ts';
 import { latencyOverTime } from './latency-over-time.ts';
-import { transferMatrix } from './transfer-matrix.ts';
 
 function page(options: SyntheticOptions): PageData {
   const { comparison, records } = syntheticComparison(options);
@@ -49,17 +48,6 @@ describe('charts', () => {
     const rows = latencyOverTime.data(data, { ...defaultViewSelection(data, 900), operation: 'put' })['strips'] ?? [];
     const expected = records.flatMap((record) => record.operations.find(({ op }) => op === 'put')?.series.p99Ms ?? []);
     expect(rows.filter((row) => row['kind'] === 'point').map((row) => row['p99'])).toEqual(expected);
-  });
-
-  it('show every byte that went from one node to another, whatever the number of nodes', () => {
-    for (const dataNodes of [12, 300]) {
-      const { comparison, records } = syntheticComparison({ seeds: 1, buckets: 40, dataNodes });
-      const data = pageData(indexTrials(comparison, records), buildScorecard(comparison, records));
-      const bars = transferMatrix.data(data, { ...defaultViewSelection(data, 900), variant: 1 })['bars'] ?? [];
-      const flows = records[1]?.ledger.flows ?? [];
-      expect(bars.reduce((sum, bar) => sum + Number(bar['bytes']), 0)).toBe(flows.reduce((sum, f) => sum + f.bytes, 0));
-      expect(data.receivers.length).toBeLessThanOrEqual(24);
-    }
   });
 
   it('are left out where there is nothing to show', () => {

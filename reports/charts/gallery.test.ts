@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resetSVGDefIds } from 'vega';
 import { describe, expect, it } from 'vitest';
+import { summariseSteps } from '../../sim/record/moves/steps.ts';
 import { buildScorecard } from '../compare/statistics/scorecard.ts';
 import { indexTrials } from '../compare/statistics/trials.ts';
 import { pageStyle } from '../page/document/style.ts';
@@ -12,7 +13,24 @@ import { defaultViewSelection } from './data/model.ts';
 import { pageData } from './data/page-data.ts';
 import { standaloneSvg } from './standalone.ts';
 
-const { comparison, records } = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 3, buckets: 50 });
+const { comparison, records: made } = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 3, buckets: 50 });
+const records = made.map((record) => {
+  const deliveries = record.ledger.entries.map(({ cause, from, to, bytes, startMs, endMs }) => {
+    const fault = record.faults.find(({ kind }) => kind === (cause === 'repair' ? 'crash' : cause));
+    const bytesBySource = new Map([[cause === 'repair' ? 'data-1' : from, bytes]]);
+    return {
+      eventMs: fault?.startMs ?? null,
+      to,
+      cause,
+      startMs,
+      endMs: endMs ?? startMs,
+      bytes,
+      transfers: 1,
+      bytesBySource,
+    };
+  });
+  return { ...record, moveSteps: summariseSteps(deliveries) };
+});
 const page = pageData(indexTrials(comparison, records), buildScorecard(comparison, records));
 
 /** `npm run generate -- gallery` rewrites the pictures and the last section of reports/README.md. */

@@ -1,9 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { chartTitle } from '../charts/chart.ts';
 import { defaultViewSelection } from '../charts/data/model.ts';
 import { latencyOverTime } from '../charts/latency-over-time.ts';
-import { transferMatrix } from '../charts/transfer-matrix.ts';
 import { incident } from '../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { shownPanels } from './motion/playlist.ts';
@@ -45,24 +43,6 @@ it.each([
     isMarked,
     isMarked,
   ]);
-});
-
-it('opens the matrix on the other of the pair if the baseline moved nothing', () => {
-  const { page, choice } = partsWith(({ variant, ledger }) =>
-    variant.name === 'p2c' ? {} : { ledger: { ...ledger, flows: [] } },
-  );
-  expect(chartTitle(transferMatrix, page, choice)).toBe(`Where did the bytes go? · p2c · seed ${page.seed}`);
-  expect(transferMatrix.data(page, choice)['bars']).not.toEqual([]);
-});
-
-it('leaves out the rows and columns of the matrix that only another variant fills', () => {
-  const { page, choice } = partsWith(({ variant, ledger }) => {
-    const [from, to] = variant.name === 'p2c' ? ['data-1', 'data-2'] : ['data-3', 'data-4'];
-    return { ledger: { ...ledger, flows: [{ cause: 'repair', from, to, bytes: 9 }] } };
-  });
-  const { names = [], bars } = transferMatrix.data(page, { ...choice, variant: 0 });
-  expect(names.filter(({ role }) => role === 'name').map(({ label }) => label)).toEqual(['data-3', 'data-4']);
-  expect(bars).toMatchObject([{ sender: 'data-3', receiver: 'data-4', x: 0, x2: expect.closeTo(0.9) }]);
 });
 
 it('has one name for a fault, and a row for each phase', () => {

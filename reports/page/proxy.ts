@@ -37,6 +37,7 @@ export function asProxyRecord(record: RunRecord): RunRecord {
     overloads: record.overloads?.map((overload) => ({ ...overload, resource: undefined })),
     durability: { ...durability, underReplicated: [], unavailable: [], lost: [], spans: [] },
     ledger: { ...ledger, entries: [], omitted: 0, movedBytes: {}, flows: [] },
+    moveSteps: [],
     holdings: undefined,
     requests: undefined,
     epochs: [],

@@ -12,7 +12,6 @@ export type FailedAssumption =
   | { kind: 'refused'; order: string; why: string }
   /** `before` is absent if the copies were as crowded at the start. */
   | { kind: 'crowded'; level: string; partitions: number; most: number; before?: number; isFatal: boolean }
-  | { kind: 'steps'; totalMs: number; longestMs: number; copyingMs: number }
   | { kind: 'without-fault'; bytes: number; allBytes: number }
   | { kind: 'bound' | 'absent'; labels: readonly string[]; why: string }
   | { kind: 'other-targets'; line: string; rival: string; rivalLine: string }
@@ -39,15 +38,13 @@ export type ComparisonFacts = {
   proviso: FailedAssumption &
     Variants & { variant: string; seed: number; allVariants: number; allSeeds: number; isExample?: true };
   misfit: Variants;
-  /** The longest step of the moves, and the longest that it may be. */
+  /** The time of the moves, and the longest that it may be. */
   'throttle-sampled': { ms: number; upToMs: number };
   'switched-off': { variant: string; policy: string; why: string };
   'expected-violation': { variant: string; check: string; seeds: readonly number[]; detail: string };
   'ends-before-moves': Record<never, never>;
   'outlasts-traffic': Variants;
   'stopped-short': Variants;
-  /** `variants` is empty for an only variant. */
-  'missed-by-rests': Variants;
   overloaded: Variants & {
     resource?: Resource;
     hasColdCaches?: boolean;

@@ -13,6 +13,8 @@ export type RetiredFacts = {
   'listing-cut-short': { found: number; announced: number; of: 'devices' | 'live nodes' };
   'sole-metadata-struck': AtDomains;
   'gateways-spared': AtDomains;
+  /** `variants` is empty for an only variant. */
+  'missed-by-rests': { variants: readonly string[] };
   'disks-as-healthy': InState;
   'disks-repeated': Named;
   'zones-from-attribute': { file: string; attribute: string };

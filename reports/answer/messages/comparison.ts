@@ -72,10 +72,6 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
   'ends-before-moves': () =>
     'The traffic ended before any repair or move had arrived, so latencies do not show their cost. Try a longer ' +
     'duration: metadata waits `replaceAfterMs` before it replaces a node, and `settleMs` before it rebalances',
-  'missed-by-rests': ({ variants }) =>
-    `The time to balance misses your limit${variants.length > 0 ? ` with ${formatNames(variants)}` : ''} because it ` +
-    'includes the rests between events. The moves of each event are within it: to judge those, limit ' +
-    'balanceLongestStepMs',
   'outlasts-traffic': ({ variants }) =>
     `Repair or rebalancing outlasted the traffic under ${formatNames(variants)}, ` +
     'so latencies do not show its whole cost',

@@ -2,7 +2,7 @@ import { withoutControlCharacters } from '../../../sim/base/control-characters.t
 import { formatSuggestion } from '../../../sim/base/names.ts';
 import type { RetiredFacts } from '../../../sim/notices/retired.ts';
 import { adviseSet } from '../advice.ts';
-import { countWithNoun, formatBytes, formatMs, formatName, formatShortList } from '../format.ts';
+import { countWithNoun, formatBytes, formatMs, formatName, formatNames, formatShortList } from '../format.ts';
 import { codeName, formatDiskStates, formatInputNames, MAX_FIELDS, messagesWithNames } from './input.ts';
 import type { Messages } from './messages.ts';
 import { withVariantsAndSeed } from './store.ts';
@@ -27,6 +27,10 @@ export const RETIRED_MESSAGES: Messages<RetiredFacts> = {
     ),
     'To place one there, set cluster.gateways.count or cluster.gateways.racks',
   ],
+  'missed-by-rests': ({ variants }) =>
+    `The time to balance misses your limit${variants.length > 0 ? ` with ${formatNames(variants)}` : ''} because it ` +
+    'includes the rests between events. The moves of each event are within it: to judge those, limit ' +
+    'balanceLongestStepMs',
   'disks-as-healthy': ({ disks }) => `simulated as healthy: ${formatDiskStates(disks)}`,
   'disks-repeated': messagesWithNames('listed twice, and counted twice'),
   'zones-from-attribute': ({ file, attribute }) =>

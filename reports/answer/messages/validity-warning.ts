@@ -41,13 +41,6 @@ export function describeValidityWarning(warning: ComparisonFacts['proviso']): st
       const found = `${countWithNoun(partitions, 'partition')} ended with too many replicas ${where}`;
       return `${found}: up to ${most}, against ${before} at the start${harm}${example}`;
     }
-    case 'steps': {
-      const total = formatMs(warning.totalMs);
-      const copying = formatMs(warning.copyingMs);
-      const longest = formatMs(warning.longestMs);
-      const span = `${total} from the first change to the end, ${copying} of it copying`;
-      return `Data moves in several steps${example}: ${span}; the longest step takes ${longest}`;
-    }
     case 'without-fault':
       return `Of ${formatBytes(warning.allBytes)} moved, ${formatBytes(warning.bytes)} is not due to faults${example}`;
     case 'bound':

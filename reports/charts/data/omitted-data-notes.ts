@@ -1,10 +1,9 @@
-import { formatBytes, formatList } from '../../answer/format.ts';
 import type { Trials } from '../../compare/statistics/trials.ts';
 import type { PageData } from './model.ts';
 
 /** The notes that tell the reader which seed the charts show, and which data they merge or leave out. */
 export function omittedDataNotes(page: PageData, trials: Trials): string[] {
-  return [...seedNotes(page), ...omittedTransferNotes(page), ...faultTargetNotes(page), ...missingTrialNotes(trials)];
+  return [...seedNotes(page), ...faultTargetNotes(page), ...missingTrialNotes(trials)];
 }
 
 function seedNotes({ seed, seeds, sharedSeeds, isWorstSeed }: PageData): string[] {
@@ -15,15 +14,6 @@ function seedNotes({ seed, seeds, sharedSeeds, isWorstSeed }: PageData): string[
     `Charts over time, lists and tables show seed ${seed} of ${among}, the one ${which}; ` +
       'the scorecard and the percentiles take all seeds that a variant ran.',
   ];
-}
-
-function omittedTransferNotes({ variants }: PageData): string[] {
-  const omitted = variants.flatMap(({ name, transfers, rebalancing }) => {
-    const missing = rebalancing.movedBytes - transfers.reduce((sum, { bytes }) => sum + bytes, 0);
-    return transfers.length > 0 && missing >= 1 ? [`${formatBytes(missing)} of ${name}`] : [];
-  });
-  if (omitted.length === 0) return [];
-  return [`Where bytes went is shown for the pairs of nodes that moved most; left out: ${formatList(omitted)}.`];
 }
 
 function faultTargetNotes({ variants }: PageData): string[] {

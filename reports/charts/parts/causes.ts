@@ -1,8 +1,15 @@
-import type { LegendEntry } from '../chart.ts';
 import type { PageData } from '../data/model.ts';
 
-/** The causes of moves, in stacking order. The style sheet has a colour for each cause. */
-const CAUSES = ['repair', 'join', 'leave', 'drain', 'load', 'heat'];
+/** What each cause of moves is called, in stacking order. The style sheet has a colour for each cause. */
+const NAMES: Readonly<Record<string, string>> = {
+  repair: 'repair',
+  join: 'moves to new disks',
+  leave: 'moves off leaving disks',
+  drain: 'moves off drained disks',
+  load: 'moves to even out data',
+  heat: 'moves off hot disks',
+};
+const CAUSES = Object.keys(NAMES);
 
 /** The causes for which any variant moved data, in stacking order. */
 export function moveCausesOf(page: PageData): string[] {
@@ -15,6 +22,6 @@ export function causeColour(cause: string): string {
   return `var(--${CAUSES.includes(cause) ? cause : 'base'})`;
 }
 
-export function causeLegend(page: PageData): LegendEntry[] {
-  return moveCausesOf(page).map((cause) => ['area', cause, cause]);
+export function nameCopying(cause: string): string {
+  return NAMES[cause] ?? cause;
 }

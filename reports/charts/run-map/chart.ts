@@ -1,12 +1,12 @@
 import { countWithNoun, formatMs, shorten } from '../../answer/format.ts';
 import { type Chart, type ChartRow, type ChartToggle, type LegendEntry, legendEntryIf } from '../chart.ts';
 import { type PageData, sideBySideVariants, type ViewSelection } from '../data/model.ts';
-import { moveCausesOf } from '../parts/causes.ts';
+import { moveCausesOf, nameCopying } from '../parts/causes.ts';
 import { clockMarks, eventMarks, warmupMarks } from './events.ts';
 import type { Frame } from './frame.ts';
 import { heatSteps, MEASURES } from './heat-scale.ts';
 import { formatHeld, hasPeak, heldDataMarks, heldScale } from './held-data.ts';
-import { LANES, lanePoints, nameCopying } from './lane-kinds.ts';
+import { LANES, lanePoints } from './lane-kinds.ts';
 import { laneMarks } from './lanes.ts';
 import { type Block, layOutMap, type MapLayout, rowAt } from './layout.ts';
 import { joinMarks, type Marks, marksSpec, text, widthOf } from './marks.ts';

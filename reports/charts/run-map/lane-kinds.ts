@@ -67,10 +67,6 @@ export function laneTitle(page: PageData, kind: LaneKind): string {
   return LANES[kind].title(page);
 }
 
-export function nameCopying(cause: string): string {
-  return cause === 'repair' || cause === 'moves' ? cause : `${cause} moves`;
-}
-
 function limitOf({ objectives }: PageData, wanted: string): number | undefined {
   return objectives.find(({ figure }) => figure === wanted)?.limits[0];
 }

@@ -2,17 +2,12 @@ import { groupBy } from '../../../sim/base/collections.ts';
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import { formatObjectiveLimits, labelInSentence } from '../../answer/format.ts';
 import type { SloOutcome } from '../statistics/failures.ts';
-import { cellOf, rowOf, type Scorecard } from '../statistics/scorecard.ts';
+import type { Scorecard } from '../statistics/scorecard.ts';
 import { evennessNotices } from './random-imbalance.ts';
 
 /** Notices that limit what a comparison's figures mean, whichever variant wins. */
 export function comparisonNotices(scorecard: Scorecard): Notice[] {
-  return [
-    ...restBetweenEventsNotices(scorecard),
-    ...unfinishedMoveNotices(scorecard),
-    ...evennessNotices(scorecard),
-    ...earlyStopNotices(scorecard),
-  ];
+  return [...unfinishedMoveNotices(scorecard), ...evennessNotices(scorecard), ...earlyStopNotices(scorecard)];
 }
 
 export function expectedViolationNotices({ expectations }: Scorecard): Notice[] {
@@ -27,18 +22,6 @@ export function missedObjectiveNotices({ slos }: Scorecard): Notice[] {
   return Array.from(groupBy(missed, describeObjective), ([objective, by]) =>
     notice('objective-missed', 'detail', { objective, variants: variantsOf(by) }),
   );
-}
-
-/** A notice if a limit on the time to balance is missed, although the moves after each event are within it. */
-function restBetweenEventsNotices(scorecard: Scorecard): Notice[] {
-  const steps = rowOf(scorecard, 'balanceLongestStepMs');
-  const missed = scorecard.slos.filter(({ figure, variant, failedSeeds, max }) => {
-    const step = steps && cellOf(steps, variant);
-    const isStepWithin = step?.most != null && !step.atLeast && max !== null && step.most <= max;
-    return figure === 'timeToBalanceMs' && failedSeeds.length > 0 && isStepWithin;
-  });
-  const variants = scorecard.variants.length > 1 ? variantsOf(missed) : [];
-  return missed.length === 0 ? [] : [notice('missed-by-rests', 'decisive', { variants })];
 }
 
 /** Describes an objective: `get p99 at most 100 ms`. */

@@ -10,7 +10,7 @@ import { findValidityWarnings, type ValidityWarning } from './validity-warnings.
 type Urgent = Extract<ComparisonFacts['proviso'], { kind: 'stuck' | 'refused' }>;
 
 /** The kinds of validity warning that explain a figure, but cannot change the decision. */
-const MINOR_KINDS: readonly ValidityWarning['kind'][] = ['steps', 'other-length'];
+const MINOR_KINDS: readonly ValidityWarning['kind'][] = ['other-length'];
 
 const finding = defineFindings({
   unfinished: {
@@ -45,7 +45,7 @@ export function summariseValidityWarnings({
   const isMisfitOfAll = featuredLongRun !== undefined && longRunRecords(records).every(lacksRoom);
   const isOfLongRun = ({ kind, variants }: ValidityWarning) =>
     (kind === 'stuck' && isMisfitOfAll) ||
-    (['stuck', 'steps', 'without-fault'].includes(kind) &&
+    (['stuck', 'without-fault'].includes(kind) &&
       variants.every((variant) => variant === featuredLongRun?.variant.name));
   const all = findValidityWarnings(records, scorecard, seed).filter((warning) => !isOfLongRun(warning));
   const noticeOf = ({ isUrgent, ...warning }: ValidityWarning) => {

@@ -188,9 +188,9 @@ export const METAMORPHIC_PROPERTIES: readonly Property[] = [
       });
       return [
         checkAtLeast(
-          'the time between two faults against the longest step',
+          'the time between two faults against the time to balance',
           gapMs,
-          figureValue(followUp, 'balanceLongestStepMs'),
+          figureValue(followUp, 'timeToBalanceMs'),
         ),
       ];
     },

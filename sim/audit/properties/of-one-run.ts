@@ -2,6 +2,8 @@ import { sum } from 'simple-statistics';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { blockName, partitionOf } from '../../algorithms/hashes/hash.ts';
 import { mergeMachineSpec } from '../../experiment/cluster/machines.ts';
+import { unionOf } from '../../record/moves/spans.ts';
+import { lastByteMsOf } from '../../record/moves/steps.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { drawSilentDamage } from './draw.ts';
 import {
@@ -61,7 +63,7 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
   {
     name: 'sums',
     judge(run) {
-      const { operations, phases, ledger, longRun } = run.record;
+      const { operations, phases, ledger, longRun, moveSteps = [] } = run.record;
       const read = (name: string) => figureValueOf(run, name).value ?? 0;
       const { ok = 0, failed = 0, unknown = 0, requests = 0 } = operations[0] ?? {};
       const listed = longRun?.moves?.entries ?? ledger.flows;
@@ -74,6 +76,12 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
           requests > 0 &&
           checkEqual('availability', read('availability'), answered / measuredRequests(run).length),
         checkEqual('listed bytes', sum(listed.map(({ bytes }) => bytes)), run.truth.bytesAfter(-1), 1),
+        checkEqual(
+          'bytes of the steps',
+          sum(moveSteps.map(({ bytes }) => bytes)),
+          run.truth.bytesAfter(-1),
+          moveSteps.length,
+        ),
         checkEqual('copying and waiting', read('balanceCopyingMs') + read('balanceWaitingMs'), total),
         checkAtLeast('timeToBalanceMs against its longest step', total, read('balanceLongestStepMs')),
       ];
@@ -149,14 +157,18 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
       // Other rebalancers, and writes that miss a replica, move data without any fault.
       const isAllCharged = followsPlacement(run) && !hasWrites(run) && truth.copies.length > 0;
       const causes = scenario.faults.flatMap(({ at, duration = 0 }) => [Number(at), Number(at) + Number(duration)]);
-      const isFromFault = (starts.length === 1 ? starts : causes).some(
-        (ms) => !checkEqual('', time, lastMs - ms, 0.01),
+      const steps = (run.record.moveSteps ?? []).flatMap(({ atMs, endMs }) =>
+        atMs === null ? [] : { startMs: atMs, endMs },
       );
+      const isAtFault = (atMs: number) => causes.some((ms) => !checkEqual('', atMs, ms, 0.01));
+      const stray = steps.find(({ startMs }) => !isAtFault(startMs));
       return [
         checkAtLeast('the time from the first fault to the last byte', lastMs - firstMs, time),
         checkAtLeast('the bytes after the first fault', truth.bytesAfter(firstMs), charged, 2),
         isHarmless && checkEqual('timeToBalanceMs of a harmless fault', time, 0),
-        isAllCharged && !isFromFault && `no fault struck ${time} ms before the last byte, at ${lastMs} ms`,
+        checkEqual('timeToBalanceMs against its steps', time, unionOf(steps).totalMs(), 0.01 * (1 + steps.length)),
+        isAllCharged && checkEqual('the end of the last step', lastByteMsOf(steps), lastMs, 0.01),
+        isAllCharged && stray !== undefined && `no fault struck at ${stray.startMs} ms, where a step begins`,
       ];
     },
   },

@@ -41,6 +41,14 @@ describe('each episode', () => {
     expect(hoursOf(figures['timeToDrainMs']?.value) - hoursOf(alone.timeToDrainMs.value)).toBeLessThan(0.75);
   });
 
+  it('is limited by the one disk that takes in a repair, and names the disks that it reads', async () => {
+    const faults = [{ kind: 'wipe-disk', target: 'data-3', at: '1h', duration: '20s' } as const];
+    const { moveSteps: [step] = [], longRun: run } = await play({ faults });
+    expect([step?.limit?.where, run?.bounds[0]?.where]).toEqual(['data-3', 'data-3']);
+    expect(step?.sources.length).toBeGreaterThan(1);
+    expect(step?.sources.map(({ from }) => from)).not.toContain('data-3');
+  });
+
   it('has its own time and bytes', async () => {
     const { figures, longRun: run } = await play({ faults: [drain('data-2', '1h'), drain('data-4', '7d')] });
     const incidents = run?.incidents ?? [];
@@ -50,7 +58,8 @@ describe('each episode', () => {
     ]);
     const moved = incidents.reduce((sum, { movedBytes }) => sum + movedBytes, 0);
     expect(moved / Number(figures['bytesMoved']?.value)).toBeCloseTo(1, 6);
-    expect(hoursOf(figures['timeToBalanceMs']?.value)).toBeGreaterThan(167);
+    const tookMs = incidents.reduce((sum, incident) => sum + Number(incident.tookMs), 0);
+    expect(hoursOf(figures['timeToBalanceMs']?.value)).toBeCloseTo(hoursOf(tookMs), 3);
   });
 
   it.each([

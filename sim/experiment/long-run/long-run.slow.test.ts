@@ -111,7 +111,8 @@ describe('the faults of a long run', () => {
     const run = await twelve([{ kind: 'wipe-disk', target: 'data-1', at: 0, duration: '3d' }]);
     expect(run.bytesMoved.value).toBe(2 * run.held('data-1'));
     expect(run.balanceLongestStepMs.value).toBeLessThan(10 * HOUR_MS);
-    expect(run.timeToBalanceMs.value).toBeGreaterThan(72 * HOUR_MS);
+    expect(run.timeToBalanceMs.value).toBeGreaterThan(Number(run.balanceLongestStepMs.value));
+    expect(run.timeToBalanceMs.value).toBeLessThan(20 * HOUR_MS);
     expect(run.disks.map(({ after }) => after)).toEqual(run.disks.map(({ before }) => before));
   });
 

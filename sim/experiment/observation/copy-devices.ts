@@ -9,6 +9,8 @@ export interface TransferPathResource {
   readonly kind: Extract<TransferBottleneck, 'disk' | 'cpu' | 'link' | 'uplink'>;
   /** Identifies the device; equal for all transfers that share it. */
   readonly key: unknown;
+  /** The node whose disk or processor it is. */
+  readonly node?: NodeId;
   /** The total time for which the device has been fully busy so far, with any work. */
   busyMs(): number;
   /** The minimum time for which a block of this size occupies the device. */
@@ -46,8 +48,8 @@ function devicesOf(world: World, id: NodeId, accessMs: number): TransferPathReso
   const channelMs = (bytes: number) => diskTransferMs(bytes, spec.disk);
   const queueMs = (bytes: number) => (accessMs + channelMs(bytes)) / spec.disk.queueDepth;
   return [
-    { kind: 'disk', key: disk, busyMs: () => disk.channelBusyMs, leastMs: channelMs },
-    { kind: 'disk', key: disk.gauge, busyMs: () => fullyBusyMs(disk), leastMs: queueMs },
-    { kind: 'cpu', key: cpu, busyMs: () => fullyBusyMs(cpu), leastMs: () => 0 },
+    { kind: 'disk', node: id, key: disk, busyMs: () => disk.channelBusyMs, leastMs: channelMs },
+    { kind: 'disk', node: id, key: disk.gauge, busyMs: () => fullyBusyMs(disk), leastMs: queueMs },
+    { kind: 'cpu', node: id, key: cpu, busyMs: () => fullyBusyMs(cpu), leastMs: () => 0 },
   ];
 }

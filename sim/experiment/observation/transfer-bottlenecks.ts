@@ -1,9 +1,11 @@
+import { sum } from 'simple-statistics';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { TransferBottleneckTimes } from '../../record/moves/move-time.ts';
 import type { NodeLossRepair } from '../../record/moves/timeline.ts';
 import type { Recorder } from '../../record/recorder.ts';
-import type { TransferBottleneck } from '../../record/schema.ts';
+import { roundValue } from '../../record/round.ts';
+import { isLimitOfEachDisk, type StepLimit, type TransferBottleneck } from '../../record/schema.ts';
 import type { World } from '../../simulator/world.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { type MetadataSettings, metadataConfigSchema } from '../../store/metadata/config.ts';
@@ -39,6 +41,16 @@ interface OpenCopy {
   readonly sources: Set<NodeId>;
   lastByte: Progress;
   bytes: number;
+  /** The step that its latest bytes were part of. */
+  step?: StepTimes;
+}
+
+/** What the transfers of one event were limited by, also after the traffic. */
+interface StepTimes {
+  readonly limitedMs: Map<TransferBottleneck, number>;
+  /** By a disk's device: its busy time while the step's transfers used it, and its total busy time by then. */
+  readonly disks: Map<unknown, { readonly node: NodeId; readonly ms: number; readonly countedMs: number }>;
+  readonly bytesByNode: Map<NodeId, number>;
 }
 
 /** Finds the bottleneck of each data transfer in an ordinary trial: its rate limit, or else its busiest device. */
@@ -50,6 +62,7 @@ export class TransferBottleneckTracker {
   readonly #open = new Map<number, OpenCopy>();
   readonly #limitedMs = new Map<TransferBottleneck, number>();
   readonly #byLoss = new Map<NodeLossRepair, Map<TransferBottleneck, number>>();
+  readonly #byStep = new Map<number | null, StepTimes>();
   /** For each device, the minimum time that it needs for all blocks copied through it. */
   readonly #leastMs = new Map<unknown, number>();
   #now: Progress = { atMs: 0, allowedBytes: 0, sharedMs: 0, sharedInTrafficMs: 0 };
@@ -82,6 +95,7 @@ export class TransferBottleneckTracker {
       boundMs: Math.max(0, ...this.#leastMs.values()),
       untilMs: this.#recorder.trafficEndMs,
       byLoss: this.#byLoss,
+      byStep: new Map([...this.#byStep].flatMap(([eventMs, times]) => limitOf(times).map((limit) => [eventMs, limit]))),
     };
   }
 
@@ -112,14 +126,23 @@ export class TransferBottleneckTracker {
 
   #onCopied({ transferId, from, sizeBytes, readBytes }: EventOf<'copied'>, nowMs: number): void {
     const copy = this.#open.get(transferId);
-    // Only copies that a fault caused extend the timeline's current period; the time of others is not attributed.
-    if (copy === undefined || this.#recorder.timeline.periods.at(-1)?.endMs !== nowMs) return;
+    const eventMs = this.#recorder.openTransfer(transferId)?.delivery?.eventMs;
+    if (copy === undefined || eventMs === undefined) return;
+    const step = this.#byStep.get(eventMs) ?? { limitedMs: new Map(), disks: new Map(), bytesByNode: new Map() };
+    this.#byStep.set(eventMs, step);
+    copy.step = step;
+    for (const node of [from, copy.to]) addTo(step.bytesByNode, node, sizeBytes);
     copy.lastByte = this.#advance(nowMs);
     copy.bytes += sizeBytes;
     // The event for a rebuilt shard names only one of its sources, so all possible sources count.
     for (const source of readBytes === undefined ? [from] : copy.paths.keys()) copy.sources.add(source);
-    if (nowMs > this.#recorder.trafficEndMs) return;
+    if (!this.#isTimed(copy) || nowMs > this.#recorder.trafficEndMs) return;
     for (const { device } of copy.paths.get(from) ?? []) addTo(this.#leastMs, device.key, device.leastMs(sizeBytes));
+  }
+
+  /** In a run with faults, the time to balance leaves out the transfers that no fault caused. */
+  #isTimed({ step }: OpenCopy): boolean {
+    return !this.#recorder.timeline.hasFaults || step !== this.#byStep.get(null);
   }
 
   #end(transferId: number, nowMs: number): void {
@@ -131,6 +154,7 @@ export class TransferBottleneckTracker {
 
   #charge(copy: OpenCopy): void {
     const { start, lastByte, bytes } = copy;
+    addBusyTimes(copy);
     const usedShareAt = ({ allowedBytes }: Progress) => Math.min(1, bytes / (allowedBytes - start.allowedBytes));
     if (usedShareAt(lastByte) < MIN_PACED_SHARE) {
       this.#addShare(copy, this.#saturatedDevice(copy) ?? 'round-trips', 1);
@@ -141,11 +165,15 @@ export class TransferBottleneckTracker {
     this.#addShare(copy, 'round-trips', 1 - pacedShare);
   }
 
-  #addShare({ start, loss }: OpenCopy, by: TransferBottleneck, share: number): void {
+  #addShare(copy: OpenCopy, by: TransferBottleneck, share: number): void {
+    const { start, loss, step } = copy;
+    const ms = share * (this.#now.sharedMs - start.sharedMs);
+    if (step !== undefined) addTo(step.limitedMs, by, ms);
+    if (!this.#isTimed(copy)) return;
     addTo(this.#limitedMs, by, share * (this.#now.sharedInTrafficMs - start.sharedInTrafficMs));
     if (loss === undefined) return;
     const limitedMs = this.#byLoss.get(loss) ?? new Map<TransferBottleneck, number>();
-    addTo(limitedMs, by, share * (this.#now.sharedMs - start.sharedMs));
+    addTo(limitedMs, by, ms);
     this.#byLoss.set(loss, limitedMs);
   }
 
@@ -167,6 +195,26 @@ export class TransferBottleneckTracker {
     const openAt = (node: NodeId) => open.filter((other) => other.to === node || other.sources.has(node)).length;
     return [to, ...sources].some((node) => openAt(node) >= limits.perNode) ? 'perNode' : 'bytesPerSecond';
   }
+}
+
+/** Adds the time for which the disks of an ended transfer were busy. Transfers that overlap count it once. */
+function addBusyTimes({ step, sources, paths }: OpenCopy): void {
+  for (const { device, busyMs } of [...sources].flatMap((source) => paths.get(source) ?? [])) {
+    const { kind, key, node } = device;
+    if (step === undefined || kind !== 'disk' || node === undefined) continue;
+    const { ms = 0, countedMs = 0 } = step.disks.get(key) ?? {};
+    const nowBusyMs = device.busyMs();
+    step.disks.set(key, { node, ms: ms + nowBusyMs - Math.max(busyMs, countedMs), countedMs: nowBusyMs });
+  }
+}
+
+/** The longest limit of a step. If it is one that each disk has, the disk that transfers keep busy longest is named. */
+function limitOf({ limitedMs, disks, bytesByNode }: StepTimes): StepLimit[] {
+  const [[by, ms] = []] = [...limitedMs].sort((a, b) => b[1] - a[1]);
+  if (by === undefined || !ms) return [];
+  const loads = by === 'disk' ? Array.from(disks.values(), ({ node, ms }) => [node, ms] as const) : [...bytesByNode];
+  const [[where] = []] = isLimitOfEachDisk(by) ? loads.sort((a, b) => b[1] - a[1]) : [];
+  return [{ by, share: roundValue(ms / sum([...limitedMs.values()])), ...(where && { where }) }];
 }
 
 function addTo<Key>(sums: Map<Key, number>, key: Key, more: number): void {

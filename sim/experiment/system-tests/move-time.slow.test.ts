@@ -57,6 +57,10 @@ describe('the time of moves', () => {
       expect(totalMs(waiting) + totalMs(copying)).toBeCloseTo(ms, 0);
       expect(waiting.filter((part) => part.ms > 500).map(({ by }) => by)).toEqual(timers);
       expect(copying?.[0]?.by).toBe(4 * bytesPerSecond > DISK_BYTES_PER_S ? 'disk' : 'perNode');
+      const [step] = record.moveSteps ?? [];
+      expect(Number(step?.endMs) - Number(step?.atMs)).toBeCloseTo(ms, 0);
+      expect(new Set(step?.arrivals.map(({ to }) => to))).toContain(step?.limit?.where);
+      expect(step?.limit?.by).toBe(copying?.[0]?.by);
       expect(boundMs / ((1_000 * takenBytes) / DISK_BYTES_PER_S)).toBeCloseTo(1, 1);
       slowerMs = ms;
     }

@@ -241,7 +241,7 @@ export class ClusterHistory {
   #onCopied(id: NodeId, event: EventOf<'copied'>, nowMs: number): void {
     // Blocks that were on their way still arrive after a transfer is cancelled.
     const transfer = this.#transfers.get(event.transferId) ?? this.#timeline.begin({ ...event, to: id }, nowMs);
-    this.#timeline.addBytes(transfer, event.sizeBytes, nowMs);
+    this.#timeline.addBytes(transfer, event.sizeBytes, [event.from], nowMs);
     this.lateRace.onTransfer(transfer, !this.#transfers.has(event.transferId), nowMs);
     this.#ledger.copied(event, id, nowMs);
   }

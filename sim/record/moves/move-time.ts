@@ -2,6 +2,7 @@ import { sum } from 'simple-statistics';
 import { roundTime } from '../round.ts';
 import type { RunRecord, TransferBottleneck } from '../schema.ts';
 import type { IntervalUnion, TimeInterval } from './spans.ts';
+import type { StepLimits } from './steps.ts';
 import type { MoveTimeline, NodeLossRepair } from './timeline.ts';
 
 /** Measurements of what limited the transfers' speed. */
@@ -9,6 +10,7 @@ export interface TransferBottleneckTimes {
   /** The transfer time attributed to each bottleneck. Concurrent transfers split their time. */
   readonly limitedMs: ReadonlyMap<TransferBottleneck, number>;
   readonly boundMs: number;
+  readonly byStep: StepLimits;
   /** The end of the traffic in an ordinary run. `limitedMs` and `boundMs` stop there, as the time to balance does. */
   readonly untilMs?: number;
   /** The transfer time by bottleneck for the repair of each node loss, including time after the traffic. */

@@ -5,6 +5,13 @@ export interface TimeInterval {
   readonly endMs: number;
 }
 
+/** The union of spans that come in any order. */
+export function unionOf(spans: readonly TimeInterval[]): IntervalUnion {
+  const union = new IntervalUnion();
+  for (const { startMs, endMs } of spans.toSorted((a, b) => a.endMs - b.endMs)) union.add(startMs, endMs);
+  return union;
+}
+
 /** A union of spans of time. */
 export class IntervalUnion {
   /** The disjoint spans, in order of time. */

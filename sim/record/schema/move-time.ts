@@ -35,12 +35,14 @@ export const TRANSFER_BOTTLENECKS = [
   'backfillRate',
 ] as const;
 
+export const copyingLimitSchema = z.enum([...TRANSFER_BOTTLENECKS, 'cpu', 'round-trips']);
+
 const moveTimeBreakdownSchema = z.strictObject({
   waiting: z
     .array(z.strictObject({ by: z.enum(WAIT_REASONS), ms: z.number() }))
     .describe('the time without a transfer, the longest part first; `downAfterMs` is that of detecting a loss'),
   copying: z
-    .array(z.strictObject({ by: z.enum([...TRANSFER_BOTTLENECKS, 'cpu', 'round-trips']), ms: z.number() }))
+    .array(z.strictObject({ by: copyingLimitSchema, ms: z.number() }))
     .describe('the time with open transfers, by what limited them, the longest part first'),
 });
 
@@ -60,3 +62,8 @@ export type MoveTimeBreakdown = z.infer<typeof moveTimeBreakdownSchema>;
 export type RunMoveTimeBreakdown = z.infer<typeof runMoveTimeBreakdownSchema>;
 export type WaitReason = (typeof WAIT_REASONS)[number];
 export type TransferBottleneck = RunMoveTimeBreakdown['copying'][number]['by'];
+
+/** Whether each disk has this limit by itself, so that the disk with the most work decides how long the moves take. */
+export function isLimitOfEachDisk(by: TransferBottleneck): boolean {
+  return by === 'disk' || by === 'backfillRate' || by === 'perNode';
+}

@@ -1,7 +1,6 @@
 import { mean, sum } from 'simple-statistics';
 import { isLargeGap } from '../../../reports/compare/statistics/harm/gaps.ts';
 import { findIncident, measureHarm } from '../../../reports/compare/statistics/harm/incident.ts';
-import { settlesBetweenFaults } from '../../../reports/compare/statistics/rebalancing.ts';
 import {
   countLatencies,
   definitionOf,
@@ -57,17 +56,11 @@ export function costOfRemedy(settings: Settings, shown: readonly RunPair[], all:
       ),
     ).size;
   const addsHosts = Object.keys(settings).some((path) => /^cluster\.data\.(groups\..+\.)?hosts$/.test(path));
-  const hasSteps = shown.some(({ after }) => after.longRun && settlesBetweenFaults(after));
   const figures = PRICED.flatMap(([isPriced, margin]) =>
     Object.entries(first?.before.figures ?? {})
       .filter(([figure, { isCustom }]) => !isCustom && isPriced(figure))
       // A long run that ends at another hour has another mean of the traffic.
       .filter(([figure]) => !(first?.before.longRun && isAbout(figure, 'goodput')))
-      // The idle time between two events is no price.
-      .map(
-        ([figure, about]) =>
-          [hasSteps && figure === 'timeToBalanceMs' ? 'balanceLongestStepMs' : figure, about] as const,
-      )
       .flatMap(([figure, { better }]) => {
         const isWorse = (pairs: readonly RunPair[], by: number) => {
           const { before, after, lowerBounds = [] } = meanChange(figure, pairs);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { binOf, type FaultRecord, type RunRecord, type TransferRecord } from '../../../../sim/record/schema.ts';
+import { type Delivery, summariseSteps } from '../../../../sim/record/moves/steps.ts';
+import { binOf, type FaultRecord, type MoveCause, type RunRecord } from '../../../../sim/record/schema.ts';
 import { eventTables } from '../../../page/first-screen/events.ts';
 import { selectReportContent } from '../../../page/parts.ts';
 import { syntheticComparison, syntheticRecord } from '../../../testdata/synthetic.ts';
@@ -14,14 +15,15 @@ function fault(kind: string, target: string, from: number, to?: number): FaultRe
   return { kind, line: kind, targets: [target], startMs: from * 1000, endMs: to ? to * 1000 : null, effects: 1 };
 }
 
-function move(cause: TransferRecord['cause'], from: string, to: string, second: number): TransferRecord {
-  const span = { startMs: second * 1000, endMs: second * 1000 + 1000 };
-  return { cause, partition: 0, from, to, bytes: MB, blocks: 1, ...span, outcome: 'done', why: '', helped: null };
+/** A transfer of one second, for the event of another second. */
+function move(cause: MoveCause, event: number | null, second: number): Delivery {
+  const times = { eventMs: event && event * 1000, startMs: second * 1000, endMs: second * 1000 + 1000 };
+  return { cause, to: 'data-9', bytes: MB, transfers: 1, bytesBySource: new Map(), ...times };
 }
 
 interface Trial {
   readonly faults: FaultRecord[];
-  readonly moves?: TransferRecord[];
+  readonly moves?: Delivery[];
   /** By the second; 10 ms otherwise. */
   readonly latencyMs?: Record<number, number>;
   readonly lost?: Record<number, number>;
@@ -50,7 +52,7 @@ function trialOf({ faults, moves = [], latencyMs = {}, lost = {}, busy = {}, per
       name: node.id.replace('data-', 'osd.'),
       series: { ...node.series, utilisation: seconds((second) => busy[node.id]?.[second] ?? 0.1) },
     })),
-    ledger: { ...CALM.ledger, entries: moves },
+    moveSteps: summariseSteps(moves),
   };
 }
 
@@ -58,7 +60,7 @@ const rowsOf = (record: RunRecord) => rowsOfTrial(record, ['getP99Ms'], false);
 
 const CRASH_AND_SLOW_DISK = trialOf({
   faults: [fault('crash', 'data-3', 2), fault('slow-disk', 'data-5', 4, 6)],
-  moves: [move('repair', 'data-3', 'data-5', 5), move('repair', 'data-3', 'data-6', 8)],
+  moves: [move('repair', 2, 5), move('repair', 2, 8)],
   latencyMs: { 4: 200, 5: 200, 8: 40, 15: 900 },
   busy: { 'data-5': { 4: 0.94 }, 'data-6': { 8: 0.9 }, 'data-7': { 8: 0.86 } },
 });
@@ -79,21 +81,47 @@ describe('the events of an ordinary trial', () => {
     ]);
   });
 
-  it('charges each move to its event, and the levelling of the first layout to none', () => {
+  it('gives each event its step, and the levelling of the first layout to none', () => {
     const record = trialOf({
       faults: [fault('crash', 'data-1', 2), fault('drain', 'data-2', 4), fault('add-nodes', 'data-9', 6)],
       moves: [
-        move('load', 'data-4', 'data-5', 0),
-        move('drain', 'data-2', 'data-9', 7),
-        ...[8, 9].map((second) => move('join', 'data-4', 'data-9', second)),
-        ...[10, 11, 12].map((second) => move('repair', 'data-1', 'data-9', second)),
+        move('load', null, 0),
+        move('drain', 4, 7),
+        ...[8, 9].map((second) => move('join', 6, second)),
+        ...[10, 11, 12].map((second) => move('repair', 2, second)),
       ],
     });
     expect(rowsOf(record).map(({ movedBytes }) => movedBytes)).toEqual([3 * MB, MB, 2 * MB]);
-    const cutShort = { ...record, ledger: { ...record.ledger, omitted: 1 } };
-    expect(rowsOf(cutShort)).toMatchObject(
-      [3 * MB, MB, 2 * MB].map((movedBytes) => ({ movedBytes, hasUnlistedMoves: true, tookMs: null })),
-    );
+    expect(rowsOf(record).map(({ tookMs }) => tookMs)).toEqual([11_000, 4_000, 4_000]);
+  });
+
+  it('sums the steps of an event that is undone, without the calm between them', () => {
+    const record = trialOf({
+      faults: [fault('drain', 'data-2', 2, 15)],
+      moves: [move('drain', 2, 3), move('load', 15, 15)],
+    });
+    expect(rowsOf(record)).toMatchObject([{ movedBytes: 2 * MB, tookMs: 3_000 }]);
+    const kinds = listEventSteps(record, false)
+      .get(2_000)
+      ?.map(({ kind }) => kind);
+    expect(kinds).toEqual(['moves', 'last-byte', 'moves', 'end', 'last-byte']);
+  });
+
+  it('gives the stored figures of an older record to its only event, and none to one of several', () => {
+    const { figures, ledger } = syntheticRecord('p2c', 1, { ...OPTIONS, calm: false });
+    const stored = (value: number) => ({ label: '', unit: 'ms', better: 'lower', value }) as const;
+    const older = (...faults: FaultRecord[]) => ({
+      ...trialOf({ faults }),
+      moveSteps: undefined,
+      ledger,
+      figures: { ...figures, bytesMoved: stored(MB), timeToBalanceMs: stored(1_500) },
+    });
+    const crash = fault('crash', 'data-1', 2);
+    expect(rowsOf(older(crash))).toMatchObject([{ movedBytes: MB, tookMs: 1_500, hasUnlistedMoves: false }]);
+    expect(rowsOf(older(crash, fault('drain', 'data-2', 9)))[1]).toMatchObject({
+      tookMs: null,
+      hasUnlistedMoves: true,
+    });
   });
 
   it('ends an endless event without moves at the next, and follows a phase until no request fails', () => {
@@ -120,7 +148,7 @@ describe('the events of an ordinary trial', () => {
   });
 
   it('gives no time to moves that the end of the traffic cut short', () => {
-    const moves = [18, 25].map((second) => move('drain', 'data-2', 'data-4', second));
+    const moves = [18, 25].map((second) => move('drain', 17, second));
     const record = { ...trialOf({ faults: [fault('drain', 'data-2', 17)], moves }), figures: {} };
     expect(rowsOf(record)).toMatchObject([{ untilMs: 20_000, movedBytes: MB, tookMs: null, isUnfinished: true }]);
   });

@@ -1,6 +1,8 @@
 import { max } from 'simple-statistics';
 import { groupBy, itemAt, sumOf } from '../../../../sim/base/collections.ts';
 import { SECOND_MS } from '../../../../sim/base/units.ts';
+import { unionOf } from '../../../../sim/record/moves/spans.ts';
+import { lastByteMsOf } from '../../../../sim/record/moves/steps.ts';
 import {
   definitionOf,
   hasTag,
@@ -13,8 +15,9 @@ import { countRequests, outcomesByBucket, type RequestOutcomes } from '../../sta
 import { MIN_P99_SAMPLE_SIZE } from '../../statistics/harm/slow-limits.ts';
 import { keepBusiest, peakOver } from './busiest.ts';
 import { combineDrainEnds, type DrainEnd } from './drain-end.ts';
+import { type MovesOfEvent, movesOfEvents } from './moves.ts';
 import type { EventRow } from './rows.ts';
-import { chargeMoves, listScriptedEvents, type MovesOfEvent, type ScriptedEvent } from './script.ts';
+import { listScriptedEvents, type ScriptedEvent } from './script.ts';
 
 /** With fewer requests, one failure would pass for an outage. The figure `worstAvailability` needs as many. */
 const MIN_AVAILABILITY_SAMPLES = 100;
@@ -29,7 +32,7 @@ export interface TrialIncident {
 
 export function findTrialIncidents(record: RunRecord, isProxy: boolean): TrialIncident[] {
   const { durationMs } = record.scenario;
-  const charged = chargeMoves(record, listScriptedEvents(record, isProxy));
+  const charged = movesOfEvents(record, listScriptedEvents(record, isProxy));
   const all = Array.from(charged, ([event, moves]) => ({ ...event, moves }));
   const bucketOf = ({ startMs }: ScriptedEvent) => Math.floor(startMs / record.buckets.widthMs);
   const groups: (typeof all)[] = [];
@@ -44,12 +47,9 @@ export function findTrialIncidents(record: RunRecord, isProxy: boolean): TrialIn
   return groups.map((events, i) => {
     const atMs = itemAt(events, 0).startMs;
     const ends = events.map((event) => {
-      const {
-        endMs,
-        moves: { bytes, doneMs, transfers },
-      } = event;
-      const isCopying = doneMs === null && (bytes === null || transfers.some((move) => move.bytes > 0));
-      const movedMs = isCopying ? durationMs : doneMs;
+      const { endMs, moves } = event;
+      const doneMs = moves.steps === null || moves.isUnfinished ? durationMs : lastByteMsOf(moves.steps);
+      const movedMs = moves.steps?.length === 0 ? null : doneMs;
       // An event without an end is over with its moves. If it has none, the next event takes over.
       return Math.max(
         endMs ?? movedMs ?? groups[i + 1]?.[0]?.startMs ?? durationMs,
@@ -104,8 +104,13 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
   return incidents.map((incident) => {
     const { events, atMs, untilMs } = incident;
     const buckets = bucketsOf.get(incident) ?? [];
-    const times = events.flatMap(({ startMs, moves: { doneMs } }) => (doneMs === null ? [] : doneMs - startMs));
-    const isCounted = events.every(({ moves }) => moves.bytes !== null);
+    const done = events.flatMap(({ moves }) => (moves.isUnfinished ? [] : (moves.steps ?? [])));
+    // Like the run's figure, unfinished moves count only as far as they came during the traffic.
+    const begun = events
+      .flatMap(({ moves }) => (moves.isUnfinished ? (moves.steps ?? []) : []))
+      .flatMap(({ arrivals }) => arrivals.filter(({ endMs }) => endMs <= record.scenario.durationMs));
+    const isCounted = events.every(({ moves }) => moves.steps !== null);
+    const tookMs = unionOf(done.map((step) => ({ startMs: step.atMs, endMs: step.endMs }))).totalMs();
     return {
       atMs,
       untilMs,
@@ -123,9 +128,9 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
           utilisation: peakOver(series.utilisation, buckets, Math.ceil(SECOND_MS / widthMs)),
         })),
       ),
-      movedBytes: sumOf(events, ({ moves }) => moves.bytes ?? sumOf(moves.transfers, ({ bytes }) => bytes)),
+      movedBytes: sumOf([...done, ...begun], ({ bytes }) => bytes),
       hasUnlistedMoves: !isCounted,
-      tookMs: isCounted && times.length > 0 ? roundMs(Math.max(...times)) : null,
+      tookMs: isCounted && done.length > 0 ? roundMs(tookMs) : null,
       isUnfinished: events.some(({ moves }) => moves.isUnfinished),
       ...combineDrainEnds(
         events.map((event) => drainEndOf(event, record)),

@@ -1,17 +1,20 @@
-import { itemAt } from '../../../../sim/base/collections.ts';
-import { DECISION_BY_OPERATOR, type RunRecord, type TransferRecord } from '../../../../sim/record/schema.ts';
+import { itemAt, sumOf } from '../../../../sim/base/collections.ts';
+import { lastByteMsOf } from '../../../../sim/record/moves/steps.ts';
+import { DECISION_BY_OPERATOR, type RunRecord } from '../../../../sim/record/schema.ts';
 import { countWithNoun, formatNames } from '../../../answer/format.ts';
 import type { RecordWithLongRun } from '../../statistics/long-runs.ts';
+import { type EventMoves, movesOfIncidents } from './moves.ts';
 import { findTrialIncidents, type TrialIncident } from './of-trial.ts';
 
-/** A step in the course of an event. The counts of `repair` and `moves` are null if the record cannot tell. */
+/** A step in the course of an event. `decisions` is null if the record cannot tell. */
 export type EventStep = { readonly atMs: number } & (
   | { readonly kind: 'suspected' | 'down'; readonly nodes: readonly string[] }
-  | { readonly kind: 'repair' | 'moves'; readonly moves: number | null; readonly decisions: number | null }
+  | { readonly kind: 'repair' | 'moves'; readonly moves: number; readonly decisions: number | null }
   | { readonly kind: 'last-byte' | 'redundancy' | 'end' }
 );
 
-type Move = Pick<TransferRecord, 'cause' | 'startMs'>;
+/** An event that moves data more often than this, such as a rolling restart, shows all its moves as one. */
+const MAX_STARTS = 3;
 
 /** The steps of each row of a run, in order of time, by the time at which the row begins. */
 export function listEventSteps(record: RunRecord, isProxy: boolean): Map<number, EventStep[]> {
@@ -33,9 +36,8 @@ export function describeEventStep(step: EventStep): string {
     case 'repair':
     case 'moves': {
       const { moves, decisions } = step;
-      const counts = [moves && countWithNoun(moves, 'move'), decisions && countWithNoun(decisions, 'decision')];
-      const known = counts.filter(Boolean).join(', ');
-      return `${step.kind === 'repair' ? 'repair starts' : 'moves start'}${known && ` (${known})`}`;
+      const counts = `${countWithNoun(moves, 'move')}${decisions ? `, ${countWithNoun(decisions, 'decision')}` : ''}`;
+      return `${step.kind === 'repair' ? 'repair starts' : 'moves start'} (${counts})`;
     }
     case 'last-byte':
       return 'last byte';
@@ -47,7 +49,7 @@ export function describeEventStep(step: EventStep): string {
 }
 
 function stepsOfTrial({ events, atMs }: TrialIncident, nextMs: number, record: RunRecord): EventStep[] {
-  const { nodes, epochs, durability, ledger, buckets } = record;
+  const { nodes, epochs, durability, buckets } = record;
   const targets = nodes.filter(({ id }) => events.some((event) => event.targets.includes(id)));
   const endMs = Math.max(...events.map((event) => event.endMs ?? Infinity));
   const detection = (kind: 'suspected' | 'down', liveness: string): EventStep[] => {
@@ -59,11 +61,8 @@ function stepsOfTrial({ events, atMs }: TrialIncident, nextMs: number, record: R
     }
     return [];
   };
-  const transfers = events.flatMap(({ moves }) => moves.transfers);
-  const done = events.flatMap(({ moves }) => moves.doneMs ?? []);
-  const isDone = done.length > 0 && events.every(({ moves }) => !moves.isUnfinished && moves.bytes !== null);
-  const doneMs = isDone ? Math.max(...done) : null;
-  const repairMs = transfers.find(({ cause }) => cause === 'repair')?.startMs;
+  const arrivals = events.flatMap(({ moves }) => moves.steps ?? []).flatMap((step) => step.arrivals);
+  const repairMs = arrivals.find(({ cause }) => cause === 'repair')?.startMs;
   // A rolling restart costs redundancy once for each node.
   const lastBlowMs = Math.min(nextMs, Number.isFinite(endMs) && endMs > atMs ? endMs : atMs + buckets.widthMs);
   const reduced = durability.spans.findLast(
@@ -76,7 +75,7 @@ function stepsOfTrial({ events, atMs }: TrialIncident, nextMs: number, record: R
   const steps = [
     ...detection('suspected', 'suspect'),
     ...detection('down', 'down'),
-    ...stepsOfMoves(record, { atMs, nextMs, doneMs, moves: transfers, isComplete: ledger.omitted === 0 }),
+    ...events.flatMap(({ moves }) => stepsOfMoves(record, moves.steps ?? [], moves.isUnfinished, nextMs)),
     ...stepAt('redundancy', reduced?.endMs),
     ...stepAt('end', endMs > atMs && endMs < record.scenario.durationMs ? endMs : null),
   ];
@@ -87,20 +86,19 @@ function stepsOfTrial({ events, atMs }: TrialIncident, nextMs: number, record: R
 
 /** A long run models no failure detector, and so has no step before the repair. */
 function stepsOfLongRun(record: RecordWithLongRun) {
-  const { incidents = [], events, moves, course } = record.longRun;
-  return incidents.map(({ atMs, endMs, tookMs, isUnfinished, events: positions }) => {
-    const isComplete = moves?.omitted === 0;
-    const own = (isComplete ? moves.entries : []).filter(({ startMs }) => startMs >= atMs && startMs < endMs);
-    const lastOf = (some: typeof own) => (some.length === 0 ? null : Math.max(...some.map((move) => move.endMs)));
-    const recordedMs = tookMs !== undefined && positions.length === 1 ? atMs + tookMs : null;
-    const doneMs = isUnfinished || tookMs === undefined ? null : (lastOf(own) ?? recordedMs);
-    const repairedMs = isUnfinished ? null : lastOf(own.filter(({ cause }) => cause === 'repair'));
+  const { incidents = [], events, course } = record.longRun;
+  const moves = movesOfIncidents(record);
+  return incidents.map((incident) => {
+    const { atMs, isUnfinished = false, events: positions } = incident;
+    const own = moves.get(incident) ?? [];
+    const repairs = own.flatMap(({ arrivals }) => arrivals.filter(({ cause }) => cause === 'repair'));
+    const repairedMs = isUnfinished || repairs.length === 0 ? null : lastByteMsOf(repairs);
     // The course is a sample: it says whether redundancy came back, and the moves say when.
     const after = course.findIndex((point) => point.atMs >= (repairedMs ?? Infinity));
     const isBack = course[after]?.underReplicated === 0 && Boolean(course[after - 1]?.underReplicated);
     const undoneMs = Math.max(...positions.map((position) => itemAt(events, position).fault?.endMs ?? Infinity));
     const steps = [
-      ...stepsOfMoves(record, { atMs, nextMs: Infinity, doneMs, moves: own, isComplete }),
+      ...stepsOfMoves(record, own, isUnfinished, Infinity),
       ...stepAt('redundancy', isBack ? repairedMs : null),
       ...stepAt('end', Number.isFinite(undoneMs) ? undoneMs : null),
     ];
@@ -108,27 +106,24 @@ function stepsOfLongRun(record: RecordWithLongRun) {
   });
 }
 
-/** All moves of an event, and the decisions up to its last move, fold into one step. The last byte follows. */
-function stepsOfMoves(
-  { decisions }: RunRecord,
-  event: { atMs: number; nextMs: number; doneMs: number | null; moves: readonly Move[]; isComplete: boolean },
-): EventStep[] {
-  const moves = event.moves.toSorted((a, b) => a.startMs - b.startMs);
-  const [first] = moves;
-  const end = stepAt('last-byte', event.doneMs);
-  if (first === undefined) return end;
-  const lastMs = itemAt(moves, moves.length - 1).startMs;
-  const made = decisions.entries.filter(
-    ({ atMs, by }) => by !== DECISION_BY_OPERATOR && atMs >= event.atMs && atMs <= lastMs,
-  );
-  const start: EventStep = {
-    kind: first.cause === 'repair' ? 'repair' : 'moves',
-    atMs: first.startMs,
-    moves: event.isComplete ? moves.length : null,
-    // Once the next event has begun, a decision may be about either.
-    decisions: event.isComplete && decisions.omitted === 0 && lastMs < event.nextMs ? made.length : null,
-  };
-  return [start, ...end];
+/** The moves of each step, and the decisions up to its last move, fold into one entry. The last byte follows. */
+function stepsOfMoves({ decisions }: RunRecord, all: readonly EventMoves[], isUnfinished: boolean, nextMs: number) {
+  return (all.length > MAX_STARTS ? [all] : all.map((step) => [step])).flatMap((steps): EventStep[] => {
+    const arrivals = steps.flatMap((step) => step.arrivals).sort((a, b) => a.startMs - b.startMs);
+    const [first] = arrivals;
+    const endMs = lastByteMsOf(steps);
+    const end = stepAt('last-byte', isUnfinished && endMs === lastByteMsOf(all) ? null : endMs);
+    if (first === undefined) return end;
+    const lastMs = itemAt(arrivals, arrivals.length - 1).startMs;
+    const moves = sumOf(arrivals, ({ transfers }) => transfers);
+    const made = decisions.entries.filter(
+      ({ atMs, by }) => by !== DECISION_BY_OPERATOR && atMs >= itemAt(steps, 0).atMs && atMs <= lastMs,
+    );
+    // Once the next event has begun, a decision may be about either. Merged transfers hide when the last one began.
+    const isCounted = decisions.omitted === 0 && lastMs < nextMs && moves === arrivals.length;
+    const kind = first.cause === 'repair' ? 'repair' : 'moves';
+    return [{ kind, atMs: first.startMs, moves, decisions: isCounted ? made.length : null }, ...end];
+  });
 }
 
 function stepAt(kind: 'last-byte' | 'redundancy' | 'end', atMs: number | null | undefined): EventStep[] {

@@ -171,7 +171,13 @@ describe('the table of events', () => {
 });
 
 describe('the answer to several events', () => {
-  it('is headed by the longest', () => {
+  it('is headed by the sum of their times', () => {
+    const { comparison, records } = comparing({ getP99Ms: { a: [79] }, timeToBalanceMs: { a: [33.9 * HOUR] } });
+    const long = records.map((record) => ({ ...record, longRun: runOf(WEEK), moveSteps: [] }));
+    expect(answerComparison({ comparison, records: long }).headline).toBe('The moves take 33.9 h in all');
+  });
+
+  it('is headed by the longest in an older record, whose time to balance includes the calm', () => {
     const { headline, sentence } = answerTo([WEEK], { timeToFullRedundancyMs: 6.4 * HOUR, timeToBalanceMs: 75 * HOUR });
     expect(headline).toBe('With data-19 added, the moves take 27.5 h');
     expect(sentence).not.toContain('data-7');
@@ -204,7 +210,7 @@ it.each([
   [0.5, []],
   [10, [{ ms: 10 * HOUR, upToMs: 22 * HOUR }]],
 ])('gives 10 h of moves a range if the latency limit slows them for %d h', (hours, ranges) => {
-  const { comparison, records } = comparing({ balanceLongestStepMs: { a: [10 * HOUR] } });
+  const { comparison, records } = comparing({ timeToBalanceMs: { a: [10 * HOUR] } });
   const bound = { by: 'latency', ms: hours * HOUR, where: '', places: 0 } as const;
   const longRun = { ...runOf(WEEK.slice(0, 1)), bounds: [bound] };
   const moveTime = { waiting: [], copying: [bound], boundMs: 0 };

@@ -320,7 +320,7 @@ describe('the answer of a long run', () => {
   it('does not give the bytes of three faults the time of one', async () => {
     const faults = ['1d', '2d', '3d'].map((at) => ({ kind: 'wipe-disk', target: 'osd.0', at, duration: '1s' }));
     expect(describeOutcome(await longRecord('heal-a-terabyte.yaml', 'a', 1, { faults }))).toMatch(
-      /^With osd.0 wiped for 1 s, .* 3.6 TB move in steps of up to 2.4\d h .* after at most 2.4\d h/,
+      /^With osd.0 wiped for 1 s, .* 3.6 TB move in 7.\d+ h .* after at most 2.4\d h/,
     );
   });
 

@@ -1,4 +1,4 @@
-import type { BottleneckDuration } from '../../../../sim/record/schema.ts';
+import type { BottleneckDuration, StepLimit } from '../../../../sim/record/schema.ts';
 import type { FindingText, TrialLabel } from '../../../answer/findings.ts';
 import { formatMs, formatPercent, shorten } from '../../../answer/format.ts';
 import type { MoveTimePart } from '../../statistics/move-time.ts';
@@ -53,6 +53,8 @@ export interface LargestMoveTimePart {
   readonly share: number;
   /** The disk or link behind that part. It is not named if the user's store would load another. */
   readonly device?: BottleneckDuration & { readonly isNamed: boolean };
+  /** In an ordinary trial whose disks are the limit: the one that transfers keep busy longest on every seed. */
+  readonly disk?: string;
   /** Whether that part includes the time in which a node finds its disk dead. */
   readonly detectsDeadDisk?: boolean;
   /** Whether the client latency limit throttles the transfers. */
@@ -73,9 +75,17 @@ export function appendLargestTimePart(
   if (device) return [`${clause}; ${describeHoldUp(device, time)}${throttle}`, trial];
   const limit = part.phase === 'copying' && (LIMIT_NAMES[part.by] ?? setting);
   const howLong = share < MIN_SOLE_LIMIT_SHARE ? ` for ${formatPercent(share)} of the time` : '';
-  if (limit) return [`${clause}, limited by ${limit}${howLong}${throttle}`, trial];
+  const disk = largest.disk === undefined ? '' : `, above all that of ${shorten(largest.disk, 24)}`;
+  if (limit) return [`${clause}, limited by ${limit}${howLong}${disk}${throttle}`, trial];
   const settings = largest.detectsDeadDisk ? `unreadableMs, then ${setting}` : setting;
   return [`${clause}; ${time} is spent ${activity}${settings ? ` (${settings})` : ''}${throttle}`, trial];
+}
+
+/** Names what limited the copying of one step: `backfillRate for 70 % of the time, above all at data-5`. */
+export function describeStepLimit({ by, share, where }: StepLimit): string {
+  const limit = LIMIT_NAMES[by] ?? MOVE_TIME_LABELS[by][1] ?? 'round trips';
+  const howLong = share < MIN_SOLE_LIMIT_SHARE ? ` for ${formatPercent(share)} of the time` : '';
+  return `${limit}${howLong}${where === undefined ? '' : `, above all at ${shorten(where, 24)}`}`;
 }
 
 /** One device stands for a bottleneck if it has this share of its time. */

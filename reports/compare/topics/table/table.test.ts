@@ -87,20 +87,3 @@ it('says beside a variant what would lead its own headline', () => {
   expect(remarks).toEqual([{ variant: 'hurt', text: 'ruled out: 400 requests fail' }]);
   expect(answerComparison(incident({ hurt: { lost: 400 } })).remarks).toEqual([]);
 });
-
-it.each([
-  [50, 4, true],
-  [50, 24, true],
-  [50, 25, false],
-  [20, 4, false],
-])(
-  'with a time to balance of %d, a longest step of %d and a limit of 24, blames the rests: %s',
-  (all, step, isSaid) => {
-    const input = comparing(
-      { timeToBalanceMs: { a: [all] }, balanceLongestStepMs: { a: [step] } },
-      { slo: [{ figure: 'timeToBalanceMs', max: 24 }] },
-    );
-    const { notes } = answerComparison(input);
-    expect(notes.some(({ text }) => /rests between events.*balanceLongestStepMs/.test(text))).toBe(isSaid);
-  },
-);

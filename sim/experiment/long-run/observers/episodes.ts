@@ -2,7 +2,6 @@ import { lastOf } from '../../../base/collections.ts';
 import { MINUTE_MS } from '../../../base/units.ts';
 import type { NodeId } from '../../../host.ts';
 import type { ModelCluster } from '../model/model-cluster.ts';
-import type { MoveRecorder } from './moves.ts';
 import type { ClusterCondition, Period, PeriodObserver } from './period.ts';
 
 /** What happened from one start or end of a fault to the next. */
@@ -16,33 +15,26 @@ export interface Episode {
   recoveredMs: number;
   /** The same, or a disk was slow. */
   untilMs: number;
-  /** When its last byte moved; undefined if none did. */
-  movedUntilMs: number | undefined;
-  movedBytes: number;
   /** The fill of the fullest disk: at its highest, and once the copies that moved away are deleted. */
   readonly fill: { peak: number; after: number };
 }
 
-/** Records the moves and the fill of each episode. */
+/** Records the times and the fill of each episode. */
 export class EpisodeRecorder implements PeriodObserver {
   readonly all: Episode[] = [];
   readonly #cluster: ModelCluster;
-  readonly #moves: MoveRecorder;
   /** Former owners delete their copies within this time. */
   readonly #dropMs: number;
-  #countedBytes = 0;
   #latest: ClusterCondition | undefined;
 
-  constructor(cluster: ModelCluster, moves: MoveRecorder, dropGraceMs: number) {
+  constructor(cluster: ModelCluster, dropGraceMs: number) {
     this.#cluster = cluster;
-    this.#moves = moves;
     this.#dropMs = 2 * dropGraceMs + MINUTE_MS;
   }
 
   /** Called before the faults of this time take effect. */
   onFaults(nowMs: number, hit: readonly NodeId[] = []): void {
     const { nodes, hardware } = this.#cluster;
-    this.#countBytes();
     if (lastOf(this.all)?.sinceMs !== nowMs) this.#begin(nowMs);
     const shares = lastOf(this.all)?.clientShares;
     for (const { disk } of hit.flatMap((id) => nodes.get(id) ?? []))
@@ -57,8 +49,6 @@ export class EpisodeRecorder implements PeriodObserver {
       clientShares: new Map(),
       recoveredMs: nowMs,
       untilMs: nowMs,
-      movedUntilMs: undefined,
-      movedBytes: 0,
       fill: { peak: fill, after: fill },
     });
   }
@@ -67,23 +57,11 @@ export class EpisodeRecorder implements PeriodObserver {
     const { isRecovering, isUnderFault, fullest } = condition;
     this.#latest = condition;
     const episode = lastOf(this.all);
-    this.#countBytes();
     if (episode === undefined) return;
     if (isRecovering) episode.recoveredMs = toMs;
     if (isUnderFault) episode.untilMs = toMs;
     if (fromMs > episode.untilMs + this.#dropMs) return;
     episode.fill.after = fullest.fill;
     episode.fill.peak = Math.max(episode.fill.peak, fullest.fill);
-  }
-
-  /** Counts the bytes of the last period, which are carried after the observers have seen it. */
-  #countBytes(): void {
-    const episode = lastOf(this.all);
-    const { bytes, lastMs } = this.#moves.ofFaults;
-    if (episode !== undefined && bytes > this.#countedBytes) {
-      episode.movedBytes += bytes - this.#countedBytes;
-      episode.movedUntilMs = lastMs;
-    }
-    this.#countedBytes = bytes;
   }
 }

@@ -15,6 +15,7 @@ function recorded(reason: MoveReason, hours: number[]) {
     const copy = partial<ModelTransfer>({
       order: { cause: 'heat', partition, sources: ['a'] },
       to: { disk: { id: 'b' } },
+      sources: [],
       sizeBytes: 100,
     });
     recorder.begin(copy, reason, hour * HOUR_MS);
@@ -24,12 +25,10 @@ function recorded(reason: MoveReason, hours: number[]) {
   return recorder;
 }
 
-it('lists a move, and counts its bytes for the faults only if one caused it', () => {
-  const { list, ofFaults } = recorded('fault', [1]);
+it('lists a move', () => {
+  const { list } = recorded('fault', [1]);
   const endMs = HOUR_MS + 60_000;
   expect(list.entries).toMatchObject([{ from: 'a', to: 'b', bytes: 100, startMs: HOUR_MS, endMs, isDone: true }]);
-  expect(ofFaults).toEqual({ bytes: 100, lastMs: endMs });
-  expect(recorded('growth', [1]).ofFaults.bytes).toBe(0);
 });
 
 it('finds a heat rebalancer restless if it begins again after rests, but not if it works without a break', () => {

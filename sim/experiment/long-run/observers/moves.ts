@@ -16,12 +16,10 @@ export class MoveRecorder {
   readonly timeline: MoveTimeline;
   readonly list = new CappedList<LongRunMove>(MAX_MOVES);
   readonly restlessness: RestlessnessWatch;
-  /** The bytes that faults and operations have moved, and when the last of them arrived. */
-  readonly ofFaults = { bytes: 0, lastMs: 0 };
   readonly #state: MetadataState;
   readonly #open = new WeakMap<
     ModelTransfer['order'],
-    { readonly transfer: TimelineTransfer; readonly move: LongRunMove; readonly reason: MoveReason }
+    { readonly transfer: TimelineTransfer; readonly move: LongRunMove }
   >();
 
   constructor(script: FaultScript, state: MetadataState, durationMs: number) {
@@ -41,21 +39,23 @@ export class MoveRecorder {
     const transfer = this.timeline.begin(move, nowMs);
     this.#open.set(order, {
       move,
-      reason,
       transfer: reason === 'growth' ? { ...transfer, faultMs: null, dueMs: nowMs } : transfer,
     });
     this.list.add(move);
   }
 
-  carry({ order, leftBytes }: ModelTransfer, bytes: number, nowMs: number): void {
+  /** The time of the event whose step an open transfer is part of; null if no fault caused it. */
+  eventMsOf({ order }: ModelTransfer): number | null {
+    const open = this.#open.get(order);
+    return open === undefined ? null : this.timeline.eventMsOf(open.transfer);
+  }
+
+  carry({ order, leftBytes, sources }: ModelTransfer, bytes: number, nowMs: number): void {
     const open = this.#open.get(order);
     if (open === undefined) return;
-    const { move, transfer, reason } = open;
-    if (reason === 'fault' && bytes > 0) {
-      this.ofFaults.bytes += bytes;
-      this.ofFaults.lastMs = nowMs;
-    }
-    this.timeline.addBytes(transfer, bytes, nowMs);
+    const { move, transfer } = open;
+    const read = sources.map(({ disk }) => disk.id);
+    this.timeline.addBytes(transfer, bytes, read, nowMs);
     move.bytes = Math.round(transfer.bytes);
     move.endMs = roundTime(nowMs);
     move.isDone = leftBytes <= 0;

@@ -12,14 +12,14 @@ import { incidentsOf } from './incidents.ts';
 function episode(sinceMs: number, changes: Partial<Episode> & { readonly faultEndMs?: number } = {}) {
   const endMs = sinceMs + 100;
   const fill = { peak: 0.5, after: 0.4 };
-  return { sinceMs, recoveredMs: endMs, untilMs: endMs, movedUntilMs: endMs, movedBytes: 5, fill, ...changes };
+  return { sinceMs, recoveredMs: endMs, untilMs: endMs, fill, ...changes };
 }
 
 /** Moves begin up to 30 ms after their cause. The window of the episode at N ms has a p99 of N + 1 ms. */
 function incidents(
   all: ReturnType<typeof episode>[],
   record: Parts<LongRunRecord> = {},
-  steps: [number, number][] = [],
+  spans: [number, number][] = all.map(({ sinceMs, untilMs }) => [sinceMs, untilMs]),
   onsets: Onset[] = [],
 ) {
   const episodes = all.map(({ sinceMs }) => episodeOf(momentWith({ atMs: sinceMs, sinceMs, perS: 1 + sinceMs })));
@@ -29,8 +29,8 @@ function incidents(
   measurements.cover(moments);
   const timeline = {
     latestCauseMs: () => 1_000,
-    steps: { all: steps.map(([startMs, endMs]) => ({ startMs, endMs })) },
   };
+  const steps = spans.map(([atMs, endMs]) => ({ atMs, endMs, bytes: 5, arrivals: [], sources: [] }));
   const run = partial<LongRun>({
     servedMs: 2_050,
     start: { settings: { settleMs: 10, planEveryMs: 10 } },
@@ -40,7 +40,7 @@ function incidents(
     atMs: sinceMs,
     fault: faultEndMs ? { endMs: faultEndMs } : {},
   }));
-  return incidentsOf(run, partial({ events, assumed: {}, endMs: 0, ...record }), { measurements, onsets }, []);
+  return incidentsOf(run, partial({ events, assumed: {}, endMs: 0, ...record }), { measurements, onsets }, steps, []);
 }
 
 it('gives each event its own row, which ends with the run at the latest', () => {
@@ -74,11 +74,11 @@ it.each([
   expect(incidents([episode(0, first), episode(atMs)])).toHaveLength(count);
 });
 
-it('takes the longest step of the moves, as far as it lies in the incident', () => {
-  const tookMs = (...steps: [number, number][]) => incidents([episode(1_000)], {}, steps)[0]?.tookMs;
-  expect(tookMs([0, 1_010], [1_020, 1_060], [1_070, 9_000])).toBe(40);
-  expect(tookMs([0, 1_000])).toBe(100);
-  expect(incidents([episode(0, { movedUntilMs: undefined })])[0]).not.toHaveProperty('tookMs');
+it('sums the steps of an incident, without the calm between them', () => {
+  const tookMs = (...steps: [number, number][]) =>
+    incidents([episode(1_000, { faultEndMs: 1_900 })], {}, steps)[0]?.tookMs;
+  expect(tookMs([1_000, 1_040], [1_900, 1_930])).toBe(70);
+  expect(tookMs()).toBeUndefined();
 });
 
 it('blames stuck moves on the event that caused them, but not a refused order', () => {

@@ -71,7 +71,6 @@ describe('work that ends', () => {
     expect(run.observed.episodes.all.at(-1)).toMatchObject({
       sinceMs: 610_000,
       recoveredMs: aboutSeconds(1_410),
-      movedBytes: 8 * GB,
     });
     expect(run.observed.moments.busiest).toMatchObject({ sinceMs: 610_000, isDegraded: true, slowdown: 0 });
     expect([run.hasChanged, run.observed.hasHeldBack]).toEqual([false, false]);
@@ -97,7 +96,7 @@ describe('work that ends', () => {
       [null, 0.08],
     ]);
     expect(bounds[0]).toMatchObject({ by: 'moves', ms: 800_000 });
-    expect(run.observed.episodes.all).toMatchObject([{ untilMs: aboutSeconds(1_400), movedBytes: 8 * GB }]);
+    expect(run.observed.episodes.all).toMatchObject([{ untilMs: aboutSeconds(1_400) }]);
     expect(run.observed.moments.busiest?.snapshot().transfers).toMatchObject([
       { from: 'data-1', to: 'data-4', bytesPerS: 10 * MB, topBytesPerS: 10 * MB, missed: undefined },
     ]);

@@ -8,7 +8,7 @@ export function withoutWindowArtefacts(
   { owners }: LongRunSnapshot,
   replicaBytes: number,
 ): RunRecord {
-  const { workLeft, crowding, forcedSpread, refusals, holdings, moveTime, ...rest } = record;
+  const { workLeft, crowding, forcedSpread, refusals, holdings, moveSteps, moveTime, ...rest } = record;
   const { nodes, buckets, imbalance, ledger } = record;
   const constant = <T>(value: T) => new Array<T>(buckets.count).fill(value);
   const owned = new Map<NodeId, number>();

@@ -1,0 +1,117 @@
+import { groupBy, itemAt, sumOf } from '../../../sim/base/collections.ts';
+import { lastByteMsOf, mergeArrivals } from '../../../sim/record/moves/steps.ts';
+import type { MoveStep, RunRecord } from '../../../sim/record/schema.ts';
+import { countWithNoun, formatBytes, formatMs, formatWhen, shorten } from '../../answer/format.ts';
+import { describeStepLimit, nameSteps, placementCaveat } from '../../compare/answer.ts';
+import { shareRows } from './heat-rows.ts';
+import type { NodeLoad } from './node-loads.ts';
+
+/** With more than `nodes` receivers or sources, most share a row or column with their host, rack or zone. */
+const MAX_ROWS = { nodes: 20, shared: 14 };
+
+/** A step with the name of its event. `timedFromMs` is null if the time to balance does not count it. */
+type NamedStep = MoveStep & { what: string; timedFromMs: number | null; isUnfinished: boolean };
+
+export type MovePanel = ReturnType<typeof panelOf>;
+
+/** A panel for each step that names its disks, in order of time. All panels together have about `blocks` blocks. */
+export function movePanels(record: RunRecord, nodes: readonly NodeLoad[], blocks: number) {
+  const all = record.standIn?.isAside ? [] : stepsOf(record);
+  const steps = all.filter(({ arrivals }) => arrivals.some(({ to }) => to !== ''));
+  return {
+    panels: steps.map((step) => panelOf(step, record, nodes, blocks / steps.length)),
+    /** When the steps began that are too small to name their disks. */
+    othersMs: all.flatMap((step) => (steps.includes(step) ? [] : (step.atMs ?? 0))),
+  };
+}
+
+function stepsOf(record: RunRecord): NamedStep[] {
+  const { moveSteps, figures } = record;
+  if (moveSteps === undefined) return listedMovesOf(record);
+  const ofFaults = nameSteps(record).map((step) => ({ ...step, timedFromMs: step.atMs }));
+  const { value, atLeast } = figures['timeToBalanceMs'] ?? {};
+  const isTimed = ofFaults.length === 0 && Boolean(value);
+  const about = { what: 'Without a fault', timedFromMs: isTimed ? 0 : null, isUnfinished: isTimed && atLeast === true };
+  return [
+    ...moveSteps.flatMap((step) => (step.atMs === null ? { ...step, ...about } : [])),
+    ...ofFaults.toSorted((a, b) => a.atMs - b.atMs),
+  ];
+}
+
+/** An older record does not say which event caused a transfer, nor which disks a repair read. */
+function listedMovesOf({ longRun, ledger, scenario }: RunRecord): NamedStep[] {
+  const { entries, omitted } = longRun?.moves ?? ledger;
+  const moves = entries.filter(({ bytes }) => bytes > 0);
+  const arrivals = moves.map(({ to, cause, startMs, endMs, bytes }) => {
+    return { to, cause, startMs, endMs: endMs ?? Math.max(startMs, scenario.durationMs), bytes, transfers: 1 };
+  });
+  const what = omitted > 0 ? `The first ${entries.length} of ${entries.length + omitted} transfers` : 'All moves';
+  const sources = longRun || omitted > 0 ? [] : ledger.flows;
+  const step = { atMs: null, endMs: lastByteMsOf(arrivals), bytes: sumOf(moves, ({ bytes }) => bytes), arrivals };
+  return moves.length === 0 ? [] : [{ ...step, sources, what, timedFromMs: null, isUnfinished: omitted > 0 }];
+}
+
+function panelOf(step: NamedStep, record: RunRecord, nodes: readonly NodeLoad[], blocks: number) {
+  const { arrivals, sources, endMs } = step;
+  const last = arrivals.reduce((a, b) => (b.endMs > a.endMs ? b : a)).to;
+  const rows = linesOf(groupBy(arrivals, ({ to }) => to).keys(), [last, step.limit?.where], nodes);
+  const columns = linesOf(groupBy(sources, ({ from }) => from).keys(), [step.limit?.where], nodes);
+  const merged = mergeArrivals(
+    arrivals.map((each) => ({ ...each, to: rows.find(({ ids }) => ids.has(each.to))?.name ?? '' })),
+    blocks,
+  );
+  const total = (some: readonly { readonly bytes: number }[]) => sumOf(some, ({ bytes }) => bytes);
+  const hasPairs = sources.every(({ to }) => to !== undefined);
+  return {
+    what: step.what,
+    ...describeStep(step, last, record),
+    fromMs: step.timedFromMs ?? itemAt(merged, 0).startMs,
+    endMs,
+    bytes: step.bytes,
+    rows: rows.map(({ name, section }) => {
+      const own = merged.filter(({ to }) => to === name);
+      return { name, section, isLast: name === last, bytes: total(own), arrivals: own };
+    }),
+    sources: columns.map(({ name, ids }) => {
+      const own = sources.filter(({ from }) => ids.has(from));
+      const byRow = hasPairs ? rows.map((row) => total(own.filter(({ to = '' }) => row.ids.has(to)))) : [];
+      return { name, bytes: total(own), byRow };
+    }),
+  };
+}
+
+/** The rows or columns of these disks, by the run map's rule. */
+function linesOf(ids: Iterable<string>, notable: readonly (string | undefined)[], all: readonly NodeLoad[]) {
+  const known = new Map(all.map((node) => [node.id, node]));
+  const nodes = Array.from(ids, (id) => known.get(id) ?? { id, section: '', series: {}, states: [] });
+  const { rows } = shareRows(nodes, () => nodes.filter(({ id }) => notable.includes(id)), MAX_ROWS);
+  // Hosts or racks in different zones may share a name.
+  return rows.map(({ name, members }, i) => {
+    const sections = new Set(members.map(({ section }) => section));
+    const twins = rows.slice(0, i).filter((other) => other.name === name).length;
+    return {
+      name: twins > 0 ? `${name} (${twins + 1})` : name,
+      section: sections.size === 1 && members.length === 1 ? itemAt(members, 0).section : '',
+      ids: new Set(members.map(({ id }) => id)),
+    };
+  });
+}
+
+function describeStep(step: NamedStep, last: string, { longRun, scenario }: RunRecord) {
+  const { what, arrivals, bytes, atMs, endMs, timedFromMs, limit, isUnfinished } = step;
+  const receivers = groupBy(arrivals, ({ to }) => to);
+  const when = (ms: number) => formatWhen(longRun ? 'run' : 'trial', ms);
+  const time = timedFromMs === null ? '' : isUnfinished ? '; did not finish' : ` in ${formatMs(endMs - timedFromMs)}`;
+  const lastBytes = formatBytes(sumOf(receivers.get(last) ?? [], (each) => each.bytes));
+  const notes = [
+    atMs !== null && `Copying starts after ${formatMs(itemAt(arrivals, 0).startMs - atMs)}.`,
+    limit && `The speed is limited by ${describeStepLimit(limit)}.`,
+    !isUnfinished && `The last to finish is ${shorten(last, 32)}, ${when(endMs)}, with ${lastBytes}.`,
+    !longRun && endMs > scenario.durationMs && `The traffic ends ${when(scenario.durationMs)}.`,
+  ];
+  const caveat = longRun ? placementCaveat(longRun) : '';
+  return {
+    title: `${shorten(what, 80)}: ${formatBytes(bytes)} to ${countWithNoun(receivers.size, 'disk')}${time}${caveat}`,
+    note: notes.filter(Boolean).join(' '),
+  };
+}
