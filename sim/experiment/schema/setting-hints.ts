@@ -865,8 +865,9 @@ export type SettingHints = {
   sweep?: Record<string, Array<unknown>> | null;
   /** the variant that the others are compared with; the first one by default */
   baseline?: string;
-  /** number of seeds, counted from 1, or auto: as many as the answer needs @default 5 */
-  seeds?: number | "auto";
+  /** number of seeds, counted from 1; a list, such as [7]; or auto: as many as the answer needs @default
+   * 5 */
+  seeds?: number | Array<number> | "auto";
   /** custom figures */
   figures?: Array<CustomPart>;
   /** the figures that answer the question, the most important first. A variant cannot win if one of them

@@ -7,23 +7,32 @@ import { html, rawHtml } from '../../../reports/page/html.ts';
 import { groupBy } from '../../base/collections.ts';
 import { failureLogSpeedUpNotices, withTimeScaledRepair } from '../../experiment/faults/scaled-repair.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
+import type { Comparison } from '../../record/schema.ts';
 import type { Bundle, CustomCode } from './bundle.ts';
 import { renderForm } from './form.ts';
 import type { PlaygroundPlan } from './plan.ts';
 import { describeUnsupported } from './unsupported.ts';
 
-export async function playgroundPage(scenario: Scenario, plan: PlaygroundPlan, bundle: Bundle, custom: CustomCode) {
+export async function playgroundPage(
+  scenario: Scenario,
+  failures: Comparison['failures'],
+  plan: PlaygroundPlan,
+  bundle: Bundle,
+  custom: CustomCode,
+) {
   const { config } = plan;
   // If a failure log is sped up, the repair of faults that the reader adds is sped up too, so the page warns of it.
   const outages = failureLogSpeedUpNotices(withTimeScaledRepair(scenario, [])).map(formatNotice);
-  const links = html`<a href="report.html">Report</a><a href="#" aria-current="true">Playground</a>`;
+  const warnings = [...failureWarnings(failures), ...pageWarnings(plan, custom), ...outages];
+  const links = html`<a href="report.html">Report</a><a aria-current="true">Playground</a>`;
   const body = html`${topBar(links)}<main><p class="eyebrow"><b>${config.name}</b> · the simulator runs in this page</p>
 <h1>${scenario.question}</h1>
 <p class="answer">Select a node to crash, slow, drain or lose it</p>
 <p class="lede">Two variants run side by side on the same traffic. A fault that you add strikes both, at the moment
 shown. An algorithm from the menus takes its other settings from ${shorten(config.choices[0]?.variant ?? '')}.
 One seed names no winner: for that, see <a href="report.html">the report</a>.</p>
-${[...pageWarnings(plan, custom), ...outages].map((warning) => html`<p class="warnings">${warning}.</p>`)}
+${warnings.map((warning) => html`<p class="warnings">${warning}.</p>`)}
+<p class="warnings" id="address" role="alert" hidden></p>
 <noscript><p class="warnings">The playground needs scripts. The report reads without them.</p></noscript>
 <div class="needs-script"><div class="first">${renderForm(config)}
 <div class="picture"><div class="status"><ul id="trials" aria-live="polite"></ul>
@@ -31,7 +40,7 @@ ${[...pageWarnings(plan, custom), ...outages].map((warning) => html`<p class="wa
 <div id="figures"></div></div>
 <section id="repeat"><h2>Repeat it</h2>
 <p class="look">Save the scenario in the folder where you ran evenkeel. The command's report lists the same
-fingerprints. For a verdict, run <code>compare</code> on it, without <code>--seed</code>.</p>
+fingerprints. For a verdict, run <code>compare</code> on it with <code>--seeds auto</code>.</p>
 <ul id="fingerprints"></ul>
 <button id="copy" disabled>Copy scenario</button><output id="copied"></output>
 <pre id="command"></pre><details id="scenario"><summary>The scenario</summary><pre id="yaml"></pre></details>
@@ -39,6 +48,15 @@ fingerprints. For a verdict, run <code>compare</code> on it, without <code>--see
 <script type="text/plain" id="simulator">${rawHtml(bundle.simulator)}</script>
 <script type="text/plain" id="custom">${rawHtml(gzipBase64(custom.script))}</script>`;
   return scriptedPage(`${config.name} · playground`, body, config, bundle.application);
+}
+
+/** The first failure of each variant. */
+function failureWarnings(failures: Comparison['failures']): string[] {
+  return [...groupBy(failures, ({ variant }) => variant).values()]
+    .flatMap((own) => own.slice(0, 1))
+    .map(
+      ({ variant, seed, failure }) => `In the comparison, ${variant} failed on seed ${seed}: ${shorten(failure, 300)}`,
+    );
 }
 
 function* pageWarnings({ leftOut }: PlaygroundPlan, { unportable }: CustomCode): Generator<string> {

@@ -1,9 +1,10 @@
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
-import { propertiesOf } from '../../base/collections.ts';
+import { groupBy, propertiesOf } from '../../base/collections.ts';
 import { isUserError } from '../../base/errors.ts';
 import { quoteForShell } from '../../base/shell.ts';
+import { layOutClusterNodes } from '../../experiment/cluster/components.ts';
 import { metadataSettings } from '../../experiment/cluster/settings.ts';
 import { containsFunction } from '../../experiment/custom/modules/import-module.ts';
 import { importedUsedBytes } from '../../experiment/real-size.ts';
@@ -15,7 +16,7 @@ import { families } from '../../experiment/schema/scenario-schema.ts';
 import { commandLine } from '../../installation.ts';
 import { loadProfile } from '../../traffic/profile/profile-file.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
-import type { MenuChoice, PlaygroundConfig, TimingSettings } from './model/config.ts';
+import type { MenuChoice, PlaygroundConfig, PlaygroundNode, TimingSettings } from './model/config.ts';
 import {
   toYaml,
   trialInputKey,
@@ -79,6 +80,7 @@ export async function planPlayground(question: PlaygroundRequest): Promise<Playg
     profiles: await profilesOf(needed, root),
     parts: files.pluginInfos,
     choices: [...offered.map((name) => ({ name, shellWord: quoteForShell(name), variant: name })), ...others],
+    nodes: nodesOf(compared),
     pilot: pilot?.name,
     hasImportedBytes: needed.some(({ scenario }) => importedUsedBytes(scenario.cluster) > 0),
     initialEdits: { sides: offered.slice(0, 2), seed, loadFactor: 1, faults: [] },
@@ -128,6 +130,13 @@ function survivesYamlRoundTrip(variant: ResolvedVariant, readBack: (name: string
     if (isUserError(error)) return false;
     throw error;
   }
+}
+
+function nodesOf(variants: readonly ResolvedVariant[]): PlaygroundNode[] {
+  const nodes = variants.flatMap(({ scenario: { cluster } }) =>
+    layOutClusterNodes(cluster).map(({ id, role }) => ({ id, name: cluster.data.overrides[id]?.name ?? id, role })),
+  );
+  return [...groupBy(nodes, ({ id }) => id).values()].flatMap((same) => same.slice(0, 1));
 }
 
 function timingOf(variants: readonly ResolvedVariant[]): TimingSettings {

@@ -111,7 +111,7 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
 
   it('loses a node for good, and shows its whole repair', async () => {
     const slowly = sets('faults=[]', 'traffic.rate=20', 'cluster.settings.metadata.transfers.bytesPerSecond=30KiB');
-    const { page, complaints } = await opened([OWN_PARTS, '--variants', "it's <i>mine</i>", ...slowly]);
+    const { page, complaints } = await opened([OWN_PARTS, '--variants', "it's <i>mine</i>", ...slowly], { width: 400 });
     await fingerprintsOn(page);
     await page.locator('.tile').first().click();
     await page.getByRole('button', { name: 'Lose data-1' }).click();
@@ -119,11 +119,67 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     await fingerprintsOn(page);
     expect(Number(await page.inputValue('[name="duration"]'))).toBeGreaterThan(guessed);
     expect(await page.innerText('.moving')).toMatch(/\d+ under-replicated, .*moving/);
+    const [state, heading] = await Promise.all(['.moving', '.who'].map((each) => page.locator(each).boundingBox()));
+    expect(Number(state?.y) + Number(state?.height)).toBeLessThanOrEqual(Number(heading?.y) + Number(heading?.height));
     expect(await page.locator('.arc').count()).toBeGreaterThan(0);
     expect(await page.innerText('#figures')).toContain('Time to repair');
     await page.getByLabel('Moment').press('End');
     expect(await page.locator('.moving').count()).toBe(0);
     expect(complaints).toEqual([]);
+  });
+
+  it('keeps the edits of a cluster of hosts in its address, and explains an address that it cannot use', async () => {
+    const groups = { old: { hosts: 3 }, new: { hosts: 1, standby: true } };
+    const faults = [{ kind: 'add-nodes', target: 'group:new', at: '1s' }];
+    const hosts = sets(
+      `cluster.data=${JSON.stringify({ disksPerHost: 2, groups })}`,
+      `faults=${JSON.stringify(faults)}`,
+    );
+    const { page, complaints, inNode } = await opened([OWN_PARTS, ...hosts, ...sets('traffic.rate=30')]);
+    expect(await fingerprintsOn(page)).toEqual(inNode);
+    await page.locator('.tile[data-node="data-2"]').first().click();
+    await page.getByRole('button', { name: 'Slow data-2' }).dblclick();
+    expect(await page.locator('#faults li').count()).toBe(1);
+    await enter(page, 'factor', '1');
+    expect(await page.locator('#trials li').count()).toBe(0);
+    await enter(page, 'factor', '4');
+    await enter(page, 'at', '1.5');
+    await enter(page, 'seed', '7');
+    await page.getByLabel('Second side', { exact: true }).selectOption('balancer');
+    const edited = await fingerprintsOn(page);
+    expect(Object.keys(edited)).toHaveLength(2);
+    const address = page.url();
+    expect(address).toMatch(/&seed=7&slow=data-2&factor=4&at=1\.5$/);
+
+    await page.getByRole('link', { name: 'Report', exact: true }).click();
+    await page.goBack();
+    await page.reload();
+    expect(await fingerprintsOn(page)).toEqual(edited);
+    expect(await page.innerText('#faults b')).toBe('Slow the disk of data-2');
+
+    for (const [fragment, problem] of [
+      ['seed=7&crash=data-99&at=1', 'this cluster has no node “data-99”'],
+      ['seed=7&crash=data-1&at=9', '“at” is 9, but must be a number from 0 to 2.999'],
+    ]) {
+      await page.goto(address.replace(/#.*/, `#${fragment}`));
+      await page.getByRole('alert').getByText(`${problem}.`).waitFor();
+      expect(await fingerprintsOn(page)).toEqual(inNode);
+    }
+    await page.goto(address);
+    await page.getByRole('alert').waitFor({ state: 'hidden' });
+    expect(await fingerprintsOn(page)).toEqual(edited);
+    expect(complaints).toEqual([]);
+  });
+
+  it('offers a variant that failed in the comparison, and gives its error', async () => {
+    const file = join(out, 'broken.mjs');
+    const create = "create: () => ({ update() {}, onDone() {}, pick() { throw new Error('no pick'); } })";
+    await writeFile(file, `export default { name: 'broken', ${create} };`);
+    const { stdout } = await compare([OWN_PARTS, '--balancers', `random,${file}`, ...sets('faults=[]')]);
+    const { page } = await open(browser, resolve(JSON.parse(stdout).playground), { fragment: 'side=broken' });
+    expect(await page.innerText('p.warnings')).toMatch(/broken failed on seed 3: .*no pick/);
+    await fingerprintsOn(page);
+    expect(await page.innerText('#trials')).toMatch(/broken failed: .*pick threw: no pick/);
   });
 
   it('stops a trial that hangs, says why one fails, and marks the picture as outdated meanwhile', {

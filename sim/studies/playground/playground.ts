@@ -16,10 +16,11 @@ import type { UnsupportedReason } from './unsupported.ts';
 /** Returns the files of a comparison's playground, or the reason why there is none. */
 export async function buildPlayground(
   root: string,
-  { loaded }: Pick<ComparisonPlan, 'loaded'>,
+  planned: Pick<ComparisonPlan, 'loaded' | 'variants'>,
   trials: ComparisonTrials,
   options: Pick<ComparisonOptions, 'cache'>,
 ): Promise<ReportPageFile[] | UnsupportedReason> {
+  const { loaded } = planned;
   const { folder, comparison, records } = trials;
   if (comparison.backends !== undefined) return { kind: 'log' };
   const [seed] = comparison.seeds;
@@ -30,6 +31,8 @@ export async function buildPlayground(
       scorecard.baseline,
       chooseComparedVariant(scorecard, decision) ?? scorecard.baseline,
       ...scorecard.variants,
+      // The scorecard leaves out a variant whose trials all failed.
+      ...planned.variants,
     ]),
   ];
   const plan = await planPlayground({ root, folder, loaded, variants, seed, figure: decision.figure });
@@ -47,8 +50,9 @@ export async function buildPlayground(
   const custom = await bundleCustomCode(plugins, root);
   if ('kind' in custom) return custom;
   const bundle = await sharedBundle(runnerOptionsOf(root, options).cache);
+  const text = await playgroundPage(loaded.scenario, comparison.failures, plan, bundle, custom);
   return [
     ...Array.from(extracts, ([file, text]) => ({ name: basename(file), kind, text })),
-    { name: PLAYGROUND_FILE, kind: 'page', text: await playgroundPage(loaded.scenario, plan, bundle, custom) },
+    { name: PLAYGROUND_FILE, kind: 'page', text },
   ];
 }

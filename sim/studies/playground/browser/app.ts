@@ -1,6 +1,7 @@
 import { findIncident } from '../../../../reports/compare/statistics/harm/incident.ts';
 import { initialPlayerPosition, peakMoveRateAtMs } from '../../../../reports/page/motion/moments.ts';
 import { withUserNodeNames } from '../../../../reports/page/node-names.ts';
+import { isUserError } from '../../../base/errors.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import './without-eval.ts';
 import { readCompressedPayload } from '../../../../reports/page/browser/payload.ts';
@@ -9,12 +10,15 @@ import { BLUE_INDEX, SIDE_BY_SIDE_COLOUR_INDEXES } from '../../../../reports/pag
 import { html } from '../../../../reports/page/html.ts';
 import { animationOf, type RunAnimation } from '../../../../reports/page/motion/run-animation.ts';
 import type { AnimationPanel } from '../../../../reports/page/motion/scene.ts';
+import { addressOf, formInAddress, UNCHANGED_FORM } from '../model/address.ts';
 import type { Edits, PlaygroundConfig } from '../model/config.ts';
+import { actionsFor } from '../model/fault-actions.ts';
+import { summarizeRuns } from '../model/outcome.ts';
 import { durationForMoves, isMachineLoss } from '../model/repair.ts';
 import type { PlaygroundTrialState, WorkerMessage } from '../model/simulator.ts';
 import { CopyBox } from './copy-box.ts';
-import { DATA_NODE_ACTIONS, EditForm, OTHER_NODE_ACTIONS } from './edit-form.ts';
-import { findElement, onClick } from './elements.ts';
+import { EditForm } from './edit-form.ts';
+import { findElement, onClick, onSingleClick } from './elements.ts';
 import { figuresTable, fingerprintLine, trialStatusLine } from './results.ts';
 import { TrialWorker } from './trial-worker.ts';
 
@@ -42,6 +46,8 @@ class Playground {
   #animations: readonly RunAnimation[] = [];
   /** The partial recording of each side, shown while the first trials are still running. */
   readonly #partialRecord = new Map<string, { readonly partialRecord: PartialRecord; readonly untilMs: number }>();
+  /** The scenario's faults that the edited run is too short for. */
+  #droppedFaults: readonly string[] = [];
   #hasResults = false;
   #isPressed = false;
   /** True while the picture still shows a run from before the latest edit. */
@@ -59,7 +65,7 @@ class Playground {
     const picture = findElement('#picture', HTMLElement);
     const script = URL.createObjectURL(new Blob([simulator], { type: 'text/javascript' }));
     this.#config = config;
-    this.#form = new EditForm(config.timing, () => this.run());
+    this.#form = new EditForm(config.timing, () => this.#runEdited());
     this.#workers = [new TrialWorker(script), new TrialWorker(script)];
     // Redrawing pauses while the pointer is down, because a tile that is replaced mid-click would get no click event.
     picture.addEventListener('pointerdown', () => {
@@ -70,13 +76,38 @@ class Playground {
         this.#isPressed = false;
       });
     onClick('stop', () => this.#stop());
+    addEventListener('hashchange', () => this.runAddress());
   }
 
-  run(): void {
+  /** Runs the edits in the address. If one of them cannot be made, none is, since the figures would pass for all. */
+  runAddress(): void {
+    try {
+      this.#form.fill(formInAddress(location.hash, this.#config));
+      showAddressProblem('');
+    } catch (error) {
+      if (!isUserError(error)) throw error;
+      this.#form.fill(UNCHANGED_FORM);
+      showAddressProblem(`The address cannot be used: ${error.message}. The page runs the scenario without edits.`);
+    }
+    this.#repair = undefined;
+    this.#nextMs = undefined;
+    this.#run(this.#form.read());
+  }
+
+  #runEdited(): void {
+    const edits = this.#form.read();
+    if (edits !== undefined) {
+      // An edit adds no step to the history, so that Back leaves the page.
+      history.replaceState(null, '', `#${addressOf(this.#form.filled)}`);
+      showAddressProblem('');
+    }
+    this.#run(edits);
+  }
+
+  #run(edits: Edits | undefined): void {
     // Clear the old trials first, or stopping one side would show the other side's outdated result.
     this.#trials.clear();
     this.#stop();
-    const edits = this.#form.read();
     this.#trials = new Map(edits?.sides.map((side) => [side, { kind: 'running', activity: 'starting' }]));
     this.#isStale = this.#animations.length > 0;
     this.#partialRecord.clear();
@@ -99,10 +130,13 @@ class Playground {
   }
 
   #onMessage(edits: Edits, side: string, message: WorkerMessage): void {
-    if (message.kind === 'copy') return this.#copyBox.show(message.copy);
+    if (message.kind === 'copy') {
+      this.#droppedFaults = message.copy.droppedFaults;
+      return this.#copyBox.show(message.copy);
+    }
     if (message.kind === 'partial-record') return this.#showPartialRecord(side, message);
     this.#trials.set(side, message);
-    if (!this.#isRunning && this.#lengthenForRepair()) return this.run();
+    if (!this.#isRunning && this.#lengthenForRepair()) return this.#runEdited();
     if (!this.#isRunning) this.#showResults(edits);
     else if (message.kind === 'done' && !this.#hasResults)
       this.#showPartialRecord(side, { partialRecord: message.record, untilMs: Infinity });
@@ -172,7 +206,10 @@ class Playground {
       this.#panels,
       repairMs === undefined ? { subject, atMs: this.#nextMs ?? atMs } : { subject: 'data', atMs: repairMs },
     );
-    findElement('#figures', HTMLElement).innerHTML = figuresTable(records, faults, (side) => this.#colourOf(side)).text;
+    const summary = summarizeRuns(records, faults, { figure, droppedFaults: this.#droppedFaults });
+    findElement('#figures', HTMLElement).innerHTML = figuresTable(records, summary, (side) =>
+      this.#colourOf(side),
+    ).text;
     this.#hasResults = true;
     this.#nextMs = undefined;
     this.#repair = undefined;
@@ -186,10 +223,10 @@ class Playground {
     const nodes = this.#records[side]?.nodes ?? [];
     const node = nodes.find((each) => each.name === id) ?? nodes.find((each) => each.id === id);
     if (animation === undefined || node === undefined) return buttons;
-    for (const action of node.role === 'data' ? DATA_NODE_ACTIONS : OTHER_NODE_ACTIONS) {
+    for (const action of actionsFor(node)) {
       const button = Object.assign(document.createElement('button'), { textContent: `${action.verb} ${name}` });
-      button.addEventListener('click', () => {
-        this.#form.addFault(action, { id: node.id, name }, Math.min(atMs, animation.durationMs - 1));
+      onSingleClick(button, () => {
+        this.#form.addFault(action, { id: node.id, name, role: node.role }, Math.min(atMs, animation.durationMs - 1));
         if (isMachineLoss(action)) this.#repair = 'unmeasured';
         // Jump one frame ahead, to the first frame that lies wholly after the fault.
         this.#nextMs = Math.min(atMs + animation.frameMs, animation.durationMs - 1);
@@ -201,6 +238,10 @@ class Playground {
   }
 }
 
+function showAddressProblem(text: string): void {
+  Object.assign(findElement('#address', HTMLElement), { textContent: text, hidden: text === '' });
+}
+
 async function start(): Promise<void> {
   const [config, simulator, custom] = await Promise.all([
     readCompressedPayload('payload'),
@@ -208,7 +249,7 @@ async function start(): Promise<void> {
     readCompressedPayload('custom'),
   ]);
   document.documentElement.classList.add('script');
-  new Playground(JSON.parse(config), `${simulator}\n${custom}`).run();
+  new Playground(JSON.parse(config), `${simulator}\n${custom}`).runAddress();
   document.documentElement.dataset['ready'] = '';
 }
 

@@ -1,35 +1,20 @@
-import { html } from '../../../../reports/page/html.ts';
-import type { AddedFault, Edits, TimingSettings } from '../model/config.ts';
+import { type Html, html } from '../../../../reports/page/html.ts';
+import { UserError } from '../../../base/errors.ts';
+import { type FilledFault, type FilledForm, fieldsOf, RUN_FIELDS } from '../model/address.ts';
+import type { Edits, PlaygroundNode, TimingSettings } from '../model/config.ts';
+import type { FaultAction } from '../model/fault-actions.ts';
 import { durationForLoss, isMachineLoss, minReplaceAfterMs } from '../model/repair.ts';
-import { findElement } from './elements.ts';
+import { findElement, onSingleClick } from './elements.ts';
 
-/** A fault that the reader can inject into a node. */
-export interface FaultAction extends Pick<AddedFault, 'kind' | 'mode'> {
-  readonly verb: string;
-  /** The part of the node that is slowed. */
-  readonly slowed?: string;
-}
+/** A scenario refuses the factor 1, and a field cannot exclude its minimum. */
+const SLOW_FACTOR = { min: 1.01, usual: 10, max: 10_000 };
 
-const CRASH: FaultAction = { verb: 'Crash', kind: 'crash' };
-export const DATA_NODE_ACTIONS: readonly FaultAction[] = [
-  CRASH,
-  { verb: 'Slow', kind: 'slow-disk', slowed: 'disk' },
-  { verb: 'Drain', kind: 'drain' },
-  { verb: 'Lose', kind: 'crash', mode: 'machine' },
-];
-export const OTHER_NODE_ACTIONS: readonly FaultAction[] = [
-  CRASH,
-  { verb: 'Slow', kind: 'slow-cpu', slowed: 'processor' },
-];
-
-const SLOW_FACTOR = 10;
-
-/** The form with the reader's edits. Its input fields are the only place where the edits are stored. */
+/** The form with the reader's edits. Its input fields are the only place where the page keeps them. */
 export class EditForm {
   readonly #form = findElement('#edits', HTMLFormElement);
-  readonly #duration = findElement('[name="duration"]', HTMLInputElement);
-  readonly #replaceAfter = findElement('[name="replace"]', HTMLInputElement);
-  readonly #faults = new Map<Element, Pick<AddedFault, 'kind' | 'mode' | 'target'>>();
+  readonly #duration = runField('duration');
+  readonly #replaceAfter = runField('replace');
+  readonly #faults = new Map<Element, Omit<FilledFault, 'numbers'>>();
   readonly #timing: TimingSettings;
   readonly #onChange: () => void;
 
@@ -48,51 +33,67 @@ export class EditForm {
 
   /** Reads the edits from the form. Undefined if a field is invalid; the browser then shows why. */
   read(): Edits | undefined {
-    for (const at of this.#form.querySelectorAll('[name="at"]'))
-      at.setAttribute('max', String((readFieldMs(this.#duration) - 1) / 1_000));
+    this.#limitFaultTimes();
     if (!this.#form.reportValidity()) return undefined;
-    const data = new FormData(this.#form);
-    const ifChanged = (field: HTMLInputElement) =>
-      field.value === field.defaultValue ? undefined : readFieldMs(field);
+    const { numbers, faults } = this.filled;
     return {
-      sides: [...new Set(data.getAll('side').map(String))],
-      seed: Number(data.get('seed')),
-      loadFactor: Number(data.get('load')) / 100,
-      durationMs: ifChanged(this.#duration),
-      replaceAfterMs: ifChanged(this.#replaceAfter),
-      faults: Array.from(this.#faults, ([row, fault]) => {
-        const [at = 0, duration] = ['at', 'for']
-          .map((name) => readNumberField(row, name))
-          .map((s) => s && Math.round(1_000 * s));
-        return { ...fault, at, duration, factor: readNumberField(row, 'factor') };
+      sides: [...new Set(this.#sideMenus.map(({ value }) => value))],
+      seed: runField('seed').valueAsNumber,
+      loadFactor: runField('load').valueAsNumber / 100,
+      durationMs: numbers.duration && toMs(numbers.duration),
+      replaceAfterMs: numbers.replace && toMs(numbers.replace),
+      faults: faults.map(({ action: { kind, mode }, node, numbers: { at = 0, for: lasting, factor } }) => {
+        return { kind, mode, target: node.id, at: toMs(at), duration: lasting && toMs(lasting), factor };
       }),
     };
   }
 
+  get filled(): FilledForm {
+    const menus = this.#sideMenus;
+    const isAsOpened = menus.every(({ selectedOptions }) => selectedOptions[0]?.defaultSelected);
+    const changed = RUN_FIELDS.map(runField).filter((field) => field.valueAsNumber !== Number(field.defaultValue));
+    return {
+      sides: isAsOpened ? [] : menus.map(({ value }) => value),
+      numbers: numbersIn(changed),
+      faults: Array.from(this.#faults, ([row, fault]) => ({
+        ...fault,
+        numbers: numbersIn([...row.querySelectorAll('input')]),
+      })),
+    };
+  }
+
   /**
-   * Adds a fault to the form. Losing a machine also shortens the wait before repair, unless the reader has set it, and
-   * lengthens the run so that the repair is seen.
+   * Replaces all that the form holds.
+   *
+   * @throws UserError if a field refuses its number
    */
-  addFault({ verb, kind, mode, slowed }: FaultAction, node: { id: string; name: string }, atMs: number): void {
-    const seconds = Math.min(Math.round(atMs), readFieldMs(this.#duration) - 1) / 1_000;
-    const lasting = html`<input name="for" type="number" min="0.001" max="3600" step="any" placeholder="∞">`;
-    const row = document.createElement('li');
-    row.innerHTML = html`<b>${verb} ${slowed && `the ${slowed} of `}${node.name}</b>
-${slowed && html`<label>by ${numberField('factor', SLOW_FACTOR, 1, 10_000)} ×</label>`}
-<label>at ${numberField('at', seconds, 0, seconds)} s</label>
-${isMachineLoss({ mode }) ? html`<span>for good</span>` : html`<label>for ${lasting} s</label>`}
-<button type="button">Remove</button>`.text;
-    row.querySelector('button')?.addEventListener('click', () => {
-      this.#faults.delete(row);
-      row.remove();
-      this.#onChange();
-    });
-    this.#faults.set(row, { kind, mode, target: node.id });
-    findElement('#faults', HTMLElement).append(row);
-    if (isMachineLoss({ mode })) {
+  fill({ sides, numbers, faults }: FilledForm): void {
+    for (const row of this.#faults.keys()) this.#removeRow(row);
+    this.#form.reset();
+    for (const [i, side] of [...this.#form.querySelectorAll('.side')].entries()) chooseInMenus(side, sides[i]);
+    this.#showChosenMenus();
+    for (const [name, value] of Object.entries(numbers)) runField(name).valueAsNumber = value;
+    for (const fault of faults) this.#addRow(fault);
+    this.#limitFaultTimes();
+    const refused = this.#form.querySelector<HTMLInputElement>('input:invalid');
+    if (refused === null) return;
+    const { name, value, min, max, step } = refused;
+    throw new UserError(`“${name}” is ${value}, but must be a ${step ? '' : 'whole '}number from ${min} to ${max}`);
+  }
+
+  /**
+   * Adds a fault to the form, unless it has that fault already. Losing a machine also shortens the wait before repair,
+   * unless the reader has set it, and lengthens the run so that the repair is seen.
+   */
+  addFault(action: FaultAction, node: PlaygroundNode, atMs: number): void {
+    const at = Math.min(Math.round(atMs), toMs(this.#duration.valueAsNumber) - 1) / 1_000;
+    const { numbers, faults } = this.filled;
+    if (!faults.some((fault) => fault.action === action && fault.node.id === node.id && fault.numbers.at === at))
+      this.#addRow({ action, node, numbers: { at, factor: SLOW_FACTOR.usual } });
+    if (isMachineLoss(action)) {
       const wait = this.#replaceAfter;
-      if (wait.value === wait.defaultValue) wait.valueAsNumber = minReplaceAfterMs(this.#timing) / 1_000;
-      this.raiseDuration(durationForLoss(atMs, { ...this.#timing, replaceAfterMs: readFieldMs(wait) }));
+      if (numbers.replace === undefined) wait.valueAsNumber = minReplaceAfterMs(this.#timing) / 1_000;
+      this.raiseDuration(durationForLoss(atMs, { ...this.#timing, replaceAfterMs: toMs(wait.valueAsNumber) }));
     }
     this.#onChange();
   }
@@ -103,6 +104,43 @@ ${isMachineLoss({ mode }) ? html`<span>for good</span>` : html`<label>for ${last
     if (!(seconds > this.#duration.valueAsNumber)) return false;
     this.#duration.valueAsNumber = seconds;
     return true;
+  }
+
+  #addRow({ action, node, numbers }: FilledFault): void {
+    const { verb, slowed } = action;
+    const field = (name: keyof typeof numbers, limits: Html) =>
+      html`<input name="${name}" type="number" step="any" value="${numbers[name]}" ${limits}>`;
+    const labels = {
+      factor: html`by ${field('factor', html`min="${SLOW_FACTOR.min}" max="${SLOW_FACTOR.max}" required`)} ×`,
+      at: html`at ${field('at', html`min="0" required`)} s`,
+      for: html`for ${field('for', html`min="0.001" max="3600" placeholder="∞"`)} s`,
+    };
+    const row = document.createElement('li');
+    row.innerHTML = html`<b>${verb} ${slowed && `the ${slowed} of `}${node.name}</b>
+${fieldsOf(action).map((name) => html`<label>${labels[name]}</label>`)}
+${isMachineLoss(action) && html`<span>for good</span>`}`.text;
+    const remove = Object.assign(document.createElement('button'), { type: 'button', textContent: 'Remove' });
+    onSingleClick(remove, () => {
+      this.#removeRow(row);
+      this.#onChange();
+    });
+    row.append(remove);
+    this.#faults.set(row, { action, node });
+    findElement('#faults', HTMLElement).append(row);
+  }
+
+  #removeRow(row: Element): void {
+    this.#faults.delete(row);
+    row.remove();
+  }
+
+  #limitFaultTimes(): void {
+    for (const at of this.#form.querySelectorAll('[name="at"]'))
+      at.setAttribute('max', String((toMs(this.#duration.valueAsNumber) - 1) / 1_000));
+  }
+
+  get #sideMenus(): HTMLSelectElement[] {
+    return [...this.#form.querySelectorAll<HTMLSelectElement>('[name="side"]:enabled')];
   }
 
   /**
@@ -119,15 +157,22 @@ ${isMachineLoss({ mode }) ? html`<span>for good</span>` : html`<label>for ${last
   }
 }
 
-function numberField(name: string, value: number, min: number, max: number) {
-  return html`<input name="${name}" type="number" min="${min}" max="${max}" step="any" value="${value}" required>`;
+function chooseInMenus(side: Element, choice: string | undefined): void {
+  const [kinds, ...menus] = side.querySelectorAll('select');
+  const menu = menus.find(({ options }) => [...options].some(({ value }) => value === choice));
+  if (kinds === undefined || menu === undefined || choice === undefined) return;
+  kinds.value = menu.dataset['kind'] ?? '';
+  menu.value = choice;
 }
 
-function readNumberField(row: Element, name: string): number | undefined {
-  const input = row.querySelector<HTMLInputElement>(`[name="${name}"]`);
-  return input?.value ? input.valueAsNumber : undefined;
+function runField(name: string): HTMLInputElement {
+  return findElement(`[name="${name}"]`, HTMLInputElement);
 }
 
-function readFieldMs(seconds: HTMLInputElement): number {
-  return Math.round(1_000 * seconds.valueAsNumber);
+function numbersIn(fields: readonly HTMLInputElement[]): Record<string, number> {
+  return Object.fromEntries(fields.filter(({ value }) => value !== '').map((each) => [each.name, each.valueAsNumber]));
+}
+
+function toMs(seconds: number): number {
+  return Math.round(1_000 * seconds);
 }

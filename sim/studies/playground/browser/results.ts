@@ -2,8 +2,7 @@ import { colourClass } from '../../../../reports/page/colours.ts';
 import { answerLinesHtml } from '../../../../reports/page/first-screen/lines.ts';
 import { type Html, html } from '../../../../reports/page/html.ts';
 import type { RunRecord } from '../../../record/schema.ts';
-import type { AddedFault } from '../model/config.ts';
-import { summarizeRuns } from '../model/outcome.ts';
+import type { summarizeRuns } from '../model/outcome.ts';
 import type { PlaygroundTrialState } from '../model/simulator.ts';
 
 export function trialStatusLine(side: string, state: PlaygroundTrialState, colour: number): Html {
@@ -32,10 +31,9 @@ export function fingerprintLine({ variant, seed, fingerprint }: RunRecord): Html
 /** The table of figures for the finished runs, with their answer and warnings below it. */
 export function figuresTable(
   records: readonly RunRecord[],
-  added: readonly AddedFault[],
+  { headline, lines, warnings, rows }: ReturnType<typeof summarizeRuns>,
   colourOf: (side: string) => number,
 ): Html {
-  const { headline, lines, warnings, rows } = summarizeRuns(records, added);
   const items = warnings.map((warning) => html`<li>${warning}.</li>`);
   const body = rows.map(
     ({ label, cells }) => html`<tr><th>${label}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`,

@@ -10,6 +10,8 @@ export interface PlaygroundConfig {
   readonly profiles: Readonly<Record<string, Profile>>;
   readonly parts: readonly PluginInfo[];
   readonly choices: readonly MenuChoice[];
+  /** The nodes of all variants, which a fault in the address may name. */
+  readonly nodes: readonly PlaygroundNode[];
   /** The variant whose run decided, in the comparison, which nodes the fault target `hottest` stands for. */
   readonly pilot: string | undefined;
   /** True if the cluster has imported data, so that a drain would start a long run, which the page cannot play. */
@@ -20,6 +22,13 @@ export interface PlaygroundConfig {
   readonly figure: string;
   /** The command line that starts `evenkeel run` in the user's project. */
   readonly runCommand: string;
+}
+
+export interface PlaygroundNode {
+  readonly id: string;
+  /** The user's name for the node, or else its id. */
+  readonly name: string;
+  readonly role: string;
 }
 
 /** The timing settings of the first variant, except `downAfterMs`, which is the longest of all variants. */

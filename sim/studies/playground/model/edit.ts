@@ -1,6 +1,7 @@
 import { parse } from 'yaml';
+import { nameKindOfFault } from '../../../../reports/answer/messages/script.ts';
 import { mapValues, propertiesOf } from '../../../base/collections.ts';
-import { parseDuration } from '../../../base/units.ts';
+import { formatMs, parseDuration } from '../../../base/units.ts';
 import { isAtOrBelow } from '../../../experiment/scenario/file/override.ts';
 import { parseScenarioQuantities } from '../../../experiment/scenario/file/quantities.ts';
 import { valueAt } from '../../../experiment/scenario/file/set-path.ts';
@@ -17,19 +18,21 @@ export interface EditedScenario {
   readonly file: string;
   readonly yaml: string;
   readonly command: string;
+  /** The scenario's own faults that would begin after the edited end: `the slow disk at 8 s`. */
+  readonly droppedFaults: readonly string[];
 }
 
 export function editedScenarioOf(config: PlaygroundConfig, edits: Edits): EditedScenario {
   const choices = edits.sides.flatMap((side) => config.choices.find(({ name }) => name === side) ?? []);
-  const scenario = applyEdits(config, choices, edits);
+  const { scenario, droppedFaults } = applyEdits(config, choices, edits);
   const file = `${scenario.name}.yaml`;
   const command = `${config.runCommand} ${file} --variants ${choices.map(({ shellWord }) => shellWord).join()} --seed ${edits.seed}`;
   const head = `Save as ${file} in the folder where you ran evenkeel, and run:\n${command}`.replace(/^/gm, '# ');
-  return { file, command, yaml: `${head}\n${toYaml(scenario)}` };
+  return { file, command, yaml: `${head}\n${toYaml(scenario)}`, droppedFaults };
 }
 
-function applyEdits(config: PlaygroundConfig, choices: readonly MenuChoice[], edits: Edits): WrittenScenario {
-  const { loadFactor, durationMs, replaceAfterMs, faults } = edits;
+function applyEdits(config: PlaygroundConfig, choices: readonly MenuChoice[], edits: Edits) {
+  const { seed, loadFactor, durationMs, replaceAfterMs, faults } = edits;
   const isAsWritten = loadFactor === 1 && faults.length === 0 && (durationMs ?? replaceAfterMs) === undefined;
   const original: WrittenScenario = parse(config.yaml);
   const variantOf = ({ variant, algorithm }: Pick<MenuChoice, 'variant' | 'algorithm'>): WrittenVariant => {
@@ -45,19 +48,24 @@ function applyEdits(config: PlaygroundConfig, choices: readonly MenuChoice[], ed
     name: `${config.name}-edited`,
     variants: Object.fromEntries(kept.map((choice) => [choice.name, variantOf(choice)])),
     baseline: kept[0]?.name,
+    seeds: [seed],
   };
+  const dropped = new Set<string>();
   if (loadFactor !== 1)
     scenario = changeField(scenario, 'traffic', (traffic) => scaledTraffic(traffic, loadFactor, config));
   if (durationMs !== undefined) {
     scenario = changeField(scenario, 'duration', () => durationMs);
-    scenario = changeField(scenario, 'faults', (own = []) =>
-      [own].flat().filter((fault) => startMsOf(fault) < durationMs),
-    );
+    scenario = changeField(scenario, 'faults', (own = []) => {
+      const late = [own].flat().filter((fault) => startMsOf(fault) >= durationMs);
+      for (const fault of late) dropped.add(describeFault(fault));
+      return [own].flat().filter((fault) => !late.includes(fault));
+    });
   }
   if (faults.length > 0) scenario = changeField(scenario, 'faults', (own = []) => [own, faults].flat());
   if (replaceAfterMs !== undefined) scenario = setInEachVariant(scenario, REPLACE_AFTER, replaceAfterMs);
   const movesData = faults.some((fault) => fault.kind === 'drain' || isMachineLoss(fault));
-  return config.hasImportedBytes && movesData ? setInEachVariant(scenario, 'cluster.stored', 'none') : scenario;
+  if (config.hasImportedBytes && movesData) scenario = setInEachVariant(scenario, 'cluster.stored', 'none');
+  return { scenario, droppedFaults: [...dropped] };
 }
 
 const REPLACE_AFTER = 'cluster.settings.metadata.replaceAfterMs';
@@ -65,6 +73,10 @@ const REPLACE_AFTER = 'cluster.settings.metadata.replaceAfterMs';
 function startMsOf(fault: unknown): number {
   const { at = 0 } = propertiesOf(fault);
   return typeof at === 'string' ? (parseDuration(at) ?? 0) : Number(at);
+}
+
+function describeFault(fault: unknown): string {
+  return `the ${nameKindOfFault(String(propertiesOf(fault)['kind']))} at ${formatMs(startMsOf(fault))}`;
 }
 
 function setInEachVariant(scenario: WrittenScenario, path: string, value: unknown): WrittenScenario {

@@ -1,3 +1,4 @@
+import { formatShortList } from '../../../../reports/answer/format.ts';
 import { answerComparison, formatMeanWithSeedCount } from '../../../../reports/compare/answer.ts';
 import { cellOf, type ScorecardRow } from '../../../../reports/compare/statistics/scorecard.ts';
 import { formatMs } from '../../../base/units.ts';
@@ -9,12 +10,24 @@ import { durationForMoves } from './repair.ts';
 /** The metadata service takes about this long to declare a node down. */
 const FAILURE_DETECTION_MS = 5_000;
 
+interface SummaryOptions {
+  /** The figure that decided the comparison. */
+  readonly figure?: string;
+  readonly droppedFaults?: readonly string[];
+}
+
 /** The figures of the displayed runs, with the answer and the warnings that a report would give. */
-export function summarizeRuns(records: readonly RunRecord[], added: readonly AddedFault[]) {
+export function summarizeRuns(
+  records: readonly RunRecord[],
+  added: readonly AddedFault[],
+  { figure: deciding, droppedFaults = [] }: SummaryOptions = {},
+) {
   const comparison = comparisonOf(records);
   const { headline, lines, scorecard, notices, notes, details } = answerComparison({ comparison, records });
   const inLines = notices.filter((each) => !notes.includes(each) && !details.includes(each)).map(noticeKey);
-  const rows = scorecard.rows.filter(isRowShown);
+  // Other sides have other main figures, but these rows stay whatever is compared.
+  const kept = [deciding, 'availability', ...scorecard.slos.map(({ figure }) => figure)];
+  const rows = scorecard.rows.filter((row) => kept.includes(row.figure) || isRowShown(row));
   // Caveats are produced only for figures that the scenario asks for, so all displayed figures count as asked for.
   const answeredBy = rows.map(({ figure }) => figure);
   const asked = records.map((record) => ({ ...record, scenario: { ...record.scenario, answeredBy } }));
@@ -30,6 +43,7 @@ export function summarizeRuns(records: readonly RunRecord[], added: readonly Add
     headline,
     lines,
     warnings: [
+      droppedFaults.length === 0 ? [] : `The run ends before ${formatShortList(droppedFaults)}: raise Duration`,
       neededMs === undefined
         ? []
         : `Data still moves after the picture ends: set Duration to ${neededMs / 1_000} s to see it`,
@@ -51,7 +65,7 @@ function isWarning({ kind, severity }: Notice): boolean {
 
 /** The table shows the figures that the scenario asks for, and those that an added fault may change. */
 function isRowShown({ headline, figure, cells }: ScorecardRow): boolean {
-  if (headline !== null || figure === 'availability') return true;
+  if (headline !== null) return true;
   return (
     ['timeToFullRedundancyMs', 'bytesMoved'].includes(figure) && cells.some(({ mean, atLeast }) => mean || atLeast)
   );
