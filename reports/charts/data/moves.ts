@@ -1,6 +1,5 @@
 import { groupBy, itemAt, sumOf } from '../../../sim/base/collections.ts';
-import { lastByteMsOf, mergeArrivals } from '../../../sim/record/moves/steps.ts';
-import type { MoveStep, RunRecord } from '../../../sim/record/schema.ts';
+import { lastByteMsOf, type MoveStep, mergeArrivals, type RunRecord } from '../../../sim/record/schema.ts';
 import { countWithNoun, formatBytes, formatMs, formatWhen, shorten } from '../../answer/format.ts';
 import { describeStepLimit, nameSteps, placementCaveat } from '../../compare/answer.ts';
 import { shareRows } from './heat-rows.ts';

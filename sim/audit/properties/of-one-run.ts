@@ -2,8 +2,7 @@ import { sum } from 'simple-statistics';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { blockName, partitionOf } from '../../algorithms/hashes/hash.ts';
 import { mergeMachineSpec } from '../../experiment/cluster/machines.ts';
-import { unionOf } from '../../record/moves/spans.ts';
-import { lastByteMsOf } from '../../record/moves/steps.ts';
+import { lastByteMsOf, sumOfStepsMs } from '../../record/schema.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { drawSilentDamage } from './draw.ts';
 import {
@@ -157,18 +156,16 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
       // Other rebalancers, and writes that miss a replica, move data without any fault.
       const isAllCharged = followsPlacement(run) && !hasWrites(run) && truth.copies.length > 0;
       const causes = scenario.faults.flatMap(({ at, duration = 0 }) => [Number(at), Number(at) + Number(duration)]);
-      const steps = (run.record.moveSteps ?? []).flatMap(({ atMs, endMs }) =>
-        atMs === null ? [] : { startMs: atMs, endMs },
-      );
+      const steps = (run.record.moveSteps ?? []).flatMap(({ atMs, endMs }) => (atMs === null ? [] : { atMs, endMs }));
       const isAtFault = (atMs: number) => causes.some((ms) => !checkEqual('', atMs, ms, 0.01));
-      const stray = steps.find(({ startMs }) => !isAtFault(startMs));
+      const stray = steps.find(({ atMs }) => !isAtFault(atMs));
       return [
         checkAtLeast('the time from the first fault to the last byte', lastMs - firstMs, time),
         checkAtLeast('the bytes after the first fault', truth.bytesAfter(firstMs), charged, 2),
         isHarmless && checkEqual('timeToBalanceMs of a harmless fault', time, 0),
-        checkEqual('timeToBalanceMs against its steps', time, unionOf(steps).totalMs(), 0.01 * (1 + steps.length)),
+        checkEqual('timeToBalanceMs against its steps', time, sumOfStepsMs(steps), 0.01 * (1 + steps.length)),
         isAllCharged && checkEqual('the end of the last step', lastByteMsOf(steps), lastMs, 0.01),
-        isAllCharged && stray !== undefined && `no fault struck at ${stray.startMs} ms, where a step begins`,
+        isAllCharged && stray !== undefined && `no fault struck at ${stray.atMs} ms, where a step begins`,
       ];
     },
   },

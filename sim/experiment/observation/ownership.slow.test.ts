@@ -16,7 +16,7 @@ const scenario = smallScenario({
   ],
 });
 const record = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
-const { holdings, ledger, figures } = record;
+const { holdings, ledger, figures, moveSteps = [] } = record;
 if (holdings === undefined) throw new Error('no holdings');
 const sampleAt = (ms: number) => holdings.atMs.findLastIndex((atMs) => atMs <= ms);
 const nodeAt = (id: string, ms: number) => {
@@ -56,7 +56,10 @@ describe('the data that a record says each node holds', () => {
   it('counts bytes as left to move from their own fault on', () => {
     const left = [900, 1_100, 6_900, 7_100, 12_000].map((ms) => holdings.leftBytes?.[sampleAt(ms + 50)]);
     expect(left).toEqual([0, movedBytes('join'), 0, movedBytes('drain'), 0]);
-    expect(holdings.lastByteMs).toBeCloseTo(1_000 + (figures['timeToBalanceMs']?.value ?? 0), 1);
+    const [join, drain] = moveSteps;
+    expect(holdings.lastByteMs).toBeCloseTo(Number(drain?.endMs), 1);
+    const stepsMs = Number(join?.endMs) - 1_000 + Number(drain?.endMs) - 7_000;
+    expect(figures['timeToBalanceMs']?.value).toBeCloseTo(stepsMs, 1);
   });
 });
 

@@ -1,14 +1,12 @@
 import { groupBy, sumOf } from '../../base/collections.ts';
 import type { NodeId } from '../../host.ts';
 import { roundTime } from '../round.ts';
-import type { Arrival, MoveStep, StepLimit } from '../schema.ts';
+import { type Arrival, lastByteMsOf, type MoveStep, mergeArrivals, type StepLimit } from '../schema.ts';
 
 /** A failure log can have hundreds of steps. Only this many, the largest, name their disks. */
 const MAX_DETAILED_STEPS = 20;
 const MAX_ARRIVALS = 400;
 const MAX_PAIRS = 600;
-/** Merging begins with gaps of this share of the time, which no picture shows. */
-const MIN_GAP_SHARE = 0.001;
 
 /** The bytes that one transfer has delivered for one event. */
 export interface Delivery extends Arrival {
@@ -48,41 +46,6 @@ export function summariseSteps(deliveries: readonly Delivery[], limits?: StepLim
       };
     })
     .sort((a, b) => (a.atMs ?? -1) - (b.atMs ?? -1));
-}
-
-export function lastByteMsOf(arrivals: readonly Pick<Arrival, 'endMs'>[]): number {
-  return arrivals.reduce((ms, { endMs }) => Math.max(ms, endMs), 0);
-}
-
-/**
- * Joins arrivals of one receiver and cause across ever wider gaps, until at most `most` are left or none can be
- * joined. The result is in order of start, and keeps every total.
- */
-export function mergeArrivals(arrivals: readonly Arrival[], most: number): Arrival[] {
-  let merged = arrivals.toSorted((a, b) => a.startMs - b.startMs);
-  const spanMs = lastByteMsOf(merged) - (merged[0]?.startMs ?? 0);
-  for (let share = MIN_GAP_SHARE; merged.length > most && share < 2; share *= 2)
-    merged = joinAcross(share * spanMs, merged);
-  return merged;
-}
-
-function joinAcross(gapMs: number, arrivals: readonly Arrival[]): Arrival[] {
-  const joined: Arrival[] = [];
-  const latest = new Map<string, Arrival>();
-  for (const arrival of arrivals) {
-    const key = `${arrival.cause} ${arrival.to}`;
-    const last = latest.get(key);
-    if (last === undefined || arrival.startMs > last.endMs + gapMs) {
-      const own = { ...arrival };
-      latest.set(key, own);
-      joined.push(own);
-      continue;
-    }
-    last.endMs = Math.max(last.endMs, arrival.endMs);
-    last.bytes += arrival.bytes;
-    last.transfers += arrival.transfers;
-  }
-  return joined;
 }
 
 function sourcesOf(deliveries: readonly Delivery[]): MoveStep['sources'] {

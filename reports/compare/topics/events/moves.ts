@@ -1,6 +1,5 @@
 import { groupBy, sumOf } from '../../../../sim/base/collections.ts';
-import { lastByteMsOf } from '../../../../sim/record/moves/steps.ts';
-import { type Arrival, hasTag, type MoveStep, type RunRecord } from '../../../../sim/record/schema.ts';
+import { type Arrival, hasTag, lastByteMsOf, type MoveStep, type RunRecord } from '../../../../sim/record/schema.ts';
 import { listScriptedEvents, type ScriptedEvent } from './script.ts';
 
 /** A fault's planned time and that of its step may differ by a rounding. */

@@ -1,14 +1,14 @@
 import { max } from 'simple-statistics';
 import { groupBy, itemAt, sumOf } from '../../../../sim/base/collections.ts';
 import { SECOND_MS } from '../../../../sim/base/units.ts';
-import { unionOf } from '../../../../sim/record/moves/spans.ts';
-import { lastByteMsOf } from '../../../../sim/record/moves/steps.ts';
 import {
   definitionOf,
   hasTag,
+  lastByteMsOf,
   type RunRecord,
   requestScopeOf,
   SATURATED_UTILISATION,
+  sumOfStepsMs,
 } from '../../../../sim/record/schema.ts';
 import { latencyQuantileMs } from '../../statistics/harm/incident.ts';
 import { countRequests, outcomesByBucket, type RequestOutcomes } from '../../statistics/harm/outcomes.ts';
@@ -110,7 +110,7 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
       .flatMap(({ moves }) => (moves.isUnfinished ? (moves.steps ?? []) : []))
       .flatMap(({ arrivals }) => arrivals.filter(({ endMs }) => endMs <= record.scenario.durationMs));
     const isCounted = events.every(({ moves }) => moves.steps !== null);
-    const tookMs = unionOf(done.map((step) => ({ startMs: step.atMs, endMs: step.endMs }))).totalMs();
+    const tookMs = sumOfStepsMs(done);
     return {
       atMs,
       untilMs,

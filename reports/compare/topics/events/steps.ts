@@ -1,6 +1,5 @@
 import { itemAt, sumOf } from '../../../../sim/base/collections.ts';
-import { lastByteMsOf } from '../../../../sim/record/moves/steps.ts';
-import { DECISION_BY_OPERATOR, type RunRecord } from '../../../../sim/record/schema.ts';
+import { DECISION_BY_OPERATOR, lastByteMsOf, type RunRecord } from '../../../../sim/record/schema.ts';
 import { countWithNoun, formatNames } from '../../../answer/format.ts';
 import type { RecordWithLongRun } from '../../statistics/long-runs.ts';
 import { type EventMoves, movesOfIncidents } from './moves.ts';
