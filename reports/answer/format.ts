@@ -52,7 +52,11 @@ export function formatTimeOn(clock: Clock, atMs: number): string {
   return clock === 'run' ? formatRunClock(atMs) : `${formatMs(atMs)}${clock === 'window' ? ' into the window' : ''}`;
 }
 
-/** The same with its preposition: `at 12 s` or `on day 3, 10:00`. */
+export function formatPeriodOn(clock: Clock, startMs: number, endMs: number): string {
+  return clock === 'run' ? formatRunPeriod(startMs, endMs) : `${formatMs(startMs)} to ${formatTimeOn(clock, endMs)}`;
+}
+
+/** A time with its preposition: `at 12 s` or `on day 3, 10:00`. */
 export function formatWhen(clock: Clock, atMs: number): string {
   return `${clock === 'run' ? 'on' : 'at'} ${formatTimeOn(clock, atMs)}`;
 }

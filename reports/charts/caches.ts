@@ -38,7 +38,10 @@ export const cacheHitChart: Chart = {
   ],
   switches: () => [],
   drawable: (page) => page.variants.some(({ cacheHits }) => cacheHits?.all.some((ratio) => ratio !== null)),
-  table: { from: 'strips', columns: { variant: 'variant', node: 'node', t: 'time', ratio: 'hit ratio' } },
+  table: {
+    from: 'strips',
+    columns: { variant: 'variant', node: 'node', t: 'time', ratio: 'hit ratio, share of reads' },
+  },
   spec: (page) => {
     const x = timeEncoding(page, 't');
     const y = {

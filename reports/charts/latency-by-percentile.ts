@@ -39,7 +39,13 @@ export const latencyByPercentile: Chart = {
   drawable: (page) => page.variants.some((variant) => Object.values(variant.quantiles).some((list) => list.length > 0)),
   table: {
     from: 'quantiles',
-    columns: { variant: 'variant', quantile: 'quantile', ms: 'latency, ms', least: 'least of any seed', most: 'most' },
+    columns: {
+      variant: 'variant',
+      quantile: 'quantile',
+      ms: 'latency, ms',
+      least: 'least of any seed, ms',
+      most: 'most, ms',
+    },
   },
   spec: (page) => ({
     config: { ...CHART_CONFIG, padding: { left: 0, right: 4, top: 6, bottom: 2 } },

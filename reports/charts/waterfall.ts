@@ -1,4 +1,4 @@
-import { formatMs, formatValue, shorten } from '../answer/format.ts';
+import { formatMs, formatValue, formatWhen, shorten } from '../answer/format.ts';
 import { type Chart, type ChartRow, legendEntryIf } from './chart.ts';
 import type { PageData, SampledRequestTrace, ViewSelection } from './data/model.ts';
 import { CHART_CONFIG, type Layer, nominalField, pixelField, quantitativeField } from './parts/layers.ts';
@@ -21,10 +21,12 @@ export const waterfall: Chart = {
   absent: 'No request was followed; a scenario asks for it with followRequests: 500.',
   title: () => 'Where did sampled requests lose their time?',
   look: (page, choice) =>
-    `The ${MAX_SLOWEST} slowest of a sample` +
-    `${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and a typical one. ` +
-    'All bars have one scale, and each step stands below its caller. The innermost long bar is where the time went. ' +
-    'The run may have had far slower ones: run --request slowest follows the slowest.',
+    chooseRequests(page, choice).length === 0
+      ? 'No sampled request lies in the chosen window.'
+      : `The ${MAX_SLOWEST} slowest of a sample` +
+        `${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and a typical one. ` +
+        'All bars have one scale, and each step stands below its caller. The innermost long bar is where the time went. ' +
+        'The run may have had far slower ones: run --request slowest follows the slowest.',
   legend: (page, choice) => {
     const steps = chooseRequests(page, choice).flatMap((request) => stepRows(request, page));
     const isFailed = steps.some((step) => step['outcome'] !== '');
@@ -130,7 +132,7 @@ function chooseRequests(page: PageData, choice: ViewSelection): SampledRequestTr
 /** One row for the whole request, then a row for each step, placed below the step that called it. */
 function stepRows(request: SampledRequestTrace, { time }: PageData): ChartRow[] {
   const { op, key, at, latencyMs, status, spans } = request;
-  const name = `${op} ${key} at ${formatMs(at * time.msPerUnit)}`;
+  const name = `${op} ${key} ${formatWhen(time.clock, at * time.msPerUnit)}`;
   const below = (parent: number, depth: number): ChartRow[] =>
     spans.flatMap((span, i) => {
       if (span.parent !== parent) return [];

@@ -18,15 +18,13 @@ function partsWith(change: (record: RunRecord) => Partial<RunRecord>, options: S
     comparison,
     records: records.map((record) => ({ ...record, ...change(record) })),
   });
-  return { ...parts, film: parts.programme.reels[0]?.film, choice: defaultViewSelection(parts.page, 600) };
+  const choice = defaultViewSelection(parts.page, 600);
+  return { ...parts, film: shownPanels(parts.page, parts.films, choice)[0]?.film, choice };
 }
 
 it('gives picture and charts the same steps among many nodes, and names the clock of older records', () => {
   const { film: animation, page, choice } = partsWith(() => ({}), { dataNodes: 120, seeds: 1, buckets: 100 });
   expect(animation?.frameMs).toBe(page.time.width * page.time.msPerUnit);
-  const busy = animation?.nodes[0]?.busyPercent ?? [];
-  expect(busy.filter((_, frame) => frame % 2 === 1)).toEqual(busy.filter((_, frame) => frame % 2 === 0));
-  expect(busy.at(-1)).toBeGreaterThan(0);
   expect(animation?.clients.p99Ms).toEqual(page.variants[0]?.operations[choice.operation]?.p99);
   expect(latencyOverTime.legend?.(page, choice)[0]).toContain('p99, by the time of the answer');
 });
@@ -64,10 +62,12 @@ it('has one name for a fault, and a row for each phase', () => {
 });
 
 it('pictures the leader, although the lines explain a variant that is out', () => {
-  const { answer, programme: playlist } = selectReportContent(
+  const { answer, page, films } = selectReportContent(
     incident({ plain: {}, fast: { getP99Ms: 5 }, hurt: { slow: 400 } }),
   );
   expect(answer.decision.best).toEqual(['fast']);
   expect(answer.lines.find(({ label }) => label === 'harm')?.text).toContain('with hurt');
-  expect(shownPanels(playlist).map(({ film }) => film.variant)).toEqual(['plain', 'fast']);
+  const choice = defaultViewSelection(page, 0);
+  expect(page.variants[choice.variant]?.name).toBe('fast');
+  expect(shownPanels(page, films, choice).map(({ film }) => film.variant)).toEqual(['plain', 'fast']);
 });

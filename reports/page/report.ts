@@ -3,9 +3,9 @@ import { resetSVGDefIds } from 'vega';
 import { writeGeneratedFile } from '../../sim/base/files.ts';
 import { CHARTS } from '../charts/all.ts';
 import { decideObjectives } from '../compare/answer.ts';
+import { NODE_STATE_PATTERNS } from './chart-legend.ts';
 import { scriptedPage } from './document/scripted-page.ts';
 import { drawChart, type RenderedChart } from './figures/draw.ts';
-import { NODE_STATE_PATTERNS } from './figures/figure.ts';
 import { html } from './html.ts';
 import { summaryJsonScript } from './index-page.ts';
 import { reportBody } from './layout.ts';
@@ -28,7 +28,7 @@ export async function writeReport(input: ReportInput, outFile: string): Promise<
 /** Renders the HTML of a report without writing it to a file. */
 export async function renderReport(input: ReportInput): Promise<string> {
   const parts = selectReportContent(input);
-  const { comparison, records, scorecard, answer, page, programme } = parts;
+  const { comparison, records, scorecard, answer, page, films } = parts;
   // Vega numbers clip paths per process. The reset makes a page's bytes independent of earlier pages.
   resetSVGDefIds();
   const drawings = new Map<string, RenderedChart>();
@@ -48,7 +48,7 @@ export async function renderReport(input: ReportInput): Promise<string> {
   });
   return scriptedPage(comparison.scenario, html`${NODE_STATE_PATTERNS}${content}${summary}`, {
     page,
-    programme,
+    films,
     specs,
   });
 }

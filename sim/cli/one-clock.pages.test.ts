@@ -36,7 +36,7 @@ it.skipIf(!HAS_CHROMIUM)('shows one p99 for one instant in every view', async ()
     [2.4, 's'],
   ] as const) {
     await page.click('nav [href="#hotspots"]');
-    await page.evaluate(`evenkeel.moveTo(${at})`);
+    await page.evaluate(`evenkeel.choose({ at: ${at} })`);
     await soon('#motion .clock p b').toEqual([`${at} s`]);
     const p99 = await page.textContent('#motion .felt b');
     expect(p99).toMatch(new RegExp(`\\s${unit}$`));

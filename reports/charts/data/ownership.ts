@@ -12,7 +12,6 @@ import { hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
 /** The data of each node over time. It is estimated for older records and those of real processes. */
 
 const UP = NODE_STATES.indexOf('up');
-const DOWN = NODE_STATES.indexOf('down');
 
 /** A node's data when the run starts, when it ends, and at its highest: in bytes, or as shares of its capacity. */
 export type HeldData = Readonly<Record<'start' | 'end' | 'peak', number>>;
@@ -103,22 +102,6 @@ export function estimateDataPerNode({ nodes, buckets, imbalance, ledger, faults 
     peakToMean: imbalance?.storedPeakToMean ?? [],
     leftBytes: atMs.map(leftAt),
     lastByteMs: lateBytes > 0 ? Infinity : lastBucketMs,
-  };
-}
-
-/** Each disk's data at the end of a long run, derived from its fill level as if its capacity were 1. */
-export function estimateFinalDataPerDisk({ disks, endMs, course }: LongRunRecord): OwnershipSeries {
-  return {
-    atMs: [endMs],
-    nodes: disks.map(({ id, before, after }) => ({
-      id,
-      capacityBytes: 1,
-      ...netChanges(before ?? 0, [after ?? 0]),
-      fairBytes: [0],
-      state: [after === null ? DOWN : UP],
-    })),
-    peakToMean: [],
-    lastByteMs: course.findLast(({ leftBytes }, i) => leftBytes < (course[i - 1]?.leftBytes ?? 0))?.atMs ?? null,
   };
 }
 

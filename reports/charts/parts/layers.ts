@@ -89,7 +89,7 @@ export function horizontalRuleLayer(name: string, y: PositionDef<Field>, colour:
 }
 
 /** The Vega signals that the page's script sets: the zoomed time window and the time under the pointer. */
-export function timeParameters(page: PageData): TopLevelParameter[] {
+export function timeParameters(page: { readonly time: Pick<TimeAxis, 'end'> }): TopLevelParameter[] {
   return [
     { name: 'from', value: 0 },
     { name: 'to', value: page.time.end },

@@ -9,9 +9,10 @@ import { HOUR, hours, MEASURED_DAY, modelledDisk } from '../../testdata/modelled
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
 import { defaultViewSelection, type ViewSelection } from '../data/model.ts';
 import { pageData } from '../data/page-data.ts';
-import { readMapAt, runMap } from './chart.ts';
+import { runMap } from './chart.ts';
 import { layOutMap } from './layout.ts';
 import { type Marks, widthOf } from './marks.ts';
+import { readMapAt } from './readings.ts';
 
 function mapOf(options: SyntheticOptions, change: (record: RunRecord) => Partial<RunRecord> = () => ({})) {
   const { comparison, records } = syntheticComparison({ variants: ['ring-hash'], seeds: 1, buckets: 60, ...options });
@@ -90,8 +91,11 @@ describe('the map of an ordinary run', () => {
         itemAt(layout.blocks, 1).rowsY,
         map.rows.findIndex(({ name }) => name === 'data-3'),
       ) + 1;
-    expect(readMapAt(map.page, layout, y, 70)).toMatchObject({ variant: 1, description: /^data-3 \(zone c\): down/ });
-    expect(readMapAt(map.page, layout, layout.height, 70)).toBeUndefined();
+    expect(readMapAt(map.page, map.choose(), y, 72)?.lines.slice(0, 2)).toEqual([
+      'data-3 (zone-c) under p2c',
+      expect.stringMatching(/^70 s to 75 s · down/),
+    ]);
+    expect(readMapAt(map.page, map.choose(), layout.height, 70)).toBeUndefined();
   });
 
   it('shades the warm-up, and leaves it out of the highest latency', () => {
@@ -114,7 +118,7 @@ describe('the map of an ordinary run', () => {
           return { ...each, series: { ...series, requests, failed, unknown: requests.map(() => 0) } };
         }),
       }));
-    expect(failing(250).table(/^failed/)).toMatchObject([{ from: 100, to: 105, value: 0.25 }]);
+    expect(failing(250).table(/^failed/)).toMatchObject([{ from: 100, to: 105, value: 25, unit: '% of requests' }]);
     expect(failing(0).texts()).not.toContain('failed');
   });
 
@@ -191,7 +195,7 @@ describe('the map of a long run', () => {
     const worstAvailability = { label: 'Worst', unit: 'fraction', better: 'higher', value: 0.75 } as const;
     const longRun = { ...MEASURED_DAY, leastAvailableAtMs: 5 * HOUR };
     const { table } = mapOf({ calm: true, buckets: 2 }, () => ({ longRun, figures: { worstAvailability } }));
-    expect(table(/^failed/)).toMatchObject([{ from: 5, value: 0.25 }]);
+    expect(table(/^failed/)).toMatchObject([{ from: 5, value: 25 }]);
   });
 
   it('has the highest fill that a disk passes on the way', () => {
@@ -209,7 +213,7 @@ describe('the map of a long run', () => {
       holdings: { atMs: [0, HOUR, 2 * HOUR], nodes, peakToMean: [], lastByteMs: null },
       peak: { atMs: 1.5 * HOUR, disk: 'data-1', fill: 0.83 },
     });
-    expect(table(/^fullest/).map(({ value }) => value)).toEqual([0.5, 0.8, 0.83, 0.6]);
+    expect(table(/^fullest/).map(({ value }) => value)).toEqual([50, 80, 83, 60]);
     expect(texts()).toContain('up to 83 %, ends at 60 %');
   });
 

@@ -1,16 +1,16 @@
 import { countWithNoun, formatMs, shorten } from '../../answer/format.ts';
-import { type Chart, type ChartRow, type ChartToggle, type LegendEntry, legendEntryIf } from '../chart.ts';
+import { type Chart, type ChartToggle, type LegendEntry, legendEntryIf } from '../chart.ts';
 import { type PageData, sideBySideVariants, type ViewSelection } from '../data/model.ts';
 import { moveCausesOf, nameCopying } from '../parts/causes.ts';
 import { clockMarks, eventMarks, warmupMarks } from './events.ts';
 import type { Frame } from './frame.ts';
 import { heatSteps, MEASURES } from './heat-scale.ts';
 import { formatHeld, hasPeak, heldDataMarks, heldScale } from './held-data.ts';
-import { LANES, lanePoints } from './lane-kinds.ts';
 import { laneMarks } from './lanes.ts';
-import { type Block, layOutMap, type MapLayout, rowAt } from './layout.ts';
+import { type Block, layOutMap } from './layout.ts';
 import { joinMarks, type Marks, marksSpec, text, widthOf } from './marks.ts';
-import { causeMarks, cellsOf, rowMarks, STATE_FILL } from './rows.ts';
+import { tableRows } from './readings.ts';
+import { causeMarks, rowMarks, STATE_FILL, selectedRowMarks } from './rows.ts';
 
 /**
  * One picture of the whole run. Each node has a row with its load over time and its data before and after. The events,
@@ -38,7 +38,7 @@ export const runMap: Chart = {
   drawable: (page) => page.roles.length > 0,
   table: {
     from: 'table',
-    columns: { variant: 'variant', id: 'node', measure: 'measure', from: 'from', to: 'to', value: 'value' },
+    columns: { id: 'node', measure: 'measure', from: 'from', to: 'to', value: 'value', unit: 'unit', state: 'state' },
   },
   spec: marksSpec,
   signals: (page, choice) => {
@@ -47,8 +47,11 @@ export const runMap: Chart = {
   },
   data: (page, choice) => {
     const { frame, blocks } = layOutMap(page, choice);
+    if (choice.isTable) {
+      const rows = blocks.flatMap((block) => tableRows(page, block, choice));
+      return { table: rows.sort((a, b) => Number(b['id'] === choice.node) - Number(a['id'] === choice.node)) };
+    }
     const steps = heatSteps(page, choice);
-    if (choice.isTable) return { table: blocks.flatMap((block) => tableRows(page, block, choice, steps)) };
     const scale = heldScale(page, blocks);
     const ofBlocks = blocks.flatMap((block) => {
       const { variant, events, top, rowsY, bottom } = block;
@@ -58,6 +61,7 @@ export const runMap: Chart = {
         rowMarks(block, frame, choice.heat, steps),
         laneMarks(page, block, blocks, frame),
         eventMarks(variant.bands, events, frame, { top, rowsTop, bottom }),
+        selectedRowMarks(block, frame, choice.node),
         causeMarks(block, blocks, frame),
         heldDataMarks(page, block, frame, scale),
         page.variants.length > 1 ? headingMarks(block, frame) : {},
@@ -146,58 +150,4 @@ function legendOfMap(page: PageData, choice: ViewSelection): LegendEntry[] {
       (limit): LegendEntry => ['area', 'bad', `above the limit of ${formatHeld(page, limit)}`],
     ),
   ];
-}
-
-/** All that a block shows, as rows of the table behind the map. */
-function tableRows(
-  page: PageData,
-  block: Block,
-  { heat: metric }: ViewSelection,
-  steps: readonly number[],
-): ChartRow[] {
-  const { variant, heat, lanes } = block;
-  const held = page.hasFills ? 'fill' : 'bytes held';
-  return [
-    ...heat.rows.flatMap((row) =>
-      cellsOf(heat, row, metric, steps).map(({ from, to, value }) => ({
-        id: row.name,
-        measure: metric,
-        from,
-        to,
-        value,
-      })),
-    ),
-    ...heat.rows.flatMap(({ name: id, data }) =>
-      (data
-        ? ([
-            [0, data.start],
-            [page.time.end, data.end],
-          ] as const)
-        : []
-      ).map(([at, value]) => ({ id, measure: held, from: at, to: at, value })),
-    ),
-    ...lanes.flatMap(({ kind }) =>
-      lanePoints(page, variant, kind).map(({ from, to, value, cause }) => {
-        const measure = `${LANES[kind].title(page)}${cause ? ` (${cause})` : ''}, ${LANES[kind].unit}`;
-        return { id: 'all', measure, from, to, value };
-      }),
-    ),
-  ].map((row) => ({ ...row, variant: variant.name }));
-}
-
-/** Describes the row at a height of the picture, at one time. Undefined if there is no row. */
-export function readMapAt(page: PageData, layout: MapLayout, y: number, time: number) {
-  const found = rowAt(layout, y);
-  if (found === undefined) return undefined;
-  const { block, row } = found;
-  const bin = Math.min(block.heat.starts.length - 1, Math.floor(time / block.heat.width));
-  const state = row.states.find(({ from, to }) => from <= time && time < to)?.state;
-  const loads = page.metrics.flatMap((metric) => {
-    const value = row.load[metric][bin];
-    return value == null ? [] : MEASURES[metric].format(value);
-  });
-  const held = row.data && `; data ${formatHeld(page, row.data.start)} → ${formatHeld(page, row.data.end)}`;
-  const place = row.section === '' ? '' : ` (${row.section})`;
-  const description = `${row.name}${place}: ${[...(state ? [state] : []), ...loads].join(', ')}${held ?? ''}`;
-  return { variant: block.index, node: row.name, description };
 }

@@ -1,3 +1,4 @@
+import type { Clock } from '../../answer/format.ts';
 import { countWithNoun } from '../../answer/format.ts';
 import { placeLabels } from '../data/event-labels.ts';
 import type { EventBand } from '../data/model.ts';
@@ -106,7 +107,7 @@ export function warmupMarks({ warmup }: TimeAxis, frame: Frame, y: number, y2: n
 }
 
 /** The time axis below the last block. */
-export function clockMarks({ clock, msPerUnit }: TimeAxis, frame: Frame, y: number): Marks {
+export function clockMarks({ clock, msPerUnit }: { clock: Clock; msPerUnit: number }, frame: Frame, y: number): Marks {
   // A wide axis gets fewer labels than would fit.
   const roomPx = (frame.right - frame.left) / (frame.isNarrow ? 1 : 1.5);
   const ticks = clockTicks(clock, frame.from * msPerUnit, frame.to * msPerUnit, roomPx).map(({ atMs, label }) => {

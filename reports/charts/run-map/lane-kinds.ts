@@ -39,8 +39,8 @@ export const LANES: Readonly<Record<LaneKind, Lane>> = {
   failed: {
     title: ({ figures }) =>
       figures.availability.replace(/\.availability$/, ' failed').replace('availability', 'failed'),
-    unit: 'share of requests',
-    format: (share) => formatPercent(share),
+    unit: '% of requests',
+    format: (share) => formatPercent(share, 3),
     shape: 'bars',
     limit: (page) => {
       const least = limitOf(page, page.figures.availability);
@@ -55,7 +55,7 @@ export const LANES: Readonly<Record<LaneKind, Lane>> = {
   },
   fullest: {
     title: () => 'fullest disk',
-    unit: 'share of its capacity',
+    unit: '% of its capacity',
     format: (share) => formatPercent(share, 3),
     shape: 'curve',
     limit: (page) => limitOf(page, 'fullestDisk'),

@@ -1,5 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
-import type { PageData } from '../data/model.ts';
+import type { TimeAxis } from '../data/time-axis.ts';
 import {
   CHART_CONFIG,
   hoverLayer,
@@ -20,7 +20,7 @@ export interface Marks {
   /** The points of lines over time. Those with the same `curve` are joined. */
   readonly curves?: readonly { at: number; y: number; curve: string; colour: string }[];
   readonly rules?: readonly { x: number; x2: number; y: number; y2: number; colour: string; dash: number }[];
-  readonly dots?: readonly { at: number; y: number; colour: string; tooltip: string }[];
+  readonly dots?: readonly { at: number; y: number; colour: string }[];
   readonly boxes?: readonly { x: number; x2: number; y: number; y2: number; fill: string; stroke: string }[];
   readonly texts?: readonly Text[];
 }
@@ -61,7 +61,7 @@ export function joinMarks(parts: readonly Marks[]): Required<Marks> {
 }
 
 /** The specification that draws {@link Marks}. The time axis runs from the signal `left` to the signal `right`. */
-export function marksSpec(page: PageData): TopLevelSpec {
+export function marksSpec(page: { readonly time: Pick<TimeAxis, 'end'> }): TopLevelSpec {
   const signals = (...names: string[]) => names.map((expr) => ({ expr }));
   const scale = {
     domain: signals('from', 'to'),
@@ -89,7 +89,7 @@ export function marksSpec(page: PageData): TopLevelSpec {
     },
     dots: {
       mark: { type: 'circle', size: 40, fill: colour, opacity: 1 },
-      encoding: { x: time('at'), y, tooltip: nominalField('tooltip') },
+      encoding: { x: time('at'), y },
     },
     boxes: {
       mark: { type: 'rect', fill: { expr: 'datum.fill' }, stroke: { expr: 'datum.stroke' }, strokeWidth: 0.8 },

@@ -53,6 +53,20 @@ export function rowMarks(block: Block, frame: Frame, metric: HeatMetric, steps: 
   };
 }
 
+export function selectedRowMarks({ heat, rowsY, rowPx }: Block, { left, right }: Frame, node: string): Marks {
+  const selected = rowsY.filter((_, i) => heat.rows[i]?.name === node);
+  return {
+    boxes: selected.map((y) => ({
+      x: left,
+      x2: right,
+      y: y - 0.5,
+      y2: y + rowPx - 0.5,
+      fill: 'none',
+      stroke: 'var(--ink)',
+    })),
+  };
+}
+
 /** Explains the blank beside a run that is shorter than another. */
 function endNote({ heat: { starts, width }, rowsY }: Block, frame: Frame): Text[] {
   const x = xOf(frame, starts.length * width) + 8;
@@ -69,8 +83,8 @@ function shortenInMiddle(name: string, length: number): string {
   return `${letters.slice(0, length - tail - 1).join('')}…${letters.slice(-tail).join('')}`;
 }
 
-/** Merges neighbouring bins of one colour into one cell, whose `value` is their mean. A node that is out has none. */
-export function cellsOf(heat: HeatmapData, row: HeatRow, metric: HeatMetric, steps: readonly number[]) {
+/** Merges neighbouring bins of one colour into one cell. A node that is out has none. */
+function cellsOf(heat: HeatmapData, row: HeatRow, metric: HeatMetric, steps: readonly number[]) {
   const values = row.load[metric];
   const out = row.states.filter(({ state }) => state !== 'draining' && state !== 'paused');
   const levels = values.map((value, bin) => {
@@ -79,9 +93,7 @@ export function cellsOf(heat: HeatmapData, row: HeatRow, metric: HeatMetric, ste
     return value === null || isOut ? null : heatLevel(value, steps);
   });
   return runsOfEqualValues(levels).flatMap(({ value: level, from, to }) =>
-    level === null
-      ? []
-      : { ...binSpan(heat, from, to), level, value: Number(meanOf(values.slice(from, to))?.toPrecision(4)) },
+    level === null ? [] : { ...binSpan(heat, from, to), level },
   );
 }
 

@@ -16,7 +16,7 @@ const MAX_DIFFERENCE = 0.01;
 const finding = defineFindings({
   identical: {
     label: 'cause',
-    section: 'decisions',
+    section: 'happened',
     format: ({ reasons = [] }: ComparisonFacts['identical']) =>
       reasons
         .slice(0, 1)

@@ -1,11 +1,11 @@
-import { formatNumber, formatTimeOn } from '../../answer/format.ts';
+import { formatNumber, formatTimeOn, shorten } from '../../answer/format.ts';
 import { parseEventFilter } from '../../charts/data/events.ts';
 import type { PageController } from './page-controls.ts';
 
 /** The maximum number of events listed without a filter. With a filter, every match is listed. */
 const MAX_ROWS = 200;
 
-/** The list of events, filtered by the chosen variant, the time window and the reader's search text. */
+/** The list of events, filtered by the chosen variant, the time window, the selected node and the reader's search text. */
 export class EventList {
   readonly #app: PageController;
   readonly #section: HTMLElement;
@@ -15,13 +15,12 @@ export class EventList {
     this.#app = app;
     this.#section = section;
     this.#input = input;
-    input.addEventListener('input', () => {
-      app.change({ filter: input.value });
-      this.show();
-    });
+    input.addEventListener('input', () => app.change({ filter: input.value }));
     section.addEventListener('click', ({ target }) => {
       const at = target instanceof HTMLElement ? target.dataset['at'] : undefined;
-      if (at !== undefined) app.showCluster(Number(at));
+      if (at === undefined) return;
+      app.choose({ at: Number(at) });
+      location.hash = 'motion';
     });
   }
 
@@ -36,14 +35,21 @@ export class EventList {
     const { choice, filter } = this.#app.view;
     const { msPerUnit, end, clock } = this.#app.page.time;
     if (this.#input.value !== filter) this.#input.value = filter;
-    for (const steps of this.#section.querySelectorAll<HTMLElement>('[data-steps-of]'))
-      steps.hidden = steps.dataset['stepsOf'] !== String(choice.variant);
-    const { events, omitted } = this.#app.page.variants[choice.variant]?.events ?? { events: [], omitted: 0 };
+    const { variants } = this.#app.page;
+    const variant = variants[choice.variant];
+    const { events = [], omitted = 0 } = variant?.events ?? {};
+    // A row that several nodes share is named in no event.
+    const isShared = variant?.heat[choice.role]?.rows.some(({ name, members }) => name === choice.node && members > 1);
+    const node = isShared ? '' : choice.node;
+    const heading = this.#section.querySelector('th:last-child');
+    if (heading)
+      heading.textContent = `What${node && ` happened to ${node}`}${variants.length > 1 ? ` under ${shorten(variant?.name ?? '')}` : ''}`;
     const fromMs = choice.from * msPerUnit;
     const toMs = choice.to >= end ? Number.POSITIVE_INFINITY : choice.to * msPerUnit;
     const timeCell = (atMs: number) => timeButton(formatTimeOn(clock, atMs), Math.min(atMs / msPerUnit, end));
     const picked = events
       .filter(({ atMs }) => atMs === null || (atMs >= fromMs && atMs <= toMs))
+      .filter(({ nodes }) => node === '' || nodes.includes(node))
       .filter(parseEventFilter(filter));
     const listed = filter === '' ? picked.slice(0, MAX_ROWS) : picked;
     const body = this.#section.querySelector('tbody');

@@ -18,7 +18,17 @@ it('says nothing of a page as it opens', () => {
 it('leads back to the same view', () => {
   const view: ViewState = {
     name: 'latency',
-    choice: { ...usual, variant: 1, from: 60, to: 90.5, at: 72, heat: 'queue', role: 'gateway', operation: 'put' },
+    choice: {
+      ...usual,
+      variant: 1,
+      from: 60,
+      to: 90.5,
+      at: 72,
+      node: 'data-3',
+      heat: 'queue',
+      role: 'gateway',
+      operation: 'put',
+    },
     filter: 'node:3 "partition 37" #&=',
     theme: 'dark',
   };
@@ -28,7 +38,16 @@ it('leads back to the same view', () => {
 });
 
 it('ignores invalid values', () => {
-  for (const odd of ['window=90-60', 'window=0-9999', 'at=-1', 'at=x', 'variant=none', 'heat=cold', 'theme=<b>'])
+  for (const odd of [
+    'window=90-60',
+    'window=0-9999',
+    'at=-1',
+    'at=x',
+    'variant=none',
+    'node=none',
+    'heat=cold',
+    'theme=<b>',
+  ])
     expect(fromFragment(page, `#${odd}`, 600)).toEqual({ name: '', choice: usual, filter: '', theme: '' });
 });
 

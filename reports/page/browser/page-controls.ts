@@ -6,9 +6,9 @@ export interface PageController {
   readonly page: PageData;
   readonly view: ViewState;
   readonly choice: ViewSelection;
-  zoomTo(from: number, to: number): void;
-  moveTo(at: number): void;
-  showCluster(at: number): void;
-  hover(time: number): void;
   change(change: Partial<ViewState>): void;
+  choose(change: Partial<ViewSelection>): void;
+  zoomTo(from: number, to: number): void;
+  /** Marks the time under the pointer in all charts. With null, they mark the selected moment again. */
+  hover(time: number | null): void;
 }

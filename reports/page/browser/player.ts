@@ -1,24 +1,23 @@
-import {
-  ANIMATION_MODES,
-  type AnimationMode,
-  type ClipSpan,
-  clipForMode,
-  longestDurationMs,
-  type PlayerPosition,
-} from '../motion/clip.ts';
+import { html } from '../html.ts';
+import { ANIMATION_MODES, type AnimationMode, longestDurationMs, type PlayerPosition } from '../motion/clip.ts';
 import { defaultPlayheadMs, eventTimes } from '../motion/moments.ts';
 import { nodeCard } from '../motion/node-card.ts';
 import type { AnimationPanel } from '../motion/scene.ts';
-import { clusterPlayerHtml, type SelectedNode, timeDependentParts } from '../motion/stage.ts';
+import { clusterPlayerHtml, timeDependentParts } from '../motion/stage.ts';
 
 /** The wall-clock duration of the playback of a whole run. */
 const PLAY_MS = 14_000;
+/** A short window plays at least this fast. */
+const MAX_FRAME_MS = 700;
 /** The maximum number of playback frames. Two long runs of very different lengths would otherwise need too many. */
-const MAX_STEPS = 200;
+const MAX_STEPS = 512;
 const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
 
 /** The selected node. If the tile of a host or rack was selected, this is its busiest node. */
-export interface NodeSelectEvent extends SelectedNode {
+export interface NodeSelectEvent {
+  /** The index of the first panel that has the node. */
+  readonly side: number;
+  readonly id: string;
   readonly name: string;
   readonly atMs: number;
 }
@@ -26,7 +25,7 @@ export interface NodeSelectEvent extends SelectedNode {
 /** Callbacks for the reader's actions. They do not fire when the page's own code seeks or selects. */
 export interface PlayerHooks {
   onSelect?(selection: NodeSelectEvent | null): void;
-  /** Called when the reader seeks to a time. It is not called inside the window of a long run. */
+  /** Called when the reader seeks to a time. */
   onTime?(atMs: number): void;
   onSubject?(subject: AnimationMode): void;
   /** Returns extra controls for the card of the selected node. */
@@ -39,10 +38,11 @@ export class Player {
   readonly #hooks: PlayerHooks;
   #panels: readonly AnimationPanel[] = [];
   #subject: AnimationMode = 'load';
-  /** The current time on each axis: that of the run, which the charts share, and that of a long run's window. */
-  readonly #times: { run?: number; window?: number } = {};
+  #atMs: number | undefined;
+  #window: PlayerPosition['window'];
   #widthPx = 0;
-  #selected: SelectedNode | null = null;
+  /** The id of the selected node. */
+  #selected: string | undefined;
   #timer: ReturnType<typeof setInterval> | undefined;
   #hasMoved = false;
 
@@ -67,7 +67,8 @@ export class Player {
   get position(): PlayerPosition {
     return {
       subject: this.#subject,
-      atMs: this.#times[this.#axis] ?? defaultPlayheadMs(this.#animations, this.#subject),
+      atMs: this.#atMs ?? defaultPlayheadMs(this.#animations, this.#subject, this.#window),
+      window: this.#window,
     };
   }
 
@@ -76,7 +77,7 @@ export class Player {
     this.stop();
     this.#panels = panels;
     this.#subject = panels.every(({ film }) => film.data) ? subject : 'load';
-    if (atMs !== undefined) this.#times[this.#axis] = atMs;
+    this.#atMs = atMs ?? this.#atMs;
     this.#element.innerHTML = clusterPlayerHtml(panels, this.position).text;
     this.#draw();
   }
@@ -85,24 +86,17 @@ export class Player {
   update(panels: readonly AnimationPanel[], atMs: number): void {
     if (this.#panels.length === 0) return this.show(panels, { atMs });
     this.#panels = panels;
-    this.seek(atMs);
-  }
-
-  /** Seeks to a time of the run. */
-  seek(atMs: number): void {
-    this.#times.run = atMs;
+    this.#atMs = atMs;
     this.#draw();
   }
 
-  /** Switches from the window of a long run to its data, which is on the run's clock. */
-  showRunAxis(): void {
-    if (this.#axis === 'window') this.#switchTo('data');
-  }
-
-  /** Seeks to the moment that shows most of an event. */
-  showEvent(event: ClipSpan): void {
-    this.showRunAxis();
-    if (this.#axis === 'run') this.#goTo(defaultPlayheadMs(this.#animations, this.#subject, event));
+  /** Shows the selection of a report. Without a time, the player stands at the moment that shows most of the window. */
+  follow({ atMs, window, node }: { atMs: number | undefined; window: PlayerPosition['window']; node: string }): void {
+    this.#hasMoved &&= atMs !== undefined;
+    this.#atMs = atMs;
+    this.#window = window;
+    this.#selected = node || undefined;
+    this.#draw();
   }
 
   stop(): void {
@@ -115,24 +109,21 @@ export class Player {
     return this.#panels.map(({ film }) => film);
   }
 
-  get #axis(): 'run' | 'window' {
-    return this.#animations.some((each) => clipForMode(each, this.#subject).clock === 'window') ? 'window' : 'run';
-  }
-
   get #clock() {
-    const clips = this.#animations.map((animation) => clipForMode(animation, this.#subject));
-    const endMs = longestDurationMs(clips);
-    const frameMs = Math.max(endMs / MAX_STEPS, Math.min(...clips.map((clip) => clip.frameMs)));
+    const endMs = longestDurationMs(this.#animations);
+    const frameMs = Math.max(endMs / MAX_STEPS, Math.min(...this.#animations.map((each) => each.frameMs)));
     const last = Math.ceil(endMs / frameMs - 1e-9) - 1;
-    return { frameMs, endMs, frame: Math.min(last, Math.floor(this.position.atMs / frameMs)), last };
+    const frameAt = (atMs: number) => Math.min(last, Math.floor(atMs / frameMs));
+    return { frameMs, endMs, frameAt, frame: frameAt(this.position.atMs), last };
   }
 
   get #selection(): NodeSelectEvent | null {
-    if (this.#selected === null) return null;
-    const { side, id } = this.#selected;
-    const animation = this.#panels[side]?.film;
-    const node = (this.#subject === 'load' ? animation : animation?.data)?.nodes.find((each) => each.id === id);
-    return node === undefined ? null : { side, id, name: node.name, atMs: this.position.atMs };
+    const selections = this.#animations.flatMap((animation, side) => {
+      const { nodes = [] } = (this.#subject === 'load' ? animation : animation.data) ?? {};
+      const node = nodes.find(({ id }) => id === this.#selected);
+      return node ? { side, id: node.id, name: node.name, atMs: this.position.atMs } : [];
+    });
+    return selections[0] ?? null;
   }
 
   #goToFrame(frame: number): void {
@@ -142,33 +133,29 @@ export class Player {
   }
 
   #goTo(atMs: number): void {
-    this.#times[this.#axis] = atMs;
+    this.#atMs = atMs;
     this.#draw();
-    if (this.#axis === 'run') this.#hooks.onTime?.(atMs);
-  }
-
-  #switchTo(subject: AnimationMode): void {
-    this.show(this.#panels, { subject });
-    this.#hooks.onSubject?.(subject);
+    this.#hooks.onTime?.(atMs);
   }
 
   /** Switches between load and data. Until the reader has chosen a time, each opens at its own default moment. */
   #onSwitch(subject: AnimationMode): void {
     if (subject === this.#subject) return;
-    this.#switchTo(subject);
+    this.show(this.#panels, { subject });
+    this.#hooks.onSubject?.(subject);
     if (!this.#hasMoved) this.#goTo(defaultPlayheadMs(this.#animations, subject));
     this.#element.querySelector<HTMLElement>(`[data-subject="${subject}"]`)?.focus();
   }
 
-  /**
-   * Starts or stops playback. The first playback begins at time 0, because the page opens at a moment late in the run.
-   */
+  /** Starts or stops playback. The first begins with the run or the window, because the page opens at a late moment. */
   #togglePlayback(): void {
     if (this.#timer !== undefined) return this.stop();
-    const { frame, last } = this.#clock;
-    if (!this.#hasMoved || frame >= last) this.#goToFrame(0);
+    const { frame, frameAt } = this.#clock;
+    const first = frameAt(this.#window?.startMs ?? 0);
+    const last = frameAt(this.#window?.endMs ?? Infinity);
+    if (!this.#hasMoved || frame < first || frame >= last) this.#goToFrame(first);
     const advance = () => (this.#clock.frame < last ? this.#goToFrame(this.#clock.frame + 1) : this.stop());
-    this.#timer = setInterval(advance, PLAY_MS / (last + 1));
+    this.#timer = setInterval(advance, Math.min(MAX_FRAME_MS, PLAY_MS / (last - first + 1)));
     this.#find('[data-clock="play"]')?.setAttribute('aria-pressed', 'true');
   }
 
@@ -192,10 +179,9 @@ export class Player {
   }
 
   #selectTile(tile: Element): void {
-    const side = Number(tile.closest('.panel')?.getAttribute('data-side'));
     const id = tile.getAttribute('data-node');
     this.stop();
-    this.#selected = id === null || tile.matches('.selected') ? null : { side, id };
+    this.#selected = id === null || tile.matches('.selected') ? undefined : id;
     this.#draw();
     this.#find('.node-card')?.scrollIntoView({ block: 'nearest' });
     this.#hooks.onSelect?.(this.#selection);
@@ -233,10 +219,10 @@ export class Player {
 
   #drawCard(): void {
     const selection = this.#selection;
-    const animation = selection && this.#panels[selection.side]?.film;
-    this.#find('.node-card')?.toggleAttribute('hidden', !animation);
-    if (!animation) return;
-    this.#fillPart('card', nodeCard(animation, selection.id, this.position)?.text ?? '');
+    this.#find('.node-card')?.toggleAttribute('hidden', selection === null);
+    if (selection === null) return;
+    const cards = this.#animations.map((animation) => nodeCard(animation, selection.id, this.position));
+    this.#fillPart('card', html`${cards}`.text);
     if (this.#hooks.actions) this.#find('.actions')?.replaceChildren(this.#hooks.actions(selection));
   }
 

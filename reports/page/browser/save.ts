@@ -1,31 +1,35 @@
-import { chartDataFileName, chartFileName } from '../../charts/chart.ts';
-import type { PageData } from '../../charts/data/model.ts';
-import { standaloneSvg } from '../../charts/standalone.ts';
+import { chartFileName } from '../../charts/chart.ts';
+import type { PageData, ViewSelection } from '../../charts/data/model.ts';
+import { tableOf } from '../../charts/table.ts';
 import { csvOf } from '../../export/csv.ts';
+import { standaloneSvg } from '../figures/standalone.ts';
 import type { InteractiveChart } from './live-chart.ts';
 
 /** The pixel ratio of a saved PNG. */
 const PIXEL_RATIO = 2;
 
 /** Saves or copies a chart: its data as CSV or JSON, or its picture as SVG or PNG. */
-export async function exportChart(live: InteractiveChart, form: string, page: PageData): Promise<void> {
-  const name = (form === 'csv' || form === 'json' ? chartDataFileName : chartFileName)(live.chart, page);
-  const { rows, columns } = live.table();
-  const csv = () => csvOf([columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))]);
-  if (form === 'copy') return navigator.clipboard.writeText(csv());
-  if (form === 'csv') return download(csv(), 'text/csv', `${name}.csv`);
-  if (form === 'json') return download(JSON.stringify(rows, null, 1), 'application/json', `${name}.json`);
-  const svg = await chartSvg(live);
-  if (form === 'svg') return download(svg, 'image/svg+xml', `${name}.svg`);
-  return download(await svgToPng(svg), 'image/png', `${name}.png`);
-}
-
-async function chartSvg(live: InteractiveChart): Promise<string> {
-  return standaloneSvg(await live.view.toSVG(), {
-    style: document.querySelector('style')?.textContent ?? '',
-    patterns: document.querySelector('.patterns defs')?.outerHTML ?? '',
-    theme: document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light',
-  });
+export async function exportChart(
+  live: InteractiveChart,
+  form: string,
+  page: PageData,
+  choice: ViewSelection,
+): Promise<void> {
+  const { chart, widthPx } = live;
+  const name = chartFileName(chart, page);
+  if (form === 'svg' || form === 'png') {
+    const style = getComputedStyle(document.documentElement);
+    const colourOf = (property: string) => style.getPropertyValue(property).trim();
+    const svg = standaloneSvg(await live.view.toSVG(), { chart, page, choice: { ...choice, widthPx }, colourOf });
+    if (form === 'svg') return download(svg, 'image/svg+xml', `${name}.svg`);
+    return download(await svgToPng(svg), 'image/png', `${name}.png`);
+  }
+  const { columns, rows } = tableOf(chart, page, choice);
+  const titles = columns.map(({ title }) => title);
+  if (form === 'copy') return navigator.clipboard.writeText(csvOf([titles, ...rows]));
+  if (form === 'csv') return download(csvOf([titles, ...rows]), 'text/csv', `${name}.csv`);
+  const objects = rows.map((row) => Object.fromEntries(titles.map((title, i) => [title, row[i]])));
+  return download(JSON.stringify(objects, null, 1), 'application/json', `${name}.json`);
 }
 
 async function svgToPng(svg: string): Promise<Blob> {

@@ -1,55 +1,33 @@
-import { recordOf } from '../../../sim/base/collections.ts';
 import { formatNumber, formatRunClock } from '../../answer/format.ts';
-import type { Cell, Chart, ChartRow } from '../../charts/chart.ts';
-import type { PageData, ViewSelection } from '../../charts/data/model.ts';
+import type { Cell } from '../../charts/chart.ts';
+import type { PageData } from '../../charts/data/model.ts';
+import type { ChartTable } from '../../charts/table.ts';
 
-/** Tables with more rows than this slow the browser down. */
-const MAX_ROWS = 1500;
+/** A table gets this many rows at a time, because more would slow the browser down. */
+const PAGE_ROWS = 500;
 
-/** A chart's data as a table, limited to the zoomed time window. */
-export interface ChartTable {
-  readonly columns: string[];
-  readonly rows: Record<string, Cell>[];
-}
-
-export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): ChartTable {
-  const rows = (chart.data(page, { ...choice, isTable: true })[chart.table.from] ?? []).filter((row) => {
-    if ('kind' in row && row['kind'] !== 'point') return false;
-    const { t, from = t, to = t } = row;
-    return !chart.timed || typeof from !== 'number' || (Number(to) >= choice.from && from <= choice.to);
-  });
-  const columns = Object.entries(chart.table.columns);
-  return {
-    columns: columns.map(([, label]) => label),
-    rows: rows.map((row) => Object.fromEntries(columns.map(([field, label]) => [label, row[field] ?? null]))),
-  };
-}
-
-/** The table for a reader, with the moments of a long run on its clock. Files keep them as numbers. */
-export function withRunClock({ columns, rows }: ChartTable, { timed }: Chart, { time }: PageData): ChartTable {
-  const titles = timed && time.clock === 'run' ? ['from', 'to'] : [];
-  const clocksOf = (row: ChartRow) => recordOf(titles, (title) => formatRunClock(Number(row[title]) * time.msPerUnit));
-  return { columns, rows: rows.map((row) => ({ ...row, ...clocksOf(row) })) };
-}
-
-export function fillTable(details: HTMLElement, { columns, rows }: ChartTable): void {
-  const target = details.querySelector('.scroll');
-  if (!target) return;
+/** Shows a chart's table. The moments of a long run are written on its clock, whereas files keep them as numbers. */
+export function fillTable(place: Element, { columns, rows }: ChartTable, { time }: PageData): void {
   const table = document.createElement('table');
   const head = table.createTHead().insertRow();
-  for (const column of columns) head.appendChild(document.createElement('th')).textContent = column;
+  const isOnClock = (i: number) => time.clock === 'run' && columns[i]?.isTime;
+  for (const [i, { title }] of columns.entries())
+    head.appendChild(document.createElement('th')).textContent = isOnClock(i) ? title.replace(/,.*/, '') : title;
+  const format = (value: Cell, i: number) => {
+    if (typeof value !== 'number') return value ?? 'no sample';
+    return isOnClock(i) ? formatRunClock(value * time.msPerUnit) : formatNumber(value, 10);
+  };
   const body = table.createTBody();
-  for (const row of rows.slice(0, MAX_ROWS)) {
-    const line = body.insertRow();
-    for (const column of columns) line.insertCell().textContent = formatCell(row[column] ?? null);
-  }
-  const note = document.createElement('p');
-  note.className = 'muted';
-  note.textContent =
-    rows.length > MAX_ROWS ? `The first ${MAX_ROWS} of ${rows.length} rows; zoom in for the others.` : '';
-  target.replaceChildren(table, note);
-}
-
-function formatCell(value: Cell): string {
-  return value === null ? 'no sample' : typeof value === 'number' ? formatNumber(value, 6) : value;
+  const more = Object.assign(document.createElement('button'), { type: 'button' });
+  const addRows = () => {
+    for (const row of rows.slice(body.rows.length, body.rows.length + PAGE_ROWS)) {
+      const line = body.insertRow();
+      for (const [i, value] of row.entries()) line.insertCell().textContent = format(value, i);
+    }
+    more.hidden = body.rows.length === rows.length;
+    more.textContent = `Show more than ${formatNumber(body.rows.length, 9)} of ${formatNumber(rows.length, 9)} rows`;
+  };
+  more.addEventListener('click', addRows);
+  addRows();
+  place.replaceChildren(table, more);
 }

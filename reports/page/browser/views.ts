@@ -21,8 +21,9 @@ export function scrollToAnchor(id: string): void {
   else place?.scrollIntoView();
 }
 
-/** Expands the `<details>` elements of this variant, and collapses those of the other variants. */
-export function expandVariantDetails(variant: number): void {
-  for (const list of document.querySelectorAll<HTMLDetailsElement>('details[data-variants]'))
-    list.open = list.matches(`[data-variants~="${variant}"]`);
+/** Scrolls to the run map if little of it is on the screen, as on a phone, where the events stand far below it. */
+export function revealMap(): void {
+  const map = document.querySelector('.view.shown .run-map .plot');
+  const { top = 0, bottom = 0, height = 0 } = map?.getBoundingClientRect() ?? {};
+  if (Math.min(bottom, innerHeight) - Math.max(top, 0) < Math.min(height, innerHeight) / 2) map?.scrollIntoView();
 }

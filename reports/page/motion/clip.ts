@@ -1,17 +1,17 @@
 import type { Clock } from '../../answer/format.ts';
 import type { SlowRequestThreshold } from '../../compare/statistics/harm/slow-limits.ts';
+import type { TileGroup } from './tiles.ts';
 
-/**
- * The modes of the cluster animation: how busy the nodes are, or how much data they hold. In a long run, `load` is the
- * worst window.
- */
+/** The modes of the cluster animation: how busy the nodes are, or in the playground how much data they hold. */
 export const ANIMATION_MODES = ['load', 'data'] as const;
 export type AnimationMode = (typeof ANIMATION_MODES)[number];
 
-/** The player's position: whether it shows load or data, and the time on the matching axis. */
+/** The player's position: whether it shows load or data, and the time. */
 export interface PlayerPosition {
   readonly subject: AnimationMode;
   readonly atMs: number;
+  /** The time window that the reader has chosen, if any. Playback keeps within it. */
+  readonly window?: ClipSpan | undefined;
 }
 
 export interface ClipSpan {
@@ -26,9 +26,10 @@ export interface AnimationClip {
   readonly frames: number;
   readonly frameMs: number;
   readonly clients: {
-    readonly op: string;
+    /** The name of the latency, such as `get p99`. */
+    readonly label: string;
     readonly p99Ms: readonly (number | null)[];
-    /** Over a whole long run, p99 is known only at its windows, and `p99Ms` is empty. */
+    /** In a long run, the latency is known only at its windows, and `p99Ms` is empty. */
     readonly windows?: readonly { readonly atMs: number; readonly ms: number }[];
     /** The requests of all operations that failed or had an unknown outcome. */
     readonly failed: readonly number[];
@@ -61,14 +62,23 @@ export interface AnimationClip {
   readonly lost: readonly number[];
 }
 
-/**
- * The clip that shows this subject: the animation itself, except that the whole of a long run has a clip of its own.
- */
-export function clipForMode(
-  animation: AnimationClip & { readonly data: { readonly long: AnimationClip | null } | null },
-  subject: AnimationMode,
-): AnimationClip {
-  return (subject !== 'load' && animation.data?.long) || animation;
+/** The tiles of a run. `node` is an index into `nodes`. */
+export interface AnimatedNodes {
+  /** The time that one value of a node's series covers. */
+  readonly stepMs: number;
+  readonly nodes: readonly {
+    readonly id: string;
+    readonly name: string;
+    /** The role of a node, the kind of a link, or `shared` for a row of the map that stands for several nodes. */
+    readonly role: string;
+    readonly busyPercent: readonly (number | null)[];
+    readonly queue: readonly number[];
+  }[];
+  /** What a tile stands for, such as `node` or `host`. */
+  readonly tileOf: string;
+  readonly blocks: readonly TileGroup[];
+  readonly states: readonly (ClipSpan & { readonly node: number; readonly state: string })[];
+  readonly hotspots: readonly (ClipSpan & { readonly node: number; readonly cause: string })[];
 }
 
 /** Whether the timeline should chart good, slow and lost requests: the runs had an incident that harmed requests. */

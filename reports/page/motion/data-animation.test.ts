@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
-import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { asProxyRecord } from '../proxy.ts';
 import { columnChart, type NodeColumn, storedHeight } from './columns.ts';
-import { dataAnimationOf } from './data-animation.ts';
 import { columnsInFrame } from './data-panel.ts';
 import { initialPlayerPosition } from './moments.ts';
 import { animationOf } from './run-animation.ts';
@@ -74,43 +72,6 @@ describe('the animation of the data', () => {
     expect(clusterPlayerHtml([{ film: animation, role: '' }], { subject: 'load', atMs: 0 }).text).not.toContain(
       'data-subject',
     );
-  });
-
-  it('shows the latency of the same operation over a long run as in its window', async () => {
-    const record = await longRecord('heal-a-terabyte.yaml', 'random', 1);
-    const window = animationOf(record);
-    const ofPuts = { ...window, clients: { ...window.clients, op: 'put' } };
-    expect(dataAnimationOf(record, ofPuts, { frames: 10, moves: 10 })?.long?.clients.op).toBe('put');
-  });
-
-  it('puts the nodes that a long run’s window lacks into their zones', async () => {
-    const record = await longRecord('heal-a-terabyte.yaml', 'random', 1);
-    const nodes = record.nodes.slice(0, 2);
-    const groupsWith = (load: typeof record.longRun.load) =>
-      new Set(dataOf({ ...record, nodes, longRun: { ...record.longRun, load } }).nodes.map(({ group }) => group));
-    expect([...groupsWith(record.longRun.load)]).toEqual(['zone all', 'zone-a', 'zone-b']);
-    expect(groupsWith(undefined)).toContain('zone not recorded');
-  });
-
-  it('plays a long run from the fills before it to those after it, and an older one with its end only', async () => {
-    const record = await longRecord('heal-a-terabyte.yaml', 'random', 1);
-    const { disks, holdings: _, ...rest } = record.longRun;
-    const fillsAt = (data: ReturnType<typeof dataOf>, frame: number) =>
-      Object.fromEntries(columnsInFrame(data, frame).map((column) => [column.id, storedHeight(column)]));
-    const expected = (when: 'before' | 'after') =>
-      Object.fromEntries(disks.map((disk) => [disk.id, expect.closeTo(disk[when] ?? 0, 2)]));
-    const data = dataOf(record);
-    const last = data.leftBytes.length - 1;
-    const totals = [0.25, 0.5, 0.75, 1].map((share) =>
-      Object.values(fillsAt(data, Math.floor(share * last))).reduce((sum, fill) => sum + fill),
-    );
-    expect(new Set(totals).size).toBe(4);
-    expect(totals).toEqual(totals.toSorted((a, b) => a - b));
-    expect(fillsAt(data, last)).toEqual(expected('after'));
-    expect(Object.fromEntries(columnsInFrame(data, last).map(({ id, kept, given }) => [id, kept + given]))).toEqual(
-      expected('before'),
-    );
-    expect(fillsAt(dataOf({ ...record, longRun: { ...rest, disks } }), 0)).toEqual(expected('after'));
   });
 });
 

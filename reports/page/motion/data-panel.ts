@@ -1,23 +1,8 @@
 import { groupBy } from '../../../sim/base/collections.ts';
-import {
-  type Clock,
-  formatBytes,
-  formatNumber,
-  formatPercent,
-  formatTimeOn,
-  formatWhen,
-  shorten,
-} from '../../answer/format.ts';
+import { type Clock, formatBytes, formatNumber, formatTimeOn, formatWhen, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, frameIndexAt, frameOverlapFilter } from './clip.ts';
-import {
-  type ColumnHeights,
-  type ColumnScale,
-  columnChart,
-  diskFillScale,
-  type NodeColumn,
-  storedHeight,
-} from './columns.ts';
+import { type ColumnHeights, type ColumnScale, columnChart, type NodeColumn, storedHeight } from './columns.ts';
 import type { DataAnimation, DataNodeSeries, MovesOutcome } from './data-animation.ts';
 
 export interface DataPanelOptions {
@@ -40,14 +25,9 @@ export function dataPanelHtml(
   const columns = columnsInFrame(data, frame);
   const imbalance = data.imbalance[frame] ?? null;
   const leftBytes = data.leftBytes[frame] ?? 0;
-  const fill = Math.max(0, ...columns.map(storedHeight));
-  const first =
-    data.fillLimit === null
-      ? imbalance !== null && html`imbalance <b>${formatNumber(imbalance)}</b>`
-      : html`fullest disk <b class="${fill > data.fillLimit && 'bad'}">${formatPercent(fill, 3)}</b>`;
   const ending = describeEnding(data.ending, (frame + 1) * clip.frameMs, clip.clock);
   const arrows = selected === undefined ? [] : arrowsOf(clip, selected, atMs);
-  return html`<p class="felt">${first && html`<span>${first}</span>`}
+  return html`<p class="felt">${imbalance !== null && html`<span>imbalance <b>${formatNumber(imbalance)}</b></span>`}
 ${leftBytes > 0 && html`<span>left <b>${formatBytes(leftBytes)}</b></span>`}
 <span class="ending ${data.ending.kind}">${ending}</span></p>
 ${columns.length > 0 && columnChart(columns, { ...options, arrows, label: `Data under ${shorten(variant)}` })}`;
@@ -57,33 +37,27 @@ export function columnHeightsInFrame({ nodes }: DataAnimation, frame: number): C
   return nodes.map((node) => heightsOf(node, frame));
 }
 
-/** A series' value in a frame. A series is cut off after its last change, so later frames get its last value. */
-function valueAt<T>(series: readonly T[], frame: number): T | undefined {
-  return series[frame] ?? series.at(-1);
-}
-
 function heightsOf(node: DataNodeSeries, frame: number): Required<ColumnHeights> {
   return {
-    kept: valueAt(node.kept, frame) ?? 0,
-    gained: valueAt(node.gained, frame) ?? 0,
-    given: valueAt(node.given, frame) ?? 0,
-    fair: valueAt(node.fair, frame) ?? 0,
-    isDown: valueAt(node.state, frame) === 'down',
+    kept: node.kept[frame] ?? 0,
+    gained: node.gained[frame] ?? 0,
+    given: node.given[frame] ?? 0,
+    fair: node.fair[frame] ?? 0,
+    isDown: node.state[frame] === 'down',
   };
 }
 
 export function columnsInFrame(data: DataAnimation, frame: number): NodeColumn[] {
-  const format = data.fillLimit === null ? formatBytes : (share: number) => formatPercent(share, 3);
   return data.nodes.map((node) => {
     const heights = heightsOf(node, frame);
     const { kept, gained, given, fair } = heights;
-    const state = valueAt(node.state, frame);
+    const state = node.state[frame];
     const facts = [
       state !== 'up' && (state === 'absent' ? 'not joined' : state),
-      kept + gained > 0 && `holds ${format(kept + gained)}`,
-      gained > 0 && `gained ${format(gained)}`,
-      given > 0 && `gave up ${format(given)}`,
-      fair > 0 && `fair share ${format(fair)}`,
+      kept + gained > 0 && `holds ${formatBytes(kept + gained)}`,
+      gained > 0 && `gained ${formatBytes(gained)}`,
+      given > 0 && `gave up ${formatBytes(given)}`,
+      fair > 0 && `fair share ${formatBytes(fair)}`,
     ];
     const { id, name, group } = node;
     return { ...heights, id, name, group, facts: facts.filter(Boolean).join(', ') || 'empty' };
@@ -92,12 +66,9 @@ export function columnsInFrame(data: DataAnimation, frame: number): NodeColumn[]
 
 /** One scale for all variants and frames, so that columns can be compared. */
 export function columnScaleOf(animations: readonly DataAnimation[]): ColumnScale {
-  const fillLimit = animations[0]?.fillLimit ?? null;
-  if (fillLimit !== null) return diskFillScale(fillLimit);
   const tops = animations.flatMap(({ nodes }) =>
     nodes.map((node) => {
-      const length = Math.max(node.kept.length, node.gained.length, node.given.length);
-      const columns = Array.from({ length }, (_, frame) => heightsOf(node, frame));
+      const columns = node.kept.map((_, frame) => heightsOf(node, frame));
       return Math.max(...node.fair, ...columns.map((column) => storedHeight(column) + column.given));
     }),
   );

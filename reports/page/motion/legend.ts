@@ -1,11 +1,10 @@
-import { formatWhen } from '../../answer/format.ts';
 import { describeSlowLimits } from '../../compare/statistics/harm/limit-text.ts';
+import { legendHtml } from '../chart-legend.ts';
 import { BLUE_INDEX, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, type AnimationMode, clipForMode, shouldChartOutcomes } from './clip.ts';
+import { type AnimationClip, type AnimationMode, shouldChartOutcomes } from './clip.ts';
 import { columnLegendEntries, columnLegendNote } from './columns.ts';
 import { columnHeightsInFrame } from './data-panel.ts';
-import { BUSY_COLOUR_LEVELS_PERCENT } from './load-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
 import { type AnimationPanel, panelColourClass } from './scene.ts';
 
@@ -18,13 +17,13 @@ const IN_VARIANT_COLOUR = ['kept', 'gained', 'done'];
 /** The legend of the cluster picture. It lists only the marks that occur in these animations. */
 export function playerLegend(panels: readonly AnimationPanel[], subject: AnimationMode): Html {
   const animations = panels.map(({ film }) => film);
-  const clips = animations.map((animation) => clipForMode(animation, subject));
   const { marks, notes } = { load: loadLegend, data: dataLegend }[subject](animations);
   const shared = {
-    objective: marks['objective'] || (clips.some(({ clients }) => clients.objectiveMs !== null) && 'objective'),
-    ...requestMarks(clips),
+    objective: animations.some(({ clients }) => clients.objectiveMs !== null) && 'objective',
+    ...requestMarks(animations),
   };
-  return swatchLegendHtml({ ...marks, ...shared }, notes, panels.map(panelColourClass));
+  const ramp = subject === 'load' && html`<div class="legend">${legendHtml([['ramp', '', '100 % busy']])}</div>`;
+  return html`${ramp}${swatchLegendHtml({ ...marks, ...shared }, notes, panels.map(panelColourClass))}`;
 }
 
 function requestMarks(clips: readonly AnimationClip[]): Marks {
@@ -53,21 +52,20 @@ export function swatchLegendHtml(
 
 function loadLegend(animations: readonly RunAnimation[]): { marks: Marks; notes: (string | false)[] } {
   const grouped = animations.find(({ tileOf }) => tileOf !== 'node')?.tileOf;
-  const windowAtMs = animations[0]?.windowAtMs ?? null;
+  const has = (test: (animation: RunAnimation) => unknown) => animations.some(test);
   return {
     marks: {
-      busy: 'how busy',
-      high: `from ${BUSY_COLOUR_LEVELS_PERCENT.high} %`,
-      full: `from ${BUSY_COLOUR_LEVELS_PERCENT.full} %`,
-      queue: 'queued or in service',
-      hot: animations.some(({ hotspots }) => hotspots.length > 0) && 'hotspot: far above its peers',
-      leader: animations.some(({ leaders }) => leaders.length > 0) && 'leader of metadata',
-      moves: animations.some(({ moves }) => moves.length > 0) && 'above the curves: data moves',
+      queue: has(({ nodes }) => nodes.some(({ queue }) => queue.length > 0)) && 'queued or in service',
+      hot: has(({ hotspots }) => hotspots.length > 0) && 'hot',
+      leader:
+        has(({ leaders, nodes }) => leaders.some(({ node }) => nodes.some(({ id }) => id === node))) &&
+        'leader of metadata',
+      moves: has(({ movedBytesPerS }) => movedBytesPerS.some(Boolean)) && 'above the curves: data moves',
     },
     notes: [
       grouped !== undefined && `A tile is a ${grouped}: a column a node, figures of the busiest.`,
-      windowAtMs !== null &&
-        `Measured in a short window ${formatWhen('run', windowAtMs)} under ${animations[0]?.variant}.`,
+      has(({ nodes }) => nodes.some(({ role }) => role === 'shared')) &&
+        'A tile with × shows the busiest of its nodes.',
     ],
   };
 }
@@ -77,7 +75,7 @@ function dataLegend(animations: readonly RunAnimation[]): { marks: Marks; notes:
   const [first] = all;
   if (first === undefined || first.nodes.length === 0) return { marks: {}, notes: [] };
   const charts = all.flatMap((data) =>
-    data.leftBytes.map((_, frame) => ({ columns: columnHeightsInFrame(data, frame), limit: data.fillLimit })),
+    data.leftBytes.map((_, frame) => ({ columns: columnHeightsInFrame(data, frame), limit: null })),
   );
   return {
     marks: {
@@ -85,11 +83,8 @@ function dataLegend(animations: readonly RunAnimation[]): { marks: Marks; notes:
       done: all.some(({ ending }) => ending.kind === 'done') && 'last byte moved',
     },
     notes: [
-      columnLegendNote(first.nodes.length, first.long ? 'disk' : 'node'),
-      first.source === 'disks' && first.long === null && 'It shows disk usage, which writes raise too.',
-      first.hasEndState && (first.isExample ? 'It shows the end.' : 'It shows the end, as your store places the data.'),
-      first.source === 'end' && !first.hasEndState && 'This older record has only its final fill.',
-      first.isExample && 'This is an example: your store picks other disks.',
+      columnLegendNote(first.nodes.length, 'node'),
+      first.isOfDisks && 'It shows disk usage, which writes raise too.',
       first.isStandIn && 'A small sample stands in for your data.',
     ],
   };

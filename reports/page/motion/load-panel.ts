@@ -1,4 +1,5 @@
-import { formatMs, formatNumber, shorten } from '../../answer/format.ts';
+import { formatMs, formatNumber, formatWhen, shorten } from '../../answer/format.ts';
+import { HEAT_COLOUR_STEPS, heatLevel, SHARE_STEPS } from '../../charts/run-map/heat-scale.ts';
 import { type Html, html } from '../html.ts';
 import type { RunAnimation } from './run-animation.ts';
 import {
@@ -15,8 +16,8 @@ import { type Box, layOutTiles } from './tile-layout.ts';
 
 const CHARACTER_PX = 6.4;
 const DOT_PX = 6;
-/** The utilisation levels at which a node changes colour. Above `high` queues grow fast; at `full` it is saturated. */
-export const BUSY_COLOUR_LEVELS_PERCENT = { high: 85, full: 95 };
+/** From this step of the colour ramp on, a tile's text takes the colour of the page. */
+const FIRST_STRONG_LEVEL = Math.ceil(0.6 * HEAT_COLOUR_STEPS);
 
 interface PanelOptions {
   readonly atMs: number;
@@ -28,9 +29,11 @@ interface PanelOptions {
 /** The panel of one variant's load at one time: client latency and failures above a tile for each node. */
 export function loadPanelHtml(animation: RunAnimation, options: PanelOptions): Html {
   if (options.atMs > Math.max(animation.durationMs, animation.frames * animation.frameMs))
-    return html`<p class="felt">This run ended at ${formatMs(animation.durationMs)}.</p>`;
+    return html`<p class="felt">This run ended ${formatWhen(animation.clock, animation.durationMs)}.</p>`;
   const scene = clusterFrameAt(animation, options.atMs);
-  return html`<p class="felt">${formatClientImpact(scene)}</p>${nodesSvg(animation, scene, options)}`;
+  // A long run measures requests only in its windows.
+  const impact = animation.clock !== 'run' && formatClientImpact(scene);
+  return html`<p class="felt">${impact}</p>${nodesSvg(animation, scene, options)}`;
 }
 
 function formatClientImpact({ p99Ms, failed, slow, nodes }: ClusterFrame): Html {
@@ -56,7 +59,7 @@ function nodesSvg(
       return moveArrow(boxes.get(from), boxes.get(to), Math.max(0.15, Math.min(0.9, done)));
     });
   const label = `Nodes under ${shorten(animation.variant)}`;
-  // The arrows of moves are painted over the tiles' utilisation bars, but under the tiles' text.
+  // The arrows of moves are painted over the tiles' colours, but under the tiles' text.
   return html`<svg viewBox="0 0 ${widthPx} ${heightPx}" role="group" aria-label="${label}">
 ${blocks.map(({ name, x, y, width }) => html`<text class="zone" x="${x}" y="${y + 11}">${shortenToWidth(name, width)}</text>`)}
 ${tiles.map(({ members, box }) => tileGround(members, box))}<g class="arcs">${arcs}</g>
@@ -66,45 +69,47 @@ ${tiles.map(({ name, members, box }) => tileSvg(name, members, box, selected))}<
 function tileGround(members: readonly FrameNode[], box: Box): Html {
   return html`<g transform="translate(${box.x},${box.y})">
 ${members.some(isRunning) && html`<rect class="ground" width="${box.width}" height="${box.height}" rx="3"/>`}
-${utilisationBars(members, box)}</g>`;
+${loadColumns(members, box)}</g>`;
 }
 
 function tileSvg(name: string, members: readonly FrameNode[], box: Box, selected: string | undefined): Html | null {
   const lead = busiestNode(members);
   if (lead === undefined) return null;
   const { x, y, width, height } = box;
-  const isHot = members.some((node) => node.hotspot !== undefined && isRunning(node));
+  const hot = members.find((node) => node.hotspot !== undefined && isRunning(node));
+  const isHot = hot !== undefined;
+  const isOneNode = isHot && hot.role !== 'shared' && !isLink(hot);
   const isLeader = members.length === 1 && lead.isLeader;
   const fault = members.flatMap(({ faults }) => faults).at(-1)?.kind;
-  const label = [`${shorten(name)}: ${describeStateAndLoad(lead)}`, isLeader && 'leader', isHot && 'hotspot', fault]
+  const label = [`${shorten(name)}: ${describeStateAndLoad(lead)}`, isLeader && 'leader', isHot && 'hot', fault]
     .filter(Boolean)
     .join(', ');
   const kind = isRunning(lead) ? isHot && ' hot' : ` off ${lead.state}`;
+  const isStrong = isRunning(lead) && members.every((node) => levelOf(node) >= FIRST_STRONG_LEVEL);
+  const tag = fault ?? (hot?.hotspot?.cause || undefined);
   const inset = width < 64 ? 3 : 7;
-  return html`<g class="tile${kind}${members.some(({ id }) => id === selected) && ' selected'}" data-node="${lead.id}"
- transform="translate(${x},${y})"><title>${label}</title><rect class="edge" width="${width}" height="${height}" rx="3"/>
+  return html`<g class="tile${kind}${isStrong && ' strong'}${members.some(({ id }) => id === selected) && ' selected'}"
+ data-node="${lead.id}"${isOneNode && html` data-hot="${hot.id}"`} transform="translate(${x},${y})"><title>${label}</title>
+<rect class="edge" width="${width}" height="${height}" rx="3"/>
 ${isHot && html`<path class="corner" d="M${width},${height}h-12l12,-12z"/>`}
 ${isLeader && html`<path class="leader" d="M${width - 9},${height - 14}l5,5l-5,5l-5,-5z"/>`}
 <text x="${inset}" y="${height < 40 ? 14 : 18}">${shortenToWidth(name, width - inset)}</text>
-${loadLabels(lead, box, inset)}${fault !== undefined && faultTag(fault, width)}</g>`;
+${loadLabels(lead, box, inset)}${tag !== undefined && causeTag(tag, width)}</g>`;
 }
 
-/** A bar for each node of a tile, whose height shows the node's utilisation. */
-function utilisationBars(members: readonly FrameNode[], { width, height }: Box): Html[] {
+/** A column for each node of a tile, in the colour that the run map gives its load. */
+function loadColumns(members: readonly FrameNode[], { width, height }: Box): (Html | false)[] {
   const step = width / members.length;
   const columnPx = step - (members.length > 1 && step > 4 ? 1 : 0);
   return members.map((node, i) => {
-    const isGap = node.state === 'down' && members.some(isRunning);
-    const px = isGap ? height / 2 : isRunning(node) ? Math.round((height * node.busyPercent) / 100) : 0;
-    const kind = isGap ? 'gap' : levelOf(node);
-    const outline = `M${(i * step).toFixed(1)},${height}v${-px}h${columnPx.toFixed(1)}v${px}`;
-    return html`<path class="level ${kind}" d="${outline}"/>`;
+    const place = html`x="${(i * step).toFixed(1)}" width="${columnPx.toFixed(1)}" height="${height}" rx="3"`;
+    if (node.state === 'down' && members.some(isRunning)) return html`<rect class="gap" ${place}/>`;
+    return isRunning(node) && node.busyPercent !== null && html`<rect fill="var(--h${levelOf(node)})" ${place}/>`;
   });
 }
 
-function levelOf({ busyPercent }: FrameNode): string {
-  if (busyPercent >= BUSY_COLOUR_LEVELS_PERCENT.full) return 'full';
-  return busyPercent >= BUSY_COLOUR_LEVELS_PERCENT.high ? 'high' : 'low';
+function levelOf({ busyPercent }: FrameNode): number {
+  return heatLevel((busyPercent ?? 0) / 100, SHARE_STEPS);
 }
 
 /**
@@ -116,19 +121,21 @@ function loadLabels(node: FrameNode, { width, height }: Box, inset: number): Htm
     const state = height >= 34 && shortenToWidth(describeStateAndLoad(node), width);
     return html`<text x="${inset}" y="${hasLine ? 35 : 30}">${state}</text>`;
   }
+  const queued = Math.round(node.queue);
   const perRow = Math.max(1, Math.floor((width - 2 * inset) / DOT_PX));
   const maxRows = Math.max(1, Math.floor((height - (hasLine ? 43 : 22)) / DOT_PX));
-  const rows = Array.from({ length: Math.min(maxRows, Math.ceil(node.queue / perRow)) }, (_, row) => {
-    const dots = Math.min(perRow, node.queue - row * perRow);
+  const rows = Array.from({ length: Math.min(maxRows, Math.ceil(queued / perRow)) }, (_, row) => {
+    const dots = Math.min(perRow, queued - row * perRow);
     return `M${inset + 2},${height - 6 - row * DOT_PX}h${(dots - 1) * DOT_PX + 1}`;
   });
   const hasCount = hasLine && node.queue > perRow && width >= 84;
-  return html`${hasLine && html`<text class="busy" x="${inset}" y="35">${node.busyPercent}\u202f%</text>`}
+  const busy = node.busyPercent === null ? '–' : `${node.busyPercent}\u202f%`;
+  return html`${hasLine && html`<text class="busy" x="${inset}" y="35">${busy}</text>`}
 ${hasCount && html`<text class="count" x="${width - inset}" y="35">${node.queue}</text>`}
 ${rows.length > 0 && html`<path class="queue" d="${rows.join('')}"/>`}`;
 }
 
-function faultTag(text: string, tilePx: number): Html {
+function causeTag(text: string, tilePx: number): Html {
   const shown = shortenToWidth(text, tilePx);
   const width = Math.round(shown.length * 5.6 + 10);
   return html`<g class="tag" transform="translate(${tilePx - width},-9)"><rect width="${width}" height="14" rx="7"/>

@@ -3,7 +3,6 @@ import {
   type AnimationClip,
   type AnimationMode,
   type ClipSpan,
-  clipForMode,
   longestDurationMs,
   type PlayerPosition,
 } from './clip.ts';
@@ -17,34 +16,37 @@ export function animationModeForFigure(figure: string): AnimationMode {
   return ['moves', 'fill', 'redundancy'].includes(likelySubject(figure)) ? 'data' : 'load';
 }
 
-/** The subject and the time that the player shows at first. Only the data of a long run covers all of its time. */
+/** The subject and the time that the player shows at first. */
 export function initialPlayerPosition(animations: readonly RunAnimation[], figure: string): PlayerPosition {
-  const isAboutData = animationModeForFigure(figure) === 'data' || animations.some(({ data }) => data?.long);
+  const isAboutData = animationModeForFigure(figure) === 'data';
   const subject = isAboutData && animations.every(({ data }) => data !== null) ? 'data' : 'load';
   return { subject, atMs: defaultPlayheadMs(animations, subject) };
 }
 
 /**
- * The time at which the player stands until the reader moves it, within an event or else the whole run. For data it is
- * the end, since any earlier state misleads. For load it is the frame in which clients fare worst.
+ * The time at which the player stands until the reader moves it, within a time window or else the whole run. For data it is
+ * the end, since any earlier state misleads. For load it is the frame in which clients fare worst, or else, as in a
+ * long run, the one with the busiest node.
  */
 export function defaultPlayheadMs(
   animations: readonly RunAnimation[],
   subject: AnimationMode,
-  event?: ClipSpan,
+  window?: ClipSpan,
 ): number {
-  const durationMs = longestDurationMs(animations.map((animation) => clipForMode(animation, subject)));
-  const endMs = Math.min(durationMs, event?.endMs ?? durationMs);
+  const durationMs = longestDurationMs(animations);
+  const endMs = Math.min(durationMs, window?.endMs ?? durationMs);
   if (subject === 'data') return endMs;
-  const frames = animations.flatMap(({ frames: length, frameMs, warmupMs, clients }) =>
+  const frames = animations.flatMap(({ frames: length, frameMs, warmupMs, clients, nodes, stepMs }) =>
     Array.from({ length }, (_, frame) => ({
       atMs: (frame + 0.5) * frameMs,
       failed: clients.failed[frame] ?? 0,
       slow: clients.answered?.slow[frame] ?? 0,
       p99Ms: clients.p99Ms[frame] ?? 0,
-    })).filter(({ atMs }) => atMs >= (event?.startMs ?? warmupMs) && atMs <= endMs),
+      busy: Math.max(0, ...nodes.map((node) => node.busyPercent[Math.floor(((frame + 0.5) * frameMs) / stepMs)] ?? 0)),
+    })).filter(({ atMs }) => atMs >= (window?.startMs ?? warmupMs) && atMs <= endMs),
   );
-  return frames.sort((a, b) => b.failed - a.failed || b.slow - a.slow || b.p99Ms - a.p99Ms)[0]?.atMs ?? endMs;
+  frames.sort((a, b) => b.failed - a.failed || b.slow - a.slow || b.p99Ms - a.p99Ms || b.busy - a.busy);
+  return frames[0]?.atMs ?? endMs;
 }
 
 /**
@@ -67,7 +69,7 @@ export function peakMoveRateAtMs(clips: readonly AnimationClip[], fromMs = 0): n
 export function eventTimes(animations: readonly RunAnimation[], subject: AnimationMode): number[] {
   return animations
     .flatMap((animation) => {
-      const { faults, phases, moves, durationMs } = clipForMode(animation, subject);
+      const { faults, phases, moves, durationMs } = animation;
       const ending = animation.data?.ending;
       return [
         ...[...faults, ...phases].flatMap(({ startMs, endMs }) => [startMs, endMs]),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
+import { heatLevel, SHARE_STEPS } from '../../charts/run-map/heat-scale.ts';
 import { findIncident } from '../../compare/statistics/harm/incident.ts';
 import { incident } from '../../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
@@ -68,12 +69,9 @@ describe('the picture of the cluster', () => {
     const own = moves.filter(({ from, to }) => [from, to].includes('data-1')).length;
     expect([own, moves.length > own]).toEqual([2, true]);
     const arrows = (subject: 'load' | 'data', id?: string) =>
-      timeDependentParts(
-        [{ film: animation, role: '' }],
-        { subject, atMs: 72_500 },
-        800,
-        id ? { side: 0, id } : null,
-      ).panels.text.split('class="arc ').length - 1;
+      timeDependentParts([{ film: animation, role: '' }], { subject, atMs: 72_500 }, 800, id).panels.text.split(
+        'class="arc ',
+      ).length - 1;
     expect([arrows('load'), arrows('data'), arrows('load', 'data-1'), arrows('data', 'data-1')]).toEqual([
       0,
       0,
@@ -83,15 +81,16 @@ describe('the picture of the cluster', () => {
   });
 
   it('colours a node by its utilisation alone, and marks a hotspot beside that', () => {
-    const nodes = animation.nodes.map((node, i) => ({ ...node, busyPercent: [[100, 92][i] ?? 10] }));
+    const nodes = animation.nodes.map((node, i) => ({ ...node, busyPercent: [[100, 50][i] ?? 1] }));
     const page = drawn(0, {
       ...animation,
       nodes,
       states: [],
       hotspots: [{ startMs: 0, endMs: 1, node: 1, cause: '' }],
     });
-    expect(page.match(/level (full|high)/g)).toEqual(['level full', 'level high']);
-    expect(page.match(/"tile hot" data-node="[^"]*"/g)).toEqual(['"tile hot" data-node="data-2"']);
+    const levels = Array.from(page.matchAll(/<rect fill="var\(--h(\d)/g), ([, level]) => Number(level));
+    expect(new Set(levels)).toEqual(new Set([1, 0.5, 0.01].map((share) => heatLevel(share, SHARE_STEPS))));
+    expect(page.match(/data-hot="[^"]*"/g)).toEqual(['data-hot="data-2"']);
   });
 
   it('names the phases of the traffic on the timeline', () => {

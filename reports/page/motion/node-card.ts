@@ -10,7 +10,7 @@ import {
   shorten,
 } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, clipForMode, frameIndexAt, type PlayerPosition } from './clip.ts';
+import { type AnimationClip, frameIndexAt, type PlayerPosition } from './clip.ts';
 import type { DataAnimation } from './data-animation.ts';
 import { columnsInFrame, nodeMovesSoFar } from './data-panel.ts';
 import type { RunAnimation } from './run-animation.ts';
@@ -24,28 +24,31 @@ const MAX_PARTNERS = 5;
  * and the command that replays the run to that time.
  */
 export function nodeCard(animation: RunAnimation, id: string, { subject, atMs }: PlayerPosition): Html | null {
-  const clip = clipForMode(animation, subject);
   const node = clusterFrameAt(animation, atMs).nodes.find((each) => each.id === id);
   const details =
     subject === 'data' && animation.data
-      ? dataFacts(animation.data, clip, id, atMs)
+      ? dataFacts(animation.data, animation, id, atMs)
       : node && loadFacts(animation, node, atMs);
   if (details === undefined) return null;
-  const stopMs = clip === animation ? (animation.windowAtMs ?? atMs) : Math.round(atMs);
+  const stopMs = animation.clock === 'run' ? Math.round(atMs) : atMs;
   return html`<p><b>${shorten(details.name)}</b> under ${shorten(animation.variant)}: ${details.facts}.</p>
 <div class="lists">${details.list}${node && decisionList(animation, node, atMs)}</div>
 <pre>${animation.command}${animation.canStop && ` --at ${formatCallTime(stopMs)}`}</pre>`;
 }
 
 function loadFacts(animation: RunAnimation, node: FrameNode, atMs: number) {
-  const { name, hotspot, faults, index } = node;
+  const { name, hotspot, faults, id } = node;
   const facts = [
     describeStateAndLoad(node),
-    hotspot && `hot${hotspot.cause && ` from ${hotspot.cause}`}`,
+    hotspot && `hot${hotspot.cause && ` (${hotspot.cause})`}`,
     ...faults.map(({ line }) => line),
   ];
-  const hasKeys = animation.nodes[index]?.role === 'data' && animation.keys.length > 0;
-  return { name, facts: facts.filter(Boolean).join('; '), list: hasKeys ? keyList(animation, node, atMs) : null };
+  const hasKeys = node.role === 'data' || animation.keys.some(({ nodes }) => nodes.some((each) => each.id === id));
+  return {
+    name,
+    facts: facts.filter(Boolean).join('; '),
+    list: hasKeys && animation.keys.length > 0 ? keyList(animation, node, atMs) : null,
+  };
 }
 
 function dataFacts(data: DataAnimation, clip: AnimationClip, id: string, atMs: number) {
@@ -90,9 +93,9 @@ function keyList(animation: RunAnimation, { id }: FrameNode, atMs: number): Html
   );
 }
 
-function decisionList(animation: RunAnimation, { index }: FrameNode, untilMs: number): Html | null {
+function decisionList(animation: RunAnimation, { id }: FrameNode, untilMs: number): Html | null {
   if (animation.decisions.length === 0) return null;
-  const own = animation.decisions.filter(({ nodes }) => nodes.includes(index));
+  const own = animation.decisions.filter(({ nodes }) => nodes.includes(id));
   const line = ({ atMs, text }: (typeof own)[number]) => `${formatMs(atMs)}: ${text}`;
   const past = own.filter(({ atMs }) => atMs <= untilMs).slice(-MAX_DECISIONS);
   const next = own.find(({ atMs }) => atMs > untilMs);

@@ -1,20 +1,19 @@
-import { sideBySideVariants } from '../../charts/data/model.ts';
-import type { AnimationMode } from './clip.ts';
+import { type PageData, sideBySideVariants, type ViewSelection } from '../../charts/data/model.ts';
+import { nodesOfMap } from './map-animation.ts';
+import type { RunFilm } from './run-animation.ts';
 import type { AnimationPanel } from './scene.ts';
 
-/** The animations of a report, one panel for each variant in order, and which of them are shown at first. */
-export interface ReportPlaylist {
-  readonly reels: readonly AnimationPanel[];
-  readonly baseline: number;
-  /** The index of the variant that is shown beside the baseline until the reader chooses another; -1 for none. */
-  readonly rival: number;
-  /** Whether the player shows load or data at first. */
-  readonly subject: AnimationMode;
-}
-
+/** The panels of the variants that the run map shows. `films` has a film for each variant of the page. */
 export function shownPanels(
-  { reels: panels, baseline, rival }: Omit<ReportPlaylist, 'subject'>,
-  chosen = baseline,
+  page: PageData,
+  films: readonly RunFilm[],
+  choice: Pick<ViewSelection, 'variant' | 'role'>,
 ): AnimationPanel[] {
-  return sideBySideVariants({ baseline, rival }, chosen).flatMap((variant) => panels[variant] ?? []);
+  return sideBySideVariants(page, choice.variant).flatMap((index) => {
+    const [film, variant] = [films[index], page.variants[index]];
+    const heat = variant?.heat[choice.role];
+    if (!film || !variant || !heat) return [];
+    const nodes = nodesOfMap(heat, page.time.msPerUnit);
+    return { film: { ...film, ...nodes, data: null }, role: variant.standing, colour: variant.colour };
+  });
 }

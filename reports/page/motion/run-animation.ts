@@ -20,16 +20,14 @@ import { busierDirection, fullLinks } from '../../charts/data/link-series.ts';
 import { trafficPhaseLabel } from '../../charts/data/names.ts';
 import { nodeStateSpans } from '../../charts/data/node-states.ts';
 import type { Incident } from '../../compare/statistics/harm/incident.ts';
-import { seriesClockOf } from '../../compare/statistics/long-runs.ts';
 import { type MainOperation, mainOperationOf } from '../../compare/statistics/main-operation.ts';
 import { clientSeries } from './client-series.ts';
-import { type AnimationClip, truncateMoves } from './clip.ts';
+import { type AnimatedNodes, type AnimationClip, type ClipSpan, truncateMoves } from './clip.ts';
 import { dataAnimationOf } from './data-animation.ts';
 import { groupNodesIntoTiles } from './tiles.ts';
 
-const MIN_FRAMES = 25;
 /** Size limits that all animations of a page share, which keep the page small. */
-const MAX_IN_PAGE = { nodeFrames: 16_000, moves: 6_000, decisions: 1_800, nodesWithKeys: 144 };
+const MAX_IN_PAGE = { moves: 6_000, decisions: 1_800, nodesWithKeys: 144 };
 /**
  * A role other than data is drawn only if one of its nodes has a fault, loses leadership, or reaches this utilisation.
  */
@@ -41,7 +39,7 @@ const NONE = { entries: [], omitted: 0 };
 export type RunAnimation = ReturnType<typeof animationOf>;
 
 interface AnimationOptions {
-  /** The number of animations on the page. Frames and lists are reduced so that all of them fit. */
+  /** The number of animations on the page. Lists are reduced so that all of them fit. */
   readonly animationCount?: number;
   /** The deciding figure. The animation shows the latency of that figure's operation, or else that of `operation`. */
   readonly figure?: string;
@@ -50,83 +48,106 @@ interface AnimationOptions {
   readonly incident?: Incident | null;
 }
 
-/** Reduces a run's record to the frames of the cluster animation. */
-export function animationOf(
-  record: PartialRecord,
-  { animationCount = 2, figure = '', incident = null, operation = mainOperationOf([record]) }: AnimationOptions = {},
-) {
-  const { scenario, buckets, ledger = NONE, hotspots = [], decisions: log = NONE, longRun } = record;
+/** What an animation has besides its nodes. A report takes those from its run map. */
+export type RunFilm = ReturnType<typeof filmOf>;
+
+/** Reduces the record of an ordinary run, which may still be in progress, to the playground's animation. */
+export function animationOf(record: PartialRecord, options: AnimationOptions = {}) {
+  const film = filmOf(record, options);
+  return { ...film, ...recordedNodes(record, film), data: dataAnimationOf(record, film) };
+}
+
+/** @param ofLongRun - The clip of a whole long run, whose record has series, keys and leaders only for one window. */
+export function filmOf(record: PartialRecord, options: AnimationOptions, ofLongRun?: AnimationClip) {
+  const { animationCount = 2 } = options;
   const most = (what: keyof typeof MAX_IN_PAGE) => Math.floor(MAX_IN_PAGE[what] / animationCount);
-  const nodes = nodesToDraw(record);
-  const links = fullLinks(record);
-  const maxFrames = Math.max(
-    MIN_FRAMES,
-    Math.min(MAX_TIME_BINS, Math.floor(most('nodeFrames') / (nodes.length + links.length))),
-  );
+  const trial = ofLongRun ? undefined : record;
+  const log = trial?.decisions ?? NONE;
+  const decisions = log.entries.slice(0, most('decisions'));
+  const ids = new Set(record.nodes.map(({ id }) => id));
+  const hasElections = record.nodes.filter(({ role }) => role === 'metadata').length > 1;
+  return {
+    ...(ofLongRun ?? recordedClip(record, options, most('moves'))),
+    variant: record.variant.name,
+    seed: record.seed,
+    command: record.command,
+    /** Whether the replay command accepts `--at`. */
+    canStop: true,
+    isBySending: record.sent !== undefined,
+    warmupMs: trial?.scenario.warmupMs ?? 0,
+    leaders: (hasElections && trial?.leaders) || [],
+    decisions: decisions.map(({ atMs, by, subject, chose, why }) => ({
+      atMs: Math.round(atMs),
+      nodes: `${subject} ${chose}`.split(/,? /).filter((word) => ids.has(word)),
+      text: shorten(`${by}, ${subject}: ${chose}; ${why}`, 200),
+    })),
+    /** The time after which decisions were left out of the animation; null if it has all decisions. */
+    decisionsUntilMs: log.entries.length + log.omitted > decisions.length ? (decisions.at(-1)?.atMs ?? 0) : null,
+    keys: trial ? busiestKeysByWindow(trial, most('nodesWithKeys')) : [],
+  };
+}
+
+function recordedClip(record: PartialRecord, options: AnimationOptions, maxMoves: number): AnimationClip {
+  const { figure = '', incident = null, operation = mainOperationOf([record]) } = options;
+  const { scenario, buckets, ledger = NONE } = record;
   const bins = chooseBins(buckets.count, MAX_TIME_BINS);
-  const nodeBins = chooseBins(bins.count, maxFrames);
-  const indexes = new Map(nodes.map(({ id }, i) => [id, i]));
-  const indexOf = (id: string) => indexes.get(id) ?? -1;
-  const spanOf = ({ startMs, endMs }: { startMs: number; endMs: number | null }) => ({
-    startMs: Math.round(startMs),
-    endMs: Math.round(endMs ?? scenario.durationMs),
-  });
-  // A long run's decisions are timed from the start of the whole run, so they do not fit the axis of its short window.
-  const decisions = longRun === undefined ? log.entries.slice(0, most('decisions')) : [];
-  const clip: AnimationClip = {
-    clock: seriesClockOf(record),
+  return {
+    clock: 'trial',
     durationMs: scenario.durationMs,
     frames: bins.count,
     frameMs: bins.merged * buckets.widthMs,
     clients: clientSeries(record, figure, bins, incident, operation),
     faults: record.faults
       .filter((fault) => !isOperatorQuery(fault))
-      .map((fault) => ({ ...spanOf(fault), ...describeFault(fault, nodes) })),
-    phases: (scenario.trafficPhases ?? []).map((phase) => ({ ...spanOf(phase), label: trafficPhaseLabel(phase) })),
-    ...truncateMoves(ledger, most('moves'), scenario.durationMs),
+      .map((fault) => ({ ...spanOf(fault, scenario), ...describeFault(fault, record.nodes) })),
+    phases: (scenario.trafficPhases ?? []).map((phase) => ({
+      ...spanOf(phase, scenario),
+      label: trafficPhaseLabel(phase),
+    })),
+    ...truncateMoves(ledger, maxMoves, scenario.durationMs),
     movedBytesPerS: movedBytesPerS(record, bins),
     degraded: fillGapsWithZero(maxPerBin(record.durability?.underReplicated ?? [], bins)),
     unavailable: fillGapsWithZero(maxPerBin(record.durability?.unavailable ?? [], bins)),
     lost: fillGapsWithZero(maxPerBin(record.durability?.lost ?? [], bins)),
   };
-  const data = dataAnimationOf(record, clip, { frames: maxFrames, moves: most('moves') });
+}
+
+/** The nodes to draw, followed by the saturated links, which get tiles too. */
+function recordedNodes(record: PartialRecord, { frameMs }: AnimationClip): AnimatedNodes {
+  const { buckets, scenario, hotspots = [] } = record;
+  const nodes = nodesToDraw(record);
+  const links = fullLinks(record);
+  const bins = chooseBins(buckets.count, MAX_TIME_BINS);
+  const means = (values: readonly number[], factor = 1) =>
+    meanPerBin(values, bins).map((mean) => Math.round(factor * (mean ?? 0)));
+  const indexOf = (id: string) => nodes.findIndex((node) => node.id === id);
   return {
-    ...clip,
-    variant: record.variant.name,
-    seed: record.seed,
-    command: record.command,
-    /** Whether the replay command accepts `--at`. */
-    canStop: true,
-    /** For a long run, the time in the whole run at which the animated window was simulated; otherwise null. */
-    windowAtMs: longRun?.windowAtMs ?? null,
-    isBySending: record.sent !== undefined,
-    warmupMs: scenario.warmupMs,
-    /** The series of the drawn nodes, followed by those of saturated links, which get tiles too. */
+    stepMs: frameMs,
     nodes: [
-      ...nodes.map((node) => nodeSeries(node, bins, nodeBins)),
-      ...links.map((link) => linkSeries(link, bins, nodeBins)),
+      ...nodes.map(({ id, name = id, role, series }) => {
+        return { id, name, role, busyPercent: means(series.utilisation, 100), queue: means(series.queueMean) };
+      }),
+      ...links.map(({ directions, ...link }) => {
+        return { ...link, busyPercent: means(busierDirection(directions), 100), queue: [] };
+      }),
     ],
     ...groupNodesIntoTiles(nodes, links),
-    leaders: leadersOf(record, nodes),
-    states: nodeStateSpans(nodes, bins),
-    data,
-    hotspots: hotspots
-      .filter(isBusyNodeHotspot)
-      .map((spot) => ({ ...spanOf(spot), node: indexOf(spot.id), cause: spot.cause ? describeCause(spot.cause) : '' })),
-    decisions: decisions.map(({ atMs, by, subject, chose, why }) => ({
-      atMs: Math.round(atMs),
-      nodes: `${subject} ${chose}`.split(/,? /).flatMap((word) => indexes.get(word) ?? []),
-      text: shorten(`${by}, ${subject}: ${chose}; ${why}`, 200),
-    })),
-    /** The time after which decisions were left out of the animation; null if it has all decisions. */
-    decisionsUntilMs: log.entries.length + log.omitted > decisions.length ? (decisions.at(-1)?.atMs ?? 0) : null,
-    keys: busiestKeysByWindow(record, most('nodesWithKeys')),
+    states: nodeStateSpans(nodes, bins).map(({ row, from, to, state }) => {
+      return { node: row, startMs: from * frameMs, endMs: to * frameMs, state };
+    }),
+    hotspots: hotspots.filter(isBusyNodeHotspot).map((spot) => {
+      return { ...spanOf(spot, scenario), node: indexOf(spot.id), cause: spot.cause ? describeCause(spot.cause) : '' };
+    }),
   };
 }
 
-function describeFault(fault: FaultRecord, drawn: readonly NodeRecord[]) {
+function spanOf({ startMs, endMs }: { startMs: number; endMs: number | null }, run: { durationMs: number }): ClipSpan {
+  return { startMs: Math.round(startMs), endMs: Math.round(endMs ?? run.durationMs) };
+}
+
+function describeFault(fault: FaultRecord, nodes: readonly NodeRecord[]) {
   const refused = fault.refused === undefined ? '' : ', refused';
-  const targeted = drawn.filter(({ id }) => fault.targets.includes(id));
+  const targeted = nodes.filter(({ id }) => fault.targets.includes(id));
   const targets = fault.targets.map((target) => targeted.find(({ id }) => id === target)?.name ?? target);
   return {
     kind: `${nameKindOfFault(fault.kind)}${refused}`,
@@ -136,38 +157,12 @@ function describeFault(fault: FaultRecord, drawn: readonly NodeRecord[]) {
   };
 }
 
-/** The mean of a series in each frame. In a large cluster several frames share one mean, which keeps the page small. */
-function meansByFrame(values: readonly number[], bins: Bins, { count, merged }: Bins): number[] {
-  const coarse = meanPerBin(values, { count, merged: merged * bins.merged });
-  return Array.from({ length: bins.count }, (_, frame) => coarse[Math.floor(frame / merged)] ?? 0);
-}
-
-function nodeSeries({ id, name = id, role, series }: NodeRecord, bins: Bins, coarse: Bins) {
-  return {
-    id,
-    name,
-    role,
-    busyPercent: meansByFrame(series.utilisation, bins, coarse).map((share) => Math.round(100 * share)),
-    queue: meansByFrame(series.queueMean, bins, coarse).map(Math.round),
-  };
-}
-
-function linkSeries({ directions, ...link }: ReturnType<typeof fullLinks>[number], bins: Bins, coarse: Bins) {
-  const shares = meansByFrame(busierDirection(directions), bins, coarse);
-  return { ...link, busyPercent: shares.map((share) => Math.round(100 * share)), queue: [] };
-}
-
 /** The rate at which data moves in each frame, summed over all causes. */
 function movedBytesPerS({ ledger, buckets }: PartialRecord, bins: Bins): number[] {
   const byCause = Object.values<readonly number[]>(ledger?.movedBytes ?? {}).map((bytes) => meanPerBin(bytes, bins));
   return Array.from({ length: bins.count }, (_, frame) =>
     Math.round((1_000 * byCause.reduce((sum, bytes) => sum + (bytes[frame] ?? 0), 0)) / buckets.widthMs),
   );
-}
-
-/** The history of metadata leaders. Empty unless several metadata nodes are drawn. */
-function leadersOf({ leaders = [] }: PartialRecord, drawn: readonly NodeRecord[]) {
-  return drawn.filter(({ role }) => role === 'metadata').length > 1 ? leaders : [];
 }
 
 function nodesToDraw({ nodes, faults, leaders = [] }: PartialRecord): NodeRecord[] {

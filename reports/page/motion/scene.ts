@@ -1,5 +1,5 @@
 import { BLUE_INDEX, colourClass, SIDE_BY_SIDE_COLOUR_INDEXES } from '../colours.ts';
-import { frameIndexAt, frameOverlapFilter } from './clip.ts';
+import { type ClipSpan, frameIndexAt, frameOverlapFilter } from './clip.ts';
 import type { RunAnimation } from './run-animation.ts';
 import type { TileMembers } from './tiles.ts';
 
@@ -23,8 +23,12 @@ export function clusterFrameAt(animation: RunAnimation, atMs: number) {
   const frame = frameIndexAt(animation, atMs);
   const isNow = frameOverlapFilter(animation, atMs);
   const faults = animation.faults.filter(isNow);
-  const hotspots = animation.hotspots.filter(isNow);
-  const states = animation.states.filter(({ from, to }) => from <= frame && frame < to);
+  // The last instant of a run belongs to its last step.
+  const instantMs = Math.min(atMs, animation.durationMs - 1);
+  const isAtInstant = ({ startMs, endMs }: ClipSpan) => startMs <= instantMs && instantMs < endMs;
+  const step = Math.floor(instantMs / animation.stepMs);
+  const hotspots = animation.hotspots.filter(isAtInstant);
+  const states = animation.states.filter(isAtInstant);
   const leader = leaderIn(animation, frame);
   return {
     moves: animation.moves.filter(isNow),
@@ -32,14 +36,13 @@ export function clusterFrameAt(animation: RunAnimation, atMs: number) {
     failed: animation.clients.failed[frame] ?? 0,
     slow: animation.clients.answered?.slow[frame] ?? 0,
     nodes: animation.nodes.map(({ id, name, role, busyPercent, queue }, index) => ({
-      index,
       id,
       name,
       role,
-      state: states.find(({ row }) => row === index)?.state ?? 'up',
+      state: states.find(({ node }) => node === index)?.state ?? 'up',
       isLeader: id === leader,
-      busyPercent: busyPercent[frame] ?? 0,
-      queue: queue[frame] ?? 0,
+      busyPercent: busyPercent[step] ?? null,
+      queue: queue[step] ?? 0,
       hasQueue: queue.length > 0,
       faults: faults.filter(({ nodes }) => nodes.includes(id)),
       hotspot: hotspots.find(({ node }) => node === index),
@@ -70,13 +73,15 @@ export function nodesOfTile({ nodes }: TileMembers, scene: ClusterFrame): FrameN
 /** The busiest running node. A tile of several nodes shows this node's figures. */
 export function busiestNode(nodes: readonly FrameNode[]): FrameNode | undefined {
   return nodes.toSorted(
-    (a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.busyPercent - a.busyPercent || b.queue - a.queue,
+    (a, b) =>
+      Number(isRunning(b)) - Number(isRunning(a)) || Number(b.busyPercent) - Number(a.busyPercent) || b.queue - a.queue,
   )[0];
 }
 
 export function describeStateAndLoad(node: FrameNode): string {
-  if (isLink(node)) return `${node.role} ${node.busyPercent} % busy`;
+  const busy = node.busyPercent === null ? 'load unknown' : `${node.busyPercent} % busy`;
+  if (isLink(node)) return `${node.role} ${busy}`;
   if (!isRunning(node)) return node.state === 'absent' ? 'not joined' : node.state;
   const queue = node.hasQueue ? `, queue ${node.queue}` : '';
-  return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy${queue}`;
+  return `${node.state === 'up' ? '' : `${node.state}, `}${busy}${queue}`;
 }

@@ -1,9 +1,8 @@
-import { formatBytes, formatNumber, formatShortList, formatTimeOn, shorten } from '../../answer/format.ts';
+import { capitalised, formatBytes, formatNumber, formatShortList, formatTimeOn, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import {
   ANIMATION_MODES,
   type AnimationClip,
-  clipForMode,
   frameIndexAt,
   frameOverlapFilter,
   type PlayerPosition,
@@ -27,21 +26,14 @@ const ROOM_PX = {
 /** The height taken from a panel's nodes when the timeline also shows the stacked charts of requests. */
 const GIVEN_TO_STACKS_PX = { load: 54, data: 40 };
 
-/** The selected node's id, and the index of the panel that shows it. */
-export interface SelectedNode {
-  readonly side: number;
-  readonly id: string;
-}
-
 /**
  * The animated cluster picture, paused at one time. It can be read without scripts; `browser/player.ts` animates it.
  */
 export function clusterPlayerHtml(panels: readonly AnimationPanel[], position: PlayerPosition): Html {
-  const parts = timeDependentParts(panels, position, STATIC_WIDTH_PX, null);
-  const labels = { load: panels.some(({ film }) => film.clock === 'window') ? 'Worst window' : 'Load', data: 'Data' };
+  const parts = timeDependentParts(panels, position, STATIC_WIDTH_PX);
   const subjects = ANIMATION_MODES.map(
     (subject) => html`<button type="button" data-subject="${subject}"
- aria-pressed="${String(subject === position.subject)}">${labels[subject]}</button>`,
+ aria-pressed="${String(subject === position.subject)}">${capitalised(subject)}</button>`,
   );
   const hasData = panels.every(({ film }) => film.data !== null);
   return html`<div class="stage"><div class="clock">
@@ -61,7 +53,7 @@ export function timeDependentParts(
   panels: readonly AnimationPanel[],
   position: PlayerPosition,
   widthPx: number,
-  selected: SelectedNode | null,
+  selected?: string,
 ) {
   const { subject, atMs } = position;
   const across = widthPx < STACKED_BELOW_PX ? 1 : panels.length;
@@ -69,33 +61,29 @@ export function timeDependentParts(
     widthPx: Math.floor((widthPx + PANEL_GAP_PX) / across - PANEL_GAP_PX),
     heightPx:
       ROOM_PX[subject][across < panels.length ? 'stacked' : 'beside'] -
-      (shouldChartOutcomes(panels.map(({ film }) => clipForMode(film, subject))) ? GIVEN_TO_STACKS_PX[subject] : 0),
+      (shouldChartOutcomes(panels.map(({ film }) => film)) ? GIVEN_TO_STACKS_PX[subject] : 0),
   };
   const scale = subject === 'data' ? columnScaleOf(panels.flatMap(({ film }) => film.data ?? [])) : null;
   const drawn = panels.map((panel, side) => {
     const { film: animation, role } = panel;
-    const clip = clipForMode(animation, subject);
-    const options = { ...size, atMs, selected: selected?.side === side ? selected.id : undefined };
+    const options = { ...size, atMs, selected };
     const body =
       scale && animation.data
-        ? dataPanelHtml(animation.data, clip, animation.variant, { ...options, scale })
+        ? dataPanelHtml(animation.data, animation, animation.variant, { ...options, scale })
         : loadPanelHtml(animation, options);
     const name = shorten(animation.variant, 40);
-    return html`<div class="panel ${panelColourClass(panel, side)}" data-side="${side}">
-<p class="who"><b>${name}</b><span>${role}</span>${formatDataMovement(clip, atMs)}</p>${body}</div>`;
+    return html`<div class="panel ${panelColourClass(panel, side)}">
+<p class="who"><b>${name}</b><span>${role}</span>${formatDataMovement(animation, atMs)}</p>${body}</div>`;
   });
-  const now = panels
-    .map(({ film }) => clipForMode(film, subject))
-    .flatMap((clip) =>
-      [...clip.faults, ...clip.phases].filter(frameOverlapFilter(clip, atMs)).map(({ label }) => label),
-    );
-  const seed = panels[0]?.film.seed;
-  const [clock = 'trial'] = panels.map(({ film }) => clipForMode(film, subject).clock);
+  const now = panels.flatMap(({ film: clip }) =>
+    [...clip.faults, ...clip.phases].filter(frameOverlapFilter(clip, atMs)).map(({ label }) => label),
+  );
+  const { seed, clock = 'trial' } = panels[0]?.film ?? {};
   const time = formatTimeOn(clock, atMs);
   return {
     moment: html`<b>${time}</b> of seed ${seed} <span>${formatShortList([...new Set(now)], 4)}</span>`,
     panels: html`${drawn}`,
-    timeline: timelineSvg(panels, subject, atMs, widthPx),
+    timeline: timelineSvg(panels, position, widthPx),
   };
 }
 

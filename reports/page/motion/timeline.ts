@@ -3,7 +3,7 @@ import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { placeLabels } from '../../charts/data/event-labels.ts';
 import { CLOCK_STEPS_MS, clockTicks } from '../../charts/data/time-axis.ts';
 import { type Html, html } from '../html.ts';
-import { type AnimationClip, type AnimationMode, clipForMode, longestDurationMs, shouldChartOutcomes } from './clip.ts';
+import { type AnimationClip, longestDurationMs, type PlayerPosition, shouldChartOutcomes } from './clip.ts';
 import { type TimelineChart, timelineCharts } from './lanes.ts';
 import { requestOutcomeCharts } from './request-stacks.ts';
 import type { RunAnimation } from './run-animation.ts';
@@ -38,19 +38,17 @@ interface Axis {
 /** The timeline below the cluster picture: lanes of curves, with faults, phases of traffic and the current time. */
 export function timelineSvg(
   panels: readonly AnimationPanel[],
-  subject: AnimationMode,
-  atMs: number,
+  { subject, atMs, window }: PlayerPosition,
   widthPx: number,
 ): Html {
   const animations = panels.map(({ film }) => film);
-  const clips = animations.map((animation) => clipForMode(animation, subject));
-  const endMs = longestDurationMs(clips);
+  const endMs = longestDurationMs(animations);
   const x = (ms: number) => `${((100 * Math.min(ms, endMs)) / endMs).toFixed(2)}%`;
   const axis = { endMs, x };
   const lanes = timelineCharts(animations, subject);
-  const isIncident = shouldChartOutcomes(clips);
+  const isIncident = shouldChartOutcomes(animations);
   const stackPx = INCIDENT_PX.stacks / panels.length;
-  const labelled = labelledBands(animations, subject, widthPx - MARGIN_PX);
+  const labelled = labelledBands(animations, widthPx - MARGIN_PX);
   const top = TOP_PX + LABEL_ROW_PX * Math.max(0, ...labelled.map(({ label }) => label?.row ?? 0));
   const lanesTop = top + (isIncident ? INCIDENT_PX.stacks : 0);
   const lanesPx = LANES_PX[subject] - (isIncident ? INCIDENT_PX.given : 0);
@@ -66,19 +64,25 @@ export function timelineSvg(
 ${label && html`<text x="${x(startMs)}" dx="${dx}" y="${labelY}" text-anchor="${anchor}">${label.text}</text>`}</g>`;
   });
   const times =
-    clips[0]?.clock === 'run' ? runClockLabels(axis, widthPx - MARGIN_PX, bottom) : timeLabels(axis, widthPx, bottom);
+    animations[0]?.clock === 'run'
+      ? runClockLabels(axis, widthPx - MARGIN_PX, bottom)
+      : timeLabels(axis, widthPx, bottom);
   const below = panels.map((panel, side) => {
-    const clip = clipForMode(panel.film, subject);
+    const clip = panel.film;
     const movesTop = top + (isIncident ? stackPx * side + 2 : 5 * side);
     const failed = !isIncident && bars('failed', clip, clip.clients.failed, bottom + 2 + 4 * side, axis);
     return html`<g class="${panelColourClass(panel, side)}">${failed}</g>
 ${subject === 'load' && bars('moves', clip, clip.movedBytesPerS, movesTop, axis)}`;
   });
+  const veil = (fromMs: number, toMs: number) =>
+    html`<rect class="outside" x="${x(fromMs)}" width="${x(Math.max(0, toMs - fromMs))}" y="${top}"
+ height="${bottom - top}"/>`;
   const titles = [...(isIncident ? ['good, slow and failed requests'] : []), ...lanes.map(({ title }) => title)];
   return html`<svg width="100%" height="${bottom + 26}" role="img"
  aria-label="Over time: ${titles.join('; ')}">${bands}${times}${below}
 ${isIncident && requestOutcomeCharts(panels, { top, heightPx: stackPx, endMs })}
-${lanes.map((lane, i) => laneSvg(lane, panels, subject, { top: lanesTop + i * lanePx, heightPx: lanePx }, axis))}
+${lanes.map((lane, i) => laneSvg(lane, panels, { top: lanesTop + i * lanePx, heightPx: lanePx }, axis))}
+${window && [veil(0, window.startMs), veil(window.endMs, endMs)]}
 <line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${top}" y2="${bottom}"/>
 <circle class="now" cx="${x(atMs)}" cy="${bottom}" r="5"/></svg>`;
 }
@@ -86,7 +90,6 @@ ${lanes.map((lane, i) => laneSvg(lane, panels, subject, { top: lanesTop + i * la
 function laneSvg(
   lane: TimelineChart,
   panels: readonly AnimationPanel[],
-  subject: AnimationMode,
   { top, heightPx }: { readonly top: number; readonly heightPx: number },
   { endMs, x }: Axis,
 ): Html {
@@ -100,7 +103,7 @@ function laneSvg(
     return html`${level('grid', y(value))}<text x="-7" y="${y(value) + 3}" text-anchor="end">${label}</text>`;
   });
   const curves = panels.map((panel, side) => {
-    const { frameMs } = clipForMode(panel.film, subject);
+    const { frameMs } = panel.film;
     const at = (frame: number) =>
       Math.min(VIEW_BOX_WIDTH, Math.round((VIEW_BOX_WIDTH * (frame + 0.5) * frameMs) / endMs));
     const values = lane.curves[side] ?? [];
@@ -154,10 +157,9 @@ function runClockLabels({ endMs, x }: Axis, widthPx: number, bottom: number): Ht
 /**
  * The faults and traffic phases of all runs, with labels. A label names its variant unless all runs share the event.
  */
-function labelledBands(animations: readonly RunAnimation[], subject: AnimationMode, widthPx: number) {
-  const clips = animations.map((animation) => clipForMode(animation, subject));
-  const endMs = longestDurationMs(clips);
-  const bands = clips.map(({ faults, phases }) => [
+function labelledBands(animations: readonly RunAnimation[], widthPx: number) {
+  const endMs = longestDurationMs(animations);
+  const bands = animations.map(({ faults, phases }) => [
     ...faults.map((fault) => ({ ...fault, kind: 'fault', key: `${fault.line} ${fault.startMs}` })),
     ...phases.map((phase) => ({ ...phase, kind: 'phase', key: JSON.stringify(phase) })),
   ]);

@@ -38,6 +38,6 @@ ${own.length > 0 && html`<ol>${own}</ol>`}</li>`;
     table.rows.some(({ times }) => times > 1) && 'A repeated event shows the steps of its first time.',
     omitted > 0 && `The log has ${countWithNoun(omitted, 'more event')}.`,
   ].filter(Boolean);
-  return html`<div class="event-steps" data-steps-of="${index}">
+  return html`<div class="event-steps" data-of-variant="${index}">
 ${remarks.length > 0 && html`<p class="key">${remarks.join(' ')}</p>`}<ol>${items}</ol></div>`;
 }

@@ -1,56 +1,73 @@
-import type { RunRecord } from '../../../sim/record/schema.ts';
-import { formatMs, formatNumber, NO_SAMPLE, shorten } from '../../answer/format.ts';
-import type { PageData } from '../../charts/data/model.ts';
+import { formatMs, formatNumber, formatRunClock, NO_SAMPLE, shorten } from '../../answer/format.ts';
+import { latencyInWindow, measuredWindows } from '../../charts/data/latency-series.ts';
+import { defaultViewSelection } from '../../charts/data/model.ts';
 import { closedLoopWarning } from '../../compare/answer.ts';
+import { longRunRecords } from '../../compare/statistics/long-runs.ts';
 import { type Html, html } from '../html.ts';
+import type { ReportContent } from '../parts.ts';
+import { latencyTable } from './latency-table.ts';
 import {
   labelledCell,
   numericColumnHeadings,
   rowHeading,
   scrollingTable,
-  tableRow,
+  tableCell,
   textColumnHeadings,
+  timedRow,
 } from './table.ts';
 
-const QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
+type Content = Pick<ReportContent, 'shown' | 'page'>;
 
-/** The table of requests, failures and latency percentiles for each variant and operation, as load testers print it. */
-export function latencySection(records: readonly RunRecord[], page: PageData): Html | null {
+/** How long requests took: in the chosen time of an ordinary run, or in each measured window of a long run. */
+export function latencySection({ shown, page }: Content): Html | null {
   const [all, ...others] = page.operations;
   if (all === undefined) return null;
-  const warning = closedLoopWarning(records);
-  const tables = others.map((op) => html`<h3>${op}</h3>${operationTable(records, op, page)}`);
+  const warning = closedLoopWarning(shown);
+  const table = (op: string) =>
+    html`<div data-latencies-of="${op}">${latencyTable(page, op, defaultViewSelection(page, 0))}</div>`;
+  const isLong = page.time.clock === 'run';
+  const folded = (isLong ? page.operations : others).map((op) => html`<h3>${op}</h3>${table(op)}`);
+  const summary = isLong ? 'The worst window, by operation' : 'By operation';
   return html`<h2>How long did requests take?</h2>
 ${warning !== undefined && html`<p class="warnings">${warning}</p>`}
-${operationTable(records, all, page)}
-${tables.length > 0 && html`<details><summary>By operation</summary>${tables}</details>`}`;
+${isLong ? windowsTable({ shown, page }) : table(all)}
+${folded.length > 0 && html`<details><summary>${summary}</summary>${folded}</details>`}`;
 }
 
-function operationTable(records: readonly RunRecord[], op: string, { seed }: PageData): Html {
-  const head = [
-    textColumnHeadings(`${op === 'all' ? 'All operations' : op} (seed ${seed})`),
-    numericColumnHeadings('Requests', 'Failed', 'Mean', ...QUANTILES.map(percentileLabel), 'Longest'),
-  ];
-  const rows = records.map((record) => operationRow(record, op));
-  return scrollingTable(`Latencies, ${op}`, head, rows, 'tiles');
-}
-
-function operationRow({ variant, operations }: RunRecord, op: string): Html {
-  // A record has no entry for an operation that had no requests.
-  const { requests = 0, failed = 0, unknown = 0, latency } = operations.find((each) => each.op === op) ?? {};
-  const percentiles = new Map(latency?.percentiles);
-  const format = (ms: number | null | undefined) =>
-    latency?.count && typeof ms === 'number' ? formatMs(ms) : NO_SAMPLE;
-  return tableRow(
-    rowHeading(shorten(variant.name, 40)),
-    labelledCell('Requests', formatNumber(requests, 9)),
-    labelledCell('Failed', formatNumber(failed + unknown, 9), failed + unknown > 0 && 'bad'),
-    labelledCell('Mean', format(latency?.meanMs)),
-    QUANTILES.map((quantile) => labelledCell(percentileLabel(quantile), format(percentiles.get(quantile)))),
-    labelledCell('Longest', format(latency?.maxMs)),
+/** A row for each moment at which a long run played requests. */
+function windowsTable({ shown, page }: Content): Html {
+  const records = longRunRecords(shown);
+  const named = records.flatMap(
+    ({ longRun }) => longRun.windows?.flatMap((each) => Object.keys(each.latencies ?? {})) ?? [],
   );
-}
-
-function percentileLabel(quantile: number): string {
-  return `p${formatNumber(100 * quantile)}`;
+  const figures = named.length > 0 ? [...new Set(named)] : ['getP99Ms', 'putP99Ms'];
+  const labelOf = (figure: string) => records.map((record) => record.figures[figure]?.label).find(Boolean) ?? figure;
+  const rows = records
+    .flatMap((record) => measuredWindows(record.longRun, figures).map((window) => ({ record, window })))
+    .sort((a, b) => a.window.atMs - b.window.atMs)
+    .map(({ record, window }) => {
+      const { atMs, requestsPerS, isCopying, onsetMs } = window;
+      const remarks = [
+        onsetMs !== undefined && `the first ${formatMs(onsetMs)} of an event`,
+        onsetMs === undefined && atMs === record.longRun.windowAtMs && 'the worst window',
+        isCopying && 'data is being copied',
+      ];
+      // A window may be measured after the run, at the next peak of the traffic. The map draws it at the end.
+      return timedRow(Math.min(atMs, page.time.end * page.time.msPerUnit), [
+        rowHeading(formatRunClock(atMs)),
+        page.variants.length > 1 && tableCell(shorten(record.variant.name, 40), 'text name'),
+        labelledCell('Requests/s', requestsPerS === undefined ? NO_SAMPLE : formatNumber(requestsPerS)),
+        figures.map((figure) => {
+          const ms = latencyInWindow(record, window, figure);
+          return labelledCell(labelOf(figure), ms === null ? NO_SAMPLE : formatMs(ms));
+        }),
+        tableCell(remarks.filter(Boolean).join('; '), 'long'),
+      ]);
+    });
+  const head = [
+    textColumnHeadings(`Measured window (seed ${page.seed})`, ...(page.variants.length > 1 ? ['Variant'] : [])),
+    numericColumnHeadings('Requests/s', ...figures.map(labelOf)),
+    textColumnHeadings('Remarks'),
+  ];
+  return scrollingTable('Measured windows', head, rows, 'tiles');
 }

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
-import { clusterPlayerHtml } from '../motion/stage.ts';
 import { selectReportContent } from '../parts.ts';
 import { longRunWindowNote } from './long-run.ts';
 
@@ -10,18 +9,6 @@ const { comparison, records } = syntheticComparison({ variants, seeds: 1, bucket
 
 it('has no note for ordinary trials', () => {
   expect(longRunWindowNote(selectReportContent({ comparison, records }))).toBeNull();
-});
-
-it('draws the course and the fill', async () => {
-  const healed = await longRecord('heal-a-terabyte.yaml', 'random', 1, { 'cluster.data.overrides.data-1.name': '<x>' });
-  const stuck = await longRecord('drain-does-not-fit.yaml', 'p2c', 1);
-  const parts = selectReportContent({ comparison, records: [healed, stuck] });
-  const page = clusterPlayerHtml(parts.programme.reels, parts.opening).text;
-  const text = page.replace(/(<[^>]*>|\s)+/g, ' ');
-  for (const title of ['left to move', 'under-replicated partitions', '&lt;x&gt;: holds 30 %', 'does not finish'])
-    expect(text).toContain(title);
-  expect(page).toContain('<svg');
-  expect(page).not.toMatch(/<x>|NaN/);
 });
 
 it('shows the seed of its picture in the charts too', async () => {
@@ -34,7 +21,7 @@ it('shows the seed of its picture in the charts too', async () => {
     longRun: { ...run.longRun, endMs: run.longRun.endMs + seed },
   }));
   const parts = selectReportContent({ comparison: three.comparison, records: seeds });
-  expect([parts.programme.reels[0]?.film.seed, parts.page.seed, parts.record.seed]).toEqual([3, 3, 3]);
+  expect([parts.films[0]?.seed, parts.page.seed, parts.record.seed]).toEqual([3, 3, 3]);
 });
 
 it.each([

@@ -10,7 +10,13 @@ function entryOf(title: string, change: (record: RunRecord) => Partial<RunRecord
   const records = made.map((record) => ({ ...record, ...change(record) }));
   const [record] = records;
   if (record === undefined) throw new Error('no record');
-  const { text } = reproductionSection({ comparison, all: indexTrials(comparison, records), record, records });
+  const { text } = reproductionSection({
+    comparison,
+    all: indexTrials(comparison, records),
+    record,
+    records,
+    shown: records,
+  });
   return new RegExp(`<dt>${title}</dt><dd>(.*?)</dd>`, 's').exec(text)?.[1]?.replace(/(<[^>]+>)+/g, '|');
 }
 

@@ -15,10 +15,10 @@ import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
 import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textColumnHeadings } from './table.ts';
 
-type Compared = Pick<ReportContent, 'comparison' | 'all' | 'record' | 'records'>;
+type Compared = Pick<ReportContent, 'comparison' | 'all' | 'record' | 'records' | 'shown'>;
 
 /** The replay commands, the environment and the settings of each variant. */
-export function reproductionSection({ comparison, all: trials, record, records }: Compared): Html {
+export function reproductionSection({ comparison, all: trials, record, records, shown }: Compared): Html {
   const { scenario } = record;
   const { environment } = comparison;
   const events = trials.ran().reduce((sum, run) => sum + run.events, 0);
@@ -33,7 +33,8 @@ ${ids && html`<details><summary>What records and commands call the nodes</summar
 the run diverged.</p>
 <dl class="replay">
 <dt>The comparison</dt><dd><pre>${comparison.command}</pre></dd>
-<dt>The run in the charts</dt><dd><pre>${record.command}</pre></dd>
+<dt>The chosen variant’s run</dt>
+<dd>${shown.map(({ command }, i) => html`<pre data-of-variant="${i}">${command}</pre>`)}</dd>
 <dt>Scenario</dt><dd>${scenario.name}, digest <code>${comparison.digest}</code></dd>
 <dt>Traffic</dt><dd>${scenario.traffic}</dd>
 ${comparison.backends === undefined && store}

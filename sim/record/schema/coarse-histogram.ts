@@ -64,11 +64,20 @@ export function sumOverLatencies([first = 0, ...counts]: CoarseHistogram, cost: 
   return counts.reduce((sum, values, i) => sum + values * cost((binEndMs(first + i - 1) + binEndMs(first + i)) / 2), 0);
 }
 
-/** A quantile of several histograms together, interpolated within its bin; null if they are empty. */
-export function coarseQuantileMs(histograms: readonly CoarseHistogram[], quantile: number): number | null {
+function sumBins(histograms: readonly CoarseHistogram[]): number[] {
   const bins = emptyBins();
   for (const [first = 0, ...counts] of histograms)
     for (const [i, values] of counts.entries()) bins[first + i] = (bins[first + i] ?? 0) + values;
+  return bins;
+}
+
+export function mergeHistograms(histograms: readonly CoarseHistogram[]): CoarseHistogram {
+  return packBins(sumBins(histograms));
+}
+
+/** A quantile of several histograms together, interpolated within its bin; null if they are empty. */
+export function coarseQuantileMs(histograms: readonly CoarseHistogram[], quantile: number): number | null {
+  const bins = sumBins(histograms);
   let rank = quantile * bins.reduce((sum, values) => sum + values, 0);
   for (const [bin, values] of bins.entries()) {
     if (values > 0 && rank <= values) return binEndMs(bin - 1) + ((binEndMs(bin) - binEndMs(bin - 1)) * rank) / values;

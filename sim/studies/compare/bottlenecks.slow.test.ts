@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatNotice } from '../../../reports/answer/notices.ts';
 import { answerComparison, findBusiestResources, hotspotTableRows } from '../../../reports/compare/answer.ts';
-import { animationOf } from '../../../reports/page/motion/run-animation.ts';
+import { shownPanels } from '../../../reports/page/motion/playlist.ts';
 import { selectReportContent } from '../../../reports/page/parts.ts';
 import { comparisonOf } from '../../audit/in-process.ts';
 import {
@@ -149,19 +149,19 @@ it.each(['get', 'put'])('measures what the estimate of demand foresees, under %s
 
 it('shows full links in the picture and the run map, and tries faster ones', async () => {
   const { variant, record, input } = await play(links(8e6, 9, 2, 9));
-  const { page, programme } = selectReportContent(input);
+  const { page, films } = selectReportContent(input);
   const linkRows = page.variants[0]?.heat['data']?.rows.filter(({ section }) => section === 'links');
   expect(linkRows?.map(({ name, load }) => [name, load.utilisation.at(-1)])).toEqual([
     ['link of gateway-1', 1],
     ['link of gateway-2', 1],
   ]);
-  const animation = programme.reels[0]?.film;
+  const animation = shownPanels(page, films, { variant: 0, role: 'data' })[0]?.film;
   const tiles = animation?.blocks
     .at(-1)
     ?.tiles.map(({ name, nodes: [i = 0] }) => [name, animation.nodes[i]?.busyPercent.at(-1)]);
   expect(tiles).toEqual([
-    ['gateway-1', 100],
-    ['gateway-2', 100],
+    ['link of gateway-1', 100],
+    ['link of gateway-2', 100],
   ]);
   const tried = applicableChanges(variantConfigOf({ scenario: variant.scenario, raw: {} }, record)).map(
     ({ settings }) => settings,
@@ -170,15 +170,6 @@ it('shows full links in the picture and the run map, and tries faster ones', asy
   expect(upgradeFactorsOf({ [LINK]: '0.16Gbps' }, variant.scenario.cluster)).toEqual([
     { resource: 'link', factor: 2.5 },
   ]);
-});
-
-it('counts links against the frames of a picture', async () => {
-  const { record } = await play(links(11e6, 9, 2, 9), { 'slo.allP99Ms.max': 30 });
-  const { nodes, frames } = animationOf(record, { animationCount: 1 });
-  const animationCount = Math.floor(16_000 / (frames * 9));
-  const coarse = animationOf(record, { animationCount }).nodes.at(-1)?.busyPercent ?? [];
-  expect(nodes).toHaveLength(11);
-  expect(coarse.filter((share, i) => share !== coarse[i - (i % 2)])).toEqual([]);
 });
 
 it('gives one line to a slow disk that the symptom names', async () => {

@@ -4,7 +4,7 @@ import { firstFittingHeadline } from '../../../reports/answer/headline.ts';
 import { line } from '../../../reports/answer/lines.ts';
 import { describeAccessPattern, formatKey, formatKeyPrefixOrRange } from '../../../reports/answer/messages/hotspot.ts';
 import type { StudyReport } from '../../../reports/answer/study.ts';
-import { keyHeatmapChart } from '../../../reports/page/sections/key-map.ts';
+import { keyHeatmapChart } from '../../../reports/charts/key-map.ts';
 import { quoteForShell } from '../../base/shell.ts';
 import { commandLine } from '../../installation.ts';
 import type { mapTrace } from '../../traffic/key-space/map-trace.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { RunRecord } from '../../../sim/record/schema.ts';
-import { syntheticRecord } from '../../testdata/synthetic.ts';
-import { busiestKeysHeatmapData, keyHeatmapFigures } from './key-map.ts';
+import type { RunRecord } from '../../sim/record/schema.ts';
+import { syntheticRecord } from '../testdata/synthetic.ts';
+import { keyRatesOfRuns } from './data/key-rates.ts';
 
 const served = (id: string, requests: number, hot: number) => ({
   id,
@@ -22,15 +22,19 @@ const record: RunRecord = {
 };
 
 it('gives each of the busiest hashed keys its rate over all nodes, in windows of any length', () => {
-  const { rows, columnMs } = busiestKeysHeatmapData(record);
-  const rates = rows.map(({ prefix, requests }) => [prefix, ...new Set(requests.map((n) => (1_000 * n) / columnMs))]);
-  expect(rates).toEqual([
-    ['logo.png', 10, 300],
-    ['all other keys', 90, 100],
+  expect(keyRatesOfRuns([record])).toMatchObject([
+    {
+      edgesMs: [0, 1_000, 3_000],
+      rows: [
+        { key: 'logo.png', perS: [10, 300] },
+        { key: 'all other keys', perS: [90, 100] },
+      ],
+    },
   ]);
 });
 
-it('draws a map of hashed keys only if one is hot', async () => {
-  expect(await keyHeatmapFigures([{ ...record, hotspots: [] }])).toEqual([]);
-  expect((await keyHeatmapFigures([record]))[0]?.text).toContain('logo.png');
+it('has a map of hashed keys for every variant if one has a hot key, and else none', () => {
+  const cool = { ...record, hotspots: [] };
+  expect(keyRatesOfRuns([cool])).toEqual([null]);
+  expect(keyRatesOfRuns([cool, record])).not.toContain(null);
 });

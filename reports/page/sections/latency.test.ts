@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import type { LongRunRecord } from '../../../sim/record/schema.ts';
+import { defaultViewSelection } from '../../charts/data/model.ts';
+import { incident } from '../../testdata/incidents.ts';
+import { MEASURED_DAY } from '../../testdata/modelled-day.ts';
+import { syntheticComparison } from '../../testdata/synthetic.ts';
+import type { Html } from '../html.ts';
+import { selectReportContent } from '../parts.ts';
+import { latencySection } from './latency.ts';
+import { latencyTable } from './latency-table.ts';
+
+function rowsOf(table: Html | null): string[][] {
+  const [, body = ''] = /<tbody>(.*?)<\/tbody>/s.exec(table?.text ?? '') ?? [];
+  return body
+    .split('</tr>')
+    .map((row) =>
+      row
+        .replace(/\s/g, ' ')
+        .split(/(?:<[^>]+>)+/)
+        .filter(Boolean),
+    )
+    .slice(0, -1);
+}
+
+it('sums the requests that were sent in the chosen window', () => {
+  const { page } = selectReportContent(incident({ hurt: { slow: 2_000, lost: 500 }, spared: {} }, { seeds: 1 }));
+  const inBins = (first: number, after: number) => {
+    const window = { from: first * page.time.width, to: after * page.time.width };
+    return rowsOf(latencyTable(page, 'get', { ...defaultViewSelection(page, 0), ...window }));
+  };
+  // The fault strikes in the fourth second.
+  expect(inBins(3, 5)[0]).toEqual(['hurt', '20 000', '500', '9.6 ms', '900 ms', '950 ms', '990 ms', '1 s']);
+  expect(inBins(4, 5)[0]).toEqual(['hurt', '10 000', '0', '9.5 ms', '9.9 ms', '9.9 ms', '10 ms', '10 ms']);
+});
+
+it('lists each measured window of a long run at its time', () => {
+  const { comparison, records } = syntheticComparison({ variants: ['a'], seeds: 1, buckets: 2, calm: true });
+  const section = (longRun: LongRunRecord) =>
+    latencySection(selectReportContent({ comparison, records: records.map((record) => ({ ...record, longRun })) }));
+  expect(rowsOf(section(MEASURED_DAY))).toEqual([
+    ['day 1, 03:00', '100', '60 ms', '80 ms', 'data is being copied'],
+    ['day 1, 12:00', '400', '240 ms', 'no sample', 'the worst window'],
+    ['day 1, 19:00', '100', '90 ms', '70 ms'],
+  ]);
+  expect(section(MEASURED_DAY)?.text).toContain('<tr data-from-ms="10800000" data-to-ms="10800000">');
+  expect(rowsOf(section({ ...MEASURED_DAY, windows: undefined })).map(([when]) => when)).toEqual(['day 1, 12:00']);
+});
