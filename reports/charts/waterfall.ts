@@ -47,6 +47,8 @@ export const waterfall: Chart = {
   },
   spec: () => ({
     config: { ...CHART_CONFIG, padding: { left: 0, right: 0, top: 4, bottom: 2 } },
+    // The labels of other requests need another margin.
+    autosize: { type: 'pad', resize: true },
     width: 600,
     height: 20,
     datasets: { steps: [] },

@@ -63,14 +63,19 @@ export function fitsScreen(head: readonly string[], rows: Cells): boolean {
   return spareColumns(neededWidths(head, rows)) >= 0;
 }
 
-/** A table that is at most {@link MAX_COLUMNS} wide. To fit, it wraps its headings first, and then its widest cells. */
+/**
+ * A table that is at most {@link MAX_COLUMNS} wide. To fit, it wraps its headings first, and then its widest cells. It
+ * breaks a word only if no cell can wrap any further.
+ */
 export function fittedTable(head: readonly string[], rows: Cells): string {
-  const columns = neededWidths(head, rows).map((width, i) => ({
-    width,
-    wanted: Math.max(...[head, ...rows].map((row) => widthOf(row[i] ?? ''))),
-  }));
+  const columns = neededWidths(head, rows).map((width, i) => {
+    const texts = [head, ...rows].map((row) => row[i] ?? '');
+    const words = texts.flatMap((text) => withNoBreakUnits(text).split(' '));
+    return { width, wanted: Math.max(...texts.map(widthOf)), longestWord: Math.max(...words.map(widthOf)) };
+  });
   for (let spare = spareColumns(columns.map(({ width }) => width)); spare !== 0; spare -= Math.sign(spare)) {
-    const [widest] = columns.toSorted((a, b) => b.width - a.width);
+    const byWidth = columns.toSorted((a, b) => b.width - a.width);
+    const widest = byWidth.find(({ width, longestWord }) => width > longestWord) ?? byWidth[0];
     const [tightest] = columns.toSorted((a, b) => b.wanted / b.width - a.wanted / a.width);
     if (spare < 0 && widest && widest.width > 1) widest.width--;
     if (spare > 0 && tightest) tightest.width++;
