@@ -230,6 +230,21 @@ describe('the notes', () => {
   });
 
   it.each([
+    ['threshold', 'none'],
+    ['none', 'threshold'],
+  ])('explain a tie of %s and %s by the rebalancer that could have moved data', (first, second) => {
+    const input = comparing({ getP99Ms: { [first]: around(800), [second]: around(800) } });
+    const twins = changing(input, [first, second], ({ seed, variant, ledger }) => ({
+      fingerprint: String(seed),
+      variant: { ...variant, settings: { 'cluster.rebalancer': variant.name } },
+      ledger: { ...ledger, entries: [] },
+      decisions: { entries: [decided(2, 'balance', 'move nothing')], omitted: 0 },
+    }));
+    const cause = answerComparison(twins).lines.find(({ label }) => label === 'cause');
+    expect(cause?.text).toMatch(/^no rebalancer made a move: with threshold, /);
+  });
+
+  it.each([
     [2_000, 'stopped-short'],
     [500, 'ends-before-moves'],
   ])('say of a rebalancer that rests at %i ms, with a join at 1 s: %s', (atMs, kind) => {

@@ -66,7 +66,7 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
       `as ${formatName(first)}${onSeed === undefined ? '' : ` for clients (seed ${onSeed})`}`;
     const [reason] = reasons;
     if (reason === undefined) return found;
-    const underVariant = others.length > 1 ? `under ${formatName(reason.variant)}, ` : '';
+    const underVariant = others.length > 1 || reason.variant === first ? `under ${formatName(reason.variant)}, ` : '';
     return `${found}: ${underVariant}${describeWhyIdentical(reason)}`;
   },
   'ends-before-moves': () =>

@@ -20,7 +20,10 @@ const finding = defineFindings({
     format: ({ reasons = [] }: ComparisonFacts['identical']) =>
       reasons
         .slice(0, 1)
-        .map((reason) => `with ${markVariant(reason.variant)}, ${describeWhyIdentical(reason)}`)
+        .map((reason) => {
+          const shared = reason.kind === 'rebalancer' ? 'no rebalancer made a move: ' : '';
+          return `${shared}with ${markVariant(reason.variant)}, ${describeWhyIdentical(reason)}`;
+        })
         .join(),
   },
 });
@@ -73,9 +76,11 @@ function findIdenticalForClients(runs: readonly RunRecord[], scorecard: Scorecar
 }
 
 /** Explains why the settings in which two identical runs differ had no effect. */
-function explainIdentical(run: RunRecord, duplicate: RunRecord): WhyIdentical {
+function explainIdentical(duplicate: RunRecord, first: RunRecord): WhyIdentical {
+  // That the rebalancer `none` moves nothing explains nothing. The question is why the other one did not.
+  const run = duplicate.variant.settings['cluster.rebalancer'] === 'none' ? first : duplicate;
   const variant = run.variant.name;
-  const settings = differingSettings(run, duplicate);
+  const settings = differingSettings(duplicate, first);
   const areAllOf = (prefix: string) => settings.length > 0 && settings.every((path) => path.startsWith(prefix));
   if (settings.some((path) => path.startsWith('cluster.rebalancer'))) {
     const decisions = run.decisions.entries.filter(
