@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { comparing } from '../../testdata/comparing.ts';
 import { buildScorecard } from '../statistics/scorecard.ts';
-import { describeConsistentGap } from './cell-text.ts';
+import { describeConsistentGap, formatDifference } from './cell-text.ts';
 import { decide } from './decide.ts';
 
 it.each([
@@ -16,6 +16,19 @@ it.each([
     expected,
   ]);
   expect(decide(scorecard).claims).toEqual([]);
+});
+
+it.each([
+  [[50, 52], true],
+  [[5, 6], true],
+  [[90, 160], false],
+  [[3_000, 900_000], false],
+])('gives the interval of %j against 100 only if it tells something', (b, hasInterval) => {
+  const { comparison, records } = comparing({ getP99Ms: { a: [100, 100], b } });
+  const texts = buildScorecard(comparison, records).rows.flatMap((row) =>
+    row.cells.map((cell) => formatDifference(cell, row)),
+  );
+  expect(texts[1]).toMatch(hasInterval ? /%\s\[.+]$/ : /[%×]$/);
 });
 
 it('counts the seeds of a price that the baseline pays', () => {

@@ -55,6 +55,21 @@ describe('an evener layout', () => {
     expect(answerOf(long('rebalancer', { ...even, ...means })).best).toEqual([winner]);
   });
 
+  it('gives the values of its two gravest prices, and names the others', () => {
+    const prices = {
+      getP99AfterMs: { a: 533, b: 48 },
+      fullestDisk: { a: 0.95, b: 0.5 },
+      timeToBalanceMs: { a: 27 * HOUR, b: 3 * HOUR },
+      bytesMoved: { a: 9e12, b: 1e12 },
+    };
+    const { line, more } = answerOf(long('rebalancer', { ...even, ...prices }), ({ scenario }) => ({
+      scenario: { ...scenario, answeredBy: ['ownedPeakToMean'] },
+    }));
+    expect(line('price')?.match(/against/g)).toHaveLength(2);
+    expect(line('price')).toMatch(/fullest disk is 9.*; also worse: [a-z ]+ and [a-z ]+$/);
+    expect(more.join()).toMatch(/ is 27\sh, against 3\sh/);
+  });
+
   it('wins at any price if `answeredBy` asks for it, and the answer gives the price', () => {
     const { best, line } = answerOf(
       long('rebalancer', { ...even, getP99AfterMs: { a: 533, b: 48 } }),

@@ -1,10 +1,17 @@
 import { isLatency } from '../../../sim/record/schema.ts';
-import { capitalised, formatList, formatName, formatValue, labelInSentence } from '../../answer/format.ts';
+import {
+  capitalised,
+  formatList,
+  formatName,
+  formatShortList,
+  formatValue,
+  labelInSentence,
+} from '../../answer/format.ts';
 import { explainTimeLost } from '../statistics/harm/limit-text.ts';
 import type { TimeLostWindow } from '../statistics/harm/time-lost.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import type { Scorecard, ScorecardRow } from '../statistics/scorecard.ts';
-import { hasWideGap } from '../statistics/wide-gaps.ts';
+import { hasWideGap, MAIN_FIGURE_NAMES } from '../statistics/wide-gaps.ts';
 import { formatMean } from './cell-text.ts';
 import type { Decision } from './decide.ts';
 import type { Ranking } from './ranking.ts';
@@ -72,10 +79,18 @@ export function tableFootnotes({ alike, waiting }: TableFigures, cutOff: readonl
     return `${labelInSentence(label)} ${[...ends].join(' to ')}`;
   });
   return [
-    ...(wide.length === 0 ? [] : [`Also far apart: ${wide.map(describeExtremes).join('; ')}`]),
+    ...(wide.length === 0 ? [] : [describeWideGaps(wide)]),
     ...(figures.length === 0 ? [] : [`Similar in all variants: ${formatList(figures)}`]),
     ...(waiting ? [capitalised(explainTimeLost(waiting))] : []),
   ];
+}
+
+/** Only the gravest figure has its values, or the note would be longer than the table. */
+function describeWideGaps(wide: readonly ScorecardRow[]): string {
+  const rows = wide.toSorted((a, b) => MAIN_FIGURE_NAMES.indexOf(a.figure) - MAIN_FIGURE_NAMES.indexOf(b.figure));
+  const labels = rows.slice(1).map(({ label }) => labelInSentence(label));
+  const parts = [...rows.slice(0, 1).map(describeExtremes), ...(labels.length > 0 ? [formatShortList(labels, 5)] : [])];
+  return `Also far apart: ${parts.join('; likewise ')}`;
 }
 
 function describeExtremes({ label, unit, cells }: ScorecardRow): string {

@@ -194,6 +194,14 @@ it('keeps the fullest disk as a goal beside moves for heat, and in sight on a na
   );
 });
 
+it('gives the values of only the gravest figure that a narrow screen cuts off', () => {
+  const means = { getP99AfterMs: [6, 600], fullestDisk: [0.83, 0.5], bytesMoved: [1e12, 9e12] };
+  const { figures } = judge('rebalancer', 'heat', means);
+  expect(tableFootnotes(figures, figures.shown)[0]).toMatch(
+    /^Also far apart: [^;]+\); likewise fullest disk and data moved$/,
+  );
+});
+
 it('prefers an objective that is met after the moves to one that is missed for good', () => {
   const measured = { getP99Ms: { a: [900, 910, 920], b: [900, 910, 920] } };
   const { comparison, records } = comparingLong('rebalancer', 'heat', measured);

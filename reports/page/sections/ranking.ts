@@ -3,6 +3,7 @@ import {
   describeConsistentGap,
   formatDifference,
   formatMean,
+  labelOfMean,
   NO_VALUE,
   type Ranking,
   rankInFigure,
@@ -36,7 +37,7 @@ export function rankingSection(scorecard: Scorecard, { figures, order, closer }:
 <p class="look">${ranking} Beside each value is its difference to ${baseline}${significance}.${stoppedEarly}</p>
 <div class="scroll sticky" tabindex="0" role="region" aria-label="Standings">
 <table class="scorecard standings"><thead><tr><th class="text">Variant</th>
-${figures.map((row) => html`<th>${shorten(row.label, 60)}</th>`)}</tr></thead><tbody>
+${figures.map((row) => html`<th>${shorten(labelOfMean(row), 60)}</th>`)}</tr></thead><tbody>
 ${rows}</tbody></table></div>
 <p class="look">The rest of the page shows ${closer.length} of the ${count}: ${baseline} and its neighbours
 in this table, those that the answer recommends, the first in each of these figures, and the last. To see others,

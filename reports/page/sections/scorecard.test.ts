@@ -20,3 +20,8 @@ it.each([
   const { text } = scorecardSection(scorecard, answer, ['a', 'b']);
   expect(text.match(/<td class="[^"]*(best|better)/g)).toHaveLength(figures.length);
 });
+
+it('says that the fullest disk is that of the end', () => {
+  const { scorecard, answer } = selectReportContent(comparing({ fullestDisk: { a: [0.5], b: [0.8] } }));
+  expect(scorecardSection(scorecard, answer, ['a', 'b']).text).toMatch(/title="fullestDisk">[^<]+ at the end</);
+});

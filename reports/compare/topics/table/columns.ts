@@ -1,5 +1,5 @@
 import { digitsToTellApart, formatObjectiveLimits, formatValue, shorten } from '../../../answer/format.ts';
-import { formatBestPossible, NO_VALUE } from '../../decision/cell-text.ts';
+import { formatBestPossible, labelOfMean, NO_VALUE } from '../../decision/cell-text.ts';
 import { describeUnjudgedSeeds } from '../../decision/failures.ts';
 import { countOpenSeeds, countSeeds, type SloOutcome } from '../../statistics/failures.ts';
 import { cellOf, rowOf, type Scorecard } from '../../statistics/scorecard.ts';
@@ -30,7 +30,7 @@ function columnOf(figure: string, scorecard: Scorecard) {
     figure,
     row,
     slos,
-    label: shorten(row?.label ?? slos[0]?.label ?? figure, 60),
+    label: shorten(row && slos.length === 0 ? labelOfMean(row) : (row?.label ?? slos[0]?.label ?? figure), 60),
     /** The limits that all variants share. If they have their own, each cell has them. */
     limits: isShared ? limitsOf(slos, scorecard.variants[0]) : [],
     /** A limit on fill holds for the whole run, while the figure is that of the end. */
