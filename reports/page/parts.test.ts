@@ -30,12 +30,14 @@ it('gives picture and charts the same steps among many nodes, and names the cloc
 });
 
 it.each([
-  [0.49, false],
-  [0.5, true],
+  [0.79, false],
+  [0.8, true],
 ])('marks a node that is %f busy as hot: %s', (share, isMarked) => {
-  const busy = { share, peersShare: 0, isSaturated: false };
-  const { film: animation, page } = partsWith(({ hotspots }) => ({
-    hotspots: hotspots.map((spot) => ({ ...spot, busy })),
+  const { film: animation, page } = partsWith(({ nodes }) => ({
+    nodes: nodes.map((node) => {
+      const utilisation = node.series.utilisation.map(() => (node.id === 'data-1' ? share : 0));
+      return { ...node, series: { ...node.series, utilisation } };
+    }),
   }));
   expect([animation?.hotspots, page.variants[0]?.heat['data']?.hot].map((marks) => marks?.length !== 0)).toEqual([
     isMarked,

@@ -31,10 +31,8 @@ export function asProxyRecord(record: RunRecord): RunRecord {
     // A replay maps rare URLs to shared keys, so its per-key counts would not match the log.
     heat: undefined,
     resources: undefined,
-    hotspots: record.hotspots
-      .filter(({ subject }) => subject === 'node')
-      .map((spot) => ({ ...spot, busy: spot.busy && { ...spot.busy, resource: undefined } })),
-    overloads: record.overloads?.map((overload) => ({ ...overload, resource: undefined })),
+    hotspots: record.hotspots.filter(({ subject }) => subject === 'node'),
+    uneven: record.uneven?.map((spot) => ({ ...spot, busy: spot.busy && { ...spot.busy, resource: undefined } })),
     durability: { ...durability, underReplicated: [], unavailable: [], lost: [], spans: [] },
     ledger: { ...ledger, entries: [], omitted: 0, movedBytes: {}, flows: [] },
     moveSteps: [],

@@ -14,14 +14,12 @@ function tableOf(load: typeof MODELLED_DAY.load | undefined) {
 }
 
 it('says what was hot, when and why', () => {
-  expect(tableOf(MODELLED_DAY.load)).toMatch(/peak traffic\|disks of data-1 and data-2\|day 1, 10:00 to 14:00\|89 %/);
+  expect(tableOf(MODELLED_DAY.load)).toMatch(/peak traffic\|disk of data-1\|day 1, 10:00 to 14:00\|90 % \(clients 90/);
 });
 
 it('names the busiest disk if none was hot', () => {
   const load = { ...MODELLED_DAY.load, disks: [modelledDisk(1, hours(10), hours(0, 30, 3, 4))], links: [] };
-  expect(tableOf(load)).toMatch(
-    /no hotspot\|busiest: disk of data-1\|day 1, 03:00\|40 % \(clients 10 %, copying 30 %\)/,
-  );
+  expect(tableOf(load)).toMatch(/the busiest is the disk of data-1, with 40 % on day 1, 03:00/);
 });
 
 it('names the moments of a run', () => {

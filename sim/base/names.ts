@@ -56,3 +56,7 @@ export function joinNames(names: readonly string[], known?: readonly string[]): 
   const read = known && splitNames(names.join(), known);
   return names.join(names.every((name, i) => name === read?.[i]) ? ',' : ',,');
 }
+
+export function rackName({ zone, rack }: { readonly zone: string; readonly rack: string }): string {
+  return [...new Set([zone, rack])].filter((name) => name !== 'all').join('/');
+}

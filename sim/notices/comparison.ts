@@ -49,7 +49,6 @@ export type ComparisonFacts = {
     resource?: Resource;
     hasColdCaches?: boolean;
     busyShare: number;
-    isSaturated: boolean;
     startMs: number;
     endMs: number;
     window?: RunMoment | undefined;

@@ -39,13 +39,14 @@ describe('Recorder', () => {
     expect(finish().figures).toMatchObject({ ownedPeakToMean: { value: 1.2 }, storedPeakToMean: { value: 2 } });
   });
 
-  it('names what ended a hotspot', () => {
+  it('lists an idle node far over its share as uneven, and names what ended that', () => {
     const { recorder, at, finish } = stage();
     for (let i = 0; i < 3_000; i++) at(2_000 + i, 'data-2', served(`k${i}`, i % 4));
     recorder.nodeState('data-2', 'down', 5_000);
     for (let i = 0; i < 2_000; i++) at(5_000 + i, NODES[i % 2] ?? '', served(`k${i}`, i % 4));
-    const node = finish().hotspots.filter(({ subject }) => subject === 'node');
-    expect(node).toEqual([
+    const { hotspots, uneven, figures } = finish();
+    expect([hotspots, figures['hotspotSeconds']?.value]).toEqual([[], 0]);
+    expect(uneven).toEqual([
       {
         subject: 'node',
         id: 'data-2',
@@ -57,12 +58,23 @@ describe('Recorder', () => {
         ended: 'data-2 went down',
         cause: { kind: 'requests' },
         harm: { requests: 0, share: 0 },
-        busy: { share: 0, peersShare: 0, isSaturated: false },
+        busy: { share: 0, peersShare: 0 },
       },
     ]);
   });
 
-  it('gives a hot node no utilisation of its peers if none of them ran for a whole bucket', () => {
+  it('calls a busy node hot with a fair share of the requests, and counts its time after warm-up', () => {
+    const { gauges, at, finish } = stage(input({ warmupMs: 3_000 }));
+    for (let atMs = 0; atMs < 10_000; atMs++) {
+      gauges.now.set('data-1', { diskBusyMs: 0.9 * Math.min(5_000, Math.max(0, atMs - 2_000)) });
+      at(atMs, NODES[atMs % NODES.length] ?? '', served(`k${atMs}`, atMs % 4));
+    }
+    const { hotspots, figures } = finish();
+    expect(hotspots).toMatchObject([{ id: 'data-1', startMs: 2_000, endMs: 7_000, busy: { resource: 'disk' } }]);
+    expect(figures['hotspotSeconds']?.value).toBe(4);
+  });
+
+  it('gives an uneven node no utilisation of its peers if none of them ran for a whole bucket', () => {
     const { gauges, recorder, at, finish } = stage();
     for (let atMs = 0; atMs < 10_000; atMs++) {
       at(atMs, 'data-0', served(`k${atMs}`, atMs % 4));
@@ -73,8 +85,8 @@ describe('Recorder', () => {
         recorder.nodeState(peer, 'up', atMs);
       }
     }
-    const hot = finish().hotspots.find(({ id }) => id === 'data-0');
-    expect(hot?.busy).toEqual({ share: expect.closeTo(0.5), isSaturated: false, resource: 'disk' });
+    const hot = finish().uneven?.find(({ id }) => id === 'data-0');
+    expect(hot?.busy).toEqual({ share: expect.closeTo(0.5), resource: 'disk' });
   });
 
   it('counts the leaders that were elected after warm-up, not the one who led at the start', () => {

@@ -77,14 +77,13 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     'so latencies do not show its whole cost',
   'stopped-short': ({ variants }) =>
     `Rebalancing stopped short under ${formatNames(variants)}: it ended before every node had its share`,
-  overloaded: ({ hasColdCaches, variants: [first, ...others], busyShare, isSaturated, tenant, seed, ...span }) => {
+  overloaded: ({ hasColdCaches, variants: [first, ...others], busyShare, tenant, seed, ...span }) => {
     const whose = first === undefined ? '' : ` under ${formatName(first)}`;
-    const state = (isSaturated ? 'overloaded' : 'near its limit') + whose;
     const by = tenant === null ? '' : `, mostly by the tenant ${shorten(tenant)}`;
     const when = `${formatHotSpan(span)}${seed === null ? '' : ` (seed ${seed})`}`;
     const also = others.length === 0 ? '' : `; also under ${formatNames(others, 4)}`;
     const cause = hasColdCaches ? ', from cold caches' : '';
-    return `The cluster is ${state}${cause}${by}: data nodes average ${formatPercent(busyShare)} busy ${when}${also}`;
+    return `The cluster is overloaded${whose}${cause}${by}: data nodes average ${formatPercent(busyShare)} busy ${when}${also}`;
   },
   'shares-follow-speed': ({ ratio }) =>
     'Request imbalance is relative to each node’s speed: ' +

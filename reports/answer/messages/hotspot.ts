@@ -1,8 +1,9 @@
 import { withoutControlCharacters } from '../../../sim/base/control-characters.ts';
 import type { RunMoment } from '../../../sim/notices/comparison.ts';
 import type { Resource } from '../../../sim/notices/resources.ts';
-import type { HotspotCause, KeyAccessPattern, Overload } from '../../../sim/record/schema.ts';
-import { formatMs, formatPercent, formatWhen, shorten } from '../format.ts';
+import type { HotspotCause, KeyAccessPattern } from '../../../sim/record/schema.ts';
+import { formatMs, formatPercent, formatRunPeriod, formatWhen, shorten } from '../format.ts';
+import { resourceNoun } from './resources.ts';
 
 /**
  * Formats a key from a user's log, replacing the control characters that an earlier release may have recorded. A long
@@ -32,45 +33,65 @@ export function describeAccessPattern(pattern: KeyAccessPattern): string {
   return `The ${kind} ${keys} draws ${share} with ${size} of the keys`;
 }
 
-export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: HotspotCause): string {
-  const whose = `the tenant ${shorten(tenant ?? '')}`;
-  const what = {
-    key: `the key ${formatKey(firstKey)}`,
-    range: `the range ${formatKeyRange({ firstKey, lastKey })}`,
-    tenant: whose,
-    data: 'too much data for the disk’s speed',
-    'new-data': 'new data',
-    'slow-device': 'serving slowly',
-    'cold-cache': 'a cold cache',
-    repair: 'copies for repair or rebalancing',
-    compaction: 'compaction, which frees the space of overwritten, moved or deleted data',
-    requests: 'requests for many keys',
-    unknown: 'work that its requests do not explain',
-  }[kind];
-  return tenant === undefined || kind === 'tenant' ? what : `${what} of ${whose}`;
+/** Why a device is hot. Beyond the recorded causes, a report tells a peak, copying on top of requests, and syncs. */
+export interface HeatCause extends Omit<HotspotCause, 'kind'> {
+  readonly kind: HotspotCause['kind'] | 'peak' | 'repair-and-requests' | 'syncs';
 }
 
-/**
- * The mean utilisation from which a cluster is called overloaded. Below it, nodes saturate in turn and not all at once.
- */
-export const CLUSTER_OVERLOAD_THRESHOLD = 0.9;
+const MAX_LABELLED_NAME = 24;
 
-export function clusterOverloadLabel({ busyShare, hasColdCaches }: Overload): string {
-  const state = busyShare >= CLUSTER_OVERLOAD_THRESHOLD ? 'overloaded' : 'near its limit';
-  return `${state}${hasColdCaches ? ' from cold caches' : ''}`;
+/** The one term for a cause, which labels, tables and sentences share. */
+function termOf({ kind, firstKey, lastKey = '', tenant = '' }: HeatCause, resource?: Resource, limit?: number): string {
+  return {
+    key: firstKey === undefined ? 'hot key' : `key ${formatKey(firstKey, limit)}`,
+    range: `range ${formatKey(firstKey ?? '', limit)} to ${limit ? '…' : formatKey(lastKey)}`,
+    tenant: `tenant ${shorten(tenant, limit)}`,
+    data: 'too much data',
+    'new-data': 'new data',
+    // The resource is unknown in an older record, and for the backend of a proxy.
+    'slow-device': resource ? `slow ${resourceNoun(resource, 1)}` : 'slow service',
+    'cold-cache': 'cold cache',
+    repair: 'copying',
+    'repair-and-requests': 'copying and requests',
+    compaction: 'compaction',
+    peak: 'peak traffic',
+    syncs: 'syncs',
+    requests: 'requests',
+    unknown: 'unknown work',
+  }[kind];
+}
+
+/** A cause within a sentence: `the key logo of the tenant web`. */
+export function describeCause(cause: HeatCause, resource?: Resource): string {
+  const { kind, firstKey, tenant } = cause;
+  const isNamed = kind === 'tenant' || firstKey !== undefined;
+  const isOne = kind === 'key' || kind === 'cold-cache' || (kind === 'slow-device' && resource !== undefined);
+  const what = `${isNamed ? 'the ' : isOne ? 'a ' : ''}${termOf(cause, resource)}`;
+  return tenant === undefined || kind === 'tenant' ? what : `${what} of the tenant ${shorten(tenant)}`;
+}
+
+/** Why devices are hot, in a few words. */
+export function labelHeat(
+  heat: { cause: HeatCause | undefined; resource: Resource | undefined; isOverload: boolean },
+  limit: number | null = MAX_LABELLED_NAME,
+): string {
+  const { cause, resource, isOverload } = heat;
+  const term = cause && termOf(cause, resource, limit ?? undefined);
+  if (isOverload) return term ? `overload from ${term}` : 'overload';
+  return term ?? (resource ? `hot ${resourceNoun(resource, 1)}` : 'hot');
 }
 
 export interface HotSpan {
   readonly startMs: number;
   readonly endMs: number;
   readonly hasPause?: true;
-  /** The mean length of the episodes, if the nodes of a long run's window are cool for most of it. */
-  readonly burstMs?: number;
+  /** Whether its times are on the clock of a whole long run. */
+  readonly isOfFlows?: true;
   /** Where the span's window lies in a long run. */
   readonly window?: RunMoment | undefined;
 }
 
-/** The nodes of a hotspot, and their mean utilisation while they were hot. */
+/** Hot devices, and their mean utilisation over the span. */
 export interface HotNodeLoad {
   readonly names: readonly string[];
   readonly busyShare: number;
@@ -84,7 +105,8 @@ export function formatRunMoment({ atMs, after }: RunMoment): string {
   return atMs === 0 ? 'at the start' : formatWhen('run', atMs);
 }
 
-export function formatHotSpan({ startMs, endMs, hasPause, window }: HotSpan): string {
+export function formatHotSpan({ startMs, endMs, hasPause, isOfFlows, window }: HotSpan): string {
+  if (isOfFlows) return `${hasPause ? 'on and off ' : ''}from ${formatRunPeriod(startMs, endMs)}`;
   if (window !== undefined) return window.atMs === 0 ? 'from the start' : formatRunMoment(window);
   const from = formatMs(startMs);
   const to = formatMs(endMs);
@@ -92,8 +114,5 @@ export function formatHotSpan({ startMs, endMs, hasPause, window }: HotSpan): st
 }
 
 export function describeUtilisation({ busyShare, span }: Omit<HotNodeLoad, 'names'>): string {
-  // The run map averages over hours, and so does not show these.
-  const bursts =
-    span.burstMs === undefined ? '' : `in bursts of about ${formatMs(Number(span.burstMs.toPrecision(1)))} `;
-  return `${formatPercent(busyShare)} busy ${bursts}${formatHotSpan(span)}`;
+  return `${formatPercent(busyShare)} busy ${formatHotSpan(span)}`;
 }

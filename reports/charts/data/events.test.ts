@@ -33,8 +33,8 @@ describe('events', () => {
     const { events } = listRunEvents({ ...record, longRun: MODELLED_DAY }, 1_000);
     const timesOf = (wanted: string) => events.flatMap(({ kind, atMs }) => (kind === wanted ? [atMs] : []));
     expect(timesOf('fault')).toEqual([18 * HOUR]);
-    const starts = record.hotspots.map(({ startMs }) => 12 * HOUR + startMs);
-    expect(timesOf('hotspot')).toEqual(starts.sort((a, b) => a - b));
+    const ofKeys = record.hotspots.flatMap(({ subject, startMs }) => (subject === 'key' ? 12 * HOUR + startMs : []));
+    expect(timesOf('hotspot')).toEqual([2 * HOUR, 2 * HOUR, 10 * HOUR, 11 * HOUR, ...ofKeys]);
     expect(events.filter(({ atMs }) => atMs === null)).toEqual([]);
   });
 

@@ -23,7 +23,7 @@ export function keyRatesOfRuns(records: readonly RunRecord[]): (KeyRates | null)
 }
 
 function hasHotKey({ hotspots }: RunRecord): boolean {
-  return hotspots.some(({ subject, cause, busy }) => subject === 'key' || (cause?.kind === 'key' && busy?.isSaturated));
+  return hotspots.some(({ subject, cause }) => subject === 'key' || cause?.kind === 'key');
 }
 
 export function ratesOfRanges({ rows, columnMs, durationMs }: KeyRangeHeatMap): KeyRates {

@@ -61,8 +61,9 @@ export class EventList {
         ...(omitted > 0 ? [`${formatNumber(omitted, 9)} more are not on this page`] : []),
       ].join('; ');
     body?.replaceChildren(
-      ...listed.map(({ atMs, kind, text }) => {
+      ...listed.map(({ atMs, kind, text, hot }) => {
         const row = document.createElement('tr');
+        if (hot !== undefined) row.dataset['hot'] = hot;
         row.insertCell().append(atMs === null ? '–' : timeCell(atMs));
         Object.assign(row.insertCell(), { className: 'text', textContent: kind });
         Object.assign(row.insertCell(), { className: 'long', textContent: text });

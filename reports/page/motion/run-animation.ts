@@ -1,12 +1,6 @@
-import {
-  type FaultRecord,
-  isBusyNodeHotspot,
-  isOperatorQuery,
-  type NodeRecord,
-  type PartialRecord,
-} from '../../../sim/record/schema.ts';
+import { type FaultRecord, isOperatorQuery, type NodeRecord, type PartialRecord } from '../../../sim/record/schema.ts';
 import { shorten } from '../../answer/format.ts';
-import { describeCause, formatKey } from '../../answer/messages/hotspot.ts';
+import { formatKey, labelHeat } from '../../answer/messages/hotspot.ts';
 import { nameFault, nameKindOfFault } from '../../answer/messages/script.ts';
 import {
   type Bins,
@@ -16,9 +10,10 @@ import {
   maxPerBin,
   meanPerBin,
 } from '../../charts/data/bins.ts';
-import { busierDirection, fullLinks } from '../../charts/data/link-series.ts';
+import { hotLinksOf } from '../../charts/data/link-series.ts';
 import { trafficPhaseLabel } from '../../charts/data/names.ts';
 import { nodeStateSpans } from '../../charts/data/node-states.ts';
+import { hotSpellsOf } from '../../compare/answer.ts';
 import type { Incident } from '../../compare/statistics/harm/incident.ts';
 import { type MainOperation, mainOperationOf } from '../../compare/statistics/main-operation.ts';
 import { clientSeries } from './client-series.ts';
@@ -112,31 +107,32 @@ function recordedClip(record: PartialRecord, options: AnimationOptions, maxMoves
   };
 }
 
-/** The nodes to draw, followed by the saturated links, which get tiles too. */
+/** The nodes to draw, followed by the hot links, which get tiles too. */
 function recordedNodes(record: PartialRecord, { frameMs }: AnimationClip): AnimatedNodes {
-  const { buckets, scenario, hotspots = [] } = record;
+  const { buckets } = record;
   const nodes = nodesToDraw(record);
-  const links = fullLinks(record);
+  const links = hotLinksOf(record).map(({ id, name, kind, busy }) => ({ id, name, role: kind, busy }));
   const bins = chooseBins(buckets.count, MAX_TIME_BINS);
   const means = (values: readonly number[], factor = 1) =>
     meanPerBin(values, bins).map((mean) => Math.round(factor * (mean ?? 0)));
-  const indexOf = (id: string) => nodes.findIndex((node) => node.id === id);
+  const drawn = [...nodes, ...links].map(({ id }) => id);
   return {
     stepMs: frameMs,
     nodes: [
       ...nodes.map(({ id, name = id, role, series }) => {
         return { id, name, role, busyPercent: means(series.utilisation, 100), queue: means(series.queueMean) };
       }),
-      ...links.map(({ directions, ...link }) => {
-        return { ...link, busyPercent: means(busierDirection(directions), 100), queue: [] };
+      ...links.map(({ busy, ...link }) => {
+        return { ...link, busyPercent: means(busy, 100), queue: [] };
       }),
     ],
     ...groupNodesIntoTiles(nodes, links),
     states: nodeStateSpans(nodes, bins).map(({ row, from, to, state }) => {
       return { node: row, startMs: from * frameMs, endMs: to * frameMs, state };
     }),
-    hotspots: hotspots.filter(isBusyNodeHotspot).map((spot) => {
-      return { ...spanOf(spot, scenario), node: indexOf(spot.id), cause: spot.cause ? describeCause(spot.cause) : '' };
+    hotspots: hotSpellsOf(record).flatMap((spell) => {
+      const node = drawn.indexOf(spell.device.id);
+      return node < 0 ? [] : { startMs: spell.startMs, endMs: spell.endMs, node, cause: labelHeat(spell) };
     }),
   };
 }

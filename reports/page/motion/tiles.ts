@@ -13,7 +13,7 @@ export interface TileMembers {
   readonly nodes: readonly number[];
 }
 
-/** A labelled group of tiles: a failure domain, the nodes of a role other than data, or the saturated links. */
+/** A labelled group of tiles: a failure domain, the nodes of a role other than data, or the hot links. */
 export interface TileGroup {
   readonly name: string;
   readonly tiles: readonly TileMembers[];

@@ -281,33 +281,42 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
   },
   {
     name: 'saturation',
-    judge({ record: { hotspots, overloads = [] }, truth: { busy } }) {
-      const findings = busy.flatMap((from) => {
-        // Saturation must last two seconds. The extra 200 ms cover the buckets in which it begins and ends.
-        const to = busy.find(({ atMs }) => atMs >= from.atMs + 2_200);
+    judge({ record: { hotspots, overloads = [], nodes, buckets }, truth: { busy } }) {
+      const sharesIn = (startMs: number, endMs: number) => {
+        const samples = busy.filter(({ atMs }) => atMs >= startMs && atMs <= endMs);
+        const [from, to] = [samples[0], samples.at(-1)];
+        // Both "hotspot" and "overload" are right while peers stop or start.
+        const isSteady = samples.every(({ diskMs }) => diskMs.size === from?.diskMs.size);
+        const shares = Array.from(from?.diskMs ?? [], ([id, ms]) => {
+          return { id, share: ((to?.diskMs.get(id) ?? 0) - ms) / ((to?.atMs ?? 0) - (from?.atMs ?? 0)) };
+        });
+        return { isSteady, shares };
+      };
+      const findings = busy.flatMap(({ atMs }) => {
+        // Heat must last two seconds. The extra 200 ms cover the buckets in which it begins and ends.
+        const to = busy.find((later) => later.atMs >= atMs + 2_200);
         if (to === undefined) return [];
-        const shareOf = (id: string) => ((to.diskMs.get(id) ?? 0) - (from.diskMs.get(id) ?? 0)) / (to.atMs - from.atMs);
-        const middleMs = (from.atMs + to.atMs) / 2;
+        const middleMs = (atMs + to.atMs) / 2;
         const covers = ({ startMs, endMs }: { startMs: number; endMs: number | null }) =>
           startMs <= middleMs && middleMs <= (endMs ?? Infinity);
-        const nodes = [...from.diskMs.keys()];
-        return nodes
-          .filter((id) => shareOf(id) > 0.96)
-          .map((id) => {
-            const peers = nodes.filter((other) => other !== id && to.diskMs.has(other)).map(shareOf);
-            const isHot = hotspots.some((each) => each.id === id && covers(each));
-            const isOverload = overloads.some(covers);
-            const areAllBusy = peers.every((share) => share > 0.96);
-            // Both "hotspot" and "overload" are right if the peers are neither idle nor saturated, or while peers stop
-            // or start.
-            const isSteady = busy.every(
-              ({ atMs, diskMs }) => atMs < from.atMs || atMs > to.atMs || diskMs.size === peers.length + 1,
-            );
-            const isReported =
-              isSteady && areAllBusy
-                ? isOverload
-                : isHot || (isOverload && (!isSteady || sum(peers) > peers.length / 2));
-            return !isReported && `${id} is saturated at ${middleMs} ms; hotspot: ${isHot}, overload: ${isOverload}`;
+        return sharesIn(atMs, to.atMs)
+          .shares.filter(({ share }) => share > 0.96)
+          .map(({ id }) => {
+            const hotspot = hotspots.find((each) => each.id === id && covers(each));
+            const period = hotspot ?? overloads.find(covers);
+            if (period === undefined) return `${id} is saturated at ${middleMs} ms, but is neither hot nor overloaded`;
+            const endMs = period.endMs ?? buckets.count * buckets.widthMs;
+            const { isSteady, shares } = sharesIn(period.startMs, endMs);
+            const peers = shares.flatMap((each) => (each.id === id ? [] : each.share));
+            const queues = nodes.flatMap(({ id: other, role, series }) => {
+              const queue = sum(series.queueMean.slice(period.startMs / buckets.widthMs, endMs / buckets.widthMs));
+              return role === 'data' ? { other, queue } : [];
+            });
+            const hasLongestQueue = queues.sort((a, b) => b.queue - a.queue)[0]?.other === id;
+            const isRight = hotspot
+              ? sum(peers) < 0.8 * peers.length || hasLongestQueue
+              : sum(peers) >= peers.length / 2;
+            return isSteady && !isRight && `${id} is ${hotspot ? 'a hotspot' : 'overloaded'} beside peers at ${peers}`;
           });
       });
       return findings.length === 0 ? undefined : findings;

@@ -890,9 +890,10 @@ export type SettingHints = {
   /** approximate number of requests traced across nodes, as a sample; tracing costs time */
   followRequests?: number;
   hotspot?: {
-    /** multiple of its fair share beyond which a node, partition or key is hot @default 2 */
+    /** multiple of a node’s fair share beyond which a partition or key is hot, and a node uneven @default
+     * 2 */
     factor?: number;
-    /** how long it must be hot to count as a hotspot @default 1000 */
+    /** how long it must be over that multiple @default 1000 */
     for?: Duration;
     /** hotspots are ranked by attempts that fail or take longer than this; 50 ms by default */
     slow?: Duration;

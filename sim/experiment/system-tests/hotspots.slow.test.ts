@@ -132,7 +132,7 @@ describe.each([1, 2])('hotspots on seed %i', (seed) => {
     expect(record.overloads).toBeUndefined();
   });
 
-  it.each([100, 380, 470, 520])('are absent from an even load of %i reads a second', { tags }, async (rate) => {
+  it.each([100, 300, 470, 520])('are absent from an even load of %i reads a second', { tags }, async (rate) => {
     const record = await play(
       { cluster: { ...single, placement: 'modulo' }, traffic: { rate, keys: uniform(9_000) } },
       seed,
@@ -142,12 +142,11 @@ describe.each([1, 2])('hotspots on seed %i', (seed) => {
   });
 });
 
-it('calls all replicas of a steadily hot key hot for the whole run, although they hover at a threshold', async () => {
+it('calls only the replicas of a steadily popular key hot, and only while they are busy', async () => {
   const keys = { count: 1_000, popularity: { kind: 'hot-set', keys: 0.001, share: 0.45 } } as const;
-  const record = await play({ duration: '20s', traffic: { rate: 240, keys } });
-  const spans = hotNodes(record).map(({ startMs, endMs }) => (endMs ?? 20_000) - startMs);
-  expect(spans).toHaveLength(3);
-  expect(Math.min(...spans)).toBeGreaterThan(17_000);
+  const hot = hotNodes(await play({ duration: '20s', traffic: { rate: 240, keys } }));
+  expect(new Set(hot.map(({ id }) => id)).size).toBe(3);
+  for (const { cause, busy } of hot) expect([cause?.kind, Number(busy?.share) > 0.78]).toEqual(['key', true]);
 });
 
 it('calls saturation everywhere an overload, and names the tenant with the work, not the requests', async () => {

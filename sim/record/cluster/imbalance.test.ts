@@ -24,6 +24,7 @@ it.each([
 
 it('names the busiest key and partition of a node in each window', () => {
   const cells = (play(0.2).heat ?? []).flatMap(({ nodes }) => nodes.filter(({ id }) => id === 'data-0'));
-  for (const { keys, partitions } of cells) expect(keys[0]).toEqual({ key: 'a hot key', ...partitions[0] });
+  for (const { keys, partitions } of cells)
+    expect(keys[0]).toEqual({ key: 'a hot key', ...partitions[0], workShare: expect.closeTo(0.5, 0) });
   expect(cells.reduce((sum, { keys }) => sum + (keys[0]?.requests ?? 0), 0)).toBe(800);
 });

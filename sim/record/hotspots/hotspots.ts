@@ -8,38 +8,42 @@ import type { TrackedNode } from '../cluster/node-table.ts';
 import { roundValue } from '../round.ts';
 import {
   type BucketSpan,
+  type HeatWindow,
   type Hotspot,
-  isSameCause,
+  type HotspotHarm,
   type NodeRecord,
+  nonZeroSpans,
   type Overload,
   type ResourceRecord,
   ResourcesByNode,
   type RunRecord,
 } from '../schema.ts';
 import { dominantTenant } from './cause.ts';
+import { measuredDevices } from './devices.ts';
 import { HotspotEvidenceCollector } from './diagnosis.ts';
-import { HeatLevels } from './extent.ts';
 import { HarmedNodeRequestCounter } from './harm.ts';
 import { type EpisodeEndContext, type FinishedHotEpisode, toHotspot } from './hotspot-candidate.ts';
-import { episodeOver, mergeOverlapping, type NodeEpisode } from './node-episodes.ts';
 import { type KeyspaceInfo, NodeWorkTracker, type ServedEvent } from './node-work.ts';
 import { OverShareDetector } from './over-share.ts';
-import { bucketsWhileNodeRuns } from './peers.ts';
-import { findLinkHotspots, findSaturation } from './saturation.ts';
+import { bucketsWhileNodeRuns, sumOver } from './peers.ts';
+import { findHotSpells, type HotSpell, hotNodeMs, overlapMs } from './spells.ts';
 
 const MAX_HOTSPOTS = 1_000;
 /** How many requests are sampled to find causes: in the whole cluster, and at least for each node. */
 const SAMPLE_SIZE = { cluster: 32_768, node: 256 };
 
-interface EpisodesOfNode {
-  readonly node: NodeRecord;
-  readonly episodes: readonly NodeEpisode[];
+type RankedHotspot = Hotspot & { readonly harm: HotspotHarm };
+
+/** What is known of a finished run, to explain its heat. */
+interface Evidence {
+  readonly nodes: readonly NodeRecord[];
+  /** The nodes, partitions and keys that were far over their share of the requests. */
+  readonly episodes: readonly FinishedHotEpisode[];
+  readonly diagnosis: HotspotEvidenceCollector;
+  readonly context: EpisodeEndContext;
 }
 
-/**
- * Finds the nodes, partitions and keys that are saturated or far over their share, with the cause and the harm to
- * requests.
- */
+/** Finds the cause and the harm of each hot data node, hot partition or key, uneven load and overload. */
 export class HotspotDetector {
   readonly overShare: OverShareDetector;
   readonly harmed: HarmedNodeRequestCounter;
@@ -54,8 +58,8 @@ export class HotspotDetector {
     buckets: TimeBuckets,
     keys: KeyspaceInfo = {},
   ) {
-    const { hotspot, durationMs, partitions, warmupMs } = scenario;
-    this.overShare = new OverShareDetector(hotspot, durationMs, partitions, data, warmupMs);
+    const { hotspot, durationMs, partitions } = scenario;
+    this.overShare = new OverShareDetector(hotspot, durationMs, partitions, data);
     this.harmed = new HarmedNodeRequestCounter(scenario, buckets);
     this.#scenario = scenario;
     this.#buckets = buckets;
@@ -78,106 +82,86 @@ export class HotspotDetector {
     this.#work.get(node)?.compacted(event, bucket);
   }
 
-  /**
-   * Ranks the hotspots by harm. `hotNodeMs` sums the time after warm-up for which nodes were hot, including episodes
-   * that the record omits.
-   */
-  finish(all: readonly NodeRecord[], context: EpisodeEndContext, recorded: readonly ResourceRecord[] = []) {
-    const resources = new ResourcesByNode(recorded);
+  /** Ranks the hotspots by harm. `hotNodeMs` covers the time after warm-up, and the hotspots that the record omits. */
+  finish(all: NodeRecord[], context: EpisodeEndContext, resources: ResourceRecord[] = []) {
     const nodes = all.filter(({ role }) => role === 'data');
+    const scenario = this.#scenario;
     const buckets = this.#buckets;
     const diagnosis = new HotspotEvidenceCollector({
       nodes,
-      resources,
+      resources: new ResourcesByNode(resources),
       buckets,
       work: this.#work,
       faults: context.faults,
       rangeLength: this.#keys.rangeLength,
     });
     const episodes = this.overShare.finish();
-    const overShare = episodes.filter(({ subject }) => subject === 'node');
-    const { hot, overloaded } = findSaturation(nodes, buckets);
-    const fullLinks = findLinkHotspots(nodes, resources, buckets);
-    const overThreshold = hot.map(({ node, spans }) => {
-      const ofLink = fullLinks.flatMap(({ id, span }) => (id === node.id ? span : []));
-      const saturated = [...spans, ...ofLink].map((span) => ({
-        ...episodeOver(node, span, nodes, buckets),
-        isSaturated: true,
-      }));
-      return { node, episodes: [...overShare.filter(({ id }) => id === node.id), ...saturated] };
+    const evidence = { nodes, episodes, diagnosis, context };
+    const spells = findHotSpells(measuredDevices({ scenario, buckets, nodes: all, resources })).filter(
+      ({ device }) => device.hasData,
+    );
+    const ofNodes = spells.flatMap((spell) => {
+      const node = spell.isOverload ? undefined : nodeBehind(spell, spells, nodes);
+      return node ? this.#hotspotOf(node, spell, evidence) : [];
     });
-    const levels = new HeatLevels(nodes, resources, buckets);
-    const ofNodes = this.#toFullExtent(overThreshold, levels, diagnosis).flatMap(({ node, episodes }) =>
-      episodes.map((episode) => this.#nodeHotspot(node, episode, diagnosis, context)),
-    );
     const ofKeys = episodes.flatMap((episode) => this.#keyOrPartitionHotspot(episode, diagnosis, context) ?? []);
-    const ranked: Hotspot[] = [...ofNodes, ...ofKeys].sort(
-      (a, b) => b.harm.requests - a.harm.requests || a.startMs - b.startMs || byName(a.id, b.id),
-    );
+    const ranked = [...ofNodes, ...ofKeys].sort(byHarm);
+    const overloaded = buckets.zeros();
+    for (const { device, isOverload, from, to } of spells)
+      if (isOverload && device.kind === 'node') overloaded.fill(1, from, to);
     return {
       hotspots: ranked.slice(0, MAX_HOTSPOTS),
+      uneven: this.#unevenLoads(spells, evidence),
       omitted: this.overShare.omitted + Math.max(0, ranked.length - MAX_HOTSPOTS),
-      hotNodeMs: this.overShare.hotNodeMs - this.#measuredMs(overShare) + this.#measuredMs(ofNodes),
-      overloads: overloaded.map((span) => this.#overloadOf(span, nodes, diagnosis)),
+      hotNodeMs: hotNodeMs(spells, scenario.warmupMs),
+      overloads: nonZeroSpans(overloaded).map((span) => this.#overloadOf(span, nodes, diagnosis)),
     };
   }
 
-  /** Extends each episode while its load lasts, and adds the nodes that are as busy meanwhile for the same cause. */
-  #toFullExtent(
-    overThreshold: readonly EpisodesOfNode[],
-    levels: HeatLevels,
-    diagnosis: HotspotEvidenceCollector,
-  ): EpisodesOfNode[] {
-    const nodes = overThreshold.map(({ node }) => node);
-    const merged = (episodes: readonly NodeEpisode[]) => mergeOverlapping(episodes, this.#scenario.durationMs);
-    const extended = overThreshold.map(({ node, episodes }) => ({
-      node,
-      episodes: merged(merged(episodes).map((episode) => this.#extend(node, episode, nodes, levels))),
-    }));
-    const causeOf = (node: NodeRecord, span: BucketSpan) => diagnosis.diagnoseNode(node, span, false).cause;
-    const leads = extended.flatMap(({ node, episodes }) =>
-      episodes.map((episode) => {
-        const span = this.#spanOf(episode);
-        return { episode, span, level: levels.of(node, span), cause: causeOf(node, span) };
+  /** Adds to the busiest keys of each node their share of its work. */
+  withWorkOfKeys(windows: readonly HeatWindow[]): HeatWindow[] {
+    return windows.map((window) => ({
+      ...window,
+      nodes: window.nodes.map((node) => {
+        const shareOf = this.#work.get(node.id)?.keySharesIn(this.#spanOf(window));
+        return { ...node, keys: node.keys.map((each) => ({ ...each, workShare: shareOf?.(each.key) })) };
       }),
-    );
-    return extended.map(({ node, episodes }) => {
-      const all = [...episodes];
-      for (const { episode, span, level, cause } of leads) {
-        if (all.some((own) => coversMostOf(this.#spanOf(own), span))) continue;
-        const shared = level.match(node, span);
-        if (shared === undefined || !isSameCause(causeOf(node, shared), cause)) continue;
-        const { cooledKey, totalFell } = episode;
-        all.push({ ...episodeOver(node, shared, nodes, this.#buckets), cooledKey, totalFell });
-      }
-      return { node, episodes: merged(all) };
-    });
+    }));
   }
 
-  #extend(node: NodeRecord, episode: NodeEpisode, nodes: readonly NodeRecord[], levels: HeatLevels): NodeEpisode {
-    const found = this.#spanOf(episode);
-    const span = levels.of(node, found).extend(node, found);
-    if (span.from === found.from && span.to === found.to) return episode;
-    const { startMs, endMs, meanFactor } = episodeOver(node, span, nodes, this.#buckets);
-    return {
-      ...episode,
-      // An end that stays keeps its time, which is finer than a bucket.
-      ...(span.from < found.from && { startMs }),
-      ...(span.to > found.to && { endMs }),
+  #hotspotOf(node: NodeRecord, spell: HotSpell, { nodes, episodes, diagnosis, context }: Evidence): RankedHotspot {
+    const found = diagnosis.diagnoseNode(node, spell, spell.device.kind === 'link');
+    // Keys are counted only where requests are far over their share, so those episodes know the keys of a spell.
+    const during = episodes.filter((episode) => overlapMs(episode, spell) > 0);
+    const own = during.findLast(({ subject, id }) => subject === 'node' && id === node.id);
+    const source = own ?? during.findLast(({ subject, id }) => subject === 'key' && id === found.cause.firstKey);
+    const ending = (source?.endMs ?? Infinity) <= spell.endMs + context.withinMs ? source : undefined;
+    const meanFactor = requestsOverFairShare(node, spell, nodes);
+    const episode = {
+      subject: 'node',
+      id: node.id,
+      startMs: spell.startMs,
+      endMs: spell.to < this.#buckets.count ? spell.endMs : null,
+      peakFactor: Math.max(meanFactor, own?.peakFactor ?? 0),
       meanFactor,
-      peakFactor: Math.max(episode.peakFactor, meanFactor),
-    };
+      keys: own?.keys ?? [],
+      cooledKey: ending?.cooledKey ?? null,
+      totalFell: ending?.totalFell ?? false,
+    } as const;
+    return { ...toHotspot(episode, context), ...found, harm: this.harmed.at(node.id, spell) };
   }
 
-  #nodeHotspot(
-    node: NodeRecord,
-    episode: NodeEpisode,
-    diagnosis: HotspotEvidenceCollector,
-    context: EpisodeEndContext,
-  ) {
-    const span = this.#spanOf(episode);
-    const found = diagnosis.diagnoseNode(node, span, episode.isSaturated === true);
-    return { ...toHotspot(episode, context), ...found, harm: this.harmed.at(node.id, span) };
+  /** The nodes that got far more than their share of the requests, and had the time for them. */
+  #unevenLoads(spells: readonly HotSpell[], { nodes, episodes, diagnosis, context }: Evidence): RankedHotspot[] {
+    const uneven = episodes.flatMap((episode) => {
+      const node = episode.subject === 'node' ? nodes.find(({ id }) => id === episode.id) : undefined;
+      const isHot = spells.some((spell) => spell.device.nodes.includes(episode.id) && overlapMs(spell, episode) > 0);
+      if (node === undefined || isHot) return [];
+      const span = this.#spanOf(episode);
+      const found = diagnosis.diagnoseNode(node, span);
+      return { ...toHotspot(episode, context), ...found, harm: this.harmed.at(node.id, span) };
+    });
+    return uneven.sort(byHarm);
   }
 
   /** Converts the episode of a key or partition to a hotspot. Returns undefined for a node's episode. */
@@ -204,19 +188,32 @@ export class HotspotDetector {
     };
   }
 
-  #spanOf({ startMs, endMs }: FinishedHotEpisode): BucketSpan {
+  #spanOf({ startMs, endMs }: Pick<Hotspot, 'startMs' | 'endMs'>): BucketSpan {
     const { count, widthMs } = this.#buckets;
     return { from: this.#buckets.at(startMs), to: Math.min(count, Math.ceil((endMs ?? Infinity) / widthMs)) };
   }
-
-  #measuredMs(episodes: readonly Pick<Hotspot, 'startMs' | 'endMs'>[]): number {
-    const { warmupMs, durationMs } = this.#scenario;
-    return sumSimple(
-      episodes.map(({ startMs, endMs }) => Math.max(0, (endMs ?? durationMs) - Math.max(warmupMs, startMs))),
-    );
-  }
 }
 
-function coversMostOf(own: BucketSpan, { from, to }: BucketSpan): boolean {
-  return 2 * (Math.min(own.to, to) - Math.max(own.from, from)) > to - from;
+function byHarm(a: RankedHotspot, b: RankedHotspot): number {
+  return b.harm.requests - a.harm.requests || a.startMs - b.startMs || byName(a.id, b.id);
+}
+
+/**
+ * The data node whose work explains a spell. For a link, that is the node with most of its bytes, unless that node has
+ * a spell of its own meanwhile.
+ */
+function nodeBehind(spell: HotSpell, spells: readonly HotSpell[], nodes: readonly NodeRecord[]) {
+  const users = nodes.filter(({ id }) => spell.device.nodes.includes(id));
+  if (spell.device.kind === 'node') return users[0];
+  const bytesOf = ({ series }: NodeRecord) => sumOver(series.bytes, spell);
+  const allBytes = sumSimple(users.map(bytesOf));
+  const node = users.find((each) => 2 * bytesOf(each) > allBytes);
+  return spells.some((other) => other.device.id === node?.id && overlapMs(other, spell) > 0) ? undefined : node;
+}
+
+/** A hot node's load may be below its fair share, since a slow node serves few requests. */
+function requestsOverFairShare(node: NodeRecord, span: BucketSpan, nodes: readonly NodeRecord[]): number {
+  const shareOf = (value: (each: NodeRecord) => number) => value(node) / sumSimple(nodes.map(value));
+  const fair = shareOf((each) => (each.loadWeight ?? each.weight) * bucketsWhileNodeRuns(each, span).length);
+  return fair > 0 ? shareOf(({ series }) => sumOver(series.requests, span)) / fair || 0 : 0;
 }

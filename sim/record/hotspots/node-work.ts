@@ -1,10 +1,12 @@
 import { isReserved } from '../../algorithms/new-data/reserve.ts';
-import { StreamSample } from '../../base/collections.ts';
+import { StreamSample, sumOf } from '../../base/collections.ts';
 import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { TimeBuckets } from '../buckets.ts';
 import type { NodeInfo } from '../cluster/node-table.ts';
+import { roundValue } from '../round.ts';
 import type { BucketSpan } from '../schema.ts';
+import { sumOver } from './peers.ts';
 
 export type ServedEvent = Extract<StoreEvent, { kind: 'served' }>;
 
@@ -91,6 +93,16 @@ export class NodeWorkTracker {
 
   copied(op: ServedEvent['op'], sizeBytes: number, bucket: number): void {
     this.copyMs[bucket] = (this.copyMs[bucket] ?? 0) + this.workMs(op, sizeBytes);
+  }
+
+  /** Returns a function that gives a key's share of all work in a span, copying and compaction included. */
+  keySharesIn(span: BucketSpan): (key: string) => number {
+    const requests = this.sampledRequests(span);
+    const workMsOf = (some: readonly SampledNodeRequest[]) => sumOf(some, ({ workMs }) => workMs);
+    const clientMs = sumOver(this.clientMs, span);
+    const clientShare = clientMs / (clientMs + sumOver(this.copyMs, span) + sumOver(this.compactionMs, span));
+    return (key) =>
+      roundValue((clientShare * workMsOf(requests.filter((each) => each.key === key))) / workMsOf(requests) || 0);
   }
 
   /**

@@ -59,11 +59,11 @@ function play({
 const between = (fromMs: number, toMs: number) => (atMs: number) => atMs >= fromMs && atMs < toMs;
 
 describe('Hotspots', () => {
-  it('adds up the time of hot nodes, whether it keeps the episodes or not', () => {
+  it('counts the episodes that it does not keep', () => {
     const cycles = 1_010;
     const ids = ['data-0', 'data-1', 'data-2', 'data-3'];
     const table = new TrackedNodes(ids.map((id) => ({ id, role: 'data', zone: 'a', rack: 'r', weight: 1 })));
-    const hotspots = new OverShareDetector({ factor: 2, forMs: 80 }, cycles * 300, 64, table.data, 3_000);
+    const hotspots = new OverShareDetector({ factor: 2, forMs: 80 }, cycles * 300, 64, table.data);
     let request = 0;
     for (let window = 0; window < cycles * 30; window++) {
       for (let i = 0; i < 12; i++) {
@@ -76,7 +76,6 @@ describe('Hotspots', () => {
     }
     expect(hotspots.finish()).toHaveLength(1_000);
     expect(hotspots.omitted).toBe(10);
-    expect(hotspots.hotNodeMs).toBe((cycles - 10) * 100);
   });
 
   it('finds a node that gets more than its share, when it does', () => {

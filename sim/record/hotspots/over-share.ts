@@ -16,8 +16,8 @@ const MAX_TRACKED_KEYS = 64;
 const MAX_CANDIDATE_KEYS = 8;
 
 /**
- * Finds hot data nodes, partitions and keys from the requests that data nodes answered. Its windows are an eighth of a
- * hotspot's minimum duration, whatever the width of the record's buckets.
+ * Finds unevenly loaded data nodes, and hot partitions and keys, from the requests that data nodes answered. Its
+ * windows are an eighth of an episode's minimum duration, whatever the width of the record's buckets.
  *
  * A node's fair share is proportional to its load weight among the live nodes. A partition or key is measured against
  * the fair share of an average *node*, because no placement can even out a partition that alone exceeds a node's share.
@@ -38,9 +38,6 @@ export class OverShareDetector {
   /** Partitions with requests in this window. */
   readonly #touched: number[] = [];
   readonly #episodes = new CappedList<FinishedHotEpisode>(1_000);
-  readonly #warmupMs: number;
-  readonly #durationMs: number;
-  #hotNodeMs = 0;
   #window = 1;
 
   constructor(
@@ -48,10 +45,7 @@ export class OverShareDetector {
     durationMs: number,
     partitions: number,
     dataNodes: readonly TrackedNode[],
-    warmupMs = 0,
   ) {
-    this.#warmupMs = warmupMs;
-    this.#durationMs = durationMs;
     const windowMs = Math.max(
       hotspot.forMs / WINDOWS_PER_MIN_DURATION,
       MIN_WINDOW_MS,
@@ -65,14 +59,6 @@ export class OverShareDetector {
   /** End of the current window. */
   get nextEndMs(): number {
     return this.#window * this.#rule.windowMs;
-  }
-
-  /**
-   * The time after warm-up for which nodes were hot, summed over all episodes, including omitted episodes. Valid after
-   * {@link finish}.
-   */
-  get hotNodeMs(): number {
-    return this.#hotNodeMs;
   }
 
   /** Number of episodes that were not kept. */
@@ -166,12 +152,7 @@ export class OverShareDetector {
   }
 
   #addEpisode(episode: FinishedHotEpisode | null): void {
-    if (episode === null) return;
-    if (episode.subject === 'node') {
-      const endMs = Math.min(this.#durationMs, episode.endMs ?? this.#durationMs);
-      this.#hotNodeMs += Math.max(0, endMs - Math.max(this.#warmupMs, episode.startMs));
-    }
-    this.#episodes.add(episode);
+    if (episode !== null) this.#episodes.add(episode);
   }
 
   #startWindow(nowMs: number): void {

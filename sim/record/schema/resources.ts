@@ -6,7 +6,7 @@ import { series } from './fields.ts';
 /** Below this utilisation, requests seldom queue. */
 export const QUEUEING_UTILISATION = 0.5;
 /** From this utilisation on, queues grow quickly. */
-export const HIGH_UTILISATION = 0.85;
+const HIGH_UTILISATION = 0.85;
 /** Above this utilisation, a resource is saturated. */
 export const SATURATED_UTILISATION = 0.95;
 
@@ -63,12 +63,17 @@ export class ResourcesByNode {
    * a link, which neighbours on the host may have filled.
    */
   busiest(ids: readonly string[], span: BucketSpan): Exclude<Resource, 'uplink'> | undefined {
+    const own = this.busiestOwn(ids, span);
+    const ownShare = own ? this.busyShare(ids, own, span) : 0;
+    const link = this.busyShare(ids, 'link', span);
+    return link >= QUEUEING_UTILISATION && link > ownShare && ownShare < HIGH_UTILISATION ? 'link' : own;
+  }
+
+  /** The busier of these nodes' processors and disks; undefined if neither is busy. */
+  busiestOwn(ids: readonly string[], span: BucketSpan): 'cpu' | 'disk' | undefined {
     const cpu = this.busyShare(ids, 'cpu', span);
     const disk = this.busyShare(ids, 'disk', span);
-    const link = this.busyShare(ids, 'link', span);
-    const own = Math.max(cpu, disk);
-    if (Math.max(own, link) < QUEUEING_UTILISATION) return undefined;
-    if (link > own && own < HIGH_UTILISATION) return 'link';
+    if (Math.max(cpu, disk) < QUEUEING_UTILISATION) return undefined;
     return cpu > disk ? 'cpu' : 'disk';
   }
 }

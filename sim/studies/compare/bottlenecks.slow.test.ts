@@ -257,7 +257,7 @@ describe('a hot key', () => {
     const { record, where } = await play(links(4.5e6, 12, 15, 15), viral);
     expect(where).toMatch(/^the key .*: the links of data-\d+, data-\d+ and data-\d+ are (9\d|100)\s% busy/);
     const hot = record.hotspots.filter(({ subject }) => subject === 'node').map(({ busy }) => busy);
-    expect(hot).toMatchObject(Array(3).fill({ resource: 'link', isSaturated: true }));
+    expect(hot).toMatchObject(Array(3).fill({ resource: 'link' }));
     expect(Math.max(...record.nodes.map(({ total }) => total?.busyShare ?? 0))).toBeLessThan(0.05);
   });
 
@@ -288,8 +288,9 @@ describe('a hot key', () => {
 
   it('only makes idle nodes uneven', async () => {
     const { record, answer } = await play(viral, { slo: {}, answeredBy: ['peakToMean'] });
-    expect(answer.headline).toBe('One key makes the load uneven, and no data node is busy');
-    expect(record.hotspots.filter(({ subject }) => subject === 'node')).toHaveLength(3);
+    expect(answer.headline).toBe('One key makes the load uneven, and no data node is hot');
+    expect(record.uneven).toHaveLength(3);
+    expect(record.figures['hotspotSeconds']?.value).toBe(0);
   });
 });
 

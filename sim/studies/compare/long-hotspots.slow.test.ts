@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerComparison, findHotHours } from '../../../reports/compare/answer.ts';
+import { answerComparison, hotSpellsOf } from '../../../reports/compare/answer.ts';
 import { hotspotsSection } from '../../../reports/page/sections/hotspot-table.ts';
 import { comparisonOf } from '../../audit/in-process.ts';
 import { propertiesOf } from '../../base/collections.ts';
@@ -22,7 +22,7 @@ async function play({ cluster, traffic, ...rest }: Record<string, unknown>) {
     records: [record],
   });
   const said = Object.fromEntries(lines.map(({ label, text }) => [label, text]));
-  return { record, run, headline, said, notices, hot: findHotHours(run) };
+  return { record, run, headline, said, notices, hot: hotSpellsOf(record) };
 }
 
 it('does not put the event with the longest moves in front of a result of another', async () => {
@@ -37,7 +37,7 @@ describe('what holds the moves up', () => {
   it('is a slow disk', async () => {
     const { said, hot } = await play({ faults: [lose('data-2'), slow] });
     expect(said['moves']).toMatch(/the disk of data-5 holds them up for .*, because it is slow/);
-    expect(hot[0]).toMatchObject({ cause: 'slow-disk', devices: [{ id: 'data-5' }] });
+    expect(hot.find(({ device }) => device.id === 'data-5')?.cause).toEqual({ kind: 'slow-device' });
   });
 
   it('is the one disk that joins', async () => {
@@ -72,14 +72,14 @@ describe('what holds the moves up', () => {
       faults: [lose('data-2', '10h')],
     });
     expect(said['moves']).toMatch(/is busy with clients/);
-    const periods = hot.find(({ cause }) => cause === 'peak')?.periods ?? [];
-    expect(periods.filter(({ startMs, endMs }) => startMs < 12 * HOUR_MS && endMs > 12 * HOUR_MS)).toHaveLength(1);
+    const atNoon = hot.filter(({ startMs, endMs }) => startMs < 12 * HOUR_MS && endMs > 12 * HOUR_MS);
+    expect(atNoon.map(({ cause }) => cause?.kind)).toContain('peak');
   });
 });
 
 it('plays a slow disk for its written time, although nothing moves', async () => {
-  const { hot, headline, record } = await play({ duration: '4h', faults: [{ ...slow, duration: '2h' }] });
-  const { startMs = 0, endMs = 0 } = hot[0]?.periods[0] ?? {};
+  const { hot, headline, record } = await play({ duration: '4h', faults: [{ ...slow, factor: 120, duration: '2h' }] });
+  const { startMs = 0, endMs = 0 } = hot[0] ?? {};
   expect([startMs / HOUR_MS, endMs / HOUR_MS]).toEqual([expect.closeTo(1, 1), expect.closeTo(3, 1)]);
   expect(record.figures['getP99Ms']?.value).toBeGreaterThan(2 * Number(record.figures['getP99AfterMs']?.value));
   expect(headline).not.toMatch(/repair/);
@@ -108,8 +108,8 @@ it('says that the fullest disk got emptier, if an objective asks for it', async 
 });
 
 it('shows a disk that turns slow for good, and speaks of no moves', async () => {
-  const { record, headline, said } = await play({ traffic: { rate: 50 }, faults: [slow] });
-  expect(hotspotsSection({ shown: [record] })?.text).toMatch(/>day 1, 01:00 to the end</);
+  const { record, headline, said } = await play({ traffic: { rate: 50 }, faults: [{ ...slow, factor: 30 }] });
+  expect(hotspotsSection({ shown: [record] }).text).toMatch(/>slow disk<.*>day 1, 0(0:59|1:00) to /s);
   expect([headline, ...Object.values(said)].join()).not.toMatch(/moves|time to balance/i);
   expect(said['harm']).toMatch(/at its worst \(on day 1, 01:00\)/);
 });

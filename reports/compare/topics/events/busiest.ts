@@ -1,5 +1,6 @@
-import { groupBy, sumOf } from '../../../../sim/base/collections.ts';
-import { HIGH_UTILISATION } from '../../../../sim/record/schema.ts';
+import { groupBy } from '../../../../sim/base/collections.ts';
+import type { DeviceLoads } from '../../../../sim/record/hotspots/devices.ts';
+import { findPeak, type HotSpell, hotBucketCount } from '../../../../sim/record/hotspots/spells.ts';
 
 /** Among idle nodes, none is worth naming. */
 const MIN_UTILISATION = 0.02;
@@ -9,27 +10,32 @@ export interface BusyNode {
   readonly node: string;
   /** From 0 to 1. */
   readonly utilisation: number;
+  readonly isHot: boolean;
 }
 
-/** The busiest node, and all others whose queues grow, the busiest first. A node counts with its highest value. */
+/** The busiest node, and all others that were hot, the busiest first. A node counts with its highest value. */
 export function keepBusiest(all: readonly BusyNode[]): BusyNode[] {
   const sorted = all
     .filter(({ utilisation }) => utilisation >= MIN_UTILISATION)
     .sort((a, b) => b.utilisation - a.utilisation);
   return [...groupBy(sorted, ({ node }) => node).values()]
-    .flatMap((same) => same.slice(0, 1))
-    .filter(({ utilisation }, rank) => rank === 0 || utilisation >= HIGH_UTILISATION);
+    .flatMap((same) => same.slice(0, 1).map((most) => ({ ...most, isHot: same.some(({ isHot }) => isHot) })))
+    .filter(({ isHot }, rank) => rank === 0 || isHot);
 }
 
-/** The highest mean of a series over `width` of these buckets in a row, or over all of them if they are fewer. */
-export function peakOver(series: readonly number[], buckets: readonly number[], width: number): number {
-  const values = buckets.map((bucket) => series[bucket] ?? 0);
-  const length = Math.min(width, values.length);
-  let sum = sumOf(values.slice(0, length), Number);
-  let most = sum;
-  for (let i = length; i < values.length; i++) {
-    sum += (values[i] ?? 0) - (values[i - length] ?? 0);
-    most = Math.max(most, sum);
-  }
-  return length === 0 ? 0 : Number((most / length).toFixed(3));
+/** Each node counts with its highest mean in these buckets, over the time that would make it hot. */
+export function busiestIn(buckets: readonly number[], loads: DeviceLoads, spells: readonly HotSpell[]): BusyNode[] {
+  const hot = new Set(
+    spells.flatMap(({ device, from, to }) => (buckets.some((i) => i >= from && i < to) ? device.id : [])),
+  );
+  return keepBusiest(
+    loads.devices.flatMap(({ id, kind, name, busy }) => {
+      if (kind !== 'node') return [];
+      const { mean } = findPeak(
+        buckets.map((i) => busy[i] ?? 0),
+        hotBucketCount(loads),
+      );
+      return { node: name, utilisation: Number(mean.toFixed(3)), isHot: hot.has(id) };
+    }),
+  );
 }

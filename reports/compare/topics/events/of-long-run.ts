@@ -1,13 +1,16 @@
 import { max } from 'simple-statistics';
 import { itemAt } from '../../../../sim/base/collections.ts';
+import { modelledDevices } from '../../../../sim/record/hotspots/devices.ts';
+import { findHotSpells } from '../../../../sim/record/hotspots/spells.ts';
 import type { LongRunIncident, LongRunRecord } from '../../../../sim/record/schema.ts';
-import { type BusyNode, keepBusiest, peakOver } from './busiest.ts';
+import { type BusyNode, busiestIn } from './busiest.ts';
 import { combineDrainEnds, type DrainEnd } from './drain-end.ts';
 import type { EventRow, RunEvent } from './rows.ts';
 
 /** A row for each incident that a long run has recorded. Older records have none. */
 export function rowsOfLongRun(run: LongRunRecord): EventRow[] {
   const { incidents = [], endState } = run;
+  const busiestOf = busiestDisksFinder(run);
   return incidents.map((incident, i) => {
     const { atMs, endMs, movedBytes, tookMs = null, latencies, worstAvailability, onset, fill } = incident;
     return {
@@ -15,7 +18,7 @@ export function rowsOfLongRun(run: LongRunRecord): EventRow[] {
       untilMs: Math.max(atMs, endMs),
       events: eventsOf(incident, run),
       times: 1,
-      busiest: busiestDisksOf(incident, incidents[i + 1]?.atMs ?? Infinity, run),
+      busiest: busiestOf(incident, incidents[i + 1]?.atMs ?? Infinity),
       movedBytes,
       hasUnlistedMoves: false,
       tookMs,
@@ -50,19 +53,18 @@ export function startsAmong(events: LongRunRecord['events']): RunEvent[] {
   });
 }
 
-/**
- * Each disk counts with its busiest bucket. The bucket in which the next incident begins is that incident's. An
- * incident that is shorter than a bucket names no disk, since the bucket's mean would make a busy disk look idle.
- */
-function busiestDisksOf({ atMs, endMs }: LongRunIncident, nextMs: number, { load }: LongRunRecord): BusyNode[] {
-  if (load === undefined || endMs - atMs < load.widthMs) return [];
-  const from = Math.floor(atMs / load.widthMs);
-  const to = Math.min(Math.max(from + 1, Math.ceil(endMs / load.widthMs)), Math.floor(nextMs / load.widthMs));
-  const buckets = Array.from({ length: to - from }, (_, i) => from + i);
-  return keepBusiest(
-    load.disks.map(({ name, clients, copying }) => {
-      const shares = clients.map((percent, i) => Math.min(100, percent + (copying[i] ?? 0)) / 100);
-      return { node: name, utilisation: peakOver(shares, buckets, 1) };
-    }),
-  );
+/** The step in which the next incident begins is that incident's, unless it is the only step of this one. */
+function busiestDisksFinder({ load, holdings }: LongRunRecord) {
+  const loads = load && modelledDevices(load, holdings);
+  const spells = loads ? findHotSpells(loads) : [];
+  return ({ atMs, endMs }: LongRunIncident, nextMs: number): BusyNode[] => {
+    if (loads === undefined) return [];
+    const from = Math.floor(atMs / loads.widthMs);
+    const to = Math.max(from + 1, Math.min(Math.ceil(endMs / loads.widthMs), Math.floor(nextMs / loads.widthMs)));
+    return busiestIn(
+      Array.from({ length: to - from }, (_, i) => from + i),
+      loads,
+      spells,
+    );
+  };
 }

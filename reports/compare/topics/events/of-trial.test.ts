@@ -62,7 +62,7 @@ const CRASH_AND_SLOW_DISK = trialOf({
   faults: [fault('crash', 'data-3', 2), fault('slow-disk', 'data-5', 4, 6)],
   moves: [move('repair', 2, 5), move('repair', 2, 8)],
   latencyMs: { 4: 200, 5: 200, 8: 40, 15: 900 },
-  busy: { 'data-5': { 4: 0.94 }, 'data-6': { 8: 0.9 }, 'data-7': { 8: 0.86 } },
+  busy: { 'data-5': { 4: 0.94 }, 'data-6': { 7: 0.9, 8: 0.9 }, 'data-7': { 7: 0.8, 8: 0.8 }, 'data-8': { 8: 1 } },
 });
 
 describe('the events of an ordinary trial', () => {

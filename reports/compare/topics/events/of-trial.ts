@@ -1,19 +1,20 @@
 import { max } from 'simple-statistics';
 import { groupBy, itemAt, sumOf } from '../../../../sim/base/collections.ts';
 import { SECOND_MS } from '../../../../sim/base/units.ts';
+import { measuredDevices } from '../../../../sim/record/hotspots/devices.ts';
 import {
   definitionOf,
   hasTag,
   lastByteMsOf,
   type RunRecord,
   requestScopeOf,
-  SATURATED_UTILISATION,
   sumOfStepsMs,
 } from '../../../../sim/record/schema.ts';
 import { latencyQuantileMs } from '../../statistics/harm/incident.ts';
 import { countRequests, outcomesByBucket, type RequestOutcomes } from '../../statistics/harm/outcomes.ts';
 import { MIN_P99_SAMPLE_SIZE } from '../../statistics/harm/slow-limits.ts';
-import { keepBusiest, peakOver } from './busiest.ts';
+import { hotSpellsOf } from '../hotspot/spells.ts';
+import { busiestIn } from './busiest.ts';
 import { combineDrainEnds, type DrainEnd } from './drain-end.ts';
 import { type MovesOfEvent, movesOfEvents } from './moves.ts';
 import type { EventRow } from './rows.ts';
@@ -72,15 +73,13 @@ function actsUntilMs({ kind, isTraffic, startMs, endMs }: ScriptedEvent, { scena
   return endMs ?? (hasTag(kind, 'gray', 'slows') ? scenario.durationMs : startMs);
 }
 
-/** The first time from `endMs` on at which no request fails, and no node is saturated that was not before `atMs`. */
-function findCalmMs({ nodes, buckets }: RunRecord, outcomes: readonly RequestOutcomes[], atMs: number, endMs: number) {
-  const isSaturated = (utilisation: readonly number[], bucket: number) =>
-    (utilisation[bucket] ?? 0) > SATURATED_UTILISATION;
-  const before = Math.floor(atMs / buckets.widthMs) - 1;
-  const series = nodes.map((node) => node.series.utilisation).filter((each) => !isSaturated(each, before));
+/** The first time from `endMs` on at which no request fails, and no device is hot that was not before `atMs`. */
+function findCalmMs(record: RunRecord, outcomes: readonly RequestOutcomes[], atMs: number, endMs: number) {
+  const { buckets } = record;
+  const spells = hotSpellsOf(record).filter(({ from }) => from >= Math.floor(atMs / buckets.widthMs));
   const first = Math.ceil(endMs / buckets.widthMs);
   let bucket = first;
-  while (outcomes[bucket]?.lost || series.some((each) => isSaturated(each, bucket))) bucket++;
+  while (outcomes[bucket]?.lost || spells.some(({ from, to }) => from <= bucket && bucket < to)) bucket++;
   return bucket === first ? endMs : bucket * buckets.widthMs;
 }
 
@@ -100,7 +99,8 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
     ),
   );
   const outcomes = outcomesByBucket(record);
-  const nodes = record.nodes.filter(({ role }) => (isProxy ? role === 'data' : role !== 'client'));
+  const loads = measuredDevices(record);
+  const devices = loads.devices.filter(({ role }) => (isProxy ? role === 'data' : role !== 'client'));
   return incidents.map((incident) => {
     const { events, atMs, untilMs } = incident;
     const buckets = bucketsOf.get(incident) ?? [];
@@ -121,13 +121,7 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
         forMs: endMs === null || endMs === startMs ? null : endMs - startMs,
       })),
       times: 1,
-      // In a bucket of a few requests any node is busy by chance, so each counts with its busiest second.
-      busiest: keepBusiest(
-        nodes.map(({ id, name = id, series }) => ({
-          node: name,
-          utilisation: peakOver(series.utilisation, buckets, Math.ceil(SECOND_MS / widthMs)),
-        })),
-      ),
+      busiest: busiestIn(buckets, { ...loads, devices }, hotSpellsOf(record)),
       movedBytes: sumOf([...done, ...begun], ({ bytes }) => bytes),
       hasUnlistedMoves: !isCounted,
       tookMs: isCounted && done.length > 0 ? roundMs(tookMs) : null,

@@ -78,7 +78,7 @@ describe('the table of events', () => {
       [11, [['drain', 'data-5']], { endMs: 13 * HOUR }],
     ];
     const { events, scorecard } = answerTo([day], {}, { load: MODELLED_DAY.load });
-    expect(events?.rows[0]?.busiest).toEqual([{ node: 'data-2', utilisation: 0.9 }]);
+    expect(events?.rows[0]?.busiest).toEqual([{ node: 'data-2', utilisation: 0.9, isHot: true }]);
     expect(events && formatEventTable(events, scorecard).rows[1]?.[2]).toBe('data-1 90 %, 1 more');
     expect(events && formatEventTable(events, scorecard).head[2]).toBe('busiest (60 min mean)');
   });

@@ -4,10 +4,8 @@ import {
   type BucketSpan,
   type HarmSpan,
   type HarmSymptomStats,
-  HIGH_UTILISATION,
   isOperatorQuery,
   meanUtilisationOver,
-  nonZeroSpans,
   type PartialRecord,
   QUEUEING_UTILISATION,
   type ResourceRecord,
@@ -17,7 +15,8 @@ import {
 } from '../../../../sim/record/schema.ts';
 import type { HotSpan } from '../../../answer/messages/hotspot.ts';
 import type { ResourcesWithOwners } from '../../../answer/messages/resources.ts';
-import { spanOfEpisodes } from './groups.ts';
+import { groupSpells, spellsOfTrial } from './groups.ts';
+import type { Period } from './spells.ts';
 
 /** Busy resources of one kind in a run. The answer, the page, `capacity` and `--remedies` all report these values. */
 
@@ -31,13 +30,11 @@ export interface BusyResources extends ResourcesWithOwners {
   readonly isThrottled: boolean;
 }
 
-/** The resources of one kind that were saturated after warm-up, with their mean utilisation during that time. */
+/** The resources of one kind that were hot together, with their mean utilisation during that time. */
 export interface Bottleneck extends BusyResources {
   readonly span: HotSpan;
-  /** The periods in which any of the resources was saturated. */
-  readonly periods: readonly HotSpan[];
-  /** The mean time for which each resource was saturated. */
-  readonly fullMs: number;
+  /** The periods in which any of the resources was hot, on the clock of the record's series. */
+  readonly periods: readonly Period[];
 }
 
 /** The bottlenecks that an answer names, and their run. */
@@ -48,48 +45,21 @@ export interface RunBottlenecks {
   readonly isInSymptom: boolean;
 }
 
-/** A bottleneck must be saturated for this long, or for half the measured time if that is shorter. */
-const MIN_FULL_MS = 1_000;
-/**
- * A node is named beside the worst of its kind if it reaches this share of that one's saturated time or utilisation.
- */
-const MIN_SHARE_OF_WORST = { time: 0.5, busy: 0.7 };
+/** A resource is named beside the busiest of its kind if it reaches this share of that one's utilisation. */
+const MIN_SHARE_OF_BUSIEST = 0.7;
 
-/** Finds the saturated resources of a run, those with the most busy time first. */
+/** The hot resources that the requests of a record met, whatever the cause. Those with the most hot time come first. */
 export function findBottlenecks(record: PartialRecord): Bottleneck[] {
-  const { buckets, scenario } = record;
-  const measured = timeBucketRange(record);
-  const length = Math.ceil(windowMs(record) / buckets.widthMs);
-  const timeOf = ({ from, to }: BucketSpan) => ({
-    startMs: from * buckets.widthMs,
-    endMs: Math.min(scenario.durationMs, to * buckets.widthMs),
+  const found = groupSpells(record, spellsOfTrial(record), false).flatMap((group) => {
+    const { spells, resource, role, names, owners, nodes, span, busyShare } = group;
+    if (resource === undefined) return [];
+    const periods = spells.flatMap(({ inTrial }) => inTrial ?? []);
+    const bottleneck = { ...withLimits({ resource, role, names, owners, nodes }, record), busyShare, span, periods };
+    return { ...bottleneck, hotMs: sum(spells.map(({ startMs, endMs }) => endMs - startMs)) / names.length };
   });
-  const found = poolsOf(record).flatMap((pool) => {
-    const marked = pool.map((resource) => {
-      const marks = markFullBuckets(resource, measured, length);
-      return { resource, marks, score: sum(marks) };
-    });
-    const full = worstOwners(marked, MIN_SHARE_OF_WORST.time);
-    const [first] = full;
-    if (first === undefined) return [];
-    const periods = nonZeroSpans(first.marks.map((_, i) => Number(full.some(({ marks }) => marks[i])))).map(timeOf);
-    return {
-      ...ownersOf(first.resource, full, record),
-      busyShare: mean(full.flatMap(({ resource, marks }) => resource.utilisation.filter((_, i) => marks[i]))),
-      span: spanOfEpisodes(periods, scenario.durationMs),
-      periods,
-      fullMs: mean(full.map(({ score }) => score)) * buckets.widthMs,
-    };
-  });
-  return withoutSyncing(found).sort((a, b) => b.fullMs * b.busyShare - a.fullMs * a.busyShare);
-}
-
-/** Finds the bottlenecks that harmed requests or lasted for a long time. */
-export function findNotableBottlenecks(record: PartialRecord): Bottleneck[] {
-  const symptoms = (record.harmed ?? []).flatMap(({ causes }) => causes);
-  return findBottlenecks(record).filter(
-    (each) => isSustainedBottleneck(each, record) || symptoms.some((symptom) => explainsSymptom(each, symptom, record)),
-  );
+  return withoutSyncing(found)
+    .sort((a, b) => b.hotMs * b.busyShare - a.hotMs * a.busyShare)
+    .map(({ hotMs, ...bottleneck }) => bottleneck);
 }
 
 /** The busiest resources in a span, or else after warm-up, however much room they have left. */
@@ -99,27 +69,26 @@ export function findBusiestResources(record: PartialRecord, span?: HarmSpan): Bu
       resource,
       score: meanUtilisationOver(resource, timeBucketRange(record, span)),
     }));
-    const busy = worstOwners(scored, MIN_SHARE_OF_WORST.busy);
-    return busy[0]
-      ? { ...ownersOf(busy[0].resource, busy, record), busyShare: mean(busy.map(({ score }) => score)) }
-      : [];
+    const busy = busiestOwners(scored);
+    if (busy[0] === undefined) return [];
+    const { resource, role, owners } = busy[0].resource;
+    const names = busy.map((each) => each.resource.owner);
+    const nodes = busy.flatMap((each) => each.resource.nodes);
+    const busyShare = mean(busy.map(({ score }) => score));
+    return { ...withLimits({ resource, role, owners, names, nodes }, record), busyShare };
   });
   return withoutSyncing(found).sort((a, b) => b.busyShare - a.busyShare)[0];
 }
 
 /** Whether a bottleneck limits a run even if no request is known to have suffered, as in a closed loop. */
-export function isSustainedBottleneck(
-  { busyShare, fullMs, isMostlySyncing }: Bottleneck,
-  record: PartialRecord,
-): boolean {
-  return !isMostlySyncing && busyShare > SATURATED_UTILISATION && fullMs >= 1.5 * windowMs(record);
+export function isSaturated({ busyShare, isMostlySyncing }: Bottleneck): boolean {
+  return !isMostlySyncing && busyShare > SATURATED_UTILISATION;
 }
 
 /** Whether the requests of a symptom had to pass a bottleneck while it was full. */
 export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmSymptomStats, record: PartialRecord): boolean {
   // A concurrent fault is the likelier cause, unless the resource had no headroom at all.
-  const hasRoom = bottleneck.isMostlySyncing || bottleneck.busyShare <= SATURATED_UTILISATION;
-  if (hasRoom && faultsDuring(symptom, record).length > 0) return false;
+  if (!isSaturated(bottleneck) && faultsDuring(symptom, record).length > 0) return false;
   return isFullDuring(bottleneck, symptom) && canExplainSymptom(bottleneck, symptom, record);
 }
 
@@ -159,15 +128,14 @@ function faultsDuring({ fromMs, toMs }: HarmSpan, { faults }: PartialRecord) {
   );
 }
 
-function windowMs({ scenario: { durationMs, warmupMs } }: PartialRecord): number {
-  return Math.min(MIN_FULL_MS, (durationMs - warmupMs) / 2);
-}
-
-/** Whether a resource was saturated for most of a span of harm, or at both its ends, as with harm in bursts. */
+/** Whether a resource was hot for most of a span of harm, or at both its ends, as with harm in bursts. */
 function isFullDuring({ periods }: Bottleneck, { fromMs, toMs }: HarmSpan): boolean {
-  const fullMs = sum(
-    periods.map(({ startMs, endMs }) => Math.max(0, Math.min(toMs, endMs) - Math.max(fromMs, startMs))),
-  );
+  let fullMs = 0;
+  let atMs = fromMs;
+  for (const { startMs, endMs } of periods.toSorted((a, b) => a.startMs - b.startMs)) {
+    fullMs += Math.max(0, Math.min(toMs, endMs) - Math.max(atMs, startMs));
+    atMs = Math.max(atMs, endMs);
+  }
   const isFullAt = (atMs: number) => periods.some(({ startMs, endMs }) => startMs <= atMs && atMs <= endMs);
   return 2 * fullMs > toMs - fromMs || (isFullAt(fromMs) && isFullAt(toMs));
 }
@@ -176,45 +144,26 @@ function poolsOf({ resources = [] }: PartialRecord): ResourceRecord[][] {
   return [...groupBy(resources, ({ resource, role }) => `${resource} ${role}`).values()];
 }
 
-/**
- * Marks the time buckets of each window of this length in which a resource was saturated, except idle ones at its ends.
- */
-function markFullBuckets({ utilisation }: ResourceRecord, { from, to }: BucketSpan, length: number): number[] {
-  const marks = utilisation.map(() => 0);
-  const isFull = (share: number) => share >= HIGH_UTILISATION;
-  let total = 0;
-  for (let last = from; last < to; last++) {
-    const first = last - length + 1;
-    total += (utilisation[last] ?? 0) - (first > from ? (utilisation[first - 1] ?? 0) : 0);
-    if (first < from || !isFull(total / length)) continue;
-    const window = utilisation.slice(first, last + 1);
-    marks.fill(1, first + window.findIndex(isFull), first + window.findLastIndex(isFull) + 1);
-  }
-  return marks;
-}
-
 interface Scored {
   readonly resource: ResourceRecord;
   readonly score: number;
 }
 
 /** The resources that come near the highest score, the worst first. A link counts once, in its worse direction. */
-function worstOwners<Each extends Scored>(all: readonly Each[], minShare: number): Each[] {
+function busiestOwners(all: readonly Scored[]): Scored[] {
   const ranked = all.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score);
-  const near = ranked.filter(({ score }) => score >= minShare * (ranked[0]?.score ?? 0));
+  const near = ranked.filter(({ score }) => score >= MIN_SHARE_OF_BUSIEST * (ranked[0]?.score ?? 0));
   return [...groupBy(near, ({ resource }) => resource.nodes[0]).values()].flatMap(([worse]) => worse ?? []);
 }
 
-function ownersOf({ resource, role, owners }: ResourceRecord, chosen: readonly Scored[], { faults }: PartialRecord) {
-  const nodes = chosen.flatMap((each) => each.resource.nodes);
+/** Adds to some resources why more of them might not help. */
+function withLimits(owned: ResourcesWithOwners, { faults, resources = [] }: PartialRecord) {
+  const { resource, nodes } = owned;
   const throttled = faults.flatMap(({ kind, targets }) => (slows(kind, 'network') ? targets : []));
+  const syncing = new Set(resources.flatMap((each) => (each.isMostlySyncing ? each.nodes : [])));
   return {
-    resource,
-    role,
-    owners,
-    names: chosen.map((each) => each.resource.owner),
-    nodes,
-    isMostlySyncing: chosen.every((each) => each.resource.isMostlySyncing),
+    ...owned,
+    isMostlySyncing: resource === 'disk' && nodes.every((id) => syncing.has(id)),
     isThrottled: resource === 'link' && nodes.every((id) => throttled.includes(id)),
   };
 }

@@ -9,7 +9,7 @@ import {
 } from '../../../../sim/record/schema.ts';
 import type { HotNodeLoad } from '../../../answer/messages/hotspot.ts';
 import { timeBucketRange } from './bottlenecks.ts';
-import { groupHotspots, hotNodeLoadOf } from './groups.ts';
+import { groupHotspots, spanOfPeriods } from './groups.ts';
 
 export interface Span {
   readonly startMs: number;
@@ -25,6 +25,9 @@ export interface HotKey extends Span {
   readonly share: number;
   /** The nodes that serve the key, the busiest first. */
   readonly nodes: readonly { readonly name: string; readonly busyShare: number }[];
+  /** The part of the busiest node's `busyShare` that the key causes, and whether that explains its lead over others. */
+  readonly causedShare: number;
+  readonly explainsLoad: boolean;
   /** The resource, such as disk or link, that the `busyShare` values refer to. */
   readonly resource: HotNodeLoad['resource'];
   /** The mean utilisation of the data nodes that do not serve the key; null if there are none. */
@@ -56,27 +59,26 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
     startMs: Math.min(...windows.map(({ startMs }) => startMs)),
     endMs: Math.max(...windows.map(({ endMs }) => endMs)),
   };
-  const group = groupHotspots(record).find(
-    ({ cause, endsInWarmUp }) => cause?.kind === 'key' && cause.firstKey === key && !endsInWarmUp,
+  const group = groupHotspots(record).find(({ cause }) => cause?.kind === 'key' && cause.firstKey === key);
+  const { warmupMs, durationMs } = record.scenario;
+  const episodes = record.hotspots.flatMap(({ subject, id, startMs, endMs }) =>
+    subject === 'key' && id === key && (endMs ?? Infinity) > warmupMs ? { startMs, endMs: endMs ?? durationMs } : [],
   );
-  const load = group === undefined ? null : hotNodeLoadOf(group);
-  // The windows are coarse, so a key that comes or goes takes the times of its hotspot.
-  const span = group !== undefined && load === null && windows.length < measured.length ? group.span : counted;
+  // The windows are coarse, so a key that comes or goes takes the times of its own episodes.
+  const span = episodes.length > 0 && !group && windows.length < measured.length ? spanOfPeriods(episodes) : counted;
   const counts = keyCountsIn(windows, key);
   const requests = sumRequests(counts);
   const cells = windows.flatMap(({ nodes }) => nodes);
   const byNode = sumRequestsBy(counts, ({ id }) => id);
   const serving = new Map(byNode.filter(([, own]) => own >= MIN_SERVING_SHARE * (byNode[0]?.[1] ?? 0)));
   const resource =
-    load?.resource ?? new ResourcesByNode(record.resources).busiest([...serving.keys()], bucketsIn(record, span));
+    group?.resource ?? new ResourcesByNode(record.resources).busiest([...serving.keys()], bucketsIn(record, span));
   const running = nodesByUtilisation(record, span, resource);
   const heatsNode = sumRequestsBy(cells, ({ id }) => id).some(
     ([id, all]) =>
       all * running.length >= MIN_NODE_LOAD * sumRequests(cells) && (serving.get(id) ?? 0) >= MIN_SHARE_OF_NODE * all,
   );
-  const isHotspot = record.hotspots.some(
-    ({ subject, id, endMs }) => subject === 'key' && id === key && (endMs ?? span.endMs) > span.startMs,
-  );
+  const isHotspot = episodes.some(({ endMs }) => endMs > span.startMs);
   const nodes = running.filter(({ id }) => serving.has(id)).map(({ name, busyShare }) => ({ name, busyShare }));
   const [partition] = sumRequestsBy(counts, (count) => count.partition)[0] ?? [];
   if (partition === undefined || requests < MIN_REQUESTS || nodes.length === 0 || !(heatsNode || isHotspot))
@@ -87,6 +89,14 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
         .filter(({ id, name }) => !serving.has(id) && !hot.includes(name))
         .map(({ busyShare }) => busyShare),
     );
+  const othersBusyShare = othersIn(span);
+  const { id: busiest, busyShare = 0 } = running.find(({ id }) => serving.has(id)) ?? {};
+  const causedShare =
+    busyShare *
+    workShareOf(
+      key,
+      cells.filter(({ id }) => id === busiest),
+    );
   return {
     key,
     partition,
@@ -95,9 +105,28 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
     share: shareOfKey(key, windowsInPhase(windows, record)),
     nodes,
     resource,
-    othersBusyShare: othersIn(span),
-    hotspot: load && { ...load, othersBusyShare: othersIn(load.span, load.names) },
+    causedShare,
+    explainsLoad: group !== undefined || 2 * causedShare >= busyShare - (othersBusyShare ?? 0),
+    othersBusyShare,
+    hotspot: group
+      ? {
+          names: group.names,
+          busyShare: group.busyShare,
+          span: group.span,
+          resource,
+          othersBusyShare: othersIn(record.longRun ? span : group.span, group.names),
+        }
+      : null,
   };
+}
+
+/** A key's share of one node's work in these windows. An older record has only its share of the requests. */
+function workShareOf(key: string, cells: HeatWindow['nodes']): number {
+  const shares = cells.map(({ keys, requests }) => {
+    const own = keys.find((each) => each.key === key);
+    return own === undefined ? 0 : (own.workShare ?? own.requests / requests);
+  });
+  return meanOf(shares) ?? 0;
 }
 
 /** The data nodes that ran in this span, the busiest first: by disk or CPU, or by link if `resource` is `link`. */

@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Hotspot, RunRecord } from '../../../../sim/record/schema.ts';
-import { describeUtilisation } from '../../../answer/messages/hotspot.ts';
 import { hotspotsSection } from '../../../page/sections/hotspot-table.ts';
 import { comparing } from '../../../testdata/comparing.ts';
+import { withHeat } from '../../../testdata/heat.ts';
 import { answerComparison } from '../../answer.ts';
 import { withDecision } from '../../decision/compared.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
-import { groupHotspots } from './groups.ts';
 import { analyseHotspot } from './hotspot.ts';
 import { summariseHotspot } from './topic.ts';
 
@@ -27,7 +26,7 @@ function hot(id: string, share: number, firstKey: string, lastKey: string): Hots
     ended: '',
     cause: { kind: 'range', firstKey, lastKey },
     harm: { requests: 100 * share, share },
-    busy: { share: 1, peersShare: 0.2, isSaturated: true },
+    busy: { share: 1, peersShare: 0.2 },
   };
 }
 
@@ -41,12 +40,10 @@ function compared(baseline: Partial<RunRecord>) {
   };
   const { comparison, records: bare } = comparing({ getP99Ms }, { warmupMs: 0 });
   const records = bare.map((record) => ({
-    ...record,
+    ...withHeat(record, record.variant.name === 'plain' ? baseline : {}),
     faults: [],
-    hotspots: [],
     heat: [],
     variant: { ...record.variant, settings: SETTINGS[record.variant.name] ?? {} },
-    ...(record.variant.name === 'plain' && baseline),
   }));
   return withDecision({ comparison, records, scorecard: buildScorecard(comparison, records) });
 }
@@ -73,29 +70,34 @@ it.each([
   const records = all.map((run) =>
     run.variant.name !== 'plain' ? { ...run, variant: { ...run.variant, settings } } : run,
   );
-  expect(
-    /(overloaded|limit), mostly by the tenant scans/.test(answerComparison({ comparison, records }).sentence),
-  ).toBe(isAtLimit);
+  expect(/overloaded, mostly by the tenant scans/.test(answerComparison({ comparison, records }).sentence)).toBe(
+    isAtLimit,
+  );
 });
 
 it('names the time that a share of busy time is of', () => {
-  const hotspots = [{ ...hot('n1', 0.5, 'a', 'b'), startMs: 100, endMs: 300 }];
-  expect(answerComparison(compared({ hotspots })).why.join()).toContain('100 % busy from 100 ms to 300 ms');
+  const hotspots = [{ ...hot('n1', 0.5, 'a', 'b'), startMs: 1_000, endMs: 4_000 }];
+  expect(answerComparison(compared({ hotspots })).why.join()).toContain('100 % busy from 1 s to 4 s');
 });
 
 it.each([
   [0.2, true],
-  [0.5, false],
-  [1, false],
-])('says of a hot node with utilisation %d that it is only uneven: %s', (share, isOnlyUneven) => {
-  const input = compared({ hotspots: [{ ...hot('n1', 0.5, 'a', 'b'), busy: { share, isSaturated: true } }] });
-  // Without a winner, the state of the hot node is the verdict.
-  const topic = summariseHotspot({ ...input, decision: { ...input.decision, best: [] } });
-  const place = topic?.findings.find(({ kind }) => kind === 'hot-nodes');
-  expect(hotspotsSection({ shown: [...input.records] })?.text.includes('so only uneven')).toBe(isOnlyUneven);
-  expect(topic?.verdict?.kind).toBe(isOnlyUneven ? 'uneven' : 'heat');
-  expect(String(place?.format())).toContain(isOnlyUneven ? 'n1 is unevenly loaded by' : 'n1 is hot from');
-});
+  [0.79, true],
+  [0.8, false],
+])(
+  'says of a node with utilisation %d, which an older record lists as hot, that it is only uneven: %s',
+  (share, isOnlyUneven) => {
+    const range = { kind: 'range', prefix: '', firstKey: 'x', lastKey: 'y', share: 0.5, keyShare: 0.1 } as const;
+    const keyMap = { durationMs: 1, columnMs: 1, sampledShare: 1, rows: [], patterns: [range] };
+    const input = compared({ keyMap, hotspots: [{ ...hot('n1', 0.5, 'a', 'b'), busy: { share } }] });
+    // Without a winner, the state of the hot node is the verdict.
+    const topic = summariseHotspot({ ...input, decision: { ...input.decision, best: [] } });
+    const place = topic?.findings.find(({ kind }) => kind === 'hot-nodes');
+    expect(hotspotsSection({ shown: [...input.records] }).text.includes('the load is uneven')).toBe(isOnlyUneven);
+    expect(topic?.verdict?.kind).toBe(isOnlyUneven ? 'uneven' : 'heat');
+    expect(String(place?.format())).toContain(isOnlyUneven ? 'n1 is unevenly loaded by' : 'n1 is hot from');
+  },
+);
 
 it('says nothing of a hotspot that hurts nobody', () => {
   expect(analyseHotspot(compared({ hotspots: [hot('n1', 0, 'a', 'b')] }))).toBeUndefined();
@@ -123,30 +125,14 @@ it('gives no all-clear for a range that may be hotter than in the log', () => {
 it('names the nodes and the variant of sequential writes, and advises no salt that was not tried', () => {
   const tail = { kind: 'tail', prefix: 'a', firstKey: 'a1', lastKey: 'a9', share: 0.9, keyShare: 0.1 } as const;
   const hotspots = [
-    { ...hot('n1', 0.5, 'a1', 'a8'), startMs: 100, endMs: 300 },
-    { ...hot('n2', 0.5, 'a2', 'a9'), startMs: 200, endMs: 400, busy: { share: 0.8, isSaturated: false } },
+    { ...hot('n1', 0.5, 'a1', 'a8'), startMs: 1_000, endMs: 4_000 },
+    { ...hot('n2', 0.5, 'a2', 'a9'), startMs: 1_000, endMs: 4_000, busy: { share: 0.8 } },
   ];
   const keyMap = { durationMs: 1, columnMs: 1, sampledShare: 1, rows: [], patterns: [tail] };
   const { comparison, records: all } = compared({ hotspots, keyMap });
   const records = all.map((run) => ({ ...run, variant: { ...run.variant, settings: {} } }));
   const { sentence, more, leads } = answerComparison({ comparison, records });
-  expect(sentence).toMatch(/With plain.* 90 % of the requests: n1 and n2 are 90 % busy from 100 ms to 400 ms/);
+  expect(sentence).toMatch(/With plain.* 90 % of the requests: n1 and n2 are 90 % busy from 1 s to 4 s/);
   expect([sentence, ...more].join()).not.toContain('traffic.salt');
   expect(leads.find(({ kind }) => kind === 'hot-nodes')?.facts).toMatchObject({ isSaltUntried: true });
-});
-
-it.each([
-  [2_000, '100 % busy in bursts of about 2 s from the start'],
-  [6_000, '100 % busy from the start'],
-])('tells bursts from lasting heat in a window of a long run: %d of 10,000 ms', (lengthMs, words) => {
-  const hotspots = ['data-1', 'data-2'].map((id, i) => ({
-    ...hot(id, 1, 'a', 'b'),
-    startMs: 4_000 * i,
-    endMs: 4_000 * i + lengthMs,
-  }));
-  const record = { hotspots, nodes: [], scenario: { warmupMs: 0, durationMs: 10_000 }, longRun: {} };
-  const said = groupHotspots(record as unknown as RunRecord).map(({ span }) =>
-    describeUtilisation({ busyShare: 1, span: { ...span, window: { atMs: 0 } as never } }),
-  );
-  expect(said).toEqual([words]);
 });

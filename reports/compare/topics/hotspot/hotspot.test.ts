@@ -7,6 +7,7 @@ import { answerComparison } from '../../answer.ts';
 import { withDecision } from '../../decision/compared.ts';
 import { decide } from '../../decision/decide.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
+import { commonNotices } from '../common-notices.ts';
 import { analyseHotspot } from './hotspot.ts';
 import { summariseHotspot, withoutToldPrices } from './topic.ts';
 
@@ -33,7 +34,10 @@ function withHeat(record: RunRecord, { settings = {}, hot }: Played): RunRecord 
       return { id, requests: 200 + (keys[0]?.requests ?? 0), keys, partitions: keys };
     }),
   }));
-  return { ...record, variant: { ...record.variant, settings }, nodes, heat, hotspots: [], faults: [] };
+  const cause = { kind: 'key', firstKey: 'logo.png' } as const;
+  const spot = { subject: 'node', startMs: 0, endMs: null, peakFactor: 2, meanFactor: 2, ended: '', cause } as const;
+  const hotspots = hot.some((requests) => requests >= 600) ? [{ ...spot, id: nodes[0]?.id ?? '', keys: [] }] : [];
+  return { ...record, variant: { ...record.variant, settings }, nodes, heat, hotspots, faults: [] };
 }
 
 function compared(variants: Record<string, Played>, measuresMoves = true) {
@@ -58,14 +62,14 @@ it('names key, nodes, cost and remedy, and takes less traffic for no remedy', ()
   expect([headline, ...why]).toEqual([
     'Use cache',
     'get p99 is 30 ms with cache, against 90 ms with doubled',
-    'with doubled on seed 2, the key logo.png draws 50 % of the requests: osd.0 is 80 % busy, the other nodes 20 %',
+    'with doubled on seed 2, the key logo.png draws 50 % of the requests: osd.0 is 80 % busy from 0 ms to 5 min',
   ]);
   expect(more).toContain('Get p99 is 90 ms with doubled, against 20 ms with the traffic of "today"');
 });
 
 it('names the variant whose heat a headline gives', () => {
   const { headline } = answerComparison(compared({ plain: HOT, other: { ...HOT, settings: { a: 'b' } } }));
-  expect(headline).toMatch(/with plain, one key \w+ 1 node$/i);
+  expect(headline).toMatch(/with plain, one key makes 1 node hot$/i);
 });
 
 it('measures a key’s share in the windows that its phase fills', () => {
@@ -147,7 +151,7 @@ it('says what is in a cell of the heatmap', () => {
 });
 
 it('opens with the key if no variant wins', () => {
-  expect(answerComparison(compared({ none: HOT })).headline).toBe('One key heats 1 node');
+  expect(answerComparison(compared({ none: HOT })).headline).toBe('One key makes 1 node hot');
 });
 
 it('takes a gain within a tie for no remedy', () => {
@@ -180,20 +184,22 @@ it('opens with the harm to clients, and with lost requests before slow ones', ()
   expect(harmWith(1, [])).toMatchObject({ clientHarm: undefined });
 });
 
-it('quotes the time and load of the key’s hotspot, and not those of the windows', () => {
-  const { comparison, records } = compared({ none: HOT });
-  const spot = {
-    subject: 'node',
-    startMs: 20,
-    endMs: 70,
-    peakFactor: 3,
-    meanFactor: 3,
-    ended: '',
-    cause: { kind: 'key', firstKey: 'logo.png' },
-    busy: { share: 0.96, isSaturated: true },
-  } as const;
-  const runs = records.map((run) => ({ ...run, hotspots: [{ ...spot, id: run.nodes[0]?.id ?? '', keys: [] }] }));
-  expect(answerComparison({ comparison, records: runs }).sentence).toContain('osd.0 is 96 % busy from 20 ms to 70 ms');
+it.each([
+  [1, true],
+  [0.05, false],
+])('blames a key that does %d of its node’s work for that node’s load: %s', (workShare, isBlamed) => {
+  const { comparison, records } = compared({ none: { p99Ms: 90, hot: [500, 500] } });
+  const runs = records.map((run) => ({
+    ...run,
+    scenario: { ...run.scenario, setup: { isSkewOnlyDefault: true } as never },
+    heat: run.heat?.map((window) => ({
+      ...window,
+      nodes: window.nodes.map((node) => ({ ...node, keys: node.keys.map((key) => ({ ...key, workShare })) })),
+    })),
+  }));
+  const input = withDecision({ comparison, records: runs, scorecard: buildScorecard(comparison, runs) });
+  expect(analyseHotspot(input)).toMatchObject({ hurts: isBlamed, hotKey: { causedShare: 0.7 * workShare } });
+  expect(commonNotices(input).some(({ kind }) => kind === 'default-hot-key')).toBe(isBlamed);
 });
 
 it('leaves out a remedy’s failures over all loads only if the price tells them', () => {

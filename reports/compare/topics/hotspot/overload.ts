@@ -1,7 +1,7 @@
 import { isLatency, type Overload, type RunRecord } from '../../../../sim/record/schema.ts';
-import { CLUSTER_OVERLOAD_THRESHOLD } from '../../../answer/messages/hotspot.ts';
 import { differingSettings } from '../../statistics/reference-variants.ts';
 import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
+import { spellsOfTrial } from './groups.ts';
 
 /** The settings that change the nodes, or the work that they are given. */
 const DEMAND_SETTINGS = /^(traffic|faults|cluster\.(data|replication|code))\b/;
@@ -9,25 +9,22 @@ const DEMAND_SETTINGS = /^(traffic|faults|cluster\.(data|replication|code))\b/;
 const MAX_COPING_P99_SHARE = { asBusy: 0.5, lessBusy: 0.9 };
 /** An overload must harm this many attempts, since a few are slow at any load. */
 const MIN_HARMED = 10;
-
-export function isHarmfulOverload({ harm }: Overload): boolean {
-  return harm.requests >= MIN_HARMED;
-}
+/** Below this mean utilisation, nodes saturate in turn and not all at once, so that a better variant may cope. */
+export const HOPELESS_UTILISATION = 0.9;
 
 /**
- * The longest overload in the first of these runs that has one. Busy nodes are no overload if they harmed nobody, and
- * are not near their limit if some variant copes on them.
+ * The longest overload in the first of these runs that has one. It explains nothing if it harmed nobody, or if
+ * some variant copes on the same nodes.
  */
 export function findLongestOverload(
   runs: readonly RunRecord[],
   scorecard: Scorecard,
 ): (Overload & { readonly variants: readonly string[] }) | null {
   const overloadsOf = (run: RunRecord) =>
-    (run.overloads ?? [])
-      .filter((overload) => overload.endMs > run.scenario.warmupMs && isHarmfulOverload(overload))
+    (isOverloadedAtWindow(run) ? (run.overloads ?? []) : [])
+      .filter((overload) => overload.endMs > run.scenario.warmupMs && overload.harm.requests >= MIN_HARMED)
       .filter(
-        ({ busyShare }) =>
-          busyShare >= CLUSTER_OVERLOAD_THRESHOLD || !runs.some((other) => copes(other, run, scorecard)),
+        ({ busyShare }) => busyShare >= HOPELESS_UTILISATION || !runs.some((other) => copes(other, run, scorecard)),
       );
   const overloaded = runs.filter((run) => overloadsOf(run).length > 0);
   const [longest] = overloaded
@@ -35,6 +32,11 @@ export function findLongestOverload(
     .flatMap(overloadsOf)
     .sort((a, b) => b.endMs - b.startMs - (a.endMs - a.startMs));
   return longest === undefined ? null : { ...longest, variants: overloaded.map(({ variant }) => variant.name) };
+}
+
+/** A long run's window may be overloaded for seconds, while its flows are not. */
+function isOverloadedAtWindow(run: RunRecord): boolean {
+  return run.longRun === undefined || spellsOfTrial(run).some(({ device, isOverload }) => isOverload && device.hasData);
 }
 
 /**

@@ -4,6 +4,7 @@ import { NO_SAMPLE } from '../../../answer/format.ts';
 import { formatNotice } from '../../../answer/notices.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { longRecord } from '../../../testdata/long-record.ts';
+import { HOUR, MODELLED_DAY } from '../../../testdata/modelled-day.ts';
 import { answerComparison } from '../../answer.ts';
 import { decide } from '../../decision/decide.ts';
 import { pickWorstRun } from '../../statistics/long-runs.ts';
@@ -210,7 +211,7 @@ describe('the answer of a long run', () => {
       headline: expect.stringMatching(/back after 3 h$/),
       notices: [{ severity: 'decisive' }],
     });
-    expect(why).toContain('the fullest disk, osd.2, gets 40 % full (the worst of 2 seeds)');
+    expect(why.join()).toContain('the fullest disk, osd.2, gets 40 % full (the worst of 2 seeds)');
     expect(seed).toBe(2);
   });
 
@@ -324,19 +325,15 @@ describe('the answer of a long run', () => {
     );
   });
 
-  it('names the saturated disks if p99 soars', () => {
-    const nodes = healed.nodes.map((node) => ({
-      ...node,
-      series: { ...node.series, utilisation: [1, node.id === 'data-1' ? 1 : 0.5] },
-    }));
+  it('names the hot disks if p99 soars', () => {
     const p99 = (value: number) => ({ label: 'p99', unit: 'ms', better: 'lower', value }) as const;
     const at = (ms: number) =>
       explainLatencyRise({
         ...healed,
-        nodes,
+        longRun: { ...MODELLED_DAY, windowAtMs: 3 * HOUR },
         figures: { ...healed.figures, getP99BeforeMs: p99(10), getP99Ms: p99(ms) },
       });
-    expect([at(20), at(1_000)]).toEqual([[], [expect.stringContaining('saturate osd.0, so')]]);
+    expect([at(20), at(1_000)]).toEqual([[], [expect.stringContaining('make data-2 hot, so')]]);
   });
 
   it('describes the worst seed of the first variant that does anything', () => {

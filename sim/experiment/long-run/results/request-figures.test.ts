@@ -26,7 +26,9 @@ function summarise(
     after: { figures: figuresOf({ getP99Ms: 3, peakToMean: 4 }) },
   };
   const others = unplayed.map((perS) => levelOf(momentWith({ perS }), 1));
-  return summariseRequests(trackerWith({ levels: [...levels, ...others] }), 150_000, partial(windows), []);
+  return summariseRequests(trackerWith({ levels: [...levels, ...others] }), 150_000, partial(windows), [], {
+    value: 0,
+  });
 }
 
 it('takes each figure from the source that the table names', () => {
@@ -91,6 +93,7 @@ it('counts the failures of an onset beyond those that the run counts for its sec
     1,
     partial({ measurements, onsets, judged, before: judged, after: judged }),
     [],
+    { value: 0 },
   );
   expect(values).toMatchObject({ failed: { value: 300 + 90 * 10 }, worstAvailability: { value: 0.4 } });
 });
@@ -103,12 +106,6 @@ it.each([
   const { values, section } = summarise({ getP99Ms }, { getP99Ms: 5 }, { onsets });
   expect(values['getP99Ms']?.value).toBeCloseTo(value, -1.5);
   expect(section.windows?.filter(({ worstIn }) => worstIn.includes('getP99Ms'))).toMatchObject([{ atMs }]);
-});
-
-it('stretches the hot time of windows over their levels, and knows when one is left out', () => {
-  const hot = [{ hotspotSeconds: 5 }, { hotspotSeconds: 20 }] as const;
-  expect(summarise(...hot).values['hotspotSeconds']).toEqual({ value: 0.5 * 100 + 2 * 50 });
-  expect(summarise(...hot, { unplayed: [10] }).values['hotspotSeconds']).toMatchObject({ value: 150, atLeast: true });
 });
 
 it.each([

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { rackName } from '../../../base/names.ts';
 import { ASSUMED_ROOM } from '../../../topology/rules.ts';
 import { storedBytesOf } from '../../cluster/stored-bytes.ts';
 import { GB, MB, partial, smallCluster, smallVariant } from '../testdata/made-up.ts';
-import { disksOf, keepsFailureDomainSpread, nodeRenamer, rackName } from './disks.ts';
+import { disksOf, keepsFailureDomainSpread, nodeRenamer } from './disks.ts';
 import { diskBackfillRateOf, metadataSettingsOf, readOnlyFillOf } from './settings.ts';
 import { initialState, MisfitError, replicaBytesOf } from './start.ts';
 

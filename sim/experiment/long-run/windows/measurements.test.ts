@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { itemAt } from '../../../base/collections.ts';
-import { conditionWith, levelOf, momentWith, NO_COPYING } from '../testdata/made-up.ts';
+import { conditionWith, momentWith, NO_COPYING } from '../testdata/made-up.ts';
 import { episodeOf, measurementsOf, trackerWith } from '../testdata/made-up-windows.ts';
 import { type Measurements, meanSuccess } from './measurements.ts';
 
@@ -58,30 +58,6 @@ it.each([
   const measurements = measurementsOf((ms) => (ms === 0 ? { availability: 1, allP99Ms: 100 } : later));
   for (const ms of [0, 1]) measurements.measure(momentWith({ atMs: ms }));
   expect(measurements.worst.moment.atMs).toBe(atMs);
-});
-
-it.each([
-  [20, 0, 0],
-  [20, 1, undefined],
-  [80, 30, 3],
-])(
-  'at %d requests a second, makes %d hot seconds of a window at 100 into %s hot nodes',
-  (perS, hotspotSeconds, nodes) => {
-    const measurements = measurementsOf(() => ({ hotspotSeconds }));
-    measurements.measure(momentWith());
-    expect(measurements.hotNodesAt(momentWith({ perS }))).toBe(nodes);
-  },
-);
-
-it.each([
-  [{}, [0, 2]],
-  [{ slo: { hotspotSeconds: { max: 1 } } }, [0, 2, 1]],
-  [{ answeredBy: ['hotspotSeconds'] }, [0, 2, 1]],
-])('plays the longest time of unknown heat, and all of them if asked: %j', (changes, times) => {
-  const measurements = measurementsOf(() => ({ hotspotSeconds: 10 }), changes);
-  const levels = [100, 50, 10].map((perS, atMs) => levelOf(momentWith({ atMs, perS }), 10 + atMs));
-  measurements.cover(trackerWith({ levels }));
-  expect(playedAt(measurements)).toEqual(times);
 });
 
 it.each([

@@ -1,0 +1,97 @@
+import { sumOf } from '../../../../sim/base/collections.ts';
+import type { Resource } from '../../../../sim/notices/resources.ts';
+import { measuredDevices, modelledDevices } from '../../../../sim/record/hotspots/devices.ts';
+import { findPeak, HOT_UTILISATION, hotBucketCount } from '../../../../sim/record/hotspots/spells.ts';
+import { ResourcesByNode, type RunRecord } from '../../../../sim/record/schema.ts';
+import { defineFindings, type Finding, type TrialLabel } from '../../../answer/findings.ts';
+import { type Clock, countWithNoun, formatPercent, formatWhen } from '../../../answer/format.ts';
+import { describeCause, describeUtilisation } from '../../../answer/messages/hotspot.ts';
+import { nameNodeResources } from '../../../answer/messages/resources.ts';
+import { usesSubstitutePlacement } from '../../statistics/long-runs.ts';
+import { type DecidedComparison, trialLabelOf } from '../topic.ts';
+import { groupSpells, type SpellGroup } from './groups.ts';
+
+/** The device with the highest mean utilisation over the time that would have made it hot. */
+export interface BusiestDevice {
+  readonly name: string;
+  readonly resource: Resource | undefined;
+  readonly busyShare: number;
+  readonly atMs: number;
+  readonly clock: Clock;
+}
+
+const finding = defineFindings({
+  spells: {
+    label: 'where',
+    section: 'hotspots',
+    format: ({ group, others, trial }: { group: SpellGroup; others: number; trial: TrialLabel }) => {
+      const { names, resource, cause, isOverload } = group;
+      const state = `${names.length === 1 ? 'is' : 'are'} ${isOverload ? 'overloaded' : 'hot'}`;
+      const why = cause ? ` from ${describeCause(cause, resource)}` : '';
+      const more = others > 0 ? ` (the report lists ${countWithNoun(others, 'more hot spell')})` : '';
+      return [`${nameNodeResources(names, resource)} ${state}${why}: ${describeUtilisation(group)}${more}`, trial];
+    },
+  },
+  busiest: {
+    label: 'where',
+    section: 'load',
+    format: ({ trial, ...busiest }: BusiestDevice & { trial: TrialLabel }) => [describeBusiest(busiest), trial],
+  },
+});
+
+export function describeBusiest({ name, resource, busyShare, atMs, clock }: BusiestDevice): string {
+  return (
+    `no device stays at ${formatPercent(HOT_UTILISATION)} utilisation; the busiest is ` +
+    `${nameNodeResources([name], resource)}, with ${formatPercent(busyShare)} ${formatWhen(clock, atMs)}`
+  );
+}
+
+/**
+ * What gets hot under the leading variant, unless a line tells it already. If nothing does, an only variant's answer
+ * names its busiest device.
+ *
+ * @param told - The findings that have a line.
+ */
+export function findFirstHeat(compared: DecidedComparison, told: readonly Finding[]): Finding[] {
+  const { comparison, records, scorecard, decision, seed } = compared;
+  const [variant = scorecard.baseline] = decision.front?.leaders ?? decision.leaders;
+  const record = records.find((each) => each.variant.name === variant && each.seed === seed);
+  if (record === undefined || comparison.backends !== undefined || comparison.sweep !== undefined) return [];
+  const { longRun } = record;
+  // An older long run has only its window, and another store would put the load on other disks.
+  if (longRun && (longRun.load === undefined || usesSubstitutePlacement(longRun))) return [];
+  const place = told.find(({ label }) => label === 'where');
+  const [group, ...others] = groupSpells(record).filter(({ isInWarmUp }) => !isInWarmUp);
+  const isAlone = scorecard.variants.length === 1;
+  // A long run's other places are about its fill, or about the seconds of one window.
+  if (place && (!longRun || !isAlone || place.namesHotDevices)) return [];
+  const trial = trialLabelOf(scorecard, variant, seed);
+  if (group) return [finding('spells', { group, others: sumOf(others, ({ spells }) => spells.length), trial })];
+  const busiest = isAlone ? findBusiestDevice(record) : undefined;
+  return busiest ? [finding('busiest', { ...busiest, trial })] : [];
+}
+
+/** Undefined if all devices were idle after warm-up. */
+export function findBusiestDevice(record: RunRecord): BusiestDevice | undefined {
+  const { longRun, scenario } = record;
+  const loads = longRun?.load ? modelledDevices(longRun.load, longRun.holdings) : measuredDevices(record);
+  const length = hotBucketCount(loads);
+  const first = longRun?.load ? 0 : Math.ceil(scenario.warmupMs / loads.widthMs);
+  const [most] = loads.devices
+    .map((device) => ({ device, ...findPeak(device.busy.slice(first), length) }))
+    .sort((a, b) => b.mean - a.mean);
+  if (most === undefined || most.mean < 0.01) return undefined;
+  const { device, mean } = most;
+  const span = { from: first + most.from, to: first + most.from + length };
+  const resources = new ResourcesByNode(record.resources);
+  const shareOf = (resource: Resource) => resources.busyShare(device.nodes, resource, span);
+  const own = !longRun?.load && shareOf('cpu') > shareOf('disk') ? 'cpu' : 'disk';
+  return {
+    name: device.name,
+    resource: device.kind === 'node' ? (longRun?.load ?? record.resources) && own : device.kind,
+    // Rounding must not make it look hot.
+    busyShare: Math.floor(100 * mean + 1e-6) / 100,
+    atMs: span.from * loads.widthMs,
+    clock: longRun ? (longRun.load ? 'run' : 'window') : 'trial',
+  };
+}
