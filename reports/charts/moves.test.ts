@@ -64,7 +64,7 @@ it('follows the chosen window and variant', () => {
 it('shares rows among many disks, except the one that finishes last, and loses no byte', () => {
   const all = Array.from({ length: 3_000 }, (_, i) => copied(1_000, 2 + (i % 7), 10 + (i % 90), 2_000 + i));
   const rows = chartOf({ moveSteps: summariseSteps(all) }, 100).table();
-  expect(rows.length).toBeLessThan(20);
+  expect(rows.length).toBeLessThanOrEqual(20);
   expect(rows).toContainEqual(expect.objectContaining({ receiver: 'data-39', bytes: 34 * MB }));
   expect(sumOf(rows, ({ bytes }) => Number(bytes))).toBe(3_000 * MB);
 });

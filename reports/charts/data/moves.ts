@@ -6,7 +6,7 @@ import { shareRows } from './heat-rows.ts';
 import type { NodeLoad } from './node-loads.ts';
 
 /** With more than `nodes` receivers or sources, most share a row or column with their host, rack or zone. */
-const MAX_ROWS = { nodes: 20, shared: 14 };
+const MAX_ROWS = { nodes: 20, shared: 14, own: 4 };
 
 /** A step with the name of its event. `timedFromMs` is null if the time to balance does not count it. */
 type NamedStep = MoveStep & { what: string; timedFromMs: number | null; isUnfinished: boolean };
@@ -46,20 +46,27 @@ function listedMovesOf({ longRun, ledger, scenario }: RunRecord): NamedStep[] {
   });
   const what = omitted > 0 ? `The first ${entries.length} of ${entries.length + omitted} transfers` : 'All moves';
   const sources = longRun || omitted > 0 ? [] : ledger.flows;
-  const step = { atMs: null, endMs: lastByteMsOf(arrivals), bytes: sumOf(moves, ({ bytes }) => bytes), arrivals };
+  const step = { atMs: null, endMs: lastByteMsOf(arrivals), bytes: total(moves), arrivals };
   return moves.length === 0 ? [] : [{ ...step, sources, what, timedFromMs: null, isUnfinished: omitted > 0 }];
 }
 
 function panelOf(step: NamedStep, record: RunRecord, nodes: readonly NodeLoad[], blocks: number) {
   const { arrivals, sources, endMs } = step;
   const last = arrivals.reduce((a, b) => (b.endMs > a.endMs ? b : a)).to;
-  const rows = linesOf(groupBy(arrivals, ({ to }) => to).keys(), [last, step.limit?.where], nodes);
-  const columns = linesOf(groupBy(sources, ({ from }) => from).keys(), [step.limit?.where], nodes);
+  const rows = linesOf(
+    groupBy(arrivals, ({ to }) => to),
+    [last, step.limit?.where],
+    nodes,
+  );
+  const columns = linesOf(
+    groupBy(sources, ({ from }) => from),
+    [step.limit?.where],
+    nodes,
+  );
   const merged = mergeArrivals(
     arrivals.map((each) => ({ ...each, to: rows.find(({ ids }) => ids.has(each.to))?.name ?? '' })),
     blocks,
   );
-  const total = (some: readonly { readonly bytes: number }[]) => sumOf(some, ({ bytes }) => bytes);
   const hasPairs = sources.every(({ to }) => to !== undefined);
   return {
     what: step.what,
@@ -67,9 +74,9 @@ function panelOf(step: NamedStep, record: RunRecord, nodes: readonly NodeLoad[],
     fromMs: step.timedFromMs ?? itemAt(merged, 0).startMs,
     endMs,
     bytes: step.bytes,
-    rows: rows.map(({ name, section }) => {
+    rows: rows.map(({ name, place }) => {
       const own = merged.filter(({ to }) => to === name);
-      return { name, section, isLast: name === last, bytes: total(own), arrivals: own };
+      return { name, place, isLast: name === last, bytes: total(own), arrivals: own };
     }),
     sources: columns.map(({ name, ids }) => {
       const own = sources.filter(({ from }) => ids.has(from));
@@ -79,21 +86,35 @@ function panelOf(step: NamedStep, record: RunRecord, nodes: readonly NodeLoad[],
   };
 }
 
-/** The rows or columns of these disks, by the run map's rule. */
-function linesOf(ids: Iterable<string>, notable: readonly (string | undefined)[], all: readonly NodeLoad[]) {
+/** The rows or columns of these disks, by the run map's rule. The named ones and the largest keep their own. */
+function linesOf(
+  disks: ReadonlyMap<string, Amounts>,
+  named: readonly (string | undefined)[],
+  all: readonly NodeLoad[],
+) {
   const known = new Map(all.map((node) => [node.id, node]));
-  const nodes = Array.from(ids, (id) => known.get(id) ?? { id, section: '', series: {}, states: [] });
+  const nodes = Array.from(disks.keys(), (id) => known.get(id) ?? { id, section: '', series: {}, states: [] });
+  const largest = [...disks].sort((a, b) => total(b[1]) - total(a[1])).slice(0, MAX_ROWS.own);
+  const notable = [...named, ...largest.map(([id]) => id)];
   const { rows } = shareRows(nodes, () => nodes.filter(({ id }) => notable.includes(id)), MAX_ROWS);
-  // Hosts or racks in different zones may share a name.
+  const hasZones = new Set(all.map(({ section }) => section)).size > 1;
   return rows.map(({ name, members }, i) => {
-    const sections = new Set(members.map(({ section }) => section));
+    const { id, section, host = id } = itemAt(members, 0);
+    const place = hasZones ? section : host;
+    // Hosts or racks in different zones may share a name.
     const twins = rows.slice(0, i).filter((other) => other.name === name).length;
     return {
       name: twins > 0 ? `${name} (${twins + 1})` : name,
-      section: sections.size === 1 && members.length === 1 ? itemAt(members, 0).section : '',
-      ids: new Set(members.map(({ id }) => id)),
+      place: members.length === 1 && place !== id ? place : '',
+      ids: new Set(members.map((member) => member.id)),
     };
   });
+}
+
+type Amounts = readonly { readonly bytes: number }[];
+
+function total(amounts: Amounts): number {
+  return sumOf(amounts, ({ bytes }) => bytes);
 }
 
 function describeStep(step: NamedStep, last: string, { longRun, scenario }: RunRecord) {
@@ -101,7 +122,7 @@ function describeStep(step: NamedStep, last: string, { longRun, scenario }: RunR
   const receivers = groupBy(arrivals, ({ to }) => to);
   const when = (ms: number) => formatWhen(longRun ? 'run' : 'trial', ms);
   const time = timedFromMs === null ? '' : isUnfinished ? '; did not finish' : ` in ${formatMs(endMs - timedFromMs)}`;
-  const lastBytes = formatBytes(sumOf(receivers.get(last) ?? [], (each) => each.bytes));
+  const lastBytes = formatBytes(total(receivers.get(last) ?? []));
   const notes = [
     atMs !== null && `Copying starts after ${formatMs(itemAt(arrivals, 0).startMs - atMs)}.`,
     limit && `The speed is limited by ${describeStepLimit(limit)}.`,

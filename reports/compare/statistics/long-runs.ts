@@ -1,6 +1,7 @@
 import type { RunMoment } from '../../../sim/notices/comparison.ts';
 import type { Omission } from '../../../sim/notices/record.ts';
 import {
+  isAbout,
   isRoomAssumed,
   isSlowdown,
   type LongRunRecord,
@@ -11,6 +12,8 @@ import type { Clock } from '../../answer/format.ts';
 
 /** A p99 that rises by this factor needs an explanation, even if it misses no objective. */
 const MIN_STEEP_RISE = 5;
+/** A disk nears its limit within this share of its capacity. */
+const NEAR_LIMIT = 0.1;
 
 export type RecordWithLongRun = RunRecord & { readonly longRun: LongRunRecord };
 
@@ -157,12 +160,33 @@ export function placeInRun<Span extends object>(span: Span, { longRun }: Pick<Ru
 }
 
 /** Whether anything happens to a long run's data: it moves, changes its size, or lacks a copy. */
-export function concernsData({ longRun, figures }: RecordWithLongRun): boolean {
-  const { bounds, obstacle, addedBytes, firstFull, events } = longRun;
+export function concernsData(record: RecordWithLongRun): boolean {
+  const { bounds, obstacle, addedBytes, firstFull, events } = record.longRun;
+  const hasGrown = addedBytes && !isGrowthAside(record);
   const hasFault = events.some(({ fault }) => fault !== undefined && !isSlowdown(fault.kind));
   return Boolean(
-    hasFault || bounds.length > 0 || obstacle || addedBytes || firstFull || figures['timeToFullRedundancyMs']?.value,
+    hasFault ||
+      bounds.length > 0 ||
+      obstacle ||
+      hasGrown ||
+      firstFull ||
+      record.figures['timeToFullRedundancyMs']?.value,
   );
+}
+
+/** Whether a hot key or another phase of the traffic is the subject, and inserts only fill disks with ample room. */
+function isGrowthAside(record: RecordWithLongRun): boolean {
+  const { longRun, scenario } = record;
+  const hasPhase = Boolean(scenario.trafficPhases?.length || longRun.load?.hotKeyPerS.some((perS) => perS > 0));
+  return hasPhase && !isFillAtIssue(record, highestFinalDiskFill(longRun));
+}
+
+/** Whether a disk with this fill nears its limit, or the user has asked about fill or imported a cluster. */
+export function isFillAtIssue({ longRun, scenario }: RecordWithLongRun, fill: number): boolean {
+  const { listing, capacity } = longRun.assumed;
+  const named = [...(scenario.answeredBy ?? []), ...scenario.slo.map(({ figure }) => figure)];
+  const isAsked = listing !== undefined || named.some((name) => isAbout(name, 'fill'));
+  return isAsked || fill >= capacity.noBackfill - NEAR_LIMIT;
 }
 
 export function hasSteepLatencyRise({ figures }: Pick<RunRecord, 'figures'>): boolean {

@@ -50,6 +50,17 @@ it.each([
   expect(answerTo({ ...healed, figures: {}, longRun })).toMatch(said);
 });
 
+it('says nothing of growth or moves if a hot key is all that happens', () => {
+  const assumed = { ...healed.longRun.assumed, listing: undefined };
+  const disks = healed.longRun.disks.map((disk) => ({ ...disk, after: 0.3 }));
+  const longRun = { ...healed.longRun, assumed, disks, events: [], incidents: [], bounds: [], addedBytes: 2e12 };
+  const calm = { ...healed, figures: {}, moveTime: undefined, longRun };
+  const trafficPhases = [{ kind: 'hot-key', startMs: 0, endMs: 1_000 }];
+  const scenario = { ...healed.scenario, trafficPhases, slo: [], answeredBy: [] };
+  expect(answerTo(calm)).not.toContain('no data moves');
+  expect(answerTo({ ...calm, scenario })).not.toMatch(/grows|no data moves/);
+});
+
 it.each([
   [120_000, /^Get p99 is 50.ms at its worst \(on day 1, 00:01[^)]*\)$/],
   [7_200_000, /^Get p99 is 50.ms at its worst$/],
