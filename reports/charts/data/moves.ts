@@ -64,7 +64,7 @@ function panelOf(step: NamedStep, record: RunRecord, nodes: readonly NodeLoad[],
     nodes,
   );
   const merged = mergeArrivals(
-    arrivals.map((each) => ({ ...each, to: rows.find(({ ids }) => ids.has(each.to))?.name ?? '' })),
+    arrivals.map((each) => ({ ...each, to: String(rows.findIndex(({ ids }) => ids.has(each.to))) })),
     blocks,
   );
   const hasPairs = sources.every(({ to }) => to !== undefined);
@@ -74,8 +74,8 @@ function panelOf(step: NamedStep, record: RunRecord, nodes: readonly NodeLoad[],
     fromMs: step.timedFromMs ?? itemAt(merged, 0).startMs,
     endMs,
     bytes: step.bytes,
-    rows: rows.map(({ name, place }) => {
-      const own = merged.filter(({ to }) => to === name);
+    rows: rows.map(({ name, place }, row) => {
+      const own = merged.filter(({ to }) => to === String(row));
       return { name, place, isLast: name === last, bytes: total(own), arrivals: own };
     }),
     sources: columns.map(({ name, ids }) => {
@@ -98,16 +98,17 @@ function linesOf(
   const notable = [...named, ...largest.map(([id]) => id)];
   const { rows } = shareRows(nodes, () => nodes.filter(({ id }) => notable.includes(id)), MAX_ROWS);
   const hasZones = new Set(all.map(({ section }) => section)).size > 1;
-  return rows.map(({ name, members }, i) => {
+  const names = rows.map(({ name, members }) => {
+    const { section } = itemAt(members, 0);
+    const isInZone = hasZones && members.length > 1 && members.every((member) => member.section === section);
+    // Racks in different zones may share a name.
+    return isInZone && !name.startsWith(section) ? `${section}, ${name}` : name;
+  });
+  return rows.map(({ members }, i) => {
     const { id, section, host = id } = itemAt(members, 0);
     const place = hasZones ? section : host;
-    // Hosts or racks in different zones may share a name.
-    const twins = rows.slice(0, i).filter((other) => other.name === name).length;
-    return {
-      name: twins > 0 ? `${name} (${twins + 1})` : name,
-      place: members.length === 1 && place !== id ? place : '',
-      ids: new Set(members.map((member) => member.id)),
-    };
+    const name = itemAt(names, i);
+    return { name, place: members.length === 1 && place !== id ? place : '', ids: new Set(members.map((m) => m.id)) };
   });
 }
 
