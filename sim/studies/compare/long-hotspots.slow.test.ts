@@ -94,7 +94,7 @@ it('says how much data a second failure leaves with one copy', async () => {
     new RegExp(`^${gigabytes}\\sGB are down to their last copy for up to .*; redundancy is back`),
   );
   expect((await play({ faults: [lose('data-1'), lose('data-2', '2d')] })).headline).toMatch(
-    /^With data-\d lost, the moves take [^;]*$/,
+    /^The moves take [^;]* in all$/,
   );
 });
 
