@@ -52,7 +52,11 @@ describe('charts', () => {
 
   it('are left out where there is nothing to show', () => {
     const calm = page({ variants: ['p2c'], seeds: 1, calm: true, buckets: 20, dataNodes: 3, durationMs: 2000 });
-    expect(CHARTS.filter((chart) => !chart.drawable(calm)).map(({ id }) => id)).toEqual(['waterfall', 'transfers']);
+    expect(CHARTS.filter((chart) => !chart.drawable(calm)).map(({ id }) => id)).toEqual([
+      'keys',
+      'waterfall',
+      'transfers',
+    ]);
   });
 
   it('draw equal strips once, and keep every variant in the table', () => {

@@ -18,6 +18,8 @@ export async function exportChart(
   const { chart, widthPx } = live;
   const name = chartFileName(chart, page);
   if (form === 'svg' || form === 'png') {
+    // The line that marks the selected moment would need explaining.
+    live.hover(-1);
     const style = getComputedStyle(document.documentElement);
     const colourOf = (property: string) => style.getPropertyValue(property).trim();
     const svg = standaloneSvg(await live.view.toSVG(), { chart, page, choice: { ...choice, widthPx }, colourOf });

@@ -38,7 +38,8 @@ export function showSelection(page: PageData, choice: ViewSelection): void {
   for (const table of all<HTMLTableElement>('table:has(tr[data-from-ms])')) {
     const rows = [...table.querySelectorAll<HTMLElement>('tr[data-from-ms]')];
     const shown = rows.filter(({ hidden }) => !hidden).length;
-    table.createCaption().textContent = window ? `${period}: ${shown} of ${countWithNoun(rows.length, 'row')}` : '';
+    const caption = `The chosen time (${period}) has ${shown} of ${countWithNoun(rows.length, 'row')}.`;
+    table.createCaption().textContent = window ? caption : '';
   }
 }
 

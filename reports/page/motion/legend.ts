@@ -22,8 +22,8 @@ export function playerLegend(panels: readonly AnimationPanel[], subject: Animati
     objective: animations.some(({ clients }) => clients.objectiveMs !== null) && 'objective',
     ...requestMarks(animations),
   };
-  const ramp = subject === 'load' && html`<div class="legend">${legendHtml([['ramp', '', '100 % busy']])}</div>`;
-  return html`${ramp}${swatchLegendHtml({ ...marks, ...shared }, notes, panels.map(panelColourClass))}`;
+  const ramp = subject === 'load' ? legendHtml([['ramp', '', '100 % busy']]) : undefined;
+  return swatchLegendHtml({ ...marks, ...shared }, notes, panels.map(panelColourClass), ramp);
 }
 
 function requestMarks(clips: readonly AnimationClip[]): Marks {
@@ -41,13 +41,14 @@ export function swatchLegendHtml(
   marks: Marks,
   notes: readonly (string | false)[],
   colours = [colourClass(BLUE_INDEX)],
+  ramp?: Html,
 ): Html {
   const swatches = (mark: string) =>
     IN_VARIANT_COLOUR.includes(mark)
       ? colours.map((colour) => html`<i class="mark-${mark} ${colour}"></i>`)
       : html`<i class="mark-${mark}"></i>`;
   const entries = Object.entries(marks).map(([mark, text]) => text && html`<span>${swatches(mark)}${text}</span>`);
-  return html`<p class="marks">${entries}${notes.map((note) => note && html`<span>${note}</span>`)}</p>`;
+  return html`<p class="marks">${ramp}${entries}${notes.map((note) => note && html`<span>${note}</span>`)}</p>`;
 }
 
 function loadLegend(animations: readonly RunAnimation[]): { marks: Marks; notes: (string | false)[] } {

@@ -74,15 +74,15 @@ ${label && html`<text x="${x(startMs)}" dx="${dx}" y="${labelY}" text-anchor="${
     return html`<g class="${panelColourClass(panel, side)}">${failed}</g>
 ${subject === 'load' && bars('moves', clip, clip.movedBytesPerS, movesTop, axis)}`;
   });
-  const veil = (fromMs: number, toMs: number) =>
+  const shade = (fromMs: number, toMs: number) =>
     html`<rect class="outside" x="${x(fromMs)}" width="${x(Math.max(0, toMs - fromMs))}" y="${top}"
  height="${bottom - top}"/>`;
   const titles = [...(isIncident ? ['good, slow and failed requests'] : []), ...lanes.map(({ title }) => title)];
   return html`<svg width="100%" height="${bottom + 26}" role="img"
- aria-label="Over time: ${titles.join('; ')}">${bands}${times}${below}
+ aria-label="Over time: ${titles.join('; ')}">
+${window && [shade(0, window.startMs), shade(window.endMs, endMs)]}${bands}${times}${below}
 ${isIncident && requestOutcomeCharts(panels, { top, heightPx: stackPx, endMs })}
 ${lanes.map((lane, i) => laneSvg(lane, panels, { top: lanesTop + i * lanePx, heightPx: lanePx }, axis))}
-${window && [veil(0, window.startMs), veil(window.endMs, endMs)]}
 <line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${top}" y2="${bottom}"/>
 <circle class="now" cx="${x(atMs)}" cy="${bottom}" r="5"/></svg>`;
 }

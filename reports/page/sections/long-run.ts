@@ -11,12 +11,12 @@ export function longRunWindowNote({ record: { longRun, scenario, operations }, s
   const elsewhere =
     leastAvailableAtMs !== undefined &&
     operations.every(({ requests, latency }) => requests === latency.count) &&
-    ` Requests fail at other times, most of all ${formatWhen('run', leastAvailableAtMs)}.`;
+    `Requests fail at other times, most of all ${formatWhen('run', leastAvailableAtMs)}.`;
   const byTime = groupBy(longRunRecords(shown), (record) => formatWhen('run', record.longRun.windowAtMs));
   const times = Array.from(byTime, ([when, records]) =>
     byTime.size === 1 ? when : `${when} with ${formatNames(records.map(({ variant }) => variant.name))}`,
   );
   return html`<p class="warnings">Measured: the charts below show the worst window, ${formatMs(scenario.durationMs)} of
-the full store as it is ${times.join('; ')}. It leaves out the seconds in which a failure is not yet detected, and its
-times count from its own start.${elsewhere}</p>`;
+the full store as it is ${times.join('; ')}. It leaves out the seconds in which a failure is not yet detected.
+${elsewhere}</p>`;
 }
