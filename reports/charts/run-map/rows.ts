@@ -5,7 +5,7 @@ import type { HeatMetric } from '../data/metrics.ts';
 import type { HeatmapData } from '../data/model.ts';
 import { type Frame, isInFrame, xOf } from './frame.ts';
 import { heatLevel } from './heat-scale.ts';
-import { type Block, GROUP_HEADING_PX, nameRoomPx, rowLabel } from './layout.ts';
+import { type Block, GROUP_HEADING_PX, nameRoomPx } from './layout.ts';
 import { CHARACTER_PX, joinMarks, type Marks, type Text, text, widthOf } from './marks.ts';
 
 /** The rows of the run map: each node's name, its load over time, and why it was hot. */
@@ -18,6 +18,7 @@ export const STATE_FILL: Readonly<Record<string, string>> = {
   paused: 'url(#state-paused)',
   draining: 'url(#state-draining)',
 };
+const MIN_HOST_LENGTH = 4;
 const MAX_CAUSE_LABELS = { wide: 6, narrow: 2 };
 /** Hot blocks lie close if no more than this share of the axis is between them. */
 const NEAR_SHARE = 0.1;
@@ -33,12 +34,18 @@ export function rowMarks(block: Block, frame: Frame, metric: HeatMetric, steps: 
   );
   const hot = new Set(heat.hot.map(({ row }) => heat.rows[row]));
   const length = Math.floor(nameRoomPx(frame) / CHARACTER_PX);
-  const names = placed.map(({ row, y, y2 }) =>
-    text(frame.left - 6, (y + y2) / 2, shortenInMiddle(rowLabel(row), length), {
+  // The hosts stand in a column of their own before the names, if both fit.
+  const nameLength = Math.max(0, ...heat.rows.map(({ name, showsHost }) => (showsHost ? name.length : 0)));
+  const hostX = frame.left - 6 - (nameLength + 1) * CHARACTER_PX;
+  const names = placed.flatMap(({ row, y, y2 }) => [
+    text(frame.left - 6, (y + y2) / 2, shortenInMiddle(row.name, length), {
       align: 'right',
       ...(hot.has(row) && { colour: 'ink', weight: 600 }),
     }),
-  );
+    ...(row.showsHost && row.host && length - nameLength > MIN_HOST_LENGTH
+      ? [text(hostX, (y + y2) / 2, shortenInMiddle(row.host, length - nameLength - 1), { align: 'right' })]
+      : []),
+  ]);
   const hasSections = !frame.isNarrow && new Set(heat.rows.map(({ section }) => section)).size > 1;
   const begins = (part: 'section' | 'heading', i: number) => heat.rows[i]?.[part] !== heat.rows[i - 1]?.[part];
   const headings = placed.flatMap(({ row: { heading }, y }, i) =>

@@ -9,7 +9,11 @@ import type { AnimatedNodes, AnimationClip } from './clip.ts';
 /** A tile for each row of the map, with the row's load, states and hot spans. */
 export function nodesOfMap({ rows, hot, width }: HeatmapData, msPerUnit: number): AnimatedNodes {
   const inMs = ({ from, to }: { from: number; to: number }) => ({ startMs: from * msPerUnit, endMs: to * msPerUnit });
-  const sections = groupBy([...rows.entries()], ([, { section }]) => section);
+  // Groups of hardware part the tiles only if there are no zones, since a block has room for one heading.
+  const hasZones = new Set(rows.flatMap(({ heading, section }) => (heading ? section : []))).size > 1;
+  const sections = groupBy([...rows.entries()], ([, { heading, section }]) =>
+    hasZones ? section : (heading ?? section),
+  );
   return {
     stepMs: width * msPerUnit,
     nodes: rows.map(({ name, section, members, load }) => ({

@@ -36,7 +36,8 @@ export function latencyTable(page: PageData, op: string, choice: ViewSelection):
       labelledCell('Failed', formatNumber(failed, 9), failed > 0 && 'bad'),
       titles.map((title, i) => labelledCell(title, latenciesMs[i] == null ? NO_SAMPLE : formatMs(latenciesMs[i]))),
     ];
-    return variant.windowAtMs === null ? tableRow(cells) : timedRow(variant.windowAtMs, cells);
+    const { windowAtMs } = variant;
+    return windowAtMs === null ? tableRow(cells) : timedRow(windowAtMs, windowAtMs, cells);
   });
   const head = [
     textColumnHeadings(`${op === 'all' ? 'All operations' : op} (seed ${page.seed})`),

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { LongRunRecord } from '../../../sim/record/schema.ts';
 import { defaultViewSelection } from '../../charts/data/model.ts';
 import { incident } from '../../testdata/incidents.ts';
-import { MEASURED_DAY } from '../../testdata/modelled-day.ts';
+import { HOUR, MEASURED_DAY } from '../../testdata/modelled-day.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import type { Html } from '../html.ts';
 import { selectReportContent } from '../parts.ts';
@@ -42,6 +42,13 @@ it('lists each measured window of a long run at its time', () => {
     ['day 1, 12:00', '400', '240 ms', 'no sample', 'the worst window'],
     ['day 1, 19:00', '100', '90 ms', '70 ms'],
   ]);
+  const drain = { atMs: 20 * HOUR, endMs: 22 * HOUR, events: [], movedBytes: 1, worstAvailability: 1 };
+  const incidents = [{ ...drain, latencies: { getP99Ms: 60, putP99Ms: 80 } }];
+  expect(
+    rowsOf(section({ ...MEASURED_DAY, incidents }))
+      .at(-1)
+      ?.join('|'),
+  ).toMatch(/^day 1, 20:00 to 22:00.*\|60 ms\|80 ms\|an event/);
   expect(section(MEASURED_DAY)?.text).toContain('<tr data-from-ms="10800000" data-to-ms="10800000">');
   expect(rowsOf(section({ ...MEASURED_DAY, windows: undefined })).map(([when]) => when)).toEqual(['day 1, 12:00']);
 });

@@ -1,4 +1,5 @@
-import { formatMs, formatNumber, formatRunClock, NO_SAMPLE, shorten } from '../../answer/format.ts';
+import type { LongRunRecord } from '../../../sim/record/schema.ts';
+import { formatMs, formatNumber, formatRunClock, formatRunPeriod, NO_SAMPLE, shorten } from '../../answer/format.ts';
 import { latencyInWindow, measuredWindows } from '../../charts/data/latency-series.ts';
 import { defaultViewSelection } from '../../charts/data/model.ts';
 import { closedLoopWarning } from '../../compare/answer.ts';
@@ -42,19 +43,15 @@ function windowsTable({ shown, page }: Content): Html {
   );
   const figures = named.length > 0 ? [...new Set(named)] : ['getP99Ms', 'putP99Ms'];
   const labelOf = (figure: string) => records.map((record) => record.figures[figure]?.label).find(Boolean) ?? figure;
+  // A window may be measured after the run, at the next peak of the traffic. The map draws it at the end.
+  const onAxis = (ms: number) => Math.min(ms, page.time.end * page.time.msPerUnit);
   const rows = records
-    .flatMap((record) => measuredWindows(record.longRun, figures).map((window) => ({ record, window })))
+    .flatMap((record) => periodsOf(record.longRun, figures).map((period) => ({ record, ...period })))
     .sort((a, b) => a.window.atMs - b.window.atMs)
-    .map(({ record, window }) => {
-      const { atMs, requestsPerS, isCopying, onsetMs } = window;
-      const remarks = [
-        onsetMs !== undefined && `the first ${formatMs(onsetMs)} of an event`,
-        onsetMs === undefined && atMs === record.longRun.windowAtMs && 'the worst window',
-        isCopying && 'data is being copied',
-      ];
-      // A window may be measured after the run, at the next peak of the traffic. The map draws it at the end.
-      return timedRow(Math.min(atMs, page.time.end * page.time.msPerUnit), [
-        rowHeading(formatRunClock(atMs)),
+    .map(({ record, window, endMs, remarks }) => {
+      const { atMs, requestsPerS } = window;
+      return timedRow(onAxis(atMs), onAxis(endMs), [
+        rowHeading(endMs > atMs ? formatRunPeriod(atMs, endMs) : formatRunClock(atMs), 'text'),
         page.variants.length > 1 && tableCell(shorten(record.variant.name, 40), 'text name'),
         labelledCell('Requests/s', requestsPerS === undefined ? NO_SAMPLE : formatNumber(requestsPerS)),
         figures.map((figure) => {
@@ -70,4 +67,23 @@ function windowsTable({ shown, page }: Content): Html {
     textColumnHeadings('Remarks'),
   ];
   return scrollingTable('Measured windows', head, rows, 'tiles');
+}
+
+/** The windows of a run, and the events whose latencies come from a window that lies at another time. */
+function periodsOf(run: LongRunRecord, figures: string[]) {
+  const windows = measuredWindows(run, figures).map((window) => {
+    const { atMs, onsetMs, isCopying } = window;
+    const kind =
+      onsetMs === undefined
+        ? atMs === run.windowAtMs && 'the worst window'
+        : `the first ${formatMs(onsetMs)} of an event`;
+    return { window, endMs: atMs, remarks: [kind, isCopying && 'data is being copied'] };
+  });
+  const borrowed = (run.incidents ?? []).flatMap(({ atMs, endMs, latencies }): typeof windows => {
+    const hasOwn = windows.some(({ window }) => !window.onsetMs && window.atMs >= atMs && window.atMs <= endMs);
+    if (hasOwn || Object.keys(latencies).length === 0) return [];
+    const remarks = ['an event that was measured in the window of another time'];
+    return [{ window: { atMs, latencies, worstIn: [] }, endMs, remarks }];
+  });
+  return [...windows, ...borrowed];
 }

@@ -20,9 +20,9 @@ export function tableRow(...cells: readonly HtmlValue[]): Html {
   return html`<tr>${cells}</tr>`;
 }
 
-/** A row about one moment, which the page hides while the chosen time window lies elsewhere. */
-export function timedRow(atMs: number, cells: HtmlValue): Html {
-  return html`<tr data-from-ms="${Math.floor(atMs)}" data-to-ms="${Math.ceil(atMs)}">${cells}</tr>`;
+/** A row about a time, which the page hides while the chosen time window lies elsewhere. */
+export function timedRow(fromMs: number, toMs: number, cells: HtmlValue): Html {
+  return html`<tr data-from-ms="${Math.floor(fromMs)}" data-to-ms="${Math.ceil(toMs)}">${cells}</tr>`;
 }
 
 export function rowHeading(content: HtmlValue, style = 'text name'): Html {
