@@ -1,3 +1,5 @@
+import { parse, View } from 'vega';
+import { compile } from 'vega-lite';
 import { expect, it } from 'vitest';
 import { buildScorecard } from '../compare/statistics/scorecard.ts';
 import { indexTrials } from '../compare/statistics/trials.ts';
@@ -19,4 +21,20 @@ it('draws a step that outlasts its request at its whole length', () => {
     { from: 0, to: 1_000 },
     { from: 100, awaited: 1_000, to: 3_100, took: expect.stringMatching(/^3\ss$/) },
   ]);
+});
+
+it('makes room for longer durations when other requests are chosen', async () => {
+  const { comparison, records } = syntheticComparison({ variants: ['p2c'], seeds: 1, buckets: 20 });
+  const page = pageData(indexTrials(comparison, records), buildScorecard(comparison, records));
+  const { steps = [] } = waterfall.data(page, defaultViewSelection(page, 900));
+  const view = new View(parse(compile(waterfall.spec(page)).spec), { renderer: 'none' });
+  const widthWith = async (took: string) => {
+    view.data(
+      'steps',
+      steps.map((step) => ({ ...step, took })),
+    );
+    return Number(/ width="(\d+)"/.exec(await view.toSVG())?.[1]);
+  };
+  const narrow = await widthWith('1 s');
+  expect(await widthWith('677 ms')).toBeGreaterThan(narrow);
 });

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join, posix, resolve, sep } from 'node:path';
+import { join, posix, relative, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { isReplaceable, writeAtomically } from '../../sim/base/files.ts';
 import { countWithNoun, shorten } from '../answer/format.ts';
@@ -65,6 +65,15 @@ ${reports.map(({ file, summary, mtime }) => reportRow(file, summary, mtime))}</t
   // The index is only a convenience, so it never overwrites an `index.html` of the user's own.
   if (isReplaceable(path, 'page')) await writeAtomically(path, await staticPageWithHeader('Reports', list));
   return { path, reports: reports.length };
+}
+
+/**
+ * The link from the pages in `folder` to the index that {@link writeIndex} writes in `outDir`. Undefined if an
+ * `index.html` of the user's own keeps it from doing so.
+ */
+export function indexLink(folder: string, outDir: string): string | undefined {
+  const path = join(outDir, 'index.html');
+  return isReplaceable(path, 'page') ? relative(folder, path).split(sep).join('/') : undefined;
 }
 
 /** Whether a folder has an index that evenkeel wrote. */

@@ -6,11 +6,14 @@ import { cellOf, rankVariants, type Scorecard } from '../compare/statistics/scor
  * The variant to show beside the baseline: the first one that the answer discusses, or else the best one that differs
  * from the baseline. A variant that was ruled out is left to the reader to choose, except that a leading baseline gets
  * a rival that is merely behind it. Undefined if no variant remains.
+ *
+ * @param own - The variants with an algorithm of the user's own. One of them is always shown, however it did.
  */
 export function chooseComparedVariant(
   { rows, variants, baseline, alike, fitness }: Scorecard,
   decision: Decision,
   subjects: readonly string[] = [],
+  own: readonly string[] = [],
 ): string | undefined {
   const row = rows.find(({ figure }) => figure === decision.figure);
   const order = row === undefined ? [] : rankVariants(row, fitness.contenders);
@@ -31,6 +34,7 @@ export function chooseComparedVariant(
     ...variants,
   ].filter((variant) => variants.includes(variant) && !identical.includes(variant));
   return (
+    candidates.find((variant) => own.includes(variant) && !own.includes(baseline)) ??
     candidates.find((variant) => exclusionOf(variant, decision) === undefined) ??
     candidates.find((variant) => exclusionOf(variant, decision)?.reason === 'behind')
   );

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { defaultViewSelection } from '../charts/data/model.ts';
 import { latencyOverTime } from '../charts/latency-over-time.ts';
+import { layOutMap } from '../charts/run-map/layout.ts';
 import { incident } from '../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { shownPanels } from './motion/playlist.ts';
@@ -42,6 +43,17 @@ it.each([
   expect([animation?.hotspots, page.variants[0]?.heat['data']?.hot].map((marks) => marks?.length !== 0)).toEqual([
     isMarked,
     isMarked,
+  ]);
+});
+
+it.each(['ring-hash', 'p2c', 'random'])('opens the map with %s on top, if that is the user’s own', (own) => {
+  const variants = ['ring-hash', 'p2c', 'random'];
+  const { comparison, records } = syntheticComparison({ variants, seeds: 2, buckets: 20 });
+  const { page } = selectReportContent({ comparison: { ...comparison, own: [own] }, records });
+  const { blocks } = layOutMap(page, defaultViewSelection(page, 1_200));
+  expect(blocks.map(({ variant }) => variant.name)).toEqual([
+    own,
+    own === 'ring-hash' ? expect.any(String) : 'ring-hash',
   ]);
 });
 

@@ -1,7 +1,7 @@
 import { withNoBreakUnits } from '../answer/format.ts';
 import { answerOfStudy, type StudyChart, type StudyReport } from '../answer/study.ts';
 import { staticDocument } from './document/style.ts';
-import { topBar } from './document/top-bar.ts';
+import { allReportsLink, topBar } from './document/top-bar.ts';
 import { diskFillPicture } from './first-screen/fills.ts';
 import { answerLinesHtml, sentenceHtml } from './first-screen/lines.ts';
 import { keyFiguresHtml, studyRankingTable } from './first-screen/study-figures.ts';
@@ -15,8 +15,8 @@ const WIDTHS_PX = { desktop: 830, phone: PHONE_WIDTH_PX };
 /** A table with more columns than this does not fit beside the picture. */
 const MAX_COLUMNS_BESIDE = 3;
 
-/** Renders a study as a self-contained page without scripts, in the style of a report. */
-export async function studyPage(study: StudyReport): Promise<string> {
+/** Renders a study as a self-contained page without scripts, in the style of a report. `index` is a URL. */
+export async function studyPage(study: StudyReport, index?: string): Promise<string> {
   const sections = Object.entries(await sectionsOf(study)).flatMap(([title, content]) =>
     content === null ? [] : { title, id: title.toLowerCase(), content },
   );
@@ -26,9 +26,10 @@ export async function studyPage(study: StudyReport): Promise<string> {
   const verdict = answerOfStudy(study).headline;
   return staticDocument(
     study.question,
-    html`${topBar(html`${links}`)}<main class="study-page">${await firstScreen(study)}
+    html`${topBar(html`${links}${allReportsLink(index)}`)}<main class="study-page">${await firstScreen(study)}
 ${sections.map(({ id, content }) => html`<section id="${id}">${content}</section>`)}</main>
-<footer>Written by evenkeel. <code>result.json</code> beside this page has its figures.</footer>
+<footer>Written by evenkeel. <code>result.json</code> beside this page has its figures.
+${allReportsLink(index)}</footer>
 ${summaryJsonScript({ scenario: study.subject ?? '', question: study.question, verdict })}`,
   );
 }

@@ -22,8 +22,8 @@ import { latencySeries, measuredLatencies } from './latency-series.ts';
 import { bytesInService } from './ownership.ts';
 import { longRunEndMs } from './time-axis.ts';
 
-/** The series that the run map draws below its rows, from the top. */
-export const LANE_KINDS = ['copying', 'latency', 'failed', 'unavailable', 'fullest'] as const;
+/** The series that the run map draws above and below its rows, from the top. */
+export const LANE_KINDS = ['fullest', 'copying', 'latency', 'failed', 'unavailable'] as const;
 export type LaneKind = (typeof LANE_KINDS)[number];
 
 /** The number of steps into which a long run is cut, apart from its events. */
@@ -137,6 +137,10 @@ function fullestDisk({ scenario }: RunRecord, run: LongRunRecord): LanePoint[] {
     const fills = disks.map(({ bytes, capacity }) => (bytes[i] ?? 0) / capacity);
     return point(atMs, atMs, Math.max(0, ...fills));
   });
+  // The samples end with the last change of the data, and the traffic may last longer.
+  const last = samples.at(-1);
+  const end = last && point(longRunEndMs(run), longRunEndMs(run), last.value);
+  if (end && end.fromMs > last.fromMs) samples.push(end);
   if (!peak) return samples;
   // The peak that the answer names mostly lies between two samples.
   const highest = point(peak.atMs, peak.atMs, peak.fill);

@@ -213,8 +213,18 @@ describe('the map of a long run', () => {
       holdings: { atMs: [0, HOUR, 2 * HOUR], nodes, peakToMean: [], lastByteMs: null },
       peak: { atMs: 1.5 * HOUR, disk: 'data-1', fill: 0.83 },
     });
-    expect(table(/^fullest/).map(({ value }) => value)).toEqual([50, 80, 83, 60]);
+    expect(table(/^fullest/).map(({ value }) => value)).toEqual([50, 80, 83, 60, 60]);
     expect(texts()).toContain('up to 83 %, ends at 60 %');
+  });
+
+  it('draws the fullest disk above the rows, and to the end of the run', () => {
+    const bytes = { keptBytes: [50, 50], gainedBytes: [0, 10], givenBytes: [], fairBytes: [], state: [] };
+    const nodes = [{ id: 'data-1', capacityBytes: 100, ...bytes }];
+    const holdings = { atMs: [0, HOUR], nodes, peakToMean: [], lastByteMs: null };
+    const { page, choose, marks } = dayOf({ addedBytes: 1, holdings });
+    const last = marks().curves.findLast(({ curve }) => curve.includes('fullest'));
+    expect(last?.at).toBe(page.time.end);
+    expect(last?.y).toBeLessThan(itemAt(itemAt(layOutMap(page, choose()).blocks, 0).rowsY, 0));
   });
 
   it('marks a disk that ends above its limit', () => {

@@ -54,8 +54,8 @@ export const runMap: Chart = {
     const steps = heatSteps(page, choice);
     const scale = heldScale(page, blocks);
     const ofBlocks = blocks.flatMap((block) => {
-      const { variant, events, top, rowsY, bottom } = block;
-      const rowsTop = rowsY[0] ?? top;
+      const { variant, events, top, rowsY, lanes, bottom } = block;
+      const rowsTop = Math.min(rowsY[0] ?? top, ...lanes.map(({ y }) => y));
       return [
         warmupMarks(page.time, frame, rowsTop, bottom),
         rowMarks(block, frame, choice.heat, steps),

@@ -27,7 +27,7 @@ export function hasPeak({ start, end, peak }: HeldData, scale: number): boolean 
 }
 
 export function heldDataMarks(page: PageData, block: Block, frame: Frame, scale: number): Marks {
-  const { heat, rowsY, rowPx, headingY, variant } = block;
+  const { heat, rowsY, rowPx, dataHeadingY, variant } = block;
   const left = frame.right + (frame.isNarrow ? SIDE_GAP_PX / 2 : SIDE_GAP_PX);
   const right = frame.widthPx - (frame.isNarrow ? 1 : FIGURES_PX);
   const xOf = (value: number) => left + ((right - left) * value) / scale;
@@ -63,7 +63,7 @@ export function heldDataMarks(page: PageData, block: Block, frame: Frame, scale:
     ];
   });
   if (bars.length === 0) return {};
-  return joinMarks([{ texts: [text(left, headingY, headingOf(page, block, frame))] }, ...bars]);
+  return joinMarks([{ texts: [text(left, dataHeadingY, headingOf(page, block, frame))] }, ...bars]);
 }
 
 function headingOf({ hasFills, time }: PageData, { heat, variant }: Block, frame: Frame): string {

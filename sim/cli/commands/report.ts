@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { writeIndex } from '../../../reports/page/index-page.ts';
+import { indexLink, writeIndex } from '../../../reports/page/index-page.ts';
 import { findPlaygroundLink } from '../../../reports/page/playground-link.ts';
 import { writeReport } from '../../../reports/page/report.ts';
 import type { ComparisonResult } from '../../studies/compare/run.ts';
@@ -24,8 +24,10 @@ export function reportCommand(): Command {
         const folder = resolve(root, path);
         const { comparison, records } = await readStoredResult(folder);
         const report = join(folder, 'report.html');
-        await writeReport({ comparison, records, playground: findPlaygroundLink(folder) }, report);
-        await writeIndex(resolve(folder, '..'));
+        const out = resolve(folder, '..');
+        const links = { playground: findPlaygroundLink(folder), index: indexLink(folder, out) };
+        await writeReport({ comparison, records, ...links }, report);
+        await writeIndex(out);
         const result = { comparison, records, folder, report, complete: comparison.interrupted === undefined };
         if (options.json) results.push(result);
         else if (!options.quiet) process.stdout.write(comparisonText(root, result, options));

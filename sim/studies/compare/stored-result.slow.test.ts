@@ -1,4 +1,4 @@
-import { copyFile } from 'node:fs/promises';
+import { copyFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { answerComparison } from '../../../reports/compare/answer.ts';
@@ -63,4 +63,14 @@ it('answers without the replays of another run', async () => {
   const { folder, comparison } = await publish('own', 'own');
   await writeComparison(folder, { ...comparison, causes: { ...comparison.causes, seed: 99 } });
   expect(await open(folder)).toEqual({ isVoid: false, hasReplays: false, kinds: ['foreign-replays'] });
+});
+
+it('links a report to the index, unless a page of the user’s own stands in its place', async () => {
+  const linkOf = async (name: string) => {
+    await publish(name, 'a');
+    return vi.mocked(pages.renderReportCached).mock.lastCall?.[0].index;
+  };
+  expect(await linkOf('listed')).toBe('../index.html');
+  await writeFile(join(out.path, 'index.html'), '<p>mine</p>');
+  expect(await linkOf('unlisted')).toBeUndefined();
 });

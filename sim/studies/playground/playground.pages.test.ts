@@ -152,6 +152,9 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     expect(address).toMatch(/&seed=7&slow=data-2&factor=4&at=1\.5$/);
 
     await page.getByRole('link', { name: 'Report', exact: true }).click();
+    await page.getByRole('link', { name: 'All reports' }).first().click();
+    await page.getByRole('heading', { name: 'Reports' }).waitFor();
+    await page.goBack();
     await page.goBack();
     await page.reload();
     expect(await fingerprintsOn(page)).toEqual(edited);

@@ -29,7 +29,7 @@ export async function buildPlayground(
   const variants = [
     ...new Set([
       scorecard.baseline,
-      chooseComparedVariant(scorecard, decision) ?? scorecard.baseline,
+      chooseComparedVariant(scorecard, decision, [], comparison.own) ?? scorecard.baseline,
       ...scorecard.variants,
       // The scorecard leaves out a variant whose trials all failed.
       ...planned.variants,
