@@ -46,8 +46,8 @@ class Playground {
   #animations: readonly RunAnimation[] = [];
   /** The partial recording of each side, shown while the first trials are still running. */
   readonly #partialRecord = new Map<string, { readonly partialRecord: PartialRecord; readonly untilMs: number }>();
-  /** The scenario's faults that the edited run is too short for. */
-  #droppedFaults: readonly string[] = [];
+  /** The scenario's events that the edited run is too short for. */
+  #unreached: readonly string[] = [];
   #hasResults = false;
   #isPressed = false;
   /** True while the picture still shows a run from before the latest edit. */
@@ -131,7 +131,7 @@ class Playground {
 
   #onMessage(edits: Edits, side: string, message: WorkerMessage): void {
     if (message.kind === 'copy') {
-      this.#droppedFaults = message.copy.droppedFaults;
+      this.#unreached = message.copy.unreached;
       return this.#copyBox.show(message.copy);
     }
     if (message.kind === 'partial-record') return this.#showPartialRecord(side, message);
@@ -206,7 +206,7 @@ class Playground {
       this.#panels,
       repairMs === undefined ? { subject, atMs: this.#nextMs ?? atMs } : { subject: 'data', atMs: repairMs },
     );
-    const summary = summarizeRuns(records, faults, { figure, droppedFaults: this.#droppedFaults });
+    const summary = summarizeRuns(records, faults, { figure, unreached: this.#unreached });
     findElement('#figures', HTMLElement).innerHTML = figuresTable(records, summary, (side) =>
       this.#colourOf(side),
     ).text;

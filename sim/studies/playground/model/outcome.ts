@@ -13,14 +13,14 @@ const FAILURE_DETECTION_MS = 5_000;
 interface SummaryOptions {
   /** The figure that decided the comparison. */
   readonly figure?: string;
-  readonly droppedFaults?: readonly string[];
+  readonly unreached?: readonly string[];
 }
 
 /** The figures of the displayed runs, with the answer and the warnings that a report would give. */
 export function summarizeRuns(
   records: readonly RunRecord[],
   added: readonly AddedFault[],
-  { figure: deciding, droppedFaults = [] }: SummaryOptions = {},
+  { figure: deciding, unreached = [] }: SummaryOptions = {},
 ) {
   const comparison = comparisonOf(records);
   const { headline, lines, scorecard, notices, notes, details } = answerComparison({ comparison, records });
@@ -43,7 +43,7 @@ export function summarizeRuns(
     headline,
     lines,
     warnings: [
-      droppedFaults.length === 0 ? [] : `The run ends before ${formatShortList(droppedFaults)}: raise Duration`,
+      unreached.length === 0 ? [] : `The run ends before ${formatShortList(unreached)}: raise Duration`,
       neededMs === undefined
         ? []
         : `Data still moves after the picture ends: set Duration to ${neededMs / 1_000} s to see it`,
