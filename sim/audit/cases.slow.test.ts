@@ -130,11 +130,11 @@ it.each(['drain', 'leave'])('says first why a %s is refused', async (kind) => {
   expect(violated.map(({ id }) => id)).toEqual(kind === 'drain' ? ['faults-fired'] : []);
 });
 
-it('times several changes from the first to the end, and exports them', async () => {
+it('sums the times of several changes, and exports them', async () => {
   const { values, records } = await compared('at-once-or-in-turn');
   const hours = (figure: string) => values(figure).map((ms) => Number((ms / HOUR_MS).toFixed(1)));
   // The latency limit slows the second and the third join by an eighth.
-  expect(hours('timeToBalanceMs')).toEqual([3.5, 51.1]);
+  expect(hours('timeToBalanceMs')).toEqual([3.5, 10.5]);
   expect(hours('balanceCopyingMs')).toEqual([3.5, 10.5]);
   expect(hours('balanceLongestStepMs')).toEqual([3.5, 4]);
   const rows = (name: string) => [
