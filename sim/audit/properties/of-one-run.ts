@@ -284,7 +284,8 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
     judge({ record: { hotspots, overloads = [], nodes, buckets }, truth: { busy } }) {
       const sharesIn = (startMs: number, endMs: number) => {
         const samples = busy.filter(({ atMs }) => atMs >= startMs && atMs <= endMs);
-        const [from, to] = [samples[0], samples.at(-1)];
+        const from = samples[0];
+        const to = samples.at(-1);
         // Both "hotspot" and "overload" are right while peers stop or start.
         const isSteady = samples.every(({ diskMs }) => diskMs.size === from?.diskMs.size);
         const shares = Array.from(from?.diskMs ?? [], ([id, ms]) => {

@@ -344,7 +344,7 @@ describe('the answer of a long run', () => {
         longRun: { ...MODELLED_DAY, windowAtMs: 3 * HOUR },
         figures: { ...healed.figures, getP99BeforeMs: p99(10), getP99Ms: p99(ms) },
       });
-    expect([at(20), at(1_000)]).toEqual([[], [expect.stringContaining('make data-2 hot, so')]]);
+    expect([at(20), at(1_000)]).toEqual([[], [expect.stringContaining('make 1 disk hot, so')]]);
   });
 
   it('describes the worst seed of the first variant that does anything', () => {
