@@ -8,12 +8,12 @@ import { studyTable } from '../study-table.ts';
 export function fittedBackendsSection(log: ProxyLogAnalysis | undefined): Html | null {
   if (log === undefined) return null;
   const { timeoutMs, retries, failTimeoutMs } = log.rules;
-  const head = ['Backend', 'Share of answers', 'Mean service time', 'Slots'];
+  const head = ['Backend', 'Share of answers', 'Usual service time', 'Slots'];
   const shares = log.logged.shares.map((share) => formatPercent(share, 3));
-  const rows = log.backends.map(({ name, serviceMs, slots, hasQueued }, i) => [
+  const rows = log.backends.map(({ name, serviceMs, slots, hasQueued, slow }, i) => [
     name,
     shares[i] ?? '–',
-    formatMs(serviceMs),
+    formatMs(serviceMs) + describeSlowest(slow.map(({ factor }) => factor * serviceMs)),
     hasQueued ? String(slots) : `${slots} (a guess)`,
   ]);
   return html`<h2>What does the log say about your backends?</h2>
@@ -26,4 +26,8 @@ ${studyTable({ head, rows })}
 A failed request ${retries ? 'goes' : 'does not go'} to another backend.
 ${failTimeoutMs > 0 && `A backend that fails is left out for ${formatMs(failTimeoutMs)}.`}</li>
 <li>The fit is the scenario <code>${log.scenario}</code>.</li></ul>`;
+}
+
+function describeSlowest(slowedMs: readonly number[]): string {
+  return slowedMs.length === 0 ? '' : `, but ${formatMs(Math.max(...slowedMs))} while slow`;
 }
