@@ -25,8 +25,8 @@ export const waterfall: Chart = {
       ? 'No sampled request lies in the chosen window.'
       : `The ${MAX_SLOWEST} slowest of a sample` +
         `${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and a typical one. ` +
-        'All bars have one scale, and each step stands below its caller. The innermost long bar is where the time went. ' +
-        'The run may have had far slower ones: run --request slowest follows the slowest.',
+        'All bars have one scale, and each step stands below its caller. The innermost long bar is where the time ' +
+        'went. The run may have had far slower ones: run --request slowest follows the slowest.',
   legend: (page, choice) => {
     const steps = chooseRequests(page, choice).flatMap((request) => stepRows(request, page));
     const isFailed = steps.some((step) => step['outcome'] !== '');

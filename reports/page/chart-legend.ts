@@ -19,7 +19,8 @@ const STROKES = {
 export function legendHtml(entries: readonly LegendEntry[] = []): Html {
   return html`${entries.map(([shape, colour, label]) => {
     const { widthPx, marks } = swatchOf(shape, colour);
-    return html`<span class="ramp"><svg width="${widthPx}" height="10" aria-hidden="true">${marks}</svg>${label}</span>`;
+    return html`<span class="ramp"><svg width="${widthPx}"
+ height="10" aria-hidden="true">${marks}</svg>${label}</span>`;
   })}`;
 }
 
@@ -37,9 +38,16 @@ export function swatchOf(shape: LegendEntry[0], colour: string): { widthPx: numb
   return { widthPx: ZERO_PX + HEAT_COLOUR_STEPS * STEP_PX, marks };
 }
 
-/** The SVG fill patterns for nodes that are not up. A page defines them once. */
-export const NODE_STATE_PATTERNS = rawHtml(`<svg width="0" height="0" aria-hidden="true" class="patterns"><defs>
-<pattern id="state-down" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="6" height="6" fill="var(--page)"/><rect width="2.4" height="6" fill="var(--state)"/></pattern>
-<pattern id="state-draining" width="8" height="8" patternUnits="userSpaceOnUse"><rect width="8" height="1.6" y="3" fill="var(--state)"/></pattern>
-<pattern id="state-paused" width="6" height="6" patternUnits="userSpaceOnUse"><circle cx="3" cy="3" r="1.5" fill="var(--state)"/></pattern>
-</defs></svg>`);
+/** The SVG fill patterns for nodes that are not up. */
+export const NODE_STATE_DEFINITIONS = rawHtml(`<defs>
+<pattern id="state-down" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+<rect width="6" height="6" fill="var(--page)"/><rect width="2.4" height="6" fill="var(--state)"/></pattern>
+<pattern id="state-draining" width="8" height="8" patternUnits="userSpaceOnUse">
+<rect width="8" height="1.6" y="3" fill="var(--state)"/></pattern>
+<pattern id="state-paused" width="6" height="6" patternUnits="userSpaceOnUse">
+<circle cx="3" cy="3" r="1.5" fill="var(--state)"/></pattern>
+</defs>`);
+
+/** A page defines the patterns once. */
+export const NODE_STATE_PATTERNS = html`<svg width="0" height="0" aria-hidden="true" class="patterns">
+${NODE_STATE_DEFINITIONS}</svg>`;

@@ -1,6 +1,6 @@
 import { type Html, html } from './html.ts';
 
-/** For each label, the parts of the reader's selection that it says are ignored: the time window, or the variant too. */
+/** For each label, what its part ignores of the reader's selection: the time window, or the variant too. */
 const SCOPES = {
   'whole run': 'whole-run',
   'worst window only': 'whole-run',

@@ -5,7 +5,7 @@ import { roundSeries } from './bins.ts';
 
 const MAX_HASHED_KEYS = 10;
 
-/** The requests per second of each row of a key map. `edgesMs` has the start of each column, and the end of the last. */
+/** The requests per second of each row of a key map. `edgesMs` has the edges of the columns. */
 export interface KeyRates {
   readonly isOrdered: boolean;
   readonly edgesMs: readonly number[];

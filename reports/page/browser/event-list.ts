@@ -5,7 +5,7 @@ import type { PageController } from './page-controls.ts';
 /** The maximum number of events listed without a filter. With a filter, every match is listed. */
 const MAX_ROWS = 200;
 
-/** The list of events, filtered by the chosen variant, the time window, the selected node and the reader's search text. */
+/** The list of events, filtered by the chosen variant, time window and node, and by the reader's search text. */
 export class EventList {
   readonly #app: PageController;
   readonly #section: HTMLElement;
@@ -20,7 +20,7 @@ export class EventList {
       const at = target instanceof HTMLElement ? target.dataset['at'] : undefined;
       if (at === undefined) return;
       app.choose({ at: Number(at) });
-      location.hash = 'motion';
+      if (document.getElementById('motion')) location.hash = 'motion';
     });
   }
 
@@ -41,9 +41,8 @@ export class EventList {
     // A row that several nodes share is named in no event.
     const isShared = variant?.heat[choice.role]?.rows.some(({ name, members }) => name === choice.node && members > 1);
     const node = isShared ? '' : choice.node;
-    const heading = this.#section.querySelector('th:last-child');
-    if (heading)
-      heading.textContent = `What${node && ` happened to ${node}`}${variants.length > 1 ? ` under ${shorten(variant?.name ?? '')}` : ''}`;
+    const under = variants.length > 1 ? ` under ${shorten(variant?.name ?? '')}` : '';
+    this.#section.querySelector('th:last-child')?.replaceChildren(`What happened${node && ` to ${node}`}${under}`);
     const fromMs = choice.from * msPerUnit;
     const toMs = choice.to >= end ? Number.POSITIVE_INFINITY : choice.to * msPerUnit;
     const timeCell = (atMs: number) => timeButton(formatTimeOn(clock, atMs), Math.min(atMs / msPerUnit, end));

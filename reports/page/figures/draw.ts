@@ -43,7 +43,8 @@ export async function drawAtWidth(given: TopLevelSpec, widthPx: number, title: s
     title: null,
   } as const;
   const { spec } = compile(given, { config: { ...CHART_CONFIG, legend }, logger: SILENT });
-  const fitted: Spec = { ...spec, width: widthPx, autosize: { type: 'fit-x', contains: 'padding' } };
+  const autosize = given.autosize === 'none' ? 'none' : ({ type: 'fit-x', contains: 'padding' } as const);
+  const fitted: Spec = { ...spec, width: widthPx, autosize };
   const svg = await renderSvg(new View(parse(fitted), { renderer: 'none' }), title);
   // Clip path ids must be unique on the page, which holds each picture at two widths, so the width is added to them.
   return svg.replace(/(id="|url\(#)clip/g, `$1clip${widthPx}-`);

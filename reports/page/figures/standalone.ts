@@ -1,7 +1,7 @@
 import { formatPeriodOn, formatShortList, shorten } from '../../answer/format.ts';
 import { type Chart, chartTitle } from '../../charts/chart.ts';
 import { chosenWindow, type PageData, type ViewSelection } from '../../charts/data/model.ts';
-import { NODE_STATE_PATTERNS, swatchOf } from '../chart-legend.ts';
+import { NODE_STATE_DEFINITIONS, swatchOf } from '../chart-legend.ts';
 import { type Html, html, rawHtml } from '../html.ts';
 
 const MARGIN_PX = 16;
@@ -29,7 +29,8 @@ export function standaloneSvg(svg: string, subject: Subject): string {
   const paragraph = (text: string, size: number, colour: string, weight = 400) =>
     wrap(text, widthPx / (CHARACTER_SHARE * size * (weight > 400 ? 1.1 : 1))).map((line) => {
       y += LINE_PX;
-      return html`<text y="${y - 5}" font-size="${size}" font-weight="${weight}" fill="var(--${colour})">${line}</text>`;
+      return html`<text y="${y - 5}" font-size="${size}" font-weight="${weight}"
+ fill="var(--${colour})">${line}</text>`;
     });
   const title = paragraph(chartTitle(chart, page, choice), 15, 'ink', 600);
   const source = paragraph(describeSource(subject), 12, 'muted');
@@ -46,8 +47,9 @@ export function standaloneSvg(svg: string, subject: Subject): string {
   });
   const look = paragraph(chart.look(page, choice), 12, 'muted');
   const [width, height] = [widthPx + 2 * MARGIN_PX, y + 2 * MARGIN_PX];
-  return html`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"
- font-family="system-ui, sans-serif">${svg.includes('url(#state-') && NODE_STATE_PATTERNS}
+  return html`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"
+ viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif">
+${legend.some(({ text }) => text.includes('url(#state-')) && NODE_STATE_DEFINITIONS}
 <rect width="${width}" height="${height}" fill="var(--page)"/>
 <g transform="translate(${MARGIN_PX},${MARGIN_PX})">${title}${source}${picture}${legend}${look}</g></svg>`.text.replace(
     /="var\((--\w+)\)"/g,

@@ -86,11 +86,11 @@ function tileSvg(name: string, members: readonly FrameNode[], box: Box, selected
     .join(', ');
   const kind = isRunning(lead) ? isHot && ' hot' : ` off ${lead.state}`;
   const isStrong = isRunning(lead) && members.every((node) => levelOf(node) >= FIRST_STRONG_LEVEL);
-  const tag = fault ?? (hot?.hotspot?.cause || undefined);
+  const tag = hot?.hotspot?.cause || fault;
   const inset = width < 64 ? 3 : 7;
   return html`<g class="tile${kind}${isStrong && ' strong'}${members.some(({ id }) => id === selected) && ' selected'}"
- data-node="${lead.id}"${isOneNode && html` data-hot="${hot.id}"`} transform="translate(${x},${y})"><title>${label}</title>
-<rect class="edge" width="${width}" height="${height}" rx="3"/>
+ data-node="${lead.id}"${isOneNode && html` data-hot="${hot.id}"`} transform="translate(${x},${y})">
+<title>${label}</title><rect class="edge" width="${width}" height="${height}" rx="3"/>
 ${isHot && html`<path class="corner" d="M${width},${height}h-12l12,-12z"/>`}
 ${isLeader && html`<path class="leader" d="M${width - 9},${height - 14}l5,5l-5,5l-5,-5z"/>`}
 <text x="${inset}" y="${height < 40 ? 14 : 18}">${shortenToWidth(name, width - inset)}</text>

@@ -24,9 +24,9 @@ export function initialPlayerPosition(animations: readonly RunAnimation[], figur
 }
 
 /**
- * The time at which the player stands until the reader moves it, within a time window or else the whole run. For data it is
- * the end, since any earlier state misleads. For load it is the frame in which clients fare worst, or else, as in a
- * long run, the one with the busiest node.
+ * The time at which the player stands until the reader moves it, within a time window or else the whole run. For data
+ * it is the end, since any earlier state misleads. For load it is the frame in which clients fare worst, or else, as in
+ * a long run, the one with the busiest node.
  */
 export function defaultPlayheadMs(
   animations: readonly RunAnimation[],

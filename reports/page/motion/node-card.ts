@@ -43,12 +43,8 @@ function loadFacts(animation: RunAnimation, node: FrameNode, atMs: number) {
     hotspot && `hot${hotspot.cause && ` (${hotspot.cause})`}`,
     ...faults.map(({ line }) => line),
   ];
-  const hasKeys = node.role === 'data' || animation.keys.some(({ nodes }) => nodes.some((each) => each.id === id));
-  return {
-    name,
-    facts: facts.filter(Boolean).join('; '),
-    list: hasKeys && animation.keys.length > 0 ? keyList(animation, node, atMs) : null,
-  };
+  const hasKeys = animation.keys.some(({ nodes }) => nodes.some((each) => each.id === id));
+  return { name, facts: facts.filter(Boolean).join('; '), list: hasKeys ? keyList(animation, node, atMs) : null };
 }
 
 function dataFacts(data: DataAnimation, clip: AnimationClip, id: string, atMs: number) {

@@ -53,7 +53,7 @@ function windowsTable({ shown, page }: Content): Html {
       return timedRow(onAxis(atMs), onAxis(endMs), [
         rowHeading(endMs > atMs ? formatRunPeriod(atMs, endMs) : formatRunClock(atMs), 'text'),
         page.variants.length > 1 && tableCell(shorten(record.variant.name, 40), 'text name'),
-        labelledCell('Requests/s', requestsPerS === undefined ? NO_SAMPLE : formatNumber(requestsPerS)),
+        labelledCell('Requests/s', requestsPerS === undefined ? '–' : formatNumber(requestsPerS)),
         figures.map((figure) => {
           const ms = latencyInWindow(record, window, figure);
           return labelledCell(labelOf(figure), ms === null ? NO_SAMPLE : formatMs(ms));
