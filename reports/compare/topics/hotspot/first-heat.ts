@@ -1,4 +1,3 @@
-import { sumOf } from '../../../../sim/base/collections.ts';
 import type { Resource } from '../../../../sim/notices/resources.ts';
 import { measuredDevices, modelledDevices } from '../../../../sim/record/hotspots/devices.ts';
 import { findPeak, HOT_UTILISATION, hotBucketCount } from '../../../../sim/record/hotspots/spells.ts';
@@ -24,12 +23,14 @@ const finding = defineFindings({
   spells: {
     label: 'where',
     section: 'hotspots',
-    format: ({ group, others, trial }: { group: SpellGroup; others: number; trial: TrialLabel }) => {
+    format: ({ group, others, trial }: { group: SpellGroup; others: readonly SpellGroup[]; trial: TrialLabel }) => {
       const { names, resource, cause, isOverload } = group;
       const state = `${names.length === 1 ? 'is' : 'are'} ${isOverload ? 'overloaded' : 'hot'}`;
       const why = cause ? ` from ${describeCause(cause, resource)}` : '';
-      const more = others > 0 ? ` (the report lists ${countWithNoun(others, 'more hot spell')})` : '';
-      return [`${nameNodeResources(names, resource)} ${state}${why}: ${describeUtilisation(group)}${more}`, trial];
+      return [
+        `${nameNodeResources(names, resource)} ${state}${why}: ${describeUtilisation(group)}${describeOthers(group, others)}`,
+        trial,
+      ];
     },
   },
   busiest: {
@@ -38,6 +39,16 @@ const finding = defineFindings({
     format: ({ trial, ...busiest }: BusiestDevice & { trial: TrialLabel }) => [describeBusiest(busiest), trial],
   },
 });
+
+function describeOthers(first: SpellGroup, others: readonly SpellGroup[]): string {
+  if (others.length === 0) return '';
+  const devicesOf = (groups: readonly SpellGroup[]) =>
+    new Set(groups.flatMap(({ spells }) => spells.map(({ device }) => device.id))).size;
+  const more = devicesOf([first, ...others]) - devicesOf([first]);
+  if (more === 0) return ', and at other times';
+  const noun = others.every(({ resource }) => resource === 'disk') ? 'disk' : 'device';
+  return `, and ${countWithNoun(more, `more ${noun}`)} ${more === 1 ? 'gets' : 'get'} hot`;
+}
 
 export function describeBusiest({ name, resource, busyShare, atMs, clock }: BusiestDevice): string {
   return (
@@ -66,7 +77,7 @@ export function findFirstHeat(compared: DecidedComparison, told: readonly Findin
   // A long run's other places are about its fill, or about the seconds of one window.
   if (place && (!longRun || !isAlone || place.namesHotDevices)) return [];
   const trial = trialLabelOf(scorecard, variant, seed);
-  if (group) return [finding('spells', { group, others: sumOf(others, ({ spells }) => spells.length), trial })];
+  if (group) return [finding('spells', { group, others, trial })];
   const busiest = isAlone ? findBusiestDevice(record) : undefined;
   return busiest ? [finding('busiest', { ...busiest, trial })] : [];
 }

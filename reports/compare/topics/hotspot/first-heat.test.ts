@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import type { Hotspot, RunRecord } from '../../../../sim/record/schema.ts';
+import { comparing } from '../../../testdata/comparing.ts';
+import { withHeat } from '../../../testdata/heat.ts';
+import { hours, MODELLED_DAY, modelledDisk } from '../../../testdata/modelled-day.ts';
+import { answerComparison } from '../../answer.ts';
+
+function placeOf(parts: Partial<RunRecord>, variants = ['only']): string | undefined {
+  const getP99Ms = Object.fromEntries(variants.map((variant) => [variant, [10]]));
+  const { comparison, records } = comparing({ getP99Ms }, { warmupMs: 0, durationMs: 20_000 });
+  const played = records.map((record) => withHeat(record, { faults: [], heat: [], ...parts }));
+  const { lines } = answerComparison({ comparison, records: played });
+  return lines.find(({ label }) => label === 'where')?.text.replace(/\s/g, ' ');
+}
+
+function copying(id: string, startMs: number, endMs: number, share = 0.9): Hotspot {
+  const usual = { peakFactor: 1, meanFactor: 1, keys: [], ended: '', cause: { kind: 'repair' as const } };
+  return { subject: 'node', id, startMs, endMs, busy: { share }, ...usual };
+}
+
+it.each([
+  [[], ''],
+  [[copying('a', 12_000, 15_000)], ', and at other times'],
+  [[copying('b', 12_000, 15_000)], ', and 1 more device gets hot'],
+])('gives the first spell a line, although it harmed nobody: %#', (others, more) => {
+  expect(placeOf({ hotspots: [copying('a', 1_000, 6_000), ...others] })).toBe(
+    `a is hot from copying: 90 % busy from 1 s to 6 s${more}`,
+  );
+});
+
+it('names the busiest device if nothing is hot, but not in a comparison', () => {
+  const calm = { uneven: [copying('a', 4_000, 6_000, 0.6)] };
+  expect(placeOf(calm)).toBe('no device stays at 80 % utilisation; the busiest is a, with 60 % at 4 s');
+  expect(placeOf(calm, ['one', 'two'])).toBeUndefined();
+});
+
+it('tells the heat of a long run on its own clock', () => {
+  const disks = [modelledDisk(1, hours(10), hours(0, 80, 2, 5)), modelledDisk(2, hours(10))];
+  const assumed = { ...MODELLED_DAY.assumed, listing: undefined };
+  const longRun = { ...MODELLED_DAY, assumed, load: { ...MODELLED_DAY.load, disks, links: [] } };
+  expect(placeOf({ longRun })).toMatch(/^the disk of data-1 is hot from copying: 90 % busy from day 1, 02:00 to 05:00/);
+});
