@@ -103,7 +103,7 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
   ],
   'steps-apart': [
     { ...long, faults: [{ ...crash('data-1'), duration: 3_600_000 }] },
-    returning(MoveTimeline.prototype, 'setAtRest', undefined),
+    returning(MoveTimeline.prototype, 'eventMsOf', 0),
   ],
   answers: [{}, alwaysWins],
   'worst-first': [
