@@ -1,5 +1,11 @@
 import { groupBy, itemAt, sumOf } from '../../../sim/base/collections.ts';
-import { lastByteMsOf, type MoveStep, mergeArrivals, type RunRecord } from '../../../sim/record/schema.ts';
+import {
+  isOperatorQuery,
+  lastByteMsOf,
+  type MoveStep,
+  mergeArrivals,
+  type RunRecord,
+} from '../../../sim/record/schema.ts';
 import { countWithNoun, formatBytes, formatMs, formatWhen, shorten } from '../../answer/format.ts';
 import { describeStepLimit, nameSteps, placementCaveat } from '../../compare/answer.ts';
 import { shareRows } from './heat-rows.ts';
@@ -25,16 +31,18 @@ export function movePanels(record: RunRecord, nodes: readonly NodeLoad[], blocks
 }
 
 function stepsOf(record: RunRecord): NamedStep[] {
-  const { moveSteps, figures } = record;
+  const { moveSteps, figures, faults, longRun } = record;
   if (moveSteps === undefined) return listedMovesOf(record);
   const ofFaults = nameSteps(record).map((step) => ({ ...step, timedFromMs: step.atMs }));
-  const { value, atLeast } = figures['timeToBalanceMs'] ?? {};
-  const isTimed = ofFaults.length === 0 && Boolean(value);
-  const about = { what: 'Without a fault', timedFromMs: isTimed ? 0 : null, isUnfinished: isTimed && atLeast === true };
-  return [
-    ...moveSteps.flatMap((step) => (step.atMs === null ? { ...step, ...about } : [])),
-    ...ofFaults.toSorted((a, b) => a.atMs - b.atMs),
-  ];
+  const { value, atLeast = false } = figures['timeToBalanceMs'] ?? {};
+  const hasFaults = longRun ? longRun.events.length > 0 : !faults.every(isOperatorQuery);
+  const others = moveSteps.flatMap((step) => {
+    if (step.atMs !== null) return [];
+    // Without faults, the time to balance is that of these moves, unless later ones follow writes or growth.
+    const isTimed = !hasFaults && value != null && (atLeast || formatMs(value) === formatMs(step.endMs));
+    return { ...step, what: 'Without a fault', timedFromMs: isTimed ? 0 : null, isUnfinished: isTimed && atLeast };
+  });
+  return [...others, ...ofFaults.toSorted((a, b) => a.atMs - b.atMs)];
 }
 
 /** An older record does not say which event caused a transfer, nor which disks a repair read. */
