@@ -33,14 +33,15 @@ export function stripChartSpec(
   layers: readonly Layer[],
   options: { readout: string; height?: number; extra?: Record<string, []> },
 ): TopLevelSpec {
-  const names = page.variants.map(({ name }) => name);
-  const height = names.length <= 1 ? 170 : names.length <= 3 ? 104 : names.length <= 6 ? 72 : 54;
+  const { length: count } = page.variants;
+  const height = count <= 1 ? 170 : count <= 3 ? 104 : count <= 6 ? 72 : 54;
   return {
     config: CHART_CONFIG,
     params: timeParameters(page),
     datasets: { strips: [], bands: [], ...options.extra },
     data: { name: 'strips' },
-    facet: { row: { ...nominalField('variant'), header: null, sort: names } },
+    // Strips are told apart by number, because Vega fails on a name such as `__proto__` when their data is replaced.
+    facet: { row: { field: 'strip', type: 'ordinal', header: null } },
     spec: {
       width: 600,
       height: options.height ?? height,
@@ -77,7 +78,7 @@ export function stripChartData(
   rows: readonly ChartRow[],
   caption: (variant: VariantData) => string,
 ) {
-  const { name = '', bands = [] } = page.variants[0] ?? {};
+  const { bands = [] } = page.variants[0] ?? {};
   const length = Math.max(16, Math.floor(choice.widthPx / 6.6));
   const rowsOf = groupBy(rows, (row) => row['variant']);
   // Two fields do not count when strips are compared: `base` (the baseline's line) and `own` (the variant's colour).
@@ -87,7 +88,7 @@ export function stripChartData(
       rowsOf.get(each.name)?.map(({ variant, base, own, ...row }) => row),
     ]);
   const equals = groupBy(page.variants, choice.isTable ? (each) => each.name : lookOf);
-  const strips = [...equals.values()].flatMap(([first, ...others]) => {
+  const strips = [...equals.values()].flatMap(([first, ...others], strip) => {
     if (first === undefined) return [];
     const same =
       equals.size === 1
@@ -103,9 +104,9 @@ export function stripChartData(
       caption: shorten(text, length),
       own: variantColour(first.colour),
     };
-    return [...(rowsOf.get(first.name) ?? []), title];
+    return [...(rowsOf.get(first.name) ?? []), title].map((row) => ({ ...row, strip }));
   });
-  const labels = placeEventLabels(bands, choice).map((row) => ({ ...row, kind: 'label', variant: name }));
+  const labels = placeEventLabels(bands, choice).map((row) => ({ ...row, kind: 'label', strip: 0 }));
   return { strips: [...strips, ...labels], bands: eventBandRows(page, bands) };
 }
 
