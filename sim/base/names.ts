@@ -57,6 +57,9 @@ export function joinNames(names: readonly string[], known?: readonly string[]): 
   return names.join(names.every((name, i) => name === read?.[i]) ? ',' : ',,');
 }
 
+/**
+ * A rack's display name. It omits a zone or rack named `all`, which an import uses for a level that the listing lacks.
+ */
 export function rackName({ zone, rack }: { readonly zone: string; readonly rack: string }): string {
   return [...new Set([zone, rack])].filter((name) => name !== 'all').join('/');
 }

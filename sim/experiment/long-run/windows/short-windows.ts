@@ -48,7 +48,7 @@ function asksForTotals({ slo, answeredBy = [], figures }: TrialScenario): boolea
   const asked = [...Object.keys(slo), ...answeredBy];
   return (
     figures !== undefined ||
-    asked.some((figure) => ['worstP99Ms', 'worstPeakToMean', 'hotspotSeconds'].includes(figure))
+    asked.some((figure) => ['worstP99Ms', 'worstPeakToMean'].includes(figure))
   );
 }
 
