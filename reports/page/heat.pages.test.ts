@@ -49,7 +49,8 @@ it.skipIf(!HAS_CHROMIUM).each([ordinaryRun, longRun])(
       };
       const marked = (selector: string) => `[...document.querySelectorAll('${selector}')].map((e) => e.dataset.hot)`;
       const bold = `[...document.querySelectorAll('[data-chart=heatmap] text')]
-      .filter((e) => /^data-\\d+$/.test(e.textContent) && getComputedStyle(e).fontWeight >= 600).map((e) => e.textContent)`;
+      .filter((e) => /^data-\\d+$/.test(e.textContent) && getComputedStyle(e).fontWeight >= 600)
+      .map((e) => e.textContent)`;
       const played = `Array.from({ length: 12 }, (_, i) => {
       const range = document.querySelector('input[type=range]');
       range.value = (range.max * i) / 12;

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { formatRunMoment } from '../answer/messages/hotspot.ts';
-import { listRunEvents, parseEventFilter } from '../charts/data/events.ts';
+import { parseEventFilter } from '../charts/data/event-filter.ts';
+import { listRunEvents } from '../charts/data/events.ts';
 import { momentOfRun } from '../compare/statistics/long-runs.ts';
 import { HOUR, hours, MODELLED_DAY, modelledDisk } from '../testdata/modelled-day.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
@@ -14,7 +15,9 @@ function tableOf(load: typeof MODELLED_DAY.load | undefined) {
 }
 
 it('says what was hot, when and why', () => {
-  expect(tableOf(MODELLED_DAY.load)).toMatch(/peak traffic\|disk of data-1\|day 1, 10:00 to 14:00\|90 % \(clients 90/);
+  expect(tableOf(MODELLED_DAY.load)).toMatch(
+    /copying\|disk of data-2.*peak traffic\|disk of data-1\|day 1, 10:00 to 14:00\|90 % \(clients 90/,
+  );
 });
 
 it('names the busiest disk if none was hot', () => {

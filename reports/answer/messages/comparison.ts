@@ -83,7 +83,8 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     const when = `${formatHotSpan(span)}${seed === null ? '' : ` (seed ${seed})`}`;
     const also = others.length === 0 ? '' : `; also under ${formatNames(others, 4)}`;
     const cause = hasColdCaches ? ', from cold caches' : '';
-    return `The cluster is overloaded${whose}${cause}${by}: data nodes average ${formatPercent(busyShare)} busy ${when}${also}`;
+    const load = `data nodes average ${formatPercent(busyShare)} busy ${when}`;
+    return `The cluster is overloaded${whose}${cause}${by}: ${load}${also}`;
   },
   'shares-follow-speed': ({ ratio }) =>
     'Request imbalance is relative to each node’s speed: ' +

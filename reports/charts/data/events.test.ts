@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { HOUR, MODELLED_DAY } from '../../testdata/modelled-day.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
-import { listRunEvents, parseEventFilter } from './events.ts';
+import { parseEventFilter } from './event-filter.ts';
+import { listRunEvents } from './events.ts';
 
 const record = syntheticRecord('ring-hash', 1, { buckets: 20 });
 

@@ -6,7 +6,7 @@ import {
   mergeArrivals,
   type RunRecord,
 } from '../../../sim/record/schema.ts';
-import { countWithNoun, formatBytes, formatMs, formatWhen, shorten } from '../../answer/format.ts';
+import { countWithNoun, formatBytes, formatMs, formatNames, formatWhen, shorten } from '../../answer/format.ts';
 import { describeStepLimit, nameSteps, placementCaveat } from '../../compare/answer.ts';
 import { shareRows } from './heat-rows.ts';
 import type { NodeLoad } from './node-loads.ts';
@@ -60,7 +60,9 @@ function listedMovesOf({ longRun, ledger, scenario }: RunRecord): NamedStep[] {
 
 function panelOf(step: NamedStep, record: RunRecord, nodes: readonly NodeLoad[], blocks: number) {
   const { arrivals, sources, endMs } = step;
-  const last = arrivals.reduce((a, b) => (b.endMs > a.endMs ? b : a)).to;
+  // Of receivers that end together, the one with the most data held the moves up.
+  const bytesOf = (disk: string) => total(arrivals.filter(({ to }) => to === disk));
+  const last = arrivals.reduce((a, b) => ((b.endMs - a.endMs || bytesOf(b.to) - bytesOf(a.to)) > 0 ? b : a)).to;
   const rows = linesOf(
     groupBy(arrivals, ({ to }) => to),
     [last, step.limit?.where],
@@ -132,10 +134,12 @@ function describeStep(step: NamedStep, last: string, { longRun, scenario }: RunR
   const when = (ms: number) => formatWhen(longRun ? 'run' : 'trial', ms);
   const time = timedFromMs === null ? '' : isUnfinished ? '; did not finish' : ` in ${formatMs(endMs - timedFromMs)}`;
   const lastBytes = formatBytes(total(receivers.get(last) ?? []));
+  const tied = [...receivers].flatMap(([to, own]) => (to !== last && lastByteMsOf(own) === endMs ? to : []));
   const notes = [
     atMs !== null && `Copying starts after ${formatMs(itemAt(arrivals, 0).startMs - atMs)}.`,
     limit && `The speed is limited by ${describeStepLimit(limit)}.`,
     !isUnfinished && `The last to finish is ${shorten(last, 32)}, ${when(endMs)}, with ${lastBytes}.`,
+    !isUnfinished && tied.length > 0 && `${formatNames(tied, 3)} ${tied.length === 1 ? 'ends' : 'end'} with it.`,
     !longRun && endMs > scenario.durationMs && `The traffic ends ${when(scenario.durationMs)}.`,
   ];
   const caveat = longRun ? placementCaveat(longRun) : '';

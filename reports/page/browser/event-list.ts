@@ -1,5 +1,5 @@
 import { formatNumber, formatTimeOn, shorten } from '../../answer/format.ts';
-import { parseEventFilter } from '../../charts/data/events.ts';
+import { parseEventFilter } from '../../charts/data/event-filter.ts';
 import type { PageController } from './page-controls.ts';
 
 /** The maximum number of events listed without a filter. With a filter, every match is listed. */

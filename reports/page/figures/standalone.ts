@@ -1,13 +1,12 @@
 import { formatPeriodOn, formatShortList, shorten } from '../../answer/format.ts';
 import { type Chart, chartTitle } from '../../charts/chart.ts';
 import { chosenWindow, type PageData, type ViewSelection } from '../../charts/data/model.ts';
+import { CHARACTER_SHARE, wrapText } from '../../charts/parts/wrap.ts';
 import { NODE_STATE_DEFINITIONS, swatchOf } from '../chart-legend.ts';
 import { type Html, html, rawHtml } from '../html.ts';
 
 const MARGIN_PX = 16;
 const LINE_PX = 18;
-/** The mean width of a character as a share of the font's size, with room for a font that is wider than most. */
-const CHARACTER_SHARE = 0.6;
 
 /** What a picture shows, and the value of each CSS custom property, such as `--ink`. */
 interface Subject {
@@ -27,7 +26,7 @@ export function standaloneSvg(svg: string, subject: Subject): string {
   const widthPx = sizeOf('width');
   let y = 0;
   const paragraph = (text: string, size: number, colour: string, weight = 400) =>
-    wrap(text, widthPx / (CHARACTER_SHARE * size * (weight > 400 ? 1.1 : 1))).map((line) => {
+    wrapText(text, widthPx, weight > 400 ? 1.1 * size : size).map((line) => {
       y += LINE_PX;
       return html`<text y="${y - 5}" font-size="${size}" font-weight="${weight}"
  fill="var(--${colour})">${line}</text>`;
@@ -67,10 +66,4 @@ function describeSource({ chart, page, choice }: Subject): string {
     chart.isOfAllSeeds && page.seeds > 1 ? `all ${page.seeds} seeds` : `seed ${seeds.join(', ')}`,
     ...(window ? [formatPeriodOn(page.time.clock, window.startMs, window.endMs)] : []),
   ].join(' · ');
-}
-
-/** Breaks a text at spaces into lines of at most `length` characters. */
-function wrap(text: string, length: number): string[] {
-  const most = Math.floor(length);
-  return text.match(new RegExp(`\\S.{0,${most - 1}}(?= |$)|\\S{${most}}`, 'gu')) ?? [];
 }

@@ -78,6 +78,11 @@ it('counts a request in one row, and only if its node was hot then', () => {
   expect(blamed(8_000, 9_000)).toEqual([]);
 });
 
+it('does not claim that nobody was harmed if the record cannot tell', () => {
+  const shown = [run({ hotspots: [hot('a', 6_000, null)], harmed: [harm('availability', 6, 1_000, 7_000)] })];
+  expect(hotspotsSection({ shown }).text).toContain('>up to 6<');
+});
+
 it('adds reads, writes and lost requests, each once', () => {
   const counts = {
     availability: 1,

@@ -82,7 +82,7 @@ function periodsOf(run: LongRunRecord, figures: string[]) {
   const borrowed = (run.incidents ?? []).flatMap(({ atMs, endMs, latencies }): typeof windows => {
     const hasOwn = windows.some(({ window }) => !window.onsetMs && window.atMs >= atMs && window.atMs <= endMs);
     if (hasOwn || Object.keys(latencies).length === 0) return [];
-    const remarks = ['an event that was measured in the window of another time'];
+    const remarks = ['not played: the figures are those of a window with like conditions'];
     return [{ window: { atMs, latencies, worstIn: [] }, endMs, remarks }];
   });
   return [...windows, ...borrowed];

@@ -26,11 +26,9 @@ const finding = defineFindings({
     format: ({ group, others, trial }: { group: SpellGroup; others: readonly SpellGroup[]; trial: TrialLabel }) => {
       const { names, resource, cause, isOverload } = group;
       const state = `${names.length === 1 ? 'is' : 'are'} ${isOverload ? 'overloaded' : 'hot'}`;
+      const load = describeUtilisation(group) + describeOthers(group, others);
       const why = cause ? ` from ${describeCause(cause, resource)}` : '';
-      return [
-        `${nameNodeResources(names, resource)} ${state}${why}: ${describeUtilisation(group)}${describeOthers(group, others)}`,
-        trial,
-      ];
+      return [`${nameNodeResources(names, resource)} ${state}${why}: ${load}`, trial];
     },
   },
   busiest: {

@@ -5,8 +5,6 @@ import type { HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
 import { placeInRun } from '../../statistics/long-runs.ts';
 import { type ExplainedSpell, hotSpellsOf, type Period } from './spells.ts';
 
-/** Spells share a sentence only if each device is hot over the whole time named, at this share of its spell's load. */
-const MIN_KEPT_SHARE = 0.85;
 /** Heat or harm is reported as "on and off" if it pauses for more than this share of its span. */
 export const INTERMITTENT_PAUSE_SHARE = 0.25;
 
@@ -23,7 +21,10 @@ export interface SpellGroup
   readonly nodes: readonly string[];
 }
 
-/** Groups a run's spells by cause, so that the replicas of a key are one group. The most harmful comes first. */
+/**
+ * Groups a run's spells by cause, so that the replicas of a key are one group. Spells share a group only if each device
+ * is hot on average over the group's whole time. The most harmful group comes first.
+ */
 export function groupSpells(record: PartialRecord, spells = hotSpellsOf(record), byCause = true): SpellGroup[] {
   const longestFirst = spells.toSorted((a, b) => b.to - b.from - (a.to - a.from));
   const kinds = groupBy(longestFirst, ({ device, resource, isOverload, isInWarmUp }) =>
@@ -37,8 +38,7 @@ export function groupSpells(record: PartialRecord, spells = hotSpellsOf(record),
         if (byCause && !isSameCause(others[0]?.cause, spell.cause)) return false;
         const joint = spanWith(span);
         const holds = (each: ExplainedSpell) =>
-          busyShareOver(each, joint) >=
-          Math.max(MIN_KEPT_SHARE * each.busyShare, Math.min(HOT_UTILISATION, each.busyShare) - 1e-9);
+          busyShareOver(each, joint) >= Math.min(HOT_UTILISATION, each.busyShare) - 1e-9;
         return holds(spell) && (joint.to - joint.from === span.to - span.from || others.every(holds));
       });
       if (group === undefined) found.push({ span: spell, spells: [spell] });

@@ -15,6 +15,8 @@ import { groupSpells, isMostlyHotDuring, type SpellGroup } from './groups.ts';
 export interface HotspotTableRow extends SpellGroup {
   /** The number of client requests that were lost at this place, or exceeded a latency limit of the scenario there. */
   readonly harmed: number;
+  /** Further such requests at its nodes, whose recorded time only partly overlaps its own. */
+  readonly maybeHarmed: number;
 }
 
 /**
@@ -22,7 +24,7 @@ export interface HotspotTableRow extends SpellGroup {
  * was hot at its node while it was sent, or else to a hot resource on its way.
  */
 export function hotspotTableRows(record: RunRecord): HotspotTableRow[] {
-  const rows = groupSpells(record).map((group) => ({ ...group, harmed: 0 }));
+  const rows = groupSpells(record).map((group) => ({ ...group, harmed: 0, maybeHarmed: 0 }));
   if (record.longRun?.load) return rows;
   const measured = rows.filter(({ isInWarmUp }) => !isInWarmUp);
   const bottlenecks = findBottlenecks(record);
@@ -45,6 +47,10 @@ export function hotspotTableRows(record: RunRecord): HotspotTableRow[] {
         (isOverload ? nodes : node ? [node] : []).some((id) => isMostlyHotDuring(spells, id, span));
       const place = rivals.toSorted((a, b) => Number(a.isOverload) - Number(b.isOverload)).find(covers) ?? onTheWay;
       if (place !== undefined) place.harmed += count;
+      else
+        for (const row of rivals)
+          if (row.nodes.includes(node ?? '') && row.span.startMs <= span.toMs && span.fromMs <= row.span.endMs)
+            row.maybeHarmed += count;
     };
     for (const [i, { id, count }] of symptom.nodes.entries()) charge(id, count, symptom.nodeSpans?.[i] ?? symptom);
     charge(undefined, symptom.requests - sumOf(symptom.nodes, ({ count }) => count), symptom);
