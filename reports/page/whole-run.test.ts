@@ -22,7 +22,7 @@ it('says what was hot, when and why', () => {
 
 it('names the busiest disk if none was hot', () => {
   const load = { ...MODELLED_DAY.load, disks: [modelledDisk(1, hours(10), hours(0, 30, 3, 4))], links: [] };
-  expect(tableOf(load)).toMatch(/the busiest is the disk of data-1, with 40 % on day 1, 03:00/);
+  expect(tableOf(load)).toMatch(/the busiest is the disk of data-1, with 40 % from day 1, 03:00/);
 });
 
 it('names the moments of a run', () => {

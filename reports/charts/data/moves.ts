@@ -33,7 +33,14 @@ export function movePanels(record: RunRecord, nodes: readonly NodeLoad[], blocks
 function stepsOf(record: RunRecord): NamedStep[] {
   const { moveSteps, figures, faults, longRun } = record;
   if (moveSteps === undefined) return listedMovesOf(record);
-  const ofFaults = nameSteps(record).map((step) => ({ ...step, timedFromMs: step.atMs }));
+  const ofFaults = nameSteps(record).map((step, _, all) => {
+    // One event may have many steps, as a rolling restart has.
+    const isRepeated = all.some((other) => other !== step && other.what === step.what);
+    const what = isRepeated
+      ? `${shorten(step.what, 50)}, ${formatWhen(longRun ? 'run' : 'trial', step.atMs)}`
+      : step.what;
+    return { ...step, what, timedFromMs: step.atMs };
+  });
   const { value, atLeast = false } = figures['timeToBalanceMs'] ?? {};
   const hasFaults = longRun ? longRun.events.length > 0 : !faults.every(isOperatorQuery);
   const others = moveSteps.flatMap((step) => {

@@ -59,7 +59,7 @@ it('folds the rows beyond the twelfth into one, which still has their nodes', ()
 it('names the busiest device if nothing is hot', () => {
   const uneven = [hot('a', 2_000, 5_000, busy(0.799))];
   const { text } = hotspotsSection({ shown: [run({ uneven })] });
-  expect(text).toMatch(/the busiest is a, with 79\s% at 2\ss.*uneven from the key logo: a is/s);
+  expect(text).toMatch(/the busiest is a, with 79\s% from 2\ss.*uneven from the key logo: a is/s);
   expect(text).not.toContain('<table');
 });
 

@@ -105,10 +105,6 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
     const { events, atMs, untilMs } = incident;
     const buckets = bucketsOf.get(incident) ?? [];
     const done = events.flatMap(({ moves }) => (moves.isUnfinished ? [] : (moves.steps ?? [])));
-    // Like the run's figure, unfinished moves count only as far as they came during the traffic.
-    const begun = events
-      .flatMap(({ moves }) => (moves.isUnfinished ? (moves.steps ?? []) : []))
-      .flatMap(({ arrivals }) => arrivals.filter(({ endMs }) => endMs <= record.scenario.durationMs));
     const isCounted = events.every(({ moves }) => moves.steps !== null);
     const tookMs = sumOfStepsMs(done);
     return {
@@ -122,7 +118,7 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
       })),
       times: 1,
       busiest: busiestIn(buckets, { ...loads, devices }, hotSpellsOf(record)),
-      movedBytes: sumOf([...done, ...begun], ({ bytes }) => bytes),
+      movedBytes: sumOf(events, ({ moves }) => sumOf(moves.steps ?? [], ({ bytes }) => bytes)),
       hasUnlistedMoves: !isCounted,
       tookMs: isCounted && done.length > 0 ? roundMs(tookMs) : null,
       isUnfinished: events.some(({ moves }) => moves.isUnfinished),

@@ -30,7 +30,7 @@ it.each([
 
 it('names the busiest device if nothing is hot, but not in a comparison', () => {
   const calm = { uneven: [copying('a', 4_000, 6_000, 0.6)] };
-  expect(placeOf(calm)).toBe('no device stays at 80 % utilisation; the busiest is a, with 60 % at 4 s');
+  expect(placeOf(calm)).toBe('no device averages 80 % utilisation over 2 s; the busiest is a, with 60 % from 4 s');
   expect(placeOf(calm, ['one', 'two'])).toBeUndefined();
 });
 
@@ -39,4 +39,5 @@ it('tells the heat of a long run on its own clock', () => {
   const assumed = { ...MODELLED_DAY.assumed, listing: undefined };
   const longRun = { ...MODELLED_DAY, assumed, load: { ...MODELLED_DAY.load, disks, links: [] } };
   expect(placeOf({ longRun })).toMatch(/^the disk of data-1 is hot from copying: 90 % busy from day 1, 02:00 to 05:00/);
+  expect(placeOf({ longRun: { ...longRun, assumed: MODELLED_DAY.assumed } })).toMatch(/^1 disk gets hot on evenkeel’s/);
 });

@@ -3,12 +3,13 @@ import { measuredDevices, modelledDevices } from '../../../../sim/record/hotspot
 import { findPeak, HOT_UTILISATION, hotBucketCount } from '../../../../sim/record/hotspots/spells.ts';
 import { ResourcesByNode, type RunRecord } from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, type TrialLabel } from '../../../answer/findings.ts';
-import { type Clock, countWithNoun, formatPercent, formatWhen } from '../../../answer/format.ts';
+import { type Clock, countWithNoun, formatMs, formatPercent, formatTimeOn } from '../../../answer/format.ts';
 import { describeCause, describeUtilisation } from '../../../answer/messages/hotspot.ts';
 import { nameNodeResources } from '../../../answer/messages/resources.ts';
 import { usesSubstitutePlacement } from '../../statistics/long-runs.ts';
 import { type DecidedComparison, trialLabelOf } from '../topic.ts';
 import { groupSpells, type SpellGroup } from './groups.ts';
+import { hotSpellsOf } from './spells.ts';
 
 /** The device with the highest mean utilisation over the time that would have made it hot. */
 export interface BusiestDevice {
@@ -16,7 +17,10 @@ export interface BusiestDevice {
   readonly resource: Resource | undefined;
   readonly busyShare: number;
   readonly atMs: number;
+  readonly forMs: number;
   readonly clock: Clock;
+  /** Whether something was hot during the warm-up, which does not count. */
+  readonly wasWarmUpHot: boolean;
 }
 
 const finding = defineFindings({
@@ -31,6 +35,14 @@ const finding = defineFindings({
       return [`${nameNodeResources(names, resource)} ${state}${why}: ${load}`, trial];
     },
   },
+  'some-spells': {
+    label: 'where',
+    section: 'hotspots',
+    format: ({ groups, trial }: { groups: readonly SpellGroup[]; trial: TrialLabel }) => [
+      `${countGettingHot(countDevices(groups), groups)} on evenkeel’s own placement`,
+      trial,
+    ],
+  },
   busiest: {
     label: 'where',
     section: 'load',
@@ -40,18 +52,25 @@ const finding = defineFindings({
 
 function describeOthers(first: SpellGroup, others: readonly SpellGroup[]): string {
   if (others.length === 0) return '';
-  const devicesOf = (groups: readonly SpellGroup[]) =>
-    new Set(groups.flatMap(({ spells }) => spells.map(({ device }) => device.id))).size;
-  const more = devicesOf([first, ...others]) - devicesOf([first]);
-  if (more === 0) return ', and at other times';
-  const noun = others.every(({ resource }) => resource === 'disk') ? 'disk' : 'device';
-  return `, and ${countWithNoun(more, `more ${noun}`)} ${more === 1 ? 'gets' : 'get'} hot`;
+  const more = countDevices([first, ...others]) - countDevices([first]);
+  return more === 0 ? ', and at other times' : `, and ${countGettingHot(more, others, 'more ')}`;
 }
 
-export function describeBusiest({ name, resource, busyShare, atMs, clock }: BusiestDevice): string {
+function countDevices(groups: readonly SpellGroup[]): number {
+  return new Set(groups.flatMap(({ spells }) => spells.map(({ device }) => device.id))).size;
+}
+
+function countGettingHot(count: number, groups: readonly SpellGroup[], adjective = ''): string {
+  const noun = groups.every(({ resource }) => resource === 'disk') ? 'disk' : 'device';
+  return `${countWithNoun(count, adjective + noun)} ${count === 1 ? 'gets' : 'get'} hot`;
+}
+
+export function describeBusiest(busiest: BusiestDevice): string {
+  const { name, resource, busyShare, atMs, forMs, clock, wasWarmUpHot } = busiest;
   return (
-    `no device stays at ${formatPercent(HOT_UTILISATION)} utilisation; the busiest is ` +
-    `${nameNodeResources([name], resource)}, with ${formatPercent(busyShare)} ${formatWhen(clock, atMs)}`
+    `${wasWarmUpHot ? 'after warm-up, ' : ''}no device averages ${formatPercent(HOT_UTILISATION)} utilisation over ` +
+    `${formatMs(forMs)}; the busiest is ${nameNodeResources([name], resource)}, ` +
+    `with ${formatPercent(busyShare)} from ${formatTimeOn(clock, atMs)}`
   );
 }
 
@@ -67,16 +86,19 @@ export function findFirstHeat(compared: DecidedComparison, told: readonly Findin
   const record = records.find((each) => each.variant.name === variant && each.seed === seed);
   if (record === undefined || comparison.backends !== undefined || comparison.sweep !== undefined) return [];
   const { longRun } = record;
-  // An older long run has only its window, and another store would put the load on other disks.
-  if (longRun && (longRun.load === undefined || usesSubstitutePlacement(longRun))) return [];
+  // An older long run has only its window.
+  if (longRun && longRun.load === undefined) return [];
   const place = told.find(({ label }) => label === 'where');
   const [group, ...others] = groupSpells(record).filter(({ isInWarmUp }) => !isInWarmUp);
   const isAlone = scorecard.variants.length === 1;
   // A long run's other places are about its fill, or about the seconds of one window.
   if (place && (!longRun || !isAlone || place.namesHotDevices)) return [];
   const trial = trialLabelOf(scorecard, variant, seed);
+  // Another store would put the load on other disks than those that the run could name.
+  const isSubstitute = longRun !== undefined && usesSubstitutePlacement(longRun);
+  if (group && isSubstitute) return [finding('some-spells', { groups: [group, ...others], trial })];
   if (group) return [finding('spells', { group, others, trial })];
-  const busiest = isAlone ? findBusiestDevice(record) : undefined;
+  const busiest = isAlone && !isSubstitute ? findBusiestDevice(record) : undefined;
   return busiest ? [finding('busiest', { ...busiest, trial })] : [];
 }
 
@@ -101,6 +123,8 @@ export function findBusiestDevice(record: RunRecord): BusiestDevice | undefined 
     // Rounding must not make it look hot.
     busyShare: Math.floor(100 * mean + 1e-6) / 100,
     atMs: span.from * loads.widthMs,
+    forMs: length * loads.widthMs,
+    wasWarmUpHot: hotSpellsOf(record).some(({ isInWarmUp }) => isInWarmUp),
     clock: longRun ? (longRun.load ? 'run' : 'window') : 'trial',
   };
 }
