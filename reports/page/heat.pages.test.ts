@@ -63,6 +63,10 @@ it.skipIf(!HAS_CHROMIUM).each([ordinaryRun, longRun])(
         animation: await hotIn('hotspots', played),
         log: await hotIn('events&events=kind:hotspot', marked('#events [data-hot]')),
       }).toEqual(Object.fromEntries(['map', 'table', 'animation', 'log'].map((part) => [part, ['data-1', 'data-2']])));
+      const end: number = await page.evaluate('evenkeel.page.time.end');
+      const inTable = marked('#hotspots tr:not([hidden]) [data-hot]');
+      expect(await hotIn(`hotspots&window=0-${0.4 * end}`, inTable)).toEqual(['data-1']);
+      expect(await hotIn(`hotspots&window=${0.5 * end}-${end}`, inTable)).toEqual(['data-2']);
     } finally {
       await browser.close();
     }

@@ -33,6 +33,7 @@ it.each([
       [9, 12],
     ],
   ],
+  ['two hot stretches that touch', series(0, [1, 4, 5.5], [0.2, 5.5, 6.5], [1, 6.5, 8]), [[4, 8]]],
   ['the cool first and last bucket of the run', series(1, [0.6, 0, 0.5], [0.6, 19.5, 20]), [[0, 20]]],
 ])('finds the spells of %s', (_name, busy, times) => {
   expect(timesOf(busy)).toEqual(times);

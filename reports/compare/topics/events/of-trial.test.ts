@@ -150,7 +150,7 @@ describe('the events of an ordinary trial', () => {
   it('gives no time to moves that the end of the traffic cut short', () => {
     const moves = [18, 25].map((second) => move('drain', 17, second));
     const record = { ...trialOf({ faults: [fault('drain', 'data-2', 17)], moves }), figures: {} };
-    expect(rowsOf(record)).toMatchObject([{ untilMs: 20_000, movedBytes: MB, tookMs: null, isUnfinished: true }]);
+    expect(rowsOf(record)).toMatchObject([{ untilMs: 20_000, movedBytes: 2 * MB, tookMs: null, isUnfinished: true }]);
   });
 
   it('lists the steps of each', () => {

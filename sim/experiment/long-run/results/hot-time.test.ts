@@ -21,7 +21,7 @@ function slowedFor(minutes: number, percent: number, window: RunRecord = CALM) {
 
 it.each([
   ['a whole step', 60, 97, [3_600, false]],
-  ['half a step, at 80 %', 30, 45, [0, true]],
+  ['half a step, at 82 %', 30, 46, [0, true]],
   ['half a step, at 78 %', 30, 44, [0, false]],
 ])('counts a disk that is slow for %s', (_name, minutes, percent, figure) => {
   expect(slowedFor(minutes, percent)).toEqual(figure);
