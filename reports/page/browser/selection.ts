@@ -30,7 +30,8 @@ export function showSelection(page: PageData, choice: ViewSelection): void {
     place.innerHTML = latencyTable(page, place.dataset['latenciesOf'] ?? '', choice).text;
 
   for (const row of all('tr[data-from-ms]')) {
-    const [fromMs, toMs] = [Number(row.dataset['fromMs']), Number(row.dataset['toMs'])];
+    const fromMs = Number(row.dataset['fromMs']);
+    const toMs = Number(row.dataset['toMs']);
     row.hidden = window !== undefined && (fromMs > window.endMs || toMs < window.startMs);
     const nodes = [row, ...row.querySelectorAll<HTMLElement>('[data-hot]')].map(({ dataset }) => dataset['hot']);
     row.classList.toggle('selected', nodes.includes(node));

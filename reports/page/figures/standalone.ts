@@ -45,7 +45,8 @@ export function standaloneSvg(svg: string, subject: Subject): string {
 <text x="${swatch.widthPx + 6}" y="9" font-size="12" fill="var(--muted)">${label}</text></g>`;
   });
   const look = paragraph(chart.look(page, choice), 12, 'muted');
-  const [width, height] = [widthPx + 2 * MARGIN_PX, y + 2 * MARGIN_PX];
+  const width = widthPx + 2 * MARGIN_PX;
+  const height = y + 2 * MARGIN_PX;
   return html`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"
  viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif">
 ${legend.some(({ text }) => text.includes('url(#state-')) && NODE_STATE_DEFINITIONS}

@@ -10,7 +10,8 @@ export function shownPanels(
   choice: Pick<ViewSelection, 'variant' | 'role'>,
 ): AnimationPanel[] {
   return sideBySideVariants(page, choice.variant).flatMap((index) => {
-    const [film, variant] = [films[index], page.variants[index]];
+    const film = films[index];
+    const variant = page.variants[index];
     const heat = variant?.heat[choice.role];
     if (!film || !variant || !heat) return [];
     const nodes = nodesOfMap(heat, page.time.msPerUnit);

@@ -48,7 +48,7 @@ it('lists each measured window of a long run at its time', () => {
     rowsOf(section({ ...MEASURED_DAY, incidents }))
       .at(-1)
       ?.join('|'),
-  ).toMatch(/^day 1, 20:00 to 22:00.*\|60 ms\|80 ms\|an event/);
+  ).toMatch(/^day 1, 20:00 to 22:00.*\|60 ms\|80 ms\|not played: /);
   expect(section(MEASURED_DAY)?.text).toContain('<tr data-from-ms="10800000" data-to-ms="10800000">');
   expect(rowsOf(section({ ...MEASURED_DAY, windows: undefined })).map(([when]) => when)).toEqual(['day 1, 12:00']);
 });

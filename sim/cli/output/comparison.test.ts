@@ -47,7 +47,10 @@ const rowsOf = (text: string) =>
 it('gives no number for a difference on which the seeds disagree, except with --verbose', () => {
   const input = comparing({ getP99Ms: { a: [7, 1500], b: [8, 6] } });
   expect(textOf(input)).toMatch(/│ 7 ms {2}no clear difference/);
-  expect(textOf(input, true)).toMatch(/ −99.1 % \[[^│]*\] unclear/);
+  // Two seeds that lie so far apart give an interval too wide to print.
+  expect(textOf(input, true)).toMatch(/ −99.1 % unclear/);
+  const close = comparing({ getP99Ms: { a: [10, 10, 10], b: [11, 9, 8.5] } });
+  expect(textOf(close, true)).toMatch(/ −5 % \[[^│]*\] unclear/);
 });
 
 it.each([

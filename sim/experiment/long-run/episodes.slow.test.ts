@@ -117,8 +117,9 @@ describe('each episode', () => {
 
 describe('figures cover the run:', () => {
   it('the time for which nodes are hot', async () => {
-    const traffic = { rate: 85, phases: [{ kind: 'hot-key', at: '12h', duration: '6h', share: 0.9 }] };
-    expect(Number((await play({ traffic })).figures['hotspotSeconds']?.value) / (3 * 6 * 3_600)).toBeCloseTo(1, 0);
+    // The three disks of the hot key are 87 % busy for six hours.
+    const traffic = { rate: 100, phases: [{ kind: 'hot-key', at: '12h', duration: '6h', share: 0.9 }] };
+    expect(Number((await play({ traffic })).figures['hotspotSeconds']?.value) / (3 * 6 * 3_600)).toBeCloseTo(1, 1);
   });
 
   it('the requests that fail', async () => {

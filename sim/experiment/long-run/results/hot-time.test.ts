@@ -10,7 +10,7 @@ const CALM = withHeat(syntheticRecord('a', 1, { calm: true }), {});
 /** data-3 is slow from 18:00 on, and is this busy in that hour. */
 function slowedFor(minutes: number, percent: number, window: RunRecord = CALM) {
   const fault = { kind: 'slow-disk', targets: ['data-3'], endMs: (18 + minutes / 60) * HOUR };
-  const disks = [modelledDisk(1, hours(10)), modelledDisk(3, hours(10, percent, 18, 19))];
+  const disks = [modelledDisk(1, hours(10)), modelledDisk(3, hours(10, percent, 18, 19).with(19, 40))];
   const load = { ...MODELLED_DAY.load, disks, links: [] };
   const { value, atLeast = false } = hotTimeOf(
     { ...MODELLED_DAY, load, events: [{ atMs: 18 * HOUR, what: '', fault }] },
