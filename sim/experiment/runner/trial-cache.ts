@@ -7,6 +7,8 @@ import { messageOf } from '../../base/errors.ts';
 import { isReplaceable, removeGeneratedFile, writeAtomically } from '../../base/files.ts';
 
 const ENTRY_NAME = /^[0-9a-f]+\.gz$/;
+/** Entries reach many megabytes, which a higher level would take longer to pack than they take to make. */
+const ZLIB = { level: 1, chunkSize: 256 * 1024 };
 
 /** An on-disk cache of records by trial key. Each entry is a file that includes a digest of its content. */
 export class TrialCache {
@@ -23,24 +25,29 @@ export class TrialCache {
 
   /** The cached text for a key; undefined if there is none or its file is damaged. */
   async find(key: string): Promise<string | undefined> {
+    return (await this.findBytes(key))?.toString();
+  }
+
+  async findBytes(key: string): Promise<Buffer | undefined> {
     const file = this.#fileOf(key);
     const packed = await readFile(file).catch(() => undefined);
     if (packed === undefined) return undefined;
-    const entry = await promisify(gunzip)(packed).then(String, () => '');
-    const text = entry.slice(entry.indexOf('\n') + 1);
-    if (entry !== withDigest(key, text)) {
+    const entry = await promisify(gunzip)(packed, ZLIB).catch(() => Buffer.alloc(0));
+    const start = entry.indexOf('\n') + 1;
+    const content = entry.subarray(start);
+    if (entry.toString('utf8', 0, start) !== headOf(key, content)) {
       this.#warn(`${file} is damaged: its trial is run again`);
       return undefined;
     }
     const now = new Date();
     await utimes(file, now, now).catch(() => {});
-    return text;
+    return content;
   }
 
-  /** Stores texts by their keys, each atomically. A folder that cannot be written causes a warning, not a failure. */
-  async keep(entries: Iterable<readonly [key: string, text: string]>): Promise<void> {
+  /** Stores entries by their keys, each atomically. A folder that cannot be written causes only a warning. */
+  async keep(entries: Iterable<readonly [key: string, content: string | Buffer]>): Promise<void> {
     try {
-      await Promise.all(Array.from(entries, ([key, text]) => this.#write(key, text)));
+      await Promise.all(Array.from(entries, ([key, content]) => this.#write(key, content)));
       await this.#evict();
     } catch (error) {
       this.#warn(messageOf(error));
@@ -48,8 +55,10 @@ export class TrialCache {
   }
 
   /** Writes an entry without fsync, since its digest detects damage from a power loss. */
-  async #write(key: string, text: string): Promise<void> {
-    await writeAtomically(this.#fileOf(key), await promisify(gzip)(withDigest(key, text)), { sync: false });
+  async #write(key: string, content: string | Buffer): Promise<void> {
+    const bytes = typeof content === 'string' ? Buffer.from(content) : content;
+    const entry = Buffer.concat([Buffer.from(headOf(key, bytes)), bytes]);
+    await writeAtomically(this.#fileOf(key), await promisify(gzip)(entry, ZLIB), { sync: false });
   }
 
   async #evict(): Promise<void> {
@@ -78,7 +87,7 @@ export class TrialCache {
   }
 }
 
-/** The content of a cache entry: a line with the key and the text's digest, followed by the text. */
-function withDigest(key: string, text: string): string {
-  return `${key} ${createHash('sha256').update(text).digest('hex')}\n${text}`;
+/** The first line of a cache entry: its key, and the digest of the content that follows. */
+function headOf(key: string, content: Buffer): string {
+  return `${key} ${createHash('sha256').update(content).digest('hex')}\n`;
 }

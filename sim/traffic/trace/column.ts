@@ -1,3 +1,5 @@
+import { mapValues, propertiesOf } from '../../base/collections.ts';
+
 type Numbers =
   Float64Array<ArrayBuffer> | Float32Array<ArrayBuffer> | Int32Array<ArrayBuffer> | Uint8Array<ArrayBuffer>;
 
@@ -68,6 +70,16 @@ export class Column<Values extends Numbers> {
 /** An array that other threads receive without a copy. */
 export function sharedArray<Values extends Numbers>(kind: Kind<Values>, length: number): Values {
   return new kind(new SharedArrayBuffer(length * kind.BYTES_PER_ELEMENT) as unknown as ArrayBuffer);
+}
+
+/** A copy of an object whose typed arrays, and those of its nested objects, are in memory that threads share. */
+export function withSharedArrays<T>(value: T): T {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  if (!ArrayBuffer.isView(value)) return mapValues(propertiesOf(value), withSharedArrays) as T;
+  const numbers = value as ArrayBufferView as Numbers;
+  const shared = sharedArray(value.constructor as Kind<Numbers>, numbers.length);
+  shared.set(numbers);
+  return shared as T;
 }
 
 /** Maximum size. The address space is reserved, not allocated. */
