@@ -3,12 +3,17 @@ import { measuredDevices, modelledDevices } from '../../../../sim/record/hotspot
 import { findPeak, HOT_UTILISATION, hotBucketCount } from '../../../../sim/record/hotspots/spells.ts';
 import { ResourcesByNode, type RunRecord } from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, type TrialLabel } from '../../../answer/findings.ts';
-import { type Clock, countWithNoun, formatMs, formatPercent, formatTimeOn } from '../../../answer/format.ts';
-import { describeCause, describeUtilisation } from '../../../answer/messages/hotspot.ts';
+import { type Clock, formatMs, formatPercent, formatTimeOn } from '../../../answer/format.ts';
+import {
+  countGettingHot,
+  describeCause,
+  describeOtherHeat,
+  describeUtilisation,
+} from '../../../answer/messages/hotspot.ts';
 import { nameNodeResources } from '../../../answer/messages/resources.ts';
 import { usesSubstitutePlacement } from '../../statistics/long-runs.ts';
 import { type DecidedComparison, trialLabelOf } from '../topic.ts';
-import { groupSpells, type SpellGroup } from './groups.ts';
+import { groupSpells, hotDevicesOf, otherHeatOf, type SpellGroup } from './groups.ts';
 import { hotSpellsOf } from './spells.ts';
 
 /** The device with the highest mean utilisation over the time that would have made it hot. */
@@ -30,7 +35,7 @@ const finding = defineFindings({
     format: ({ group, others, trial }: { group: SpellGroup; others: readonly SpellGroup[]; trial: TrialLabel }) => {
       const { names, resource, cause, isOverload } = group;
       const state = `${names.length === 1 ? 'is' : 'are'} ${isOverload ? 'overloaded' : 'hot'}`;
-      const load = describeUtilisation(group) + describeOthers(group, others);
+      const load = describeUtilisation(group) + describeOtherHeat(otherHeatOf(group, others));
       const why = cause ? ` from ${describeCause(cause, resource)}` : '';
       return [`${nameNodeResources(names, resource)} ${state}${why}: ${load}`, trial];
     },
@@ -39,7 +44,7 @@ const finding = defineFindings({
     label: 'where',
     section: 'hotspots',
     format: ({ groups, trial }: { groups: readonly SpellGroup[]; trial: TrialLabel }) => [
-      `${countGettingHot(countDevices(groups), groups)} on evenkeel’s own placement`,
+      `${countGettingHot(hotDevicesOf(groups))} on evenkeel’s own placement`,
       trial,
     ],
   },
@@ -49,21 +54,6 @@ const finding = defineFindings({
     format: ({ trial, ...busiest }: BusiestDevice & { trial: TrialLabel }) => [describeBusiest(busiest), trial],
   },
 });
-
-function describeOthers(first: SpellGroup, others: readonly SpellGroup[]): string {
-  if (others.length === 0) return '';
-  const more = countDevices([first, ...others]) - countDevices([first]);
-  return more === 0 ? ', and at other times' : `, and ${countGettingHot(more, others, 'more ')}`;
-}
-
-function countDevices(groups: readonly SpellGroup[]): number {
-  return new Set(groups.flatMap(({ spells }) => spells.map(({ device }) => device.id))).size;
-}
-
-function countGettingHot(count: number, groups: readonly SpellGroup[], adjective = ''): string {
-  const noun = groups.every(({ resource }) => resource === 'disk') ? 'disk' : 'device';
-  return `${countWithNoun(count, adjective + noun)} ${count === 1 ? 'gets' : 'get'} hot`;
-}
 
 export function describeBusiest(busiest: BusiestDevice): string {
   const { name, resource, busyShare, atMs, forMs, clock, wasWarmUpHot } = busiest;

@@ -1,7 +1,7 @@
 import { groupBy, itemAt, meanOf, sumOf } from '../../../../sim/base/collections.ts';
 import { HOT_UTILISATION, overlapMs } from '../../../../sim/record/hotspots/spells.ts';
 import { type BucketSpan, type HarmSpan, isSameCause, type PartialRecord } from '../../../../sim/record/schema.ts';
-import type { HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
+import type { HotDeviceCount, HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
 import { placeInRun } from '../../statistics/long-runs.ts';
 import { type ExplainedSpell, hotSpellsOf, type Period } from './spells.ts';
 
@@ -89,6 +89,17 @@ export function groupHotspots(record: PartialRecord): SpellGroup[] {
     record,
     spellsOfTrial(record).filter(({ device, isOverload }) => device.hasData && !isOverload),
   );
+}
+
+export function hotDevicesOf(groups: readonly SpellGroup[]): HotDeviceCount {
+  const count = new Set(groups.flatMap(({ spells }) => spells.map(({ device }) => device.id))).size;
+  return { count, areDisks: groups.every(({ resource }) => resource === 'disk') };
+}
+
+/** The devices that only the other groups have; undefined if there are no other groups. */
+export function otherHeatOf(told: SpellGroup, others: readonly SpellGroup[]): HotDeviceCount | undefined {
+  if (others.length === 0) return undefined;
+  return { ...hotDevicesOf(others), count: hotDevicesOf([told, ...others]).count - hotDevicesOf([told]).count };
 }
 
 export function spanOfPeriods(periods: readonly Period[]): HotSpan {

@@ -51,7 +51,7 @@ function compared(baseline: Partial<RunRecord>) {
 it('groups the nodes of one range, and tells remedies from luck and from other traffic', () => {
   const hotspots = [hot('n1', 0.5, 'a1', 'a8'), hot('n2', 0.25, 'a2', 'a9'), hot('n3', 0.2, 'b1', 'b9')];
   const found = analyseHotspot(compared({ hotspots }));
-  expect(found?.hot).toMatchObject({ names: ['n1', 'n2'], harmShare: 0.75 });
+  expect(found?.hot).toMatchObject({ names: ['n1', 'n2'], harmShare: 0.75, others: { count: 1 } });
   expect(found?.remedies?.tried).toMatchObject([
     { variant: 'salted', effect: 'helps', salt: 8 },
     { variant: 'lucky', effect: 'may-help' },

@@ -2,9 +2,10 @@ import { meanOf, sumOf } from '../../../../sim/base/collections.ts';
 import { measuredDevices } from '../../../../sim/record/hotspots/devices.ts';
 import { findHotSpells, overlapMs } from '../../../../sim/record/hotspots/spells.ts';
 import { type Hotspot, isSameCause, type RunRecord } from '../../../../sim/record/schema.ts';
-import type { HeatCause, HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
+import type { HeatCause, HotDeviceCount, HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
 import { placeInRun } from '../../statistics/long-runs.ts';
-import { groupHotspots, spanOfPeriods } from './groups.ts';
+import { groupHotspots, groupSpells, otherHeatOf, spanOfPeriods } from './groups.ts';
+import { type ExplainedSpell, hotSpellsOf } from './spells.ts';
 
 /** Data nodes that are hot, or far over their share of the requests, for one cause. */
 export interface WorstHotNodeGroup {
@@ -15,6 +16,8 @@ export interface WorstHotNodeGroup {
   /** The mean utilisation of these nodes, and of their peers. */
   readonly busy: { readonly share: number; readonly peersShare?: number } & Pick<HotNodeLoad, 'resource'>;
   readonly span: HotSpan;
+  /** What else gets hot in the whole run. */
+  readonly others?: HotDeviceCount | undefined;
   /**
    * `harmShare` and `harmedRequests` count attempts slower than `hotspot.slow`. They rank hotspots, and differ from the
    * clients' slow requests.
@@ -30,9 +33,13 @@ export function findWorstHotNodeGroup(record: RunRecord): WorstHotNodeGroup | nu
   const { cause, spells, names, span, busyShare, resource } = group;
   const peersShare = meanOf(spells.map((spell) => spell.peersShare));
   const busy = { share: busyShare, ...(peersShare !== null && { peersShare }), resource };
+  const untold = hotSpellsOf(record).filter(
+    (spell) => !spell.isInWarmUp && !spells.some((told) => isSame(told, spell)),
+  );
   return {
     names,
     cause,
+    others: otherHeatOf(group, groupSpells(record, untold)),
     isHot: true,
     busy,
     span,
@@ -76,4 +83,8 @@ function harmOf(episodes: Iterable<Hotspot>) {
     ),
     harmedRequests: sumOf(harms, ({ requests }) => requests),
   };
+}
+
+function isSame(a: ExplainedSpell, b: ExplainedSpell): boolean {
+  return a.device.id === b.device.id && a.from === b.from;
 }
