@@ -31,7 +31,9 @@ are also [limits on all faults together](commands.md#limits).
 | target | strikes |
 | --- | --- |
 | \`data-3\` | this node |
-| \`zone:a\`, \`rack:a/1\`, \`host:h1\` | the servers there, not the clients |
+| \`zone:a\`, \`rack:a/1\`, \`host:h1\` | the servers there, not the clients. A host's name alone will do, and so will \`rack:r2\` if only one zone has that rack |
+| \`group:old\` | the disks of this [group of hosts](scenarios.md#hosts-and-groups) |
+| \`host-*\` | the disks of all hosts. \`old-*\` stands for the hosts whose names begin with \`old-\` |
 | \`role:data\`, \`role:client\` | all nodes of this role. \`data-*\` is short for \`role:data\` |
 | \`all\` | all nodes, including the clients |
 | \`servers\` | all nodes but the clients |
