@@ -1,5 +1,3 @@
-import { itemAt } from '../../base/collections.ts';
-
 /**
  * How evenly a load is spread over nodes of given weights. All measures are of load per weight, each node counted by
  * its weight.
@@ -15,16 +13,34 @@ export interface Evenness {
   readonly gini: number;
 }
 
-/** Measures how evenly load is spread. Returns null if there is no load, or no node of positive weight. */
-export function evenness(loads: readonly { readonly load: number; readonly weight: number }[]): Evenness | null {
+type WeightedLoads = readonly { readonly load: number; readonly weight: number }[];
+
+/** The sum of the weights, and the load per weight. Undefined if there is no load, or no node of positive weight. */
+function totalsOf(loads: WeightedLoads): { weight: number; mean: number } | undefined {
   let load = 0;
   let weight = 0;
   for (const node of loads) {
     load += node.load;
     weight += node.weight;
   }
-  if (!(load > 0 && weight > 0)) return null;
-  const mean = load / weight;
+  return load > 0 && weight > 0 ? { weight, mean: load / weight } : undefined;
+}
+
+/** The greatest load per weight over the mean. Unlike the other measures, it needs no sorting. */
+export function weightedPeakToMean(loads: WeightedLoads): number | null {
+  const totals = totalsOf(loads);
+  if (totals === undefined) return null;
+  let peak = 0;
+  for (const { load, weight } of loads) if (weight > 0) peak = Math.max(peak, load / weight);
+  return peak / totals.mean;
+}
+
+/** Measures how evenly load is spread. Returns null if there is no load, or no node of positive weight. */
+export function evenness(loads: WeightedLoads): Evenness | null {
+  const totals = totalsOf(loads);
+  const peakToMean = weightedPeakToMean(loads);
+  if (totals === undefined || peakToMean === null) return null;
+  const { weight, mean } = totals;
   const sorted = loads
     .filter((node) => node.weight > 0)
     .map((node) => ({ relative: node.load / node.weight / mean, weight: node.weight / weight }))
@@ -39,7 +55,7 @@ export function evenness(loads: readonly { readonly load: number; readonly weigh
     below += share;
   }
   return {
-    peakToMean: itemAt(sorted, sorted.length - 1).relative,
+    peakToMean,
     cov: Math.sqrt(Math.max(0, squares - 1)),
     jain: 1 / squares,
     gini: Math.max(0, 1 - lorenz),

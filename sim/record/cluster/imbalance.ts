@@ -1,12 +1,14 @@
 import type { PartitionEntry } from '../../algorithms/cluster-map.ts';
-import { itemAt, recordOf } from '../../base/collections.ts';
+import { recordOf } from '../../base/collections.ts';
+import type { NodeId } from '../../host.ts';
 import type { TimeBuckets } from '../buckets.ts';
 import { roundNullable } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
-import { evenness } from './evenness.ts';
+import { evenness, weightedPeakToMean } from './evenness.ts';
 import type { GaugeSource } from './gauges.ts';
 import { NodeRequestCounter } from './node-load-counter.ts';
 import type { TrackedNode } from './node-table.ts';
+import { PartitionChanges } from './partition-changes.ts';
 import { randomPeakToMean } from './random-peak.ts';
 
 /** A draining node is meant to be empty, so it must not lower the mean. */
@@ -19,26 +21,32 @@ function storedPeakToMean(nodes: readonly TrackedNode[], gauges: Pick<GaugeSourc
   const loads = nodes
     .filter(takesShare)
     .map((node) => ({ load: gauges.storedBytes(node.info.id), weight: node.dataWeight }));
-  return evenness(loads)?.peakToMean ?? null;
+  return weightedPeakToMean(loads);
 }
 
 /**
  * Peak-to-mean of the bytes that the cluster map assigns to each node, which leaves out space that is not freed yet.
  * Falls back to disk usage if the sizes of partitions are unknown.
  */
-export function ownedPeakToMean(
-  nodes: readonly TrackedNode[],
-  gauges: GaugeSource,
-  partitions: readonly PartitionEntry[],
-): number | null {
-  if (gauges.partitionBytes === undefined) return storedPeakToMean(nodes, gauges);
-  const owned = new Map<string, number>();
-  for (let partition = 0; partition < partitions.length; partition++) {
-    const bytes = gauges.partitionBytes(partition);
-    if (bytes === 0) continue;
-    for (const node of itemAt(partitions, partition).replicas) owned.set(node, (owned.get(node) ?? 0) + bytes);
+export class OwnedImbalance {
+  readonly #nodes: readonly TrackedNode[];
+  readonly #gauges: GaugeSource;
+  readonly #owned = new Map<NodeId, number>();
+  readonly #changes = new PartitionChanges((_, { replicas }, bytes) => {
+    for (const node of replicas) this.#owned.set(node, (this.#owned.get(node) ?? 0) + bytes);
+  });
+
+  constructor(nodes: readonly TrackedNode[], gauges: GaugeSource) {
+    this.#nodes = nodes;
+    this.#gauges = gauges;
   }
-  return storedPeakToMean(nodes, { storedBytes: (node) => owned.get(node) ?? 0 });
+
+  peakToMean(partitions: readonly PartitionEntry[]): number | null {
+    const { partitionBytes } = this.#gauges;
+    if (partitionBytes === undefined) return storedPeakToMean(this.#nodes, this.#gauges);
+    this.#changes.update(partitions, partitionBytes);
+    return storedPeakToMean(this.#nodes, { storedBytes: (node) => this.#owned.get(node) ?? 0 });
+  }
 }
 
 /**

@@ -6,8 +6,11 @@ import type { MoveTimeline } from '../moves/timeline.ts';
 import type { RunRecord } from '../schema.ts';
 import type { ClusterHistory } from './cluster-history.ts';
 import type { GaugeSource } from './gauges.ts';
-import { ownedPeakToMean } from './imbalance.ts';
+import { OwnedImbalance } from './imbalance.ts';
 import type { TrackedNode } from './node-table.ts';
+import { PartitionChanges } from './partition-changes.ts';
+
+type Part = 'keptBytes' | 'gainedBytes' | 'givenBytes';
 
 interface Sample extends OwnershipSample, Pick<MoveTimeline, 'bytesByDueMs'> {}
 
@@ -22,6 +25,9 @@ export class OwnedBytesSampler {
   readonly #timeline: MoveTimeline;
   readonly #buckets: TimeBuckets;
   readonly #samples: Sample[] = [];
+  readonly #imbalance: OwnedImbalance;
+  readonly #owned = new Map<NodeId, Record<Part, number>>();
+  readonly #changes = new PartitionChanges((partition, entry, bytes) => this.#count(partition, entry, bytes));
   /**
    * Partitions that held data while on their initial owners. A partition that moved while empty adds nothing to those
    * owners' `givenBytes`.
@@ -40,16 +46,26 @@ export class OwnedBytesSampler {
     this.#history = history;
     this.#timeline = timeline;
     this.#buckets = buckets;
+    this.#imbalance = new OwnedImbalance(nodes, gauges);
+    for (const { info } of nodes) this.#owned.set(info.id, { keptBytes: 0, gainedBytes: 0, givenBytes: 0 });
+  }
+
+  /** The present imbalance of the assigned data. */
+  peakToMean(): number | null {
+    return this.#imbalance.peakToMean(this.#history.partitions);
   }
 
   closeBucket(index: number, nowMs: number): void {
     const { count } = this.#buckets;
     const isDue = (index + 1) % Math.ceil(count / MAX_OWNERSHIP_SAMPLES) === 0 || index + 1 === count;
     if (!isDue || this.#gauges.partitionBytes === undefined) return;
-    const { partitions } = this.#history;
+    this.#changes.update(this.#history.partitions, this.#gauges.partitionBytes);
+    const nodes = this.#nodes.map(({ info, dataWeight, state }) => {
+      const { keptBytes = 0, gainedBytes = 0, givenBytes = 0 } = this.#owned.get(info.id) ?? {};
+      return { keptBytes, gainedBytes, givenBytes, weight: dataWeight, state };
+    });
     const bytesByDueMs = new Map(this.#timeline.bytesByDueMs);
-    const peakToMean = ownedPeakToMean(this.#nodes, this.#gauges, partitions);
-    this.#samples.push({ atMs: nowMs, nodes: this.#ownershipByNode(partitions), peakToMean, bytesByDueMs });
+    this.#samples.push({ atMs: nowMs, nodes, peakToMean: this.peakToMean(), bytesByDueMs });
   }
 
   /** Returns the ownership series, or nothing for real processes, where the sizes of partitions are unknown. */
@@ -60,29 +76,17 @@ export class OwnedBytesSampler {
     return { holdings: { ...ownershipSeriesOf(nodes, this.#samples, this.#timeline), leftBytes } };
   }
 
-  #ownershipByNode(partitions: readonly PartitionEntry[]) {
-    const byId = new Map(
-      this.#nodes.map(({ info, dataWeight, state }) => [
-        info.id,
-        { keptBytes: 0, gainedBytes: 0, givenBytes: 0, weight: dataWeight, state },
-      ]),
-    );
-    const add = (id: NodeId, part: 'keptBytes' | 'gainedBytes' | 'givenBytes', bytes: number) => {
-      const owned = byId.get(id);
+  #count(partition: number, entry: PartitionEntry, bytes: number): void {
+    const add = (id: NodeId, part: Part) => {
+      const owned = this.#owned.get(id);
       if (owned !== undefined) owned[part] += bytes;
     };
-    const first = this.#history.firstMap?.partitions ?? partitions;
-    for (const [partition, entry] of partitions.entries()) {
-      const bytes = this.#gauges.partitionBytes?.(partition) ?? 0;
-      if (bytes === 0) continue;
-      const before = holdersOf(first[partition] ?? entry);
-      const now = holdersOf(entry);
-      for (const id of now) add(id, before.includes(id) ? 'keptBytes' : 'gainedBytes', bytes);
-      const givers = before.filter((id) => !now.includes(id));
-      if (bytes > 0 && (givers.length === 0 || this.#samples.length === 0)) this.#hadData.add(partition);
-      if (this.#hadData.has(partition)) for (const id of givers) add(id, 'givenBytes', bytes);
-    }
-    return [...byId.values()];
+    const before = holdersOf(this.#history.firstMap?.partitions[partition] ?? entry);
+    const now = holdersOf(entry);
+    for (const id of now) add(id, before.includes(id) ? 'keptBytes' : 'gainedBytes');
+    const givers = before.filter((id) => !now.includes(id));
+    if (givers.length === 0 || this.#samples.length === 0) this.#hadData.add(partition);
+    if (this.#hadData.has(partition)) for (const id of givers) add(id, 'givenBytes');
   }
 
   /** Returns the backlog at a sample's time: bytes that already had to move, but were copied only later. */

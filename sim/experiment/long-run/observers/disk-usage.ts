@@ -1,4 +1,4 @@
-import { evenness } from '../../../record/cluster/evenness.ts';
+import { weightedPeakToMean } from '../../../record/cluster/evenness.ts';
 import {
   keptGainedGivenBytes,
   MAX_OWNERSHIP_SAMPLES,
@@ -82,5 +82,5 @@ export function peakToMeanOf(
     const record = state.nodes.get(node.disk.id);
     return record && takesShare(record) ? { load: loadOf(node), weight: record.weight } : [];
   });
-  return evenness(loads)?.peakToMean ?? null;
+  return weightedPeakToMean(loads);
 }

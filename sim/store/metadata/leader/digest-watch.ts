@@ -15,6 +15,8 @@ export class DigestWatch {
   readonly #differsSince = new Map<NodeId, Map<number, number>>();
   /** By node and partition: 1 if its last heartbeat listed the partition. */
   readonly #reported = new Map<NodeId, Uint8Array>();
+  /** What each node's last heartbeat listed. A node of a large cluster lists few of all partitions. */
+  readonly #listed = new Map<NodeId, NonNullable<Heartbeat['digests']>>();
 
   constructor(state: MetadataState, collector: Collector) {
     this.#state = state;
@@ -24,7 +26,9 @@ export class DigestWatch {
   /** Called after a heartbeat's reports were applied. */
   onBeat({ id, digests }: Heartbeat, nowMs: number): void {
     if (digests === undefined) return;
-    const reported = this.#reported.get(id)?.fill(0) ?? new Uint8Array(this.#state.partitions.length);
+    const reported = this.#reported.get(id) ?? new Uint8Array(this.#state.partitions.length);
+    for (const { 0: number } of this.#listed.get(id) ?? []) reported[number] = 0;
+    this.#listed.set(id, digests);
     for (const { 0: number, 1: digest } of digests) {
       reported[number] = 1;
       this.#compare(id, number, digest, nowMs);

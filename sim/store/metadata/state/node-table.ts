@@ -64,6 +64,8 @@ export function because(
 /** The data nodes by id, always visited in the order of ids. */
 export class NodeTable {
   readonly #byId = new Map<NodeId, RegisteredNode>();
+  /** The records in the order of their ids. */
+  readonly #inOrder: RegisteredNode[] = [];
   /** Undefined after a change. Each round of planning reads it several times. */
   #sorted: readonly RegisteredNode[] | undefined;
 
@@ -76,12 +78,19 @@ export class NodeTable {
   }
 
   put(record: RegisteredNode): void {
-    this.#byId.set(record.description.id, record);
+    const { id } = record.description;
+    const known = this.#byId.get(id);
+    if (known !== undefined) this.#inOrder[this.#inOrder.indexOf(known)] = record;
+    else {
+      const before = this.#inOrder.findLastIndex(({ description }) => byName(description.id, id) < 0);
+      this.#inOrder.splice(before + 1, 0, record);
+    }
+    this.#byId.set(id, record);
     this.#sorted = undefined;
   }
 
   all(): readonly RegisteredNode[] {
-    this.#sorted ??= [...this.#byId.values()].sort((a, b) => byName(a.description.id, b.description.id));
+    this.#sorted ??= this.#inOrder.slice();
     return this.#sorted;
   }
 
