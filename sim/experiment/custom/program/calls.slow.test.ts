@@ -1,4 +1,5 @@
-import { existsSync } from 'node:fs';
+import fs, { existsSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { seededStream } from '../../../algorithms/balancers/shared/seeded-stream.ts';
 import { propertiesOf } from '../../../base/collections.ts';
@@ -37,6 +38,19 @@ describe('a program', () => {
     expect(printed.mock.calls.map(([line]) => JSON.parse(line))).toEqual([
       { call: 'create', instance: 0, nowMs: 12.5, reportMs: 2, options: { d: 3, mode: 'x' }, seed },
     ]);
+  });
+
+  it('is called past the wrappers that observe reads, which would capture three call stacks for each pick', () => {
+    const { pick } = started(balancerProgram(''));
+    pick();
+    const wrappers = [vi.spyOn(fs, 'readSync'), vi.spyOn(fs, 'writeSync')];
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      for (const wrapper of wrappers) wrapper.mockRestore();
+      syncBuiltinESMExports();
+    });
+    expect(pick()).toBe('a');
+    for (const wrapper of wrappers) expect(wrapper).not.toHaveBeenCalled();
   });
 
   it('exchanges lines that no pipe holds, in any script, with a byte order mark and CRLF', () => {

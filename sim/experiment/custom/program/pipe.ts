@@ -20,6 +20,12 @@ const RETRY_MS = 0.1;
 const SLEEPER = new Int32Array(new SharedArrayBuffer(4));
 
 /**
+ * These are taken before a worker thread wraps the functions of `fs` to observe what custom code reads. The wrappers
+ * capture a call stack, which takes several times as long as the whole call of a program.
+ */
+const { readSync, writeSync } = fs;
+
+/**
  * A synchronous, line-based connection to one process of a program. It uses named pipes, which Node can read
  * synchronously.
  */
@@ -106,7 +112,7 @@ export class Pipe {
     let sent = 0;
     for (let stalledMs = 0; sent < bytes.length && stalledMs < TICK_MS / 2; ) {
       try {
-        sent += fs.writeSync(this.#ends.input, bytes, sent);
+        sent += writeSync(this.#ends.input, bytes, sent);
         stalledMs = 0;
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
@@ -121,7 +127,7 @@ export class Pipe {
 
   /** Reads the program's output. Blocks for at most one tick, since the supervisor writes a marker at every tick. */
   #read(): void {
-    let text = this.#buffer.toString('latin1', 0, fs.readSync(this.#ends.output, this.#buffer));
+    let text = this.#buffer.toString('latin1', 0, readSync(this.#ends.output, this.#buffer));
     if (text === '' || text.includes(EXIT_MARKER)) this.#hasEnded = true;
     if (this.#hasEnded || text.includes(TICK_MARKER)) {
       text = text.replaceAll(TICK_MARKER, '').replaceAll(EXIT_MARKER, '');
@@ -136,9 +142,9 @@ export class Pipe {
 
   #readErrors(): void {
     const { errors } = this.#ends;
-    if (fs.readSync(errors, this.#buffer, 0, 1, this.#errorPosition) === 0) return;
+    if (readSync(errors, this.#buffer, 0, 1, this.#errorPosition) === 0) return;
     const from = Math.max(this.#errorPosition, fs.fstatSync(errors).size - MAX_ERROR_BYTES);
-    const count = fs.readSync(errors, this.#buffer, 0, MAX_ERROR_BYTES, from);
+    const count = readSync(errors, this.#buffer, 0, MAX_ERROR_BYTES, from);
     this.#errors = Buffer.concat([this.#errors, this.#buffer.subarray(0, count)]).subarray(-MAX_ERROR_BYTES);
     this.#errorPosition = from + count;
     if (this.#errorPosition < MAX_ERROR_BYTES) return;
