@@ -18,10 +18,13 @@ import { isLoadedPlugin } from '../../experiment/custom/plugins.ts';
 import { type Config, readConfig } from '../../experiment/scenario/file/config.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
+import { isCheckout } from '../../installation.ts';
+import { runnerOptionsOf } from '../compare/run.ts';
 import { COSTS } from '../traits/costs.ts';
 import { Examiner } from '../traits/examiner.ts';
 import { failedTraits, TRAITS_VERSION } from '../traits/measure.ts';
-import type { Source } from '../traits/worker.ts';
+import type { VariantSource } from '../traits/worker.ts';
+import { measureTraitsCached } from './cached-traits.ts';
 import type { RenewedBaseline } from './renewed-baselines.ts';
 import type { Worktree } from './revision/worktree.ts';
 import type { Runner, Suite, SuiteOptions } from './suite.ts';
@@ -35,7 +38,8 @@ interface AlgorithmUse {
   readonly variant: string;
   readonly family: Family;
   readonly algorithm: string;
-  readonly source: Source;
+  readonly isProgram: boolean;
+  readonly source: VariantSource;
 }
 
 /** One algorithm with one set of options, and its first use in each scenario. */
@@ -43,6 +47,8 @@ type Uses = readonly [AlgorithmUse, ...AlgorithmUse[]];
 
 export interface TraitPlan extends Pick<Runner, 'note' | 'interrupt'> {
   readonly algorithms: readonly Uses[];
+  /** Folder of the cache; undefined if it is off. */
+  readonly cache: string | undefined;
   /**
    * The traits that may get worse. Undefined if the configuration does not mention traits: no trait then fails the
    * gate.
@@ -64,17 +70,30 @@ export interface TraitFindings {
 }
 
 /** @throws UserError if the configuration names a trait that does not exist */
-export async function planTraits(root: string, { plans }: Suite, { note, interrupt }: Runner): Promise<TraitPlan> {
+export async function planTraits(
+  root: string,
+  { plans }: Suite,
+  suiteOptions: SuiteOptions,
+  { note, interrupt }: Runner,
+): Promise<TraitPlan> {
   const { traits } = await readConfig(root);
   const uses = plans.flatMap(({ loaded, variants }) =>
     variants.flatMap((variant) =>
       families.flatMap((family) => {
         const { name: part, options } = resolveVariant(loaded, variant).scenario.cluster[family];
         if (traits === false || !isLoadedPlugin(part)) return [];
-        const { name: algorithm, file } = part.origin;
+        const { name: algorithm, file, program } = part.origin;
         const source = { root, family, scenario: loaded.file, variant };
         const key = JSON.stringify([family, file, algorithm, options]);
-        return { key, scenario: loaded.scenario.name, variant, family, algorithm, source };
+        return {
+          key,
+          scenario: loaded.scenario.name,
+          variant,
+          family,
+          algorithm,
+          isProgram: program !== undefined,
+          source,
+        };
       }),
     ),
   );
@@ -82,7 +101,8 @@ export async function planTraits(root: string, { plans }: Suite, { note, interru
     const [first, ...others] = all.filter((use) => use === all.find(({ scenario }) => scenario === use.scenario));
     return first === undefined ? [] : [[first, ...others]];
   });
-  return { algorithms, except: parseTraitExceptions(traits), note, interrupt };
+  const { cache } = runnerOptionsOf(root, suiteOptions);
+  return { algorithms, cache, except: parseTraitExceptions(traits), note, interrupt };
 }
 
 function parseTraitExceptions(traits: Config['traits']): readonly string[] | undefined {
@@ -158,15 +178,21 @@ export async function traitsAgainstRevision(
       if (earlier === undefined) continue;
       const { use, source, kind } = earlier;
       const { algorithm } = use;
-      plan.note(`traits of ${algorithm}, before and now`);
-      const measuring = base.traitsOf(source);
+      const measuring = measureTraits(plan, use);
       if (options.jobs === 1) await measuring;
-      const [before, now] = await Promise.all([measuring, head.traitsOf(use.source)]);
+      const [now, before] = await Promise.all([
+        measuring,
+        measureTraitsCached(source, {
+          // In evenkeel's checkout the algorithm imports that revision's evenkeel, which no key covers.
+          cache: isCheckout(use.source.root) ? undefined : plan.cache,
+          isOtherRevision: true,
+          interrupt: tree.interrupt,
+          onMeasure: () => plan.note(`traits of ${algorithm} at ${tree.commit}`),
+        }),
+      ]);
       const accepted = traitsAcceptedSince(renewed.get(use.scenario), use, now);
       const costs: TraitChange[] = [];
-      const nowKind = await head.kindOf(use.source);
-      if (kind === 'program' || ('answer' in nowKind && nowKind.answer === 'program'))
-        findings.notes.push(`${algorithm}: the cost of a program is not judged`);
+      if (kind === 'program' || use.isProgram) findings.notes.push(`${algorithm}: the cost of a program is not judged`);
       else if (options.wallClock) {
         plan.note(`cost of ${algorithm}, in turns`);
         const race = await raceCosts({ examiner: base, source }, { examiner: head, source: use.source });
@@ -223,12 +249,10 @@ function traitsAcceptedSince(renewed: RenewedBaseline | undefined, use: Algorith
 }
 
 function measureTraits(
-  { note, interrupt }: TraitPlan,
+  { cache, note, interrupt }: TraitPlan,
   { algorithm, source }: AlgorithmUse,
 ): Promise<readonly MeasuredTrait[]> {
-  note(`traits of ${algorithm}`);
-  const examiner = new Examiner(interrupt);
-  return examiner.traitsOf(source).finally(() => examiner.stop());
+  return measureTraitsCached(source, { cache, interrupt, onMeasure: () => note(`traits of ${algorithm}`) });
 }
 
 function baselineKey({ variant, family }: AlgorithmUse): string {

@@ -8,9 +8,9 @@ import { v8FlagsIfSupported } from '../../experiment/platform.ts';
 import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
 import { formatTimeLimit } from '../../experiment/watchdog/time-budget.ts';
 import { failedTraits } from './measure.ts';
-import type { Kind, Source, Task, TraitReply, TraitRequest } from './worker.ts';
+import type { Kind, ObservedInputs, Source, Task, TraitReply, TraitRequest } from './worker.ts';
 
-const WORKER = 'sim/studies/traits/worker.ts';
+export const TRAITS_WORKER = 'sim/studies/traits/worker.ts';
 /**
  * V8's background compiler is turned off: it allocates and frees up to 400 kB at any time, and lags on a busy machine.
  */
@@ -48,6 +48,19 @@ export class Examiner {
     return traits;
   }
 
+  /**
+   * Measures on a new thread, and also reports what the code loaded and read. `inputs` is undefined if that is not
+   * known. Costs are sampled without this, since observing slows each read.
+   */
+  async observedTraitsOf(source: Source) {
+    await this.stop();
+    const lostBefore = this.#lostThreads;
+    await this.#ask(source, 'observe');
+    const traits = await this.traitsOf(source);
+    const reply = this.#lostThreads === lostBefore ? await this.#ask<ObservedInputs>(source, 'inputs') : undefined;
+    return { traits, inputs: reply !== undefined && 'answer' in reply ? reply.answer : undefined };
+  }
+
   /** One sample of a cost, in ms or bytes. */
   sample(source: Source, cost: string): Promise<TraitReply<number>> {
     return this.#ask(source, { cost });
@@ -63,7 +76,7 @@ export class Examiner {
 
   async #ask<Answer>(source: Source, question: TraitRequest): Promise<TraitReply<Answer>> {
     this.#interrupt.throwIfAborted();
-    this.#thread ??= WorkerPool.of(WORKER, 1);
+    this.#thread ??= WorkerPool.of(TRAITS_WORKER, 1);
     const thread = await this.#thread;
     let hang: string | undefined;
     const stop = () => void this.stop();

@@ -4,7 +4,14 @@ import { messageOf } from '../../base/errors.ts';
 import { publishWatchdogStateTo } from '../../experiment/custom/call-guard.ts';
 import { forbidNondeterminism } from '../../experiment/custom/forbidden.ts';
 import { withClusterPluginsLoaded } from '../../experiment/custom/load-plugins.ts';
+import { type ObservedImport, observedImports } from '../../experiment/custom/modules/observed-imports.ts';
+import {
+  type ExternalRead,
+  observeExternalReads,
+  recordedExternalReads,
+} from '../../experiment/custom/modules/observed-reads.ts';
 import { isLoadedPlugin } from '../../experiment/custom/plugins.ts';
+import { resolvedVariantDigest } from '../../experiment/runner/resolved-digest.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { costSampler } from './cost-sampler.ts';
@@ -17,7 +24,19 @@ export type Source = { readonly root: string; readonly family: Family } & (
   | { readonly name: string; readonly options?: object | undefined }
 );
 
-export type TraitRequest = { readonly trait: number } | { readonly cost: string } | 'kind' | 'stop';
+export type VariantSource = Extract<Source, { readonly variant: string }>;
+
+/** `observe` starts to record what `inputs` reports. It must come first, since code may read while it loads. */
+export type TraitRequest =
+  { readonly trait: number } | { readonly cost: string } | 'kind' | 'observe' | 'inputs' | 'stop';
+
+/** What a thread has loaded and read, which decides whether its traits may be cached. */
+export interface ObservedInputs {
+  /** The digest of the source's variant, as the thread resolved it. */
+  readonly resolved: string | undefined;
+  readonly reads: readonly ExternalRead[];
+  readonly imports: readonly ObservedImport[];
+}
 
 export interface Task {
   readonly source: Source;
@@ -32,6 +51,7 @@ export type TraitReply<Answer> = { readonly answer: Answer } | { readonly failur
 
 interface Loaded {
   readonly choice: Choice;
+  readonly resolved?: string;
   readonly measurements: readonly (() => MeasuredTrait)[];
   readonly samplers: Map<string, () => number>;
 }
@@ -43,6 +63,7 @@ export default async function answerTask({ source, question, watchdogState }: Ta
   forbidNondeterminism();
   silenceConsole();
   publishWatchdogStateTo(watchdogState);
+  if (question === 'observe') return { answer: observeExternalReads() };
   try {
     const key = JSON.stringify(source);
     const algorithm = loaded.get(key) ?? (await loadAlgorithm(source));
@@ -53,7 +74,13 @@ export default async function answerTask({ source, question, watchdogState }: Ta
   }
 }
 
-function answerQuestion(family: Family, { choice, measurements, samplers }: Loaded, question: TraitRequest): unknown {
+function answerQuestion(
+  family: Family,
+  { choice, resolved, measurements, samplers }: Loaded,
+  question: Exclude<TraitRequest, 'observe'>,
+): unknown {
+  if (question === 'inputs')
+    return { resolved, reads: recordedExternalReads(), imports: observedImports() } satisfies ObservedInputs;
   const origin = isLoadedPlugin(choice.name) ? choice.name.origin : undefined;
   if (question === 'stop') return origin?.program?.stop();
   if (question === 'kind') return (origin ? (origin.program ? 'program' : 'module') : 'shipped') satisfies Kind;
@@ -66,17 +93,19 @@ function answerQuestion(family: Family, { choice, measurements, samplers }: Load
 }
 
 async function loadAlgorithm(source: Source): Promise<Loaded> {
-  const choice = await choiceOf(source);
-  return { choice, measurements: measurementsOf(source.family, choice), samplers: new Map() };
+  const found = await findChoice(source);
+  return { ...found, measurements: measurementsOf(source.family, found.choice), samplers: new Map() };
 }
 
-async function choiceOf(source: Source): Promise<Choice> {
+async function findChoice(source: Source): Promise<Pick<Loaded, 'choice' | 'resolved'>> {
   const { root, family } = source;
-  if ('scenario' in source)
-    return resolveVariant(await loadScenario(root, source.scenario, []), source.variant).scenario.cluster[family];
+  if ('scenario' in source) {
+    const variant = resolveVariant(await loadScenario(root, source.scenario, []), source.variant);
+    return { choice: variant.scenario.cluster[family], resolved: resolvedVariantDigest(variant) };
+  }
   const { name, options } = source;
   const cluster = await withClusterPluginsLoaded({ [family]: { name, options } }, join(root, family), root);
-  return (cluster as Record<Family, Choice>)[family];
+  return { choice: (cluster as Record<Family, Choice>)[family] };
 }
 
 /** Measuring makes a million calls, so an algorithm's own console output would bury the answer. */
