@@ -18,7 +18,6 @@ import {
   writes,
 } from '../../experiment/full-stack.bench.ts';
 import { runLongRunBench } from '../../experiment/long-run.bench.ts';
-import { runProgramBench } from '../../experiment/program.bench.ts';
 import { loadNativeChecksum } from '../../live/serve/native-checksum.ts';
 import { largeGet } from '../../live/serve/serve.bench.ts';
 import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../../simulator/kernel/kernel.bench.ts';
@@ -28,7 +27,8 @@ import { runCausesBench } from '../../studies/causes/causes.bench.ts';
 import { runWhatIfBench } from '../../studies/what-if/what-if.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../../traffic/trace/read-trace.bench.ts';
 import { runLiveBench } from './live.bench.ts';
-import { realSizeQuestions, timeQuestions } from './questions.bench.ts';
+import { largeClusterQuestions, programQuestions, realSizeQuestions, timeQuestions } from './questions.bench.ts';
+import { runUnchangedBench } from './unchanged.bench.ts';
 
 /** `npm run bench -- [group…]`: runs benchmark groups by name, the usual ones if none is named. */
 
@@ -102,11 +102,22 @@ const GROUPS: readonly BenchmarkGroup[] = [
     run: async () => `${await questionsTable(realSizeQuestions)}\n${await runLongRunBench()}`,
   },
   {
-    name: 'programs',
-    about: 'web-day with a Python balancer against its twin',
+    name: 'large-clusters',
+    about: 'a long run on 1,000 disks and an ordinary run on 500, timed like the questions',
     alone: true,
-    nodeOptions: NURSERY,
-    run: runProgramBench,
+    run: () => questionsTable(largeClusterQuestions),
+  },
+  {
+    name: 'unchanged',
+    about: 'a run on a long log, and the gate with a custom balancer: with an empty cache, and again',
+    alone: true,
+    run: runUnchangedBench,
+  },
+  {
+    name: 'programs',
+    about: 'web-day with a Python balancer and with its twin, timed like the questions',
+    alone: true,
+    run: () => questionsTable(programQuestions),
   },
   { name: 'backends', about: 'compare backends on a day of 2 million requests', alone: true, run: runBackendsBench },
   { name: 'causes', about: 'drawn scenarios whose harmful entry replays find', alone: true, run: runCausesBench },
@@ -373,7 +384,7 @@ function find(name: string): BenchmarkGroup | undefined {
 }
 
 function unknown(name: string): string {
-  const list = GROUPS.map((group) => `  ${group.name.padEnd(12)}${group.about}`).join('\n');
+  const list = GROUPS.map((group) => `  ${group.name.padEnd(16)}${group.about}`).join('\n');
   return `unknown benchmark group "${name}"${didYouMean(
     name,
     GROUPS.map((group) => group.name),

@@ -12,7 +12,8 @@ import { NOT_PASSED } from '../failure.ts';
 /** The words of each command's line that say which question it is, since another checkout may ask it otherwise. */
 const QUESTION =
   /--failures|--sweep|--drain|--lose(?: each)?|--balancers|backends|hot-spot|rack-loss|capacity|traits|duel|durability|gate/g;
-const WITHOUT_CACHE = /\b(traits|duel|what-if|durability)\b/;
+/** Commands that use no cache, or name their own. */
+const WITHOUT_CACHE = /\b(traits|duel|what-if|durability)\b|--cache /;
 
 /** Short enough that both checkouts meet the same changes of the machine's speed. */
 const TURN_MS = 200;
@@ -48,7 +49,9 @@ function hasPage(out: string): boolean {
 }
 
 /** The processor seconds of each command. Only one of them runs at any moment. */
-async function timeInTurns(commands: readonly (readonly [checkout: string, command: string])[]): Promise<number[]> {
+export async function timeInTurns(
+  commands: readonly (readonly [checkout: string, command: string])[],
+): Promise<number[]> {
   const out = mkdtempSync(join(tmpdir(), 'evenkeel-questions-'));
   const runs = commands.map(([checkout, command], i) => start(checkout, command, join(out, String(i))));
   // Ctrl-C does not reach the other process groups.
@@ -76,10 +79,24 @@ function withFlags(command: string, out: string): string {
 
 type Timing = readonly [question: string, ours: number, theirs: number | undefined];
 
+function runsOf(names: readonly string[], options = ''): ReadonlyMap<string, string> {
+  const fileOf = (name: string) => join(import.meta.dirname, 'testdata', `${name}.yaml`);
+  return new Map(names.map((name) => [name, `npm run scenario -- '${fileOf(name)}' ${options}`]));
+}
+
 /** Long runs on flash with writes, on many hard disks, and with large objects. */
-export function realSizeQuestions(): ReadonlyMap<string, string> {
-  const commandFor = (name: string) => `npm run scenario -- '${join(import.meta.dirname, 'testdata', name)}.yaml'`;
-  return new Map(['writes', 'hdd', 'large'].map((name) => [name, commandFor(name)]));
+export const realSizeQuestions = () => runsOf(['writes', 'hdd', 'large']);
+
+export const largeClusterQuestions = () => runsOf(['thousand-disks', '500-nodes'], '--no-causes');
+
+/** One balancer in two languages. */
+export function programQuestions(): ReadonlyMap<string, string> {
+  const commandFor = (ending: string) =>
+    `npm run compare -- web-day --seeds 1 --no-causes --balancers scenarios/examples/twins/fewest-open.${ending}`;
+  return new Map([
+    ['TypeScript', commandFor('ts')],
+    ['Python', commandFor('py')],
+  ]);
 }
 
 /** By question: processor seconds in this checkout and, in turns with it, in another one that asks it too. */

@@ -74,7 +74,7 @@ async function measureLog(file: string): Promise<LargeLogFigures> {
 }
 
 /** Every fifth request is for a new key, the others for known ones by a Zipf law; one line in a hundred is late. */
-async function writeLog(file: string, requests: number): Promise<void> {
+export async function writeLog(file: string, requests: number): Promise<void> {
   const out = createWriteStream(file);
   let text = '';
   for (let i = 0; i < requests; i++) {
