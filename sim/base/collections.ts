@@ -48,8 +48,14 @@ export function propertiesOf(value: unknown): Readonly<Record<PropertyKey, unkno
 
 /** The mean of the values that are present; null if none is. */
 export function meanOf(values: readonly (number | null)[]): number | null {
-  const present = values.filter((value) => value !== null);
-  return present.length === 0 ? null : present.reduce((sum, value) => sum + value, 0) / present.length;
+  let sum = 0;
+  let count = 0;
+  for (const value of values) {
+    if (value === null) continue;
+    sum += value;
+    count++;
+  }
+  return count === 0 ? null : sum / count;
 }
 
 /** The fractional parts of the golden ratio's multiples spread evenly over [0, 1), and match no period in the input. */

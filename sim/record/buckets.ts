@@ -55,3 +55,11 @@ export class TimeBuckets {
     return new Array<number | null>(this.count).fill(null);
   }
 }
+
+/**
+ * Sets a value in a series of zeros. Most nodes of a large cluster are idle in most buckets, and each of their series
+ * lies elsewhere in memory, so a write that is left out saves a cache miss.
+ */
+export function setUnlessZero(series: number[], index: number, value: number): void {
+  if (value !== 0) series[index] = value;
+}

@@ -9,7 +9,6 @@ import type { MoveTimeline, TimelineTransfer } from '../moves/timeline.ts';
 import { roundTime } from '../round.ts';
 import { DECISION_BY_OPERATOR, type DecisionRecord, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
-import { findDomainCrowding } from './crowding.ts';
 import { RedundancyTracker } from './durability.ts';
 import type { InjectedDamage } from './injected-damage.ts';
 import type { TransferLedger } from './ledger.ts';
@@ -194,7 +193,6 @@ export class ClusterHistory {
       ...this.#durability.finish(observedUntilMs),
       elections: this.#elections,
       decisions,
-      crowding: this.#firstMap && this.#map ? findDomainCrowding(this.#firstMap, this.#map) : [],
       leaders: this.#leaders.entries,
       epochs: this.#epochs.entries,
     };

@@ -5,7 +5,7 @@ type CountBytes = (partition: number, entry: PartitionEntry, bytes: number) => v
 
 /**
  * Keeps sums over all partitions up to date, by counting again only those whose owners or size have changed. Sizes are
- * whole numbers, so the sums stay exact.
+ * whole numbers, so the sums stay exact. A cluster never loses partitions.
  */
 export class PartitionChanges {
   readonly #count: CountBytes;

@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/collections.ts';
-import type { TimeBuckets } from '../buckets.ts';
+import { setUnlessZero, type TimeBuckets } from '../buckets.ts';
 import type { ResourceRecord } from '../schema.ts';
 import type { GaugeSource, LinkGauge } from './gauges.ts';
 import type { NodeSeries } from './node-series.ts';
@@ -37,7 +37,8 @@ export class ResourceSeries {
   closeBucket(index: number, nowMs: number): void {
     for (const link of this.#links) {
       const { busyMs } = link.gauge;
-      link.series.utilisation[index] = Math.min(1, Math.max(0, busyMs - link.lastBusyMs) / (nowMs - this.#lastMs));
+      const share = Math.min(1, Math.max(0, busyMs - link.lastBusyMs) / (nowMs - this.#lastMs));
+      setUnlessZero(link.series.utilisation, index, share);
       link.lastBusyMs = busyMs;
     }
     this.#lastMs = nowMs;

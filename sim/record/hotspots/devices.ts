@@ -78,8 +78,19 @@ function deviceOfNode(node: NodeRecord, poolSize: number): Device {
   };
 }
 
+/** Many parts of a report read them, and 1,000 disks have a million values. */
+const known = new WeakMap<ModelledLoad, { holdings: LongRunRecord['holdings']; loads: DeviceLoads<ModelledDevice> }>();
+
 /** The disks, links and uplinks of the data nodes over a whole long run. */
 export function modelledDevices(load: ModelledLoad, holdings: LongRunRecord['holdings']): DeviceLoads<ModelledDevice> {
+  const earlier = known.get(load);
+  if (earlier !== undefined && earlier.holdings === holdings) return earlier.loads;
+  const loads = devicesOfFlows(load, holdings);
+  known.set(load, { holdings, loads });
+  return loads;
+}
+
+function devicesOfFlows(load: ModelledLoad, holdings: LongRunRecord['holdings']): DeviceLoads<ModelledDevice> {
   const { widthMs, endMs } = load;
   const states = new Map(holdings?.nodes.map(({ id, state }) => [id, state]));
   const samples = load.requestsPerS.map((_, i) => holdings?.atMs.findLastIndex((ms) => ms <= (i + 0.5) * widthMs) ?? 0);

@@ -71,6 +71,7 @@ export class DigestWatch {
   forget(node: NodeId): void {
     this.#differsSince.delete(node);
     this.#reported.delete(node);
+    this.#listed.delete(node);
   }
 
   #compare(node: NodeId, number: number, digest: number, nowMs: number): void {
