@@ -1,3 +1,4 @@
+import type { NodeId } from '../host.ts';
 import type { PartitionEntry } from './cluster-map.ts';
 
 type Entries = readonly PartitionEntry[];
@@ -29,4 +30,22 @@ export function changedPartitions(before: Entries, after: Entries): readonly num
   const length = Math.max(before.length, after.length);
   for (let number = 0; number < length; number++) if (before[number] !== after[number]) numbers.push(number);
   return numbers;
+}
+
+const knownOwners = new WeakMap<Entries, ReadonlyMap<NodeId, readonly number[]>>();
+
+/** The numbers of a node's partitions, in order. Nodes that fail together share one walk over the map. */
+export function partitionsOwnedBy(entries: Entries, node: NodeId): readonly number[] {
+  const known = knownOwners.get(entries);
+  if (known !== undefined) return known.get(node) ?? [];
+  const byOwner = new Map<NodeId, number[]>();
+  entries.forEach(({ replicas }, number) => {
+    for (const id of replicas) {
+      const owned = byOwner.get(id);
+      if (owned === undefined) byOwner.set(id, [number]);
+      else owned.push(number);
+    }
+  });
+  knownOwners.set(entries, byOwner);
+  return byOwner.get(node) ?? [];
 }

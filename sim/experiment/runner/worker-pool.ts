@@ -7,8 +7,11 @@ import { V8_FLAGS } from './v8-flags.ts';
 /** The entry point of trial workers. It imports all code that affects a record. */
 export const WORKER_ENTRY_PATH = 'sim/experiment/runner/worker-entry.mjs';
 
-/** The size of V8's young generation. A trial makes much short-lived garbage, so this saves a quarter of its time. */
-const YOUNG_GENERATION_MB = 64;
+/**
+ * The size to which V8's young generation may grow. A trial makes much short-lived garbage, so this saves a quarter of
+ * its time.
+ */
+const YOUNG_GENERATION_MB = 192;
 
 /** A pool of threads, each of which runs one task at a time by calling a program's default export. */
 export class WorkerPool<Task, Result> extends Piscina<Task, Result> {

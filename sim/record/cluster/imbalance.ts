@@ -87,8 +87,11 @@ export class ImbalanceRecorder {
     this.#series = recordOf([...MEASURES, 'random', 'storedPeakToMean'], () => buckets.gaps());
   }
 
-  closeBucket(index: number, nowMs: number): void {
+  sampleStoredBytes(index: number): void {
     this.#series.storedPeakToMean[index] = roundNullable(storedPeakToMean(this.#nodes, this.#gauges));
+  }
+
+  closeBucket(index: number, nowMs: number): void {
     if (!this.#windowEnds.has(index + 1)) return;
     const from = this.#windowStart;
     const to = index + 1;

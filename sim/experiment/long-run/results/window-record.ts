@@ -8,13 +8,14 @@ export function withoutWindowArtefacts(
   { owners }: LongRunSnapshot,
   replicaBytes: number,
 ): RunRecord {
-  const { forcedSpread, refusals, moveSteps, moveTime, ...rest } = record;
+  const { workLeft, crowding, forcedSpread, refusals, holdings, moveSteps, moveTime, ...rest } = record;
   const { nodes, buckets, imbalance, ledger } = record;
   const constant = <T>(value: T) => new Array<T>(buckets.count).fill(value);
   const owned = new Map<NodeId, number>();
   for (const id of owners.flat()) owned.set(id, (owned.get(id) ?? 0) + replicaBytes);
   return {
     ...rest,
+    ...(rest.notices && { notices: rest.notices.filter(({ kind }) => kind !== 'copies-together') }),
     nodes: nodes.map((node) => ({
       ...node,
       series: { ...node.series, storedBytes: constant(owned.get(node.id) ?? 0) },
