@@ -13,10 +13,8 @@ export class DigestWatch {
   readonly #collector: Collector;
   /** The time since which a reported digest has differed from the expected one, by node and partition. */
   readonly #differsSince = new Map<NodeId, Map<number, number>>();
-  /** By node and partition: 1 if its last heartbeat listed the partition. */
-  readonly #reported = new Map<NodeId, Uint8Array>();
-  /** What each node's last heartbeat listed. A node of a large cluster lists few of all partitions. */
-  readonly #listed = new Map<NodeId, NonNullable<Heartbeat['digests']>>();
+  /** By node: the partitions that its last heartbeat listed. */
+  readonly #reported = new Map<NodeId, ReadonlySet<number>>();
 
   constructor(state: MetadataState, collector: Collector) {
     this.#state = state;
@@ -26,15 +24,12 @@ export class DigestWatch {
   /** Called after a heartbeat's reports were applied. */
   onBeat({ id, digests }: Heartbeat, nowMs: number): void {
     if (digests === undefined) return;
-    const reported = this.#reported.get(id) ?? new Uint8Array(this.#state.partitions.length);
-    for (const { 0: number } of this.#listed.get(id) ?? []) reported[number] = 0;
-    this.#listed.set(id, digests);
-    for (const { 0: number, 1: digest } of digests) {
-      reported[number] = 1;
-      this.#compare(id, number, digest, nowMs);
-    }
+    const before = this.#reported.get(id);
+    const isSame = before?.size === digests.length && digests.every(({ 0: number }) => before.has(number));
+    const reported = isSame ? before : new Set(digests.map(({ 0: number }) => number));
+    for (const { 0: number, 1: digest } of digests) this.#compare(id, number, digest, nowMs);
     for (const number of this.#differsSince.get(id)?.keys() ?? []) {
-      if (reported[number] === 0) this.#compare(id, number, 0, nowMs);
+      if (!reported.has(number)) this.#compare(id, number, 0, nowMs);
     }
     this.#reported.set(id, reported);
   }
@@ -50,7 +45,7 @@ export class DigestWatch {
       if (partition.blocks.size + partition.garbage.size === 0) continue;
       for (const node of partition.holders()) {
         const reported = this.#reported.get(node);
-        if (reported?.[partition.number] === 0) this.#compare(node, partition.number, 0, nowMs);
+        if (reported?.has(partition.number) === false) this.#compare(node, partition.number, 0, nowMs);
       }
     }
   }
@@ -63,7 +58,7 @@ export class DigestWatch {
   /** Whether the node's last heartbeat showed the partition as expected. */
   agrees(node: NodeId, partition: Partition): boolean {
     const reported = this.#reported.get(node);
-    if (reported?.[partition.number] === 0) return this.#matches(partition, node, 0);
+    if (reported?.has(partition.number) === false) return this.#matches(partition, node, 0);
     return reported !== undefined && this.#differsSince.get(node)?.has(partition.number) !== true;
   }
 
@@ -71,7 +66,6 @@ export class DigestWatch {
   forget(node: NodeId): void {
     this.#differsSince.delete(node);
     this.#reported.delete(node);
-    this.#listed.delete(node);
   }
 
   #compare(node: NodeId, number: number, digest: number, nowMs: number): void {
