@@ -39,7 +39,7 @@ process.on('exit', () => {
 export async function writeAtomically(
   file: string,
   contents: string | Uint8Array | Iterable<string>,
-  { sync = true }: { readonly sync?: boolean } = {},
+  { sync = true, mode }: { readonly sync?: boolean; readonly mode?: number | undefined } = {},
 ): Promise<void> {
   try {
     const path = await realpath(file).catch(() => resolve(file));
@@ -50,7 +50,7 @@ export async function writeAtomically(
     const part = `${path}.${process.pid}-${threadId}-${written++}`;
     unfinished.add(part);
     try {
-      const handle = await open(part, 'w', earlier?.mode);
+      const handle = await open(part, 'w', earlier?.mode ?? mode);
       try {
         await writeFile(handle, contents);
         // Keeping the owner is best effort: it needs privileges, and a file system with owners.

@@ -5,7 +5,11 @@ type Replay = NonNullable<Comparison['replay']>;
 
 /** Describes a trace's replay: `61 min of access.log replayed in 40 s, 91 × faster`. */
 export function describeTraceReplay({ trace, fromMs, lengthMs, playedMs, times, timeScale }: Replay): string {
-  const part = `${formatMs(lengthMs)} of ${shorten(trace.split(/[\\/]/).at(-1) ?? trace)}${fromMs > 0 ? `, from ${formatMs(fromMs)} on,` : ''}`;
+  // A shell names a pipe by a number, as in /dev/fd/63.
+  const name = /^\/(dev|proc\/self)\/fd\/\d+$/.test(trace)
+    ? 'the piped log'
+    : shorten(trace.split(/[\\/]/).at(-1) ?? trace);
+  const part = `${formatMs(lengthMs)} of ${name}${fromMs > 0 ? `, from ${formatMs(fromMs)} on,` : ''}`;
   const again = times > 1.05 ? ` ${formatNumber(times, 2)} times over` : '';
   const pace =
     timeScale === 1

@@ -1,12 +1,12 @@
-import { readdirSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
+import { readdirSync, statSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { folderForTest } from '../../testdata/folders.ts';
 import { formatNamed } from '../../traffic/readers/registry.ts';
 import { readTrace } from '../../traffic/trace/read-trace.ts';
 import { summariseTrace } from '../../traffic/trace/summarise-trace.ts';
-import { keepReadLogsIn, readTraceOnce, summariseTraceOnce } from '../../traffic/trace/trace-cache.ts';
-import { logStoreIn } from './cached-logs.ts';
+import * as once from '../../traffic/trace/trace-cache.ts';
+import { withCachedLogs } from './cached-logs.ts';
 
 const LOG = '0 REST.GET.OBJECT a 5\n1000 REST.PUT.OBJECT ü/b 7\n2500 REST.GET.OBJECT a 5 1 3\n';
 
@@ -18,9 +18,12 @@ const onProgress = (share: number) => {
 beforeEach(() => {
   cache = folderForTest();
   parsed = 0;
-  keepReadLogsIn(logStoreIn(cache));
 });
-afterEach(() => keepReadLogsIn(undefined));
+
+const readTraceOnce: typeof once.readTraceOnce = (...all) =>
+  withCachedLogs('.', cache, () => once.readTraceOnce(...all));
+const summariseTraceOnce: typeof once.summariseTraceOnce = (...all) =>
+  withCachedLogs('.', cache, () => once.summariseTraceOnce(...all));
 
 /** A new copy of a log is unknown to this process, as any log is to a new command. */
 function copyOf(text: string, root = folderForTest()) {
@@ -61,4 +64,13 @@ it('keeps nothing that a custom format has read', async () => {
   const { origin } = await readTrace('t.txt', copyOf(LOG));
   await readTraceOnce('t.txt', { ...copyOf(LOG), format: formatNamed(origin.format) });
   expect(readdirSync(cache)).toEqual([]);
+});
+
+it('keeps a log from other users, and nothing of an overlapping call without a cache', async () => {
+  await Promise.all([
+    withCachedLogs('.', false, () => once.readTraceOnce('t.txt', copyOf(LOG.replace(' a ', ' private ')))),
+    readTraceOnce('t.txt', copyOf(LOG)),
+  ]);
+  const modes = readdirSync(cache).map((name) => statSync(join(cache, name)).mode & 0o077);
+  expect(modes).toEqual([process.platform === 'win32' ? expect.anything() : 0]);
 });

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { basename, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { ScratchFolder, writeAtomically } from '../../base/files.ts';
 import { build } from '../../bundler.ts';
-import { builtEntry, HOME } from '../../installation.ts';
+import { builtEntry, HOME, programFolder } from '../../installation.ts';
 
 /** A module bundled with all its imports into one JavaScript file. */
 export interface CodeBundle {
@@ -31,6 +31,13 @@ export function bundleForEntry(entry: string): Promise<CodeBundle> {
       : readFile(`${file}.sha256`, 'utf8').then((digest) => ({ file, digest })));
   programs.set(entry, known);
   return known;
+}
+
+/** The digests that a build leaves, of all code that each entry point can run. Without a build there are none. */
+export async function builtProgramDigests(folder = programFolder): Promise<string[]> {
+  if (folder === undefined) return [];
+  const files = (await readdir(folder)).filter((name) => name.endsWith('.sha256')).sort();
+  return Promise.all(files.map((name) => readFile(join(folder, name), 'utf8')));
 }
 
 async function bundleProgram(entry: string): Promise<CodeBundle> {

@@ -45,9 +45,9 @@ export class TrialCache {
   }
 
   /** Stores entries by their keys, each atomically. A folder that cannot be written causes only a warning. */
-  async keep(entries: Iterable<readonly [key: string, content: string | Buffer]>): Promise<void> {
+  async keep(entries: Iterable<readonly [key: string, content: string | Buffer]>, mode?: number): Promise<void> {
     try {
-      await Promise.all(Array.from(entries, ([key, content]) => this.#write(key, content)));
+      await Promise.all(Array.from(entries, ([key, content]) => this.#write(key, content, mode)));
       await this.#evict();
     } catch (error) {
       this.#warn(messageOf(error));
@@ -55,10 +55,10 @@ export class TrialCache {
   }
 
   /** Writes an entry without fsync, since its digest detects damage from a power loss. */
-  async #write(key: string, content: string | Buffer): Promise<void> {
+  async #write(key: string, content: string | Buffer, mode: number | undefined): Promise<void> {
     const bytes = typeof content === 'string' ? Buffer.from(content) : content;
     const entry = Buffer.concat([Buffer.from(headOf(key, bytes)), bytes]);
-    await writeAtomically(this.#fileOf(key), await promisify(gzip)(entry, ZLIB), { sync: false });
+    await writeAtomically(this.#fileOf(key), await promisify(gzip)(entry, ZLIB), { sync: false, mode });
   }
 
   async #evict(): Promise<void> {

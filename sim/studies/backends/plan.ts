@@ -3,6 +3,7 @@ import { forecastPolicies } from '../../../reports/compare/backends/forecasts.ts
 import { isForecastVoid } from '../../../reports/compare/backends/voiding.ts';
 import { buildScorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { UserError } from '../../base/errors.ts';
+import { withCachedLogs } from '../../experiment/runner/cached-logs.ts';
 import { scenarioNames } from '../../experiment/scenario/file/find.ts';
 import type { ComparisonOptions } from '../compare/options.ts';
 import { namedVariants } from '../compare/options.ts';
@@ -70,7 +71,9 @@ export async function planBackends(
   if (options.remedies) refuseRemedies('backends');
   const trace = checkOptionsAndGetLogPath(options);
   if (options.save !== undefined) await checkSavePath(root, options.save);
-  const { usual: usualLog, ...log } = await readProxyLog(root, trace, options);
+  const { usual: usualLog, ...log } = await withCachedLogs(root, options.cache, () =>
+    readProxyLog(root, trace, options),
+  );
   checkLogSize(trace, log);
   const assumed =
     options.current === undefined ? defaultPolicy(log.proxy, looksLikeRoundRobin(usualLog ?? log)) : undefined;

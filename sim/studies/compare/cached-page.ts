@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto';
-import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { pageScripts } from '../../../reports/page/document/bundle.ts';
 import { pageStyle } from '../../../reports/page/document/style.ts';
 import type { ReportInput } from '../../../reports/page/parts.ts';
+import { builtProgramDigests } from '../../experiment/runner/program.ts';
 import { TrialCache } from '../../experiment/runner/trial-cache.ts';
 import { programFolder } from '../../installation.ts';
 
@@ -31,9 +30,7 @@ export async function renderReportCached(
 }
 
 async function pageCacheKey({ records, ...rest }: ReportInput, program: string): Promise<string> {
-  // The build leaves a digest of all code that each entry point can run.
-  const files = (await readdir(program)).filter((name) => name.endsWith('.sha256')).sort();
-  const digests = await Promise.all(files.map((name) => readFile(join(program, name), 'utf8')));
+  const digests = await builtProgramDigests(program);
   const hash = createHash('sha256');
   for (const part of [digests, await pageScripts(), await pageStyle(), rest, ...records])
     hash.update(JSON.stringify(part));

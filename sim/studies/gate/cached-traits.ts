@@ -36,8 +36,9 @@ export async function measureTraitsCached(
   }
   // A cache that cannot be written needs no warning here, since running the trials has already given one.
   const cache = new TrialCache(folder, () => {});
-  const known = (await cache.find(keyed.today)) ?? (isOtherRevision ? await cache.find(keyed.revision) : undefined);
-  if (known !== undefined) return deserialize(Buffer.from(known, 'base64'));
+  const known =
+    (await cache.findBytes(keyed.today)) ?? (isOtherRevision ? await cache.findBytes(keyed.revision) : undefined);
+  if (known !== undefined) return deserialize(known);
   onMeasure();
   const { traits, inputs } = await examiner.observedTraitsOf(source).finally(() => examiner.stop());
   // A failure may be the machine's doing, as a time-out or a lack of memory is.
@@ -45,8 +46,7 @@ export async function measureTraitsCached(
   if (hasFailed || inputs === undefined || !keyed.covers(inputs)) return traits;
   const isUnedited = (await computeTraitKeys(source))?.today === keyed.today;
   // JSON would turn an infinite value into null. V8's format is the one in which the traits left their thread.
-  const text = serialize(traits).toString('base64');
-  if (isUnedited) await cache.keep([[isOtherRevision ? keyed.revision : keyed.today, text]]);
+  if (isUnedited) await cache.keep([[isOtherRevision ? keyed.revision : keyed.today, serialize(traits)]]);
   return traits;
 }
 

@@ -49,11 +49,10 @@ export class Examiner {
   }
 
   /**
-   * Measures on a new thread, and also reports what the code loaded and read. `inputs` is undefined if that is not
+   * Measures as this examiner's first work, and also reports what the code loaded and read. `inputs` is undefined if that is not
    * known. Costs are sampled without this, since observing slows each read.
    */
   async observedTraitsOf(source: Source) {
-    await this.stop();
     const lostBefore = this.#lostThreads;
     await this.#ask(source, 'observe');
     const traits = await this.traitsOf(source);

@@ -96,10 +96,12 @@ export function hotDevicesOf(groups: readonly SpellGroup[]): HotDeviceCount {
   return { count, areDisks: groups.every(({ resource }) => resource === 'disk') };
 }
 
-/** The devices that only the other groups have; undefined if there are no other groups. */
+/** The devices that only the other groups have. Undefined if those groups add neither a device nor a time. */
 export function otherHeatOf(told: SpellGroup, others: readonly SpellGroup[]): HotDeviceCount | undefined {
-  if (others.length === 0) return undefined;
-  return { ...hotDevicesOf(others), count: hotDevicesOf([told, ...others]).count - hotDevicesOf([told]).count };
+  const all = hotDevicesOf([told, ...others]);
+  const count = all.count - hotDevicesOf([told]).count;
+  const isAtOtherTime = (spell: ExplainedSpell) => told.spells.every((own) => overlapMs(own, spell) === 0);
+  return count > 0 || others.some(({ spells }) => spells.some(isAtOtherTime)) ? { ...all, count } : undefined;
 }
 
 export function spanOfPeriods(periods: readonly Period[]): HotSpan {

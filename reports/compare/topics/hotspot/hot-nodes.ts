@@ -5,7 +5,7 @@ import { type Hotspot, isSameCause, type RunRecord } from '../../../../sim/recor
 import type { HeatCause, HotDeviceCount, HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
 import { placeInRun } from '../../statistics/long-runs.ts';
 import { groupHotspots, groupSpells, otherHeatOf, spanOfPeriods } from './groups.ts';
-import { type ExplainedSpell, hotSpellsOf } from './spells.ts';
+import { hotSpellsOf } from './spells.ts';
 
 /** Data nodes that are hot, or far over their share of the requests, for one cause. */
 export interface WorstHotNodeGroup {
@@ -33,9 +33,7 @@ export function findWorstHotNodeGroup(record: RunRecord): WorstHotNodeGroup | nu
   const { cause, spells, names, span, busyShare, resource } = group;
   const peersShare = meanOf(spells.map((spell) => spell.peersShare));
   const busy = { share: busyShare, ...(peersShare !== null && { peersShare }), resource };
-  const untold = hotSpellsOf(record).filter(
-    (spell) => !spell.isInWarmUp && !spells.some((told) => isSame(told, spell)),
-  );
+  const untold = hotSpellsOf(record).filter((spell) => !spell.isInWarmUp && !spells.includes(spell));
   return {
     names,
     cause,
@@ -83,8 +81,4 @@ function harmOf(episodes: Iterable<Hotspot>) {
     ),
     harmedRequests: sumOf(harms, ({ requests }) => requests),
   };
-}
-
-function isSame(a: ExplainedSpell, b: ExplainedSpell): boolean {
-  return a.device.id === b.device.id && a.from === b.from;
 }
