@@ -73,7 +73,7 @@ export interface RebalancePartition {
 export interface RebalanceView {
   /** On the clock of `movedMs`. */
   readonly nowMs: number;
-  /** The time as the report and `run --at` count it, for debugging. Undefined in a real cluster. */
+  /** The time as the report and `run --at` count it, for debugging. Undefined before 0 s and in a real cluster. */
   readonly reportMs?: number | undefined;
   readonly replication: number;
   /** Under an erasure code: a move for balance is refused if it takes a failure domain beyond this many shards. */

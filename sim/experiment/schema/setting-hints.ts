@@ -627,7 +627,8 @@ export type SettingHints = {
         suspectAfterMs?: number | string;
         /** T1: silence after which a node is down; not below the lease @default 5000 */
         downAfterMs?: number | string;
-        /** T2: time down after which replicas are rebuilt elsewhere; twice T1 or more @default 60000 */
+        /** T2: time down after which replicas are rebuilt elsewhere; twice T1 or more; 10 min in a long run
+         * @default 60000 */
         replaceAfterMs?: number | string;
         /** return, the default: a partition’s first replica is first again after an outage; stay: the replica
          * that took over remains first */

@@ -49,8 +49,8 @@ export class Examiner {
   }
 
   /**
-   * Measures as this examiner's first work, and also reports what the code loaded and read. `inputs` is undefined if that is not
-   * known. Costs are sampled without this, since observing slows each read.
+   * Also reports what the code loaded and read, so it must be this examiner's first work. `inputs` is undefined if that
+   * is not known. Costs are sampled without this, since observing slows each read.
    */
   async observedTraitsOf(source: Source) {
     const lostBefore = this.#lostThreads;
