@@ -52,3 +52,12 @@ describe('evenness', () => {
     expect(evenness(equal(0, 0))).toBeNull();
   });
 });
+
+it('leaves a node without weight out of the peak, although its load counts in the mean', () => {
+  const loads = [
+    { load: 6, weight: 1 },
+    { load: 2, weight: 1 },
+    { load: 4, weight: 0 },
+  ];
+  expect(evenness(loads)?.peakToMean).toBe(1);
+});
