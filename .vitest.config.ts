@@ -49,7 +49,7 @@ export default defineConfig({
     reporters: ['default', skipped],
     projects: SUITES.map((suite, groupOrder) => ({
       // Compiled modules are kept by their content, for later runs and for the other suites.
-      test: { ...suite, ...LIMITS, tags, experimental: { fsModuleCache: true }, sequence: { groupOrder } },
+      test: { ...suite, ...LIMITS, tags, fsModuleCache: true, sequence: { groupOrder } },
     })),
   },
 });

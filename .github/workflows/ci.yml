@@ -36,7 +36,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ fromJSON('{"installed":24,"node24":24,"node26":26}')[matrix.step] || 20 }}
+          node-version: 26
           cache: npm
       # Trials are cached by the code that played them, so an older cache is safe.
       - uses: actions/cache@v6
@@ -62,7 +62,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - run: npm ci
       # The checkout is the pull request merged into its base, which is the first parent.
@@ -84,7 +84,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm start
@@ -93,7 +93,7 @@ jobs:
   ceph:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    container: node:24-bookworm
+    container: node:26-bookworm
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
@@ -119,7 +119,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci --ignore-scripts
       - run: npm run evenkeel -- ${{ matrix.command }}

@@ -1,4 +1,3 @@
-import { groupBy } from '../../sim/base/collections.ts';
 import {
   distinctNotices,
   type Notice,
@@ -168,7 +167,7 @@ export function noticesOfRuns(records: readonly NotedRun[], sweep?: SweepAxis): 
   // A comparison reports copies that are together once, with the names of the variants.
   const own = all.filter(({ kind }) => kind !== 'copies-together');
   // The amounts of an omission differ a little from seed to seed, and one note is enough.
-  const same = groupBy(own, (each) => (each.kind === 'not-played' ? each.facts.what : each));
+  const same = Map.groupBy(own, (each) => (each.kind === 'not-played' ? each.facts.what : each));
   return formatAndRankNotices([...same.values()].flatMap((group) => group.slice(0, 1)));
 }
 

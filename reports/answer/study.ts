@@ -1,5 +1,4 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { groupBy } from '../../sim/base/collections.ts';
 import type { Notice } from '../../sim/notices/notice.ts';
 import type { Figure } from '../../sim/record/schema.ts';
 import { assembleAnswer, type FormattedAnswer } from './answer.ts';
@@ -84,7 +83,7 @@ export interface DiskFillPanel {
 
 export function answerOfStudy({ headline, lines, notices = [] }: StudyReport): FormattedAnswer {
   const said = lines.filter(({ text }) => text !== '');
-  const groups = groupBy(said, (each) => (each.label === 'alarm' ? each : each.label));
+  const groups = Map.groupBy(said, (each) => (each.label === 'alarm' ? each : each.label));
   return assembleAnswer({ headline, lines: Array.from(groups.values(), (same) => same.reduce(joinLines)), notices });
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../sim/base/collections.ts';
 import { commandLine } from '../../sim/installation.ts';
 import { likelySubject } from '../../sim/record/schema.ts';
 import { countWithNoun, formatList, formatNumber, formatValue, labelInSentence } from '../answer/format.ts';
@@ -208,7 +207,7 @@ export function hasChanged({ judgement, base, head }: JudgedFigure): boolean {
 /** One change moves the same count or latency in many variants. The largest stands for all. */
 function withEachFigureOnce(rows: readonly JudgedFigure[]): FigureTableRow[] {
   const isGrouped = (row: JudgedFigure) => isCount(row) || likelySubject(row.figure) === 'latency';
-  const groups = groupBy(rows, (row) => (isGrouped(row) && row.policy !== 'budget' ? row.figure : row));
+  const groups = Map.groupBy(rows, (row) => (isGrouped(row) && row.policy !== 'budget' ? row.figure : row));
   return Array.from(groups.values()).flatMap(([first, ...others]) => {
     if (first === undefined) return [];
     const names = others.length > MAX_NAMED_VARIANTS ? '' : `: ${formatList(others.map(scenarioAndVariant))}`;

@@ -29,7 +29,7 @@ export function signedRankTest(differences: readonly number[]): number {
 export function doubledRanks(values: readonly number[]): readonly number[] {
   const sorted = [...values.entries()].sort(([, a], [, b]) => a - b);
   const ranks = new Array<number>(values.length);
-  for (let first = 0; first < sorted.length; ) {
+  for (let first = 0; first < sorted.length;) {
     let end = first + 1;
     while (end < sorted.length && sorted[end]?.[1] === sorted[first]?.[1]) end++;
     // The tied ranks first + 1 … end share their mean, (first + 1 + end) / 2.

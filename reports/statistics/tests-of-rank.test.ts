@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { holmCorrection } from './holm.ts';
 import { medianWithInterval } from './median.ts';
@@ -11,9 +11,9 @@ describe("Wilcoxon's signed-rank test", () => {
     expect(signedRankTest(differences)).toBeCloseTo(0.04126, 5);
   });
 
-  it('is the share of all choices of signs that lean up as much, ties included', () => {
+  it('is the share of all choices of signs that lean up as much, ties included', async () => {
     const few = fc.array(fc.integer({ min: -4, max: 4 }), { minLength: 1, maxLength: 9 });
-    fc.assert(
+    await fc.assert(
       fc.property(few, (differences) => {
         expect(oneSidedSignedRankTest(differences)).toBeCloseTo(enumerated(differences), 9);
       }),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../sim/base/collections.ts';
 import { type Html, html } from '../page/html.ts';
 import { type MeasuredTrait, type TraitVerdict, traitVerdictOf, worstStart } from './grade.ts';
 import { showRun } from './run.ts';
@@ -27,7 +26,7 @@ const MARKS: Readonly<Record<TraitVerdict, { style: string; sign: string; words:
  */
 export function traitMatrix(title: string, rows: readonly MatrixRow[], selected: string | undefined): Html {
   const columns = rows[0]?.traits ?? [];
-  const groups = [...groupBy(columns, ({ group }) => group)];
+  const groups = [...Map.groupBy(columns, ({ group }) => group)];
   const edge = (at: number) => (columns[at - 1]?.group === columns[at]?.group ? '' : 'edge');
   const first = Math.max(
     0,

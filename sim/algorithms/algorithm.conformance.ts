@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertiesOf } from '../base/collections.ts';
 import { type AlgorithmDefinition, parseOptions } from './algorithm.ts';
@@ -42,17 +42,19 @@ export function algorithmSuite<Options, Context, Instance>(
  * since the raw input means nothing to the author of an algorithm.
  */
 export function holds<Inputs extends unknown[]>(
-  property: fc.IProperty<Inputs>,
+  property: fc.Property<Inputs>,
   numRuns: number,
   describeInputs: NoInfer<(...inputs: Inputs) => string>,
-): void {
-  const { counterexample, errorInstance } = fc.check(property, { seed: 1, numRuns });
-  if (counterexample === null) return;
-  const { message, stack = '' } = errorInstance instanceof Error ? errorInstance : new Error(String(errorInstance));
-  const failure = new Error(`${message}\n${describeInputs(...counterexample)}`);
-  // Only the first frame is kept: it shows where an algorithm threw.
-  failure.stack = `Error: ${failure.message}\n${/^ +at .*/m.exec(stack)?.[0] ?? ''}`;
-  throw failure;
+): Promise<void> {
+  function onAllRunsComplete({ counterexample, errorInstance }: fc.RunDetails<Inputs>): void {
+    if (counterexample === null) return;
+    const { message, stack = '' } = errorInstance instanceof Error ? errorInstance : new Error(String(errorInstance));
+    const failure = new Error(`${message}\n${describeInputs(...counterexample)}`);
+    // Only the first frame is kept: it shows where an algorithm threw.
+    failure.stack = `Error: ${failure.message}\n${/^ +at .*/m.exec(stack)?.[0] ?? ''}`;
+    throw failure;
+  }
+  return fc.assert(property, { seed: 1, numRuns, noDefaultPlugins: true, plugins: [() => ({ onAllRunsComplete })] });
 }
 
 /** Fails a property with a rule and what broke it. */

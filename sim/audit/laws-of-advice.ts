@@ -1,5 +1,5 @@
 import type { Decision } from '../../reports/compare/answer.ts';
-import { groupBy, meanOf } from '../base/collections.ts';
+import { meanOf } from '../base/collections.ts';
 import { judgeRun, type RunRecord } from '../record/schema.ts';
 
 /** What a reader cares about, each with the least gap that matters. These laws share no code with the decision. */
@@ -23,7 +23,7 @@ type Runs = readonly RunRecord[];
 
 /** Holds a comparison's advice against its records. Returns each law that it breaks. */
 export function brokenLawsOfAdvice(decision: Decision, records: Runs): string[] {
-  const variants = groupBy(records, ({ variant }) => variant.name);
+  const variants = Map.groupBy(records, ({ variant }) => variant.name);
   const isBuiltIn = records[0]?.scenario.answeredBy === undefined;
   const sound = [...variants].filter(([, runs]) => runs.every(isSound));
   return decision.best.flatMap((name) => {

@@ -39,7 +39,7 @@ export function firstToken(text: string, separators: string, names: readonly str
 /** The distinct names in a comma-separated list. A `known` name may have commas, and spaces at its ends. */
 export function splitNames(list: string, known: readonly string[] = []): string[] {
   const names = new Set<string>();
-  for (let rest = list; rest !== ''; ) {
+  for (let rest = list; rest !== '';) {
     if (!known.includes(firstToken(rest, ',', known))) rest = rest.trimStart();
     const piece = firstToken(rest, ',', known);
     names.add(known.includes(piece) ? piece : piece.trim());

@@ -8,6 +8,7 @@ import {
   existsSync,
   mkdirSync,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
   statSync,
@@ -93,12 +94,21 @@ function stopWithNpm() {
   }, 200).unref();
 }
 
-/** From Node 22.8 on, V8's compiled code is kept between commands. Threads find its folder in the environment. */
+/** V8's compiled code is kept between commands. Threads find its folder in the environment. */
 function keepCompiledCode() {
-  const { directory } = nodeModule.enableCompileCache?.() ?? {};
+  const { directory } = nodeModule.enableCompileCache();
   if (directory !== undefined) process.env.NODE_COMPILE_CACHE ??= directory;
 }
 
+/** npm only warns about `engines`, and an older Node would fail somewhere in the middle of a command. */
+function refuseOlderNode() {
+  const needed = JSON.parse(readFileSync(join(HOME, 'package.json'), 'utf8')).engines.node.replace('>=', '');
+  if (Number.parseInt(process.versions.node, 10) >= Number(needed)) return;
+  process.stderr.write(`error evenkeel needs Node ${needed} or newer, and this is Node ${process.versions.node}\n`);
+  process.exit(2);
+}
+
+refuseOlderNode();
 keepCompiledCode();
 if (process.argv[2] === 'serve') stopWithNpm();
 try {

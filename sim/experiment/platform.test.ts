@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { isInFolder, refuseWindows, v8FlagsIfSupported } from './platform.ts';
 
 it('gives no V8 flags to a Node that is newer than those measured', () => {
-  expect(['20.19.0', '100.0.0'].map((node) => v8FlagsIfSupported(['--flag'], node))).toEqual([['--flag'], []]);
+  expect(['26.0.0', '100.0.0'].map((node) => v8FlagsIfSupported(['--flag'], node))).toEqual([['--flag'], []]);
 });
 
 it('refuses Windows only, and names WSL', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chunkRemovals, type Reducer, shrink, smallerNumbers } from './shrink.ts';
 
@@ -34,7 +34,7 @@ const oracle = fc.record({
 describe('shrinking', () => {
   it('leaves just what the failure needs, in every dimension', async () => {
     await fc.assert(
-      fc.asyncProperty(oracle, async ({ items, needed, size, least }) => {
+      fc.property(oracle, async ({ items, needed, size, least }) => {
         const core = items.filter((_, i) => needed[i] === true);
         const floor = Math.min(size, least);
         const fails = async (input: Input) => core.every((item) => input.items.includes(item)) && input.size >= floor;
@@ -48,7 +48,7 @@ describe('shrinking', () => {
 
   it('is 1-minimal where items need each other, and tests nothing twice', async () => {
     await fc.assert(
-      fc.asyncProperty(oracle, fc.integer({ min: 1, max: 5 }), async ({ items, size }, divisor) => {
+      fc.property(oracle, fc.integer({ min: 1, max: 5 }), async ({ items, size }, divisor) => {
         // Not monotone: a smaller input may pass, and a still smaller one fail again.
         const asked = new Set<string>();
         const failing = (input: Input) => input.items.length % divisor === items.length % divisor;

@@ -51,7 +51,7 @@ export async function shrink<T>(
   for (;;) {
     const before = smallest;
     for (const { name, steps } of reducers) {
-      for (let from: T | undefined; from !== smallest; ) {
+      for (let from: T | undefined; from !== smallest;) {
         from = smallest;
         const open = [...steps(from)].filter(
           (step) => !futile.has(`${name} ${step.change}`) && !tested.has(identity(step.value)),

@@ -224,7 +224,7 @@ function splitCells(line: string, separator: string, most?: number): string[] | 
   if (separator.trim() === '' && separator !== '\t') return line.trim().split(separator === ' ' ? / +/ : / {2,}/);
   if (most === undefined && !line.includes('"')) return line.split(separator).map((cell) => cell.trim());
   const cells: string[] = [];
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     const start = from + (/^ */.exec(line.slice(from))?.[0].length ?? 0);
     let end = start;
     if (line[start] === '"') {

@@ -67,7 +67,7 @@ export async function mutantProgram(root: string, mutant?: Change, entry = CHILD
       packages: 'external',
       platform: 'node',
       format: 'esm',
-      target: 'node20',
+      target: 'node26',
       sourcemap: 'inline',
       logLevel: 'silent',
       plugins: mutant === undefined ? [] : [plant],

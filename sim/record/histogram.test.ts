@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { build } from 'hdr-histogram-js';
 import { describe, expect, it } from 'vitest';
 import { Histogram } from './histogram.ts';
@@ -20,8 +20,8 @@ function filled(values: readonly number[], subBucketBits = 7): Histogram {
 }
 
 describe('Histogram', () => {
-  it('agrees with HdrHistogram within the precision of both', () => {
-    fc.assert(
+  it('agrees with HdrHistogram within the precision of both', async () => {
+    await fc.assert(
       fc.property(latencies, (values) => {
         const ours = filled(values);
         const oracle = build({
@@ -39,9 +39,9 @@ describe('Histogram', () => {
     );
   });
 
-  it.each([4, 7, 10])('keeps its promised relative error with %i bits', (bits) => {
+  it.each([4, 7, 10])('keeps its promised relative error with %i bits', async (bits) => {
     const promised = 1 / (2 << bits);
-    fc.assert(
+    await fc.assert(
       fc.property(latencies, (values) => {
         const sorted = [...values].sort((a, b) => a - b);
         const histogram = filled(values, bits);
@@ -64,8 +64,8 @@ describe('Histogram', () => {
     expect(histogram.meanMs).toBeCloseTo((0.25 + 3600e3 + 7.123) / 3, 6);
   });
 
-  it('merges exactly, in any order', () => {
-    fc.assert(
+  it('merges exactly, in any order', async () => {
+    await fc.assert(
       fc.property(latencies, latencies, (a, b) => {
         const merged = filled(b);
         merged.merge(filled(a));
@@ -82,8 +82,8 @@ describe('Histogram', () => {
     );
   });
 
-  it('comes back from its sparse form', () => {
-    fc.assert(
+  it('comes back from its sparse form', async () => {
+    await fc.assert(
       fc.property(latencies, (values) => {
         const before = filled(values);
         const after = Histogram.fromSparse(before.toSparse(), before);

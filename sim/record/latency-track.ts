@@ -37,7 +37,7 @@ export class LatencyHistogramSeries {
    * comes with the index of the next bucket. The last span may have fewer requests.
    */
   *spans(from: number): Generator<IntervalRequestStats & { readonly next: number }> {
-    for (let next = from; next < this.#buckets.count; ) {
+    for (let next = from; next < this.#buckets.count;) {
       const span = { requests: 0, notOk: 0, latency: new Histogram() };
       while (span.requests < MIN_P99_SAMPLES && next < this.#buckets.count) {
         const results = this.#results[next++];

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { roundValue } from './round.ts';
 
 const expectDecimalRounding = (value: number) =>
   expect(roundValue(value)).toBe(Number.isInteger(value) ? value : Number(value.toPrecision(6)));
 
-it('rounds as decimal arithmetic does', () => {
+it('rounds as decimal arithmetic does', async () => {
   const values = fc.oneof(fc.double(), fc.double({ min: 1e-10, max: 1e7 }));
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => void expectDecimalRounding(value)),
     { seed: 1, numRuns: 5_000 },
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HEADER_BYTES } from './fabric.ts';
 import { Kernel } from './kernel/kernel.ts';
@@ -8,13 +8,13 @@ import { instantNetwork, smallNetwork, smallNode } from './testdata/simulator.ts
 import { World } from './world.ts';
 
 describe('messages', () => {
-  it('are conserved under loss, partitions, pauses and crashes: sent = delivered + dropped + in flight', () => {
+  it('are conserved under loss, partitions, pauses and crashes: sent = delivered + dropped + in flight', async () => {
     const step = fc.record({
       what: fc.constantFrom('crash', 'power', 'restart', 'pause', 'resume', 'cut', 'heal'),
       node: fc.integer({ min: 0, max: 3 }),
       waitMs: fc.double({ min: 0.05, max: 3, noNaN: true }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), fc.integer(), (steps, seed) => {
         const kernel = new Kernel(`conserve-${seed}`);
         const world = new World(kernel, { ...smallNetwork, lossRate: 0.05 }, () => {});

@@ -1,4 +1,3 @@
-import { groupBy } from '../base/collections.ts';
 import { targetsIn } from '../experiment/cluster/fault-targets.ts';
 import { placesOfDataNodes } from '../experiment/cluster/places.ts';
 import type { TrialScenario } from '../experiment/schema/scenario-schema.ts';
@@ -38,7 +37,7 @@ export function hostCountOf({ cluster, faults }: Pick<TrialScenario, 'cluster' |
   const leaving = new Set(namedBy((kind) => kind === 'drain' || kind === 'leave'));
   const staying = new Set(started.filter((disk) => !leaving.has(disk)).map(({ group }) => group));
   const kept = started.filter(({ group }) => staying.has(group));
-  const groups = [...groupBy(kept.length > 0 ? kept : started, ({ group }) => group).values()];
+  const groups = [...Map.groupBy(kept.length > 0 ? kept : started, ({ group }) => group).values()];
   const varied = groups.pop() ?? [];
   const hostsIn = (own: typeof disks) => new Set(own.map(({ host }) => host)).size;
   const { group, number: lastDisk = count } = varied.at(-1) ?? {};

@@ -133,7 +133,7 @@ const NUMBER = /\d+(?:[.,]\d+)*/g;
 
 /** Finds a piece of output whatever its spacing, but not as part of a longer word or number. */
 function find(piece: string, output: string, from: number, isAnyFigure: boolean): RegExpExecArray | null {
-  const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+');
+  const escaped = (text: string) => text.split(/\s+/).map(RegExp.escape).join('\\s+');
   const body = isAnyFigure ? piece.split(NUMBER).map(escaped).join(NUMBER.source) : escaped(piece);
   const pattern = new RegExp(`(?<![\\p{L}\\d]|\\d[.,](?=\\d))${body}(?![\\p{L}\\d]|[.,]\\d)`, 'gu');
   pattern.lastIndex = from;

@@ -1,4 +1,3 @@
-import { groupBy } from '../base/collections.ts';
 import { bytesPer, splitSize } from '../base/units.ts';
 import { atLine, InputError, inField } from '../input/input-error.ts';
 import { naming } from '../input/notices.ts';
@@ -66,7 +65,9 @@ export function parseDeviceTable(text: string): Listing | undefined {
     ...SIZE_COLUMNS.filter((each) => !sized.includes(each)),
   ];
   const unused = [...table.ignored, ...skipped.flatMap((column) => table.title(column) ?? [])];
-  const titled = groupBy(unused, (title) => [REDUNDANCY_TITLES, SIGNIFICANT_TITLES].find((kind) => kind.test(title)));
+  const titled = Map.groupBy(unused, (title) =>
+    [REDUNDANCY_TITLES, SIGNIFICANT_TITLES].find((kind) => kind.test(title)),
+  );
   const unusedOf = (kind?: RegExp) =>
     naming('columns-unused', titled.get(kind) ?? [], {}, kind ? 'decisive' : 'detail');
   const weight = numberReader(table, 'weight');

@@ -1,4 +1,3 @@
-import { groupBy } from '../base/collections.ts';
 import type { Level } from './systems.ts';
 
 export type Placed = Readonly<Record<Level, string>>;
@@ -22,7 +21,7 @@ export function domainTree<Disk extends Placed>(
     const leafOf = (disk: Disk) => ({ disk, disks: [disk], children: [], evenCopies: evenCopies / disks.length });
     return { disks, children: disks.map(leafOf), evenCopies };
   }
-  const groups = [...groupBy(disks, (disk) => disk[level]).values()];
+  const groups = [...Map.groupBy(disks, (disk) => disk[level]).values()];
   return { disks, children: groups.map((group) => domainTree(group, deeper, evenCopies / groups.length)), evenCopies };
 }
 

@@ -1,5 +1,3 @@
-import { groupBy } from '../base/collections.ts';
-
 /** A data node with the names that its operators use. */
 export interface NamedNode {
   readonly id: string;
@@ -16,11 +14,11 @@ export class NodeNames {
   constructor(nodes: readonly NamedNode[]) {
     for (const { id, name, host } of nodes)
       if (name !== undefined) for (const each of [name, `${host}/${name}`]) this.#targets.set(each.toLowerCase(), id);
-    for (const [host, [first, second]] of groupBy(nodes, (node) => node.host))
+    for (const [host, [first, second]] of Map.groupBy(nodes, (node) => node.host))
       if (host !== undefined && first !== undefined)
         this.#targets.set(host.toLowerCase(), second === undefined ? first.id : `host:${host}`);
     for (const { id } of nodes) if (!this.#targets.has(id)) this.#targets.set(id, id);
-    this.#byLabel = groupBy(
+    this.#byLabel = Map.groupBy(
       [...this.#targets.keys()].filter((name) => !name.includes('/')),
       withoutDomain,
     );

@@ -1,5 +1,4 @@
 import { sum } from 'simple-statistics';
-import { groupBy } from '../base/collections.ts';
 import { naming, noticeIf } from '../input/notices.ts';
 import type { Notice, Severity } from '../notices/notice.ts';
 import type { Device, ListedPool, Listing } from './device.ts';
@@ -15,7 +14,9 @@ export function chooseRedundancy(devices: readonly Device[], pools: readonly Lis
   const here = pools.filter(({ share, disks }) => share > 0 && devices.some(({ name }) => disks.has(name)));
   const shareOf = (some: readonly ListedPool[]) => sum(some.map(({ share }) => share));
   const largestFirst = here.toSorted((a, b) => b.share - a.share);
-  const [[main] = []] = [...groupBy(largestFirst, ({ code }) => code).values()].sort((a, b) => shareOf(b) - shareOf(a));
+  const [[main] = []] = [...Map.groupBy(largestFirst, ({ code }) => code).values()].sort(
+    (a, b) => shareOf(b) - shareOf(a),
+  );
   if (main === undefined) return {};
   const [k = 1, m] = main.code.split('+').map(Number);
   // The default write quorum is left unset, so that it adapts when a variant changes the code.

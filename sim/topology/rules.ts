@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { groupBy, meanOf } from '../base/collections.ts';
+import { meanOf } from '../base/collections.ts';
 import { byteSize } from '../input/units.ts';
 import type { StoreRule } from '../notices/cluster.ts';
 import { type Notice, type NoticeKind, notice, type Severity } from '../notices/notice.ts';
@@ -46,7 +46,7 @@ export function isGuarded<Disk extends Pick<Device, 'zone' | 'rack'>>(
   if (guard === undefined || down.size === 0) return false;
   // The store tests the share before it marks each disk out, so the last disk may take the cluster below the minimum.
   if (all.length - down.size + 1 < guard.minInShare * all.length) return true;
-  const racks = groupBy(all, ({ zone, rack }) => `${zone}/${rack}`);
+  const racks = Map.groupBy(all, ({ zone, rack }) => `${zone}/${rack}`);
   return [...racks.values()].some((rack) => rack.every((disk) => down.has(disk)));
 }
 

@@ -1,5 +1,4 @@
 import { sum } from 'simple-statistics';
-import { groupBy } from '../base/collections.ts';
 import { InputError } from '../input/input-error.ts';
 import { naming, noticeIf } from '../input/notices.ts';
 import { type Device, storedOn } from './device.ts';
@@ -37,7 +36,7 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
     const classes = new Set(found.flatMap(classesOf).map((name) => name || 'none'));
     throw new InputError(`has no disks of the class '${wanted}'; accepted: ${[...classes].join(', ')}`);
   }
-  const roots = groupBy(all, (device) => device.root);
+  const roots = Map.groupBy(all, (device) => device.root);
   if (root !== undefined && !roots.has(root))
     throw new InputError(`has no disks below the root '${root}'; accepted: ${[...roots.keys()].join(', ')}`);
   const [most = []] = [...roots.values()].sort((a, b) => b.length - a.length);
@@ -107,7 +106,7 @@ function namesOnlySelectedDevices(
 
 function maxFillByClass(devices: readonly Device[]) {
   return Array.from(
-    groupBy(devices, ({ deviceClass }) => deviceClass || 'no class'),
+    Map.groupBy(devices, ({ deviceClass }) => deviceClass || 'no class'),
     ([name, own]) => {
       const fill = Math.max(...own.map(({ usedBytes = 0, capacityBytes = Infinity }) => usedBytes / capacityBytes));
       return { name, fill };
@@ -118,7 +117,9 @@ function maxFillByClass(devices: readonly Device[]) {
 /** Disks that are named after their host may repeat, and so may a failed disk beside its replacement. */
 function refuseRepeatedDisks(devices: readonly Device[]): void {
   const named = devices.filter(({ name, host }) => name !== host);
-  const alike = groupBy(named, ({ zone, rack, host, name, state }) => JSON.stringify([zone, rack, host, name, state]));
+  const alike = Map.groupBy(named, ({ zone, rack, host, name, state }) =>
+    JSON.stringify([zone, rack, host, name, state]),
+  );
   const repeated = [...alike.values()].find(({ length }) => length > 1)?.[0];
   if (repeated === undefined) return;
   throw new InputError(
@@ -149,7 +150,7 @@ function likeliestClasses(devices: readonly Device[], named: readonly string[]):
   const asked = targeted.length > 0 ? targeted : classed;
   const bytesIn = (name: string) =>
     sum(asked.map((each) => (isInClass(each, name) ? storedOn(each) || each.weight : 0)));
-  const alike = groupBy(new Set(asked.flatMap(classesOf)), (name) =>
+  const alike = Map.groupBy(new Set(asked.flatMap(classesOf)), (name) =>
     classed.map((each) => isInClass(each, name)).join(),
   );
   return Array.from(alike.values(), ([name = '']) => name)

@@ -1,5 +1,4 @@
 import { sum } from 'simple-statistics';
-import { groupBy } from '../base/collections.ts';
 import { noticeIf } from '../input/notices.ts';
 import { type Device, type Listing, storedOn } from './device.ts';
 
@@ -39,7 +38,7 @@ export function withDisksShared(listed: readonly Device[]): Listing {
  * them all.
  */
 function findSharingGroups(nodes: readonly Device[], placeOf: (node: Device) => string, tolerance: number): Device[][] {
-  return [...groupBy(nodes, (node) => `${placeOf(node)} ${node.capacityBytes}`).values()].flatMap((alike) => {
+  return [...Map.groupBy(nodes, (node) => `${placeOf(node)} ${node.capacityBytes}`).values()].flatMap((alike) => {
     const slack = tolerance * (alike[0]?.capacityBytes ?? 0);
     const groups: Device[][] = [];
     for (const node of alike.toSorted((a, b) => usedBytesOf(a) - usedBytesOf(b))) {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import type { BackendsFacts, Mismatch, MismatchCause, Sign, SignFacts, SignOf } from '../../../sim/notices/backends.ts';
 import {
   capitalised,
@@ -80,7 +79,7 @@ export const BACKENDS_MESSAGES: Messages<BackendsFacts> = {
   'times-to-header': () => "With `option logasap`, times end at an answer's header",
   'signs-unseen': ({ unseen }) => {
     const parts = Array.from(
-      groupBy(unseen, ({ needs }) => needs),
+      Map.groupBy(unseen, ({ needs }) => needs),
       ([needs, signs]) =>
         `${formatList(
           signs.map(({ kind }) => SIGN_NAMES[kind]),

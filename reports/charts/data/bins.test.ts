@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseBins, maxPerBin, meanPerBin, ratePerBin } from './bins.ts';
 
 describe('thinning', () => {
-  it('keeps the highest value and the sum, whatever the number of bins', () => {
-    fc.assert(
+  it('keeps the highest value and the sum, whatever the number of bins', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 1, maxLength: 200 }),
         fc.integer({ min: 1, max: 50 }),

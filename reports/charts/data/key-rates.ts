@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../sim/base/collections.ts';
+import { sumOf } from '../../../sim/base/collections.ts';
 import { SECOND_MS } from '../../../sim/base/units.ts';
 import type { KeyRangeHeatMap, RunRecord } from '../../../sim/record/schema.ts';
 import { roundSeries } from './bins.ts';
@@ -40,7 +40,7 @@ export function ratesOfRanges({ rows, columnMs, durationMs }: KeyRangeHeatMap): 
 function ratesOfBusiestKeys({ heat = [] }: RunRecord): KeyRates {
   const total = (counts: readonly { readonly requests: number }[]) => sumOf(counts, ({ requests }) => requests);
   const listed = heat.map(({ nodes }) => nodes.flatMap(({ keys }) => keys));
-  const busiest = [...groupBy(listed.flat(), ({ key }) => key)]
+  const busiest = [...Map.groupBy(listed.flat(), ({ key }) => key)]
     .sort(([, a], [, b]) => total(b) - total(a))
     .slice(0, MAX_HASHED_KEYS)
     .map(([key]) => key);

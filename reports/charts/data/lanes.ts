@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../sim/base/collections.ts';
+import { sumOf } from '../../../sim/base/collections.ts';
 import { SECOND_MS } from '../../../sim/base/units.ts';
 import {
   type LongRunRecord,
@@ -118,7 +118,7 @@ function sharesOfCauses({ moves }: LongRunRecord, fromMs: number, toMs: number) 
   const bytesOf = (some: typeof running) => sumOf(some, ({ bytes }) => bytes);
   if (running.length === 0 && moves?.omitted !== 0) return [{ cause: 'moves', share: 1 }];
   return Array.from(
-    groupBy(running, ({ cause }) => cause),
+    Map.groupBy(running, ({ cause }) => cause),
     ([cause, own]) => ({ cause, share: bytesOf(own) / bytesOf(running) }),
   );
 }

@@ -1,4 +1,4 @@
-import { groupBy, itemAt, sumOf } from '../../../sim/base/collections.ts';
+import { itemAt, sumOf } from '../../../sim/base/collections.ts';
 import {
   isOperatorQuery,
   lastByteMsOf,
@@ -71,12 +71,12 @@ function panelOf(step: NamedStep, record: RunRecord, nodes: readonly NodeLoad[],
   const bytesOf = (disk: string) => total(arrivals.filter(({ to }) => to === disk));
   const last = arrivals.reduce((a, b) => ((b.endMs - a.endMs || bytesOf(b.to) - bytesOf(a.to)) > 0 ? b : a)).to;
   const rows = linesOf(
-    groupBy(arrivals, ({ to }) => to),
+    Map.groupBy(arrivals, ({ to }) => to),
     [last, step.limit?.where],
     nodes,
   );
   const columns = linesOf(
-    groupBy(sources, ({ from }) => from),
+    Map.groupBy(sources, ({ from }) => from),
     [step.limit?.where],
     nodes,
   );
@@ -137,7 +137,7 @@ function total(amounts: Amounts): number {
 
 function describeStep(step: NamedStep, last: string, { longRun, scenario }: RunRecord) {
   const { what, arrivals, bytes, atMs, endMs, timedFromMs, limit, isUnfinished } = step;
-  const receivers = groupBy(arrivals, ({ to }) => to);
+  const receivers = Map.groupBy(arrivals, ({ to }) => to);
   const when = (ms: number) => formatWhen(longRun ? 'run' : 'trial', ms);
   const time = timedFromMs === null ? '' : isUnfinished ? '; did not finish' : ` in ${formatMs(endMs - timedFromMs)}`;
   const lastBytes = formatBytes(total(receivers.get(last) ?? []));

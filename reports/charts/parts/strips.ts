@@ -1,5 +1,4 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { groupBy } from '../../../sim/base/collections.ts';
 import { formatShortList, shorten } from '../../answer/format.ts';
 import type { ChartRow } from '../chart.ts';
 import type { PageData, VariantData, ViewSelection } from '../data/model.ts';
@@ -80,14 +79,14 @@ export function stripChartData(
 ) {
   const { bands = [] } = page.variants[0] ?? {};
   const length = Math.max(16, Math.floor(choice.widthPx / 6.6));
-  const rowsOf = groupBy(rows, (row) => row['variant']);
+  const rowsOf = Map.groupBy(rows, (row) => row['variant']);
   // Two fields do not count when strips are compared: `base` (the baseline's line) and `own` (the variant's colour).
   const lookOf = (each: VariantData) =>
     JSON.stringify([
       caption({ ...each, name: '' }),
       rowsOf.get(each.name)?.map(({ variant, base, own, ...row }) => row),
     ]);
-  const equals = groupBy(page.variants, choice.isTable ? (each) => each.name : lookOf);
+  const equals = Map.groupBy(page.variants, choice.isTable ? (each) => each.name : lookOf);
   const strips = [...equals.values()].flatMap(([first, ...others], strip) => {
     if (first === undefined) return [];
     const same =

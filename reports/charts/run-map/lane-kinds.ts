@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent } from '../../answer/format.ts';
 import type { LaneKind, LanePoint } from '../data/lanes.ts';
 import type { PageData, VariantData } from '../data/model.ts';
@@ -77,7 +76,7 @@ export type StackedPoint = LanePoint & Readonly<Record<'from' | 'to' | 'base' | 
 export function lanePoints({ time }: PageData, { lanes }: VariantData, kind: LaneKind): StackedPoint[] {
   // A window may be measured after the run, at the next peak of the traffic. It stands at the end.
   const at = (ms: number) => Math.min(time.end, ms / time.msPerUnit);
-  const stacks = groupBy(lanes[kind] ?? [], (point) => (kind === 'copying' ? point.fromMs : point));
+  const stacks = Map.groupBy(lanes[kind] ?? [], (point) => (kind === 'copying' ? point.fromMs : point));
   return [...stacks.values()].flatMap((stack) => {
     let top = 0;
     return stack.map((point) => {

@@ -1,4 +1,4 @@
-import { groupBy, meanOf } from '../../../sim/base/collections.ts';
+import { meanOf } from '../../../sim/base/collections.ts';
 import { formatNumber, shorten } from '../../answer/format.ts';
 import { binSpan, runsOfEqualValues } from '../data/bins.ts';
 import type { HeatMetric } from '../data/metrics.ts';
@@ -113,7 +113,7 @@ export function causeMarks(block: Block, blocks: readonly Block[], frame: Frame)
   const lengthOf = ({ from, to }: HeatmapData['hot'][number]) => xOf(frame, to) - xOf(frame, from);
   const longestFirst = heat.hot.filter((each) => isInFrame(frame, each)).sort((a, b) => lengthOf(b) - lengthOf(a));
   const near = NEAR_SHARE * (frame.to - frame.from);
-  const named = [...groupBy(longestFirst, ({ label }) => label).values()]
+  const named = [...Map.groupBy(longestFirst, ({ label }) => label).values()]
     .flatMap((same) =>
       same.filter((one, i) => !same.slice(0, i).some(({ from, to }) => from <= one.to + near && to >= one.from - near)),
     )

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { formatNames, labelInSentence } from '../../answer/format.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import type { Decision } from './decide.ts';
@@ -8,10 +7,10 @@ export function describeSignificantWins({ claims }: Decision, { rows }: Scorecar
   return rows.flatMap(({ figure, label }) => {
     const own = claims.filter((claim) => claim.figure === figure);
     const wins = Array.from(
-      groupBy(own, ({ better }) => better),
+      Map.groupBy(own, ({ better }) => better),
       ([better, won]) => ({ better, beaten: won.map(({ worse }) => worse) }),
     );
-    const clauses = Array.from(groupBy(wins, ({ beaten }) => JSON.stringify(beaten)).values(), (same) => {
+    const clauses = Array.from(Map.groupBy(wins, ({ beaten }) => JSON.stringify(beaten)).values(), (same) => {
       const names = formatNames(same.map(({ better }) => better));
       return `${names} ${same.length === 1 ? 'beats' : 'beat'} ${formatNames(same[0]?.beaten ?? [])}`;
     });

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import {
   formatName,
   formatNumber,
@@ -64,7 +63,7 @@ export function describeMetastable({ states, rows }: Scorecard, asExpected: bool
 
 function listViolations(scorecard: Scorecard, kind: 'correctness' | 'liveness'): VariantFailure[] {
   const violated = scorecard.checks.filter((check) => check.kind === kind && check.violatedSeeds.length > 0);
-  return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
+  return [...Map.groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;
     const where = under.map((check) => `${formatName(check.variant)} on ${formatSeeds(check.violatedSeeds)}`);
     const sentence =

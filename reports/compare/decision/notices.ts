@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import { formatObjectiveLimits, labelInSentence } from '../../answer/format.ts';
 import type { SloOutcome } from '../statistics/failures.ts';
@@ -19,7 +18,7 @@ export function expectedViolationNotices({ expectations }: Scorecard): Notice[] 
 /** One notice for each missed objective. It is only a detail, since the table marks the miss. */
 export function missedObjectiveNotices({ slos }: Scorecard): Notice[] {
   const missed = slos.filter(({ failedSeeds }) => failedSeeds.length > 0);
-  return Array.from(groupBy(missed, describeObjective), ([objective, by]) =>
+  return Array.from(Map.groupBy(missed, describeObjective), ([objective, by]) =>
     notice('objective-missed', 'detail', { objective, variants: variantsOf(by) }),
   );
 }
@@ -42,7 +41,7 @@ function unfinishedMoveNotices({ stillMigrating, stoppedShort, endsBeforeMoves }
 function earlyStopNotices({ dropped, rows, seeds: all }: Scorecard): Notice[] {
   const cells = rows[0]?.cells.filter(({ variant }) => dropped.includes(variant)) ?? [];
   return Array.from(
-    groupBy(cells, ({ trials }) => trials),
+    Map.groupBy(cells, ({ trials }) => trials),
     ([seeds, those]) => notice('stopped-early', 'detail', { variants: variantsOf(those), seeds, allSeeds: all.length }),
   );
 }

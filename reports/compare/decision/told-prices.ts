@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { definitionOf, isMedian } from '../../../sim/record/schema.ts';
 import { formatValue } from '../../answer/format.ts';
 import { isOutdone, rowOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
@@ -32,7 +31,9 @@ export function priceCaveats(
   const weightOf = ({ isWide, instead }: PairedPrice) => 2 * Number(isWide) + Number(instead === priced.against);
   const sizeOf = ({ from, to }: Price) => Math.abs(to - from);
   // Each leader that is less safe says so.
-  const bySubject = groupBy(all, ({ kind, figure, variant }) => (kind === 'safety' ? `${variant} ${figure}` : figure));
+  const bySubject = Map.groupBy(all, ({ kind, figure, variant }) =>
+    kind === 'safety' ? `${variant} ${figure}` : figure,
+  );
   const chosen = Array.from(bySubject.values()).flatMap((same) =>
     same.toSorted((a, b) => weightOf(b) - weightOf(a) || sizeOf(b) - sizeOf(a)).slice(0, 1),
   );

@@ -1,4 +1,4 @@
-import { groupBy, meanOf } from '../../../sim/base/collections.ts';
+import { meanOf } from '../../../sim/base/collections.ts';
 import { exp, ln } from '../../../sim/base/math.ts';
 import { hasTag, type MoveCause, type RunRecord } from '../../../sim/record/schema.ts';
 import { findIncident } from './harm/incident.ts';
@@ -67,7 +67,7 @@ function read(figure: string) {
  * by it does not make a false winner more likely.
  */
 function spreadOf(records: Records, measure: (record: RunRecord) => number): number {
-  const squares = Array.from(groupBy(records, ({ seed }) => seed).values(), (trials) => {
+  const squares = Array.from(Map.groupBy(records, ({ seed }) => seed).values(), (trials) => {
     const values = trials.map(measure).filter((value) => value > 0);
     const gap = ln(Math.max(...values) / Math.min(...values));
     return values.length < 2 ? null : gap * gap;

@@ -1,5 +1,4 @@
 import { mean, sum } from 'simple-statistics';
-import { groupBy } from '../../../sim/base/collections.ts';
 import {
   type MoveTimeBreakdown,
   type RunRecord,
@@ -44,7 +43,7 @@ export function meanMoveTimeBreakdown(runs: readonly RunRecord[]): MeanMoveTimeB
 export function meanMoveTimeParts(times: readonly MoveTimeBreakdown[], seeds = times.length): MoveTimePart[] {
   const all = times.flatMap(({ waiting, copying }) => [...waiting, ...copying]);
   return Array.from(
-    groupBy(all, ({ by }) => by),
+    Map.groupBy(all, ({ by }) => by),
     ([by, alike]) => ({ phase: phaseOf(by), by, ms: totalMs(alike) / seeds }),
   ).sort((a, b) => b.ms - a.ms);
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { mean, sampleStandardDeviation } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
@@ -69,8 +69,8 @@ describe('paired difference', () => {
     expect(pairedDifference([null], [1])).toBeNull();
   });
 
-  it('turns its sign with the order of its arguments', () => {
-    fc.assert(
+  it('turns its sign with the order of its arguments', async () => {
+    await fc.assert(
       fc.property(values, (base) => {
         const head = base.map((value, i) => value * (1 + ((i * 7) % 5) / 10));
         const forth = pairedDifference(base, head);
@@ -83,8 +83,8 @@ describe('paired difference', () => {
     );
   });
 
-  it('never calls equal series different', () => {
-    fc.assert(
+  it('never calls equal series different', async () => {
+    await fc.assert(
       fc.property(values, (base) => {
         expect(pairedDifference(base, base)).toMatchObject({ probability: 1, lower: 0, higher: 0 });
       }),

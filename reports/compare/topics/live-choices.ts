@@ -1,5 +1,4 @@
 import { mean } from 'simple-statistics';
-import { groupBy } from '../../../sim/base/collections.ts';
 import type { RealProcessComparison } from '../../../sim/record/schema.ts';
 import { countWithNoun, formatList, formatNames, formatNumber, labelInSentence } from '../../answer/format.ts';
 
@@ -108,7 +107,7 @@ function compareWorlds(samples: readonly Sample[], scale: Scale): Omit<SimVersus
   const isSame = shared.length === simulated.winners.length && shared.length === live.winners.length;
   const bestLosesIn = ({ best }: WorldRanking, other: WorldRanking) => !best.some((one) => other.winners.includes(one));
   const isReversed = bestLosesIn(simulated, live) && bestLosesIn(live, simulated);
-  const rounds = [...groupBy(samples, ({ seed }) => seed).values()];
+  const rounds = [...Map.groupBy(samples, ({ seed }) => seed).values()];
   const agreeing = rounds.filter((round) => {
     const inSimulation = rank(round, 'simulated', scale).best;
     const inLiveRun = rank(round, 'live', scale).best;
@@ -127,7 +126,7 @@ function compareWorlds(samples: readonly Sample[], scale: Scale): Omit<SimVersus
 }
 
 function rank(samples: readonly Sample[], world: World, { unit, clearLead }: Scale): WorldRanking {
-  const means = [...groupBy(samples, ({ variant }) => variant)].map(([variant, own]) => ({
+  const means = [...Map.groupBy(samples, ({ variant }) => variant)].map(([variant, own]) => ({
     variant,
     value: mean(own.map((sample) => sample[world])),
   }));

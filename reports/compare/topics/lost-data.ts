@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings, type Finding } from '../../answer/findings.ts';
 import { countWithNoun, formatNumber } from '../../answer/format.ts';
@@ -92,7 +91,7 @@ function describeAmount({ seeds, allSeeds, partitions, allPartitions }: Loss): s
 }
 
 function describeLosses(what: string, { losses, isAlone }: LossFacts): string {
-  return Array.from(groupBy(losses, describeAmount), ([amount, same]) => {
+  return Array.from(Map.groupBy(losses, describeAmount), ([amount, same]) => {
     const names = same.map(({ variant }) => variant);
     return `${isAlone ? 'the store' : markVariantList(names, 'and', Infinity)} ${what} ${amount}`;
   }).join('; ');

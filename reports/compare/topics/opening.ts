@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import {
   defineFindings,
   type Finding,
@@ -170,7 +169,7 @@ function problemsOfRecommended(compared: DecidedComparison, found: readonly Find
     return problem ? { variant, text: findingAsLine(findingOfProblem(problem)).text } : [];
   });
   return Array.from(
-    groupBy(affected, ({ text }) => text),
+    Map.groupBy(affected, ({ text }) => text),
     ([text, same]) => finding('of-recommended', { variants: same.map(({ variant }) => variant), text }),
   );
 }

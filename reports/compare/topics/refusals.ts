@@ -1,5 +1,4 @@
 import { sum } from 'simple-statistics';
-import { groupBy } from '../../../sim/base/collections.ts';
 import { formatCallTime } from '../../../sim/base/units.ts';
 import { type Notice, notice, type Severity } from '../../../sim/notices/notice.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
@@ -20,7 +19,7 @@ export function findRefusedMoves(records: readonly RunRecord[]): VariantRefusals
       return commonest ? { record, commonest, total: sum(refusals.map(({ count }) => count)) } : [];
     })
     .sort((a, b) => b.total - a.total);
-  return [...groupBy(found, ({ record }) => record.variant.name).values()].flatMap((seeds) => seeds.slice(0, 1));
+  return [...Map.groupBy(found, ({ record }) => record.variant.name).values()].flatMap((seeds) => seeds.slice(0, 1));
 }
 
 export function refusalNotice(

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import type { Comparison } from '../../../sim/record/schema.ts';
 import { beatsSignificantly, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 
@@ -29,7 +28,7 @@ export function winnersAcrossSweep(
     return best === undefined ? [] : { line: best.line, value };
   });
   const winners = Array.from(
-    groupBy(wins, ({ line }) => line),
+    Map.groupBy(wins, ({ line }) => line),
     ([line, won]) => ({ line, values: won.map(({ value }) => value) }),
   );
   return winners.length > 1 ? winners : [];

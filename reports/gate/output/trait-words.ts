@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { commandLine } from '../../../sim/installation.ts';
 import { countWithNoun, formatNumber } from '../../answer/format.ts';
 import { formatTraitValue } from '../../traits/format.ts';
@@ -37,7 +36,10 @@ export function traitsWithJudgement({ traits = [] }: Pick<GateReport, 'traits'>,
 export function summariseTraits(result: Pick<GateReport, 'traits'>, hasEveryTrait = false) {
   const shown: JudgedTrait[] = [];
   const sentences: string[] = [];
-  for (const traits of groupBy(result.traits ?? [], (row) => `${row.scenario} ${row.variant} ${row.family}`).values()) {
+  for (const traits of Map.groupBy(
+    result.traits ?? [],
+    (row) => `${row.scenario} ${row.variant} ${row.family}`,
+  ).values()) {
     const counts: string[] = [];
     for (const judgement of ['regressed', 'noted', 'accepted', 'improved', 'same'] as const) {
       const rows = traitsWithJudgement({ traits }, judgement);
@@ -55,7 +57,7 @@ export function summariseTraits(result: Pick<GateReport, 'traits'>, hasEveryTrai
 
 /** Rows come with the largest change first. Times form one group, and memory another. */
 export function firstOfEachGroup(rows: readonly JudgedTrait[]): JudgedTrait[] {
-  return [...groupBy(rows, ({ group, unit }) => group ?? unit).values()].flatMap((group) => group.slice(0, 1));
+  return [...Map.groupBy(rows, ({ group, unit }) => group ?? unit).values()].flatMap((group) => group.slice(0, 1));
 }
 
 /** Sets what got worse in one algorithm against what got better. */

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { formatNumber, formatPercent } from '../../answer/format.ts';
 import { markdownTable } from '../../export/markdown.ts';
 import { ruledTable } from '../../export/terminal.ts';
@@ -89,7 +88,7 @@ function isSameFigure(one: FigureRates, other: FigureRates): boolean {
 /** Each figure once, for the scenario and variant with the lowest detection rate. */
 function lowestDetectionRates(rates: readonly FigureRates[]): readonly FigureRates[] {
   const hits = ({ seen }: FigureRates) => seen?.hits ?? 0;
-  const groups = [...groupBy(rates, ({ figure }) => figure).values()];
+  const groups = [...Map.groupBy(rates, ({ figure }) => figure).values()];
   return groups.map((group) => group.reduce((least, each) => (hits(each) < hits(least) ? each : least)));
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { formatPercent, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 
@@ -175,7 +174,7 @@ function columnLabels(columns: readonly Placed[], slotPx: number, width: number)
   const nodes = columns.flatMap(({ x }, i) => (texts[i] ? { slot: x + width / 2, text: texts[i] } : []));
   let freePx = -SCALE_PX;
   const endPx = (columns.at(-1)?.x ?? 0) * slotPx + slotPx;
-  const groups = [...groupBy(columns, ({ group }) => group)].flatMap(([group, own]) => {
+  const groups = [...Map.groupBy(columns, ({ group }) => group)].flatMap(([group, own]) => {
     const text = shorten(group, 16);
     const slot = ((own[0]?.x ?? 0) + (own.at(-1)?.x ?? 0) + width) / 2;
     const halfPx = (text.length * CHARACTER_PX) / 2;

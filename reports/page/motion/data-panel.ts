@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { type Clock, formatBytes, formatNumber, formatTimeOn, formatWhen, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import { type AnimationClip, frameIndexAt, frameOverlapFilter } from './clip.ts';
@@ -99,7 +98,7 @@ export function nodeMovesSoFar(clip: AnimationClip, id: string, atMs: number): A
 }
 
 function arrowsOf(clip: AnimationClip, id: string, atMs: number) {
-  const byPair = groupBy(nodeMovesSoFar(clip, id, atMs), ({ from, to }) => JSON.stringify([from, to]));
+  const byPair = Map.groupBy(nodeMovesSoFar(clip, id, atMs), ({ from, to }) => JSON.stringify([from, to]));
   return [...byPair.values()].flatMap((moves) =>
     moves.slice(0, 1).map(({ from, to }) => ({ from, to, isOpen: moves.some(frameOverlapFilter(clip, atMs)) })),
   );

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../sim/base/collections.ts';
+import { sumOf } from '../../../sim/base/collections.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
 import type { HeatmapData, PageData, VariantData } from '../../charts/data/model.ts';
 import { LANES } from '../../charts/run-map/lane-kinds.ts';
@@ -11,7 +11,7 @@ export function nodesOfMap({ rows, hot, width }: HeatmapData, msPerUnit: number)
   const inMs = ({ from, to }: { from: number; to: number }) => ({ startMs: from * msPerUnit, endMs: to * msPerUnit });
   // Groups of hardware part the tiles only if there are no zones, since a block has room for one heading.
   const hasZones = new Set(rows.flatMap(({ heading, section }) => (heading ? section : []))).size > 1;
-  const sections = groupBy([...rows.entries()], ([, { heading, section }]) =>
+  const sections = Map.groupBy([...rows.entries()], ([, { heading, section }]) =>
     hasZones ? section : (heading ?? section),
   );
   return {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { formatCallTime } from '../../../sim/base/units.ts';
 import {
   countWithNoun,
@@ -52,7 +51,7 @@ function dataFacts(data: DataAnimation, clip: AnimationClip, id: string, atMs: n
   if (column === undefined) return undefined;
   const moves = nodeMovesSoFar(clip, id, atMs);
   const partners = (side: 'from' | 'to') => {
-    const byPartner = groupBy(
+    const byPartner = Map.groupBy(
       moves.filter((move) => move[side] !== id),
       (move) => move[side],
     );

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import type { NodeRecord } from '../../../sim/record/schema.ts';
 import { naturalOrder, zoneName } from '../../charts/data/names.ts';
 
@@ -65,7 +64,7 @@ export function groupNodesIntoTiles(
 
 /** Groups nodes at one topology level. It compares whole paths, because racks in different zones may share a name. */
 function groupByLevel(all: readonly Member[], level: number) {
-  const parts = groupBy(all, ({ path }) => JSON.stringify(path.slice(0, level + 1)));
+  const parts = Map.groupBy(all, ({ path }) => JSON.stringify(path.slice(0, level + 1)));
   return Array.from(parts.values(), (members) => ({ name: members[0]?.path[level] ?? '', members })).sort((a, b) =>
     naturalOrder(a.name, b.name),
   );

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { formatNumber, shorten } from '../../answer/format.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { type Html, html } from '../html.ts';
@@ -7,7 +6,7 @@ import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow,
 /** The tables of checks. Violated checks are shown, and the other checks are folded away. */
 export function checksSection(scorecard: Scorecard): Html | null {
   if (scorecard.checks.length === 0) return null;
-  const outcomes = [...groupBy(scorecard.checks, ({ id }) => id).values()];
+  const outcomes = [...Map.groupBy(scorecard.checks, ({ id }) => id).values()];
   const broken = (each: Scorecard['checks']): boolean =>
     each.some(({ violatedSeeds, expectedSeeds }) => violatedSeeds.length + expectedSeeds.length > 0);
   const rest = outcomes.filter((each) => !broken(each));

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import { formatMs, formatNames, formatWhen } from '../../answer/format.ts';
 import { longRunRecords } from '../../compare/statistics/long-runs.ts';
 import { type Html, html } from '../html.ts';
@@ -12,7 +11,7 @@ export function longRunWindowNote({ record: { longRun, scenario, operations }, s
     leastAvailableAtMs !== undefined &&
     operations.every(({ requests, latency }) => requests === latency.count) &&
     `Requests fail at other times, most of all ${formatWhen('run', leastAvailableAtMs)}.`;
-  const byTime = groupBy(longRunRecords(shown), (record) => formatWhen('run', record.longRun.windowAtMs));
+  const byTime = Map.groupBy(longRunRecords(shown), (record) => formatWhen('run', record.longRun.windowAtMs));
   const times = Array.from(byTime, ([when, records]) =>
     byTime.size === 1 ? when : `${when} with ${formatNames(records.map(({ variant }) => variant.name))}`,
   );

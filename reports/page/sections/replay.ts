@@ -1,4 +1,3 @@
-import { groupBy } from '../../../sim/base/collections.ts';
 import type { Comparison, RunRecord } from '../../../sim/record/schema.ts';
 import {
   countWithNoun,
@@ -59,7 +58,7 @@ function describeLength({ scenario, longRun }: RunRecord): string {
 
 /** The faults of each variant. Variants with the same faults share a list, which is the baseline's if it is one. */
 function faultsByVariant(baseline: RunRecord, records: readonly RunRecord[]): Html[] {
-  const groups = groupBy(records, (record) => JSON.stringify(faultsOf(record).map(({ line }) => line)));
+  const groups = Map.groupBy(records, (record) => JSON.stringify(faultsOf(record).map(({ line }) => line)));
   return Array.from(groups.values(), (group) => {
     const faults = (group.includes(baseline) ? [baseline] : group.slice(0, 1)).flatMap(faultsOf);
     const list = faults.length === 0 ? 'none' : faults.map(faultLine);

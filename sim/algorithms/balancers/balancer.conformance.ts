@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { algorithmSuite, demand, holds } from '../algorithm.conformance.ts';
 import { completed, parseOptions } from '../algorithm.ts';
@@ -58,8 +58,8 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
   const runs = 40;
 
   algorithmSuite('balancer', definition, promises.options, () => {
-    it('always picks an eligible backend, and is deterministic', () => {
-      holds(
+    it('always picks an eligible backend, and is deterministic', async () => {
+      await holds(
         fc.property(members, changing, fc.nat(), (first, steps, seed) => {
           const script = play(gatewayOf(first, seed), steps);
           expect(play(gatewayOf(first, seed), steps)).toEqual(script);
@@ -69,8 +69,8 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
       );
     });
 
-    it('is not affected by an update to the same table', () => {
-      holds(
+    it('is not affected by an update to the same table', async () => {
+      await holds(
         fc.property(members, steady, (first, steps) => {
           const script = play(gatewayOf(first), steps);
           const disturbed = steps.flatMap<Step>((step) => [{ kind: 'update', members: first }, step]);
@@ -101,9 +101,9 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
       expect(() => balancer.pick([], { key: 'key', keyHash: 1 })).toThrow();
     });
 
-    it.skipIf(promises.starves === true)('starves no backend, even after all have failed', () => {
+    it.skipIf(promises.starves === true)('starves no backend, even after all have failed', async () => {
       const few = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 8 });
-      holds(
+      await holds(
         fc.property(few, fc.nat(), (each, seed) => {
           const table = each.map((weight, i) => ({ id: `data-${i}`, weight }));
           const gateway = gatewayOf(table, seed);
@@ -126,8 +126,8 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
       );
     });
 
-    it.runIf(promises.agrees === true)('sends a key to the same backend whatever the order of the table', () => {
-      holds(
+    it.runIf(promises.agrees === true)('sends a key to the same backend whatever the order of the table', async () => {
+      await holds(
         fc.property(members, fc.array(fc.string({ minLength: 1 }), { minLength: 20, maxLength: 20 }), (first, keys) => {
           const script = (table: readonly TestBackendSpec[]) => {
             const gateway = gatewayOf(table);
@@ -167,9 +167,9 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
     }
 
     if (promises.exact === true) {
-      it('is exact over every period', () => {
+      it('is exact over every period', async () => {
         const whole = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 8 });
-        holds(
+        await holds(
           fc.property(whole, fc.nat(40), (each, offset) => {
             const gateway = gatewayOf(each.map((weight, i) => ({ id: `data-${i}`, weight })));
             const turns = share?.of === 'equal' ? each.map(() => 1) : each;

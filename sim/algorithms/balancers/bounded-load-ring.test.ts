@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { fnv1a64 } from '../hashes/fnv1a64.ts';
@@ -89,10 +89,10 @@ function firstWithRoom(ring: WideRing, start: number, table: readonly TestBacken
 }
 
 describe('bounded-load ring', () => {
-  it('never lets a backend have more than c times its share, rounded up, whatever the keys', () => {
+  it('never lets a backend have more than c times its share, rounded up, whatever the keys', async () => {
     const weights = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 2, maxLength: 10 });
     const factors = fc.double({ min: 1.01, max: 3, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(weights, factors, fc.array(fc.nat(3), { maxLength: 120 }), (each, balanceFactor, keys) => {
         const table = tableOf(
           each.map((_, i) => `data-${i}`),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AlgorithmError } from '../algorithm.ts';
 import { fnv1a64 } from '../hashes/fnv1a64.ts';
@@ -75,8 +75,8 @@ describe('Maglev: go-maglev', () => {
 });
 
 describe('Maglev', () => {
-  it('fills every slot, in proportion to weight to within a slot', () => {
-    fc.assert(
+  it('fills every slot, in proportion to weight to within a slot', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 12 }), (weights) => {
         const names = weights.map((_, i) => `data-${i}`);
         const counts = names.map(() => 0);

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { balancerOf, picksOf, REQUEST, steadyStream, tableOf } from '../testdata/test-backends.ts';
 
 describe('weighted least request', () => {
-  it('is earliest deadline first for a bias of 0', () => {
+  it('is earliest deadline first for a bias of 0', async () => {
     const weights = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 2, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(weights, fc.nat(7), (each, draw) => {
         const table = tableOf(each.map((weight, place) => (place === 0 ? weight + 9 : weight)));
         const random = { random: steadyStream(draw) };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import vectors from '../../store/testdata/hashes.json' with { type: 'json' };
 import {
@@ -22,8 +22,8 @@ const utf16 = fc
   .map((units) => String.fromCharCode(...units));
 
 describe('UTF-8', () => {
-  it('is what TextEncoder writes, lone surrogates included', () => {
-    fc.assert(
+  it('is what TextEncoder writes, lone surrogates included', async () => {
+    await fc.assert(
       fc.property(utf16, (text) => {
         const target = new Uint8Array(text.length * 3);
         const length = writeUtf8(text, target);
@@ -49,8 +49,8 @@ describe('MurmurHash3_x86_32', () => {
     expect(murmur3Bytes(hashes).toString(16).toUpperCase()).toBe(vectors.murmur3Verification);
   });
 
-  it('of a word is that of its four bytes', () => {
-    fc.assert(
+  it('of a word is that of its four bytes', async () => {
+    await fc.assert(
       fc.property(fc.nat(0xffffffff), fc.nat(0xffffffff), (word, seed) => {
         const bytes = new Uint8Array(4);
         new DataView(bytes.buffer).setUint32(0, word, true);
@@ -60,8 +60,8 @@ describe('MurmurHash3_x86_32', () => {
     );
   });
 
-  it('hashes UTF-8, wherever the first unit beyond ASCII stands', () => {
-    fc.assert(
+  it('hashes UTF-8, wherever the first unit beyond ASCII stands', async () => {
+    await fc.assert(
       fc.property(utf16, fc.string(), fc.nat(0xffffffff), (text, ascii, seed) => {
         for (const each of [text, ascii, ascii + text]) {
           const bytes = encoder.encode(each);
@@ -79,10 +79,10 @@ describe('MurmurHash3_x86_32', () => {
 });
 
 describe('the next hash of at least', () => {
-  it('is the first that reaches the limit', () => {
+  it('is the first that reaches the limit', async () => {
     const word = fc.integer({ min: 0, max: 0xffffffff });
     const seeds = fc.array(fc.integer({ min: -0x80000000, max: 0x7fffffff }), { maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(word, seeds, fc.nat(5), fc.oneof(word, fc.constant(0), fc.nat(39)), (value, each, from, limit) => {
         // A limit that one of the hashes meets exactly, at times.
         const least = limit < each.length ? murmur3Word(value, each[limit] ?? 0) : limit;
@@ -110,8 +110,8 @@ describe('CRC-32C', () => {
     expect(crc32c(bytes)).toBe(expected);
   });
 
-  it('continues from the checksum of the preceding bytes', () => {
-    fc.assert(
+  it('continues from the checksum of the preceding bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), fc.uint8Array({ maxLength: 100 }), (a, b) => {
         expect(crc32c(b, crc32c(a))).toBe(crc32c(Uint8Array.from([...a, ...b])));
         expect(crc32c(Uint8Array.from([...a, ...b, ...a]), 0, a.length, a.length + b.length)).toBe(crc32c(b));
@@ -155,8 +155,8 @@ describe('partitions', () => {
     expect(chiSquare).toBeLessThan(103.4);
   });
 
-  it('are the same from the key and from its hash, and within range', () => {
-    fc.assert(
+  it('are the same from the key and from its hash, and within range', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.integer({ min: 1, max: 100_000 }), (key, partitions) => {
         const partition = partitionOf(key, partitions);
         expect(partition).toBe(partitionOfHash(hashKey(key), partitions));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { vectors } from '../testdata/vectors.ts';
@@ -48,8 +48,8 @@ describe('64-bit arithmetic', () => {
     ].map((word) => word.toBigInt());
   };
 
-  it('is that of whole numbers modulo 2^64', () => {
-    fc.assert(
+  it('is that of whole numbers modulo 2^64', async () => {
+    await fc.assert(
       fc.property(number64, number64, fc.integer({ min: 1, max: 63 }), (a, b, bits) => {
         const n = BigInt(bits);
         const shift = BigInt(bits % 32 || 1);
@@ -68,8 +68,8 @@ describe('64-bit arithmetic', () => {
     );
   });
 
-  it('has exact remainders up to a divisor of 2^26', () => {
-    fc.assert(
+  it('has exact remainders up to a divisor of 2^26', async () => {
+    await fc.assert(
       fc.property(number64, fc.integer({ min: 1, max: 0x4000000 }), (a, divisor) => {
         expect(BigInt(word64(a).modulo(divisor))).toBe(a % BigInt(divisor));
       }),

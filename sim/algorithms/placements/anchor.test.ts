@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { splitMix64 } from '../hashes/splitmix64.ts';
@@ -50,8 +50,8 @@ describe('anchor', () => {
   });
   const owners = (anchor: Anchor) => keys.map(([a, b]) => anchor.bucketOf(sequence.key(a, b)));
 
-  it('moves keys of the removed bucket only, and gives them back as it returns', () => {
-    fc.assert(
+  it('moves keys of the removed bucket only, and gives them back as it returns', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(19), { minLength: 1, maxLength: 19, size: 'max' }), (removals) => {
         const anchor = new Anchor(32, 20);
         const history = [owners(anchor)];

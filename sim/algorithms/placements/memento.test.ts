@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { crc32cWord } from '../hashes/hash.ts';
@@ -68,8 +68,8 @@ describe('recorded from the authors’ C++', () => {
 describe('memento', () => {
   const owners = (memento: Memento) => Array.from({ length: 500 }, (_, i) => byCrc32c(memento, i));
 
-  it('moves keys of the removed bucket only, and gives them back as it returns', () => {
-    fc.assert(
+  it('moves keys of the removed bucket only, and gives them back as it returns', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(19), { minLength: 1, maxLength: 19, size: 'max' }), (removals) => {
         const memento = new Memento(20);
         const history = [owners(memento)];

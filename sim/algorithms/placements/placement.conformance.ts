@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { algorithmSuite, demand, holds } from '../algorithm.conformance.ts';
 import { completed, parseOptions } from '../algorithm.ts';
@@ -59,9 +59,9 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
       expect(placement.replicas(0, 3).nodes).toHaveLength(3);
     });
 
-    it('returns the requested number of nodes, maximally spread, and reports degraded spread', () => {
+    it('returns the requested number of nodes, maximally spread, and reports degraded spread', async () => {
       const setsDomains = definition.setsDomains?.(parseOptions('placement', definition, promises.options)) === true;
-      holds(
+      await holds(
         fc.property(nodeSets, fc.nat(15), (nodes, wish) => {
           const count = 1 + (wish % nodes.length);
           const possible = distinctDomains(nodes).map((domains) => Math.min(count, domains));
@@ -88,8 +88,8 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
       );
     });
 
-    it('is a function of the set of nodes: neither their order nor earlier lookups matter', () => {
-      holds(
+    it('is a function of the set of nodes: neither their order nor earlier lookups matter', async () => {
+      await holds(
         fc.property(nodeSets, fc.integer({ min: 1, max: 15 }), (nodes, shift) => {
           const count = Math.min(3, nodes.length);
           const turned = nodes.map((_, i) => nodes[(i + shift) % nodes.length]).filter((each) => each !== undefined);
@@ -111,12 +111,12 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
       expect(() => owners(build(nodes), partitions, 3)).not.toThrow();
     });
 
-    it('moves no more than it promises when a node joins or leaves', () => {
+    it('moves no more than it promises when a node joins or leaves', async () => {
       let held = 0;
       let moved = 0;
       const follow = (before: Placement, nodes: readonly PlacementNode[], anew: Placement) =>
         before.table === undefined ? anew : build(nodes, before.table());
-      holds(
+      await holds(
         fc.property(fc.integer({ min: 4, max: 24 }), fc.integer({ min: 1, max: 3 }), fc.nat(), (size, count, which) => {
           const all = cluster(size, 4);
           const one = `data-${which % size}`;
@@ -142,32 +142,35 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
       demandFewMoves(moved, held, 'disruption', definition.disruption);
     });
 
-    it.runIf(promises.weights !== 'equal')('moves no more than it promises when a node changes its weight', () => {
-      const promised = definition.weightDisruption ?? definition.disruption;
-      let gained = 0;
-      let moved = 0;
-      holds(
-        fc.property(fc.integer({ min: 8, max: 24 }), fc.nat(), fc.constantFrom(0.25, 3), (size, which, weight) => {
-          const equal = cluster(size, 4);
-          const one = `data-${which % size}`;
-          const before = build(equal);
-          const after = build(
-            equal.map((each) => (each.id === one ? { ...each, weight } : each)),
-            before.table?.(),
-          );
-          const [old, now] = [before, after].map((each) => owners(each, partitions, 3));
-          if (old === undefined || now === undefined) return;
-          const more = Math.abs(heldBy(now, one) - heldBy(old, one));
-          const found = () => `when ${one} gets the weight ${weight}, ${strayMove(old, now, one)}`;
-          if (promised === undefined) demand(arrivals(old, now) === more, NO_STRAY_MOVES, found);
-          gained += more;
-          moved += arrivals(old, now);
-        }),
-        runs,
-        (size) => describeNodes(cluster(size, 4)),
-      );
-      demandFewMoves(moved, gained, 'weightDisruption', promised);
-    });
+    it.runIf(promises.weights !== 'equal')(
+      'moves no more than it promises when a node changes its weight',
+      async () => {
+        const promised = definition.weightDisruption ?? definition.disruption;
+        let gained = 0;
+        let moved = 0;
+        await holds(
+          fc.property(fc.integer({ min: 8, max: 24 }), fc.nat(), fc.constantFrom(0.25, 3), (size, which, weight) => {
+            const equal = cluster(size, 4);
+            const one = `data-${which % size}`;
+            const before = build(equal);
+            const after = build(
+              equal.map((each) => (each.id === one ? { ...each, weight } : each)),
+              before.table?.(),
+            );
+            const [old, now] = [before, after].map((each) => owners(each, partitions, 3));
+            if (old === undefined || now === undefined) return;
+            const more = Math.abs(heldBy(now, one) - heldBy(old, one));
+            const found = () => `when ${one} gets the weight ${weight}, ${strayMove(old, now, one)}`;
+            if (promised === undefined) demand(arrivals(old, now) === more, NO_STRAY_MOVES, found);
+            gained += more;
+            moved += arrivals(old, now);
+          }),
+          runs,
+          (size) => describeNodes(cluster(size, 4)),
+        );
+        demandFewMoves(moved, gained, 'weightDisruption', promised);
+      },
+    );
 
     const { shareWithin } = promises;
     it.runIf(shareWithin !== undefined)('gives shares in proportion to weight', () => {

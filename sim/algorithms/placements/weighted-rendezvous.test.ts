@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { PlacementNode } from './placement.ts';
 import { createPlacement } from './registry.ts';
@@ -55,9 +55,9 @@ describe('weighted rendezvous', () => {
     }
   });
 
-  it('finds the few best among many as if it had looked at all', () => {
+  it('finds the few best among many as if it had looked at all', async () => {
     const weight = fc.oneof(fc.constant(1), fc.double({ min: 0.01, max: 50, noNaN: true }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(weight, { minLength: 20, maxLength: 150 }), fc.nat(1_000_000), (weights, partition) => {
         const placement = createPlacement('weighted-rendezvous', {}, cluster(weights));
         const all = placement.replicas(partition, weights.length).nodes;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CrushBucket, CrushRule } from '../placements/crush/crush-map.ts';
 import { CrushMapper } from '../placements/crush/crush-mapper.ts';
@@ -120,8 +120,8 @@ const cluster = fc.record({
 });
 
 describe('greedy-exceptions', () => {
-  it('ends within its limit wherever a permitted move is left that helps', () => {
-    fc.assert(
+  it('ends within its limit wherever a permitted move is left that helps', async () => {
+    await fc.assert(
       fc.property(cluster, ({ zones, replication, starts, maxDeviation }) => {
         const nodes = zones.flatMap((weights, zone) =>
           weights.map((weight, at): RebalanceNode => {

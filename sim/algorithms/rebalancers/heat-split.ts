@@ -29,7 +29,7 @@ function balance(layout: Layout, { busy, leastPerS }: Options): void {
   const isBusy = (node: LayoutNode) => node.heat > leastPerS && load(node) > busy;
   const mayTake = (to: LayoutNode, heat: number) => load(to, heat) <= busy;
   for (const from of members.filter(isBusy).sort((a, b) => load(b) - load(a))) {
-    for (let helped = true; helped && isBusy(from); ) {
+    for (let helped = true; helped && isBusy(from);) {
       const coolest = members.filter(({ accepts }) => accepts).sort((a, b) => load(a) - load(b));
       const hottest = runsOn(layout, from).sort((a, b) => heatOf(b, from) - heatOf(a, from));
       helped = hottest.some((run) => relieve(layout, from, run, coolest, mayTake));

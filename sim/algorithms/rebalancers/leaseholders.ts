@@ -209,7 +209,7 @@ function evenCounts(layout: Layout, threshold: number, mayServe: MayServe): void
     if (to !== undefined) byExcess.update(from, to);
     return to !== undefined;
   };
-  for (let moved = true; moved; ) {
+  for (let moved = true; moved;) {
     const anyLacks = byExcess.items.findLast((node) => node.accepts && excess(node) < -margin(node)) !== undefined;
     moved = byExcess.items.some((from) => excess(from) > (anyLacks ? 0 : margin(from)) && giveOne(from));
   }

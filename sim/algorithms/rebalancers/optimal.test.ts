@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { seededStream } from '../balancers/shared/seeded-stream.ts';
 import { createPlacement } from '../placements/registry.ts';
@@ -80,8 +80,8 @@ function copied(partition: LayoutPartition, owners: readonly LayoutNode[]): numb
 }
 
 describe('the least bytes within limits', () => {
-  it('match an exhaustive search for partitions of equal size', () => {
-    fc.assert(
+  it('match an exhaustive search for partitions of equal size', async () => {
+    await fc.assert(
       fc.property(pairs, counts, (owners, [least, most]) => {
         const layout = new Layout(view(nodes, owners, Array<number>(5).fill(7)), 0);
         const limits = { lower: () => 7 * Math.min(least, most), upper: () => 7 * most };
@@ -94,11 +94,11 @@ describe('the least bytes within limits', () => {
     );
   });
 
-  it('keep each zone in use, where there are more replicas than zones', () => {
+  it('keep each zone in use, where there are more replicas than zones', async () => {
     const five = [node('a', 'x'), node('b', 'x'), node('c', 'y'), node('d', 'y'), node('e', 'z')];
     const four = fc.constantFrom<readonly string[]>(['a', 'b', 'c', 'e'], ['a', 'c', 'd', 'e'], ['b', 'c', 'd', 'e']);
     const fours = fc.array(four, { minLength: 4, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(fours, fc.integer({ min: 2, max: 4 }), (owners, most) => {
         const layout = new Layout(view(five, owners, []), 0);
         const limits = { lower: () => 0, upper: ({ id }: LayoutNode) => (id === 'e' ? most : 4) };
@@ -111,9 +111,9 @@ describe('the least bytes within limits', () => {
     );
   });
 
-  it('are a lower bound of an exhaustive search; rounding costs nothing and misses by at most one partition', () => {
+  it('are a lower bound of an exhaustive search; rounding costs nothing and misses by at most one partition', async () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 5, maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(pairs, sizes, fc.integer({ min: 0, max: 40 }), (owners, bytes, percent) => {
         const layout = new Layout(view(nodes, owners, bytes), 0);
         const mean = bytes.reduce((sum, each) => sum + each) / 2;
@@ -143,9 +143,9 @@ describe('the least bytes within limits', () => {
     );
   });
 
-  it('bound what the rebalancer moves to bring all nodes within one partition of the limits', () => {
+  it('bound what the rebalancer moves to bring all nodes within one partition of the limits', async () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 5, maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         pairs,
         sizes,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { algorithmSuite, demand, holds } from '../algorithm.conformance.ts';
 import { completed, parseOptions } from '../algorithm.ts';
@@ -41,8 +41,8 @@ export interface RebalancerPromises extends ClusterKind {
 
 const RUNS = 15;
 
-function check(clusters: fc.Arbitrary<ClusterShape>, property: (shape: ClusterShape) => void): void {
-  holds(fc.property(clusters, property), RUNS, describeCluster);
+function check(clusters: fc.Arbitrary<ClusterShape>, property: (shape: ClusterShape) => void): Promise<void> {
+  return holds(fc.property(clusters, property), RUNS, describeCluster);
 }
 
 function describeCluster(shape: ClusterShape): string {
@@ -83,8 +83,8 @@ export function rebalancerConformance<Options>(
   const changing = arbitraryClusters(promises, ['active', 'joining', 'draining']);
 
   algorithmSuite('rebalancer', definition, promises.options, () => {
-    it('plans at most one move a partition, from an owner to a node that accepts and owns nothing of it', () => {
-      check(changing, (shape) => {
+    it('plans at most one move a partition, from an owner to a node that accepts and owns nothing of it', async () => {
+      await check(changing, (shape) => {
         const view = viewOf(shape);
         const plan = build().plan(view);
         const owns = (partition: number, node: string) => view.partitions[partition]?.replicas.includes(node) === true;
@@ -97,8 +97,8 @@ export function rebalancerConformance<Options>(
       });
     });
 
-    it('skips partitions that are moving', () => {
-      check(changing, (shape) => {
+    it('skips partitions that are moving', async () => {
+      await check(changing, (shape) => {
         const view = viewOf(shape);
         const free = ({ replicas }: RebalancePartition) =>
           view.nodes.find(({ id, accepts }) => accepts && !replicas.includes(id))?.id;
@@ -112,8 +112,8 @@ export function rebalancerConformance<Options>(
       });
     });
 
-    it('plans the same for the same view, and changes nothing in it', () => {
-      check(changing, (shape) => {
+    it('plans the same for the same view, and changes nothing in it', async () => {
+      await check(changing, (shape) => {
         const view = frozen(viewOf(shape));
         const rebalancer = build();
         const plan = rebalancer.plan(view);
@@ -125,8 +125,8 @@ export function rebalancerConformance<Options>(
       });
     });
 
-    it('explains for each member why nothing moves, without side effects', () => {
-      check(still, (shape) => {
+    it('explains for each member why nothing moves, without side effects', async () => {
+      await check(still, (shape) => {
         const view = frozen(viewOf(shape));
         const reasons = build().whyNone?.(view);
         if (reasons === undefined) return;
@@ -136,8 +136,8 @@ export function rebalancerConformance<Options>(
       });
     });
 
-    it('takes no partition into fewer zones for the sake of balance', () => {
-      check(changing, (shape) => {
+    it('takes no partition into fewer zones for the sake of balance', async () => {
+      await check(changing, (shape) => {
         const view = viewOf(shape);
         demandOfMoves(view, build().plan(view), 'a move for balance keeps the number of zones', (move) => {
           const { replicas = [] } = view.partitions[move.partition] ?? {};
@@ -150,8 +150,8 @@ export function rebalancerConformance<Options>(
 
     it.skipIf(promises.maximum === 'guarded')(
       'makes the fullest node no fuller, or the hottest no hotter, with any move for balance',
-      () => {
-        check(still, (shape) => {
+      async () => {
+        await check(still, (shape) => {
           const view = viewOf(shape);
           const plan = build().plan(view);
           for (const [predict, of] of [
@@ -172,7 +172,7 @@ export function rebalancerConformance<Options>(
       },
     );
 
-    it(`comes to an end${promises.returns === 'guarded' ? '' : ', and takes no replica back to where it came from'}`, () => {
+    it(`comes to an end${promises.returns === 'guarded' ? '' : ', and takes no replica back to where it came from'}`, async () => {
       const settles = (shape: ClusterShape, atOnce: number) => {
         const view = viewOf(shape);
         const left = new Set<string>();
@@ -187,11 +187,11 @@ export function rebalancerConformance<Options>(
           },
         );
       };
-      holds(fc.property(changing, fc.integer({ min: 3, max: 24 }), settles), RUNS, describeCluster);
+      await holds(fc.property(changing, fc.integer({ min: 3, max: 24 }), settles), RUNS, describeCluster);
     });
 
-    it('moves no fewer bytes than the optimum for the balance that it reaches', () => {
-      check(still, (shape) => {
+    it('moves no fewer bytes than the optimum for the balance that it reaches', async () => {
+      await check(still, (shape) => {
         const view = viewOf(shape);
         const { last, moves } = settle(build(), view);
         const moved = moves.reduce((sum, { partition }) => sum + (view.partitions[partition]?.bytes ?? 0), 0);
@@ -204,9 +204,9 @@ export function rebalancerConformance<Options>(
       });
     });
 
-    it.skipIf(promises.drains === false)('empties nodes that are to leave, before anything else', () => {
+    it.skipIf(promises.drains === false)('empties nodes that are to leave, before anything else', async () => {
       const allUp = changing.map((shape) => ({ ...shape, down: [] }));
-      check(allUp, (shape) => {
+      await check(allUp, (shape) => {
         const view = withSpareCapacity(viewOf(shape));
         const plan = build().plan(view);
         const lastDrain = plan.findLastIndex(({ cause }) => cause === 'drain');
@@ -224,8 +224,8 @@ export function rebalancerConformance<Options>(
       });
     });
 
-    it('makes only valid serving changes', () => {
-      check(changing, (shape) => {
+    it('makes only valid serving changes', async () => {
+      await check(changing, (shape) => {
         const view = viewOf(shape);
         for (const { kind, partition, node } of build().serve?.(view) ?? []) {
           const { replicas = [], readers = [] } = view.partitions[partition] ?? {};
@@ -238,8 +238,8 @@ export function rebalancerConformance<Options>(
       });
     });
 
-    it('delays moves for heat of recently moved partitions', () => {
-      check(changing, (shape) => {
+    it('delays moves for heat of recently moved partitions', async () => {
+      await check(changing, (shape) => {
         const view = viewOf(shape);
         const partitions = view.partitions.map((partition) => ({ ...partition, movedMs: view.nowMs - 1 }));
         demandOfMoves(

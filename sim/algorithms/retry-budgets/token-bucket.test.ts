@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TokenBucket } from './token-bucket.ts';
 
 describe('a token bucket', () => {
-  it('never allows more retries than the burst and the ratio of the requests so far', () => {
+  it('never allows more retries than the burst and the ratio of the requests so far', async () => {
     const steps = fc.array(fc.boolean(), { maxLength: 300 });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), fc.nat(12), (calls, ratio, burst) => {
         const budget = new TokenBucket(ratio, burst);
         let requests = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLinearizable } from '../testdata/brute-force.ts';
 import { explain, judge, judgeByKey, type RecordedOperation } from '../testdata/history-judge.ts';
@@ -109,7 +109,7 @@ describe('judge', () => {
     expect(() => judge(registerModel, [], { configurations: 0, steps: 1 })).toThrow('limits.configurations is 0');
   });
 
-  it('agrees with the definition on all small histories', () => {
+  it('agrees with the definition on all small histories', async () => {
     const value = fc.constantFrom('nil', '1', '2');
     const op: fc.Arbitrary<RegisterOp> = fc.oneof(
       value.map(read),
@@ -120,7 +120,7 @@ describe('judge', () => {
       .record({ op, called: fc.nat(12), took: fc.nat(8), lost: fc.integer({ min: 0, max: 3 }) })
       .map(({ op, called, took, lost }) => over(called, lost === 0 ? undefined : called + took, op));
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 7 }), (history) => {
         const { verdict } = judge(registerModel, history);
         seen.add(verdict);

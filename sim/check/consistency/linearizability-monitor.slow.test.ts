@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { seconds } from '../../base/units.ts';
 import type { Violation } from '../check.ts';
@@ -342,8 +342,8 @@ describe('LinearizabilityMonitor on random histories', () => {
     return found;
   };
 
-  it('accepts all that a register can do', () => {
-    fc.assert(
+  it('accepts all that a register can do', async () => {
+    await fc.assert(
       fc.property(linearizableHistory(200), (reports) => {
         const certain = reports.filter((report) => report.certain).length;
         const { fits, notJudged, violated } = findingsOn(reports);
@@ -356,9 +356,9 @@ describe('LinearizabilityMonitor on random histories', () => {
     );
   });
 
-  it('gives the same verdict incrementally as on the whole history', () => {
+  it('gives the same verdict incrementally as on the whole history', async () => {
     let wrong = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(linearizableHistory(120), fc.nat(), fc.integer({ min: -3, max: 3 }), (reports, choice, shift) => {
         const spoilt = withWrongRead(reports, choice, shift);
         const whole = judge(sequentialKeyModel, asHistory(spoilt)).verdict;
@@ -370,9 +370,9 @@ describe('LinearizabilityMonitor on random histories', () => {
     expect(wrong).toBeGreaterThan(50);
   });
 
-  it('agrees with the definition on short histories', () => {
+  it('agrees with the definition on short histories', async () => {
     let wrong = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(linearizableHistory(7), fc.nat(), fc.integer({ min: -2, max: 2 }), (reports, choice, shift) => {
         const spoilt = withWrongRead(reports, choice, shift);
         const right = isLinearizable(sequentialKeyModel, asHistory(spoilt));

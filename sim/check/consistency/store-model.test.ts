@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type KeyState, type StoreOp, sequentialKeyModel } from './store-model.ts';
 
@@ -60,8 +60,8 @@ describe('sequentialKeyModel', () => {
     ]);
   });
 
-  it('has one key for each state', () => {
-    fc.assert(
+  it('has one key for each state', async () => {
+    await fc.assert(
       fc.property(state, state, (a, b) => {
         expect(sequentialKeyModel.keyOf(a) === sequentialKeyModel.keyOf(b)).toBe(
           JSON.stringify(a) === JSON.stringify(b),
@@ -71,9 +71,9 @@ describe('sequentialKeyModel', () => {
     );
   });
 
-  it('says that an operation is too late only if it is, whatever follows', () => {
+  it('says that an operation is too late only if it is, whatever follows', async () => {
     let late = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(state, op, fc.array(op, { maxLength: 4 }), (start, wanted, others) => {
         if (!sequentialKeyModel.isTooLate?.(start, wanted)) return;
         late += 1;
@@ -84,9 +84,9 @@ describe('sequentialKeyModel', () => {
     expect(late).toBeGreaterThan(300);
   });
 
-  it('ranks operations only as they can follow each other', () => {
+  it('ranks operations only as they can follow each other', async () => {
     let ordered = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(state, op, op, fc.array(op, { maxLength: 3 }), (start, first, second, between) => {
         const a = sequentialKeyModel.rankOf?.(first);
         const b = sequentialKeyModel.rankOf?.(second);
@@ -101,8 +101,8 @@ describe('sequentialKeyModel', () => {
     expect(ordered).toBeGreaterThan(50);
   });
 
-  it('forgets what an overwrite follows', () => {
-    fc.assert(
+  it('forgets what an overwrite follows', async () => {
+    await fc.assert(
       fc.property(state, op, op, (start, doubt, overwrite) => {
         const unknown: StoreOp =
           doubt.kind === 'write' || doubt.kind === 'delete' ? { ...doubt, generation: undefined } : doubt;

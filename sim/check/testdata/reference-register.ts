@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { NEVER_WRITTEN, type StoreOp } from '../consistency/store-model.ts';
 
 /** An operation on one key as it was reported. */

@@ -1,6 +1,5 @@
 import { basename, dirname } from 'node:path';
 import { MAX_COLUMNS, wrapText } from '../../../reports/export/terminal.ts';
-import { groupBy } from '../../base/collections.ts';
 import { isBuiltInScenario } from '../../experiment/scenario/file/find.ts';
 
 export interface ListedScenario {
@@ -27,7 +26,7 @@ const MARGIN = '  ';
 
 /** Formats the scenarios in groups, the user's own first. */
 export function formatScenarioList(scenarios: readonly ListedScenario[]): string {
-  const groups = groupBy(scenarios, headingOf);
+  const groups = Map.groupBy(scenarios, headingOf);
   return [OWN, ...Object.keys(NAMES_BY_QUESTION), INCIDENTS]
     .flatMap((heading) => {
       const entries = groups.get(heading)?.map(formatScenario);

@@ -43,7 +43,7 @@ export async function buildProgram(home, folder, { entries = [], ...options }) {
     splitting: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     minifyWhitespace: true,
     legalComments: 'none',
     external: UNBUNDLED,

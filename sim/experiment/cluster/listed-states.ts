@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { Device } from '../../topology/device.ts';
 import type { ClusterSpec, ParsedScenarioFault, Scenario } from '../schema/scenario-schema.ts';
@@ -32,7 +31,7 @@ function diskStateOf({ targetState, isJoining }: Device): NodeState | undefined 
 /** Adds the faults for the listed states. They come last, so that written faults keep their positions. */
 export function withListedStates(scenario: Scenario): Scenario {
   const { count, overrides } = scenario.cluster.data;
-  const byState = groupBy(Object.keys(overrides), (id) => {
+  const byState = Map.groupBy(Object.keys(overrides), (id) => {
     const state = overrides[id]?.listed?.state;
     // A higher count starts a joining node like any other.
     return state === 'joining' && Number(id.replace('data-', '')) <= count ? undefined : state;

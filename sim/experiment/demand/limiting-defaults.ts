@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import { type DefaultHardware, GROUPS, settingOf } from '../../notices/resources.ts';
 import type { ScenarioFacts } from '../../notices/scenario.ts';
 import { type ResourcePoolUtilisation, UTILISATION_TARGETS } from './demand.ts';
@@ -31,7 +30,7 @@ export function findDefaultHardwareBottlenecks(
   const newLinks = Math.max(0, ...lifts.map(({ path, factor }) => (path.endsWith('PerS') ? factor : 0)));
   const needed = lifts.filter(({ pool, factor }) => pool.resource !== 'link' || factor >= newLinks);
   const set = Array.from(
-    groupBy(needed, ({ path }) => path),
+    Map.groupBy(needed, ({ path }) => path),
     ([path, same]) => {
       const most = Math.max(...same.map(({ value }) => value));
       return `${path}=${path.endsWith('PerS') ? `${roundUpToEthernetGbps(most)}Gbps` : most}`;

@@ -1,5 +1,4 @@
 import { extent } from 'simple-statistics';
-import { groupBy } from '../../base/collections.ts';
 import { DAY_MS, MINUTE_MS, msPer, TIME_UNIT_NAMES } from '../../base/units.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { timesLike } from '../../input/moments.ts';
@@ -178,7 +177,7 @@ function refuseDateNumbers(lines: readonly Line[]): void {
 /** Notices about signs that the outages' times were misread, such as a missing time zone or hour. */
 function clockNotices(lines: readonly Line[], clock: ReturnType<typeof timeReaders>): Notice[] {
   const machines = (isSo: (line: Line) => boolean) => lines.filter(isSo).map(({ failure }) => failure.node);
-  const byStart = groupBy(lines, ({ failure }) => failure.startMs);
+  const byStart = Map.groupBy(lines, ({ failure }) => failure.startMs);
   const needsHour = ({ row, failure: { startMs, endMs } }: Line) =>
     endMs === startMs || (endMs !== null && byStart.get(startMs)?.[0]?.row !== row);
   const disagrees = ({ row, failure: { startMs, endMs } }: Line) =>

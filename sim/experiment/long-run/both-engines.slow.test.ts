@@ -6,7 +6,7 @@ import { drawBusyDisks } from './testdata/busy-disks.ts';
 import { KNOWN_DIFFERENCES, NOTES } from './testdata/known-differences.ts';
 import { playScenario } from './testdata/runs.ts';
 
-const DRAWN = drawBusyDisks(143, 16);
+const DRAWN = await drawBusyDisks(143, 16);
 
 /** The ratio of the larger value to the smaller, and the absolute difference, that count as agreement. */
 const TOLERANCE: Record<string, [ratio: number, difference: number]> = {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertiesOf } from '../../base/collections.ts';
 import { judgeRun, type RunRecord } from '../../record/schema.ts';
@@ -183,7 +183,7 @@ it('a rebalancer that follows two tenants’ days has no time of its moves', asy
   expect(run.timeToBalanceMs.value).toBeNull();
 });
 
-describe('on drawn days and terabytes,', () => {
+describe('on drawn days and terabytes,', async () => {
   const event = (target: string, standby: string) =>
     fc.constantFrom<object>(
       { kind: 'drain', target },
@@ -203,7 +203,7 @@ describe('on drawn days and terabytes,', () => {
     later: event('data-6', 'data-11'),
   });
 
-  for (const [i, draw] of fc.sample(draws, { seed: 144, numRuns: 12, unbiased: true }).entries())
+  for (const [i, draw] of (await fc.sample(fc.noBias(draws), { seed: 144, numRuns: 12 })).entries())
     it(`later events and calm days change nothing, and percentiles rise (${i})`, {
       tags: i === 0 ? [] : 'full',
     }, async () => {

@@ -3,7 +3,7 @@ import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import { codeIn } from '../../algorithms/codes/code.ts';
 import { DOMAIN_LEVELS, type DomainLevel, domainNameOf, domainSizes } from '../../algorithms/codes/domain-limit.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { UnfinishedMoves } from '../../record/schema.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
@@ -43,7 +43,7 @@ export function copiesTogetherNotices({ placement, first, last, workLeft, roomOf
   const findAt = (level: DomainLevel): Notice[] => {
     const domainOf = (node: MapNode) => domainNameOf(level, node);
     const known = new Set(first.nodes.map(domainOf));
-    const room = sumOf([...groupBy(members, domainOf)], ([name, nodes]) => {
+    const room = sumOf([...Map.groupBy(members, domainOf)], ([name, nodes]) => {
       // The first node of a new rack cannot be asked to take a copy of everything.
       const share = known.has(name) ? 1 : (MAX_OVER_SHARE * weightOf(nodes)) / weightOf(members);
       return Math.min(Math.min(allowed, nodes.length, share * width) * owners.length, sumOf(nodes, roomOf));

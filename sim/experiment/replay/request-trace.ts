@@ -60,7 +60,7 @@ export class RequestTrace extends SpanTracker {
   #inNode(span: TraceSpan, node: NodeId, untilMs: number): CriticalPathStep[] {
     const isCutOff = span.parent !== null && span.endMs !== untilMs;
     const parts: CriticalPathStep[][] = [];
-    for (let atMs = untilMs; atMs > span.startMs; ) {
+    for (let atMs = untilMs; atMs > span.startMs;) {
       const begun = (this.#children.get(span) ?? []).filter(({ startMs }) => startMs < atMs);
       const open = begun.filter((child) => this.#endMs(child) >= atMs);
       const timer = this.#timers.find((each) => each.span === span && each.firedMs === atMs && each.setMs < atMs);

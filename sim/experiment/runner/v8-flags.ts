@@ -7,20 +7,10 @@ import { v8FlagsIfSupported } from '../platform.ts';
 const INITIAL_HEAP = ['--min-semi-space-size=32', '--initial-old-space-size=160'];
 
 /**
- * V8 flags that reduce JIT compilation, on which Node 20 spends a quarter of a short comparison. With less inlining and
- * no loop peeling, trials run as fast. Node 22 gains too; later versions neither gain nor lose.
- */
-const CHEAPER_COMPILER = [
-  '--no-turbo-inline-array-builtins',
-  '--no-turbo-loop-peeling',
-  '--max-inlined-bytecode-size=150',
-];
-
-/**
  * V8 flags that make garbage collection cheaper. Trials already use every core, so helper threads for minor collections
  * only add coordination. A heap that V8 shrinks after a trial must grow again in the next.
  */
 const CHEAPER_COLLECTOR = ['--no-parallel-scavenge', '--no-memory-reducer'];
 
 /** The flags of the threads that run trials, and of the processes that run tests. */
-export const V8_FLAGS = v8FlagsIfSupported([...INITIAL_HEAP, ...CHEAPER_COMPILER, ...CHEAPER_COLLECTOR]);
+export const V8_FLAGS = v8FlagsIfSupported([...INITIAL_HEAP, ...CHEAPER_COLLECTOR]);

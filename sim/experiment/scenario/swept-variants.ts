@@ -2,7 +2,7 @@ import { type AlgorithmRegistry, findAlgorithm } from '../../algorithms/algorith
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
-import { groupBy, itemAt } from '../../base/collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { withoutControlCharacters } from '../../base/control-characters.ts';
 import { FieldError } from '../../base/errors.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
@@ -60,7 +60,9 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
   const all = family ? sweepOption(base, family, settings, loader) : await sweepSetting(base, settings, loader);
   if (all.every(isUnaffected)) throw refusal(`'${path}', whose values all give the same trials`, 'a setting', path);
   // Merges variants that differed only in the swept setting, since they have become identical.
-  const lines = [...groupBy(all, ({ points }) => points.map(identityOf).join()).values()].flatMap(([one]) => one ?? []);
+  const lines = [...Map.groupBy(all, ({ points }) => points.map(identityOf).join()).values()].flatMap(
+    ([one]) => one ?? [],
+  );
 
   const setting = path.split('.').findLast((step) => !/^\d+$/.test(step)) ?? path;
   const nameOf = (line: Line, value: string) =>

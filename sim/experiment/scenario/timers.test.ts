@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import { smallScenario } from '../../testdata/trials.ts';
@@ -20,7 +20,7 @@ it.each([
   expect(following(written)).toEqual(others);
 });
 
-it('completes any part of a valid set of timers, and changes nothing where the defaults fit', () => {
+it('completes any part of a valid set of timers, and changes nothing where the defaults fit', async () => {
   const slack = fc.integer({ min: 0, max: 5_000 });
   const valid = fc.tuple(slack, slack, slack, slack, slack).map(([beat, lease, suspect, down, replace]) => {
     const heartbeatMs = 20 + beat;
@@ -34,7 +34,7 @@ it('completes any part of a valid set of timers, and changes nothing where the d
     expect(isValid({ ...following(written), ...written })).toBe(true);
     if (isValid(written)) expect(following(written)).toEqual({});
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 it('keeps the blocks of an upload for as long as a scenario lets it take', () => {

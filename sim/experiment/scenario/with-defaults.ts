@@ -1,4 +1,4 @@
-import { groupBy, itemAt } from '../../base/collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { isUserError } from '../../base/errors.ts';
 import { recordingsIn } from '../../traffic/open.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
@@ -42,7 +42,7 @@ export async function loadWithClusterDefaults(
 async function chooseFrontEnds(root: string, variants: readonly ResolvedVariant[]): Promise<SharedDefaults> {
   const counts: Record<string, number> = {};
   // Variants that differ only in their algorithms have the same demand.
-  const byDemand = groupBy(variants, ({ scenario: { traffic, duration, faults, cluster } }) => {
+  const byDemand = Map.groupBy(variants, ({ scenario: { traffic, duration, faults, cluster } }) => {
     const { balancer, placement, rebalancer, start, ...hardware } = cluster;
     return JSON.stringify([traffic, duration, faults, hardware]);
   });

@@ -1,5 +1,4 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { groupBy } from '../../base/collections.ts';
 
 /** Returns the processor time in ms since its last call; 0 at the first. */
 export type CpuTimeMeter = () => number;
@@ -19,7 +18,7 @@ export function ownProcessCpuMeter(): CpuTimeMeter {
 export function processTreeCpuMeter(root: number | undefined): CpuTimeMeter {
   return meterOf(() => {
     const all = existsSync('/proc/self/stat') ? readdirSync('/proc').flatMap(readProcess) : [];
-    const children = groupBy(all, ({ parent }) => parent);
+    const children = Map.groupBy(all, ({ parent }) => parent);
     const tree = all.filter(({ pid }) => pid === root);
     for (const { pid } of tree) tree.push(...(children.get(pid) ?? []));
     return tree.reduce((sum, { processorMs }) => sum + processorMs, 0);

@@ -17,8 +17,8 @@ export interface WatchdogOptions {
 const busyThreads = new Set<WatchdogOptions>();
 
 /**
- * Watches a worker thread for hangs. Node 20 cannot measure one thread, so the process's processor time is divided
- * equally among the busy threads.
+ * Watches a worker thread for hangs. The pool does not tell which thread runs a task, so the process's processor time
+ * is divided equally among the busy threads.
  *
  * @returns A function that stops watching.
  */

@@ -51,7 +51,7 @@ export class Connection implements Link {
     socket.setNoDelay(true);
     socket.setKeepAlive(true, KEEP_ALIVE_MS);
     socket.on('drain', () => socket.resume());
-    socket.on('data', (piece) => this.#receive(piece));
+    socket.on('data', (piece: Buffer) => this.#receive(piece));
     // The close that follows says all that matters.
     socket.on('error', () => {});
     socket.on('close', () => this.#finish());

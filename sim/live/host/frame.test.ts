@@ -1,10 +1,10 @@
 import { crc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeFrame, type Frame, FrameReader } from './frame.ts';
 
 describe('frames', () => {
-  it('arrive as they were sent, in whatever pieces', () => {
+  it('arrive as they were sent, in whatever pieces', async () => {
     const message = fc.record(
       {
         kind: fc.string({ unit: 'grapheme' }),
@@ -22,7 +22,7 @@ describe('frames', () => {
       fc.record({ type: fc.constant('reply' as const), call, message }),
       fc.record({ type: fc.constant('abort' as const), call }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(frame, { maxLength: 5 }), fc.array(fc.integer({ min: 1, max: 200 })), (frames, cuts) => {
         const wire = Buffer.concat(frames.flatMap(encodeFrame));
         const reader = new FrameReader();

@@ -85,7 +85,7 @@ export class FrameReader {
 
   /** Adds the whole frames in `bytes` to `frames`, and keeps the rest. */
   #cut(bytes: Buffer, start: number, frames: Frame[]): void {
-    for (let at = start; at < bytes.length; ) {
+    for (let at = start; at < bytes.length;) {
       const length = bytes.length - at < PREFIX_BYTES ? PREFIX_BYTES : frameBytes(bytes, at);
       if (at + length <= bytes.length) frames.push(decode(bytes, at, at + length));
       else {

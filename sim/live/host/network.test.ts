@@ -115,7 +115,7 @@ describe('the live network', () => {
     const seen: Buffer[] = [];
     const relay = createServer((socket) => {
       pipeline(socket, connect(port, '127.0.0.1'), socket, () => {});
-      socket.on('data', (piece) => seen.push(piece));
+      socket.on('data', (piece: Buffer) => seen.push(piece));
     }).listen(0, '127.0.0.1');
     await until(() => relay.listening);
     const relayed = new Map([['b', { host: '127.0.0.1', port: (relay.address() as AddressInfo).port }]]);

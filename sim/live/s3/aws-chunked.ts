@@ -78,7 +78,7 @@ class Reader {
   }
 
   async *bytes(count: number): AsyncGenerator<Buffer> {
-    for (let left = count; left > 0; ) {
+    for (let left = count; left > 0;) {
       if (!(await this.#fill())) throw new S3Error('IncompleteBody', 'The body ends within a chunk.');
       const piece = this.#take(left);
       left -= piece.length;

@@ -75,7 +75,7 @@ export class Store {
 
   /** Each page shows the newest revision, so a listing never expires. */
   async *#pages(query: ListQuery): AsyncGenerator<S3ListPage> {
-    for (let after: string | undefined = ''; after !== undefined; ) {
+    for (let after: string | undefined = ''; after !== undefined;) {
       const page = await this.page({ ...query, after });
       yield page;
       after = nextMarker(page);

@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import { DOMAIN_LEVELS, type DomainLevel } from '../../algorithms/codes/domain-limit.ts';
-import { groupBy, itemAt } from '../../base/collections.ts';
+import { itemAt } from '../../base/collections.ts';
 import { roundValue } from '../round.ts';
 import type { DomainForcedSkew } from '../schema.ts';
 
@@ -12,7 +12,7 @@ import type { DomainForcedSkew } from '../schema.ts';
  */
 export function findDomainForcedSkew({ nodes, partitions, replication }: ClusterMap): DomainForcedSkew | undefined {
   const members = nodes.filter(({ membership }) => membership === 'active' || membership === 'joining');
-  const level = DOMAIN_LEVELS.find((each) => groupBy(members, (node) => node[each]).size > 1);
+  const level = DOMAIN_LEVELS.find((each) => Map.groupBy(members, (node) => node[each]).size > 1);
   if (level === undefined || replication === 1) return undefined;
   const domains = domainShares(level, members, partitions);
   const least = domains.map(({ size }) =>
@@ -41,7 +41,7 @@ function domainShares(level: DomainLevel, members: readonly MapNode[], partition
   const allWeight = weightOf(members);
   const allReplicas = sumSimple([...held.values()]);
   return Array.from(
-    groupBy(members, (node) => node[level]),
+    Map.groupBy(members, (node) => node[level]),
     ([domain, some]) => ({
       domain,
       size: some.length,

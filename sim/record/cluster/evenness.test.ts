@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { evenness } from './evenness.ts';
 
@@ -21,8 +21,8 @@ describe('evenness', () => {
     expect(result?.gini).toBeCloseTo(3 / 4);
   });
 
-  it('takes a node of weight 2 for two nodes with half its load each', () => {
-    fc.assert(
+  it('takes a node of weight 2 for two nodes with half its load each', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 99 }), { minLength: 1, maxLength: 9 }), (loads) => {
         const [first = 1, ...rest] = loads;
         const whole = evenness([{ load: 2 * first, weight: 2 }, ...equal(...rest)]);
@@ -35,8 +35,8 @@ describe('evenness', () => {
     );
   });
 
-  it('agrees with the definition of Gini by pairs', () => {
-    fc.assert(
+  it('agrees with the definition of Gini by pairs', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 99 }), { minLength: 1, maxLength: 9 }), (loads) => {
         const sum = loads.reduce((a, b) => a + b, 0);
         let differences = 0;

@@ -1,7 +1,7 @@
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import { codeIn } from '../../algorithms/codes/code.ts';
 import { DOMAIN_LEVELS, type DomainLevel, domainLimitOf, domainNameOf } from '../../algorithms/codes/domain-limit.ts';
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import type { NodeId } from '../../host.ts';
 import type { FigureValue } from '../figure-value.ts';
 import { roundValue } from '../round.ts';
@@ -75,7 +75,7 @@ function domainsOf(nodes: readonly MapNode[], limits: Limits, depth = 0): Domain
   const level = DOMAIN_LEVELS[depth];
   if (level === undefined) return nodes;
   return Array.from(
-    groupBy(nodes, (node) => domainNameOf(level, node)),
+    Map.groupBy(nodes, (node) => domainNameOf(level, node)),
     ([name, own]) => ({ least: 0, most: Infinity, ...limits.get(name), parts: domainsOf(own, limits, depth + 1) }),
   );
 }
@@ -87,7 +87,7 @@ function limitsOfDomains(map: ClusterMap, nodes: readonly MapNode[]): Limits {
     const names = [...new Set(domainOf.values())];
     let { least, most } = ruleAt(level, names.length, map, nodes);
     for (const { replicas } of map.partitions) {
-      const held = groupBy(replicas, (id) => domainOf.get(id));
+      const held = Map.groupBy(replicas, (id) => domainOf.get(id));
       for (const { length } of held.values()) most = Math.max(most, length);
       if (held.size < names.length) least = 0;
     }

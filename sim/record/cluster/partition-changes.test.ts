@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { PartitionChanges } from './partition-changes.ts';
 
@@ -8,7 +8,7 @@ const PARTITIONS = fc.array(fc.record({ entry: fc.constantFrom(...ENTRIES), byte
   maxLength: 5,
 });
 
-it('keeps sums equal to those over all partitions, and counts nothing while nothing changes', () => {
+it('keeps sums equal to those over all partitions, and counts nothing while nothing changes', async () => {
   const property = fc.property(fc.array(PARTITIONS), (states) => {
     const sums: Record<string, number> = { a: 0, b: 0, c: 0 };
     let counted = 0;
@@ -30,5 +30,5 @@ it('keeps sums equal to those over all partitions, and counts nothing while noth
       expect(counted).toBe(0);
     }
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

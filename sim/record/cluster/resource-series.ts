@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import { setUnlessZero, type TimeBuckets } from '../buckets.ts';
 import type { ResourceRecord } from '../schema.ts';
 import type { GaugeSource, LinkGauge } from './gauges.ts';
@@ -27,7 +26,9 @@ export class ResourceSeries {
     const infos = nodes.map(({ info }) => info);
     for (const resource of ['link', 'uplink'] as const)
       for (const direction of ['out', 'in'] as const)
-        for (const [gauge, [first, ...others]] of groupBy(infos, ({ id }) => gauges.link?.(id, resource, direction))) {
+        for (const [gauge, [first, ...others]] of Map.groupBy(infos, ({ id }) =>
+          gauges.link?.(id, resource, direction),
+        )) {
           if (gauge === undefined || first === undefined) continue;
           const series = { ...ownedBy(resource, first, others), direction, utilisation: buckets.zeros() };
           this.#links.push({ series, gauge, lastBusyMs: gauge.busyMs });
@@ -55,7 +56,7 @@ export class ResourceSeries {
       ),
     );
     const all = [...own, ...this.#links.map(({ series }) => series)];
-    const pools = groupBy(all, ({ resource, role, direction }) => `${resource} ${role} ${direction}`);
+    const pools = Map.groupBy(all, ({ resource, role, direction }) => `${resource} ${role} ${direction}`);
     return [...pools.values()].flatMap((pool) =>
       pool
         .filter(({ utilisation }) => utilisation.some((share) => share >= MIN_RECORDED_BUSY))

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TopK } from './top-k.ts';
 
@@ -13,8 +13,8 @@ function exactWeights(items: readonly (readonly [string, number])[]): Map<string
 }
 
 describe('TopK', () => {
-  it('keeps the bounds of the paper on any weighted stream', () => {
-    fc.assert(
+  it('keeps the bounds of the paper on any weighted stream', async () => {
+    await fc.assert(
       fc.property(stream, fc.integer({ min: 1, max: 12 }), (items, capacity) => {
         const topK = new TopK(capacity);
         for (const [key, weight] of items) topK.add(key, weight);
@@ -37,8 +37,8 @@ describe('TopK', () => {
     );
   });
 
-  it('is exact while every item has a counter', () => {
-    fc.assert(
+  it('is exact while every item has a counter', async () => {
+    await fc.assert(
       fc.property(stream, (items) => {
         const topK = new TopK(64);
         for (const [key, weight] of items) topK.add(key, weight);

@@ -1,5 +1,4 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../base/collections.ts';
 import type { HotspotCause } from '../schema.ts';
 import type { SampledNodeRequest } from './node-work.ts';
 
@@ -104,7 +103,7 @@ function dominantGroup(
   groupOf: (item: SampledNodeRequest) => unknown,
   minShare: number,
 ): SampledNodeRequest[] {
-  const groups = Array.from(groupBy(items, groupOf).values(), (group) => ({ group, workMs: totalWorkMs(group) }));
+  const groups = Array.from(Map.groupBy(items, groupOf).values(), (group) => ({ group, workMs: totalWorkMs(group) }));
   const [most] = groups.sort((a, b) => b.workMs - a.workMs);
   return most && most.group.length >= MIN_ITEMS && most.workMs >= minShare * totalWorkMs(items) ? most.group : [];
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import { rackName } from '../../base/names.ts';
 import type { Resource, Role } from '../../notices/resources.ts';
 import type { LongRunRecord, ModelledLoad, NodeRecord, ResourceRecord, RunRecord } from '../schema.ts';
@@ -44,10 +43,10 @@ type Measured = Pick<RunRecord, 'scenario' | 'buckets' | 'nodes' | 'resources'>;
 /** The devices of an ordinary run, or of a long run's window. */
 export function measuredDevices({ scenario, buckets, nodes, resources = [] }: Measured): DeviceLoads {
   const byId = new Map(nodes.map((node) => [node.id, node]));
-  const ofNodes = [...groupBy(nodes, ({ role }) => role).values()].flatMap((pool) =>
+  const ofNodes = [...Map.groupBy(nodes, ({ role }) => role).values()].flatMap((pool) =>
     pool.map((node) => deviceOfNode(node, pool.length)),
   );
-  const links = groupBy(resources, ({ resource, owner }) => linkId(resource, owner));
+  const links = Map.groupBy(resources, ({ resource, owner }) => linkId(resource, owner));
   const ofLinks = [...links].flatMap(([id, directions]): Device[] => {
     const [first] = directions;
     if (first?.resource !== 'link' && first?.resource !== 'uplink') return [];
@@ -111,8 +110,8 @@ function devicesOfFlows(load: ModelledLoad, holdings: LongRunRecord['holdings'])
     } as const;
     return { device: { ...device, ...shares }, link: host, uplink: rackName({ zone, rack }) };
   });
-  const users = { link: groupBy(disks, ({ link }) => link), uplink: groupBy(disks, ({ uplink }) => uplink) };
-  const links = [...groupBy(load.links, ({ resource, name }) => linkId(resource, name))].flatMap(
+  const users = { link: Map.groupBy(disks, ({ link }) => link), uplink: Map.groupBy(disks, ({ uplink }) => uplink) };
+  const links = [...Map.groupBy(load.links, ({ resource, name }) => linkId(resource, name))].flatMap(
     ([id, [first, second = first]]): ModelledDevice[] => {
       if (first === undefined || second === undefined) return [];
       const { resource: kind, name } = first;

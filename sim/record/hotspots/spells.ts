@@ -1,5 +1,5 @@
 import { max } from 'simple-statistics';
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import type { BucketSpan } from '../schema.ts';
 import type { Device, DeviceLoads } from './devices.ts';
 import { peerComparer } from './peers.ts';
@@ -31,7 +31,7 @@ export interface HotSpell<Each extends Device = Device> extends BucketSpan {
 export function findHotSpells<Each extends Device>(loads: DeviceLoads<Each>): HotSpell<Each>[] {
   const { widthMs, endMs, devices } = loads;
   const length = hotBucketCount(loads);
-  return [...groupBy(devices, ({ kind, role }) => `${kind} ${role}`).values()].flatMap((pool) => {
+  return [...Map.groupBy(devices, ({ kind, role }) => `${kind} ${role}`).values()].flatMap((pool) => {
     const found = pool.flatMap((device) => hotSpans(device.busy, length).map((span) => ({ device, ...span })));
     if (found[0] === undefined) return [];
     const idle = { busy: found[0].device.busy.map(() => 0), runs: () => true };
@@ -89,7 +89,7 @@ function hotSpans(busy: readonly number[], length: number): BucketSpan[] {
  */
 export function hotNodeMs(spells: readonly HotSpell[], fromMs = 0): number {
   const counted = spells.filter(({ device, isOverload }) => device.hasData && !isOverload);
-  const ofNodes = groupBy(counted, ({ device }) => device.id);
+  const ofNodes = Map.groupBy(counted, ({ device }) => device.id);
   return sumOf(counted, ({ device, startMs, endMs }) => {
     const inside = device.kind === 'node' ? [] : device.nodes.flatMap((id) => ofNodes.get(id) ?? []);
     let atMs = Math.max(fromMs, startMs);

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import type { NodeId } from '../../host.ts';
 import { roundTime } from '../round.ts';
 import { type Arrival, lastByteMsOf, type MoveStep, mergeArrivals, type StepLimit } from '../schema.ts';
@@ -21,7 +21,7 @@ export type StepLimits = ReadonlyMap<number | null, StepLimit>;
 /** Sums up a run's transfers by event, in order of time. The moves that no fault caused come first. */
 export function summariseSteps(deliveries: readonly Delivery[], limits?: StepLimits): MoveStep[] {
   return Array.from(
-    groupBy(deliveries, ({ eventMs }) => eventMs),
+    Map.groupBy(deliveries, ({ eventMs }) => eventMs),
     ([eventMs, own]) => ({ eventMs, own, bytes: sumOf(own, ({ bytes }) => bytes) }),
   )
     .sort((a, b) => b.bytes - a.bytes)
@@ -53,10 +53,10 @@ function sourcesOf(deliveries: readonly Delivery[]): MoveStep['sources'] {
     Array.from(bytesBySource, ([from, bytes]) => ({ from, to, bytes })),
   );
   const total = (some: typeof all) => Math.round(sumOf(some, ({ bytes }) => bytes));
-  const senders = [...groupBy(all, ({ from }) => from)];
+  const senders = [...Map.groupBy(all, ({ from }) => from)];
   const pairs = senders.flatMap(([from, own]) =>
     Array.from(
-      groupBy(own, ({ to }) => to),
+      Map.groupBy(own, ({ to }) => to),
       ([to, same]) => ({ from, to, bytes: total(same) }),
     ),
   );

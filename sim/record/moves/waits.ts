@@ -78,7 +78,7 @@ export class MoveWaitTracker {
     for (const { startMs, endMs } of idle) {
       const during = reasons.filter((reason) => reason.startMs < endMs && reason.endMs > startMs);
       const edges = during.flatMap((reason) => [reason.startMs, reason.endMs]);
-      for (let atMs = startMs; atMs < endMs; ) {
+      for (let atMs = startMs; atMs < endMs;) {
         const nextMs = Math.min(endMs, ...edges.filter((ms) => ms > atMs));
         const by = during.find((reason) => reason.startMs <= atMs && atMs < reason.endMs)?.by ?? 'plan';
         parts.set(by, (parts.get(by) ?? 0) + nextMs - atMs);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { groupBy, meanOf } from '../../base/collections.ts';
+import { meanOf } from '../../base/collections.ts';
 import { RESOURCES, type Resource, ROLES } from '../../notices/resources.ts';
 import { series } from './fields.ts';
 
@@ -43,7 +43,7 @@ export class ResourcesByNode {
 
   constructor(resources: readonly ResourceRecord[] = []) {
     const uses = resources.flatMap((record) => record.nodes.map((id) => ({ id, record })));
-    this.#byNode = groupBy(uses, ({ id }) => id);
+    this.#byNode = Map.groupBy(uses, ({ id }) => id);
   }
 
   /** Returns the records of a node's resource. A link has one for each direction, and an idle resource has none. */

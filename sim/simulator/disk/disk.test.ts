@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { DiskHandler, DiskResult } from '../../host.ts';
 import { Kernel } from '../kernel/kernel.ts';
@@ -158,14 +158,14 @@ describe('a crash', () => {
     expect([...survivals].sort()).toEqual([1, 2, 3]);
   });
 
-  it('never loses a synced prefix, over any sequence of operations', () => {
+  it('never loses a synced prefix, over any sequence of operations', async () => {
     const step = fc.oneof(
       fc.record({ what: fc.constant('append' as const), size: fc.integer({ min: 1, max: 50 }) }),
       fc.record({ what: fc.constant('sync' as const), size: fc.constant(0) }),
       fc.record({ what: fc.constant('truncate' as const), size: fc.integer({ min: 0, max: 99 }) }),
       fc.record({ what: fc.constant('wait' as const), size: fc.integer({ min: 1, max: 8 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30 }), fc.integer(), (steps, seed) => {
         const { disk, kernel, done } = bench(`${seed}`);
         const content: number[] = [];

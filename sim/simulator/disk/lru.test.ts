@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Lru } from './lru.ts';
 
@@ -35,9 +35,9 @@ function plainSegmentedLru(keys: readonly number[], capacity: number): boolean[]
 it.each([
   ['lru', plainLru],
   ['segmented-lru', plainSegmentedLru],
-] as const)('%s hits what a plain model of it hits', (policy, model) => {
+] as const)('%s hits what a plain model of it hits', async (policy, model) => {
   const reads = fc.array(fc.integer({ min: 1, max: 12 }), { maxLength: 200, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(reads, fc.nat(50), (keys, capacity) => {
       const lru = new Lru(capacity, policy);
       const hits = keys.map((key) => {

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SimulatedFile } from './simulated-file.ts';
 
 describe('a simulated file', () => {
-  it('reads like one array of bytes, however it was written, cut and restored', () => {
+  it('reads like one array of bytes, however it was written, cut and restored', async () => {
     const append = fc.record({ what: fc.constant('append' as const), bytes: fc.uint8Array({ maxLength: 3000 }) });
     const cut = fc.record({ what: fc.constant('cut' as const), to: fc.double({ min: 0, max: 1, noNaN: true }) });
     const undo = fc.record({ what: fc.constant('undo' as const), to: fc.double({ min: 0, max: 1, noNaN: true }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof({ weight: 5, arbitrary: append }, cut, undo), { maxLength: 40 }), (steps) => {
         const file = new SimulatedFile();
         let model: number[] = [];

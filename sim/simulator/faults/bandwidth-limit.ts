@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { groupBy } from '../../base/collections.ts';
 import type { SimulatedNode } from '../node.ts';
 import { defineFault } from './fault.ts';
 import { interceptMessages } from './shared/intercept-messages.ts';
@@ -19,7 +18,7 @@ export const bandwidthLimit = defineFault({
   describe: ({ target, params }) => `line of ${target} at ${Number((params.bytesPerS / 1e6).toPrecision(4))} MB/s`,
   start: (context) => {
     const { world, targets, params, endMs } = context;
-    const hosts = groupBy(world.nodes(), ({ place }) => place.machine);
+    const hosts = Map.groupBy(world.nodes(), ({ place }) => place.machine);
     const freeAtMs = new Map(targets.map((node) => [node, { out: 0, in: 0 }]));
     const pass = (direction: 'out' | 'in', node: SimulatedNode, atMs: number, sizeBytes: number): number => {
       const line = freeAtMs.get(node);

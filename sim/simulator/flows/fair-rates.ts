@@ -50,7 +50,7 @@ export function fairRates<R extends FlowResource>(flows: readonly Flow<R>[]): Fl
     bytesPerS: 0,
     bottleneck: undefined as R | undefined,
   }));
-  for (let open = all; open.length > 0; ) {
+  for (let open = all; open.length > 0;) {
     let level = Infinity;
     for (const flow of open) {
       flow.bytesPerS = flow.maxBytesPerS;

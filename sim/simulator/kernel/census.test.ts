@@ -1,18 +1,18 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type EventHandler, type EventId, Kernel } from './kernel.ts';
 
 const nobody: EventHandler = { onEvent: () => undefined };
 
 describe('census', () => {
-  it('finds every pending event, near or far, and no cancelled one', () => {
+  it('finds every pending event, near or far, and no cancelled one', async () => {
     const step = fc.record({
       delayMs: fc.oneof(fc.constantFrom(0, 1, 5), fc.double({ min: 0, max: 1e6, noNaN: true })),
       isTimeout: fc.boolean(),
       cancels: fc.nat({ max: 40 }),
       runsMs: fc.constantFrom(0, 0, 0.5, 10, 1_000),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
         const kernel = new Kernel('census');
         const ids: EventId[] = [];

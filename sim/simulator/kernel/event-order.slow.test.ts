@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { contender, DELAYS, expectSameAsHeap, oracle, Restless } from '../testdata/players.ts';
 import { EventQueue } from './event-queue.ts';
@@ -62,13 +62,13 @@ describe('the order of events', () => {
   });
 
   for (const [shape, delay] of Object.entries(DELAYS)) {
-    it(`is that of a binary heap of objects: ${shape} delays, cancels, timeouts`, () => {
+    it(`is that of a binary heap of objects: ${shape} delays, cancels, timeouts`, async () => {
       const step = fc.record({
         delays: fc.array(delay, { maxLength: 6 }),
         timeouts: fc.array(fc.constantFrom(0, 1, 2, 50, 1000), { maxLength: 2 }),
         cancels: fc.array(fc.nat(), { maxLength: 3 }),
       });
-      fc.assert(fc.property(fc.array(step, { minLength: 1, maxLength: 60 }), expectSameAsHeap), {
+      await fc.assert(fc.property(fc.array(step, { minLength: 1, maxLength: 60 }), expectSameAsHeap), {
         seed: 1,
         numRuns: 100,
       });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Digest } from './digest.ts';
 import { SeededStream } from './random-stream.ts';
@@ -91,13 +91,13 @@ describe('below', () => {
     expect(chiSquare).toBeLessThan(22.46);
   });
 
-  it('stays in range, as a whole number, for every bound', () => {
+  it('stays in range, as a whole number, for every bound', async () => {
     const stream = new SeededStream('test', 'below');
     const bounds = fc.oneof(
       fc.integer({ min: 1, max: 0x400000 }),
       fc.maxSafeInteger().map((n) => Math.abs(n) + 1),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(bounds, (bound) => {
         const value = stream.below(bound);
         expect(Number.isInteger(value) && value >= 0 && value < bound).toBe(true);

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Fifo } from './fifo.ts';
 
-it('a queue is first in, first out, through growth and clearing', () => {
-  fc.assert(
+it('a queue is first in, first out, through growth and clearing', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom('push', 'push', 'shift', 'clear', 'burst'), { maxLength: 60 }), (steps) => {
       const queue = new Fifo<number>();
       const model: number[] = [];

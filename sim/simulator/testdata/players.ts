@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { HeapKernel } from '../kernel/heap-kernel.ts';
 import { type EventHandler, type EventId, Kernel } from '../kernel/kernel.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crc32c } from '../../algorithms/hashes/hash.ts';
 import type { ByteRange } from '../messages/block.ts';
@@ -27,13 +27,13 @@ describe('a get', () => {
     expect(rig.eventsOf('operation')).toMatchObject([{ op: 'get', status: 'ok', missing: true, generation: 0 }]);
   });
 
-  it('of any range is that slice of the object, cut at its end, over however many blocks', () => {
+  it('of any range is that slice of the object, cut at its end, over however many blocks', async () => {
     const cases = fc.record({
       blockBytes: fc.integer({ min: 1, max: 60 }),
       startBytes: fc.integer({ min: 0, max: 99 }),
       lengthBytes: fc.integer({ min: 1, max: 150 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ blockBytes, ...range }) => {
         const rig = stored(100, { client: { blockBytes } });
         const bytes = bytesOf('body', 100).subarray(range.startBytes, range.startBytes + range.lengthBytes);

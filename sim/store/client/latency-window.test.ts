@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { seededStream } from '../../algorithms/balancers/shared/seeded-stream.ts';
 import { LatencyWindow } from './hedging.ts';
@@ -12,9 +12,9 @@ describe('recent latencies', () => {
     expect(window.valueMs).toBe(1);
   });
 
-  it('have the stated share at or below the value, and less than that below it', () => {
+  it('have the stated share at or below the value, and less than that below it', async () => {
     const latencies = fc.array(fc.integer({ min: 0, max: 50 }), { minLength: 256, maxLength: 256 });
-    fc.assert(
+    await fc.assert(
       fc.property(latencies, fc.constantFrom(0.5, 0.9, 0.95, 0.99), (all, quantile) => {
         const window = new LatencyWindow(quantile);
         for (const latencyMs of all) window.record(latencyMs);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { OutcomeLog, Rig } from '../testdata/rig.ts';
 import { type ListQuery, listToken, readListToken } from './list-query.ts';
@@ -127,9 +127,9 @@ describe('the token of a listing', () => {
     expect([rig.metadata.received, received.outcomes, rig.client.open]).toEqual([[], [], 0]);
   });
 
-  it('carries any position there and back', () => {
+  it('carries any position there and back', async () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, text, fc.nat({ max: Number.MAX_SAFE_INTEGER }), (prefix, delimiter, after, revision) => {
         const query = { prefix, delimiter };
         const token = listToken(query, { after, revision });

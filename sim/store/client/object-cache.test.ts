@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ObjectVersion } from '../model.ts';
 import { ObjectCache } from './object-cache.ts';
@@ -76,7 +76,7 @@ describe('what a client remembers', () => {
     expect(['a', 'b', 'c', 'd'].map((key) => kept(cache, key))).toEqual([1, undefined, 1, 1]);
   });
 
-  it('stays within its bytes and never takes a generation back, whatever happens', () => {
+  it('stays within its bytes and never takes a generation back, whatever happens', async () => {
     const steps = fc.array(
       fc.record({
         key: fc.constantFrom('a', 'bb', 'ccc', 'dddd'),
@@ -87,7 +87,7 @@ describe('what a client remembers', () => {
       }),
       { maxLength: 60 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(steps, fc.integer({ min: 0, max: 900 }), (all, limit) => {
         const cache = new ObjectCache(limit, 200);
         for (const { key, generation, sizeBytes, atMs, act } of all) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crc32c } from '../../algorithms/hashes/hash.ts';
 import type { Condition } from '../model.ts';
@@ -22,10 +22,10 @@ function versionOf(store: WholeStore) {
 }
 
 describe('writing a range', () => {
-  it('gives what the same writes give in an array, and keeps blocks full', () => {
+  it('gives what the same writes give in an array, and keeps blocks full', async () => {
     const store = new WholeStore('ranges', 0, { blockBytes: 4, cacheBytes: 10_000 });
     const patches = fc.array(fc.tuple(fc.nat(), fc.integer({ min: 1, max: 9 }), fc.nat(200)), { maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(12), patches, (sizeBytes, all) => {
         put(store, sizeBytes);
         const model = [...filled(sizeBytes, 0).bytes];

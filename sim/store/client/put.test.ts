@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Body } from '../../host.ts';
 import type { GatewayReply } from '../messages/gateway.ts';
@@ -26,12 +26,12 @@ describe('a put', () => {
     expect(read(rig)).toMatchObject({ status: 'ok', result: { kind: 'object', body: { sizeBytes: 0 } } });
   });
 
-  it('cuts any body into blocks that give it back bit for bit, if its bytes are as many as declared', () => {
+  it('cuts any body into blocks that give it back bit for bit, if its bytes are as many as declared', async () => {
     const sizes = fc.record({
       lengthBytes: fc.integer({ min: 1, max: 300 }),
       blockBytes: fc.integer({ min: 1, max: 60 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, ({ lengthBytes, blockBytes }) => {
         const rig = new Rig({ client: { blockBytes } });
         expect(put(rig, body(lengthBytes))).toMatchObject({ status: 'ok' });

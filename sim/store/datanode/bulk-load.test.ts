@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Rig, type RigOptions } from './testdata/data-node-rig.ts';
 import { deleteRequest, type TestBlock, testBlock } from './testdata/test-block.ts';
@@ -28,9 +28,9 @@ describe('a bulk load', () => {
     ['in one segment', {}],
     ['over the end of a segment', { config: { segmentBytes: 400_000 } }],
     ['until the disk is full', { disk: { capacityBytes: 300_000 } }],
-  ])('leaves the same blocks and segments as writes of one block each: %s', (_, options) => {
+  ])('leaves the same blocks and segments as writes of one block each: %s', async (_, options) => {
     const sizes = fc.array(fc.integer({ min: 1, max: 40_000 }), { minLength: 10, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, (drawn) => {
         const blocks = blocksOf(drawn);
         const loaded = new Rig(options);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crc32c } from '../../algorithms/hashes/hash.ts';
 import { Rig } from './testdata/data-node-rig.ts';
@@ -49,9 +49,9 @@ const step: fc.Arbitrary<Step> = fc.record({
 });
 
 describe('a crash that loses what was not synced', () => {
-  it('never loses an acknowledged block and never brings back one whose delete was acknowledged', () => {
+  it('never loses an acknowledged block and never brings back one whose delete was acknowledged', async () => {
     const outcome = { crashes: 0, acknowledged: 0, lostUnacknowledged: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1_000_000), fc.array(step, { minLength: 40, maxLength: 120 }), (seed, steps) => {
         // Small segments and slow syncs: compaction is often caught between copy and removal.
         const rig = new Rig({ seed: `crash-${seed}`, config: { segmentBytes: 4_096 }, disk: { syncMs: 10 } });

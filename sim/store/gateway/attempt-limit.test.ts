@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { getRequest, mapOf, putRequest, Rig, testBlock } from '../testdata/rig.ts';
 import { mostAttempts } from './attempt-limit.ts';
@@ -29,12 +29,12 @@ describe('the most attempts a request may take', () => {
     expect(answer.reply).toMatchObject({ attempts: mostAttempts(3) });
   });
 
-  it('is never passed, whatever the data nodes answer', () => {
+  it('is never passed, whatever the data nodes answer', async () => {
     const answers = fc.array(fc.constantFrom('absent', 'corrupt', 'stale-epoch', 'overloaded', 'fenced', 'silent'), {
       minLength: 12,
       maxLength: 12,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(answers, fc.integer({ min: 1, max: 4 }), fc.boolean(), (script, maxAttempts, isRead) => {
         const rig = new Rig({
           map: mapOf(3, { 'data-2': 'suspect' }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { metadataNode } from './metadata-node.ts';
 import { cluster, zonesOf } from './testdata/small-cluster.ts';
@@ -50,8 +50,8 @@ describe('the first map', () => {
 });
 
 describe('whatever crashes', () => {
-  it('an acknowledged commit is found again, at every crash of the metadata node', () => {
-    fc.assert(
+  it('an acknowledged commit is found again, at every crash of the metadata node', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 5 }),
         fc.nat(1_000),

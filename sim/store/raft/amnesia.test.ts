@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../host.ts';
 import { addressOf, joiningName, supersedes } from './identity.ts';
@@ -87,9 +87,9 @@ function heal(forgetful: ForgetfulGroup, rounds: number): void {
 }
 
 describe('members that lose their disks', () => {
-  it('rejoin safely under a new name, and become voters again', () => {
+  it('rejoin safely under a new name, and become voters again', async () => {
     let losses = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
         const forgetful = new ForgetfulGroup(seed, joiningName);
         heal(forgetful, 20);
@@ -103,8 +103,8 @@ describe('members that lose their disks', () => {
     expect(losses).toBeGreaterThan(60);
   });
 
-  it('would lose acknowledged entries under their old name', () => {
-    const found = fc.check(
+  it('would lose acknowledged entries under their old name', async () => {
+    const search = fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
         const forgetful = new ForgetfulGroup(seed, (node) => node);
         heal(forgetful, 20);
@@ -117,7 +117,7 @@ describe('members that lose their disks', () => {
       }),
       { seed: 1, numRuns: 400, endOnFailure: true },
     );
-    expect(found.errorInstance).toBeInstanceOf(Violation);
+    await expect(search).rejects.toMatchObject({ cause: expect.any(Violation) });
   });
 });
 

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeFrame, FrameWriter } from './log-frame.ts';
 
 describe('frames', () => {
   const texts = fc.array(fc.string({ unit: 'grapheme', maxLength: 40 }), { minLength: 1, maxLength: 5 });
 
-  it('come back as they were written, one after the other', () => {
-    fc.assert(
+  it('come back as they were written, one after the other', async () => {
+    await fc.assert(
       fc.property(texts, (written) => {
         const bytes = framesOf(written);
         expect(readAll(bytes)).toEqual({ texts: written, end: 'end' });
@@ -15,8 +15,8 @@ describe('frames', () => {
     );
   });
 
-  it('are torn, never corrupt, when truncated at any byte', () => {
-    fc.assert(
+  it('are torn, never corrupt, when truncated at any byte', async () => {
+    await fc.assert(
       fc.property(texts, fc.nat(), (written, cut) => {
         const bytes = framesOf(written);
         const length = cut % bytes.length;
@@ -41,8 +41,8 @@ describe('frames', () => {
     expect(frames.take()).toHaveLength(0);
   });
 
-  it('show any flipped bit, also in the length', () => {
-    fc.assert(
+  it('show any flipped bit, also in the length', async () => {
+    await fc.assert(
       fc.property(texts, fc.nat(), fc.integer({ min: 0, max: 7 }), (written, at, bit) => {
         const bytes = framesOf(written);
         const position = at % bytes.length;
@@ -62,7 +62,7 @@ function framesOf(texts: readonly string[]): Uint8Array {
 
 function readAll(bytes: Uint8Array): { readonly texts: readonly string[]; readonly end: string } {
   const texts: string[] = [];
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const read = decodeFrame(bytes, offset);
     if (read.kind !== 'frame') return { texts, end: read.kind };
     expect(read.frame.revision).toBe(texts.length + 1);

@@ -109,7 +109,7 @@ export function snapshotFrames(revision: number, texts: readonly string[]): Uint
 /** Undefined if the snapshot is incomplete or damaged. */
 export function snapshotTexts(bytes: Uint8Array, revision: number): readonly string[] | undefined {
   const texts: string[] = [];
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const read = decodeFrame(bytes, offset);
     if (read.kind === 'end') break;
     if (read.kind !== 'frame' || read.frame.revision !== revision) return undefined;

@@ -137,7 +137,7 @@ export class LogRecovery implements DiskHandler {
   #onLog(bytes: Uint8Array): void {
     const start = this.#logs[this.#position] ?? 0;
     const last = this.#position === this.#logs.length - 1;
-    for (let offset = 0; ; ) {
+    for (let offset = 0; ;) {
       const read = decodeFrame(bytes, offset);
       if (read.kind === 'frame' && read.frame.revision === this.#revision + 1) {
         this.#revision += 1;

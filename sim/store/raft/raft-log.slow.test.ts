@@ -1,16 +1,16 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { raftFiles } from './log-files.ts';
 import { Bench } from './testdata/bench.ts';
 
 describe('the replicated log', () => {
-  it('loses no acknowledged entry and serves no stale read under crashes and partitions', () => {
+  it('loses no acknowledged entry and serves no stale read under crashes and partitions', async () => {
     const mishap = fc.record({
       kind: fc.constantFrom('crash', 'crash-leader', 'cut', 'cut-leader', 'heal', 'transfer'),
       node: fc.nat(4),
       ms: fc.integer({ min: 1, max: 400 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.noBias(fc.array(mishap, { minLength: 4, maxLength: 10 })),
         fc.nat(1_000),

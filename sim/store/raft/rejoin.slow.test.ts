@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RaftMessage } from './core/messages.ts';
 import { addressOf } from './identity.ts';
@@ -169,13 +169,13 @@ describe('a member that has lost its disk', () => {
     expect([first, second].map((id) => bench.process(id).log.revision)).toEqual([0, 0]);
   });
 
-  it('rejoins safely amid crashes, partitions and packet loss', () => {
+  it('rejoins safely amid crashes, partitions and packet loss', async () => {
     const mishap = fc.record({
       kind: fc.constantFrom('wipe', 'damage', 'crash', 'crash-leader', 'cut', 'heal', 'transfer'),
       node: fc.nat(4),
       ms: fc.integer({ min: 1, max: 400 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.noBias(fc.array(mishap, { minLength: 5, maxLength: 8 })),
         fc.nat(1_000),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { DiskHandler, DiskResult, Host, TimerHandler, TraceEvent } from '../../host.ts';
 import { ERROR_RESULTS } from '../../simulator/disk/disk-operation.ts';
@@ -151,9 +151,9 @@ class Bench {
 }
 
 describe('the log of one member', () => {
-  it('loses no acknowledged command, doubles and reorders none, whenever the machine crashes', () => {
+  it('loses no acknowledged command, doubles and reorders none, whenever the machine crashes', async () => {
     const life = (leastMs: number) => fc.double({ min: leastMs, max: 60, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(
         // The first run must write something, since an empty disk is refused after a restart.
         fc.tuple(life(5), fc.array(life(0.1), { maxLength: 5 })).map(([first, rest]) => [first, ...rest]),

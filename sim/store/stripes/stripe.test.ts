@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from '../../algorithms/codes/code.ts';
 import type { TimerHandler } from '../../host.ts';
@@ -7,7 +7,7 @@ import { atOnce, MAX_TURN_BYTES, type Steps, Stepwise } from './stepwise.ts';
 import { decode, encode, positionsIn } from './stripe.ts';
 
 describe('a stripe', () => {
-  it('gives any range of a real body or a scale model, from its data shards or from any k', () => {
+  it('gives any range of a real body or a scale model, from its data shards or from any k', async () => {
     const cases = fc.record({
       bytes: fc.uint8Array({ maxLength: 90, size: 'max' }),
       modelled: fc.constantFrom(0, 0, 7, 100_003),
@@ -26,7 +26,7 @@ describe('a stripe', () => {
         expect(atOnce(decode(block, stripe, given, range))).toEqual(part(body, range));
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 
   it('is coded in short turns, however many blocks wait', () => {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import type { ParsedScenarioFault, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import { MAX_KEY_BYTES } from '../../store/client/validate.ts';
 import type { BackendFit, Fit } from './fit/fit.ts';
@@ -109,7 +108,7 @@ export function formatArrivals({ proxy, requests }: ProxyLog, { backends }: Fit)
   const keyOf = (target: string) =>
     (proxy === 'HAProxy' ? target.replace(/\?.*/, '') : target).slice(0, MAX_KEY_BYTES / 3).trim() || '/';
   const keys = requests.map(({ target }) => keyOf(target));
-  const ranked = [...groupBy(keys, (key) => key)].sort(([, a], [, b]) => b.length - a.length).map(([key]) => key);
+  const ranked = [...Map.groupBy(keys, (key) => key)].sort(([, a], [, b]) => b.length - a.length).map(([key]) => key);
   const readable = backends.map(({ slots, service }) => (MAX_READ_BACK_MS * Math.min(slots, 16)) / service.meanMs);
   const half = Math.ceil(Math.min(MAX_COPIES / backends.length, ...readable) / 2);
   const standIns = new Map(ranked.map((key, rank) => [key, rank < half ? key : ranked[half + (rank % half)]]));

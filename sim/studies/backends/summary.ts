@@ -1,5 +1,4 @@
 import { quantile } from 'simple-statistics';
-import { groupBy } from '../../base/collections.ts';
 import { noticeIf } from '../../input/notices.ts';
 import type { Notice } from '../../notices/notice.ts';
 import type { BackendModelOfPeriod, ProxyLogAnalysis } from '../../record/schema.ts';
@@ -44,7 +43,7 @@ export function summarizeStretch(
 ): BackendModelOfPeriod {
   const answered = requests.filter(isServed);
   const times = answered.map(latencyOf);
-  const served = groupBy(answered, ({ attempts }) => attempts.at(-1)?.backend);
+  const served = Map.groupBy(answered, ({ attempts }) => attempts.at(-1)?.backend);
   const period = ({ fromMs, untilMs }: Period) => ({ fromMs: Math.round(fromMs), untilMs: Math.round(untilMs) });
   return {
     scenario,

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { disksOf } from '../../experiment/long-run/start/disks.ts';
 import { metadataSettingsOf } from '../../experiment/long-run/start/settings.ts';
 import { importedUsedBytes } from '../../experiment/real-size.ts';
@@ -25,7 +25,7 @@ export function holdsListedBytes(resized: ClusterSpec, listed: ClusterSpec): boo
 function fitsApart(cluster: ClusterSpec, bytes: number, domain: (typeof DOMAINS)[number], fill: number): boolean {
   const isLeaving = (id: string) => ['down', 'leaving'].includes(cluster.data.overrides[id]?.listed?.state ?? '');
   const serving = disksOf(cluster).filter(({ id, standby }) => !standby && !isLeaving(id));
-  const domains = [...groupBy(serving, (disk) => disk[domain] ?? disk.id).values()];
+  const domains = [...Map.groupBy(serving, (disk) => disk[domain] ?? disk.id).values()];
   const maxShare = Math.ceil(cluster.replication / domains.length) / cluster.replication;
   const shares = domains.map((disks) => {
     const roomBytes = sumOf(disks, ({ spec, otherBytes }) => Math.max(0, fill * spec.capacityBytes - otherBytes));

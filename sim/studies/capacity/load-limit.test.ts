@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findLimit, levelsBetween } from './load-limit.ts';
 
@@ -6,7 +6,7 @@ it('brackets any limit by neighbouring levels, from any guess and aim, in few pr
   const levels = levelsBetween(20, 5_000);
   const rate = fc.integer({ min: 1, max: 6_000 });
   await fc.assert(
-    fc.asyncProperty(rate, rate, fc.option(rate, { nil: undefined }), async (limit, guess, wrongAim) => {
+    fc.property(rate, rate, fc.option(rate, { nil: undefined }), async (limit, guess, wrongAim) => {
       let probes = 0;
       const probe = async (level: number) => ({ level, isMet: level <= limit, number: ++probes });
       const known = await findLimit(levels, guess, probe, { width: 2, predict: () => wrongAim });

@@ -23,7 +23,7 @@ export async function attributeHarm(
   let round = new AblationRound({ script: suspects, real, measure, played: new Set() }, []);
   const first = await findCauses(round, real);
   let { effects } = first;
-  for (let found = effects.filter(isCause); found.length > 0; ) {
+  for (let found = effects.filter(isCause); found.length > 0;) {
     round = round.after(found);
     if (!(await hidesHarm(round, effects, real))) break;
     const later = round.isAffordable ? (await findCauses(round, real)).effects : [await round.omit(round.suspects)];

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { lacksRoom } from '../../../reports/compare/statistics/long-runs.ts';
-import { groupBy, mapValues } from '../../base/collections.ts';
+import { mapValues } from '../../base/collections.ts';
 import { UserError } from '../../base/errors.ts';
 import type { ClusterSource } from '../../experiment/cluster/source.ts';
 import { limitsOf } from '../../experiment/long-run/omissions/played-run.ts';
@@ -156,7 +156,7 @@ function losesOnlyAtOnce({ health }: EndFills, { events }: LongRunRecord): boole
 
 /** Names disks as `what-if` targets. A whole host is one target, which includes its disks of other device classes. */
 function targetNames({ disks }: LongRunRecord, ids: ReadonlySet<string>, { hasPools }: ClusterSource): string[] {
-  return [...groupBy(disks, ({ host }) => host)].flatMap(([host, own]) => {
+  return [...Map.groupBy(disks, ({ host }) => host)].flatMap(([host, own]) => {
     const targeted = own.filter(({ id }) => ids.has(id));
     const isWhole = targeted.length === own.length && own.length > 1;
     return isWhole ? `host:${host}` : targeted.map(({ name }) => (hasPools ? name : `disk:${name}`));

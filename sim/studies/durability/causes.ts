@@ -1,5 +1,4 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../base/collections.ts';
 import type { RandomStream } from '../../host.ts';
 import type { FailureSource } from './failure-source.ts';
 import { fatalSets, nodesAt, type SetFamily } from './fatal-sets.ts';
@@ -50,7 +49,7 @@ export function causesOf(model: Model, sources: readonly FailureSource[]): reado
     });
   });
   return Array.from(
-    groupBy(ways, ({ parts }) => causeName(countEventsByHazard(parts, sources))),
+    Map.groupBy(ways, ({ parts }) => causeName(countEventsByHazard(parts, sources))),
     ([name, group]) => ({
       name,
       events: countEventsByHazard(group[0]?.parts ?? [], sources),

@@ -1,5 +1,4 @@
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
-import { groupBy } from '../../base/collections.ts';
 import { isGuarded } from '../../topology/rules.ts';
 import { OPERATOR_MS, type System } from '../../topology/systems.ts';
 import { domainsOf, type Hazard } from './model.ts';
@@ -21,11 +20,11 @@ function usuallyNeedsOperator({ scope, unit, severities }: Hazard, nodes: readon
   if (system.guard === undefined) return false;
   const [domainOf, unitOf] = [scope, unit].map((level) => domainsOf(nodes, level));
   const share = Math.max(0, ...severities.map((severity) => ('share' in severity ? severity.share : 0)));
-  const domains = [...groupBy(nodes.keys(), (node) => domainOf?.[node]).values()];
+  const domains = [...Map.groupBy(nodes.keys(), (node) => domainOf?.[node]).values()];
   const stride = Math.ceil(domains.length / MAX_DOMAINS_TRIED);
   const tried = domains.filter((_, i) => i % stride === 0);
   const guarded = tried.filter((domain) => {
-    const units = [...groupBy(domain, (node) => unitOf?.[node]).values()];
+    const units = [...Map.groupBy(domain, (node) => unitOf?.[node]).values()];
     const destroyed = units.slice(0, Math.max(1, Math.round(share * units.length))).flat();
     return isGuarded(system, nodes, new Set(destroyed.flatMap((node) => nodes[node] ?? [])));
   });

@@ -1,5 +1,4 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../base/collections.ts';
 import { log1p } from '../../base/math.ts';
 import type { RandomStream } from '../../host.ts';
 import { domainsOf, type FailureEvent, type Hazard, type HazardEffect, type Model } from './model.ts';
@@ -21,9 +20,9 @@ export class FailureSource {
     this.hazard = hazard;
     this.#domainOf = domainsOf(nodes, hazard.scope);
     const unitNumbers = domainsOf(nodes, hazard.unit);
-    const units = [...groupBy(nodes.keys(), (node) => unitNumbers[node]).values()];
+    const units = [...Map.groupBy(nodes.keys(), (node) => unitNumbers[node]).values()];
     for (const unit of units) for (const node of unit) this.#unitOf[node] = unit;
-    this.#domains = [...groupBy(units, ([node = 0]) => this.#domainOf[node]).values()];
+    this.#domains = [...Map.groupBy(units, ([node = 0]) => this.#domainOf[node]).values()];
     this.perYear = this.#domains.length * this.rateOf([]);
   }
 

@@ -1,5 +1,4 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../base/collections.ts';
 import { byName } from '../../base/names.ts';
 import type { RandomStream } from '../../host.ts';
 import type { Scatter } from '../../topology/replica-sets/scatter.ts';
@@ -96,13 +95,16 @@ function groupSetsByShape(sets: Model['sets'], levels: readonly Nodes[]): readon
       for (const node of set) firsts.push(set.findIndex((other) => domainOf[other] === domainOf[node]));
     return String.fromCharCode(...firsts);
   };
-  const byShape = groupBy(groupBy(sets, patternOf).values(), ([first = []]) => domainTreeOf(first, levels).shape);
+  const byShape = Map.groupBy(
+    Map.groupBy(sets, patternOf).values(),
+    ([first = []]) => domainTreeOf(first, levels).shape,
+  );
   return Array.from(byShape.values(), (groups) => groups.flat());
 }
 
 function domainTreeOf(nodes: Nodes, [domainOf, ...lower]: readonly Nodes[]): Tree {
   if (domainOf === undefined) return { shape: shapeOf([]), nodes, children: [] };
-  const domains = nodes.length === 1 ? [nodes] : [...groupBy(nodes, (node) => domainOf[node]).values()];
+  const domains = nodes.length === 1 ? [nodes] : [...Map.groupBy(nodes, (node) => domainOf[node]).values()];
   const children = domains.map((domain) => domainTreeOf(domain, lower)).sort((a, b) => byName(a.shape, b.shape));
   return {
     shape: shapeOf(children.map(({ shape }) => shape)),
@@ -146,7 +148,7 @@ function joinSubsets(old: Subsets, more: Subsets, offset: number): Subsets {
 }
 
 function mergeByShape(all: readonly Subsets[]): readonly Subsets[] {
-  return Array.from(groupBy(all, ({ size, parts }) => size + shapeOf(parts)).values(), (alike): Subsets => {
+  return Array.from(Map.groupBy(all, ({ size, parts }) => size + shapeOf(parts)).values(), (alike): Subsets => {
     const [first = EMPTY] = alike;
     if (alike.length === 1) return first;
     return {

@@ -1,5 +1,4 @@
 import { max, min, sumSimple } from 'simple-statistics';
-import { groupBy } from '../../base/collections.ts';
 import { UserError } from '../../base/errors.ts';
 import { log2 } from '../../base/math.ts';
 import { parseDuration } from '../../base/units.ts';
@@ -98,9 +97,9 @@ export function fitLog(logged: readonly LoggedFailure[], options: FailureLogOpti
       '--share: missing, but no outage in the log has an end, so the log does not show which destroyed data; ' +
         'accepted: the percentage that did, such as --share 2%, or --share 100% if all machines were lost for good',
     );
-  const byRule = groupBy(destructive, ruleOf);
+  const byRule = Map.groupBy(destructive, ruleOf);
   const guessed = options.destroys ? [] : DISK_WORDS.flatMap((word) => byRule.get(word) ?? []);
-  const byCause = groupBy(guessed, ({ cause }) => cause);
+  const byCause = Map.groupBy(guessed, ({ cause }) => cause);
   return {
     outages: failures.length,
     machines,
@@ -152,11 +151,11 @@ function withoutRepeats(failures: readonly LoggedFailure[]): readonly LoggedFail
 
 function burstsIn(failures: readonly LoggedFailure[], withinMs: number): Pick<LogFit, 'singles' | 'bursts'> {
   let firstMs = Number.NEGATIVE_INFINITY;
-  const bursts = groupBy(failures, ({ startMs }) => {
+  const bursts = Map.groupBy(failures, ({ startMs }) => {
     if (startMs - firstMs >= withinMs) firstMs = startMs;
     return firstMs;
   });
-  const bySize = groupBy(bursts.values(), (burst) => new Set(burst.map(({ node }) => node)).size);
+  const bySize = Map.groupBy(bursts.values(), (burst) => new Set(burst.map(({ node }) => node)).size);
   return {
     singles: bySize.get(1)?.length ?? 0,
     bursts: Array.from(bySize, ([size, { length }]) => ({ size, count: length }))
@@ -212,7 +211,7 @@ export function logHazards(
  * not take all the samples from small ones.
  */
 function groupBurstsBySize(bursts: LogFit['bursts']): readonly LogFit['bursts'][] {
-  return [...groupBy(bursts, ({ size }) => Math.floor(log2(2 * size) / 2)).values()];
+  return [...Map.groupBy(bursts, ({ size }) => Math.floor(log2(2 * size) / 2)).values()];
 }
 
 /**

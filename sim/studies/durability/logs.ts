@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import { UserError } from '../../base/errors.ts';
 import type { LoggedFailure } from '../../experiment/faults/failure.ts';
 import { isDiskName, NodeNames } from '../../topology/node-names.ts';
@@ -54,7 +53,7 @@ export function fitLogsByUnit(
   const nodes = cluster?.nodes ?? [];
   const areAlike = countDomains(nodes, 'host') === nodes.length;
   const hasDisks = failures.some(({ isDisk }) => isDisk);
-  const byUnit = groupBy(failures, ({ isDisk }) => ((areAlike ? hasDisks : isDisk) ? 'node' : 'host'));
+  const byUnit = Map.groupBy(failures, ({ isDisk }) => ((areAlike ? hasDisks : isDisk) ? 'node' : 'host'));
   const hosts = new Set(nodes.flatMap(({ host }) => (host.startsWith(only) ? host : []))).size;
   return (['node', 'host'] as const).flatMap((unit) => {
     const own = byUnit.get(unit);

@@ -1,5 +1,4 @@
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
-import { groupBy } from '../../base/collections.ts';
 import { expm1 } from '../../base/math.ts';
 import type { Scatter } from '../../topology/replica-sets/scatter.ts';
 
@@ -118,7 +117,7 @@ export function survivedLevel(model: Model): FailureLevel | null {
       const fatal = fatalFailures(layout);
       const { scatter } = layout;
       if (scatter) {
-        const domains = groupBy(domainOf.keys(), (node) => domainOf[node]);
+        const domains = Map.groupBy(domainOf.keys(), (node) => domainOf[node]);
         return [...domains.values()].every((nodes) => scatter.countAmong(nodes, fatal) === 0);
       }
       return layout.sets.every((set) =>

@@ -1,6 +1,5 @@
 import { sumSimple } from 'simple-statistics';
 import { type Code, codeOf } from '../../algorithms/codes/code.ts';
-import { groupBy } from '../../base/collections.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { ListedPool } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';
@@ -58,7 +57,7 @@ export function layoutsOfPools(pools: readonly PlacedPool[]): readonly Redundanc
   const pgs = pools.flatMap(({ code: { dataShards }, data, sets }) =>
     sets.map((set) => ({ set, dataShards, share: data / total / sets.length })),
   );
-  return Array.from(groupBy(pgs, ({ set, dataShards }) => `${dataShards}/${set.length}`).values(), (alike) => ({
+  return Array.from(Map.groupBy(pgs, ({ set, dataShards }) => `${dataShards}/${set.length}`).values(), (alike) => ({
     sets: [...new Map(alike.map(({ set }) => [set.join(), set])).values()],
     dataShards: alike[0]?.dataShards ?? 1,
     share: sumSimple(alike.map(({ share }) => share)),

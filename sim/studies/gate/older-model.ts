@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { formatList } from '../../../reports/answer/format.ts';
 import type { Base } from '../../../reports/gate/suite.ts';
-import { groupBy, mapValues } from '../../base/collections.ts';
+import { mapValues } from '../../base/collections.ts';
 import { messageOf } from '../../base/errors.ts';
 import { customFilesOf } from './revision/base-install.ts';
 import { findSharedCode } from './revision/base-packages.ts';
@@ -36,7 +36,7 @@ export async function replayBaselines(
     }
   }
   const notes = Array.from(
-    groupBy(outcomes, ({ text }) => text),
+    Map.groupBy(outcomes, ({ text }) => text),
     ([text, same]) =>
       `${formatList(same.map(({ scenario }) => scenario))}: the baseline is of an older model, and ${text}`,
   );

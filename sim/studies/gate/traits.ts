@@ -11,7 +11,6 @@ import {
 } from '../../../reports/gate/judge/traits.ts';
 import { ALL_COSTS, isCost, type JudgedTrait } from '../../../reports/gate/result.ts';
 import type { MeasuredStart, MeasuredTrait } from '../../../reports/traits/grade.ts';
-import { groupBy } from '../../base/collections.ts';
 import { UserError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/names.ts';
 import { isLoadedPlugin } from '../../experiment/custom/plugins.ts';
@@ -97,7 +96,7 @@ export async function planTraits(
       }),
     ),
   );
-  const algorithms = [...groupBy(uses, ({ key }) => key).values()].flatMap((all): Uses[] => {
+  const algorithms = [...Map.groupBy(uses, ({ key }) => key).values()].flatMap((all): Uses[] => {
     const [first, ...others] = all.filter((use) => use === all.find(({ scenario }) => scenario === use.scenario));
     return first === undefined ? [] : [[first, ...others]];
   });

@@ -1,7 +1,6 @@
 import { capitalised } from '../../../reports/answer/format.ts';
 import { colourClass, SIDE_BY_SIDE_COLOUR_INDEXES } from '../../../reports/page/colours.ts';
 import { type Html, html } from '../../../reports/page/html.ts';
-import { groupBy } from '../../base/collections.ts';
 import { SECOND_MS } from '../../base/units.ts';
 import type { MenuChoice, PlaygroundConfig } from './model/config.ts';
 import { minReplaceAfterMs } from './model/repair.ts';
@@ -33,12 +32,12 @@ ${seconds('replace', replaceAfterMs, minReplaceAfterMs(timing), MAX_DURATION_MS)
  */
 function renderSideMenus(choices: readonly MenuChoice[], chosen: string | undefined, index: number): Html {
   const place = index === 0 ? 'First side' : 'Second side';
-  const kinds = groupBy(choices, ({ algorithm }) => algorithm?.family ?? VARIANT);
+  const kinds = Map.groupBy(choices, ({ algorithm }) => algorithm?.family ?? VARIANT);
   const option = ({ name, algorithm }: MenuChoice) =>
     html`<option value="${name}"${name === chosen && ' selected'}>${algorithm?.name ?? name}</option>`;
   const menus = Array.from(kinds, ([kind, members]) => {
     const groups = Array.from(
-      groupBy(members, ({ algorithm }) => algorithm?.purpose),
+      Map.groupBy(members, ({ algorithm }) => algorithm?.purpose),
       ([purpose, own]) =>
         purpose ? html`<optgroup label="${purpose}">${own.map(option)}</optgroup>` : own.map(option),
     );

@@ -4,7 +4,6 @@ import { gzipBase64 } from '../../../reports/page/document/bundle.ts';
 import { scriptedPage } from '../../../reports/page/document/scripted-page.ts';
 import { topBar } from '../../../reports/page/document/top-bar.ts';
 import { html, rawHtml } from '../../../reports/page/html.ts';
-import { groupBy } from '../../base/collections.ts';
 import { failureLogSpeedUpNotices, withTimeScaledRepair } from '../../experiment/faults/scaled-repair.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Comparison } from '../../record/schema.ts';
@@ -52,7 +51,7 @@ fingerprints. For a verdict, run <code>compare</code> on it with <code>--seeds a
 
 /** The first failure of each variant. */
 function failureWarnings(failures: Comparison['failures']): string[] {
-  return [...groupBy(failures, ({ variant }) => variant).values()]
+  return [...Map.groupBy(failures, ({ variant }) => variant).values()]
     .flatMap((own) => own.slice(0, 1))
     .map(
       ({ variant, seed, failure }) => `In the comparison, ${variant} failed on seed ${seed}: ${shorten(failure, 300)}`,
@@ -63,6 +62,6 @@ function* pageWarnings({ leftOut }: PlaygroundPlan, { unportable }: CustomCode):
   if (unportable.length > 0)
     yield `Custom code uses ${formatList(unportable)}, so its runs here may differ from those in Node. ` +
       'The functions that evenkeel exports, such as ln, exp and pow, give the same results everywhere';
-  for (const [why, members] of groupBy(leftOut, ({ unsupported }) => describeUnsupported(unsupported)))
+  for (const [why, members] of Map.groupBy(leftOut, ({ unsupported }) => describeUnsupported(unsupported)))
     yield `This page leaves out ${formatShortList(members.map(({ variant }) => variant))}: ${why}`;
 }

@@ -1,7 +1,7 @@
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
-import { groupBy, propertiesOf } from '../../base/collections.ts';
+import { propertiesOf } from '../../base/collections.ts';
 import { isUserError } from '../../base/errors.ts';
 import { quoteForShell } from '../../base/shell.ts';
 import { layOutClusterNodes } from '../../experiment/cluster/components.ts';
@@ -136,7 +136,7 @@ function nodesOf(variants: readonly ResolvedVariant[]): PlaygroundNode[] {
   const nodes = variants.flatMap(({ scenario: { cluster } }) =>
     layOutClusterNodes(cluster).map(({ id, role }) => ({ id, name: cluster.data.overrides[id]?.name ?? id, role })),
   );
-  return [...groupBy(nodes, ({ id }) => id).values()].flatMap((same) => same.slice(0, 1));
+  return [...Map.groupBy(nodes, ({ id }) => id).values()].flatMap((same) => same.slice(0, 1));
 }
 
 function timingOf(variants: readonly ResolvedVariant[]): TimingSettings {

@@ -1,5 +1,4 @@
 import { type GradedStart, type MeasuredTrait, traitVerdictOf, worstStart } from '../../../reports/traits/grade.ts';
-import { groupBy } from '../../base/collections.ts';
 import type { ExaminedAlgorithm } from './study.ts';
 
 /** A trait that an algorithm attempts and does not do well. */
@@ -21,7 +20,7 @@ export function weaknessesOf(own: ExaminedAlgorithm, others: readonly ExaminedAl
     const isOptional = trait.scale.isOptional || start.grade === 'fails';
     return { trait, start, weight: (start.grade === 'partly' ? 1 : 2) * (share + (isOptional ? 0.01 : 0.5)) };
   });
-  return [...groupBy(weighed, ({ trait, weight }) => `${trait.group} ${weight}`).values()]
+  return [...Map.groupBy(weighed, ({ trait, weight }) => `${trait.group} ${weight}`).values()]
     .flatMap((equals) => equals.map((each, turn) => ({ ...each, turn })))
     .sort((a, b) => b.weight - a.weight || a.turn - b.turn)
     .map(({ trait, start }) => ({ trait, start }));
@@ -47,7 +46,7 @@ export interface GroupSummary {
 }
 
 export function groupsOf({ traits: all }: ExaminedAlgorithm): GroupSummary[] {
-  return [...groupBy(all, ({ group }) => group)].map(([title, traits]) => ({
+  return [...Map.groupBy(all, ({ group }) => group)].map(([title, traits]) => ({
     title,
     traits,
     isAttempted: traits.every(({ isAttempted }) => isAttempted),

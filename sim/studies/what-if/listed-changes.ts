@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import { UserError } from '../../base/errors.ts';
 import type { Device } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';
@@ -105,8 +104,8 @@ function refuseOtherClasses(listed: readonly Device[], { drain = [], lose = [] }
  */
 function domainsOf(devices: readonly Device[]) {
   const level = (type: string, nameOf: (device: Device) => string, parentOf: (device: Device) => string = () => '') =>
-    [...groupBy(devices, nameOf)].flatMap(([name, members]) => {
-      const places = [...groupBy(members, parentOf)];
+    [...Map.groupBy(devices, nameOf)].flatMap(([name, members]) => {
+      const places = [...Map.groupBy(members, parentOf)];
       const paths = places.map(([parent, within]) => ({ type, name: `${parent}/${name}`, devices: within }));
       return name === '' ? [] : [...paths, ...(places.length === 1 ? [{ type, name, devices: members }] : [])];
     });

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { Device } from '../device.ts';
 
@@ -44,7 +43,7 @@ export function devicesIn(buckets: ReadonlyMap<string, Bucket>): Device[] {
   };
   // Ceph keeps a shadow of each root for each class of devices: `default~ssd`.
   for (const name of buckets.keys()) if (!held.has(name) && !name.includes('~')) visit(name, []);
-  return [...groupBy(leaves, rootOf).values()].flatMap((tree) => {
+  return [...Map.groupBy(leaves, rootOf).values()].flatMap((tree) => {
     const skipped = countUndividedLevels(tree.filter(({ device }) => weightOf(device) > 0).map(levelsOf));
     return tree.map((leaf) => deviceOf(leaf, levelsOf(leaf).slice(skipped)));
   });

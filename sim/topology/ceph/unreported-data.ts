@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { type Device, type Listing, type ListingReadOptions, storedOn } from '../device.ts';
 import { likePeers } from '../state.ts';
 import { levelsKeptApart, widestDomains } from './failure-domains.ts';
@@ -13,7 +13,7 @@ const DOMAIN_NOISE = 0.02;
 export function withUnreportedData(listing: Listing, options: ListingReadOptions): Listing {
   const copies = options.code?.width ?? listing.settings?.replication ?? 3;
   const holders = listing.devices.filter((disk) => weightOf(disk) > 0 || isEmptying(disk));
-  const classes = groupBy(holders, ({ root, deviceClass }) => `${root} ${deviceClass}`);
+  const classes = Map.groupBy(holders, ({ root, deviceClass }) => `${root} ${deviceClass}`);
   const found = new Map([...classes.values()].flatMap((disks) => unreportedIn(disks, copies, options)));
   const out = [...found.keys()].flatMap(({ name, state }) => (state === 'out' ? name : []));
   return {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import { InputError } from '../../input/input-error.ts';
 import { noticeIf } from '../../input/notices.ts';
 import { copies, type Device, deviceOn, type ListingFormat } from '../device.ts';
@@ -41,7 +40,7 @@ export const garage: ListingFormat = {
         tags: (bracketed ?? plain)?.match(/[^\s,]+/g) ?? [],
       });
     });
-    const uses = groupBy(
+    const uses = Map.groupBy(
       nodes.flatMap(({ tags }) => [...new Set(tags)]),
       (tag) => tag,
     );

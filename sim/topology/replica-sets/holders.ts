@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/collections.ts';
 import { byName } from '../../base/names.ts';
 import type { Device } from '../device.ts';
 import type { Placed } from '../domains.ts';
@@ -38,5 +37,5 @@ export function rackOf({ zone, rack }: Placed): string {
 }
 
 export function racksOf<T extends Placed>(nodes: readonly T[]): readonly (readonly T[])[] {
-  return [...groupBy(nodes, rackOf).values()];
+  return [...Map.groupBy(nodes, rackOf).values()];
 }

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import type { Level } from '../systems.ts';
 import type { CopyBounds } from './bounds.ts';
 import type { NumberedHolder } from './holders.ts';
@@ -49,7 +49,7 @@ export function setTree(all: readonly NumberedHolder[], width: number, bounds: C
   };
   const grow = (holders: readonly NumberedHolder[], [level, ...deeper]: readonly Level[]): Branch => {
     if (level === undefined) return forked(holders.map((holder) => branchOf('node', [holder], [])));
-    const domains = groupBy(holders, (holder) => holder[level]).values();
+    const domains = Map.groupBy(holders, (holder) => holder[level]).values();
     return forked(Array.from(domains, (own) => branchOf(level, own, [grow(own, deeper)])));
   };
   return grow(all, LEVELS);

@@ -1,5 +1,4 @@
 import { shuffleInPlace } from 'simple-statistics';
-import { groupBy } from '../../base/collections.ts';
 import { FlowNode, maxFlowShortfall } from '../max-flow.ts';
 import { type ListedOwnership, type WeightedReplicaSet, withData } from './holders.ts';
 
@@ -13,7 +12,7 @@ export function zoneFlow({ holders, width, partitions }: ListedOwnership, spread
   const sink = new FlowNode();
   const stores = new Map(withData(holders).map((holder) => [new FlowNode(), holder]));
   for (const [store, { held }] of stores) store.addArc(held, sink);
-  const zones = [...groupBy(stores, ([, { zone }]) => zone).values()];
+  const zones = [...Map.groupBy(stores, ([, { zone }]) => zone).values()];
   const junctions = [source, ...stores.keys()];
   const entrances = Array.from({ length: partitions }, () => {
     const apart = source.addArc(spread);

@@ -100,7 +100,7 @@ export class TrafficCourse {
     const part = this.partFor(fromMs, toMs);
     const endMs = part.fromMs + part.lengthMs;
     const times = (toMs - fromMs) / part.lengthMs;
-    for (let atMs = part.fromMs; atMs < endMs - ROUNDING_MS; ) {
+    for (let atMs = part.fromMs; atMs < endMs - ROUNDING_MS;) {
       const nextMs = Math.min(endMs, this.sliceEndMs(atMs));
       const seconds = (times * (nextMs - atMs)) / SECOND_MS;
       const requests = this.intensityAt((atMs + nextMs) / 2).byLoad.map((perS) => perS * seconds);

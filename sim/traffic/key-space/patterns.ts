@@ -1,5 +1,4 @@
 import { sampleCorrelation } from 'simple-statistics';
-import { groupBy } from '../../base/collections.ts';
 import { byName } from '../../base/names.ts';
 import type { SampledKey, SampledRequest, SortedSample } from './key-sample.ts';
 import { groupTails } from './tails.ts';
@@ -49,7 +48,7 @@ function busiestFirst(a: KeyPattern, b: KeyPattern): number {
 }
 
 function hotKeys({ requests, keys }: SortedSample): KeyPattern[] {
-  return [...groupBy(requests, ({ key }) => key)].flatMap(([key, { length }]) => {
+  return [...Map.groupBy(requests, ({ key }) => key)].flatMap(([key, { length }]) => {
     const others = (requests.length - length) / Math.max(1, keys.length - 1);
     if (length < Math.max(MIN_COUNT, MIN_SHARE.key * requests.length, MIN_DENSITY * others)) return [];
     return { kind: 'key', prefix: key, firstKey: key, lastKey: key, share: length / requests.length, keyShare: 0 };

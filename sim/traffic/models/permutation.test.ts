@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Permutation } from './permutation.ts';
 
 describe('a permutation', () => {
-  it('maps [0, count) onto itself, one to one', () => {
-    fc.assert(
+  it('maps [0, count) onto itself, one to one', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 3000 }), fc.integer(), (count, seed) => {
         const permutation = new Permutation(count, seed);
         const images = new Set(Array.from({ length: count }, (_, i) => permutation.at(i)));

@@ -167,7 +167,7 @@ const RANK_STEP = 1.02;
 /** The same for keys by rank. During the draws, every key slides down by `slide` ranks. */
 function writtenOfSkewed(keys: number, draws: Draws, shareOfHottest: (ranks: number) => number, slide = 0): number {
   let written = 0;
-  for (let from = 0; from < keys; ) {
+  for (let from = 0; from < keys;) {
     const to = Math.min(keys, Math.floor(from * RANK_STEP) + 1);
     const chanceOfEach = (shareOfHottest(to + slide) - shareOfHottest(from)) / (to + slide - from);
     written += writtenOfEven(to - from, draws, (to - from) * chanceOfEach);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RateCurve } from './rate-curve.ts';
 
@@ -49,13 +49,13 @@ describe('a rate curve', () => {
     expect(walk.timeOf(1.5)).toBeCloseTo(3500, 9);
   });
 
-  it('is walked in time order, inside its end, whatever its shape', () => {
+  it('is walked in time order, inside its end, whatever its shape', async () => {
     const knot = fc.record({
       atMs: fc.integer({ min: 0, max: 9000 }),
       factor: fc.double({ min: 0, max: 5, noNaN: true }),
     });
     const knots = fc.array(knot, { maxLength: 6 }).map((list) => list.sort((a, b) => a.atMs - b.atMs));
-    fc.assert(
+    await fc.assert(
       fc.property(knots, knots, (a, b) => {
         const curve = RateCurve.of(20, [a, b], 10_000);
         const walk = curve.walk();

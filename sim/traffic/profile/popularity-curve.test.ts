@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { countsOf, fitCurve } from './popularity-curve.ts';
 
@@ -12,8 +12,8 @@ describe('a popularity curve', () => {
     })
     .map((counts) => counts.sort((a, b) => b - a));
 
-  it('keeps the number of keys, the sum, the share of the top k at kept ranks, and the keys with one request', () => {
-    fc.assert(
+  it('keeps the number of keys, the sum, the share of the top k at kept ranks, and the keys with one request', async () => {
+    await fc.assert(
       fc.property(manyCounts, (counts) => {
         const curve = fitCurve(counts);
         const again = countsOf(curve);

@@ -87,7 +87,7 @@ export function customFormat(text: string): TraceFormat {
   // Both nginx and Apache wrap the format in quotes of their own, which are removed here.
   const parts = text.replaceAll('\\"', '"').replace(/'\s*'/g, '').split(VARIABLE);
   const pattern = parts.map((part, i) => {
-    if (i % 2 === 0) return part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, ' +');
+    if (i % 2 === 0) return part.split(/\s+/).map(RegExp.escape).join(' +');
     variables.push(part.replace(/^\$\{(\w+)\}$/, '$$$1').replace(/^%[<>]/, '%'));
     if (part in JOINED) return JOINED[part];
     if (part === '%t') return '\\[(.*?)\\]';

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { sortedOrder } from './sorted-order.ts';
 
-it('sorts as a stable sort does, whatever the runs', () => {
-  fc.assert(
+it('sorts as a stable sort does, whatever the runs', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 200 }), (values) => {
       const expected = values.map((_, i) => i).sort((a, b) => (values[a] ?? 0) - (values[b] ?? 0) || a - b);
       expect(Array.from(sortedOrder(Float64Array.from(values)))).toEqual(expected);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../sim/base/collections.ts';
 import type { DeviceLoads } from '../../../../sim/record/hotspots/devices.ts';
 import { findPeak, type HotSpell, hotBucketCount } from '../../../../sim/record/hotspots/spells.ts';
 
@@ -18,7 +17,7 @@ export function keepBusiest(all: readonly BusyNode[]): BusyNode[] {
   const sorted = all
     .filter(({ utilisation }) => utilisation >= MIN_UTILISATION)
     .sort((a, b) => b.utilisation - a.utilisation);
-  return [...groupBy(sorted, ({ node }) => node).values()]
+  return [...Map.groupBy(sorted, ({ node }) => node).values()]
     .flatMap((same) => same.slice(0, 1).map((most) => ({ ...most, isHot: same.some(({ isHot }) => isHot) })))
     .filter(({ isHot }, rank) => rank === 0 || isHot);
 }

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../../sim/base/collections.ts';
+import { sumOf } from '../../../../sim/base/collections.ts';
 import { type Arrival, hasTag, lastByteMsOf, type MoveStep, type RunRecord } from '../../../../sim/record/schema.ts';
 import { listScriptedEvents, type ScriptedEvent } from './script.ts';
 
@@ -20,7 +20,7 @@ export function movesOfEvents(record: RunRecord, events: readonly ScriptedEvent[
   const { figures, scenario, ledger } = record;
   const movers = events.filter((event) => canMoveData(event, record));
   const steps = record.moveSteps ?? stepsOfOlderTrial(record, movers);
-  const ofFaults = groupBy(stepsOfFaults(steps ?? []), ({ atMs }) => causeAt(atMs, events, movers));
+  const ofFaults = Map.groupBy(stepsOfFaults(steps ?? []), ({ atMs }) => causeAt(atMs, events, movers));
   const ofPhases = movesForHeat(steps ?? [], events);
   const stuck = findUnfinished(record, movers);
   // Without traffic, copying is faster. Only the time to repair says whether a later end still holds.
@@ -39,7 +39,9 @@ export function movesOfEvents(record: RunRecord, events: readonly ScriptedEvent[
 /** The steps of each incident of a long run. */
 export function movesOfIncidents({ moveSteps = [], longRun }: RunRecord) {
   const incidents = longRun?.incidents ?? [];
-  return groupBy(stepsOfFaults(moveSteps), (step) => incidents.findLast(({ atMs }) => atMs <= step.atMs + ROUNDING_MS));
+  return Map.groupBy(stepsOfFaults(moveSteps), (step) =>
+    incidents.findLast(({ atMs }) => atMs <= step.atMs + ROUNDING_MS),
+  );
 }
 
 /** Names the event of each step that a fault caused, in both engines. */
@@ -92,7 +94,7 @@ function movesForHeat(steps: readonly MoveStep[], events: readonly ScriptedEvent
   const phaseOf = ({ startMs }: Arrival) =>
     phases.findLast((phase) => phase.startMs <= startMs && startMs <= (phase.endMs ?? Infinity));
   return new Map(
-    Array.from(groupBy(all, phaseOf), ([phase, arrivals]): [ScriptedEvent | undefined, EventMoves[]] => {
+    Array.from(Map.groupBy(all, phaseOf), ([phase, arrivals]): [ScriptedEvent | undefined, EventMoves[]] => {
       const bytes = sumOf(arrivals, (each) => each.bytes);
       return [phase, [{ atMs: phase?.startMs ?? 0, endMs: lastByteMsOf(arrivals), bytes, arrivals, sources: [] }]];
     }),

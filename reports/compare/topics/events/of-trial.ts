@@ -1,5 +1,5 @@
 import { max } from 'simple-statistics';
-import { groupBy, itemAt, sumOf } from '../../../../sim/base/collections.ts';
+import { itemAt, sumOf } from '../../../../sim/base/collections.ts';
 import { SECOND_MS } from '../../../../sim/base/units.ts';
 import { measuredDevices } from '../../../../sim/record/hotspots/devices.ts';
 import {
@@ -92,7 +92,7 @@ export function rowsOfTrial(record: RunRecord, latencies: readonly string[], isP
   const incidents = findTrialIncidents(record, isProxy);
   if (incidents.length === 0) return [];
   const all = Array.from({ length: count }, (_, bucket) => bucket);
-  const bucketsOf = groupBy(all, (bucket) =>
+  const bucketsOf = Map.groupBy(all, (bucket) =>
     incidents.findLast(
       ({ atMs, untilMs }) =>
         bucket === Math.floor(atMs / widthMs) || (atMs < bucket * widthMs && bucket * widthMs < untilMs),
@@ -176,7 +176,7 @@ function worstAvailabilityIn(
   }));
   const total = (some: typeof counts, part: 'sent' | 'lost') => sumOf(some, (each) => each[part]);
   if (total(counts, 'lost') === 0) return 1;
-  const seconds = [...groupBy(counts, ({ second }) => second).values()];
+  const seconds = [...Map.groupBy(counts, ({ second }) => second).values()];
   let worst = total(counts, 'lost') / total(counts, 'sent');
   for (const from of seconds.keys()) {
     const span: typeof counts = [];

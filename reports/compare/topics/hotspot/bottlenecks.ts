@@ -1,5 +1,4 @@
 import { mean, sum } from 'simple-statistics';
-import { groupBy } from '../../../../sim/base/collections.ts';
 import {
   type BucketSpan,
   type HarmSpan,
@@ -141,7 +140,7 @@ function isFullDuring({ periods }: Bottleneck, { fromMs, toMs }: HarmSpan): bool
 }
 
 function poolsOf({ resources = [] }: PartialRecord): ResourceRecord[][] {
-  return [...groupBy(resources, ({ resource, role }) => `${resource} ${role}`).values()];
+  return [...Map.groupBy(resources, ({ resource, role }) => `${resource} ${role}`).values()];
 }
 
 interface Scored {
@@ -153,7 +152,7 @@ interface Scored {
 function busiestOwners(all: readonly Scored[]): Scored[] {
   const ranked = all.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score);
   const near = ranked.filter(({ score }) => score >= MIN_SHARE_OF_BUSIEST * (ranked[0]?.score ?? 0));
-  return [...groupBy(near, ({ resource }) => resource.nodes[0]).values()].flatMap(([worse]) => worse ?? []);
+  return [...Map.groupBy(near, ({ resource }) => resource.nodes[0]).values()].flatMap(([worse]) => worse ?? []);
 }
 
 /** Adds to some resources why more of them might not help. */

@@ -1,4 +1,4 @@
-import { groupBy, itemAt, meanOf, sumOf } from '../../../../sim/base/collections.ts';
+import { itemAt, meanOf, sumOf } from '../../../../sim/base/collections.ts';
 import { HOT_UTILISATION, overlapMs } from '../../../../sim/record/hotspots/spells.ts';
 import { type BucketSpan, type HarmSpan, isSameCause, type PartialRecord } from '../../../../sim/record/schema.ts';
 import type { HotDeviceCount, HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
@@ -27,7 +27,7 @@ export interface SpellGroup
  */
 export function groupSpells(record: PartialRecord, spells = hotSpellsOf(record), byCause = true): SpellGroup[] {
   const longestFirst = spells.toSorted((a, b) => b.to - b.from - (a.to - a.from));
-  const kinds = groupBy(longestFirst, ({ device, resource, isOverload, isInWarmUp }) =>
+  const kinds = Map.groupBy(longestFirst, ({ device, resource, isOverload, isInWarmUp }) =>
     [device.role, resource, isInWarmUp, byCause && isOverload].join(),
   );
   const groups = [...kinds.values()].flatMap((alike) => {
@@ -60,7 +60,7 @@ function busyShareOver({ device }: ExplainedSpell, { from, to }: BucketSpan): nu
 
 function describeGroup(spells: readonly ExplainedSpell[], buckets: BucketSpan, record: PartialRecord): SpellGroup {
   const { cause, resource, isOverload, isInWarmUp, device, flows } = itemAt(spells, 0);
-  const ofDevices = [...groupBy(spells, (spell) => spell.device).values()].map((own) => itemAt(own, 0));
+  const ofDevices = [...Map.groupBy(spells, (spell) => spell.device).values()].map((own) => itemAt(own, 0));
   const span = spanOfPeriods(spells);
   return {
     spells,

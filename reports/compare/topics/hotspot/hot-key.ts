@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { groupBy, meanOf } from '../../../../sim/base/collections.ts';
+import { meanOf } from '../../../../sim/base/collections.ts';
 import {
   type HeatWindow,
   NODE_STATES,
@@ -189,7 +189,7 @@ function sumRequests(counts: readonly Counted[]): number {
 
 /** Sums the requests of each group, and sorts the largest sum first. */
 function sumRequestsBy<T extends Counted, Group>(counts: readonly T[], groupOf: (count: T) => Group) {
-  return Array.from(groupBy(counts, groupOf), ([group, own]) => [group, sumRequests(own)] as const).sort(
+  return Array.from(Map.groupBy(counts, groupOf), ([group, own]) => [group, sumRequests(own)] as const).sort(
     (a, b) => b[1] - a[1],
   );
 }

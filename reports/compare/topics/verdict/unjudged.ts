@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../sim/base/collections.ts';
 import { type Notice, notice } from '../../../../sim/notices/notice.ts';
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
 import { formatNotice } from '../../../answer/notices.ts';
@@ -21,7 +20,7 @@ interface Unjudged {
  * line, since notes can be crowded out.
  */
 export function summariseUnjudgedObjectives({ scorecard, decision, shortlist }: DecidedComparison): Unjudged {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     scorecard.slos.filter(isSloMissingSamples),
     (slo) => `${sloKey(slo)} ${slo.whyUnjudged}`,
   ).values();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { balancerOf, picksOf, tableOf } from '../../testdata/test-backends.ts';
 import { AliasTable } from './alias-table.ts';
@@ -9,8 +9,8 @@ const weights = fc.array(fc.oneof(fc.integer({ min: 1, max: 9 }), fc.double({ mi
 });
 
 describe('alias table', () => {
-  it('holds each position in exact proportion to weight', () => {
-    fc.assert(
+  it('holds each position in exact proportion to weight', async () => {
+    await fc.assert(
       fc.property(weights, (each) => {
         const table = new AliasTable(each);
         const total = each.reduce((sum, weight) => sum + weight, 0);

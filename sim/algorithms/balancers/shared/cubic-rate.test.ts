@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CubicRate } from './cubic-rate.ts';
 
@@ -58,9 +58,9 @@ describe('cubic rate control, by hand from the authors’ code', () => {
     expect(heldBack(true)).toBeGreaterThan(100);
   });
 
-  it('never stops, and never grows by more than 10 at once', () => {
+  it('never stops, and never grows by more than 10 at once', async () => {
     const gaps = fc.array(fc.nat(400), { maxLength: 100 });
-    fc.assert(
+    await fc.assert(
       fc.property(gaps, (each) => {
         const rate = new CubicRate(0);
         let nowMs = 0;

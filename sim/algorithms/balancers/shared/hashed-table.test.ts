@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { tableOf } from '../../testdata/table.ts';
 import type { Backend } from '../balancer.ts';
@@ -15,10 +15,10 @@ function walk(owners: readonly number[], start: number, step: 1 | -1, candidates
   return -1;
 }
 
-it('finds the same backend as a walk around the circle, with few or many candidates', () => {
+it('finds the same backend as a walk around the circle, with few or many candidates', async () => {
   const circle = fc.array(fc.nat(BACKENDS - 1), { minLength: 1, maxLength: 2_000 });
   const chosen = fc.uniqueArray(fc.nat(BACKENDS - 1), { minLength: 1, maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(circle, chosen, fc.nat(), fc.nat(11), (owners, places, from, fullest) => {
       const hashed = new HashedTable();
       hashed.update(table, () => Int32Array.from(owners));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Backend, GatewaySeat } from '../balancer.ts';
 import { apertureArcs } from '../deterministic-aperture.ts';
@@ -48,9 +48,9 @@ describe('zone shares', () => {
     expect(zoneShares(zones, [3, 3, 3], gateways, 'd', 6).local).toBeUndefined();
   });
 
-  it('send every zone its share of the load, to within rounding, however gateways and backends are spread', () => {
+  it('send every zone its share of the load, to within rounding, however gateways and backends are spread', async () => {
     const counts = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 2, maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(counts, fc.array(fc.nat(9), { minLength: 5, maxLength: 5 }), (backends, peers) => {
         const names = backends.map((_, i) => `zone-${i}`);
         const all = names.flatMap((name, i) => Array.from({ length: peers[i] ?? 0 }, () => name));
@@ -181,8 +181,8 @@ describe('deterministic aperture', () => {
     expect(arcs.reduce((sum, arc) => sum + arc, 0)).toBeCloseTo(test.width, 6);
   });
 
-  it('covers all backends as often as their weights call for, and is as wide as it must be', () => {
-    fc.assert(
+  it('covers all backends as often as their weights call for, and is as wide as it must be', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 60 }),
         fc.integer({ min: 1, max: 40 }),

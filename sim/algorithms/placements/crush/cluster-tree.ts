@@ -56,7 +56,9 @@ export function clusterTree(nodes: readonly PlacementNode[], unitWeight: number,
     const items =
       next === undefined
         ? inside.map(({ item, weight }) => ({ item, weight, child: undefined }))
-        : [...groupBy(inside, next)].map(([number, devices]) => member(bucket(next, number, devices)));
+        : [...Map.groupBy(inside, (device) => device[next])].map(([number, devices]) =>
+            member(bucket(next, number, devices)),
+          );
     items.sort((a, b) => a.item - b.item);
     widest[level] = Math.max(widest[level], items.length);
     return {
@@ -152,14 +154,4 @@ function fixedPoint({ id, weight }: PlacementNode, unitWeight: number): number {
     found: weight,
     accepted: `1/65,536 to 64 times options.unitWeight, ${unitWeight}`,
   });
-}
-
-function groupBy(devices: readonly Device[], level: Exclude<Level, 'root'>): Map<number, Device[]> {
-  const groups = new Map<number, Device[]>();
-  for (const device of devices) {
-    const group = groups.get(device[level]);
-    if (group === undefined) groups.set(device[level], [device]);
-    else group.push(device);
-  }
-  return groups;
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AlgorithmError } from '../../algorithm.ts';
 import type { Placement, PlacementNode } from '../placement.ts';
@@ -23,9 +23,9 @@ function cluster(...weights: readonly number[]): PlacementNode[] {
 }
 
 describe('straw2', () => {
-  it('moves inputs only to an item that gets heavier', () => {
+  it('moves inputs only to an item that gets heavier', async () => {
     const weights = fc.array(fc.integer({ min: 0, max: 0x400000 }), { minLength: 2, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(weights, fc.nat(), fc.integer({ min: 1, max: 0x400000 }), (light, which, more) => {
         fc.pre(light.some((weight) => weight > 0));
         const place = which % light.length;

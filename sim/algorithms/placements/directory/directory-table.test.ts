@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { PlacementNode } from '../placement.ts';
 import { DirectoryTable } from './directory-table.ts';
@@ -54,10 +54,10 @@ describe('directory table', () => {
     }
   });
 
-  it('stays zone-spread through any joins and leaves, and moves little more than the least', () => {
+  it('stays zone-spread through any joins and leaves, and moves little more than the least', async () => {
     const members = fc.uniqueArray(fc.nat(19), { minLength: 10, maxLength: 20 });
     const allZones = members.filter((numbers) => new Set(numbers.map((n) => n % 5)).size === 5);
-    fc.assert(
+    await fc.assert(
       fc.property(allZones, allZones, (first, second) => {
         const [from, to] = [first, second].map((numbers) => [...numbers].sort((a, b) => a - b).map(node));
         const before = new DirectoryTable(from ?? [], partitions, replicas);

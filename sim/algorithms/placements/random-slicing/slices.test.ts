@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lineLength, reslice, type Slice, type SliceOwner } from './slices.ts';
 
@@ -35,8 +35,8 @@ function evolved(history: readonly (readonly SliceOwner[])[]): (readonly Slice[]
 }
 
 describe('slices', () => {
-  it('cover the line without gap or overlap, and shares are exact, after any history', () => {
-    fc.assert(
+  it('cover the line without gap or overlap, and shares are exact, after any history', async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         evolved(history).forEach((slices, step) => {
           const owners = history[step] ?? [];
@@ -58,8 +58,8 @@ describe('slices', () => {
     );
   });
 
-  it('change hands no more than shares demand', () => {
-    fc.assert(
+  it('change hands no more than shares demand', async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         const steps = evolved(history);
         steps.slice(1).forEach((after, step) => {

@@ -84,7 +84,7 @@ function assignGaps(gaps: readonly Gap[], lacking: readonly { id: NodeId; length
   let gap = 0;
   let at = gaps[0]?.start ?? 0;
   for (const { id, length } of lacking) {
-    for (let left = length; left > 0; ) {
+    for (let left = length; left > 0;) {
       const end = gaps[gap]?.end ?? at;
       const step = Math.min(left, end - at);
       if (step > 0) given.push({ start: at, end: at + step, id });

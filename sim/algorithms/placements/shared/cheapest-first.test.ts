@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CheapestFirst } from './cheapest-first.ts';
 
-it('gives nodes by cost, then by the second number, then by place', () => {
+it('gives nodes by cost, then by the second number, then by place', async () => {
   const pair = fc.tuple(fc.nat(3), fc.nat(2));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pair, { maxLength: 30 }), (pairs) => {
       const order = new CheapestFirst(pairs.length);
       pairs.forEach(([cost, tie], place) => {

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FewCheapest } from './few-cheapest.ts';
 
-it('orders nodes by cost, tie and index, however few were expected', () => {
+it('orders nodes by cost, tie and index, however few were expected', async () => {
   const pair = fc.record({ cost: fc.nat(6), tie: fc.nat(2) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pair, { minLength: 1, maxLength: 60 }), fc.integer({ min: 1, max: 12 }), (pairs, few) => {
       const order = new FewCheapest(pairs.length, {
         costOf: (node) => pairs[node]?.cost ?? 0,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { murmur3 } from '../../hashes/hash.ts';
 import { HashRing, pointCount } from './hash-ring.ts';
@@ -45,7 +45,7 @@ describe('hash ring', () => {
     expect(ring(nodes).successor(hash)).toBe(position);
   });
 
-  it('is the same whether built from scratch or incrementally, and reuses the points of remaining nodes', () => {
+  it('is the same whether built from scratch or incrementally, and reuses the points of remaining nodes', async () => {
     // Few different points, so that many are equal.
     const member = fc.record({ id: fc.nat(12).map((n) => `node-${n}`), count: fc.nat(6) });
     const members = fc.uniqueArray(member, { selector: ({ id }) => id });
@@ -53,7 +53,7 @@ describe('hash ring', () => {
       Array.from({ length }, (_, i) => (murmur3(id, i) & 0xe0000000) >>> 0);
     const countOf = ({ count }: { count: number }) => count;
     const seen = ({ points, owners, size }: HashRing<{ id: string }>) => ({ points, owners, size });
-    fc.assert(
+    await fc.assert(
       fc.property(members, members, (now, then) => {
         const asked: string[] = [];
         const before = new HashRing(then, countOf, pointsOf);

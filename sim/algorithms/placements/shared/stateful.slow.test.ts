@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Placement, PlacementNode } from '../placement.ts';
 import { createPlacement, placements } from '../registry.ts';
@@ -61,8 +61,8 @@ it('only Cassandra, bucket, CRUSH and table placements are stateful', () => {
 });
 
 describe.each(remembering)('%s, following itself', (name) => {
-  it('keeps replicas on distinct members in distinct zones, and is a function of the history alone', () => {
-    fc.assert(
+  it('keeps replicas on distinct members in distinct zones, and is a function of the history alone', async () => {
+    await fc.assert(
       fc.property(histories, (memberships) => {
         const placement = history(name, memberships);
         const last = memberships.at(-1) ?? [];

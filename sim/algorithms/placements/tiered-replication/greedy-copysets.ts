@@ -77,7 +77,7 @@ export class GreedyCopysets implements Copysets {
   }
 
   #grow(sets: Copyset[], widths: readonly number[]): void {
-    for (let before = -1; before < sets.length; ) {
+    for (let before = -1; before < sets.length;) {
       before = sets.length;
       widths.forEach((width, place) => {
         if ((this.#widths[place] ?? 0) >= width) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Membership } from '../../cluster-map.ts';
 import { createPlacement } from '../../placements/registry.ts';
 import type { RebalanceNode, RebalancePartition, RebalanceView } from '../rebalancer.ts';

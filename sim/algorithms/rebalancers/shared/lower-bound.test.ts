@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fairShares } from './fair-shares.ts';
 import { leastMoveBytes } from './lower-bound.ts';
@@ -32,9 +32,9 @@ describe('fair shares', () => {
     expect(shares.get('c')).toBeCloseTo(1 / 6, 12);
   });
 
-  it('add up to 1 and keep under the cap for any weights', () => {
+  it('add up to 1 and keep under the cap for any weights', async () => {
     const weights = fc.array(fc.double({ min: 0.01, max: 100, noNaN: true }), { minLength: 3, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(weights, fc.integer({ min: 1, max: 3 }), (given, replication) => {
         const shares = [
           ...fairShares(
@@ -69,7 +69,7 @@ describe('the least bytes that must move', () => {
     expect(leastMoveBytes({ before: equal(4), after: others, ...bytes })).toBeCloseTo(1_200, 9);
   });
 
-  it('are symmetric', () => {
+  it('are symmetric', async () => {
     const nodes = fc.uniqueArray(
       fc.record({ id: fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'), weight: fc.integer({ min: 1, max: 9 }) }),
       {
@@ -77,7 +77,7 @@ describe('the least bytes that must move', () => {
         selector: (node) => node.id,
       },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(nodes, nodes, (before, after) => {
         expect(leastMoveBytes({ before, after, ...bytes })).toBeCloseTo(
           leastMoveBytes({ before: after, after: before, ...bytes }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MinCostFlow } from './min-cost-flow.ts';
 
@@ -26,7 +26,7 @@ function cheapest(edges: readonly Edge[], surplus: readonly number[]): number | 
 }
 
 describe('min-cost flow', () => {
-  it('costs what the cheapest of all flows costs, and fails only where there is none', () => {
+  it('costs what the cheapest of all flows costs, and fails only where there is none', async () => {
     const vertices = 5;
     const vertex = fc.nat(vertices - 1);
     const edge = fc.record({ from: vertex, to: vertex, capacity: fc.nat(2), cost: fc.nat(4) });
@@ -34,7 +34,7 @@ describe('min-cost flow', () => {
       edge.filter(({ from, to }) => from !== to),
       { minLength: 4, maxLength: 8 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(edges, vertex, vertex, vertex, fc.integer({ min: 1, max: 3 }), (given, a, b, want, amount) => {
         const surplus = Array<number>(vertices).fill(0);
         surplus[a] = (surplus[a] ?? 0) + amount;
@@ -55,9 +55,9 @@ describe('min-cost flow', () => {
     );
   });
 
-  it('assigns as well as the best of all permutations', () => {
+  it('assigns as well as the best of all permutations', async () => {
     const costs = fc.array(fc.nat(20), { minLength: 16, maxLength: 16 });
-    fc.assert(
+    await fc.assert(
       fc.property(costs, (given) => {
         const cost = (worker: number, job: number) => given[4 * worker + job] ?? 0;
         const best = (worker: number, jobs: readonly number[]): number =>

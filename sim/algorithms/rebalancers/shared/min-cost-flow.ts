@@ -136,12 +136,12 @@ export class MinCostFlow {
 
   #augment(source: number, end: number): void {
     let amount = Math.min(this.#surplus[source] ?? 0, -(this.#surplus[end] ?? 0));
-    for (let at = end; at !== source; ) {
+    for (let at = end; at !== source;) {
       const arc = this.#reachedBy[at] ?? 0;
       amount = Math.min(amount, this.#residual[arc] ?? 0);
       at = this.#head[arc ^ 1] ?? source;
     }
-    for (let at = end; at !== source; ) {
+    for (let at = end; at !== source;) {
       const arc = this.#reachedBy[at] ?? 0;
       this.#residual[arc] = (this.#residual[arc] ?? 0) - amount;
       this.#residual[arc ^ 1] = (this.#residual[arc ^ 1] ?? 0) + amount;
@@ -181,7 +181,7 @@ class VertexHeap {
     this.#swap(0, last);
     const vertex = this.#vertices.pop() ?? -1;
     this.#keys.pop();
-    for (let at = 0; ; ) {
+    for (let at = 0; ;) {
       const left = 2 * at + 1;
       if (left >= last) return vertex;
       const child = left + 1 < last && this.#before(left + 1, left) ? left + 1 : left;

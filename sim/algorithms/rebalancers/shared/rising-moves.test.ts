@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { PlannedMove, RebalanceNode, RebalanceView } from '../rebalancer.ts';
 import { predictBalance } from './balance.ts';
@@ -55,12 +55,12 @@ describe('moves that raise the fullest node', () => {
     expect(refused({ ...even, partitions }, plan)).toEqual([2]);
   });
 
-  it('leave a plan that raises no node above the fullest when removed', () => {
+  it('leave a plan that raises no node above the fullest when removed', async () => {
     const owners = fc.array(fc.constantFrom(...ids), { minLength: 8, maxLength: 8 });
     const bytes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 8, maxLength: 8 });
     const goals = fc.array(fc.constantFrom(...ids), { minLength: 8, maxLength: 8 });
     const causes = fc.array(fc.constantFrom('join' as const, 'load' as const), { minLength: 8, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(owners, bytes, goals, causes, (from, sizes, to, cause) => {
         const seen = view(from, sizes);
         const plan = from

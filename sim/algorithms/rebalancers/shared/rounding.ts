@@ -85,7 +85,7 @@ function slotsOf(pieces: readonly Piece[]): Slot[] {
     (a, b) => b.partition.bytes - a.partition.bytes || a.partition.number - b.partition.number,
   );
   for (const piece of largestFirst) {
-    for (let left = piece.fraction; left > tiny; ) {
+    for (let left = piece.fraction; left > tiny;) {
       let slot = slots.at(-1);
       if (slot === undefined || slot.filled > 1 - tiny) {
         slot = { filled: 0, pieces: [] };

@@ -38,7 +38,7 @@ export class Course {
   constructor(rebalancer: Rebalancer, first: RebalanceView) {
     this.first = first;
     this.last = first;
-    for (let open: readonly MoveWithView[] = []; !this.hasEnded && this.#mayGoOn(); )
+    for (let open: readonly MoveWithView[] = []; !this.hasEnded && this.#mayGoOn();)
       open = this.#playRound(rebalancer, open);
   }
 

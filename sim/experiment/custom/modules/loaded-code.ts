@@ -4,7 +4,6 @@ import { realpath } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { groupBy } from '../../../base/collections.ts';
 import { build } from '../../../bundler.ts';
 import { HOME } from '../../../installation.ts';
 import { isInNodeModules } from './call-stack.ts';
@@ -77,7 +76,7 @@ async function importGraph(files: readonly string[]): Promise<ReadonlyMap<string
   const graph = new Map<string, string[]>();
   for (const file of files) {
     const imports = (await transitiveImportsOf(file)).toSorted((a, b) => (a.specifier < b.specifier ? -1 : 1));
-    const byParent = groupBy(imports, ({ parent }) => parent);
+    const byParent = Map.groupBy(imports, ({ parent }) => parent);
     const entry = imports.find(({ specifier }) => specifier === pathToFileURL(file).href);
     const reached = new Set([entry?.module ?? (await realpath(file))]);
     for (const module of reached) {

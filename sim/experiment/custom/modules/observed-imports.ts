@@ -1,7 +1,6 @@
-import { createRequire, isBuiltin, Module, register } from 'node:module';
-import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
+import { createRequire, isBuiltin, Module, registerHooks } from 'node:module';
 import { callerFilesOf, isModuleLoaderFile, modulePathOf } from './call-stack.ts';
-import { onNewCodeVersion, type ResolveHook } from './reload.ts';
+import { onNewCodeVersion } from './reload.ts';
 
 /** Records which module a thread really gets for each `import` and `require`. */
 
@@ -17,34 +16,13 @@ export interface ObservedImport {
 const SAFE_BUILTINS = `assert buffer console constants crypto events fs module os path perf_hooks process punycode
   querystring stream string_decoder timers url util vm zlib`.split(/\s+/);
 
-/** The hook for a Node that runs hooks on a thread of their own. */
-const HOOK_MODULE = `
-  let port;
-  export function initialize(data) { port = data; }
-  export async function resolve(specifier, context, next) {
-    const parent = context.parentURL;
-    const found = await next(specifier, context);
-    port.postMessage([parent, specifier, found.url]);
-    return found;
-  }`;
-
 const imports = new Map<string, ObservedImport>();
 let isObserving = false;
-let fromHook: MessagePort | undefined;
 
-onNewCodeVersion(() => {
-  // This takes the hook's waiting messages, which are about the old code too.
-  observedImports();
-  imports.clear();
-});
+onNewCodeVersion(() => imports.clear());
 
 /** All imports since {@link observeImports}, except those of evenkeel and of Node's modules that hide no read. */
 export function observedImports(): readonly ObservedImport[] {
-  if (fromHook !== undefined)
-    for (let next = receiveMessageOnPort(fromHook); next !== undefined; next = receiveMessageOnPort(fromHook)) {
-      const [parent, specifier, url] = next.message;
-      noteImport(parent, specifier, url);
-    }
   return [...imports.values()];
 }
 
@@ -53,20 +31,14 @@ export function observeImports(): void {
   if (isObserving) return;
   isObserving = true;
   observeRequire();
-  const registerHooks: unknown = Reflect.get(Module, 'registerHooks');
-  if (typeof registerHooks === 'function') {
-    const resolve: ResolveHook = (specifier, context, next) => {
+  registerHooks({
+    resolve(specifier, context, next) {
       const parent = context.parentURL;
       const found = next(specifier, context);
       noteImport(parent, specifier, found.url);
       return found;
-    };
-    registerHooks({ resolve });
-    return;
-  }
-  const { port1, port2 } = new MessageChannel();
-  fromHook = port1;
-  register(`data:text/javascript,${encodeURIComponent(HOOK_MODULE)}`, { data: port2, transferList: [port2] });
+    },
+  });
 }
 
 function observeRequire(): void {

@@ -1,4 +1,4 @@
-import { createRequire, Module, register } from 'node:module';
+import { createRequire, registerHooks } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { isInNodeModules, isUserCodeFile, OWN_FOLDERS } from './call-stack.ts';
 
@@ -41,7 +41,7 @@ export function urlToImport(path: string): string {
   return pathToFileURL(path).href + (reloads === 0 ? '' : `?load=${reloads}`);
 }
 
-/** Gives a module of the project the load's number of the module that imports it. Its text becomes part of a hook. */
+/** Gives a module of the project the load's number of the module that imports it. */
 function withLoadOf(parent: string | undefined, url: string, kept: readonly string[]): string {
   const load = /[?&](load=\d+)/.exec(parent ?? '')?.[1];
   if (load === undefined || !url.startsWith('file:') || url.includes(load)) return url;
@@ -51,29 +51,11 @@ function withLoadOf(parent: string | undefined, url: string, kept: readonly stri
 
 function passLoadOnToImports(): void {
   const kept = ['/node_modules/', ...OWN_FOLDERS.map((folder) => pathToFileURL(folder).href)];
-  const registerHooks: unknown = Reflect.get(Module, 'registerHooks');
-  if (typeof registerHooks === 'function') {
-    const resolve: ResolveHook = (specifier, context, next) => {
+  registerHooks({
+    resolve(specifier, context, next) {
       const parent = context.parentURL;
       const found = next(specifier, context);
       return { ...found, url: withLoadOf(parent, found.url, kept) };
-    };
-    registerHooks({ resolve });
-    return;
-  }
-  const hook = `
-    export async function resolve(specifier, context, next) {
-      const parent = context.parentURL;
-      const found = await next(specifier, context);
-      return { ...found, url: (${withLoadOf})(parent, found.url, ${JSON.stringify(kept)}) };
-    }`;
-  register(`data:text/javascript,${encodeURIComponent(hook)}`);
+    },
+  });
 }
-
-interface ResolveContext {
-  readonly parentURL?: string | undefined;
-}
-type Resolve = (specifier: string, context: ResolveContext) => { readonly url: string };
-
-/** A hook of `registerHooks`, which newer versions of Node run on the importing thread. */
-export type ResolveHook = (specifier: string, context: ResolveContext, next: Resolve) => ReturnType<Resolve>;

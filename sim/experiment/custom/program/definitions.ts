@@ -100,9 +100,12 @@ function parseProgramOptions(program: Program, options: unknown): Options {
 function balancerOf(program: Program, context: BalancerContext, options: Options): Balancer {
   const { methods = [], wantsSeed = true } = program.describe();
   const instance = program.nextInstance();
-  // Every call names the instance and the time. Spreading these fields into each call would be slow on Node 20.
-  const withHeader = <Fields extends object>(fields: Fields) =>
-    Object.assign({ instance, nowMs: context.nowMs(), reportMs: context.reportMs?.() }, fields);
+  const withHeader = <Fields extends object>(fields: Fields) => ({
+    instance,
+    nowMs: context.nowMs(),
+    reportMs: context.reportMs?.(),
+    ...fields,
+  });
   let table: readonly Backend[] = [];
   const sendProbes = (ids: readonly string[] = []) => {
     for (const id of ids) context.probe?.(findBackend(program, 'probe', id, table));

@@ -110,7 +110,7 @@ export class Pipe {
   /** Writes to the program's input, and returns the unsent bytes if the program stops reading for half a tick. */
   #write(bytes: Buffer): Buffer {
     let sent = 0;
-    for (let stalledMs = 0; sent < bytes.length && stalledMs < TICK_MS / 2; ) {
+    for (let stalledMs = 0; sent < bytes.length && stalledMs < TICK_MS / 2;) {
       try {
         sent += writeSync(this.#ends.input, bytes, sent);
         stalledMs = 0;

@@ -106,14 +106,14 @@ export class Program implements ProgramHandle {
   }
 
   tell<Name extends NotificationName>(call: Name, fields: CallFields<Name>): void {
-    this.#open().notices += formatCall(`"call":"${call}"`, fields);
+    this.#open().notices += formatCall({ call, ...fields });
   }
 
   /** Sends a call and waits for the answer. @throws PluginError, after ending the process */
   ask<Name extends RequestName>(call: Name, fields: CallFields<Name>): ProgramAnswer<Name> {
     const connection = this.#open();
     const id = connection.questions++;
-    connection.sent = connection.notices + formatCall(`"call":"${call}","id":${id}`, fields);
+    connection.sent = connection.notices + formatCall({ call, id, ...fields });
     connection.notices = '';
     const limit = id === 0 ? this.#limits.start : this.#limits.call;
     const reply = connection.pipe.exchange(connection.sent, isDebugged() ? timeLimit(Infinity) : limit);
@@ -173,13 +173,9 @@ export class Program implements ProgramHandle {
   }
 }
 
-/**
- * Serializes a call as one line of JSON. It joins strings, because Node 20 takes longer to spread an object than to
- * serialize it.
- */
-function formatCall(head: string, fields: object): string {
-  const rest = JSON.stringify(fields).slice(1);
-  return `{${head}${rest === '}' ? '' : ','}${rest}\n`;
+/** Serializes a call as one line of JSON. */
+function formatCall(call: object): string {
+  return `${JSON.stringify(call)}\n`;
 }
 
 function tryParseJson(line: string): unknown {

@@ -1,4 +1,4 @@
-import { groupBy, itemAt } from '../../../base/collections.ts';
+import { itemAt } from '../../../base/collections.ts';
 import { type FlowRate, fairRates } from '../../../simulator/flows/fair-rates.ts';
 import type { SharedResource, TransferDemand } from './shared-resource.ts';
 
@@ -16,7 +16,7 @@ const ROUNDS = 8;
  */
 export function transferRates(transfers: readonly Transfer[]): FlowRate<SharedResource>[] {
   const queued = transfers.flatMap(({ loads }) => loads).filter(({ claim, factor }) => claim && factor > 0);
-  const devices = groupBy(queued, ({ resource }) => resource);
+  const devices = Map.groupBy(queued, ({ resource }) => resource);
   for (const [device, demands] of devices) device.divide(demands);
   let rates = fairRates(transfers);
   const diverting = [...copyingOn(transfers, rates)].flatMap(([device, share]) =>

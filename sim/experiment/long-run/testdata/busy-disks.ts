@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Drawn repairs, drains and joins on named disks that clients keep busy, at the default rates of transfers. */
 
@@ -26,8 +26,9 @@ const ROW = fc.record({
 });
 
 /** Each row has the changes to the base of `both-engines.ts`, by the paths of its settings. */
-export function drawBusyDisks(seed: number, count: number): Record<string, object> {
-  const rows = fc.sample(ROW, { seed, numRuns: count, unbiased: true }).map(({ disk, event, busy, gets, balancer }) => {
+export async function drawBusyDisks(seed: number, count: number): Promise<Record<string, object>> {
+  const draws = await fc.sample(fc.noBias(ROW), { seed, numRuns: count });
+  const rows = draws.map(({ disk, event, busy, gets, balancer }) => {
     const { read, write, mib } = DISKS[disk];
     // A zone that loses one of its three nodes still takes a third of the requests.
     const nodes = event === 'join' ? 9 : 6;

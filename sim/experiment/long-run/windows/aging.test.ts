@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { groupBy, itemAt, sumOf } from '../../../base/collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { Rig } from '../../../store/datanode/testdata/data-node-rig.ts';
 import { deleteRequest, testBlock } from '../../../store/datanode/testdata/test-block.ts';
@@ -83,7 +83,7 @@ describe('the old segments', () => {
 
   it('keep half the blocks of each size alive', () => {
     const objects = [...agingWith({ blockSizes: [MIB, MIB, MIB, MIB, 4 * MIB] }).fills(64_000)].flat();
-    const bySize = groupBy(objects, ({ sizeBytes }) => sizeBytes);
+    const bySize = Map.groupBy(objects, ({ sizeBytes }) => sizeBytes);
     expect([...bySize.values()].map((all) => all.filter(({ isDead }) => isDead).length / all.length)).toEqual([
       0.5, 0.5,
     ]);

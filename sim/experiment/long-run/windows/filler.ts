@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../base/collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { SECOND_MS } from '../../../base/units.ts';
 import { blockBytesOf } from '../../cluster/settings.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
@@ -21,7 +21,7 @@ export function* fillerObjects(
 ): Generator<BulkObject> {
   const { dataShards, transfers: limits } = metadataSettingsOf(cluster);
   const wholeBytes = blockBytesOf(cluster) / dataShards;
-  const catchUps = groupBy(
+  const catchUps = Map.groupBy(
     transfers.filter(({ missed }) => missed),
     ({ to }) => to,
   );

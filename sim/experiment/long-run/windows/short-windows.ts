@@ -46,10 +46,7 @@ export function isConclusive(scenario: TrialScenario, plan: TrafficPart, result:
 /** A worst value or a custom count may grow with the time for which it is measured. */
 function asksForTotals({ slo, answeredBy = [], figures }: TrialScenario): boolean {
   const asked = [...Object.keys(slo), ...answeredBy];
-  return (
-    figures !== undefined ||
-    asked.some((figure) => ['worstP99Ms', 'worstPeakToMean'].includes(figure))
-  );
+  return figures !== undefined || asked.some((figure) => ['worstP99Ms', 'worstPeakToMean'].includes(figure));
 }
 
 /** Whether some operation of some load was sent, but too rarely for its p99. */

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/collections.ts';
 import { meanBytesOfNewKeys } from '../../../traffic/course/generated-course.ts';
 import { DEFAULT_KEY_COUNT, loadsByPath } from '../../../traffic/schema.ts';
 import { storedBytesOf } from '../../cluster/stored-bytes.ts';
@@ -17,7 +16,7 @@ const MAX_KEYS = 1e9;
 export function chooseKeys(scenarios: readonly TrialScenario[]): SharedDefaults {
   const loads = scenarios.flatMap(generatedLoadsOf);
   const mayGrow = !scenarios.some(storesAllKeys);
-  const defaults = [...groupBy(loads, ({ path }) => path)].flatMap(([path, same]) => {
+  const defaults = [...Map.groupBy(loads, ({ path }) => path)].flatMap(([path, same]) => {
     if (same.some(({ needsSkew }) => needsSkew)) return [];
     const objects = Number(Math.max(...same.map((load) => load.objects)).toPrecision(1));
     const count = mayGrow ? Math.min(MAX_KEYS, Math.max(DEFAULT_KEY_COUNT, objects)) : DEFAULT_KEY_COUNT;

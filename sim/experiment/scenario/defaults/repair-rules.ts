@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/collections.ts';
 import { hasTag } from '../../../record/schema.ts';
 import { isNamedBy } from '../../../simulator/faults/targets.ts';
 import { SYSTEMS, type System } from '../../../topology/systems.ts';
@@ -37,7 +36,7 @@ export function canGiveUpLostZones({ cluster, faults, listing }: TrialScenario):
     .filter(({ role, standby }) => role === 'data' && (!standby || mayJoin))
     .map((node) => ({ ...cluster.data.overrides[node.id], ...node }));
   const isLost = (disk: (typeof disks)[number]) => targets.some((name) => isNamedBy(name, disk));
-  const zones = [...groupBy(disks, ({ zone }) => zone).values()];
+  const zones = [...Map.groupBy(disks, ({ zone }) => zone).values()];
   const left = zones.filter((zone) => zone.some((disk) => !isLost(disk))).length;
   const { striped, width, parityShards } = redundancySchemeOf(cluster);
   return left < zones.length && left * (striped ? parityShards : 1) >= width;

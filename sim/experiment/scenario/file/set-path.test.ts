@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseSetting, settingText, valueAt, withSetting } from './set-path.ts';
 
@@ -23,8 +23,8 @@ describe('parseSetting', () => {
     },
   );
 
-  it('round-trips any JSON value', () => {
-    fc.assert(
+  it('round-trips any JSON value', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 2 }), (value) => {
         expect(JSON.stringify(parseSetting(settingText({ path: 'a.b', value })).value)).toBe(JSON.stringify(value));
       }),

@@ -49,7 +49,7 @@ function splitAtEquals(
   names: readonly string[] = NAMED_PATH.exec(text)?.slice(1) ?? [],
 ): readonly [path: string, value: string] | undefined {
   const steps: string[] = [];
-  for (let rest = text.trimStart(); rest !== ''; ) {
+  for (let rest = text.trimStart(); rest !== '';) {
     const piece = firstToken(rest, '.=', names);
     const isLast = rest[piece.length] === '=';
     steps.push(isLast && !names.includes(piece) ? piece.trimEnd() : piece);
@@ -110,7 +110,7 @@ export function parseSweep(text: string, names?: readonly string[]): Sweep {
 export function valueAt(root: unknown, path: string): unknown {
   const parents: string[] = [];
   let node = root;
-  for (let at = 0; at <= path.length; ) {
+  for (let at = 0; at <= path.length;) {
     const field = firstField(node, parents, path.slice(at));
     node = Reflect.get(propertiesOf(node), field);
     parents.push(field);

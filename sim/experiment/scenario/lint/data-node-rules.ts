@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/collections.ts';
 import type { FieldIssue } from '../../../base/errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { isLongRun, otherBytesOn } from '../../real-size.ts';
@@ -24,7 +23,7 @@ interface Unplayed {
 /** Warns of settings of data nodes that the user gave, and that do not change the cluster that is played. */
 export function unplayedDataNodeWarnings(loaded: LoadedScenario, resolved: readonly ResolvedVariant[]): Warning[] {
   const found = resolved.flatMap((variant) => unplayedIn(loaded, variant));
-  return [...groupBy(found, ({ setting, because }) => `${setting} ${because}`).values()].flatMap((same) => {
+  return [...Map.groupBy(found, ({ setting, because }) => `${setting} ${because}`).values()].flatMap((same) => {
     return same.slice(0, 1).flatMap(({ setting, because }) => {
       if (because === 'listing') return warning(setting, 'replaced-by-listing', { setting });
       if (because !== 'ordinary-run' || same.length < resolved.length) return [];

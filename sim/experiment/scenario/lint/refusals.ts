@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/collections.ts';
 import { type FieldIssue, formatIssue } from '../../../base/errors.ts';
 import { isFuzzTrial } from '../../schema/scenario-schema.ts';
 import { errorAtWrittenPlaces, resolveVariant } from '../load.ts';
@@ -40,7 +39,7 @@ function unintendedInputIssues(loaded: LoadedScenario, variants: readonly Resolv
       ...hiddenDataNodeSettingIssues(loaded, variant),
     ].map((issue) => ({ issue, variant: variant.name })),
   );
-  const ofVariants = [...groupBy(found, ({ issue }) => formatIssue(issue)).values()].flatMap((same) =>
+  const ofVariants = [...Map.groupBy(found, ({ issue }) => formatIssue(issue)).values()].flatMap((same) =>
     same.map(({ issue, variant }) => (same.length < variants.length ? { ...issue, variant } : issue)),
   );
   const budgets = Object.entries(loaded.scenario.gate).flatMap(([figure, policy]) =>

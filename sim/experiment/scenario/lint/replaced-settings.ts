@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/collections.ts';
 import type { FieldIssue } from '../../../base/errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { type Warning, warning } from '../../warning.ts';
@@ -20,7 +19,7 @@ export function overriddenSettingWarnings(loaded: LoadedScenario, resolved: read
       variant: each.name,
     })),
   );
-  const byVariants = [...groupBy(losses, ({ setting, by }) => `${setting} ${by}`).values()].flatMap((same) => {
+  const byVariants = [...Map.groupBy(losses, ({ setting, by }) => `${setting} ${by}`).values()].flatMap((same) => {
     const variants = same.map(({ variant }) => variant);
     return same.slice(0, 1).map(({ setting, option, by, variant }) => {
       return warning(`variants.${variant}`, 'replaced-by-variant', { setting, option, by, variants });

@@ -1,4 +1,4 @@
-import { groupBy, propertiesOf } from '../../../base/collections.ts';
+import { propertiesOf } from '../../../base/collections.ts';
 import { type FieldIssue, formatIssue } from '../../../base/errors.ts';
 import { firstToken } from '../../../base/names.ts';
 import { valueAt } from '../file/set-path.ts';
@@ -26,8 +26,8 @@ export function mergeDuplicateIssues(issues: readonly Reported[], scenario: unkn
         formatIssue({ path: '', accepted, advice }),
       ],
     ]);
-  return [...groupBy(issues, kindOf).values()].flatMap((same) => {
-    const byPlace = groupBy(same, nameOfPlace);
+  return [...Map.groupBy(issues, kindOf).values()].flatMap((same) => {
+    const byPlace = Map.groupBy(same, nameOfPlace);
     const [, ...others] = byPlace.keys();
     const [here = []] = byPlace.values();
     const more = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : '';

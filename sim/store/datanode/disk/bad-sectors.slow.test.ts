@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Code, codeOf } from '../../../algorithms/codes/code.ts';
 import { ModelledStore, PUTS } from '../../testdata/modelled-store.ts';
@@ -37,7 +37,10 @@ describe('a bad sector anywhere in a log of puts, deletes and compactions', () =
     restartMs: fc.nat(12_000),
   });
 
-  function forAllTrials(code: Code, check: (store: StoreWithSegments, file: string, heal: () => void) => void): void {
+  async function forAllTrials(
+    code: Code,
+    check: (store: StoreWithSegments, file: string, heal: () => void) => void,
+  ): Promise<void> {
     const property = fc.property(trial, ({ before, after, segment, offset, sectorBytes, restartMs }) => {
       const store = new StoreWithSegments(code, [...PUTS, ...before]);
       const file = store.segments()[segment % store.segments().length];
@@ -49,14 +52,14 @@ describe('a bad sector anywhere in a log of puts, deletes and compactions', () =
       store.run(SETTLE_MS);
       check(store, file.name, heal);
     });
-    fc.assert(property, { seed: 1, numRuns: 10, endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: 10, endOnFailure: true });
   }
 
   it.each([
     ['two copies', codeOf(1, 1)],
     ['2+1', codeOf(2, 1)],
-  ])('is repaired and its segment removed, under %s', (_, code) => {
-    forAllTrials(code, (store, file) => {
+  ])('is repaired and its segment removed, under %s', async (_, code) => {
+    await forAllTrials(code, (store, file) => {
       expect([store.has(file), store.eventsOf('lost')]).toEqual([false, []]);
       store.restart(5_000);
       store.world.crash('data-2', { mode: 'process' });
@@ -64,8 +67,8 @@ describe('a bad sector anywhere in a log of puts, deletes and compactions', () =
     });
   });
 
-  it('costs no only copy if it reads again', () => {
-    forAllTrials(ONE_COPY, (store, _file, heal) => {
+  it('costs no only copy if it reads again', async () => {
+    await forAllTrials(ONE_COPY, (store, _file, heal) => {
       heal();
       store.run(SETTLE_MS);
       store.verify();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dataNodeConfigSchema } from '../config.ts';
 import { bareHost, Rig } from '../testdata/data-node-rig.ts';
@@ -17,8 +17,8 @@ function rigOf(seed: string): Rig {
 }
 
 describe('compaction', () => {
-  it('keeps all that lives, and the disk in proportion to it, whatever is added and deleted', () => {
-    fc.assert(
+  it('keeps all that lives, and the disk in proportion to it, whatever is added and deleted', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(40), { minLength: 100, maxLength: 250 }), (toggles) => {
         const rig = rigOf('compaction');
         const here = new Map<number, TestBlock>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crc32c } from '../../../algorithms/hashes/hash.ts';
 import { sliceOf } from '../../messages/byte-range.ts';
@@ -43,13 +43,13 @@ describe('a record', () => {
     expect(view.getUint32(tableAt + 4, true)).toBe(crc32c(bytes.subarray(0, 2 * CHUNK_BYTES)));
   });
 
-  it('damaged in any one bit is not verified', () => {
+  it('damaged in any one bit is not verified', async () => {
     const bytes = new Uint8Array(CHUNK_BYTES + 10).map((_, i) => i * 31);
     const record = encodeBlock(block(bytes), bytes, SALT);
     const header = decodeHeader(record, 0, SALT);
     if (typeof header === 'string') throw new Error(header);
     expect(verifiedBody(record, header)).toEqual(bytes);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(record.length - 1), fc.nat(7), (at, bit) => {
         const damaged = record.slice();
         damaged[at] = (damaged[at] ?? 0) ^ (1 << bit);
@@ -72,9 +72,9 @@ describe('a range', () => {
     expect(sliceOf({ startBytes: 100, lengthBytes: 1 }, 100, 100)).toBeUndefined();
   });
 
-  it('maps tiles of the declared size to tiles of the real bytes, none with more real bytes than declared', () => {
+  it('maps tiles of the declared size to tiles of the real bytes, none with more real bytes than declared', async () => {
     const sizes = fc.integer({ min: 1, max: 10_000 }).chain((size) => fc.tuple(fc.constant(size), fc.nat(size)));
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.integer({ min: 1, max: 500 }), ([size, length], tile) => {
         let reached = 0;
         for (let startBytes = 0; startBytes < size; startBytes += tile) {

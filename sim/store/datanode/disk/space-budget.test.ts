@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Clock, Disk } from '../../../host.ts';
 import type { NodeCommand } from '../../messages/node.ts';
@@ -88,7 +88,7 @@ describe('the space budget', () => {
     expect(bench.space.admits(1)).toBe(true);
   });
 
-  it('never promises more than there is, whatever is asked for in whatever order', () => {
+  it('never promises more than there is, whatever is asked for in whatever order', async () => {
     const step = fc.record({
       op: fc.constantFrom(
         'write' as const,
@@ -99,7 +99,7 @@ describe('the space budget', () => {
       ),
       bytes: fc.integer({ min: 1, max: 150 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
         const bench = new Bench();
         const open: number[] = [];

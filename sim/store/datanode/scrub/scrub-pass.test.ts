@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dataNodeConfigSchema } from '../config.ts';
 import type { BlockEntry } from '../disk/block-index.ts';
@@ -49,8 +49,8 @@ describe('a pass of the scrub', () => {
     moved: fc.array(fc.nat(22), { maxLength: 6 }),
   });
 
-  it('looks at each block once, from wherever it begins, whatever compaction moves and however often it is resumed', () => {
-    fc.assert(
+  it('looks at each block once, from wherever it begins, whatever compaction moves and however often it is resumed', async () => {
+    await fc.assert(
       fc.property(cases, ({ blocks, first, batches, windowBytes, moved }) => {
         const { log, entries } = logOf(blocks);
         const pass = ScrubPass.begin(log, (bound) => first % bound);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../../host.ts';
 import { flipRandomBit } from '../../../simulator/disk/disk-damage.ts';
@@ -224,8 +224,8 @@ describe('the note of how far a scrub has come', () => {
     corrupt: fc.nat(100),
   });
 
-  it('is read back, the last whole line of several', () => {
-    fc.assert(
+  it('is read back, the last whole line of several', async () => {
+    await fc.assert(
       fc.property(fc.array(progress, { minLength: 1, maxLength: 4 }), fc.nat(200), (all, cut) => {
         const text = all.map(encodeProgress).join('');
         expect(decodeProgress(text)).toEqual(all.at(-1));

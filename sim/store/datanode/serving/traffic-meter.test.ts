@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { seededStream } from '../../../algorithms/balancers/shared/seeded-stream.ts';
 import { TrafficMeter } from './traffic-meter.ts';
@@ -79,10 +79,10 @@ describe('traffic meter', () => {
     for (const perS of reported.slice(60)) expect(perS).toBeCloseTo(40, -1.3);
   });
 
-  it('reports no more reads of the hottest key than there were, and at most an eighth of all reads less', () => {
+  it('reports no more reads of the hottest key than there were, and at most an eighth of all reads less', async () => {
     // Metwally et al., theorems 1 to 3: with m counters over N reads no count is off by more than N / m.
     const key = fc.oneof(fc.nat(3), fc.nat(12), fc.nat(1_000));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(key, { minLength: 1, maxLength: 400 }), (reads) => {
         const { meter, run } = metered();
         run(4, () => {});

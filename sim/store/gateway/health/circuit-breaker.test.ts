@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PolicyRig } from '../../testdata/policy-rig.ts';
 import type { AttemptVerdict } from '../traffic-window.ts';
@@ -193,9 +193,9 @@ describe('a circuit', () => {
 });
 
 describe('the window of calls', () => {
-  it('counts the faults and the slow ones among the last so many', () => {
+  it('counts the faults and the slow ones among the last so many', async () => {
     const call = fc.record({ fault: fc.boolean(), slow: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(call, { maxLength: 60 }), fc.integer({ min: 1, max: 20 }), (calls, size) => {
         const window = new CallWindow(size);
         for (const { fault, slow } of calls) window.add(fault, slow);

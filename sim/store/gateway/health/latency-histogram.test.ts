@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LatencyHistogram } from './latency-histogram.ts';
 
 describe('the histogram of latencies', () => {
-  it('is off by at most a sixteenth, or half a µs, at any quantile', () => {
+  it('is off by at most a sixteenth, or half a µs, at any quantile', async () => {
     const durations = fc.array(fc.double({ min: 0.001, max: 60_000, noNaN: true }), { minLength: 1, maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(durations, fc.double({ min: 0, max: 1, noNaN: true }), (each, q) => {
         const histogram = new LatencyHistogram();
         for (const ms of each) histogram.add(ms);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PassiveHealth, passiveHealthSchema } from '../../passive-health.ts';
 import { nodeOf } from '../../testdata/policy-rig.ts';
@@ -86,14 +86,14 @@ describe('the selection', () => {
     expect(eligible(states, [], panicking)).toEqual([1, 2, 3, 5]);
   });
 
-  it('always gives untried replicas, and some as long as one circuit among them is not open', () => {
+  it('always gives untried replicas, and some as long as one circuit among them is not open', async () => {
     const state = fc.record({
       health: fc.constantFrom<BackendHealth>('healthy', 'degraded', 'down'),
       exclusions: fc.constantFrom(0, EJECTED, CIRCUIT_OPEN),
       fails: fc.nat(2),
       inFlight: fc.constant(0),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(state, { maxLength: 5 }), fc.subarray([1, 2, 3, 4, 5]), (states, tried) => {
         const given = eligible(states, tried);
         const untried = states.map((_, i) => i + 1).filter((number) => !tried.includes(number));

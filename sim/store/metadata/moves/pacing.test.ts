@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseMetadataConfig } from '../config.ts';
 import { TransferPace } from './transfer-pace.ts';
@@ -56,8 +56,8 @@ describe('the pace of transfers', () => {
     expect(blockers).toEqual([false, false, true, true, true, true, true, true, false, false]);
   });
 
-  it('stays between its bounds whatever is reported', () => {
-    fc.assert(
+  it('stays between its bounds whatever is reported', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(1_000), fc.nat(2_000)), { maxLength: 60 }), (said) => {
         const pace = new TransferPace(settings);
         let nowMs = 0;

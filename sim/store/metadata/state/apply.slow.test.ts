@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { history, options } from '../testdata/random-commands.ts';
 import { faultsInPartition, faultsInReferences } from '../testdata/state-audit.ts';
@@ -20,8 +20,8 @@ function textOf(machine: MetadataMachine): readonly string[] {
 const runs = { seed: 1, numRuns: 120 };
 
 describe('the state machine', () => {
-  it('comes to the same state from the log as it was written to disk', () => {
-    fc.assert(
+  it('comes to the same state from the log as it was written to disk', async () => {
+    await fc.assert(
       fc.property(history, (commands) => {
         const read: Command[] = commands.map((one) => JSON.parse(JSON.stringify(one)));
         expect(textOf(replay(read))).toEqual(textOf(replay(commands)));
@@ -30,8 +30,8 @@ describe('the state machine', () => {
     );
   });
 
-  it('comes to the same state and the same answers from a snapshot and the rest of the log', () => {
-    fc.assert(
+  it('comes to the same state and the same answers from a snapshot and the rest of the log', async () => {
+    await fc.assert(
       fc.property(history, fc.nat(), (commands, cut) => {
         const done = cut % (commands.length + 1);
         const whole = replay(commands.slice(0, done));
@@ -48,8 +48,8 @@ describe('the state machine', () => {
     );
   });
 
-  it('keeps its invariants under any commands', () => {
-    fc.assert(
+  it('keeps its invariants under any commands', async () => {
+    await fc.assert(
       fc.property(history, (commands) => {
         const machine = new MetadataMachine(options);
         const { state } = machine;
@@ -78,8 +78,8 @@ describe('the state machine', () => {
     );
   });
 
-  it('never has fewer good copies because replicas change hands', () => {
-    fc.assert(
+  it('never has fewer good copies because replicas change hands', async () => {
+    await fc.assert(
       fc.property(history, (commands) => {
         const machine = new MetadataMachine(options);
         commands.forEach((one, index) => {
@@ -100,8 +100,8 @@ describe('the state machine', () => {
     );
   });
 
-  it('answers a repeated token as at first, and refuses it after tokenRevisions', () => {
-    const machine = replay(history0());
+  it('answers a repeated token as at first, and refuses it after tokenRevisions', async () => {
+    const machine = replay(await history0());
     const commit: Command = {
       kind: 'object.commit',
       atMs: 1,
@@ -122,8 +122,8 @@ describe('the state machine', () => {
     expect(machine.state.objects.get('k')?.generation).toBe(19);
   });
 
-  it('keeps a tombstone until its blocks are gone and it is old enough', () => {
-    const machine = replay(history0());
+  it('keeps a tombstone until its blocks are gone and it is old enough', async () => {
+    const machine = replay(await history0());
     const block = { id: 'b', partition: 0, sizeBytes: 1, checksum: 1 };
     const { objects } = machine.state;
     machine.apply(6, {
@@ -144,8 +144,9 @@ describe('the state machine', () => {
   });
 });
 
-function history0(): readonly Command[] {
-  return fc.sample(history, { seed: 1, numRuns: 1 })[0]?.slice(0, 5) ?? [];
+async function history0(): Promise<readonly Command[]> {
+  const [commands = []] = await fc.sample(history, { seed: 1, numRuns: 1 });
+  return commands.slice(0, 5);
 }
 
 /** By block: holders that have it. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MetadataReply } from '../../messages/metadata.ts';
 import { MetadataMachine } from './apply.ts';
@@ -58,9 +58,9 @@ function itemsOf(page: Page): string[] {
 }
 
 describe('a listing', () => {
-  it('is the same, as is the snapshot, on a member that sorts its keys late and on one that was restored', () => {
+  it('is the same, as is the snapshot, on a member that sorts its keys late and on one that was restored', async () => {
     const request = { kind: 'object.list', prefix: '', delimiter: '', after: '', limit: 100 } as const;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 80, size: 'max' }), (changes) => {
         const running = new MetadataMachine(options);
         const restored = new MetadataMachine(options);
@@ -77,8 +77,8 @@ describe('a listing', () => {
     );
   });
 
-  it('shows the keys as they were at its revision, however late its pages are asked for', () => {
-    fc.assert(
+  it('shows the keys as they were at its revision, however late its pages are asked for', async () => {
+    await fc.assert(
       fc.property(
         fc.array(change, { maxLength: 60, size: 'max' }),
         fc.array(

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseSerial } from '../../serial.ts';
 
 describe('a serial', () => {
-  it('is read back from its text, whatever the writer is called', () => {
-    fc.assert(
+  it('is read back from its text, whatever the writer is called', async () => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1 }), fc.nat(), fc.nat(), (writer, incarnation, counter) => {
         expect(parseSerial(`${writer}.${incarnation}.${counter}`)).toEqual({ writer, incarnation, counter });
       }),

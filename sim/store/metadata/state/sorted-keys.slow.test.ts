@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { byName } from '../../../base/names.ts';
 import { SortedKeys } from './sorted-keys.ts';
 
 describe('sorted keys', () => {
-  it('hold what a sorted set holds, whatever is added and deleted', () => {
+  it('hold what a sorted set holds, whatever is added and deleted', async () => {
     const change = fc.tuple(fc.boolean(), fc.string({ maxLength: 3 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 200 }), fc.string({ maxLength: 3 }), (changes, start) => {
         const keys = new SortedKeys();
         const model = new Set<string>();

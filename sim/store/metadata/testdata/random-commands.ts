@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { NodeId } from '../../../host.ts';
 import type { Command } from '../state/commands.ts';
 import type { StateOptions } from '../state/state.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Group } from '../testdata/raft-group.ts';
 import { RaftCore } from './core.ts';
@@ -59,8 +59,8 @@ describe('a group under random faults', () => {
     ['as shipped', {}],
     ['without pre-vote', { preVote: false }],
     ['without a check for a quorum', { preVote: false, checkQuorum: false }],
-  ])('keeps logs in agreement, has one leader per term and serves no stale reads, %s', (_name, settings) => {
-    fc.assert(
+  ])('keeps logs in agreement, has one leader per term and serves no stale reads, %s', async (_name, settings) => {
+    await fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
         const group = new Group(three, three, seed, settings);
         heal(group, 50, () => group.leader !== undefined);
@@ -70,8 +70,8 @@ describe('a group under random faults', () => {
     );
   });
 
-  it('makes progress once the faults end', () => {
-    fc.assert(
+  it('makes progress once the faults end', async () => {
+    await fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
         const group = new Group(three, three, seed);
         play(group, steps, false);
@@ -89,8 +89,8 @@ describe('a group under random faults', () => {
     );
   });
 
-  it('stays consistent through single-member changes', () => {
-    fc.assert(
+  it('stays consistent through single-member changes', async () => {
+    await fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
         const group = new Group(['a', 'b', 'c', 'd', 'e'], three, seed);
         heal(group, 50, () => group.leader !== undefined);
@@ -100,11 +100,11 @@ describe('a group under random faults', () => {
     );
   });
 
-  it('is really stressed by the generated schedules', () => {
+  it('is really stressed by the generated schedules', async () => {
     let terms = 0;
     let applied = 0;
     let reads = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
         const group = new Group(three, three, seed);
         heal(group, 50, () => group.leader !== undefined);

@@ -171,7 +171,7 @@ export class Group {
 
   /** Delivers and writes everything until the group is idle. */
   settle(): void {
-    for (let busy = true; busy; ) {
+    for (let busy = true; busy;) {
       busy = false;
       for (const id of this.nodes) {
         busy = this.begin(id) || busy;

@@ -132,7 +132,7 @@ export class Stage {
 
   #stabilize(nodes: readonly string[]): readonly string[] {
     const lines: string[] = [];
-    for (let before = -1; before !== lines.length; ) {
+    for (let before = -1; before !== lines.length;) {
       before = lines.length;
       for (const node of nodes) {
         const ready = this.#process(this.#actor(node));

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/collections.ts';
 import { byName } from '../../../base/names.ts';
 import type { Attempt, ProxiedRequest } from '../log/proxied-request.ts';
 
@@ -21,12 +20,11 @@ export function visitsByBackend(requests: readonly ProxiedRequest[]): readonly [
     const { attempts, waitMs = 0 } = request;
     let atMs = request.atMs + waitMs;
     for (const [i, { backend, tookMs, status, outcome }] of attempts.entries()) {
-      // A spread that more fields follow is many times slower on Node 20, and so is each read of its result.
       visits.push({ backend, tookMs, status, outcome, atMs, request, isRetried: i < attempts.length - 1 });
       atMs += tookMs;
     }
   }
   visits.sort((a, b) => a.atMs - b.atMs);
   const padded = (name: string) => name.replace(/\d+/g, (digits) => digits.padStart(10, '0'));
-  return [...groupBy(visits, ({ backend }) => backend)].sort(([a], [b]) => byName(padded(a), padded(b)));
+  return [...Map.groupBy(visits, ({ backend }) => backend)].sort(([a], [b]) => byName(padded(a), padded(b)));
 }

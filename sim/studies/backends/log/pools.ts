@@ -1,5 +1,4 @@
 import { formatShortList } from '../../../../reports/answer/format.ts';
-import { groupBy } from '../../../base/collections.ts';
 import { UserError } from '../../../base/errors.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import type { ProxyEntry } from './proxied-request.ts';
@@ -44,7 +43,7 @@ export class Pools {
   choose(wanted: string | undefined) {
     // Under a hash policy, no two backends may ever share a folder. All backends then form one pool.
     const nameOf = ({ pool, backend }: Member) => pool ?? (this.#parents.size === 0 ? '' : this.#rootOf(backend));
-    const pools = Array.from(groupBy(this.#members.values(), nameOf), ([name, members]) => ({
+    const pools = Array.from(Map.groupBy(this.#members.values(), nameOf), ([name, members]) => ({
       name,
       ids: new Set(members.map(({ id }) => id)),
       backends: members.map(({ backend }) => backend).filter(Boolean),

@@ -1,5 +1,4 @@
 import { median, mode } from 'simple-statistics';
-import { groupBy } from '../../../base/collections.ts';
 import { isAnswered, type Visit } from '../fit/visits.ts';
 import { type ByBackend, medianMs } from './measures.ts';
 import { withoutIds } from './routes.ts';
@@ -30,7 +29,7 @@ export function usualAnswers(backends: ByBackend): (visit: Visit) => UsualAnswer
     .filter((visit) => isAnswered(visit) && !CLIENT_DEPENDENT_STATUSES.includes(visit.status));
   const usual = new Map<Visit, UsualAnswer | undefined>();
   for (const kind of groupByRequestKind(answers)) {
-    const slowestFirst = [...groupBy(kind, ({ backend }) => backend).values()]
+    const slowestFirst = [...Map.groupBy(kind, ({ backend }) => backend).values()]
       .filter(({ length }) => length >= MIN_ANSWERS_PER_BACKEND)
       .map(typicalAnswer)
       .sort((a, b) => b.tookMs - a.tookMs);
@@ -63,7 +62,7 @@ function groupByRequestKind(visits: readonly Visit[]): (readonly Visit[])[] {
   const kinds: (readonly Visit[])[] = [];
   let rest = visits;
   for (const nameOf of [withoutIds, (path: string) => path.split('/', 2).join(), () => '']) {
-    const groups = [...groupBy(rest, ({ request }) => nameOf(request.target.replace(/\?.*/, ''))).values()];
+    const groups = [...Map.groupBy(rest, ({ request }) => nameOf(request.target.replace(/\?.*/, ''))).values()];
     kinds.push(...groups.filter(({ length }) => length >= MIN_REQUESTS_PER_KIND));
     rest = groups.filter(({ length }) => length < MIN_REQUESTS_PER_KIND).flat();
   }

@@ -1,5 +1,4 @@
 import { median } from 'simple-statistics';
-import { groupBy } from '../../../base/collections.ts';
 import type { Sign } from '../../../record/schema.ts';
 import { type ByBackend, openRequestCounter, shareOf, withRelativeLatency } from './measures.ts';
 
@@ -24,7 +23,7 @@ export function findSignsOfCache(backends: ByBackend): readonly Sign[] {
     });
   });
   uses.sort((a, b) => a.atMs - b.atMs);
-  const pairs = [...groupBy(uses, ({ url }) => url).values()].flatMap(([, ...later]) => {
+  const pairs = [...Map.groupBy(uses, ({ url }) => url).values()].flatMap(([, ...later]) => {
     const calm = later.filter(({ isCalm }) => isCalm).sort((a, b) => a.since - b.since);
     const warm = calm.find(({ isRepeat }) => isRepeat);
     const cold = calm.at(-1);

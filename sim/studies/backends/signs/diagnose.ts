@@ -1,5 +1,4 @@
 import { isHashPolicy } from '../../../../reports/compare/backends/voiding.ts';
-import { groupBy } from '../../../base/collections.ts';
 import type { ProxyLogAnalysis, Sign, Suspect } from '../../../record/schema.ts';
 import { isAnswered, type Visit, visitsByBackend } from '../fit/visits.ts';
 import { inferWeights } from '../fit/weights.ts';
@@ -144,5 +143,5 @@ function oncePerUrl(visits: readonly Visit[]): readonly Visit[] {
 }
 
 function uniqueBy<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
-  return [...groupBy(items, keyOf).values()].flatMap((group) => group.slice(0, 1));
+  return [...Map.groupBy(items, keyOf).values()].flatMap((group) => group.slice(0, 1));
 }

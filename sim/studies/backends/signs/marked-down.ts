@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/collections.ts';
 import type { Sign } from '../../../record/schema.ts';
 import { isServed, type ProxiedRequest } from '../log/proxied-request.ts';
 import type { ProxyLog } from '../log/read-log.ts';
@@ -13,7 +12,7 @@ export function markedDownSign({ proxy, requests }: ProxyLog): readonly Sign[] {
   const failing = requests.filter(({ attempts }) => attempts.some(({ outcome }) => outcome !== 'answered'));
   if (proxy !== 'nginx' || count < MIN_SHARE * requests.length || failing.length === 0) return [];
   const routeOf = ({ target }: ProxiedRequest) => withoutIds(target.replace(/\?.*/, ''));
-  const [[route, own] = ['', []]] = [...groupBy(failing, routeOf)].sort(([, a], [, b]) => b.length - a.length);
+  const [[route, own] = ['', []]] = [...Map.groupBy(failing, routeOf)].sort(([, a], [, b]) => b.length - a.length);
   const isRare = shareOf(requests.filter(isServed), (request) => routeOf(request) === route) < 0.1;
   return [
     {

@@ -1,5 +1,4 @@
 import { chunk, mean, median, quantile, sampleCorrelation } from 'simple-statistics';
-import { groupBy } from '../../../base/collections.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Visit } from '../fit/visits.ts';
 
@@ -43,7 +42,7 @@ export function centreWithinGroups<T>(
   groupOf: (item: T) => unknown,
   pairOf: (item: T) => [number, number],
 ) {
-  return [...groupBy(items, groupOf).values()].flatMap((group) => {
+  return [...Map.groupBy(items, groupOf).values()].flatMap((group) => {
     const pairs = group.map(pairOf);
     const meanX = mean(pairs.map(([x]) => x));
     const meanY = mean(pairs.map(([, y]) => y));

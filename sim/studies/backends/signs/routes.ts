@@ -1,5 +1,4 @@
 import { median, min, quantile, sum } from 'simple-statistics';
-import { groupBy } from '../../../base/collections.ts';
 import type { Suspect } from '../../../record/schema.ts';
 import type { Visit } from '../fit/visits.ts';
 import { type ByBackend, medianMs, openRequestCounter, shareOf, withRelativeLatency } from './measures.ts';
@@ -38,10 +37,12 @@ export function costlyRouteSuspects(backends: ByBackend): readonly Suspect[] {
 
 /** Groups requests by route, with each route's median cost. Rare paths are grouped by their folder. */
 function routesOf(backends: ByBackend, nameOf: (path: string) => string) {
-  const named = groupBy(backends.flatMap(withRelativeLatency), ({ visit }) =>
+  const named = Map.groupBy(backends.flatMap(withRelativeLatency), ({ visit }) =>
     nameOf(visit.request.target.replace(/\?.*/, '')),
   );
-  const routes = groupBy(named, ([path, { length }]) => (length < MIN_VISITS ? path.replace(/[^/]*\/?$/, '*') : path));
+  const routes = Map.groupBy(named, ([path, { length }]) =>
+    length < MIN_VISITS ? path.replace(/[^/]*\/?$/, '*') : path,
+  );
   return Array.from(routes, ([route, paths]) => {
     const all = paths.flatMap(([, each]) => each);
     return { route, visits: all.map(({ visit }) => visit), cost: median(all.map(({ cost }) => cost)) };

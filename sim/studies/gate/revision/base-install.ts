@@ -41,7 +41,7 @@ export async function customFilesOf(played: readonly PlayedComparison[]) {
   const modules = new Set([...(await filesInImportGraph(entries)), ...parts.map(({ file }) => file)]);
   // A module may require another one only during a trial.
   const imports = played.flatMap(({ trials }) => trials.imports ?? []);
-  for (let size = 0; size < modules.size; ) {
+  for (let size = 0; size < modules.size;) {
     size = modules.size;
     for (const { parent, module } of imports) if (modules.has(parent) && existsSync(module)) modules.add(module);
   }

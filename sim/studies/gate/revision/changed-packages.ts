@@ -86,7 +86,7 @@ function manifestsOf(folders: readonly string[], { here, there }: Trees) {
  * indented below it.
  */
 function entriesOf(name: string, manifest: string): string {
-  const key = new RegExp(String.raw`^\s*['"]?(.*node_modules)?/?${name.replace(/[.+*]/g, '\\$&')}(@|/\d|['"]?:)`);
+  const key = new RegExp(String.raw`^\s*['"]?(.*node_modules)?/?${RegExp.escape(name)}(@|/\d|['"]?:)`);
   const lines = linesOf(manifest);
   const entries = lines.flatMap((line, i) => {
     if (!key.test(line)) return [];

@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom';
-import { groupBy, itemAt, sumOf } from '../../../base/collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { pow } from '../../../base/math.ts';
 import { domainsAt } from '../../../topology/domains.ts';
 import type { Balancing, Level } from '../../../topology/systems.ts';
@@ -56,7 +56,7 @@ export function placeByCrush(
 ): readonly PlacementOutcome[] {
   const { members, levels, code } = cluster;
   const { crush } = balancing;
-  const hosts = groupBy(members.filter(stays), ({ host }) => host);
+  const hosts = Map.groupBy(members.filter(stays), ({ host }) => host);
   if (crush === undefined || hosts.size < code.width) return [placeByWeightThenSpread(cluster, balancing)];
   const start = crush.followsWeights
     ? sharesByWeight(cluster, balancing, new Set([...crush.out, ...crush.zeroWeight]))

@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../base/collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { type Domain, domainTree } from '../../../topology/domains.ts';
 import type { Rates } from '../question.ts';
 import type { Duration, MoveBottleneck } from '../result.ts';
@@ -22,7 +22,7 @@ export function durationOf(cluster: ListedCluster, end: EndState, rates: Rates):
   const loads = [
     ...cluster.members.map((member) => loadOn(member.name, 'disk', [member])),
     ...Array.from(
-      groupBy(cluster.members, ({ host }) => host),
+      Map.groupBy(cluster.members, ({ host }) => host),
       ([host, members]) => loadOn(host, 'link', members),
     ),
   ];

@@ -1,5 +1,5 @@
 import { lowestEnough } from '../../../base/bisection.ts';
-import { groupBy, sumOf } from '../../../base/collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { domainTree } from '../../../topology/domains.ts';
 import { type Balancing, limitOn } from '../../../topology/systems.ts';
 import {
@@ -103,6 +103,6 @@ function mostInZone(cluster: ListedCluster, zones: number): number {
 }
 
 function heldByZone(members: readonly ListedMember[]): ReadonlyMap<string, number> {
-  const zones = groupBy(members, ({ zone }) => zone);
+  const zones = Map.groupBy(members, ({ zone }) => zone);
   return new Map(Array.from(zones, ([zone, own]) => [zone, sumOf(own, ({ held }) => held)]));
 }

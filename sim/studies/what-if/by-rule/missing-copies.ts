@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../base/collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { byName } from '../../../base/names.ts';
 import type { MissingCopies } from '../../../topology/device.ts';
 import { rackOf } from '../../../topology/replica-sets/holders.ts';
@@ -31,7 +31,7 @@ export function mostMissingOfOne({ code }: ListedCluster, missing: MissingCopies
 
 /** The zone or rack that holds least. If the copies would crowd it, they were in one that is no longer listed. */
 function likeliestPlace({ members, code }: ListedCluster, copies: number, partitions: number) {
-  const places = Array.from(groupBy(members, rackOf), ([name, own]) => ({
+  const places = Array.from(Map.groupBy(members, rackOf), ([name, own]) => ({
     name,
     own,
     held: sumOf(own, ({ held }) => held),

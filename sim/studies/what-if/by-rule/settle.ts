@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../base/collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { hasListedTokens } from '../../../topology/replica-sets/token-ring.ts';
 import {
   firstDiskToFill,
@@ -46,7 +46,7 @@ export function settleByRule(cluster: ListedCluster, end: EndState): SettledClus
   const members = [...end.ends].flatMap(([member, held]) =>
     member.targetState === 'stays' ? { ...member, ...held } : [],
   );
-  const hosts = [...groupBy(members, ({ host }) => host)];
+  const hosts = [...Map.groupBy(members, ({ host }) => host)];
   const bytesOn = (own: readonly ListedMember[]) => sumOf(own, ({ storedBytes }) => storedBytes);
   const isDrawn = cluster.balancing.kind === 'token-ring' && !hasListedTokens(members);
   const settled = withSets({ ...cluster, balancing: atRest(cluster.balancing), members, mostMissing: 0 });

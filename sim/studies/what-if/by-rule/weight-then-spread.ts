@@ -1,5 +1,5 @@
 import { lowestEnough } from '../../../base/bisection.ts';
-import { groupBy, sumOf } from '../../../base/collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
 import type { Balancing } from '../../../topology/systems.ts';
 import {
@@ -21,7 +21,7 @@ export function placeByWeightThenSpread(
 ): PlacementOutcome {
   const partitions = partitionsOf(cluster);
   const tree = remainingTree(cluster);
-  const hosts = [...groupBy(tree.disks, ({ host }) => host).values()];
+  const hosts = [...Map.groupBy(tree.disks, ({ host }) => host).values()];
   if (crush && hosts.length < cluster.code.width) return placeOneCopyOnEach(hosts, cluster);
   const weighted = waterFill(tree, cluster.replicas, {
     claimOf: ({ weight }) => ({ weight, keeps: 0, room: partitions }),

@@ -1,5 +1,4 @@
 import { rjenkins3 } from '../../../algorithms/placements/crush/rjenkins.ts';
-import { groupBy } from '../../../base/collections.ts';
 import { type Flow, type FlowResource, fairRates, type ResourceDemand } from '../../../simulator/flows/fair-rates.ts';
 import type { CephCluster, OsdDisk, Pg } from '../pgs/cluster.ts';
 import { type PgMove, upDisks } from '../pgs/moves.ts';
@@ -44,7 +43,7 @@ interface Backfill extends Flow<Channel> {
  */
 export function playBackfill(moves: readonly PgMove[], disks: CephCluster['disks'], rates: Rates) {
   const channels = new Channels(rates);
-  const byPg = groupBy(
+  const byPg = Map.groupBy(
     moves.filter(({ bytes }) => bytes > 0),
     ({ pg }) => pg,
   );

@@ -1,5 +1,4 @@
 import { codeOf } from '../../../algorithms/codes/code.ts';
-import { groupBy } from '../../../base/collections.ts';
 import { UserError } from '../../../base/errors.ts';
 import { MAX_PARTITIONS } from '../../../store/metadata/config.ts';
 import { nextPowerOfTwo, stableMod } from '../../../topology/ceph/osd-map/pg-mapping.ts';
@@ -20,7 +19,7 @@ export function latencySceneOf(
   moves: readonly PgMove[],
   rates: Rates,
 ): LatencyScene | undefined {
-  const byPool = [...groupBy(moves, ({ pg }) => pg.pool)];
+  const byPool = [...Map.groupBy(moves, ({ pg }) => pg.pool)];
   const [[pool, own] = []] = byPool.sort(([, a], [, b]) => totalsOf(b).bytesToMove - totalsOf(a).bytesToMove);
   if (pool === undefined || own === undefined) return undefined;
   const alive = pgs.filter((pg) => pg.pool === pool && pg.before.length > 0 && pg.before.length <= pool.size);

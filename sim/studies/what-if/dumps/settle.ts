@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/collections.ts';
 import { withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { HostLoss, SettledCluster } from '../growth.ts';
 import { type CephCluster, inService } from '../pgs/cluster.ts';
@@ -23,7 +22,7 @@ export function settleCeph(cluster: CephCluster, onProgress: (share: number) => 
     ),
   };
   const { unplaced } = healthOf(arrived);
-  const hosts = [...groupBy(inService(arrived), ({ host }) => host)];
+  const hosts = [...Map.groupBy(inService(arrived), ({ host }) => host)];
   const losses = hosts.map(([host, disks], i): HostLoss => {
     onProgress(i / hosts.length);
     const left = withoutDisks(arrived, new Set(disks.map(({ id }) => id)));

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/collections.ts';
 import { UserError } from '../../../base/errors.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import type { Notice } from '../../../notices/notice.ts';
@@ -52,7 +51,7 @@ function otherClasses({ system, selection, devices }: Topology, question: WhatIf
   const others = selection?.others.filter(({ root }) => root === devices[0]?.root) ?? [];
   // An idle disk has used bytes too, so its PGs are the better sign of data.
   const showsPgs = devices.some(({ assigned }) => assigned);
-  return [...groupBy(others, ({ deviceClass }) => deviceClass)].filter(([, disks]) =>
+  return [...Map.groupBy(others, ({ deviceClass }) => deviceClass)].filter(([, disks]) =>
     disks.some((disk) => (showsPgs ? disk.assigned : storedOn(disk))),
   );
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { WhatIfQuestion } from '../question.ts';
 import type { WhatIf } from '../result.ts';
@@ -33,7 +33,7 @@ it.each(Object.entries(TROUBLED_LISTINGS))(
   async (store, print) => {
     // These listings are answered by long runs, which take seconds.
     const isPlayed = /Ceph|table|evenkeel/.test(store);
-    const property = fc.asyncProperty(clusters, async ({ shape: [count, racks], percent, down }) => {
+    const property = fc.property(clusters, async ({ shape: [count, racks], percent, down }) => {
       const nodes = (isDown: (i: number) => boolean) =>
         Array.from({ length: count }, (_, i) => ({ name: `n${i}`, rack: `r${1 + (i % racks)}`, isDown: isDown(i) }));
       const question = { code: '3', backfillRate: [6e7, 6e7], ...sizesFor(store, percent) } as const;

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
-import { groupBy, itemAt, sumOf } from '../../../base/collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import { needsShared } from '../../../testdata/shared-data.ts';
 import { loadCluster } from '../pgs/load.ts';
 import { outcomeOf } from '../pgs/outcome.ts';
@@ -51,7 +51,7 @@ async function compareWithDumps(tree: string, random: () => number): Promise<voi
 /** The code of most data, as a user would state it. */
 async function mainCodeOf(folder: string): Promise<string> {
   const { pgs } = (await loadCluster({ cluster: folder }, '.')).cluster;
-  const byCode = groupBy(pgs, ({ pool: { size, dataShards: k } }) => (k > 1 ? `${k}+${size - k}` : String(size)));
+  const byCode = Map.groupBy(pgs, ({ pool: { size, dataShards: k } }) => (k > 1 ? `${k}+${size - k}` : String(size)));
   const bytesOf = (some: typeof pgs) => sumOf(some, ({ pool, shardBytes }) => pool.size * shardBytes);
   return [...byCode].reduce((a, b) => (bytesOf(b[1]) > bytesOf(a[1]) ? b : a))[0];
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { sumOf } from '../../../base/collections.ts';
 import type { WhatIf } from '../result.ts';
@@ -31,7 +31,7 @@ it.each([
   ['3', 'purged'],
 ])('Ceph’s tree agrees with its mapping at any point of a change: code %s, disks %s', async (code, kind) => {
   const seen = new Set<boolean | null>();
-  const property = fc.asyncProperty(drawnClusters, async (any) => {
+  const property = fc.property(drawnClusters, async (any) => {
     const ofPurged = kind === 'purged' && ({ hosts: 3, change: 'out', losesHost: false } as const);
     // CRUSH alone leaves the fullest disk far above an even spread.
     const drawn = { ...any, endFill: any.endFill - 0.12, ...ofPurged };
@@ -54,7 +54,7 @@ it.each([
   ['HDFS', dfsReport],
 ])('a listing of %s gets the true verdict at any point of a repair, drain or fill', async (store, print) => {
   const seen = new Set<boolean | null>();
-  const property = fc.asyncProperty(drawnClusters, async (any) => {
+  const property = fc.property(drawnClusters, async (any) => {
     // Only Ceph fills disks by their size.
     const drawn = { ...any, disksPerHost: 1, factors: [] };
     const disks = disksOf(drawn);

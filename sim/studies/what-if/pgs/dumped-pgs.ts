@@ -1,5 +1,4 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../../base/collections.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { ambiguousStraws } from '../../../topology/ceph/osd-map/crush-tree.ts';
 import type { Dumps } from '../../../topology/ceph/osd-map/dumps.ts';
@@ -22,7 +21,7 @@ export function dumpedPgs(dumps: Dumps) {
     const osds = (isCurrent ? acting : undefined) ?? temporary.get(pg.id) ?? pg.osds;
     return isMappedTo(pg, osds, map) ? pg.osds : osds;
   };
-  const pgs = [...groupBy(mapped, ({ pool }) => pool)].flatMap(([pool, own]): Pg[] => {
+  const pgs = [...Map.groupBy(mapped, ({ pool }) => pool)].flatMap(([pool, own]): Pg[] => {
     const { stored, allocated } = dumps.df.get(pool.id) ?? {};
     if (stored === undefined)
       throw new InputError(`lacks the pool ${pool.name} in \`ceph df\`; accepted: dumps of one cluster and time`);

@@ -1,5 +1,4 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../../base/collections.ts';
 import { type Block, placesIn } from '../../../topology/ceph/osd-map/pool-rule.ts';
 import { FlowNode, maxFlowShortfall } from '../../../topology/max-flow.ts';
 import { type CephCluster, inService, type OsdDisk, type Pg } from './cluster.ts';
@@ -22,7 +21,7 @@ export function bytesMissing(cluster: CephCluster, end: Fills): number {
   });
   const spaces = new Map(inService(cluster).map((disk) => [disk.id, spaceOf(disk)]));
   const alive = pgs.filter((pg) => !isLost(pg, disks));
-  for (const own of groupBy(alive, ({ pool }) => pool).values()) {
+  for (const own of Map.groupBy(alive, ({ pool }) => pool).values()) {
     const demands = new Map<Block, number>();
     for (const { osds, diskBytes } of own)
       for (const [position, osd] of osds.entries()) {
@@ -40,7 +39,7 @@ export function bytesMissing(cluster: CephCluster, end: Fills): number {
     ) => {
       if (level === undefined) for (const { junction } of below) from.addArc(oneOfEach, junction);
       else
-        for (const domain of groupBy(below, ({ osd }) => level.domains.get(osd)?.id ?? osd).values())
+        for (const domain of Map.groupBy(below, ({ osd }) => level.domains.get(osd)?.id ?? osd).values())
           branch(from.addArc(oneOfEach * placesIn(deeper)), domain, deeper);
     };
     for (const [{ osds, levels }, bytes] of demands)
@@ -64,8 +63,8 @@ export function countBlockedPgs(cluster: CephCluster, moves: readonly PgMove[], 
   const start = new Fills(cluster);
   const refused = new Map(dumped.filter(isTooFull).map(({ id, osds }) => [id, osds.join()]));
   const isAsRefused = ({ pg, to }: PgMove) => refused.get(pg.id) === pg.osds.join() && fills.of(to) >= start.of(to);
-  const open = new Set(groupBy(moves, ({ pg }) => pg).values());
-  for (let before = Infinity; open.size < before; ) {
+  const open = new Set(Map.groupBy(moves, ({ pg }) => pg).values());
+  for (let before = Infinity; open.size < before;) {
     before = open.size;
     for (const own of open) {
       if (own.every(isAsRefused) || own.some(({ pg, to }) => fills.of(to, pg.diskBytes) > cluster.limit)) continue;

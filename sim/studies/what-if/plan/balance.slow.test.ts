@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { groupBy } from '../../../base/collections.ts';
 import { ask, dumpsOf, folderWith, mappingOf, RULES, SMALL, withScripts } from '../testdata/clusters.ts';
 
 const idOf = (name: string | null) => Number(name?.slice('osd.'.length));
@@ -73,7 +72,7 @@ describe('a plan', () => {
       const domainSizes = [[], [9, 3], [9, 3], [3], [9], [3, 1]];
       const spreadOf = (pg: string, osds = mapping[pg]) =>
         domainSizes[Number(pg[0])]?.map((size) =>
-          Array.from(groupBy(osds ?? [], (osd) => Math.floor(osd / size)).values(), ({ length }) => length).sort(),
+          Array.from(Map.groupBy(osds ?? [], (osd) => Math.floor(osd / size)).values(), ({ length }) => length).sort(),
         );
       expect(result.fullest.percent).toBeLessThan(60);
       for (const { partition, bytes, ...move } of result.moves) {

@@ -1,5 +1,4 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../../base/collections.ts';
 import { hashShare } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { CephCluster } from '../pgs/cluster.ts';
 import type { Fills } from '../pgs/fills.ts';
@@ -10,14 +9,14 @@ type Share = readonly [osd: number, share: number];
 /** How much more each pool can store before a disk reaches the full ratio, if no other pool grows. Keyed by pool id. */
 export function capacitiesOf({ pgs, disks }: CephCluster, fills: Fills, fullRatio: number): Map<number, PoolCapacity> {
   const untilFull = (shares: readonly Share[]) => {
-    const limits = [...groupBy(shares, ([osd]) => disks.get(osd))].flatMap(([disk, own]) =>
+    const limits = [...Map.groupBy(shares, ([osd]) => disks.get(osd))].flatMap(([disk, own]) =>
       disk?.isIn ? ((fullRatio - fills.of(disk)) * disk.capacityBytes) / sumSimple(own.map(([, share]) => share)) : [],
     );
     return limits.length === 0 ? 0 : Math.max(0, Math.round(Math.min(...limits)));
   };
   return new Map(
     Array.from(
-      groupBy(pgs, ({ pool }) => pool),
+      Map.groupBy(pgs, ({ pool }) => pool),
       ([{ id, size, dataShards }, own]) => {
         const byPgs = own.flatMap((pg) => pg.osds.map((osd): Share => [osd, hashShare(pg) / dataShards]));
         const byWeights = (own[0]?.rule.blocks ?? []).flatMap(({ osds }) => {

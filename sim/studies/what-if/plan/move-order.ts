@@ -1,5 +1,4 @@
 import { noItem } from '../../../algorithms/placements/crush/crush-map.ts';
-import { groupBy } from '../../../base/collections.ts';
 import type { CephCluster, OsdDisk, Pg } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import { allMoves, movesOf, type PgMove } from '../pgs/moves.ts';
@@ -56,10 +55,10 @@ export function orderedMoves(cluster: CephCluster): readonly PgMove[] {
   const fills = new Fills(cluster);
   const final = new Fills(cluster, moves);
   const progress = new MoveProgress();
-  const batches = [...groupBy(moves, ({ pg }) => pg)].flatMap(([pg, own]) =>
+  const batches = [...Map.groupBy(moves, ({ pg }) => pg)].flatMap(([pg, own]) =>
     canMoveSingly(pg, cluster.disks) ? own.map((move) => [move]) : [own],
   );
-  let queues = [...groupBy(batches, ([first]) => first?.from)];
+  let queues = [...Map.groupBy(batches, ([first]) => first?.from)];
   const takeFirst = (isReady: (batch: readonly PgMove[]) => boolean) => {
     for (const [, queue] of queues) {
       const at = queue.findIndex(isReady);

@@ -1,5 +1,4 @@
 import { sumSimple } from 'simple-statistics';
-import { groupBy } from '../../../base/collections.ts';
 import { type Device, storedOn } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
 import { firstDiskToFill, type SettledCluster } from '../growth.ts';
@@ -22,7 +21,7 @@ export async function settleListing(
     const usedBytes = Math.min(capacityBytes, Math.round((capacityBytes * percent) / 100));
     return isIn ? { ...device, capacityBytes, usedBytes, isJoining: undefined } : [];
   });
-  const hosts = [...groupBy(settled, ({ host }) => host)];
+  const hosts = [...Map.groupBy(settled, ({ host }) => host)];
   const strains = hosts.map(([host, own]) => ({
     host,
     fill: expectedPeakFill(own, disksThatTakeOver(own, settled, copies)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sumOf } from '../../../base/collections.ts';
 
 /** Clusters with known bytes at any point of a change, and their listings. Sizes are in TiB. */

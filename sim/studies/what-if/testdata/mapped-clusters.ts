@@ -1,4 +1,4 @@
-import { groupBy, sumOf } from '../../../base/collections.ts';
+import { sumOf } from '../../../base/collections.ts';
 import { dumpsAround, dumpsOf, mappingOf, SMALL } from './clusters.ts';
 import { type Disk, type Drawn, disksOf, SHARDS_ON_SMALLEST } from './drawn-clusters.ts';
 
@@ -53,7 +53,7 @@ function dumpsWith(disks: readonly Disk[], pgs: number, isCoded: boolean): strin
     weight: sumOf(items, ({ weight }) => weight),
     items,
   });
-  const hosts = [...groupBy(osds, ({ host }) => host)].map(([host, own]) =>
+  const hosts = [...Map.groupBy(osds, ({ host }) => host)].map(([host, own]) =>
     bucketOf(-2 - host, `n${host}`, 'host', own),
   );
   const crush = { devices: osds, types, tunables, rules, buckets: [bucketOf(-1, 'default', 'root', hosts), ...hosts] };

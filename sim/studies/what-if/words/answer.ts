@@ -11,7 +11,6 @@ import {
   shorten,
 } from '../../../../reports/answer/format.ts';
 import type { DiskFillPanel, KeyFigure, StudyReport } from '../../../../reports/answer/study.ts';
-import { groupBy } from '../../../base/collections.ts';
 import { quoteForShell } from '../../../base/shell.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
 import type { WhatIfQuestion } from '../question.ts';
@@ -123,7 +122,7 @@ function keyFiguresOf(result: WhatIf): readonly KeyFigure[] {
 
 /** One picture panel for each group of disks, starting with the group that has the fullest disk. */
 function diskPanels({ disks, isEstimate }: WhatIf, changes: string): readonly DiskFillPanel[] {
-  const groups = groupBy(disks, ({ group }) => group);
+  const groups = Map.groupBy(disks, ({ group }) => group);
   return Array.from(new Set(fullestFirst(disks).map(({ group }) => group)), (group) => {
     const own = groups.get(group) ?? [];
     return {

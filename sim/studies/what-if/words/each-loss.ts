@@ -3,7 +3,6 @@ import { countWithNoun, formatBytes, formatList, formatNumber, shorten } from '.
 import { firstFittingHeadline } from '../../../../reports/answer/headline.ts';
 import { line } from '../../../../reports/answer/lines.ts';
 import type { StudyReport } from '../../../../reports/answer/study.ts';
-import { groupBy } from '../../../base/collections.ts';
 import type { WhatIfQuestion } from '../question.ts';
 import { type EachLoss, type Loss, verdictOf } from '../result.ts';
 import { describeChanges, formatFill, hasDoubtfulInput } from './phrases.ts';
@@ -57,7 +56,7 @@ function headlineAndReason(
 ): Pick<StudyReport, 'headline' | 'lines'> {
   const [worst] = losses;
   if (worst === undefined) throw new RangeError(`there is no ${noun}`);
-  const groups = groupBy(losses, verdictOf);
+  const groups = Map.groupBy(losses, verdictOf);
   const verdict = verdictOf(worst);
   const alike = groups.get(verdict) ?? [];
   const safe = groups.get('safe') ?? [];

@@ -1,7 +1,6 @@
 import { type CrushBucket, type CrushStep, crushKnobs } from '../../../algorithms/placements/crush/crush-map.ts';
 import { CrushMapper } from '../../../algorithms/placements/crush/crush-mapper.ts';
 import { OutOfTries } from '../../../algorithms/placements/crush/descent.ts';
-import { groupBy } from '../../../base/collections.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { treeOf } from './crush-tree.ts';
 import { type Crush, type Location, locationsIn, type OsdMap, type Pool, realName } from './osd-map.ts';
@@ -143,7 +142,7 @@ export function placesIn(levels: readonly Level[]): number {
 }
 
 function shardsPerDomain(osds: readonly number[], { domains }: Level): readonly number[] {
-  return Array.from(groupBy(osds, (osd) => domains.get(osd)?.realName).values(), ({ length }) => length).sort();
+  return Array.from(Map.groupBy(osds, (osd) => domains.get(osd)?.realName).values(), ({ length }) => length).sort();
 }
 
 function parseStep(
