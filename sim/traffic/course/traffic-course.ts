@@ -1,3 +1,4 @@
+import { sum } from 'simple-statistics';
 import { itemAt } from '../../base/collections.ts';
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts';
 import type { NetGrowth } from '../load-plan.ts';
@@ -109,11 +110,15 @@ export class TrafficCourse {
     }
   }
 
-  /** The slices from time 0 to `endMs`. */
-  *allSlices(): Generator<TrafficSlice> {
-    const { endMs } = this;
-    for (let atMs = 0; atMs < endMs; atMs = this.stepEndMs(atMs))
-      yield* this.slices(atMs, Math.min(endMs, this.stepEndMs(atMs)));
+  /** The slices of any period; by default from time 0 to `endMs`. */
+  *allSlices(fromMs = 0, toMs = this.endMs): Generator<TrafficSlice> {
+    for (let atMs = fromMs; atMs < toMs; atMs = this.stepEndMs(atMs))
+      yield* this.slices(atMs, Math.min(toMs, this.stepEndMs(atMs)));
+  }
+
+  /** The requests of all loads in a period. */
+  requestsIn(fromMs: number, lengthMs: number): number {
+    return sum([...this.allSlices(fromMs, fromMs + lengthMs)].flatMap(({ requests }) => requests));
   }
 
   /** The first slice with the highest request rate. */

@@ -4,6 +4,11 @@ import { onsetAt, playedOnset } from '../testdata/made-up-onsets.ts';
 import { latenciesInOnsets, latencyOfOnsets } from './onset-figures.ts';
 
 const WEEK_MS = 7 * 24 * 60 * MINUTE_MS;
+const STEADY = {
+  endMs: WEEK_MS,
+  sampleMs: undefined,
+  requestsIn: (_fromMs: number, lengthMs: number) => lengthMs / 10,
+};
 
 // Five minutes have 30,000 requests, so their p99 is slow from 300 slow ones on.
 it.each([
@@ -15,12 +20,24 @@ it.each([
 ])('gives p99 of the worst five minutes with %s', (_name, slow, seconds, measuredMs, p99Ms) => {
   const played = playedOnset({ slow });
   const onsets = seconds.map((second) => onsetAt(1_000 * second, played));
-  expect(Number(latencyOfOnsets('getP99Ms', onsets, measuredMs)?.value) / p99Ms).toBeCloseTo(1, 1);
+  expect(Number(latencyOfOnsets('getP99Ms', onsets, STEADY, measuredMs)?.value) / p99Ms).toBeCloseTo(1, 1);
+});
+
+// The onset is at 100 s, and has 1,000 requests. The other seconds have 10 each.
+it.each([
+  ['five minutes, which have 3,900', WEEK_MS, 39],
+  ['a scenario of two minutes, which have 2,100, though its moves go on', 2 * MINUTE_MS, 21],
+])('counts an onset in a burst of traffic by its share of the requests of %s', (_name, endMs, most) => {
+  const requestsIn = (fromMs: number, lengthMs: number) => lengthMs / 100 + (fromMs <= 100_000 ? 900 : 0);
+  const p99Ms = (slow: number) =>
+    latencyOfOnsets('getP99Ms', [onsetAt(100_000, playedOnset({ slow }))], { ...STEADY, endMs, requestsIn }, WEEK_MS)
+      ?.value;
+  expect([p99Ms(most - 1), p99Ms(most + 1)]).toEqual([expect.closeTo(10, 0), expect.closeTo(1_000, -1.5)]);
 });
 
 it('leaves the median, and figures that are no latency, to the steady windows', () => {
   const onsets = [onsetAt(0, playedOnset({ slow: 900 }))];
-  expect(['getP50Ms', 'peakToMean'].map((name) => latencyOfOnsets(name, onsets, WEEK_MS))).toEqual([
+  expect(['getP50Ms', 'peakToMean'].map((name) => latencyOfOnsets(name, onsets, STEADY, WEEK_MS))).toEqual([
     undefined,
     undefined,
   ]);
@@ -28,12 +45,12 @@ it('leaves the median, and figures that are no latency, to the steady windows', 
 
 it.each(['getP99Ms', 'worstP99Ms'])('blames %s on the slowest onset, not on the first', (name) => {
   const onsets = [onsetAt(0, playedOnset()), onsetAt(60_000, playedOnset({ slow: 500 }))];
-  expect(latencyOfOnsets(name, onsets, WEEK_MS)?.onset.atMs).toBe(60_000);
+  expect(latencyOfOnsets(name, onsets, STEADY, WEEK_MS)?.onset.atMs).toBe(60_000);
 });
 
 it('keeps the worst p99 at the p99 of the run, if an onset has too few requests for its own', () => {
   const onsets = [onsetAt(0, { ...playedOnset({ slow: 500 }), worstP99Ms: null })];
-  expect(latencyOfOnsets('worstP99Ms', onsets, WEEK_MS)?.value).toBeCloseTo(1_000, -1.5);
+  expect(latencyOfOnsets('worstP99Ms', onsets, STEADY, WEEK_MS)?.value).toBeCloseTo(1_000, -1.5);
 });
 
 it('gives an event only the percentiles for which an onset has enough requests', () => {

@@ -107,6 +107,14 @@ export const ROWS: Record<string, object> = {
     faults: [away(5, 'zone:a', 12, { mode: 'machine' })],
     'slo.worstAvailability': 0.999,
   },
+  'onset/in-burst': {
+    'cluster.code': '4+2',
+    'cluster.data.disk.kind': 'ssd',
+    'traffic.rate': 10,
+    'traffic.phases': [{ kind: 'step', at: '100s', duration: '15s', rateFactor: 10 }],
+    duration: '240s',
+    faults: [away(103, 'data-9', 8, { mode: 'machine' })],
+  },
   'onset/stutter': {
     'cluster.data.disk.seek': '10ms',
     'traffic.rate': 100,

@@ -24,7 +24,14 @@ export function figuresOf(readings: Readings): PlayedWindow['figures'] {
  */
 export function measurementsOf(readingsAt: (atMs: number) => Readings, changes?: ScenarioChanges, settled?: number) {
   const peak = { atMs: 777, intensity: momentWith({ perS: 5_000 }).intensity };
-  const course = { loads: [{ name: '' }], isSteady: false, peak, intensityAt: () => ({ perS: 1, byLoad: [1] }) };
+  const course = {
+    loads: [{ name: '' }],
+    isSteady: false,
+    peak,
+    intensityAt: () => ({ perS: 1, byLoad: [1] }),
+    endMs: Infinity,
+    requestsIn: (_fromMs: number, lengthMs: number) => lengthMs,
+  };
   const player = partial<WindowPlayer>({
     play: (snapshot, _course, atMs) => ({
       snapshot,
