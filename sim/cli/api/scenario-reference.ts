@@ -2,6 +2,7 @@ import { join, resolve } from 'node:path';
 import { UserError } from '../../base/errors.ts';
 import { writeAtomically } from '../../base/files.ts';
 import { DEFAULT_OUTPUT_DIR, readConfig } from '../../experiment/scenario/file/config.ts';
+import { withTimeUnits } from '../../experiment/scenario/file/plain-times.ts';
 import type { ScenarioDefinition } from '../../experiment/schema/define-scenario.ts';
 import type { WithUnits } from '../../experiment/schema/with-units.ts';
 
@@ -17,7 +18,7 @@ export async function scenarioReference(scenario: ScenarioChoice, folder: string
   const root = process.cwd();
   const out = folder ?? (await readConfig(root)).out ?? DEFAULT_OUTPUT_DIR;
   const text = JSON.stringify(
-    scenario,
+    withTimeUnits(scenario),
     (field, value) => {
       if (typeof value === 'function')
         throw new UserError(

@@ -4,6 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isUserError } from '../../base/errors.ts';
 import { ScratchFolder, writeAtomically } from '../../base/files.ts';
 import { type RunTrials, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
+import { withTimeUnits } from '../../experiment/scenario/file/plain-times.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import type { RunRecord } from '../../record/schema.ts';
@@ -42,7 +43,7 @@ export async function withScenarioRunner<T>(
     await turns[turn - jobs - 1];
     // Workers load a scenario from its file, since algorithms are code and can't be sent.
     const reference = join(scratch.path, `${turn}.json`);
-    await writeAtomically(reference, JSON.stringify(input), { sync: false });
+    await writeAtomically(reference, JSON.stringify(withTimeUnits(input)), { sync: false });
     const loaded = { ...(await loadScenario(root, reference, [], 'duel')), file: reference };
     const subject = { root, reference, loaded, variants: Object.keys(input.variants), seeds: [seed] };
     return run(subject, { runTwice: turn === 0 || seed === 1 }).catch((error: unknown) => {
