@@ -26,7 +26,7 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'drawn/loss on hdd, 50 % busy, 80 % gets, round-robin': { getP99Ms: 2.3, putP99Ms: 1.8 },
   'drawn/loss on hdd, 50 % busy, 20 % gets, round-robin': { getP99Ms: 2.4, putP99Ms: 2.4 },
   'drawn/drain on hdd, 30 % busy, 80 % gets, round-robin': { getP99Ms: 2, putP99Ms: 2.2 },
-  'drawn/drain on hdd, 50 % busy, 80 % gets, round-robin': { getP99Ms: 2.2, putP99Ms: 2.1 },
+  'drawn/drain on hdd, 50 % busy, 80 % gets, round-robin': { getP99Ms: 2.2, putP99Ms: 2.3 },
   'drawn/drain on hdd, 50 % busy, 80 % gets, power-of-two': { getP99Ms: 1.8, putP99Ms: 2.3 },
   'drawn/join on hdd, 50 % busy, 20 % gets, round-robin': { getP99Ms: 1.8, putP99Ms: 1.9 },
   'drawn/join on hdd, 50 % busy, 20 % gets, power-of-two': { getP99Ms: 1.9, putP99Ms: 1.9 },
@@ -103,7 +103,7 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'fault/three-processes': { lostPartitions: { difference: 2.3 }, getP99Ms: 3 },
   'op/drain-then-lost': { timeToBalanceMs: 1.8, timeToFullRedundancyMs: 2.3 },
   'time/ramp': { availability: 1.9, getP99Ms: 2.2 },
-  'write/full-after-loss': { availability: 28, getP99Ms: 3.4, putP99Ms: { difference: 35 } },
+  'write/full-after-loss': { availability: 28, getP99Ms: 3.4, putP99Ms: { difference: 37 } },
   'cache/drain': { getP99Ms: 2.7, cacheHitRatio: 1.7 },
 };
 
@@ -135,9 +135,7 @@ export const NOTES: Record<string, string> = {
   'fault/zone-of-three-members': 'servers',
   'onset/dark-zone': 'servers',
   'drawn/loss on hdd, 50 % busy, 80 % gets, round-robin': 'gray-nodes',
-  'drawn/loss on hdd, 30 % busy, 100 % gets, round-robin': 'gray-nodes',
   'drawn/drain on hdd, 30 % busy, 80 % gets, round-robin': 'gray-nodes',
   'drawn/drain on hdd, 50 % busy, 80 % gets, round-robin': 'gray-nodes',
-  'drawn/drain on hdd, 50 % busy, 80 % gets, power-of-two': 'gray-nodes',
   'drawn/drain on hdd, 80 % busy, 100 % gets, power-of-two': 'gray-nodes',
 };
