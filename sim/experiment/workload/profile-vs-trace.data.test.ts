@@ -10,7 +10,7 @@ const TRACE = needsShared('data/nasa-http-1995-08-01/nasa_19950801_pseudonymised
 
 /** Plays `web-day` without faults: a recorded day of web traffic, 30,000 requests, in 40 s. */
 const TIME_SCALE = 1_160;
-const SEEDS = [1, 2, 3];
+const SEEDS = [1, 2, 3, 4, 5, 6];
 
 /**
  * By how much the mean over seeds may differ, relative to the trace's. The trace is one day, the profile a fresh one
