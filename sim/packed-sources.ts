@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, realpathSync, symlinkSync, writeFi
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import type { Plugin } from 'esbuild';
 import { ScratchFolder } from './base/files.ts';
 import { HOME, isPackaged, PACKAGED_PROGRAM } from './installation.ts';
@@ -10,7 +11,7 @@ import { HOME, isPackaged, PACKAGED_PROGRAM } from './installation.ts';
  * The file in which an installed package ships the sources that it bundles at run time: the code of trials, and the
  * scripts and styles of report pages. It holds pairs of path and text.
  */
-export const PACKED_SOURCES = join(PACKAGED_PROGRAM, 'sources.json');
+export const PACKED_SOURCES = join(PACKAGED_PROGRAM, 'sources.json.gz');
 
 /**
  * The source and built paths of the math module, which is bundled with its libraries since users do not install them.
@@ -55,7 +56,7 @@ const importAsInstalled: Plugin = {
 };
 
 function packedFiles(): ReadonlyMap<string, string> {
-  packed ??= new Map(JSON.parse(readFileSync(PACKED_SOURCES, 'utf8')));
+  packed ??= new Map(JSON.parse(gunzipSync(readFileSync(PACKED_SOURCES)).toString()));
   return packed;
 }
 

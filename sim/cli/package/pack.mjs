@@ -4,6 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { SCRIPT_ENTRY_POINTS } from '../../../reports/page/document/bundle.ts';
 import { isInFolder } from '../../experiment/platform.ts';
@@ -65,7 +66,8 @@ async function writeSources() {
   const files = [...new Set([...Object.keys(metafile.inputs), ...sheets, 'tsconfig.json'])]
     .filter((file) => file !== MATH.source)
     .sort();
-  writeFileSync(PACKED_SOURCES, JSON.stringify(files.map((file) => [file, readFileSync(join(HOME, file), 'utf8')])));
+  const texts = files.map((file) => [file, readFileSync(join(HOME, file), 'utf8')]);
+  writeFileSync(PACKED_SOURCES, gzipSync(JSON.stringify(texts)));
 }
 
 function writeDeclarations() {

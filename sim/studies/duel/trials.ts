@@ -40,7 +40,8 @@ export async function withScenarioRunner<T>(
   const turns: Promise<void>[] = [];
 
   async function play(run: RunTrials, input: ScenarioInput, seed: number, turn: number) {
-    await turns[turn - jobs - 1];
+    // The first turn runs alone, so that its rerun meets state that an algorithm keeps from its very first calls.
+    await turns[Math.max(0, turn - jobs - 1)];
     // Workers load a scenario from its file, since algorithms are code and can't be sent.
     const reference = join(scratch.path, `${turn}.json`);
     await writeAtomically(reference, JSON.stringify(withTimeUnits(input)), { sync: false });

@@ -26,7 +26,11 @@ export interface ClusterShape {
   readonly served: readonly (readonly number[])[];
 }
 
-/** Nodes in rows of three zones: those of a row are alike, so that nothing hinders a spread by weight. */
+/**
+ * Nodes in rows of three zones: those of a row are alike, so that nothing hinders a spread by weight.
+ *
+ * @internal The package's declarations must not import fast-check, whose types a CommonJS project cannot load.
+ */
 export function arbitraryClusters(kind: ClusterKind, memberships: readonly Membership[]): fc.Arbitrary<ClusterShape> {
   const weight = kind.weights === 'equal' ? fc.constant(1) : fc.integer({ min: 1, max: 3 });
   const size = kind.evens === 'replicas' ? fc.constant(600) : fc.integer({ min: 0, max: 1_000 });
