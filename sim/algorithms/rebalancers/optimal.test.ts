@@ -111,7 +111,7 @@ describe('the least bytes within limits', () => {
     );
   });
 
-  it('are a lower bound of an exhaustive search; rounding costs nothing and misses by at most one partition', async () => {
+  it('bound an exhaustive search from below; rounding is free and misses by at most one partition', async () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 5, maxLength: 5 });
     await fc.assert(
       fc.property(pairs, sizes, fc.integer({ min: 0, max: 40 }), (owners, bytes, percent) => {

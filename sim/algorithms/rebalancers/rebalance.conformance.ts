@@ -172,7 +172,7 @@ export function rebalancerConformance<Options>(
       },
     );
 
-    it(`comes to an end${promises.returns === 'guarded' ? '' : ', and takes no replica back to where it came from'}`, async () => {
+    it(`comes to an end${promises.returns === 'guarded' ? '' : ', and takes no replica back'}`, async () => {
       const settles = (shape: ClusterShape, atOnce: number) => {
         const view = viewOf(shape);
         const left = new Set<string>();

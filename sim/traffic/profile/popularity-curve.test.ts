@@ -12,7 +12,7 @@ describe('a popularity curve', () => {
     })
     .map((counts) => counts.sort((a, b) => b - a));
 
-  it('keeps the number of keys, the sum, the share of the top k at kept ranks, and the keys with one request', async () => {
+  it('keeps the number of keys, the sum, the top k share at kept ranks, and the keys with one request', async () => {
     await fc.assert(
       fc.property(manyCounts, (counts) => {
         const curve = fitCurve(counts);

@@ -48,7 +48,7 @@ describe('zone shares', () => {
     expect(zoneShares(zones, [3, 3, 3], gateways, 'd', 6).local).toBeUndefined();
   });
 
-  it('send every zone its share of the load, to within rounding, however gateways and backends are spread', async () => {
+  it('send every zone its share of the load, to within rounding, wherever gateways and backends are', async () => {
     const counts = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 2, maxLength: 5 });
     await fc.assert(
       fc.property(counts, fc.array(fc.nat(9), { minLength: 5, maxLength: 5 }), (backends, peers) => {

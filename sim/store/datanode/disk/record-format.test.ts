@@ -72,7 +72,7 @@ describe('a range', () => {
     expect(sliceOf({ startBytes: 100, lengthBytes: 1 }, 100, 100)).toBeUndefined();
   });
 
-  it('maps tiles of the declared size to tiles of the real bytes, none with more real bytes than declared', async () => {
+  it('maps tiles of the declared size to tiles of the real bytes, which are never larger', async () => {
     const sizes = fc.integer({ min: 1, max: 10_000 }).chain((size) => fc.tuple(fc.constant(size), fc.nat(size)));
     await fc.assert(
       fc.property(sizes, fc.integer({ min: 1, max: 500 }), ([size, length], tile) => {

@@ -49,7 +49,7 @@ describe('a pass of the scrub', () => {
     moved: fc.array(fc.nat(22), { maxLength: 6 }),
   });
 
-  it('looks at each block once, from wherever it begins, whatever compaction moves and however often it is resumed', async () => {
+  it('looks at each block once, wherever it begins, whatever compaction moves, and when resumed', async () => {
     await fc.assert(
       fc.property(cases, ({ blocks, first, batches, windowBytes, moved }) => {
         const { log, entries } = logOf(blocks);
