@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
-import { propertiesOf } from '../../base/collections.ts';
+import { propertiesOf, sumOf } from '../../base/collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { folderForTest } from '../../testdata/folders.ts';
 import { runTrial } from '../trial.ts';
@@ -137,26 +137,24 @@ it('fails requests throughout a repair over a thin uplink, as an ordinary run do
   const clients = { rate: 120, sizes: '64KiB', keys: { count: 500, popularity: { kind: 'uniform' } } };
   const ballast = { rate: 1e-4, sizes: '8MiB', mix: { get: 1 }, keys: { prefix: 'ballast/', count: 60_000 } };
   const faults = [{ kind: 'crash', mode: 'machine', target: 'data-5', at: '5s' }];
-  const repairOf = (stored: string, duration: string, traffic: object) =>
-    playScenario({
-      duration,
-      slo: { worstAvailability: 0.9 },
-      fill: 'bulk',
-      cluster: { ...cluster, partitions: 256, stored },
-      traffic,
-      faults,
-    });
-  const ordinary = await repairOf('none', '11min', { loads: { clients, ballast } });
-  const long = await repairOf('40%', '5h', clients);
-  const { widthMs } = ordinary.buckets;
-  const failedLate = sum(ordinary.operations[0]?.series.failed.slice(180_000 / widthMs) ?? []);
-  expect(failedLate).toBeGreaterThan(figureOf(ordinary, 'failed') / 2);
+  // In both engines, the seed's layout decides how often the bursts recur, so only means over seeds can agree.
+  const repairsOf = (stored: string, duration: string, traffic: object) => {
+    const repair = { duration, fill: 'bulk', cluster: { ...cluster, partitions: 256, stored }, traffic, faults };
+    return Array.fromAsync([1, 2, 3, 4], (seed) =>
+      playScenario({ ...repair, slo: { worstAvailability: 0.9 } }, undefined, seed),
+    );
+  };
+  const ordinary = await repairsOf('none', '11min', { loads: { clients, ballast } });
+  const long = await repairsOf('40%', '5h', clients);
+  const failedLate = ({ operations, buckets }: RunRecord) =>
+    sum(operations[0]?.series.failed.slice(180_000 / buckets.widthMs) ?? []);
+  expect(sumOf(ordinary, failedLate)).toBeGreaterThan(sumOf(ordinary, (run) => figureOf(run, 'failed')) / 2);
   const failing = (run: RunRecord) => 1 - figureOf(run, 'availability');
   const pace = (run: RunRecord) => figureOf(run, 'bytesMoved') / (figureOf(run, 'timeToFullRedundancyMs') - 60_000);
-  const isWithin = (ratio: number, of: typeof pace) => Math.abs(Math.log(of(long) / of(ordinary))) < Math.log(ratio);
   const worst = (run: RunRecord) => 1 - figureOf(run, 'worstAvailability');
-  // Five minutes hold only a few bursts, so their count is rough. Without them, the share would be far lower.
-  expect([isWithin(6, failing), isWithin(1.5, worst), isWithin(1.25, pace)]).toEqual([true, true, true]);
+  const isWithin = (ratio: number, of: typeof pace) =>
+    Math.abs(Math.log(sumOf(long, of) / sumOf(ordinary, of))) < Math.log(ratio);
+  expect([isWithin(2, failing), isWithin(1.5, worst), isWithin(1.25, pace)]).toEqual([true, true, true]);
 });
 
 it('runs the checks', async () => {

@@ -47,8 +47,8 @@ export async function withScenarioFile<T>(scenario: object, use: (file: string) 
   });
 }
 
-export function playScenario(scenario: object, variant?: string) {
+export function playScenario(scenario: object, variant?: string, seed = 1) {
   return withScenarioFile(scenario, async (file) =>
-    recordSchema.parse(await runTrial(await trialOf(file, {}, variant))),
+    recordSchema.parse(await runTrial(await trialOf(file, {}, variant, seed))),
   );
 }
