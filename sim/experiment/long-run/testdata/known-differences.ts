@@ -44,9 +44,11 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'time/flash-crowd': { timeToBalanceMs: 1.7 },
   // Its p99 is that of the worst window. The ordinary run's worst seconds are slower still.
   'time/hot-key': { timeToBalanceMs: 16, availability: 2.9, getP99Ms: 1.8 },
+  // A window's data nodes have little log to read when they restart, so the requests that waited for metadata succeed.
+  // The ordinary run's nodes read for over a second, so those requests fail, and p99 does not count them.
+  'fault/servers': { getP99Ms: 430 },
 
   // A long run says that it does not play this.
-  'fault/servers': { getP99Ms: 430 },
   'write/deletes': { bytesMoved: 1.8 },
   'cache/cold-restart': {
     timeToFullRedundancyMs: 7.1,
