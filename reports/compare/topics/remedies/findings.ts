@@ -120,7 +120,7 @@ export function describeRemedyCost({ price, overload }: Remedy, terms: Terms, ma
         ? `${formatNumber(factor)} times as many cores`
         : `new ${resource}s, ${formatNumber(factor)} times as fast`,
     ),
-    ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
+    ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the working set`] : []),
     ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),
   ];
   return parts.join('; ') || `nothing else gets worse${overload ? `, even ${traffic}` : ''}`;

@@ -19,8 +19,12 @@ it('says when one disk starts far fuller than the mean, if room is what lacks', 
   expect(remedyLine('getP99Ms', [0.5, 0.8, 0.5])).toMatch(/^add --remedies/);
 });
 
-it('says plainly that a remedy has no price', () => {
-  const price = { machines: { data: 0, gateway: 0, metadata: 0 }, cacheShare: 0, figures: [] };
+it.each([
+  [0, 'nothing else gets worse'],
+  // A long run stores far more data than its traffic uses.
+  [0.1, 'memory for 10 % of the working set'],
+])('words the price of a remedy that adds %s of cache and nothing else', (cacheShare, words) => {
+  const price = { machines: { data: 0, gateway: 0, metadata: 0 }, cacheShare, figures: [] };
   const remedy = { changes: [], set: [], options: '', variant: '', figures: [], seeds: [], isNarrow: false, price };
-  expect(describeRemedyCost(remedy, {})).toBe('nothing else gets worse');
+  expect(describeRemedyCost(remedy, {})).toBe(words);
 });
