@@ -31,8 +31,11 @@ export function isStoreDown({ world, metadataViews, metadataIds, newestMetadata 
   const informed = members.filter((node) => leaders.some(linkedTo(node)));
   const data = running('data').filter((node) => answers(node) && readsItsDisk(node));
   const needed = newestMetadata?.map.dataShards ?? 1;
-  const gateways = running('gateway').filter((node) => answers(node) && data.filter(linkedTo(node)).length >= needed);
-  return !running('client').some((client) => informed.some(linkedTo(client)) && gateways.some(linkedTo(client)));
+  const clients = running('client').filter((client) => informed.some(linkedTo(client)));
+  // This runs in each tick, so it stops at the first gateway that serves, instead of testing all links of all gateways.
+  return !running('gateway').some(
+    (gateway) => answers(gateway) && clients.some(linkedTo(gateway)) && data.filter(linkedTo(gateway)).length >= needed,
+  );
 }
 
 function answers({ service, firewalls }: SimulatedNode): boolean {
