@@ -87,6 +87,17 @@ describe('an outage in thin traffic', () => {
     expect(replay.figures['outageMs']).toEqual(values['outageMs']);
   });
 
+  it.each([
+    ['one gateway', ['gateway-1']],
+    ['the other gateway', ['gateway-2']],
+    ['all data nodes but one', TWO],
+  ])('is not claimed with %s cut off, since reads still succeed', async (_name, target) => {
+    const cluster = { data: { count: 3 }, replication: 3, gateways: { count: 2 } };
+    const faults = [{ kind: 'isolate', target, duration: 55_000 }];
+    const { values } = await answerTo(cluster, { ...WRITES, rate: 1 }, faults, { duration: 60_000 });
+    expect(values['outageMs']?.value).toBe(0);
+  });
+
   it('is not claimed for writes that fail in a row', async () => {
     const faults = [{ kind: 'crash', target: 'zone:c', duration: 55_000 }];
     const { headline, values } = await answerTo({ replication: 2 }, { ...WRITES, rate: 3 }, faults, {
