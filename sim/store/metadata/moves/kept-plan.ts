@@ -32,11 +32,6 @@ export class KeptPlan {
     this.#rebalancer = leader.settings.rebalancer;
   }
 
-  /** The same moves, as if they were planned now. */
-  renewed(): KeptPlan {
-    return new KeptPlan(this.#leader, this.waiting, this.#open);
-  }
-
   begin(planned: PlannedMove): Move {
     this.#hasBegun = true;
     return this.#open(planned);

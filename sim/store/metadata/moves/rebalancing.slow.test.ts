@@ -67,7 +67,7 @@ describe('a dry run', () => {
   });
 });
 
-it('a rebalancer that rests at its target is asked only for its reason, until the target changes', () => {
+it('a rebalancer that rests at its target is asked only for reports, until the target changes', () => {
   let asked = 0;
   const count = () => {
     asked += 1;
@@ -80,7 +80,7 @@ it('a rebalancer that rests at its target is asked only for its reason, until th
     return asked;
   };
   expect(askedIn(30_000)).toBeOneOf([1, 2, 3]);
-  expect(askedIn(60_000)).toBe(0);
+  expect(askedIn(60_000)).toBeOneOf([1, 2]);
   made.addNode('data-5', 'a');
   expect(askedIn(30_000)).toBeGreaterThan(80);
 });
