@@ -101,6 +101,24 @@ describe('a zone that goes dark', () => {
   });
 });
 
+// A scenario of up to a minute is a sample of the traffic. An ordinary run of this one has a get p99 of a second.
+it.each([
+  ['in its burst', ['32s'], 32_000, 'getP99Ms'],
+  ['in its burst, after a like one in calm seconds', ['5s', '32s'], 32_000, 'getP99Ms'],
+  ['after it, at its peak', ['70s'], 70_000, 'worstP99Ms'],
+])('lets a crash meet the traffic of a sample %s', async (_name, times, atMs, figure) => {
+  const phases = [{ kind: 'step', at: '30s', duration: '12s', rateFactor: 30 }];
+  const traffic = { rate: 5, keys: { count: 300, popularity: { kind: 'uniform' } }, mix: { get: 1 }, phases };
+  const cluster = { code: '4+2', data: { count: 18, disk: { kind: 'ssd', capacity: 1e9 } } };
+  const faults = times.map((at) => ({ ...silent, at, duration: '8s' }));
+  const record = await play(faults, { cluster, traffic, duration: '60s' });
+  expect(figureOf(record, figure)).toBeGreaterThan(1_000);
+  expect(record.longRun?.windows?.find(({ worstIn }) => worstIn?.includes(figure))).toMatchObject({
+    atMs,
+    requestsPerS: 150,
+  });
+});
+
 it('does not let the crash of a drained node stand for that of a busy one', async () => {
   const faults = [
     { kind: 'drain', target: 'data-6', at: '1min' },
@@ -140,9 +158,8 @@ it('fails requests throughout a repair over a thin uplink, as an ordinary run do
   // In both engines, the seed's layout decides how often the bursts recur, so only means over seeds can agree.
   const repairsOf = (stored: string, duration: string, traffic: object) => {
     const repair = { duration, fill: 'bulk', cluster: { ...cluster, partitions: 256, stored }, traffic, faults };
-    return Array.fromAsync([1, 2, 3, 4], (seed) =>
-      playScenario({ ...repair, slo: { worstAvailability: 0.9 } }, undefined, seed),
-    );
+    const slo = { worstAvailability: 0.9 };
+    return Promise.all([1, 2, 3, 4].map((seed) => playScenario({ ...repair, slo }, undefined, seed)));
   };
   const ordinary = await repairsOf('none', '11min', { loads: { clients, ballast } });
   const long = await repairsOf('40%', '5h', clients);

@@ -13,6 +13,8 @@ export interface LoadCourse {
   readonly growth: NetGrowth;
   /** Set for a log or a profile. For a longer period, {@link writtenKeys} is an estimate that can be too low. */
   readonly knownWritesMs?: number | undefined;
+  /** Set if this course has only the mean rate of a load that changes: the course with those changes. */
+  readonly inParts?: LoadCourse | undefined;
   ratesAt(atMs: number): RequestRates;
   sliceEndMs(atMs: number): number;
   stepEndMs(atMs: number): number;

@@ -66,6 +66,12 @@ export class TrafficCourse {
     return new TrafficCourse(loads, this.endMs, this.sampleMs !== undefined);
   }
 
+  /** The same traffic with its changes over time, which a sample hides if its windows play it whole. */
+  inParts(): TrafficCourse {
+    const loads = this.loads.map((load) => ({ ...load, course: load.course.inParts ?? load.course }));
+    return new TrafficCourse(loads, this.endMs, this.sampleMs !== undefined);
+  }
+
   intensityAt(atMs: number): Intensity {
     const all = { byLoad: [] as number[], perS: 0, hotKeyPerS: 0, bytesPerS: 0, mixPerS: [] as number[] };
     for (const { course, sentShare } of this.loads) {
@@ -97,11 +103,15 @@ export class TrafficCourse {
   }
 
   /** The slices of a period that lies within one step, or in which the traffic only repeats. */
-  *slices(fromMs: number, toMs: number): Generator<TrafficSlice> {
+  slices(fromMs: number, toMs: number): Generator<TrafficSlice> {
     const part = this.partFor(fromMs, toMs);
-    const endMs = part.fromMs + part.lengthMs;
-    const times = (toMs - fromMs) / part.lengthMs;
-    for (let atMs = part.fromMs; atMs < endMs - ROUNDING_MS;) {
+    return this.slicesOfPart(part.fromMs, part.lengthMs, (toMs - fromMs) / part.lengthMs);
+  }
+
+  /** The slices of a period on the traffic's own clock, which is played so many times. */
+  *slicesOfPart(fromMs: number, lengthMs: number, times = 1): Generator<TrafficSlice> {
+    const endMs = fromMs + lengthMs;
+    for (let atMs = fromMs; atMs < endMs - ROUNDING_MS;) {
       const nextMs = Math.min(endMs, this.sliceEndMs(atMs));
       const seconds = (times * (nextMs - atMs)) / SECOND_MS;
       const requests = this.intensityAt((atMs + nextMs) / 2).byLoad.map((perS) => perS * seconds);
@@ -182,6 +192,7 @@ export function playedWhole(whole: LoadPart, inParts: LoadCourse, sampleMs: numb
   return {
     cycleMs: 0,
     quickCycleMs: 0,
+    inParts: isSteady ? undefined : inParts,
     growth: inParts.growth,
     knownWritesMs: inParts.knownWritesMs,
     ratesAt: () => rates,
