@@ -17,7 +17,7 @@ const visit = (atMs: number, outcome: Visit['outcome'], tookMs = 0): Visit => ({
   outcome,
   status: outcome === 'answered' ? 200 : 500,
   isRetried: false,
-  request: { atMs, target: '/', client: '', sentBytes: 0, attempts: [] },
+  request: { atMs, target: '/', client: 0, sentBytes: 0, attempts: [] },
 });
 
 describe('the fit', () => {

@@ -46,7 +46,8 @@ export interface ProxiedRequest extends Omit<ProxyEntry, 'stampMs' | 'ageMs' | '
   readonly atMs: number;
   /** The URL as the client sent it, since proxies hash it without decoding. */
   readonly target: string;
-  readonly client: string;
+  /** The same for all requests from one address. */
+  readonly client: number;
   /** The size of the response; -1 if the log does not have it. */
   readonly sentBytes: number;
 }

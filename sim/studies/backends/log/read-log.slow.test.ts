@@ -19,6 +19,13 @@ describe("a proxy's log", () => {
     expect(await read([line])).toMatchObject({ requests: [{ target: '/a?id=42&token=2d711642b726', attempts }] });
   });
 
+  it('tells clients apart, and keeps none of their addresses', async () => {
+    const lineOf = (address: string) => `${combined.replace('192.0.2.7', address)} 4 "web" "http://10.0.0.2:80/" 9ms`;
+    const log = await read(['192.0.2.7', '192.0.2.8', '192.0.2.7'].map(lineOf));
+    expect(log.requests.map(({ client }) => client)).toEqual([0, 1, 0]);
+    expect(JSON.stringify(log)).not.toContain('192.0.2.');
+  });
+
   it("refuses an escape code in a backend's name", async () => {
     const line = `${combined} 4 "web" "http://a\x1b[8m:80" 9ms`;
     await expect(read([line])).rejects.toThrow('line 1: found the control character U+001B in "a\\u001b[8m:80"');

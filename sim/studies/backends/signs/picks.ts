@@ -91,7 +91,7 @@ function leastOpenShare(backends: ByBackend): number | undefined {
 
 /** The share of a URL's or a client's requests that went to the same backend as its previous request. */
 function affinityShare(visits: readonly Visit[], key: 'target' | 'client'): number {
-  const last = new Map<string, string>();
+  const last = new Map<string | number, string>();
   const repeats = visits.flatMap(({ request, backend }) => {
     const before = last.get(request[key]);
     last.set(request[key], backend);
