@@ -255,12 +255,14 @@ describe('I1 durability', () => {
     }
   });
 
-  it('counts the time of orphans from when the last one was found', () => {
+  it.each([
+    { kind: 'decision', by: 'inventory', subject: 'partition 0 on a', chose: 'condemn', why: '', rejected: [] },
+    { kind: 'block-removed', id: 'another', partition: 0, why: 'orphan' },
+  ] as const)('counts the time of orphans from when the last one was found: $kind', (found) => {
     const judged = (foundMs: number) => {
       const { checker, map, verdict } = checkerFixture({ orphanWithinMs: 10_000 });
       map(0, 1, [ABC, ABC]);
-      const verdictLine = { by: 'inventory', subject: 'partition 0 on a', chose: 'condemn', why: '', rejected: [] };
-      checker.onEvent('metadata-0', { kind: 'decision', ...verdictLine }, foundMs);
+      checker.onEvent('a', found, foundMs);
       const orphan = { id: 'orphan', partition: 1, ageMs: 50_000 };
       const work = { leader: 'metadata-0', repairs: 0, moves: 0, transfers: 0 };
       const inventories = [{ node: 'a', blocks: 1, unknown: [orphan], hasOrders: false }];

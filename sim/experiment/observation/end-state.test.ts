@@ -22,10 +22,11 @@ describe('leftover data on data nodes', () => {
     state.partition(1)?.former.set('data-1', 0);
     state.partition(1)?.discard('garbage', 0, '', 1);
     state.partition(5)?.dropping.add('data-1');
+    // Metadata has ordered its deletion, which is no excuse for keeping it.
+    state.condemned.add('orphan', 0);
     const view = {
       revision: 1,
       accountsFor: accountsFor.bind(undefined, state),
-      condemned: () => ['orphan'],
       // The order to drop partition 5 is not written yet.
       backlog: () => ({ repairs: 0, moves: 0, transfers: [], orders: [{ node: 'data-1', waiting: 0 }] }),
     };
@@ -45,6 +46,6 @@ describe('leftover data on data nodes', () => {
     const kernel = { census: () => ({ scheduled: 0, fired: 0, cancelled: 0, pending: 0 }) };
     const [first] = collectFinalCheckInputs(kernel as never, cluster as never).leftovers.inventories;
     expect(first).toMatchObject({ node: 'data-1', blocks: 7, hasOrders: false });
-    expect(first?.unknown.map(({ id }) => id)).toEqual(['lost', 'misplaced']);
+    expect(first?.unknown.map(({ id }) => id)).toEqual(['orphan', 'lost', 'misplaced']);
   });
 });

@@ -73,7 +73,6 @@ interface Inventory extends Omit<FinalNodeBlocks, 'hasOrders'> {
  * view, no block counts as unknown.
  */
 function takeInventories({ world, dataNodes }: Cluster, view: MetadataView | undefined): Inventory[] {
-  const condemned = new Set(view?.condemned());
   return [...dataNodes].flatMap(([node, process]): Inventory[] => {
     if (world.node(node).state === 'down') return [];
     const unknown: OrphanedBlock[] = [];
@@ -85,7 +84,7 @@ function takeInventories({ world, dataNodes }: Cluster, view: MetadataView | und
       diskBytes += block.diskBytes;
       // Blocks that failed their checksum are kept for inspection, whether an object refers to them or not.
       if (quarantined || view === undefined) continue;
-      if (!view.accountsFor(node, block) && !condemned.has(id)) unknown.push({ id, partition, ageMs });
+      if (!view.accountsFor(node, block)) unknown.push({ id, partition, ageMs });
     }
     return [{ node, blocks, unknown, diskBytes }];
   });

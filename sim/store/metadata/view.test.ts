@@ -37,14 +37,11 @@ describe('the view of a metadata node', () => {
     expect(copies(made, 'nobody')).toEqual([]);
   });
 
-  it('reports what waits for a node, and which blocks are condemned', () => {
+  it('reports what waits for a node', () => {
     const made = cluster();
     made.ask({ kind: 'admin.scrub', node: 'data-2', epoch: 'any' });
     const waiting = made.view?.backlog()?.orders;
     expect(waiting?.filter((order) => order.waiting > 0)).toEqual([{ node: 'data-2', waiting: 1 }]);
-    made.write('never committed', { partition: 2 });
-    made.run(20_000);
-    expect([...(made.view?.condemned() ?? [])]).toEqual(['b1']);
     expect(made.view).toMatchObject({ leads: true, map: made.map() });
   });
 
