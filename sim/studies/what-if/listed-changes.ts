@@ -1,6 +1,7 @@
 import { UserError } from '../../base/errors.ts';
 import type { Device } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';
+import type { Level } from '../../topology/systems.ts';
 import { findTarget, type WhatIfQuestion } from './question.ts';
 import { nodeId } from './store-trial.ts';
 
@@ -56,6 +57,14 @@ export function resolveChanges(listed: readonly Device[], question: WhatIfQuesti
     lost: new Set(idsOf(lost)),
     remaining: new Set(idsOf(remaining)),
   };
+}
+
+/** How many failure domains of a level are listed, and how many are in service after the changes. */
+export function countDomains(level: Level, topology: Topology, question: WhatIfQuestion) {
+  const { devices, factors, lostDevices } = resolveChanges(topology.devices, question, topology);
+  const remaining = devices.filter((disk) => factors.get(disk) !== 0 && !lostDevices.has(disk));
+  const countOf = (disks: readonly Device[]) => new Set(disks.map((disk) => disk[level])).size;
+  return { listed: countOf(topology.devices), remaining: countOf(remaining) };
 }
 
 export function hasChange(question: WhatIfQuestion): boolean {

@@ -8,7 +8,7 @@ import { type Device, storedOn } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
 import { likePeers } from '../../../topology/state.ts';
 import { type Level, SYSTEMS } from '../../../topology/systems.ts';
-import { resolveChanges } from '../listed-changes.ts';
+import { countDomains, resolveChanges } from '../listed-changes.ts';
 import type { WhatIfQuestion } from '../question.ts';
 
 /** CRUSH alone leaves two disks about one standard deviation apart. Only a balancer keeps them within this share. */
@@ -187,11 +187,4 @@ function isServing({ targetState }: Device): boolean {
 
 function bytesPerWeight(disk: Device): number {
   return storedOn(disk) / disk.weight;
-}
-
-function countDomains(level: Level, topology: Topology, question: WhatIfQuestion) {
-  const { devices, factors, lostDevices } = resolveChanges(topology.devices, question, topology);
-  const remaining = devices.filter((disk) => factors.get(disk) !== 0 && !lostDevices.has(disk));
-  const countOf = (disks: readonly Device[]) => new Set(disks.map((disk) => disk[level])).size;
-  return { listed: countOf(topology.devices), remaining: countOf(remaining) };
 }

@@ -125,6 +125,24 @@ it('gives a range for uneven disks whose mean would fit', async () => {
 });
 
 it.each([
+  [3, { lose: ['h1'] }, false],
+  [3, { drain: ['h1'] }, false],
+  [3, { drain: ['h1'], code: '2+1' }, false],
+  [3, { lose: ['h1'], code: '2' }, true],
+  [3, { lose: ['h1d1'] }, true],
+  [4, { lose: ['h1'] }, true],
+  // These shards have always shared hosts.
+  [3, { drain: ['h1'], code: '2+2' }, true],
+])('needs a host for each copy of a table with %i hosts: after %j, it fits: %s', async (hosts, change, fits) => {
+  const rows = Array.from({ length: hosts }, (_, host) => [1, 2, 3].map((d) => `h${host}d${d},h${host},1TB,20%`));
+  const result = await ask(['name,host,capacity,used', ...rows.flat()].join('\n'), change);
+  expect([result.fits, result.health.unplaced === 0]).toEqual([fits, fits]);
+  const { headline, lines } = headlineAndReason(result, { cluster: '' });
+  expect(headline.endsWith('does not fit: each partition needs 3 hosts, with 2 left')).toBe(!fits);
+  expect(JSON.stringify(lines)).not.toMatch(/CRUSH|the rest waits/);
+});
+
+it.each([
   ['even', [0.3, 0.3], {}],
   ['uneven', [0.2, 0.4], {}],
   ['stated', [0.1, 0.1], { stored: '30%' }],

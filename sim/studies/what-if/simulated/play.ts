@@ -16,7 +16,7 @@ import type { Topology } from '../../../topology/read.ts';
 import { limitOn, SYSTEMS, type System } from '../../../topology/systems.ts';
 import { missingRoom } from '../by-rule/missing-room.ts';
 import type { LatencyScene } from '../latency.ts';
-import { isDraining, resolveChanges } from '../listed-changes.ts';
+import { countDomains, isDraining, resolveChanges } from '../listed-changes.ts';
 import { type OnStage, type Rates, ratesOf, throttledProgress, type WhatIfQuestion } from '../question.ts';
 import {
   countNotices,
@@ -24,6 +24,7 @@ import {
   type Duration,
   fitOf,
   type Health,
+  type PlacementFailure,
   type ShardMove,
   type WhatIf,
 } from '../result.ts';
@@ -157,8 +158,9 @@ function outcomeOf(
   const bytesToMove = Math.round(run.copies.writtenBytes);
   const totals = { shardsToMove: Math.round(bytesToMove / assumed.replicaBytes), bytesToMove };
   const disks = fillsOf(run, summary, changes.remaining, fillLimitOf(run, topology));
-  const health = healthOf(run, changes, summary);
   const isEstimate = topology.system.name !== SYSTEMS.evenkeel.name;
+  const refusal = isEstimate ? tooFewHosts(run, topology, question) : undefined;
+  const health = healthOf(run, changes, summary, refusal);
   const played = fitOf(disks, health);
   const bytesMissing = missingByDomain(disks, changes, run, topology);
   const fit = bytesMissing > played.bytesMissing ? { ...played, fits: false, bytesMissing } : played;
@@ -168,6 +170,7 @@ function outcomeOf(
   return {
     placement: 'evenkeel',
     ...(isEstimate && { isEstimate }),
+    ...(refusal && { refusal }),
     ...totals,
     ...fit,
     ...(assumed.listing?.isRoomAssumed && fit.fits && { fits: null }),
@@ -183,12 +186,19 @@ function outcomeOf(
           countNotices('crowded-domain', 'decisive', level === 'host' ? 0 : partitions),
         )
         .slice(0, 1),
-      ...countNotices('crowded', 'decisive', crowded),
+      ...countNotices('crowded', 'decisive', refusal ? 0 : crowded),
       ...countNotices('unmatched', 'decisive', assumed.unmatched.length),
     ],
     disks,
     moves: movesOf(run),
   };
+}
+
+/** evenkeel's store would put two copies on one host, which is no answer for a store that keeps them apart. */
+function tooFewHosts({ start }: LongRun, topology: Topology, question: WhatIfQuestion): PlacementFailure | undefined {
+  const needed = start.settings.replication;
+  const { listed, remaining } = countDomains('host', topology, question);
+  return listed >= needed && remaining < needed ? { tooFew: 'hosts', found: remaining, needed } : undefined;
 }
 
 type Fit = ReturnType<typeof fitOf>;
@@ -261,6 +271,7 @@ function healthOf(
   { start, metadata: { state } }: LongRun,
   { lost, remaining }: Changes,
   { obstacle }: LongRunRecord,
+  refusal: PlacementFailure | undefined,
 ): Health {
   const { dataShards, replication, writeQuorum } = start.settings;
   const alive = state.partitions
@@ -269,13 +280,14 @@ function healthOf(
       left: start.owners[number]?.filter((id) => !lost.has(id)).length ?? 0,
     }))
     .filter(({ left }) => left >= dataShards);
-  const stranded = alive.filter(({ replicas }) => replicas.some((id) => !remaining.has(id)));
+  // A shard that waits for room has a place, as in Ceph's mapping.
+  const stranded =
+    obstacle?.kind === 'space' ? [] : alive.filter(({ replicas }) => replicas.some((id) => !remaining.has(id)));
   return {
     degraded: alive.filter(({ left }) => left < replication).length,
     inactive: alive.filter(({ left }) => left < writeQuorum).length,
     lost: state.partitions.length - alive.length,
-    // A shard that waits for room has a place, as in Ceph's mapping.
-    unplaced: obstacle?.kind === 'space' ? 0 : stranded.length,
+    unplaced: (refusal ? alive : stranded).length,
   };
 }
 

@@ -109,7 +109,7 @@ function leadingAnswer(result: WhatIf, question: WhatIfQuestion): Answer {
     const claim = `${result.listing.system} refuses ${changes}`;
     return {
       headline: firstFittingHeadline(
-        `${claim}: ${describeRefusal(result.refusal)}`,
+        `${claim}: ${describeRefusal(result.refusal, result)}`,
         claim,
         `${result.listing.system} refuses this drain`,
       ),
@@ -175,7 +175,7 @@ function successHeadline(result: WhatIf, changes: string): string {
 function describeMovement(result: WhatIf): string {
   const { bytesToMove, fits, unfinished, placement } = result;
   if (bytesToMove === 0) return '';
-  if (result.refusal?.tooFew === 'hosts')
+  if (result.refusal?.tooFew === 'hosts' && placement !== 'evenkeel')
     return `the other hosts even out ${formatBytesToMove(result)}; the rest waits`;
   const premise =
     placement === 'evenkeel'
@@ -244,7 +244,7 @@ function describeLimit(
 
 function explainWhyNoFit(result: WhatIf, question: WhatIfQuestion): string {
   const { disks, health, unfinished, refusal, isEstimate, bytesMissing } = result;
-  if (refusal) return describeRefusal(refusal);
+  if (refusal) return describeRefusal(refusal, result);
   if (isEstimate && !result.fullestRange && bytesMissing > 0) return `room for ${formatBytes(bytesMissing)} is missing`;
   const over = fullestFirst(disks).find(isOverLimit);
   if (unfinished) return `it stops with ${formatBytes(unfinished.leftBytes)} left`;
@@ -255,11 +255,12 @@ function explainWhyNoFit(result: WhatIf, question: WhatIfQuestion): string {
   return `${isEstimate ? 'a disk' : over.name} reaches ${fill}, above ${limit}`;
 }
 
-function describeRefusal(refusal: PlacementFailure): string {
+function describeRefusal(refusal: PlacementFailure, { placement }: WhatIf): string {
   if (refusal.tooFew === 'nodes-in-zones') return `too few nodes remain to spread copies over ${refusal.zones} zones`;
   const { tooFew, found, needed } = refusal;
   if (tooFew === 'zones') return `the zone redundancy is ${needed}, with ${countWithNoun(found, 'zone')} left`;
-  if (tooFew === 'hosts') return `each PG needs ${needed} hosts, with ${found} left`;
+  if (tooFew === 'hosts')
+    return `each ${placement === 'evenkeel' ? 'partition' : 'PG'} needs ${needed} hosts, with ${found} left`;
   return `${needed} copies need as many disks, with ${found} left`;
 }
 
@@ -268,7 +269,9 @@ function describeRemedy(result: WhatIf, question: WhatIfQuestion): string {
   if (result.refusal?.tooFew === 'zones')
     return `${listing?.system} refuses such a layout: add a node in another zone, or lower the zone redundancy`;
   if (result.refusal?.tooFew === 'hosts')
-    return 'add a host: with a CRUSH rule that keeps hosts apart, the PGs wait until then';
+    return result.placement === 'evenkeel'
+      ? 'add a host: until then, the repair must wait or put two shards of a partition on one host'
+      : 'add a host: with a CRUSH rule that keeps hosts apart, the PGs wait until then';
   if (result.isEstimate && !result.fullestRange && bytesMissing > 0)
     return `add disks: with the shards kept in different failure domains, the data passes ${listing?.limitName}`;
   if (unfinished) return uncapitalised(unfinished.why);
