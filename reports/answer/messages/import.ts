@@ -13,8 +13,8 @@ export const IMPORT_MESSAGES: Messages<ImportFacts> = {
       : `This is evenkeel’s own placement. ${system || 'Your store'} picks other disks, ` +
         `so losses, fills and times differ${system === 'Ceph' ? ': run `what-if`' : ''}`,
   'used-bytes-replaced': ({ listedBytes }) =>
-    `the scenario’s value replaces the ${formatBytes(listedBytes)} that your cluster holds; ` +
-    `to play those, use ${adviseSet('cluster.stored=imported')}`,
+    `the scenario’s value replaces the listed usage of each disk, ${formatBytes(listedBytes)} in all; ` +
+    `to keep that usage, use ${adviseSet('cluster.stored=imported')}`,
   'no-used-bytes': () =>
     'the file gives no used bytes, so only the traffic’s objects move; ' +
     `state yours: ${adviseSet('cluster.stored=70%')}`,
