@@ -35,6 +35,13 @@ it.each([
   expect([p99Ms(most - 1), p99Ms(most + 1)]).toEqual([expect.closeTo(10, 0), expect.closeTo(1_000, -1.5)]);
 });
 
+it('counts all the requests that an onset has played, though the rates of a log flatten its burst', () => {
+  // Five minutes have 3,000 requests, of which the rates give the onset 100. It has played 1,000.
+  const log = { ...STEADY, requestsIn: (_fromMs: number, lengthMs: number) => lengthMs / 100 };
+  const p99Ms = (slow: number) => latencyOfOnsets('getP99Ms', [onsetAt(0, playedOnset({ slow }))], log, WEEK_MS)?.value;
+  expect([p99Ms(29), p99Ms(31)]).toEqual([expect.closeTo(10, 0), expect.closeTo(1_000, -1.5)]);
+});
+
 it('leaves the median, and figures that are no latency, to the steady windows', () => {
   const onsets = [onsetAt(0, playedOnset({ slow: 900 }))];
   expect(['getP50Ms', 'peakToMean'].map((name) => latencyOfOnsets(name, onsets, STEADY, WEEK_MS))).toEqual([
