@@ -28,6 +28,7 @@ const CHECKS: Record<string, (folder: string) => Promise<void>> = {
   'profile-1': checkProfile,
   'machine-1': checkMachine,
   'fit-1': checkFit,
+  'trial-1': checkTrial,
   'status-1': checkStatus,
   'access-log-1': checkAccessLog,
   'serve-1': checkDataFolder,
@@ -174,6 +175,16 @@ async function checkFit(folder: string): Promise<void> {
   expect(read).toEqual(jsonLinesAt(arrivals).map(({ key, time_ms }) => ({ key, time_ms })));
   for (const record of await play(file, '--variants', 'hash', '--set', 'duration=28s'))
     for (const name of valuesAt(Object.values(stored.cluster.data.overrides), 'name')) expect(record).toContain(name);
+}
+
+async function checkTrial(folder: string): Promise<void> {
+  for (const text of await play(join(folder, 'trial.yaml'))) {
+    const { nodes, faults }: RunRecord = JSON.parse(text);
+    expect({
+      dataNodes: nodes.filter(({ role }) => role === 'data').length,
+      faultsAtMs: faults.map(({ startMs }) => startMs),
+    }).toEqual(jsonAt(folder, 'expected.json'));
+  }
 }
 
 async function checkStatus(folder: string): Promise<void> {

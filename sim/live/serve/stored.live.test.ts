@@ -28,6 +28,8 @@ interface StoredObject {
 interface Start {
   /** Where in the archive the cluster file is. */
   readonly folder?: string;
+  /** The file with the key that `serve` generated. The environment then gives it no key and no secret. */
+  readonly keys?: string;
   readonly remove?: string[];
   /** Folders, each with the one that takes its place. */
   readonly replace?: Record<string, string>;
@@ -51,10 +53,12 @@ describe.each(SAMPLES.filter(({ format }) => format.startsWith('serve-')))('$for
     for (const path of [...remove, ...Object.keys(replace)]) rmSync(join(folder, path), { recursive: true });
     for (const [path, other] of Object.entries(replace)) renameSync(join(folder, other), join(folder, path));
 
+    const key = start.keys === undefined ? undefined : keyIn(join(folder, start.keys));
+
     const first = await serve(folder, start);
-    if (lost.length > 0) await acceptLoss(folder);
+    if (lost.length > 0) await acceptLoss(folder, start);
     for (const name of lost) forget(manifest, name);
-    const s3 = await clientOf(first);
+    const s3 = await clientOf(first, key);
     await verify(s3, manifest);
     await checkStatus(folder, start);
     await write(s3, manifest);
@@ -63,7 +67,7 @@ describe.each(SAMPLES.filter(({ format }) => format.startsWith('serve-')))('$for
 
     // The folder now has entries of both releases.
     const second = await serve(folder, start);
-    await verify(await clientOf(second), manifest);
+    await verify(await clientOf(second, key), manifest);
     expect(await second.stop('SIGTERM')).toBe(0);
   });
 });
@@ -71,7 +75,7 @@ describe.each(SAMPLES.filter(({ format }) => format.startsWith('serve-')))('$for
 /** The cluster file stays as it was, unless another program has one of its ports. */
 async function serve(folder: string, start: Start, moves = 3): Promise<Serving> {
   const only = start.only === undefined ? [] : ['--only', start.only.join()];
-  const serving = new Serving(folder, ['cluster.yaml', ...only], SERVE, CREDENTIALS);
+  const serving = new Serving(folder, ['cluster.yaml', ...only], SERVE, environmentOf(start));
   onTestFinished(async ({ task }) => {
     await serving.stop('SIGTERM');
     if (task.result?.state === 'fail') process.stderr.write(`${serving.output}\n`);
@@ -86,19 +90,27 @@ async function serve(folder: string, start: Start, moves = 3): Promise<Serving> 
   return serve(folder, start, moves - 1);
 }
 
-async function run(folder: string, command: string, ...options: string[]) {
-  const ran = new Serving(folder, [command, 'cluster.yaml', ...options], EVENKEEL, CREDENTIALS);
+const environmentOf = ({ keys }: Start) => (keys === undefined ? CREDENTIALS : {});
+
+function keyIn(file: string): RequestParts['key'] {
+  const [, id = '', secret = ''] = /key_id = (\S+).*secret_access_key = (\S+)/s.exec(readFileSync(file, 'utf8')) ?? [];
+  return { id, secret };
+}
+
+async function run(folder: string, start: Start, command: string, ...options: string[]) {
+  const ran = new Serving(folder, [command, 'cluster.yaml', ...options], EVENKEEL, environmentOf(start));
   return { code: await ran.ended, output: ran.output };
 }
 
 /** A data node's stored mark halts the cluster. Until that node has registered, there is nothing to recover. */
-async function acceptLoss(folder: string): Promise<void> {
-  await eventually(async () => expect(await run(folder, 'recover')).toMatchObject({ code: 1 }));
-  expect(await run(folder, 'recover', '--accept-loss')).toMatchObject({ code: 0 });
+async function acceptLoss(folder: string, start: Start): Promise<void> {
+  await eventually(async () => expect(await run(folder, start, 'recover')).toMatchObject({ code: 1 }));
+  expect(await run(folder, start, 'recover', '--accept-loss')).toMatchObject({ code: 0 });
 }
 
-async function checkStatus(folder: string, { status, withoutNote }: Start): Promise<void> {
-  const ask = async () => JSON.parse((await run(folder, 'status', '--json')).output);
+async function checkStatus(folder: string, start: Start): Promise<void> {
+  const { status, withoutNote } = start;
+  const ask = async () => JSON.parse((await run(folder, start, 'status', '--json')).output);
   // A repair may still be under way, and on a busy machine a node may be suspect for a moment.
   if (status !== undefined) await eventually(async () => expect(await ask()).toMatchObject(status));
   for (const [name, words] of Object.entries(withoutNote ?? {})) {
@@ -110,13 +122,13 @@ async function checkStatus(folder: string, { status, withoutNote }: Start): Prom
 type Client = Awaited<ReturnType<typeof clientOf>>;
 
 /** The client repeats a request after a 503, which has no effect. */
-async function clientOf(serving: Serving) {
+async function clientOf(serving: Serving, key: RequestParts['key']) {
   const endpoint = /S3.*?http:\/\/127\.0\.0\.1:(\d+)/;
   await serving.prints(endpoint);
   const port = Number(endpoint.exec(serving.output)?.[1]);
   return async (status: number, method: string, name: string, parts?: RequestParts) => {
     const reply = await eventually(async () => {
-      const each = await sendSigned(port, method, name, parts);
+      const each = await sendSigned(port, method, name, { ...parts, key });
       expect(each.status, `${method} ${name}`).not.toBe(503);
       return each;
     });

@@ -16,6 +16,8 @@ export interface RequestParts {
   /** By name in lower case. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
+  /** By default the made-up key. */
+  readonly key?: { readonly id: string; readonly secret: string };
 }
 
 export const sha256 = (bytes: string | Buffer) => createHash('sha256').update(bytes).digest('hex');
@@ -24,6 +26,7 @@ const hmac = (key: Buffer, text: string) => createHmac('sha256', key).update(tex
 /** The options of an S3 request for `bucket/key` to loopback, with Signature Version 4. */
 export function signedRequest(port: number, method: string, name: string, parts: RequestParts = {}) {
   const { query = {}, body } = parts;
+  const { id, secret } = parts.key ?? { id: CREDENTIALS.EVENKEEL_ACCESS_KEY, secret: CREDENTIALS.EVENKEEL_SECRET_KEY };
   const payload = body === undefined ? 'UNSIGNED-PAYLOAD' : sha256(body);
   const time = new Date().toISOString().replace(/[-:]|\.\d+/g, '');
   const scope = `${time.slice(0, 8)}/us-east-1/s3/aws4_request`;
@@ -40,9 +43,9 @@ export function signedRequest(port: number, method: string, name: string, parts:
   const names = Object.keys(signed).sort().join(';');
   const lines = sorted(signed).map((header) => header.join(':'));
   const canonical = [method, path, search, ...lines, '', names, payload].join('\n');
-  const key = scope.split('/').reduce<Buffer>(hmac, Buffer.from(`AWS4${CREDENTIALS.EVENKEEL_SECRET_KEY}`));
+  const key = scope.split('/').reduce<Buffer>(hmac, Buffer.from(`AWS4${secret}`));
   const signature = hmac(key, ['AWS4-HMAC-SHA256', time, scope, sha256(canonical)].join('\n')).toString('hex');
-  const credential = `${CREDENTIALS.EVENKEEL_ACCESS_KEY}/${scope}`;
+  const credential = `${id}/${scope}`;
   const authorization = `AWS4-HMAC-SHA256 Credential=${credential}, SignedHeaders=${names}, Signature=${signature}`;
   const headers = { ...signed, authorization };
   return { host: '127.0.0.1', port, method, path: search ? `${path}?${search}` : path, headers };
