@@ -71,7 +71,7 @@ export interface Recording {
   writtenKeys(fromMs: number, requests: number): number;
 }
 
-/** The objects of a load, each key once. */
+/** The objects of a load, each key once. They can be listed any number of times, so a generator is not enough. */
 export interface StoredObjects extends Iterable<StoredObject> {
   /** The first `leading` objects and those with these keys, in order. It takes no pass over the others. */
   select?(keys: ReadonlySet<string>, leading: number): Iterable<StoredObject>;

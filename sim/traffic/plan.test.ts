@@ -85,6 +85,17 @@ describe('several loads at once', () => {
   });
 });
 
+it.each([backup, { profile: 'nasa-web-day', rate: 100 }, { trace: 'scenarios/examples/nginx.log.gz', rate: 100 }])(
+  'lists its objects as often as it is asked, however it is shaped: %j',
+  async (load) => {
+    for (const shape of [{}, { at: '1s' }, { hottestKeyFactor: 2 }]) {
+      const plan = await open({ ...load, ...shape });
+      expect(plan.keyCount).toBeGreaterThan(0);
+      expect([[...plan.keySpace].length, [...plan.keySpace].length]).toEqual([plan.keyCount, plan.keyCount]);
+    }
+  },
+);
+
 describe('a load that begins late', () => {
   const span = { at: '1s', duration: '2s' };
 

@@ -126,7 +126,7 @@ export class ProfilePlan implements LoadPlan {
   }
 
   get keySpace(): Iterable<StoredObject> {
-    return storedObjects(this.#names, this.#keys);
+    return { [Symbol.iterator]: () => storedObjects(this.#names, this.#keys) };
   }
 
   recording(): Recording {

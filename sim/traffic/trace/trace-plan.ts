@@ -53,7 +53,7 @@ export class TracePlan implements LoadPlan {
   }
 
   get keySpace(): Iterable<StoredObject> {
-    return storedObjects(this.trace);
+    return { [Symbol.iterator]: () => storedObjects(this.trace) };
   }
 
   get overwritten(): readonly StoredObject[] | undefined {
