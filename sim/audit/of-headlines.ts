@@ -74,6 +74,10 @@ function worstEventOf(run: AuditedRun): keyof typeof MAY_LEAD | undefined {
   return isMissed ? 'slow' : undefined;
 }
 
+function hasDeparture({ scenario }: AuditedRun): boolean {
+  return scenario.faults.some(({ kind }) => kind === 'drain' || kind === 'leave');
+}
+
 export function falseClaimsOf(problem: Problem, run: AuditedRun): (string | false)[] {
   const { truth, scenario } = run;
   switch (problem.kind) {
@@ -103,12 +107,19 @@ export function falseClaimsOf(problem: Problem, run: AuditedRun): (string | fals
     case 'requests-slow':
       return [checkAtLeast('slow requests', slowRequestsOf(run).length, problem.requests)];
     case 'no-room':
+    case 'too-few-hosts':
+      return [truth.degraded.length === 0 && !hasDeparture(run) && 'no node was lost or drained'];
     case 'last-copy':
       return ['an ordinary run reports what only a long run can know'];
     case 'under-replicated': {
       // A new copy counts only once its node has taken over from the lost owner.
       const lacksOwner = truth.degraded.at(-1)?.endMs === Infinity;
-      return [!lacksOwner && checkAtLeast('blocks that lack a copy at the end', truth.objects.at(-1)?.short ?? 0, 1)];
+      const sharesHost = run.record.crowding?.some(({ level }) => level === 'host');
+      return [
+        !lacksOwner &&
+          !sharesHost &&
+          checkAtLeast('blocks that lack a copy at the end', truth.objects.at(-1)?.short ?? 0, 1),
+      ];
     }
   }
 }

@@ -24,7 +24,7 @@ interface CommandEntry {
   load(): Promise<Command>;
 }
 
-const OBJECTIVES_UNMET = 'there are objectives, and no variant meets all of them';
+const OBJECTIVES_UNMET = 'no variant both keeps its data and meets all objectives';
 
 export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   run: {

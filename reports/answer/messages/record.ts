@@ -57,5 +57,7 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
       : `Blocks reported as lost${isRetracted ? ' until a replaced node returned with them' : ''}: ${blocks}`,
   'blocks-corrupt': ({ blocks, foundBy }) => `Corrupt blocks found by ${foundBy}: ${blocks}`,
   'copies-together': describeCopiesTogether,
+  'repair-prolonged': () =>
+    'Rebuilt copies shared a host at first, so the time to repair lasts until they were moved apart',
   exposed: (exposure) => `As placed at the end, ${describeDomainShortage(exposure)}`,
 };

@@ -9,6 +9,13 @@ import { describeDefaultHardware, nameResourcePool } from './resources.ts';
 /** Traffic counts as having a peak above this ratio of peak to mean. Steady traffic reaches lower ratios by chance. */
 const MIN_PEAK_TO_MEAN = 1.25;
 
+const WAYS_TO_EASE = {
+  slowed: 'the log is slowed down to suit its cluster',
+  reduced: 'the log’s largest objects are reduced',
+  loads: 'the log replaces all its loads',
+  unsized: 'the log lacks sizes',
+};
+
 export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   idle: ({ busyShare, rate }) =>
     `data nodes are busy for ${formatRoughPercent(busyShare)} of the busiest second: no request queues, so balancers ` +
@@ -47,6 +54,17 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
   'few-requests': ({ requests, times }) =>
     `the played part has few requests (${Math.round(requests)}) and is played ${Math.round(times)} times over: ` +
     'a few objects decide the result; use a longer log',
+  'replaced-by-log': ({ parts }) => `the log replaces the scenario’s ${formatList(parts)}, which do not play`,
+  'objectives-dropped': ({ because }) =>
+    `the scenario’s objectives are not judged, because ${WAYS_TO_EASE[because]}; ` +
+    'give your own with --slo to judge the log as it was recorded',
+  'log-too-quiet': ({ op, requests, needed, durationMs, rate }) =>
+    `the log has too few ${op === 'all' ? 'request' : op}s for your objective: about ${formatNumber(requests)} are ` +
+    `measured, and it needs ${formatNumber(needed)}; ` +
+    (durationMs === null
+      ? ''
+      : `play more of it with ${adviseSet(`duration=${Math.ceil(durationMs / 1_000)}s`)}, or `) +
+    `play it faster with ${advise('--rate', String(rate))}`,
   'fault-in-warmup': ({ fault, isOver, warmupMs }) =>
     `${fault} ${isOver ? 'ends' : 'starts'} within the warm-up: ` +
     `no figure shows ${isOver ? 'it' : 'the state before it'}; start it after ${warmupMs} ms`,

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { mapValues } from '../../../sim/base/collections.ts';
 import type { Figure } from '../../../sim/record/schema.ts';
 import { type Measurement, measurementOf } from '../measurement.ts';
 import { describeAccepted } from '../output/accepted.ts';
@@ -35,8 +36,9 @@ it.each([
   ['paired', 0, 50, 7, 'cannot-judge'],
   ['paired', 0, 101, 12, 'cannot-judge'],
   ['paired', 0, 50, 6, 'unclear'],
-  ['paired', 12, 50, 12, 'unclear'],
-  ['paired', 12, 200, 12, 'unclear'],
+  ['paired', 12, 50, 12, 'cannot-judge'],
+  ['paired', 12, 200, 12, 'cannot-judge'],
+  ['band', 12, 100, 12, 'cannot-judge'],
   ['paired', 12, 50, 0, 'improved'],
   ['paired', 0, 200, 12, 'regressed'],
   ['paired', 1, 200, 0, 'regressed'],
@@ -52,11 +54,24 @@ it.each([
 it.each([
   [0, 200, 12, 'worse by at least 95 % (106 B → ≥ 206 B;'],
   [12, 200, 0, 'worse by at most 95 % (≥ 106 B → 206 B;'],
-  [12, 200, 12, 'the difference is unknown (≥ 106 B → ≥ 206 B;'],
+  [12, 200, 12, 'so the policy cannot fail; try a longer duration'],
   [0, 200, 0, 'worse by 95 % (106 B → 206 B;'],
 ])('from 100 with %i lower bounds to %i with %i is %s', (before, value, now, words) => {
   const row = judged('band', measured(100, before), measured(value, now));
   expect(row && describeFigure(row).replace(/\s/g, ' ')).toContain(words);
+});
+
+it('lets a variant without a rebalancer have lower bounds on both sides', () => {
+  const idle = (value: number): Measurement => {
+    const { variants, ...rest } = measured(value, 12);
+    return {
+      ...rest,
+      variants: mapValues(variants, (each) => ({ ...each, shape: { 'cluster.rebalancer.name': 'none' } })),
+    };
+  };
+  const row = judged('band', idle(100), idle(200));
+  expect(row?.judgement).toBe('unclear');
+  expect(row && describeFigure(row).replace(/\s/g, ' ')).toContain('the difference is unknown (≥ 106 B → ≥ 206 B;');
 });
 
 it('passes the same values against an old baseline, which marks no lower bounds', () => {

@@ -3,7 +3,7 @@ import type { TraceSpec } from '../../traffic/schema.ts';
 import { type Pace, TracePacing } from '../../traffic/trace/pace.ts';
 import { anyVariantHasReadCache } from '../cluster/machines.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
-import { busiestResourcePool, estimateUtilisation, maxGetsPerS, UTILISATION_TARGETS } from './demand.ts';
+import { busiestResourcePool, deviceCostsOf, estimateUtilisation, maxGetsPerS, UTILISATION_TARGETS } from './demand.ts';
 import { busiestRangeUtilisation } from './range-demand.ts';
 
 /** Accepted relative error of the estimated cost per request. */
@@ -58,10 +58,14 @@ async function paceForEvenLoad(
 /** Statistics of a trace as the scenario plays it. @throws TrafficError if it can't be read */
 export function readTracePacing(
   root: string,
-  { duration, cluster }: TrialScenario,
+  { duration, warmup, cluster }: TrialScenario,
   trace: TraceSpec,
 ): Promise<TracePacing> {
-  return TracePacing.of(trace, Math.min(duration, trace.duration ?? duration), root, anyVariantHasReadCache(cluster));
+  const { at = 0, sample, largest } = trace;
+  const playedMs = Math.min(duration - at, trace.duration ?? duration);
+  const warmupMs = warmup - at < playedMs ? Math.max(0, warmup - at) : 0;
+  const demand = { costs: deviceCostsOf(cluster, sample), largestBytes: largest, warmupMs };
+  return TracePacing.of(trace, playedMs, { root, warmsCaches: anyVariantHasReadCache(cluster), demand });
 }
 
 function openAsPlayed(root: string, { duration, cluster }: TrialScenario, trace: TraceSpec) {

@@ -34,7 +34,7 @@ export function describeLogReplay(
 export function replayWarnings(
   path: string,
   { nodes, timeScale: wanted }: FailureLogSpec,
-  { outages, omitted, timeScale, repairTime, unknown, widened }: OutageReplayPlan,
+  { outages, omitted, timeScale, repairTime, unknown, widened, isInTurn, hasSharedHosts }: OutageReplayPlan,
   copyMs: number,
 ): readonly Warning[] {
   const warnings: Warning[] = [];
@@ -42,6 +42,7 @@ export function replayWarnings(
   if (hosts.length > 0) warnings.push(warning(`${path}.nodes`, 'outages-of-whole-hosts', { names: hosts }));
   if (nodes === undefined && unknown.size > 0)
     warnings.push(warning(`${path}.nodes`, 'outages-of-unknown-nodes', { names: [...unknown] }));
+  if (isInTurn && hasSharedHosts) warnings.push(warning(`${path}.nodes`, 'disks-stand-in', { forHosts: true }));
   const played = outages.length;
   if (wanted === 'fit' && omitted > 0)
     warnings.push(warning(`${path}.timeScale`, 'outages-omitted', { played, all: played + omitted }));
@@ -55,7 +56,7 @@ export function replayWarnings(
 /** Notices about where a replay on the user's own cluster departs from what really happened. */
 export function replayDeviationNotices(
   { downFor }: FailureLogSpec,
-  { failures, isInTurn }: OutageReplayPlan,
+  { failures, isInTurn, hasSharedHosts }: OutageReplayPlan,
 ): Notice[] {
   const lastStarts = new Map(failures.map(({ node, startMs }) => [node, startMs]));
   const returned = failures.flatMap(({ node, startMs, endMs }) =>
@@ -65,7 +66,7 @@ export function replayDeviationNotices(
     failure.endMs !== null && returnedWithoutData(failure) ? failure.node : [],
   );
   return [
-    ...noticeIf(isInTurn, 'disks-stand-in', {}),
+    ...noticeIf(isInTurn && !hasSharedHosts, 'disks-stand-in', {}),
     ...naming('outages-unended', returned, { despite: 'later-outage' }),
     ...naming('return-with-data', emptied, {}),
   ];

@@ -23,6 +23,8 @@ export interface OutageReplayPlan {
   readonly failures: readonly LoggedFailure[];
   /** True if the cluster has none of the log's machine names, so that its nodes stand in for them. */
   readonly isInTurn: boolean;
+  /** True if some host has several data nodes. */
+  readonly hasSharedHosts: boolean;
   readonly timeScale: number;
   /** The real time to copy a lost machine's data; absent if repairs are not sped up with the log. */
   readonly repairTime?: number | undefined;
@@ -88,6 +90,7 @@ export function planOutageReplay(
         : undefined,
     widened: wanted.flatMap(({ node, disk }) => (disk && standIns.assigned.get(node)?.startsWith('host:') ? node : [])),
     isInTurn: log.nodes === undefined && [...standIns.assigned.keys()].every((name) => !known.targetOf(name)),
+    hasSharedHosts: new Set(nodes.map(({ id, host }) => host ?? id)).size < nodes.length,
     timeScale,
     repairTime,
   };

@@ -3,12 +3,10 @@ import type { ResolvedVariant } from '../scenario/loaded-scenario.ts';
 
 /** A digest of the whole resolved variant, including its prose, since all of that may appear in the record. */
 export function resolvedVariantDigest(variant: ResolvedVariant): string {
-  const { name, settings, scenario, unwritten, defect, expect, pilot, budgets } = variant;
+  const { name, settings, scenario, unwritten, defect, expect, pilot, budgets, easings } = variant;
   const piloted = pilot ? [pilot.name, pilot.scenario] : [];
   return createHash('sha256')
-    .update(
-      JSON.stringify([name, settings, scenario, unwritten, defect, expect, ...piloted, ...(budgets ? [budgets] : [])]),
-    )
+    .update(JSON.stringify([name, settings, scenario, unwritten, defect, expect, ...piloted, budgets, easings]))
     .digest('hex');
 }
 

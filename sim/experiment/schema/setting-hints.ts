@@ -249,6 +249,9 @@ export type SettingHints = {
      * objective is about moves, repair or fill. The bytes are those under the baseline variant; the
      * others hold the same users’ data */
     stored?: number | string;
+    /** in a long run, the stored bytes divided by the stored blocks; a transfer pays a seek for each
+     * block. By default it follows from the traffic’s `sizes`, and without them all blocks are full */
+    meanBlockBytes?: ByteSize;
     /** bytes a second that a disk repairs or moves, one transfer at a time; values in
      * `cluster.settings.metadata.transfers` override it */
     backfillRate?: Bandwidth;
@@ -1986,13 +1989,13 @@ type Load = {
   /** name of the log’s format, or the path of a custom one; by default recognised by content */
   format?: string;
   /** start of the part to replay: a time since the first request, or a time on the log’s clock such as
-   * 14:05 */
+   * 14:05. Under an objective, the default is the stretch that is hardest for the devices */
   from?: number | string;
   /** end of the part to replay, written like `from` */
   until?: number | string;
   /** speed-up of the log: 60 replays an hour in a minute @default 1 */
   timeScale?: number;
-  /** requests per second, in place of timeScale; without `from`, the busiest part of the log is
+  /** requests per second, in place of timeScale; without `from`, the hardest stretch of the log is
    * replayed, and repeated if it is too short */
   rate?: number;
   /** share of the requests that is replayed, picked at random @default 1 */

@@ -17,7 +17,7 @@ export interface RequestParts {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
   /** By default the made-up key. */
-  readonly key?: { readonly id: string; readonly secret: string };
+  readonly key?: { readonly id: string; readonly secret: string } | undefined;
 }
 
 export const sha256 = (bytes: string | Buffer) => createHash('sha256').update(bytes).digest('hex');

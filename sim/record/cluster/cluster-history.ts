@@ -204,6 +204,7 @@ export class ClusterHistory {
     return [
       omitted > 0 && notice('not-kept', 'detail', { what: 'spans', count: omitted }),
       this.#epochs.omitted > 0 && notice('not-kept', 'detail', { what: 'epochs', count: this.#epochs.omitted }),
+      ...this.#durability.notices(),
       ...this.#losses.notices(),
       ...Array.from(this.#corruptions, ([foundBy, blocks]) => notice('blocks-corrupt', 'detail', { blocks, foundBy })),
       exposure !== undefined && notice('exposed', 'detail', exposureFacts(exposure)),
@@ -217,7 +218,10 @@ export class ClusterHistory {
       for (const { id, weight } of event.map.nodes) this.#setWeight(id, weight);
       const down = newlyDown(this.#map, event.map);
       this.#map = event.map;
-      if (nowMs === 0) this.#firstMap = event.map;
+      if (nowMs === 0) {
+        this.#firstMap = event.map;
+        this.truth.setFirstMap(event.map);
+      }
       this.#timeline.setMap(event.map, nowMs);
       this.lateRace.setMap(event.map, nowMs);
       this.#epochs.add({

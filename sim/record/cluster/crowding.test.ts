@@ -9,6 +9,9 @@ function stripeOn(...disks: number[]) {
     zone: `z${Math.floor(i / 4)}`,
     rack: 'r1',
     host: `h${Math.floor(i / 2)}`,
+    weight: 1,
+    liveness: 'up',
+    membership: 'active',
   }));
   const partitions = [{ replicas: disks.map((i) => `d${i}`) }];
   return { nodes, partitions, replication: 6, dataShards: 4 } as unknown as ClusterMap;
@@ -20,6 +23,19 @@ it('finds shards that come to share a host, although the code outlives that host
   expect(findDomainCrowding(APART, stripeOn(3, 2, 4, 6, 8, 10))).toEqual([
     { level: 'host', partitions: 1, most: 2, before: 1, isFatal: false },
   ]);
+});
+
+it.each([
+  [{ liveness: 'down' }, true],
+  [{ membership: 'draining' }, true],
+  [{ weight: 0 }, true],
+  [{ liveness: 'suspect' }, undefined],
+  [{ membership: 'joining' }, undefined],
+])('says whether too few hosts remain, if the disks of one are %j', (state, isForced) => {
+  const map = stripeOn(3, 2, 4, 6, 8, 10);
+  const nodes = map.nodes.map((node) => (node.host === 'h0' ? { ...node, ...state } : node));
+  const [found] = findDomainCrowding(APART, { ...map, nodes } as ClusterMap, new Set([0, 1]));
+  expect([found?.isForced, found?.unrepaired]).toEqual([isForced, 1]);
 });
 
 it('finds nothing if a shard only changes its disk', () => {

@@ -1,8 +1,10 @@
 import { itemAt, recordOf } from '../../base/collections.ts';
+import type { Notice } from '../../notices/notice.ts';
 import type { TimeBuckets } from '../buckets.ts';
 import { roundTime } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
+import { prolongedRepairNotices } from './crowding.ts';
 import type { ActualReplicaState } from './replica-truth.ts';
 
 type Span = RunRecord['durability']['spans'][number];
@@ -11,6 +13,10 @@ type Span = RunRecord['durability']['spans'][number];
 export type ReducedRedundancyTimes = ReturnType<RedundancyTracker['finish']>['redundancy'];
 
 const LEVELS = ['underReplicated', 'unavailable', 'lost'] as const;
+/** `unrepaired` goes on while rebuilt copies share a host. It gives the time to repair, and has no series or spans. */
+const TRACKS = [...LEVELS, 'unrepaired'] as const;
+
+type Track = (typeof TRACKS)[number];
 
 interface LevelTrack {
   readonly series: number[];
@@ -31,14 +37,14 @@ export class RedundancyTracker {
   readonly #truth: ActualReplicaState;
   readonly #buckets: TimeBuckets;
   readonly #durationMs: number;
-  readonly #levels: Record<(typeof LEVELS)[number], LevelTrack>;
+  readonly #levels: Record<Track, LevelTrack>;
   readonly spans = new CappedList<Span>(500);
 
   constructor(truth: ActualReplicaState, buckets: TimeBuckets, durationMs: number) {
     this.#truth = truth;
     this.#buckets = buckets;
     this.#durationMs = durationMs;
-    this.#levels = recordOf(LEVELS, () => ({
+    this.#levels = recordOf(TRACKS, () => ({
       series: buckets.zeros(),
       open: null,
       openSinceMs: 0,
@@ -54,15 +60,15 @@ export class RedundancyTracker {
   /** Updates series and spans. Call it whenever the state of a replica may have changed. */
   update(nowMs: number): void {
     const inAxis = nowMs < this.#buckets.count * this.#buckets.widthMs;
-    for (const level of LEVELS) {
+    for (const level of TRACKS) {
       const track = this.#levels[level];
-      const partitions = this.#truth[level];
+      const partitions = level === 'unrepaired' ? this.#truth.unrepaired.size : this.#truth[level];
       if (inAxis) {
         const bucket = this.#buckets.at(nowMs);
         track.series[bucket] = Math.max(track.series[bucket] ?? 0, partitions);
       }
       if (partitions > 0) {
-        track.open ??= this.#openSpan(track, level === 'underReplicated' ? 'under-replicated' : level, nowMs);
+        track.open ??= this.#openSpan(level, nowMs);
         track.open.peakPartitions = Math.max(track.open.peakPartitions, partitions);
       } else if (track.open !== null) {
         track.open.endMs = roundTime(nowMs);
@@ -85,7 +91,7 @@ export class RedundancyTracker {
   /** Closes open spans at the end of the observation, and returns series and totals. Call it once. */
   finish(observedUntilMs: number) {
     for (const track of Object.values(this.#levels)) if (track.open !== null) this.#closeSpan(track, observedUntilMs);
-    const { underReplicated, unavailable } = this.#levels;
+    const { underReplicated, unavailable, unrepaired } = this.#levels;
     return {
       durability: { ...recordOf(LEVELS, (level) => this.#levels[level].series), spans: this.spans.entries },
       redundancy: {
@@ -96,19 +102,29 @@ export class RedundancyTracker {
          */
         endedUnderReplicated: underReplicated.outlastsTraffic || unavailable.outlastsTraffic,
         endedUnavailable: unavailable.outlastsTraffic,
+        endedUnrepaired: unrepaired.outlastsTraffic || unavailable.outlastsTraffic,
         /**
          * The longest time until full redundancy, even past the end of the traffic. It is a lower bound if
-         * `stillUnderReplicated`.
+         * `stillUnrepaired`.
          */
-        longestUnderReplicatedMs: underReplicated.longestMs,
-        longestInTrafficMs: underReplicated.longestInTrafficMs,
+        longestUnrepairedMs: unrepaired.longestMs,
+        longestInTrafficMs: unrepaired.longestInTrafficMs,
         stillUnderReplicated: underReplicated.open !== null,
+        stillUnrepaired: unrepaired.open !== null,
         lostPartitions: this.#truth.withLostData,
       },
     };
   }
 
-  #openSpan(track: LevelTrack, level: Span['level'], nowMs: number): Span {
+  /** Call it after `finish`. */
+  notices(): Notice[] {
+    const { unrepaired, underReplicated } = this.#levels;
+    const repairMs = unrepaired.open === null ? (unrepaired.longestMs ?? 0) : undefined;
+    return prolongedRepairNotices(repairMs, underReplicated.longestMs ?? 0);
+  }
+
+  #openSpan(name: Track, nowMs: number): Span {
+    const track = this.#levels[name];
     // If one partition recovers at the instant at which another loses a replica, the previous span continues.
     if (track.closed !== null && track.closedMs === nowMs) {
       track.closed.endMs = null;
@@ -116,8 +132,9 @@ export class RedundancyTracker {
     }
     track.openSinceMs = nowMs;
     track.outlastsTraffic ||= nowMs >= this.#durationMs && this.#truth.hasUnreachableOwner;
+    const level = name === 'lost' || name === 'unavailable' ? name : 'under-replicated';
     const span: Span = { level, startMs: roundTime(nowMs), endMs: null, peakPartitions: 0 };
-    this.spans.add(span);
+    if (name !== 'unrepaired') this.spans.add(span);
     return span;
   }
 
@@ -126,7 +143,8 @@ export class RedundancyTracker {
     track.reducedMs += Math.max(0, Math.min(this.#durationMs, endMs) - Math.max(startMs, track.closedMs));
     track.closedMs = endMs;
     // The last write can leave a replica behind after the traffic, without any fault.
-    const isLateWrite = track === this.#levels.underReplicated && track.openSinceMs >= this.#durationMs;
+    const { underReplicated, unrepaired } = this.#levels;
+    const isLateWrite = [underReplicated, unrepaired].includes(track) && startMs >= this.#durationMs;
     track.outlastsTraffic ||= !isLateWrite && endMs >= this.#durationMs;
     track.longestInTrafficMs = Math.max(track.longestInTrafficMs, Math.min(this.#durationMs, endMs) - startMs);
     track.longestMs = Math.max(track.longestMs ?? 0, endMs - startMs);

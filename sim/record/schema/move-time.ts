@@ -33,9 +33,10 @@ export const TRANSFER_BOTTLENECKS = [
   'link',
   'uplink',
   'backfillRate',
+  'cpu',
 ] as const;
 
-export const copyingLimitSchema = z.enum([...TRANSFER_BOTTLENECKS, 'cpu', 'round-trips']);
+export const copyingLimitSchema = z.enum([...TRANSFER_BOTTLENECKS, 'round-trips']);
 
 const moveTimeBreakdownSchema = z.strictObject({
   waiting: z

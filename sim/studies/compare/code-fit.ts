@@ -47,7 +47,11 @@ function lowerRateForCode(
   ];
   const isChosen =
     (options.rate ?? options.timeScale ?? options.trace) !== undefined ||
-    paths.some((path) => ['traffic', 'traffic.rate', 'traffic.timeScale'].includes(path));
+    // The user's objective is judged at the rate that the scenario states.
+    (options.slo?.length ?? 0) > 0 ||
+    paths.some(
+      (path) => ['traffic', 'traffic.rate', 'traffic.timeScale'].includes(path) || isAtOrBelow({ path }, 'slo'),
+    );
   if (isChosen || 'loads' in traffic || traffic.rate === undefined) return UNCHANGED;
   const rate = Math.ceil(traffic.rate / dataShards);
   const lowered = warning('traffic.rate', 'rate-lowered-for-code', { from: traffic.rate, to: rate, dataShards });

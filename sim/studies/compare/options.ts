@@ -28,6 +28,8 @@ export interface ComparisonOptions
   /** The replay speed of a trace, as a time scale or as a rate; see `sim/traffic/schema.ts`. */
   readonly timeScale?: number;
   readonly rate?: number;
+  /** True in a search over the rate, which judges objectives on the log’s own sizes, but starts from any pace. */
+  readonly isSearch?: boolean;
   readonly jobs?: number;
   /** The folder of the trial cache; false turns the cache off. */
   readonly cache: string | false;

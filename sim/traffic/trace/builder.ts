@@ -1,5 +1,7 @@
+import { sumOf } from '../../base/collections.ts';
 import { isoDay } from '../../input/calendar.ts';
 import { noticeIf } from '../../input/notices.ts';
+import type { Notice } from '../../notices/notice.ts';
 import type { TraceFormat, TraceRecord } from '../readers/format.ts';
 import { operations } from '../request.ts';
 import { Column, sharedArray } from './column.ts';
@@ -140,8 +142,8 @@ export class TraceBuilder {
     const { names: keys, old } = isWhole ? { names: this.#keys } : renumberUsedNames(this.#keys, key);
     const { storedBefore, written } = readBeforeWritten(keys.length, key, kind);
     const keySizeBytes = sharedArray(Float64Array, keys.length);
+    const isAssumed = new Uint8Array(keys.length);
     let objects = 0;
-    let assumed = 0;
     for (let i = 0; i < keys.length; i++) {
       const number = old?.[i] ?? i;
       const recorded = this.#keyBytes.get(number);
@@ -149,14 +151,17 @@ export class TraceBuilder {
       keySizeBytes[i] = Math.max(recorded < 0 ? assumedBytes : recorded, this.#leastBytes.get(number));
       if (storedBefore[i] === 0 && written[i] === 0) continue;
       objects++;
-      if (recorded < 0) assumed++;
+      if (recorded < 0) isAssumed[i] = 1;
     }
+    const assumed = isAssumed.reduce((sum, each) => sum + each, 0);
+    const rangeBytes = this.#rangeBytes.length === 0 ? undefined : this.#rangeBytes.take(rows);
     for (const column of [this.#keyBytes, this.#keyBytesMs, this.#leastBytes]) column.clear();
     const facts = {
       objects: assumed,
       of: objects,
       bytes: unknownSizeBytes,
       ...(putBytes !== unknownSizeBytes && { putBytes }),
+      requestShare: assumed === 0 ? 0 : shareOfUnsized({ key, kind, rangeBytes }, isAssumed, origin.notices),
     };
     const notices = noticeIf(assumed > 0 && namedBytes === undefined, 'sizes-assumed', facts);
     const startMs = this.#startMs + this.#fromMs;
@@ -175,7 +180,7 @@ export class TraceBuilder {
       keySizeBytes,
       storedBefore,
       ...(this.#tookMs.length === 0 ? {} : { tookMs: this.#tookMs.take(rows) }),
-      ...(this.#rangeBytes.length === 0 ? {} : { rangeBytes: this.#rangeBytes.take(rows) }),
+      ...(rangeBytes && { rangeBytes }),
       ...(this.#firstByte.length === 0 ? {} : { firstByte: this.#firstByte.take(rows) }),
     };
   }
@@ -270,4 +275,26 @@ function readBeforeWritten(
     else if (written[index] === 0 && (each & MISSING) === 0) storedBefore[index] = 1;
   }
   return { storedBefore, written };
+}
+
+/** The share of the requests that read or write a whole object whose size is assumed. */
+function shareOfUnsized(
+  { key, kind, rangeBytes }: { key: Int32Array; kind: Uint8Array; rangeBytes: Float64Array | undefined },
+  isAssumed: Uint8Array,
+  notices: readonly Notice[],
+): number {
+  const counts = { get: { all: 0, unsized: 0 }, put: { all: 0, unsized: 0 } };
+  for (let i = 0; i < key.length; i++) {
+    const op = operations[(kind[i] ?? 0) % JOINED];
+    if (op !== 'get' && op !== 'put') continue;
+    counts[op].all++;
+    if ((op === 'put' || (rangeBytes?.[i] ?? -1) < 0) && isAssumed[key[i] ?? 0] === 1) counts[op].unsized++;
+  }
+  // A read that failed or was redirected has no size, and moved no object.
+  const unserved = sumOf(notices, ({ kind, facts }) =>
+    kind === 'requests-differ' && facts.how === 'unserved' ? facts.count / facts.played : 0,
+  );
+  const { get, put } = counts;
+  const shares = [(get.unsized - unserved * key.length) / Math.max(1, get.all), put.unsized / Math.max(1, put.all)];
+  return Number(Math.max(0, ...shares).toPrecision(3));
 }

@@ -1,10 +1,12 @@
+import { recordOf } from '../../base/collections.ts';
 import { SECOND_MS } from '../../base/units.ts';
 import type { TraceSpec } from '../schema.ts';
 import { TrafficError } from '../traffic-error.ts';
+import { type DeviceDemand, HardestStretchFinder, runningTotals } from './hardest-stretch.ts';
 import { msFromStart } from './log-clock.ts';
 import { measuredPart, neededUntilMs } from './measured-part.ts';
 import { scanOptionsOf } from './scan-trace.ts';
-import { busiestStretch, type Stretch, type TraceSummary } from './summarise-trace.ts';
+import { busiestStretch, COLUMNS, type Stretch, type TraceSummary } from './summarise-trace.ts';
 import { summariseTraceOnce } from './trace-cache.ts';
 
 /** Which part of a trace is replayed, how fast, and how many times: the same fields as in a scenario. */
@@ -17,19 +19,30 @@ export interface Pace {
 
 /** Steps of the binary search for a time scale. */
 const STEPS = 40;
+/** A time scale that is rounded down still gives this share of the rate that was asked for. */
+const MIN_SHARE_OF_RATE = 0.97;
 
 /** The part of a trace that may be replayed. */
 interface Bounds {
   readonly fromMs: number;
   /** Absent if the part lasts to the end of the trace. */
   readonly untilMs?: number;
-  /** True if the replay starts at the beginning of the part, and false if at its busiest stretch. */
+  /** True if the replay starts at the beginning of the part, and false if at its hardest stretch. */
   readonly startsThere: boolean;
 }
 
 interface CountedLog {
   readonly durationMs: number;
   requestsBefore(ms: number): number;
+}
+
+/** What a replay is played against. */
+export interface ReplayTarget {
+  readonly root?: string | undefined;
+  /** Rates are then those of the measured part, which may be busier or quieter than the whole. */
+  readonly warmsCaches?: boolean;
+  /** Without it, the hardest stretch is the one with the most requests. */
+  readonly demand?: DeviceDemand;
 }
 
 /** Predicts the load of a replay at any speed, for a given duration. */
@@ -39,8 +52,16 @@ export class TracePacing {
   readonly #playedMs: number;
   /** The whole log; set only if its first part warms caches. */
   readonly #splitLog: CountedLog | undefined;
+  readonly #hardest: HardestStretchFinder | undefined;
 
-  private constructor(part: TraceSummary, bounds: Bounds, playedMs: number, splitLog: CountedLog | undefined) {
+  private constructor(
+    part: TraceSummary,
+    bounds: Bounds,
+    playedMs: number,
+    splitLog: CountedLog | undefined,
+    demand: DeviceDemand | undefined,
+  ) {
+    this.#hardest = demand && !bounds.startsThere ? new HardestStretchFinder(part, demand) : undefined;
     this.#splitLog = splitLog;
     this.#part = part;
     this.#bounds = bounds;
@@ -50,10 +71,10 @@ export class TracePacing {
   /**
    * Reads the trace once.
    *
-   * @param warmsCaches - Rates are then those of the measured part, which may be busier or quieter than the whole.
    * @throws TrafficError if it can't be read, or has no request from `from` to `until`
    */
-  static async of(spec: TraceSpec, playedMs: number, root?: string, warmsCaches = false): Promise<TracePacing> {
+  static async of(spec: TraceSpec, playedMs: number, target: ReplayTarget = {}): Promise<TracePacing> {
+    const { root, warmsCaches = false, demand } = target;
     const { trace: path, from, until } = spec;
     const summary = await summariseTraceOnce(path, scanOptionsOf(spec, root));
     const recording = { path, root, startMs: summary.startMs, durationMs: summary.durationMs, date: summary.date };
@@ -73,6 +94,7 @@ export class TracePacing {
       bounds,
       playedMs,
       warmsCaches && playedMs < Infinity ? countedLog(summary) : undefined,
+      demand,
     );
   }
 
@@ -102,7 +124,17 @@ export class TracePacing {
       return truncateToThreeDigits((perS * this.#part.durationMs) / (this.#part.count * SECOND_MS));
     let most = this.once;
     for (let step = 0; step < STEPS && this.perS(most) < perS; step++) most *= 2;
-    return truncateToThreeDigits(bisect(0, most, (timeScale) => this.perS(timeScale) >= perS));
+    const exact = bisect(0, most, (timeScale) => this.perS(timeScale) >= perS);
+    const readable = truncateToThreeDigits(exact);
+    // At the lower speed, a stretch with far fewer requests may be the hardest.
+    return this.perS(readable) >= MIN_SHARE_OF_RATE * perS ? readable : exact;
+  }
+
+  /** The share of the played requests that are gets, or puts. */
+  shareOf(column: 'requests' | 'gets' | 'puts', timeScale: number): number {
+    const { fromMs, untilMs } = this.#stretch(timeScale);
+    const { count, rate } = partOf(this.#part, fromMs, untilMs);
+    return count === 0 ? 0 : rate[column].reduce((sum, requests) => sum + requests, 0) / count;
   }
 
   /** The highest time scale, up to `timeScale`, at which no second has more than `mostPerS` requests. */
@@ -122,6 +154,11 @@ export class TracePacing {
     };
   }
 
+  /** By how much the replay must start later, so that a burst at the start of the log is past the warm-up. */
+  delayMs(timeScale: number): number {
+    return Math.ceil(Math.max(0, -(this.#hardest?.startMs(timeScale, this.#playedMs) ?? 0)) / timeScale);
+  }
+
   #measuredPerS({ durationMs, requestsBefore }: CountedLog, timeScale: number): number {
     const { from, until = Infinity } = this.at(timeScale);
     const recordedMs = timeScale * this.#playedMs;
@@ -136,15 +173,16 @@ export class TracePacing {
 
   #stretch(timeScale: number): Stretch {
     const lengthMs = timeScale * this.#playedMs;
-    if (!this.#bounds.startsThere) return busiestStretch(this.#part, lengthMs);
-    return { fromMs: 0, untilMs: lengthMs, requests: partOf(this.#part, 0, lengthMs).count };
+    if (!this.#bounds.startsThere && this.#hardest === undefined) return busiestStretch(this.#part, lengthMs);
+    const fromMs = Math.max(0, this.#hardest?.startMs(timeScale, this.#playedMs) ?? 0);
+    const untilMs = fromMs + lengthMs;
+    return { fromMs, untilMs, requests: partOf(this.#part, fromMs, untilMs).count };
   }
 }
 
 /** A bin that is cut counts in proportion. */
 function countedLog({ count, durationMs, rate: { binMs, fromMs, requests } }: TraceSummary): CountedLog {
-  const before = new Float64Array(requests.length + 1);
-  for (const [bin, each] of requests.entries()) before[bin + 1] = (before[bin] ?? 0) + each;
+  const before = runningTotals(requests);
   return {
     durationMs,
     requestsBefore(ms) {
@@ -163,22 +201,27 @@ function formatMoment(moment: number | string): string {
 /** The summary of a part of the trace. A bin that is cut counts in proportion. */
 function partOf(summary: TraceSummary, fromMs: number, untilMs: number): TraceSummary {
   if (fromMs <= 0 && untilMs >= summary.durationMs) return summary;
-  const { binMs, fromMs: binsFromMs, requests } = summary.rate;
+  const { binMs, fromMs: binsFromMs } = summary.rate;
   const first = Math.floor((fromMs - binsFromMs) / binMs);
-  const bins = requests.slice(first, Math.max(first, Math.ceil((untilMs - binsFromMs) / binMs)));
+  const end = Math.max(first, Math.ceil((untilMs - binsFromMs) / binMs));
   const startMs = binsFromMs + first * binMs;
-  const inside = bins.map((count, i) => {
-    const binFromMs = startMs + i * binMs;
-    return (count * (Math.min(untilMs, binFromMs + binMs) - Math.max(fromMs, binFromMs))) / binMs;
+  const inside = recordOf(COLUMNS, (column) => {
+    const bins = summary.rate[column].slice(first, end);
+    // Only the first and the last bin can be cut.
+    for (const i of new Set([0, bins.length - 1])) {
+      const binFromMs = startMs + i * binMs;
+      bins[i] = ((bins[i] ?? 0) * (Math.min(untilMs, binFromMs + binMs) - Math.max(fromMs, binFromMs))) / binMs;
+    }
+    return bins;
   });
-  const count = inside.reduce((sum, requests) => sum + requests, 0);
+  const count = inside.requests.reduce((sum, requests) => sum + requests, 0);
   return {
     ...summary,
     count,
     bytes: (summary.bytes / summary.count) * count,
     startMs: summary.startMs + fromMs,
     durationMs: Math.max(0, untilMs - fromMs),
-    rate: { binMs, fromMs: startMs - fromMs, requests: inside },
+    rate: { binMs, fromMs: startMs - fromMs, ...inside },
   };
 }
 

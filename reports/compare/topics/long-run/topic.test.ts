@@ -149,7 +149,7 @@ describe('the answer of a long run', () => {
       const assumed = { ...healed.longRun.assumed, movedBlockBytes: { least, most } };
       return { ...healed, longRun: { ...healed.longRun, assumed } };
     };
-    expect(describeAssumptions(healed.longRun)).toContain('full blocks of 8.39 MB');
+    expect(describeAssumptions(healed.longRun)).toContain('blocks of 8.39 MB on average');
     expect(describeAssumptions(moving(64_000, 64_001).longRun)).toMatch(/in their own size, so 64 kB(?! to)/);
     expect(describeAssumptions(moving(64_000, 8e6).longRun)).toContain('in their own size, so 64 kB to 8 MB');
   });

@@ -18,6 +18,7 @@ const finding = defineFindings<ProblemFacts>({
   outage: { label: 'harm', format: describeOutage },
   'data-unreadable': { label: 'harm', format: describeUnreadableData },
   'no-room': { label: 'alarm', format: describeLackOfRoom },
+  'too-few-hosts': { label: 'alarm', format: describeLackOfHosts },
   'requests-failed': { label: 'harm', format: (facts) => withEvent(describeFailedRequests(facts), facts) },
   'requests-slow': { label: 'harm', format: (facts) => withEvent(describeSlowRequests(facts), facts) },
   'last-copy': { label: 'harm', format: describeLastCopy },
@@ -48,6 +49,10 @@ export function formatRunTime(atMs: number): string {
 export function describeLackOfRoom({ isSure, fullAtMs }: ProblemFacts['no-room']): string {
   if (fullAtMs === undefined) return `the data ${isSure ? 'does' : 'may'} not fit`;
   return `a disk ${isSure ? 'is' : 'may be'} full ${formatRunTime(fullAtMs)}`;
+}
+
+export function describeLackOfHosts({ isSure }: ProblemFacts['too-few-hosts']): string {
+  return `too few hosts ${isSure ? '' : 'may '}remain to keep the copies apart`;
 }
 
 export function describeLastCopy({ bytes, forMs, isCoded }: ProblemFacts['last-copy']): string {

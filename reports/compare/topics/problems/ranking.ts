@@ -7,10 +7,12 @@ import {
   readBuiltInFigure,
   requestScopeOf,
 } from '../../../../sim/record/schema.ts';
+import { hasRebuiltOnSharedHosts, lacksHosts } from '../../statistics/crowding.ts';
 import { isMetOnEverySeed } from '../../statistics/failures.ts';
 import type { TimeSpan } from '../../statistics/harm/incident.ts';
 import { doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
 import { failedReadsIn, harmedRequests, isHarmedRequestsFigure } from '../../statistics/harmed-requests.ts';
+import { isHeldByCapacity } from '../../statistics/kept-data.ts';
 import { findLastCopy, findLongRunFailure, type LastCopy } from '../../statistics/long-run-ending.ts';
 import { longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
 import { type EventRow, worstLatencyOf } from '../events/rows.ts';
@@ -50,6 +52,7 @@ export interface ProblemFacts {
   };
   /** The data does not fit, or a disk is full for good from `fullAtMs`. */
   'no-room': { readonly isSure: boolean; readonly fullAtMs: number | undefined };
+  'too-few-hosts': { readonly isSure: boolean };
   /** A long run counts no requests, so it gives `worstShare` instead. */
   'requests-failed': SeedCount &
     DuringEvent & {
@@ -70,8 +73,8 @@ export type Problem<Kind extends keyof ProblemFacts = keyof ProblemFacts> = {
 }[Kind];
 
 /**
- * Ranks what happened: data lost, data unreadable, no room, failed requests, slow requests, last copies, work
- * unfinished.
+ * Ranks what happened: data lost, data unreadable, no room or too few hosts, failed requests, slow requests, last
+ * copies, work unfinished.
  */
 export function rankProblems(variant: string, compared: DecidedComparison): Problem[] {
   const runs = compared.records.filter((record) => record.variant.name === variant);
@@ -161,8 +164,11 @@ function findLackOfRoom(variant: string, runs: readonly RunRecord[]): Problem | 
   const seeds = longRunRecords(runs);
   const worst = pickWorstRun(seeds, [variant]);
   const { kind, isSure = false } = (worst && findLongRunFailure(worst, seeds)) ?? {};
-  if (kind !== 'misfit' && kind !== 'full') return undefined;
-  return { kind: 'no-room', isSure, fullAtMs: kind === 'full' ? worst?.longRun.firstFull?.atMs : undefined };
+  if (kind === 'misfit' || kind === 'full')
+    return { kind: 'no-room', isSure, fullAtMs: kind === 'full' ? worst?.longRun.firstFull?.atMs : undefined };
+  if (runs.some(isHeldByCapacity))
+    return { kind: 'no-room', isSure: runs.every(isHeldByCapacity), fullAtMs: undefined };
+  return runs.some(lacksHosts) ? { kind: 'too-few-hosts', isSure: runs.every(lacksHosts) } : undefined;
 }
 
 /** Names no event if clients fare worse at a calm time, such as a peak of the traffic. */
@@ -269,8 +275,9 @@ function countSlowRequests(variant: string, runs: readonly RunRecord[], compared
 }
 
 function findUnfinishedRepair(runs: readonly RunRecord[]): Problem | undefined {
-  const seeds = countSeeds(runs, ({ durability: { spans } }) =>
-    spans.some(({ level, endMs }) => level === 'under-replicated' && endMs === null),
-  );
+  const lacksCopy = ({ durability: { spans } }: RunRecord) =>
+    spans.some(({ level, endMs }) => level === 'under-replicated' && endMs === null);
+  // The answer of a long run says so itself.
+  const seeds = countSeeds(runs, (run) => lacksCopy(run) || (!run.longRun && hasRebuiltOnSharedHosts(run)));
   return seeds && { kind: 'under-replicated', ...seeds };
 }

@@ -24,9 +24,10 @@ const rack =
   layOutClusterNodes(smallCluster({ zones: ['a', 'b', 'c'] })).find(({ role }) => role === 'gateway')?.rack ?? '';
 
 /** A disk that needs 10 ms for 1 MB, besides 10 ms to seek, 5 ms to append or 20 ms to sync. */
-function node(id: string, { zone = 'a', host = id, slowdown = 1, cacheBytes = 0, queueDepth = 1 } = {}) {
+function node(id: string, { zone = 'a', host = id, slowdown = 1, cacheBytes = 0, queueDepth = 1, cpuMs = 1 } = {}) {
   const spec = { bandwidthBytesPerS: 100 * MB, seekMs: 10, appendMs: 5, syncMs: 20, queueDepth, cacheBytes };
-  return { slowdown, disk: partial<LongRunDisk>({ id, name: id, host, zone, rack, spec }) };
+  const cpu = { cores: 2, speed: 1, costs: { default: { kind: 'fixed', meanMs: cpuMs } } } as const;
+  return { slowdown, disk: partial<LongRunDisk>({ id, name: id, host, zone, rack, spec, cpu }) };
 }
 
 const nameOf = ({ kind, direction, name }: { kind: string; direction: string | undefined; name: string }) =>
@@ -38,6 +39,10 @@ describe('a transfer', () => {
     Object.fromEntries(
       hardware.path([from], to, MB).map(({ resource, factor }) => [nameOf(resource), roundValue(1_000 * MB * factor)]),
     );
+
+  it('needs the sender’s processors if they are slower than its disk', () => {
+    expect(busyMs(hardwareWith(), node('from', { cpuMs: 50 }))).toMatchObject({ 'cpu from': 25, 'disk from': 20 });
+  });
 
   it('needs links only between hosts, and uplinks only between racks', () => {
     const disks = { 'disk to': 15, 'disk from': 20 };

@@ -31,11 +31,11 @@ export interface ClientBounds {
 const NO_SYNC: Operation = { busyS: 0, latencyS: 0 };
 
 /**
- * A resource that transfers share: a disk, a disk's backfill rate, or one direction of a link. Its capacity is measured
- * in busy seconds per second.
+ * A resource that transfers share: a disk, its backfill rate or processors, or one direction of a link. Its capacity is
+ * measured in busy seconds per second.
  */
 export class SharedResource {
-  readonly kind: 'disk' | 'link' | 'uplink' | 'backfillRate';
+  readonly kind: 'disk' | 'link' | 'uplink' | 'backfillRate' | 'cpu';
   readonly name: string;
   readonly direction: 'in' | 'out' | undefined;
   /** The reads that another replica could spare it. */
@@ -58,6 +58,11 @@ export class SharedResource {
     this.direction = direction;
     this.kind = kind;
     this.name = name;
+  }
+
+  /** False for a mere ceiling on the transfers' rate, whose clients and queue are not modelled. */
+  get hasQueue(): boolean {
+    return this.kind !== 'backfillRate' && this.kind !== 'cpu';
   }
 
   /** The share of its time that the clients alone ask for; above 1 if they overload it. */

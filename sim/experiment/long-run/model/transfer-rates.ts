@@ -37,7 +37,6 @@ function copyingOn(transfers: readonly Transfer[], rates: readonly FlowRate<Shar
   const shares = new Map<SharedResource, number>();
   for (const [i, { loads }] of transfers.entries())
     for (const { resource, factor } of loads)
-      if (resource.kind !== 'backfillRate')
-        shares.set(resource, (shares.get(resource) ?? 0) + factor * itemAt(rates, i).bytesPerS);
+      if (resource.hasQueue) shares.set(resource, (shares.get(resource) ?? 0) + factor * itemAt(rates, i).bytesPerS);
   return shares;
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { blockBytesOf } from '../../cluster/settings.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { MB, smallCluster } from '../testdata/made-up.ts';
-import { fillerObjects } from './filler.ts';
+import { fillerObjects, paceOfTransfers } from './filler.ts';
 
 const cluster = smallCluster({ settings: { metadata: { transfers: { bytesPerSecond: 20 * MB } } } });
 const BLOCK = blockBytesOf(cluster);
@@ -34,4 +34,19 @@ it('keeps a catch-up busy throughout if it has missed more, or if nothing is mea
 
 it('lets 50,000 larger blocks stand for more tiny ones', () => {
   expect(filled([{ missed: { bytes: 60 * MB, pieceBytes: 1 } }])).toMatchObject({ count: 50_001, sizeBytes: 200 });
+});
+
+const SMALL = { ...cluster, meanBlockBytes: 1_000 };
+
+it('keeps the small blocks of a hard disk, however many they are', () => {
+  const onDisks = new Array(30).fill({ topBytesPerS: 200_000 });
+  expect(filled(onDisks, 2_000, SMALL)).toMatchObject({ count: 2_001, sizeBytes: 1_000 });
+});
+
+it('lets larger blocks stand for those of flash, at the pace of the small ones', () => {
+  const onFlash = { topBytesPerS: 20 * MB };
+  expect(filled([onFlash], 2_000, SMALL)).toMatchObject({ count: 50_001, sizeBytes: 4_000 });
+  const transfers = [2 * MB, 4 * MB].map((bytesPerS) => ({ partition: 0, from: 'b', to: 'a', bytesPerS, ...onFlash }));
+  expect(paceOfTransfers(SMALL, { owners: [], down: [], transfers })).toBe(3 * MB);
+  expect(paceOfTransfers(cluster, { owners: [], down: [], transfers })).toBeUndefined();
 });

@@ -26,6 +26,7 @@ const FEATURES: Needs = {
   'cluster.data.cacheMaxObjectBytes': ['read-cache'],
   'cluster.data.cacheCoalescesMisses': ['read-cache'],
   'cluster.data.cacheSurvivesRestart': ['read-cache'],
+  'cluster.meanBlockBytes': ['long-run'],
   'cluster.settings.gateway.shardReads': ['erasure-code', 'gets'],
 };
 

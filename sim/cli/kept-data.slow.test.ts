@@ -1,0 +1,150 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { RunRecord } from '../record/schema.ts';
+import { evenkeel } from '../testdata/command-line.ts';
+import { folderForTest } from '../testdata/folders.ts';
+
+/** What the exit code and the headline say of data that is lost, lacks room, or shares hosts, in both engines. */
+
+async function play(scenario: object, ...options: string[]) {
+  const out = folderForTest();
+  const file = join(out, 's.json');
+  writeFileSync(file, JSON.stringify({ seeds: 1, ...scenario }));
+  const junit = join(out, 'junit.xml');
+  const words = ['--jobs', '1', '--no-causes', '--json', '--out', out, '--junit', junit, ...options];
+  const { code, stdout, stderr } = await evenkeel('compare', file, ...words);
+  expect(stdout, stderr).not.toBe('');
+  const { headline, answer, scorecard, folder, comparison } = JSON.parse(stdout);
+  const record: RunRecord = JSON.parse(readFileSync(join(folder, comparison.trials[0].file), 'utf8'));
+  const failsData = /name="data"[^>]*>\s*<failure/.test(readFileSync(junit, 'utf8'));
+  return { code, headline, answer, scorecard, record, failsData, repair: record.figures['timeToFullRedundancyMs'] };
+}
+
+const ENGINES = {
+  ordinary: {
+    unit: 's',
+    unitMs: 1_000,
+    scenario: { duration: '14s', traffic: { rate: 10, sizes: '1MB', keys: { count: 105 } } },
+    cluster: { partitions: 16, settings: { metadata: { replaceAfterMs: '2s' } } },
+    disk: { kind: 'ssd', capacity: '100MB' },
+  },
+  long: {
+    unit: 'h',
+    unitMs: 3_600_000,
+    scenario: { duration: '14h', traffic: { rate: 2 } },
+    cluster: { partitions: 16, stored: '315GB' },
+    disk: { kind: 'ssd', capacity: '100GB' },
+  },
+};
+
+describe.each(Object.entries(ENGINES))('in the %s engine', (_, { unit, unitMs, scenario, cluster, disk }) => {
+  const lose = (target: unknown, kind = 'crash') => ({
+    kind,
+    target,
+    at: `1${unit}`,
+    ...(kind === 'crash' && { mode: 'machine' }),
+  });
+  const on = (data: object, faults: object[], more = {}) => ({
+    ...scenario,
+    cluster: { ...cluster, zones: 1, data: { disk, ...data }, ...more },
+    faults,
+  });
+  const HOSTS = { hosts: 3, disksPerHost: 3 };
+
+  it('says that too few hosts remain, and never ends the repair', async () => {
+    const { code, headline, repair, record, failsData } = await play(on(HOSTS, [lose('host-3')]));
+    expect([code, headline, failsData]).toEqual([1, 'Too few hosts remain to keep the copies apart', true]);
+    expect(repair).toMatchObject({ atLeast: true, why: 'rebuilt copies share a host' });
+    expect(record.crowding).toMatchObject([{ level: 'host', unrepaired: 16, isForced: true }]);
+  });
+
+  it('ends the repair once a new host has the copies', async () => {
+    const join = { kind: 'add-nodes', hosts: 1, at: `9${unit}` };
+    const { code, repair, record } = await play(on(HOSTS, [lose('host-3'), join]));
+    expect([code, repair?.atLeast]).toEqual([0, undefined]);
+    expect(repair?.value).toBeGreaterThan(8 * unitMs);
+    expect(repair?.value).toBeLessThan(13 * unitMs);
+    expect(record.notices?.map(({ kind }) => kind)).toContain('repair-prolonged');
+  });
+
+  it('does not blame the number of hosts if the rebalancer leaves the copies together', async () => {
+    const join = { kind: 'add-nodes', hosts: 1, at: `9${unit}` };
+    const { headline, repair } = await play(on(HOSTS, [lose('host-3'), join], { rebalancer: 'none' }));
+    expect(headline).not.toMatch(/too few hosts|is back/i);
+    expect(repair?.atLeast).toBe(true);
+  });
+
+  it('counts shards as apart if no host has more than one had at the start', async () => {
+    const { code, repair, record } = await play(on({ hosts: 4, disksPerHost: 3 }, [lose('host-3')], { code: '4+2' }));
+    expect([code, repair?.atLeast, record.crowding]).toEqual([0, undefined, undefined]);
+    expect(record.notices?.map(({ kind }) => kind)).not.toContain('repair-prolonged');
+  });
+
+  it('rules out a variant with too few hosts, and passes for the other', async () => {
+    const variants = { three: {}, four: { cluster: { data: { hosts: 4 } } } };
+    const { code, scorecard } = await play({ ...on(HOSTS, [lose('host-3')]), variants, slo: { availability: '50%' } });
+    expect([code, scorecard.fitness.fit]).toEqual([0, ['four']]);
+  });
+
+  it.each(['crash', 'drain'])('exits with 1 if the data of a %s does not fit', async (kind) => {
+    const { code, headline, failsData } = await play(on({ count: 4 }, [lose('data-3', kind)]));
+    expect([code, headline, failsData]).toEqual([1, 'The data does not fit', true]);
+  });
+
+  it('exits with 1 if data is lost, unless an objective or `expect` allows that', async () => {
+    const lossy = on({ count: 6 }, [lose(['data-1', 'data-2', 'data-3'], 'wipe-disk')], { replication: 2 });
+    expect(await play(lossy)).toMatchObject({ code: 1, failsData: true });
+    expect(await play(lossy, '--slo', 'availability=1%')).toMatchObject({ code: 1 });
+    expect(await play(lossy, '--slo', 'lostPartitions=16')).toMatchObject({ code: 0, failsData: false });
+    const variants = { loss: { expect: { figures: { lostPartitions: { min: 1 } } } } };
+    expect(await play({ ...lossy, variants })).toMatchObject({ code: 0, failsData: false });
+  });
+});
+
+it('takes a disk that fills by growth for no misfit, unless a repair then lacks room', async () => {
+  const { cluster, disk } = ENGINES.long;
+  const growing = {
+    duration: '2d',
+    cluster: { ...cluster, zones: 1, data: { count: 4, disk } },
+    traffic: { rate: 2, sizes: '1MB', mix: { get: 1, insert: 1 } },
+  };
+  expect(await play(growing)).toMatchObject({ code: 0, headline: expect.stringContaining('full') });
+  const faults = [{ kind: 'crash', mode: 'machine', target: 'data-3', at: '1h' }];
+  expect(await play({ ...growing, faults })).toMatchObject({ code: 1 });
+});
+
+it('repairs small objects as slowly as blocks of their size, and names that size', async () => {
+  const scenario = {
+    duration: '6s',
+    cluster: { zones: 1, partitions: 16, stored: '60GB', data: { count: 5, disk: { kind: 'hdd', capacity: '1TB' } } },
+    traffic: { rate: 20, sizes: '64KiB' },
+    faults: [{ kind: 'crash', mode: 'machine', target: 'data-3', at: '1s' }],
+  };
+  const small = await play(scenario);
+  const cut = await play(scenario, '--set', 'cluster.settings.client.blockBytes=64KiB');
+  const full = await play({ ...scenario, traffic: { rate: 20 } });
+  expect(small.repair?.value).toBe(cut.repair?.value);
+  expect(small.repair?.value).toBeGreaterThan(2 * (full.repair?.value ?? Infinity));
+  const setupOf = ({ answer }: typeof small) => answer.lines.at(-1).text.replace(/\s/g, ' ');
+  expect(setupOf(small)).toContain('(60 GB raw) in 64 KiB blocks');
+  expect(setupOf(full)).toContain('8 MiB blocks (cluster.meanBlockBytes)');
+});
+
+it('copies small objects from flash no faster than the processors allow, in both engines', async () => {
+  const scenario = {
+    duration: '6s',
+    cluster: {
+      zones: 1,
+      partitions: 16,
+      data: { count: 5, disk: { kind: 'nvme', capacity: '1TB' }, cpu: { cores: 1, speed: 0.2 } },
+      settings: { metadata: { replaceAfterMs: '1s' } },
+    },
+    traffic: { rate: 20, sizes: '1KiB', keys: { count: 20_000 } },
+    faults: [{ kind: 'crash', mode: 'machine', target: 'data-3', at: '500ms' }],
+  };
+  const ordinary = await play(scenario);
+  const long = await play(scenario, '--set', 'cluster.stored=61.44MB');
+  expect((long.repair?.value ?? 0) / (ordinary.repair?.value ?? 1)).toBeCloseTo(1, 0.6);
+  expect(JSON.stringify(long.answer.lines)).toContain('limited by the processors');
+});
