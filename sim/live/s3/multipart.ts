@@ -5,6 +5,7 @@ import type { ByteRange } from '../../store/messages/block.ts';
 import type { ListEntry } from '../../store/messages/metadata.ts';
 import { type Attributes, MAX_COMPOSED_BLOCKS, type ObjectVersion } from '../../store/model.ts';
 import { attribute, checksumElement, etagOf, LISTED, metadataIn, metadataOf, modifiedOf, OWNER } from './attributes.ts';
+import { keepInBucket } from './bucket-mark.ts';
 import type { Call } from './call.ts';
 import { CHECKSUM_ALGORITHM, CHECKSUM_TYPE, CHECKSUMS } from './checksums.ts';
 import { retryConflicts, unquoted, writeIfAllowed } from './conditions.ts';
@@ -271,6 +272,8 @@ async function completedBefore({ store, request }: Call, etag: string): Promise<
     throw noSuchUpload(request);
   const completed = { attributes: object.attributes ?? {}, sizeBytes: object.sizeBytes };
   checkDeclared(request, completed);
+  // The first completion may have crashed before it got this far.
+  await keepInBucket(store, request, object.generation);
   return completed;
 }
 

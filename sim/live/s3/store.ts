@@ -126,6 +126,11 @@ export class Store {
   }
 }
 
+/** The condition that an object is still of this generation; 0 stands for no object. */
+export function ifStill(generation: number): Condition {
+  return { kind: 'if-generation', generation };
+}
+
 /** The last key or common prefix of a page; undefined if no page follows. */
 export function nextMarker({ entries, prefixes, next }: S3ListPage): string | undefined {
   return next === undefined ? undefined : [entries.at(-1)?.key ?? '', prefixes.at(-1) ?? ''].sort()[1];
