@@ -6,7 +6,6 @@ import { fieldsOf } from './shared/fields.ts';
 import { checkerNamed } from './shared/probes.ts';
 import { isEmpty, type Tail, tailOf } from './shared/tail.ts';
 import { Tokens } from './shared/tokens.ts';
-import type { Unread } from './shared/vocabulary.ts';
 
 /**
  * Common Log Format of web servers, and Combined, which adds referrer and agent. Apache's vhost formats put the site
@@ -67,7 +66,7 @@ class CommonLineReader implements LineReader {
     return distinctNotices([...this.#tails.values()].flatMap(({ notices }) => notices));
   }
 
-  unread(): readonly Unread[] {
+  unread(): readonly string[] {
     return Array.from(this.#tails.values(), ({ unread }) => unread).flat();
   }
 

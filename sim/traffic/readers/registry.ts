@@ -137,8 +137,11 @@ export function unknownFormat(lines: readonly string[]): string {
     return 'its first lines are numbers in no known format; begin it with a line that names them, such as time,key,size,op';
   if (lines.some((line) => MINIO_TEXT.test(line)))
     return 'looks like the text output of mc admin trace; print it again with --json';
-  const accepted = traceFormats.map((format) => `${format.name} (${format.title})`).join(', ');
-  return `its first lines fit no known format; accepted: ${accepted}`;
+  return (
+    'its first lines fit no known format; accepted: the usual logs of servers, proxies, stores and load tests, or a ' +
+    'table with a header such as time,key,size,op. For a format of your own, pass nginx’s log_format or Apache’s ' +
+    'LogFormat, as in --format \'$remote_addr [$time_local] "$request" $status $body_bytes_sent\''
+  );
 }
 
 const NUMBERS = /^[-+\d.,;\s]+$/;

@@ -105,7 +105,7 @@ it.each([
   [['{"key":"a","size":5}'], /its header has no column time/],
   [['1715601600 1001 4096 0'], /names them, such as time,key,size,op/],
   [['2024-05-13T08:15:00.123 [200 OK] s3.GetObject h:9000/a/b 192.0.2.7 1.2ms'], /again with --json/],
-  [['some words'], /fit no known format; accepted: common-log/],
+  [['some words'], /fit no known format; accepted: .*log_format/],
 ])('the error for an unknown format says what is missing (%#)', (lines, complaint) => {
   expect(formatOf(lines)).toBeUndefined();
   expect(unknownFormat(lines)).toMatch(complaint);

@@ -7,6 +7,16 @@ import { folderForTest } from '../../testdata/folders.ts';
 import { scanTrace } from './scan-trace.ts';
 
 const LONG = 'MARK0123456789abcdef';
+const TOKEN = 'q7Lm2Xc9Vb4Nn8Kj1Hg5Fd3Sa6';
+const JWT = 'eyJhbGciOiJub25lIn0.eyJhIjoxfQ.';
+const READABLE = [
+  '/Photos/3f9a1c07-52be-4d1a-9c3e-7b20d4e6f881',
+  '/Photos/3F9A1C07-52BE-4D1A-9C3E-7B20D4E6F881',
+  '/Blobs/Photo-9f86d081884c7d659a2feaa0c55ad015a3bf4f1b.jpg',
+  '/b/Quarterly_Report_2026_Final.pdf',
+  '/b/AbstractSingletonProxyFactoryBean.class',
+  '/b/IMG_20260301_101530123_HDR.jpeg',
+];
 const digest = (text: string) => createHash('sha256').update(text).digest('hex').slice(0, 12);
 const common = (url: string, method = 'GET', tail = '') =>
   `192.0.2.7 - - [13/May/2024:08:15:00 +0000] "${method} ${url} HTTP/1.1" 200 900 "-" "curl/8.5"${tail}`;
@@ -22,10 +32,20 @@ async function scan(...lines: string[]) {
 describe('the key of a logged URL', () => {
   it.each([
     ['/b/a?id=42&token=x', `/b/a?id=42&token=${digest('x')}`],
-    ...['API_Key', 'secret', 'PASSWD', 'oauth', 'Sig2', 'sessionid', '%74oken'].map((name) => [
-      `/b/a?${name}=x`,
-      `/b/a?${name}=${digest('x')}`,
-    ]),
+    ...[
+      'API_Key',
+      'secret',
+      'PASSWD',
+      'oauth',
+      'Sig2',
+      'sessionid',
+      '%74oken',
+      'pwd',
+      'user_pw',
+      'OTP',
+      'pin',
+      'code',
+    ].map((name) => [`/b/a?${name}=x`, `/b/a?${name}=${digest('x')}`]),
     [`/b/a?v=${LONG}`, `/b/a?v=${digest(LONG)}`],
     [`/b/a?${LONG}`, `/b/a?${digest(LONG)}`],
     [`/b/a?${LONG}==`, `/b/a?${digest(`${LONG}==`)}`],
@@ -39,6 +59,10 @@ describe('the key of a logged URL', () => {
     ['/b/a%20%1b%0A%EF%BF%BF', '/b/a %1B%0A%EF%BF%BF'],
     [`/b/user%23${LONG}`, `/b/user#${LONG}`],
     ...[`/b/a?v=${LONG.slice(1)}`, '/b/a?token=', '/b/a?mail=a@b.c', '/b/key=1/logo@2x/a'].map((url) => [url, url]),
+    ...['/b/a?spin=1&zip_code=2&pwned=3', ...READABLE].map((url) => [url, url]),
+    [`/reset/${TOKEN}/form`, `/reset/q7Lm2Xc9~${digest(TOKEN)}/form`],
+    [`/b/${JWT}`, `/b/eyJhbGci~${digest(JWT)}`],
+    [`/b/a?token=${TOKEN}`, `/b/a?token=${digest(TOKEN)}`],
   ])('%s is %s', async (url = '', key) => {
     expect((await scan(common(url))).keys).toEqual([key]);
   });
@@ -51,6 +75,12 @@ describe('the key of a logged URL', () => {
   it('joins the parts of an upload by its long id', async () => {
     const part = (number: number) => common(`/b/a?partNumber=${number}&uploadId=${LONG}`, 'PUT');
     expect((await scan(part(1), part(2), common(`/b/a?uploadId=${LONG}`, 'POST'))).keys).toEqual(['/b/a']);
+  });
+
+  it('shortens a token in a column of keys too, and keeps different tokens apart', async () => {
+    const tokens = [TOKEN, `${TOKEN}a`];
+    const { keys } = await scan('time,key', ...tokens.map((token) => `1,${token}`));
+    expect(keys).toEqual(tokens.map((token) => `q7Lm2Xc9~${digest(token)}`));
   });
 
   it('leaves the names of objects alone', async () => {

@@ -150,8 +150,11 @@ function partOf(trace: Pass, fromMs: number, durationMs: number, maxRequests = I
   const used = new Map<number, { readonly index: number; readonly exists: boolean; readonly isPut: boolean }>();
   const key = Uint32Array.from(pick(trace.key), (old, i) => {
     const exists = trace.storedBefore[old] === 1 || (trace.firstPuts[old] ?? Infinity) < first;
-    const entry = used.get(old) ?? { index: used.size, exists, isPut: operations[op[i] ?? 0] === 'put' };
-    used.set(old, entry);
+    const entry = used.getOrInsertComputed(old, () => ({
+      index: used.size,
+      exists,
+      isPut: operations[op[i] ?? 0] === 'put',
+    }));
     return entry.index;
   });
   return {

@@ -1,4 +1,3 @@
-import { showLogged } from '../../../input/fields.ts';
 import type { TimeUnit } from '../../../input/moments.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import { plainTitle } from '../../../input/table.ts';
@@ -95,8 +94,8 @@ class JmeterReader implements LineReader {
   /** The same samples by thread and label. Threads of several machines have the same names. */
   readonly #namesakes = new Map<string, Sample[]>();
   readonly #hasUrls: boolean;
-  readonly #leftOut = { count: 0, example: '' };
   readonly #assumed = { gets: 0, puts: 0 };
+  #leftOut = 0;
   #isAggregated = false;
 
   constructor(first: readonly string[], unit: TimeUnit | undefined) {
@@ -112,7 +111,7 @@ class JmeterReader implements LineReader {
     const row = this.#layout.read(line);
     if (row === undefined) return false;
     const sample = this.#sampleOf(row);
-    if (sample === undefined) this.#leaveOut(row('label'));
+    if (sample === undefined) this.#leftOut++;
     else this.#hold(sample);
     return this.#held.length > MAX_HELD_SAMPLES && this.#release(request);
   }
@@ -131,7 +130,7 @@ class JmeterReader implements LineReader {
     return [
       ...noticeIf(!this.#hasUrls, 'labels-as-keys', {}),
       ...noticeIf(gets + puts > 0, 'methods-assumed', { gets, puts, bytes: MAX_HEADER_BYTES }),
-      ...noticeIf(this.#leftOut.count > 0, 'lines-without-request', { ...this.#leftOut }),
+      ...noticeIf(this.#leftOut > 0, 'lines-without-request', { count: this.#leftOut }),
     ];
   }
 
@@ -161,7 +160,7 @@ class JmeterReader implements LineReader {
     const parent = whole === undefined ? undefined : this.#parentOf(request, whole, part === '0');
     if (parent?.hasParts === false) {
       parent.hasParts = true;
-      this.#leaveOut(parent.label);
+      this.#leftOut++;
     }
     const isFollowUp = parent !== undefined && (parent.isFollowUp || part !== '0');
     const named = isFollowUp ? 'GET' : row('method').toUpperCase() || METHOD_IN_LABEL.exec(label)?.[0];
@@ -199,9 +198,5 @@ class JmeterReader implements LineReader {
     Object.assign(request, sample.request);
     if (sample.isMethodAssumed) this.#assumed[request.method === 'GET' ? 'gets' : 'puts']++;
     return true;
-  }
-
-  #leaveOut(label: string): void {
-    if (this.#leftOut.count++ === 0) this.#leftOut.example = showLogged(label);
   }
 }

@@ -1,4 +1,3 @@
-import { withoutCredentials } from '../../../input/credentials.ts';
 import type { TimeUnit } from '../../../input/moments.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import type { Notice } from '../../../notices/notice.ts';
@@ -70,7 +69,7 @@ class K6Reader implements LineReader {
   readonly #iteration = { sent: -1, received: -1 };
   /** The requests without a size of their own, and their bytes. */
   readonly #unsized = { gets: 0, puts: 0, sent: 0, received: 0 };
-  readonly #grouped = { count: 0, example: '' };
+  #grouped = 0;
 
   constructor(first: readonly string[], unit: TimeUnit | undefined) {
     const layout = first.some((line) => line.startsWith('{')) ? jsonLayout(PATHS) : tableLayout(first, TITLES, []);
@@ -112,7 +111,7 @@ class K6Reader implements LineReader {
   }
 
   notices(): readonly Notice[] {
-    return noticeIf(this.#grouped.count > 0, 'urls-grouped', { ...this.#grouped });
+    return noticeIf(this.#grouped > 0, 'urls-grouped', { count: this.#grouped });
   }
 
   /** Keeps this request until its later rows have completed it, and emits the previous one. */
@@ -130,7 +129,7 @@ class K6Reader implements LineReader {
     this.#countUnsized(next, 1);
     const url = row('url');
     if (WHOLE_URL.test(url) && !PLACEHOLDER.test(url) && !DOLLAR_PLACEHOLDER.test(url)) this.#held = next;
-    else if (this.#grouped.count++ === 0) this.#grouped.example = withoutCredentials(url);
+    else this.#grouped++;
     return isComplete;
   }
 
