@@ -20,6 +20,15 @@ export function plainTimeIssues(value: unknown, at = ''): FieldIssue[] {
   return issues;
 }
 
+/** The issue of a `duration` that is a plain number, where seconds were probably meant. */
+export function plainDurationIssue(duration: number): FieldIssue {
+  return {
+    path: 'duration',
+    found: `${duration}, and a plain number is milliseconds`,
+    advice: `write ${duration}s if you mean seconds, or else ${duration}ms`,
+  };
+}
+
 /** Gives each such time its unit, so that the value can stand in any scenario's file, or after `--set`. */
 export function withTimeUnits(value: unknown, at = ''): unknown {
   return mapPlainTimes(value, at, (ms) => formatSettingValue(ms, 'time'));

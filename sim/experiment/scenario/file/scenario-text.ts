@@ -25,6 +25,7 @@ import {
   parseWithinLimits,
   repeatedKeyErrors,
 } from './parse-yaml.ts';
+import { findLeftover } from './pasted-text.ts';
 import { controlCharacterIssue } from './printable.ts';
 
 /** A YAML or JSON scenario, with the source position of each value. */
@@ -45,6 +46,8 @@ export class ScenarioDocument {
   /** Parses YAML or JSON. @throws UserError with line and column on a syntax error. */
   constructor(text: string, file: string) {
     this.#document = parseWithinLimits(text, file, this.#lines);
+    const leftover = findLeftover(text, this.#document);
+    if (leftover !== undefined) throw new UserError(`${file}${this.placeAt(leftover.at)}: ${leftover.message}`);
     const { errors } = this.#document;
     visit(this.#document, {
       Scalar: (_, scalar) => this.#refuseInvalidBytes(scalar, file),

@@ -14,7 +14,7 @@ import { rebalancers } from '../../../algorithms/rebalancers/registry.ts';
 import { FieldError, type FieldIssue, issuesOf } from '../../../base/errors.ts';
 import { log2 } from '../../../base/math.ts';
 import { didYouMean } from '../../../base/names.ts';
-import { formatExactBytes } from '../../../base/units.ts';
+import { formatExactBytes, SECOND_MS } from '../../../base/units.ts';
 import { allCheckIds } from '../../../check/check-set.ts';
 import { repeatIssueOf } from '../../../input/repeats.ts';
 import { MUTANTS } from '../../../mutants/mutants.ts';
@@ -34,13 +34,28 @@ import { hasNewDataPolicy } from '../../schema/new-data.ts';
 import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
 import { erasureCodeIssues } from './erasure-code-issues.ts';
 import { unknownFigureIssues } from './figure-names.ts';
+import { plainDurationIssue } from './plain-times.ts';
+import { valueAt } from './set-path.ts';
 
 /**
  * Validates rules that span several fields.
  *
  * @throws FieldError with all their issues
  */
-export function checkCrossFieldRules(file: string, scenario: Scenario): void {
+export function checkCrossFieldRules(file: string, scenario: Scenario, raw?: unknown): void {
+  const ofTimes = (each: Scenario) => [
+    ...timeIssues(each),
+    ...loadTimeIssues(each),
+    ...longRunIssues(each),
+    ...faultIssues(each),
+  ];
+  const late = ofTimes(scenario);
+  const { duration } = scenario;
+  // If the other times have units, and would fit into so many seconds, the fault lies with the duration.
+  const lacksUnit =
+    valueAt(raw, 'duration') === duration &&
+    late.some(({ path }) => typeof valueAt(raw, path) === 'string') &&
+    ofTimes({ ...scenario, duration: SECOND_MS * duration }).length < late.length;
   const issues = [
     ...clusterIssues(scenario),
     ...backfillIssues(scenario),
@@ -51,10 +66,7 @@ export function checkCrossFieldRules(file: string, scenario: Scenario): void {
     ...algorithmIssues(scenario),
     ...customIssues('figure', 'figures', scenario.figures, () => RESERVED_FIGURES),
     ...customIssues('check', 'checks.custom', scenario.checks.custom, allCheckIds),
-    ...timeIssues(scenario),
-    ...loadTimeIssues(scenario),
-    ...longRunIssues(scenario),
-    ...faultIssues(scenario),
+    ...(lacksUnit ? [plainDurationIssue(duration)] : late),
     ...variantIssues(scenario),
     ...unknownMeasures(scenario),
     ...harmWithoutLimit(scenario),

@@ -14,9 +14,7 @@ export function createHasRequestPredicate(plan: TrafficPlan): HasRequestPredicat
   const answers = new Map<string, boolean>();
   return (op, maxBytes = Infinity) => {
     const question = `${op} ${maxBytes}`;
-    const answer = answers.get(question) ?? hasRequest(plan, op, maxBytes);
-    answers.set(question, answer);
-    return answer;
+    return answers.getOrInsertComputed(question, () => hasRequest(plan, op, maxBytes));
   };
 }
 

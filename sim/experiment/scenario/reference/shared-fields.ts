@@ -20,8 +20,7 @@ export function deduplicateSchemaFields(root: Schema): Schema {
     if (uses.get(text) === 1 || text.length < MIN_SHARED_LENGTH) return inner;
     let free = name;
     for (let n = 2; free in shared || free in definitionsOf(root); n++) free = `${name}${n}`;
-    const id = ids.get(text) ?? free;
-    ids.set(text, id);
+    const id = ids.getOrInsertComputed(text, () => free);
     shared[id] = inner;
     return { $ref: `#/definitions/${id}` };
   });

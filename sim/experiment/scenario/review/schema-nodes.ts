@@ -84,9 +84,7 @@ export function matchingEnumValues({ schema }: SettingNode, word: string): unkno
 const knownChoices = new WeakMap<Schema, readonly TaggedUnionMember[]>();
 
 export function taggedUnionMembers(schema: Schema): readonly TaggedUnionMember[] {
-  const choices = knownChoices.get(schema) ?? choicesAmong(expandAlternatives(schema));
-  knownChoices.set(schema, choices);
-  return choices;
+  return knownChoices.getOrInsertComputed(schema, () => choicesAmong(expandAlternatives(schema)));
 }
 
 function choicesAmong(forms: readonly Schema[]): TaggedUnionMember[] {
