@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { completed } from '../../algorithms/algorithm.ts';
 import type { CustomBalancer } from '../../algorithms/balancers/balancer.ts';
@@ -34,7 +35,54 @@ function picking(draw: (context: Parameters<CustomBalancer['create']>[0]) => num
 
 const byGlobals = picking(() => Math.random() + performance.now() + (Date.now() - EPOCH_MS) / 7);
 
+/** What becomes of each global of Node in custom code. A new one must be examined before it is listed. */
+const GLOBALS = {
+  replaced: 'Date Intl Math Temporal performance',
+  refused: 'setTimeout setInterval setImmediate queueMicrotask crypto',
+  dependOnlyOnTheirArguments: `Object Function Array Number Boolean String Symbol BigInt RegExp JSON Proxy Reflect eval
+    globalThis global undefined NaN Infinity parseFloat parseInt isFinite isNaN Iterator Map Set WeakMap WeakSet
+    Error AggregateError EvalError RangeError ReferenceError SuppressedError SyntaxError TypeError URIError DOMException
+    QuotaExceededError ArrayBuffer SharedArrayBuffer Atomics Buffer DataView Int8Array Int16Array Int32Array Uint8Array
+    Uint8ClampedArray Uint16Array Uint32Array BigInt64Array BigUint64Array Float16Array Float32Array Float64Array
+    decodeURI decodeURIComponent encodeURI encodeURIComponent escape unescape atob btoa TextDecoder TextEncoder URL
+    URLPattern URLSearchParams Headers FormData Blob structuredClone DisposableStack WebAssembly EventTarget
+    AbortController console clearImmediate clearInterval clearTimeout ByteLengthQueuingStrategy CountQueuingStrategy`,
+  answerOnlyAfterTheTrial: `Promise AsyncDisposableStack AbortSignal FinalizationRegistry fetch Request Response WebSocket
+    BroadcastChannel MessageChannel MessagePort PerformanceObserver PerformanceObserverEntryList Crypto CryptoKey
+    SubtleCrypto CompressionStream DecompressionStream TextDecoderStream TextEncoderStream TransformStream
+    TransformStreamDefaultController WritableStream WritableStreamDefaultController WritableStreamDefaultWriter
+    ReadableStream ReadableByteStreamController ReadableStreamBYOBReader ReadableStreamBYOBRequest
+    ReadableStreamDefaultController ReadableStreamDefaultReader`,
+  // These have a real time stamp, or keep state between trials. A repeated trial shows if a result depends on them.
+  differWhenRepeated: `Event CustomEvent CloseEvent ErrorEvent MessageEvent File WeakRef Performance PerformanceEntry
+    PerformanceMark PerformanceMeasure PerformanceResourceTiming Storage localStorage sessionStorage`,
+  describeTheMachineOnRequest: 'process navigator Navigator',
+};
+
+it('knows every global of Node', () => {
+  const script = 'console.log(Object.getOwnPropertyNames(globalThis).join(" "))';
+  const found = execFileSync('node', ['--input-type=module'], { input: script, encoding: 'utf8' }).trim().split(' ');
+  expect(found).toContain('Temporal');
+  expect([...new Set(found).difference(new Set(Object.values(GLOBALS).join(' ').split(/\s+/)))]).toEqual([]);
+});
+
 describe('the globals of chance and time', () => {
+  it('give `Temporal.Now` the virtual time in UTC, and the real time afterwards', () => {
+    const read = () =>
+      Object.getOwnPropertyNames(Temporal.Now).map((name) => `${name} ${Reflect.get(Temporal.Now, name)()}`);
+    const globals = { random: { next: () => 0 }, nowMs: () => 12.5 };
+    expect(withGlobals(globals, read).sort()).toEqual([
+      'instant 2025-01-01T00:00:00.012Z',
+      'plainDateISO 2025-01-01',
+      'plainDateTimeISO 2025-01-01T00:00:00.012',
+      'plainTimeISO 00:00:00.012',
+      'timeZoneId UTC',
+      'zonedDateTimeISO 2025-01-01T00:00:00.012+00:00[UTC]',
+    ]);
+    expect(withGlobals(globals, () => Temporal.Now.plainTimeISO('Asia/Tokyo').hour)).toBe(9);
+    expect(Math.abs(Temporal.Now.instant().epochMilliseconds - Date.now())).toBeLessThan(60_000);
+  });
+
   it('answer from the deterministic globals, and from the machine again after it has thrown', () => {
     const globals = { random: { next: () => 0.25 }, nowMs: () => 12.5 };
     const read = () => [
