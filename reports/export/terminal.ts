@@ -1,6 +1,5 @@
-import { stripVTControlCharacters } from 'node:util';
+import { stripVTControlCharacters, styleText } from 'node:util';
 import Table from 'cli-table3';
-import pc from 'picocolors';
 import wrapAnsi from 'wrap-ansi';
 import { withNoBreakUnits } from '../answer/format.ts';
 import { type Line, replaceCommands } from '../answer/lines.ts';
@@ -43,13 +42,22 @@ export function bullet(text: string, commands: readonly string[] = [], mark = '-
   return wrapText(unbroken, MAX_COLUMNS, `${mark} `, unbroken === text);
 }
 
-const SPAN_STYLES = { words: String, variant: pc.bold, command: (text: string) => text.replaceAll(' ', '\u00a0') };
+const SPAN_STYLES = {
+  words: String,
+  variant: (text: string) => styleText('bold', text),
+  command: (text: string) => text.replaceAll(' ', '\u00a0'),
+};
 
 /** Formats one labelled line of an answer for the terminal. Long lines wrap, but never within a command. */
 export function labelledLine({ label, spans }: Line): string {
   const words = spans.map(({ text, kind }) => SPAN_STYLES[kind](text)).join('');
   const hasCommand = spans.some(({ kind }) => kind === 'command');
-  return wrapText(words, MAX_COLUMNS, `  ${(label === 'alarm' ? pc.red : pc.dim)(label.padEnd(6))}  `, !hasCommand);
+  return wrapText(
+    words,
+    MAX_COLUMNS,
+    `  ${styleText(label === 'alarm' ? 'red' : 'dim', label.padEnd(6))}  `,
+    !hasCommand,
+  );
 }
 
 type Cells = readonly (readonly string[])[];

@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join, posix, relative, resolve, sep } from 'node:path';
+import { dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { isReplaceable, writeAtomically } from '../../sim/base/files.ts';
 import { countWithNoun, shorten } from '../answer/format.ts';
 import { staticPageWithHeader } from './document/style.ts';
 import { type Html, html, rawHtml } from './html.ts';
+import { PLAYGROUND_FILE } from './playground-link.ts';
 
 const summarySchema = z.object({
   /** The scenario's name, or the subject of a study. */
@@ -28,6 +29,14 @@ const summarySchema = z.object({
 /** The summary that the index page reads from a JSON block in each report. */
 type ReportSummary = z.infer<typeof summarySchema>;
 
+interface ListedPage {
+  /** The link from the index. */
+  readonly file: string;
+  readonly summary: ReportSummary;
+  readonly mtime: Date;
+  readonly hasPlayground: boolean;
+}
+
 /** The JSON block that a report embeds, so that the index page can list the report. */
 export function summaryJsonScript(summary: ReportSummary): Html {
   const json = rawHtml(JSON.stringify(summary).replaceAll('<', '\\u003c'));
@@ -43,11 +52,11 @@ export function summaryJsonScript(summary: ReportSummary): Html {
 export async function writeIndex(outDir: string): Promise<{ path: string; reports: number }> {
   const folder = resolve(outDir);
   const files = await pagesIn(folder);
-  const found = [];
+  const found: ListedPage[] = [];
   for (const file of files) {
-    const summary = readSummary(await readFile(join(folder, file), 'utf8'));
-    const { mtime } = await stat(join(folder, file));
-    if (summary) found.push({ file: file.split(sep).map(encodeURIComponent).join('/'), summary, mtime });
+    const page = await readPage(join(folder, file));
+    const hasPlayground = files.includes(join(dirname(file), PLAYGROUND_FILE));
+    if (page) found.push({ ...page, file: file.split(sep).map(encodeURIComponent).join('/'), hasPlayground });
   }
   // The report beside a failed gate's page may recommend the very variant that regressed, so only that page links it.
   const failed = found.flatMap(({ file, summary }) => (summary.isFailedGate ? posix.dirname(file) : []));
@@ -58,9 +67,7 @@ export async function writeIndex(outDir: string): Promise<{ path: string; report
   const list =
     reports.length === 0
       ? html`<p>No reports in this folder yet.</p>`
-      : html`<div class="scroll"><table class="index"><thead><tr><th class="text">Report</th>
-<th class="text">Question and verdict</th><th>Compared</th><th>Written</th></tr></thead><tbody>
-${reports.map(({ file, summary, mtime }) => reportRow(file, summary, mtime))}</tbody></table></div>`;
+      : html`<ul class="index">${reports.map(entryOf)}</ul>`;
   const path = join(folder, 'index.html');
   // The index is only a convenience, so it never overwrites an `index.html` of the user's own.
   if (isReplaceable(path, 'page')) await writeAtomically(path, await staticPageWithHeader('Reports', list));
@@ -82,17 +89,27 @@ export function hasIndex(folder: string): boolean {
   return existsSync(path) && isReplaceable(path, 'page');
 }
 
-function reportRow(file: string, summary: ReportSummary, written: Date): Html {
+function entryOf({ file, summary, mtime, hasPlayground }: ListedPage): Html {
   const verdict = summary.verdict === '' ? '' : `${shorten(summary.verdict, 400)}.`;
   const { failures: count = 0 } = summary;
   const failures = count > 0 && html` <span class="bad">${countWithNoun(count, 'failure')}.</span>`;
   const missed = summary.isMissedByAll && html` <span class="bad">No variant met all objectives.</span>`;
   const failed = summary.isFailedGate && html`<span class="bad">The gate failed.</span> `;
   const { variants, seeds = 0, hasDropped } = summary;
-  return html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario || decodeURIComponent(file), 60)}</a></td>
-<td class="long">${shorten(summary.question, 300)}<br>${failed}<b>${verdict}</b>${failures}${missed}</td>
-<td>${variants === undefined ? '–' : `${variants} × ${hasDropped ? 'up to ' : ''}${countWithNoun(seeds, 'seed')}`}</td>
-<td>${written.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`;
+  const folder = posix.dirname(file);
+  const playground = hasPlayground && html` · <a href="${folder}/${PLAYGROUND_FILE}">playground</a>`;
+  const compared = `${variants} × ${hasDropped ? 'up to ' : ''}${countWithNoun(seeds, 'seed')} · `;
+  return html`<li><a href="${file}"><b>${shorten(summary.scenario || decodeURIComponent(file), 60)}</b></a>${playground}
+<p>${shorten(summary.question, 300)}</p><p>${failed}<b>${verdict}</b>${failures}${missed}</p>
+<small>${decodeURIComponent(folder)} · ${variants !== undefined && compared}
+${mtime.toISOString().slice(0, 16).replace('T', ' ')} UTC</small></li>`;
+}
+
+/** Undefined for a page that is no report, or that another command has just removed. */
+async function readPage(file: string): Promise<Pick<ListedPage, 'summary' | 'mtime'> | undefined> {
+  const [text, stats] = await Promise.all([readFile(file, 'utf8'), stat(file)]).catch(() => []);
+  const summary = text && readSummary(text);
+  return summary && stats ? { summary, mtime: stats.mtime } : undefined;
 }
 
 /**

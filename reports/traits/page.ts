@@ -16,14 +16,14 @@ export interface Flaw {
 const MAX_FLAWS = 5;
 
 /** A self-contained page that may hold lists of flaws and matrices. */
-export async function traitsDocument(title: string, body: Html): Promise<string> {
+export async function traitsDocument(title: string, body: Html, index?: string): Promise<string> {
   const styles = (await pageStyle()) + (await readSource('reports/page/document/traits.css'));
   const policy = `default-src 'none'; style-src ${cspHash(styles)}; script-src ${cspHash(SCRIPT)}`;
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${rawHtml(policy)}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>${title} · evenkeel</title>
 <style>${rawHtml(styles)}</style></head>
-<body>${bodyWithTitle(title, body)}<script>${rawHtml(SCRIPT)}</script></body></html>
+<body>${bodyWithTitle(title, body, index)}<script>${rawHtml(SCRIPT)}</script></body></html>
 `.text;
 }
 

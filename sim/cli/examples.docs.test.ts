@@ -55,7 +55,7 @@ describe.concurrent.each(['README.md', ...pagesIn('sim/docs')])('%s', (page) => 
   for (const example of examples)
     it(withProgram(example.commands, 'evenkeel').trim(), { concurrent: false, tags }, async ({ expect }) => {
       await followInstructions(project, example);
-      const { code, stdout, stderr } = await runInProject(project, example.commands);
+      const { code, stdout, stderr } = await runInProject(project, example.commands, readPage(page));
       expect(code, stdout + stderr).toBe(Number(/exits with (\d)/.exec(example.commands)?.[1] ?? 0));
       if (example.output === undefined) return;
       const renewed = example.output === '' ? stdout : renewExcerpt(example.output, stdout + stderr);

@@ -79,6 +79,53 @@ it('replaces no file at init, and adds each line to .gitignore once', async () =
   expect((await evenkeel('list')).stdout).toMatch(/my-cluster.*web-day.*looked up in scenarios\//s);
 });
 
+it('adds npm scripts at init, and uses their names in its advice and its workflow', async () => {
+  await write('package.json', JSON.stringify({ scripts: { gate: 'open' } }));
+  const { stdout } = await evenkeel('init');
+  expect(JSON.parse(await read('package.json')).scripts).toEqual({
+    gate: 'open',
+    scenario: 'evenkeel run scenarios/my-cluster.yaml',
+    compare: 'evenkeel compare scenarios/my-cluster.yaml',
+    'gate:evenkeel': 'evenkeel gate',
+  });
+  expect(stdout).toContain('added the script "gate:evenkeel" to package.json, because the name "gate" is taken');
+  expect(stdout).toMatch(/npm run scenario -- --open\n.*npm run gate:evenkeel -- accept.*npm run gate:evenkeel\n/s);
+  expect(await read('.github/workflows/evenkeel.yml')).toContain('npm run gate:evenkeel -- --if-baselines');
+  expect((await evenkeel('init')).stdout).not.toContain('script "');
+});
+
+it('installs Corepack in a workflow for pnpm, which takes arguments without `--`', async () => {
+  await write('package.json', '{}');
+  await write('pnpm-lock.yaml', '');
+  await evenkeel('init');
+  expect(await read('.github/workflows/evenkeel.yml')).toMatch(
+    /npm install --global corepack && corepack enable.*pnpm run gate --if-baselines/s,
+  );
+});
+
+it('keeps one index for all commands that write below the configured folder', async () => {
+  await write('evenkeel.config.json', '{ "out": "built", "jobs": 1 }');
+  await write('a.yaml', '{ duration: 2s, seeds: 1, cluster: { data: { count: 3 } }, traffic: { rate: 50 } }');
+  await write('disks.csv', 'name,capacity,used\na,9TB,1TB\nb,9TB,1TB\nc,9TB,1TB\nd,9TB,1TB\n');
+  await evenkeel('run', 'a.yaml', '--out', 'other');
+  await write('built/runs/index.html', await read('other/index.html'));
+  await evenkeel('compare', 'a.yaml', '--playground');
+  await evenkeel('run', 'a.yaml');
+  await evenkeel('what-if', '--cluster', 'disks.csv', '--lose', 'a');
+  const links = [...(await read('built/index.html')).matchAll(/href="([^"]+)"/g)].map(([, link]) => link);
+  expect(links).toEqual([
+    expect.stringMatching(/^what-if/),
+    'runs/a/report.html',
+    'a/report.html',
+    'a/playground.html',
+  ]);
+  for (const link of links)
+    expect(await read(`built/${link}`)).toContain(
+      `href="${link?.replace(/[^/]+\//g, '../').replace(/\w+\.html/, 'index.html')}"`,
+    );
+  await expect(read('built/runs/index.html')).rejects.toThrow('ENOENT');
+});
+
 it('takes folders and result files from the configuration, unless the command line names them', async () => {
   await write(
     'evenkeel.config.ts',

@@ -2,7 +2,7 @@ import { cp, mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { HOME } from '../installation.ts';
 import { type Ended, shell } from './command-line.ts';
-import { withProgram } from './manual.ts';
+import { scriptsAfterInit, withProgram } from './manual.ts';
 
 const PROGRAM = `node '${join(HOME, 'sim/cli/start.mjs')}'`;
 
@@ -17,6 +17,6 @@ export async function createProject(project: string): Promise<void> {
 }
 
 /** Runs shell commands as the manual writes them, up to the first that fails. */
-export function runInProject(project: string, commands: string): Promise<Ended> {
-  return shell(`set -e; cd '${project}'\n${withProgram(commands, PROGRAM)}`);
+export function runInProject(project: string, commands: string, page = ''): Promise<Ended> {
+  return shell(`set -e; cd '${project}'\n${withProgram(commands, PROGRAM, scriptsAfterInit(page))}`);
 }

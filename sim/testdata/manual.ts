@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { GATE_SCRIPT, scriptsOf } from '../cli/commands/init/init-scripts.ts';
 import { HOME } from '../installation.ts';
 
 /** Reads the manual's pages for the tests of its links and examples. CONTRIBUTING.md describes the conventions. */
@@ -100,15 +101,23 @@ export function keyTablesOf(page: string): readonly KeyTable[] {
   );
 }
 
-const SCRIPTS: Readonly<Record<string, string>> = JSON.parse(readPage('package.json')).scripts;
+type Scripts = Readonly<Record<string, string>>;
+
+const SCRIPTS: Scripts = JSON.parse(readPage('package.json')).scripts;
 const START = 'node sim/cli/start.mjs';
 const CALL = /npx --no-install evenkeel\b|npm (?:(start)|run (?:--silent )?([\w:]+))(?: --(?=\s|$))?/g;
 
+/** The scripts that the reader's project has, if the page has them run `init`. */
+export function scriptsAfterInit(page: string): Scripts {
+  const scripts = /^npx --no-install evenkeel init\b/m.test(page) ? [...scriptsOf('my-cluster'), GATE_SCRIPT] : [];
+  return Object.fromEntries(scripts.map(({ name, command }) => [name, `evenkeel ${command}`]));
+}
+
 /** Replaces each way to start evenkeel, by npx or by an npm script, with `program`. */
-export function withProgram(commands: string, program: string): string {
+export function withProgram(commands: string, program: string, ofProject: Scripts = {}): string {
   return commands.replace(CALL, (call, start?: string, name = start) => {
     if (name === undefined) return program;
-    const script = SCRIPTS[name];
+    const script = ofProject[name]?.replace(/^evenkeel/, START) ?? SCRIPTS[name];
     if (script === undefined) throw new Error(`package.json has no script for: ${call}`);
     return script.startsWith(START) ? program + script.slice(START.length) : call;
   });
@@ -121,7 +130,7 @@ export function callsOf(page: string): readonly (readonly string[])[] {
     .filter(({ language }) => language === 'sh')
     .flatMap(({ text }) => text.replaceAll('\\\n', ' ').split('\n'));
   return [...inline, ...lines].flatMap((line) => {
-    const [, rest] = /^\s*(?:\w+=\S+ )*\0(.*)/.exec(withProgram(line, '\0')) ?? [];
+    const [, rest] = /^\s*(?:\w+=\S+ )*\0(.*)/.exec(withProgram(line, '\0', scriptsAfterInit(page))) ?? [];
     const words = [...(rest?.match(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g) ?? [])];
     const end = words.findIndex((word) => /^([#>|&]|2>)/.test(word));
     const call = (end < 0 ? words : words.slice(0, end)).map((word) => word.replace(/(['"])(.*?)\1/g, '$2'));

@@ -46,13 +46,21 @@ interface Sides {
   readonly runs: Runs;
 }
 
+/** The other pages, as links from a scenario's page. */
+interface Links {
+  readonly report: string;
+  readonly index: string | undefined;
+  /** Undefined if no trait has regressed. */
+  readonly traits: string | undefined;
+}
+
 const MAX_DOT_PLOTS = 4;
 
 /**
  * The page of a scenario that fails the gate. It compares each variant with its own baseline, while the linked report
  * compares the variants with each other.
  */
-export async function failurePage(result: GateReport, sides: Sides, reportFile: string): Promise<string> {
+export async function failurePage(result: GateReport, sides: Sides, links: Links): Promise<string> {
   const { scenario } = sides.now;
   const isOwn = (row: { readonly scenario: string }) => row.scenario === scenario;
   const figures = result.figures.filter(isOwn);
@@ -66,6 +74,7 @@ export async function failurePage(result: GateReport, sides: Sides, reportFile: 
   ];
   const causes = [
     ...(result.changed ?? []).map((file) => html`<p><code>${file}</code> has changed.</p>`),
+    ...(links.traits ? [html`<p><a href="${links.traits}">${regressedTraits(result)}</a> too.</p>`] : []),
     ...(result.grownWork ?? []).filter(isOwn).map((row) => html`<p>${describeGrownCount(row)}</p>`),
     ...regressed.filter((row) => isCount(row) && row.note !== '').map((row) => html`<p>${describeFigure(row)}</p>`),
     ...result.divergences
@@ -87,15 +96,16 @@ ${seeds.length > 0 && html`<div class="seeds">${seeds}</div><p class="key">A dot
 ${worst && (await runMapsOfWorstTrial(worst, sides.runs))}
 <section>${judged.length > 0 && studyTable(changesTable(judged))}</section>
 <h2>Find the cause</h2>${causes}
-<p>The <a href="${reportFile}">report of this run</a> shows its nodes and requests. It ranks the variants against each
+<p>The <a href="${links.report}">report of this run</a> shows its nodes and requests. It ranks the variants against each
 other, not against the baseline.</p>${indexEntry(result, scenario, headline)}`;
-  return staticPageWithHeader(title, body);
+  return staticPageWithHeader(title, body, links.index);
 }
 
 /** The page of the algorithms whose traits regressed, each beside its earlier version. */
 export function traitsPage(
   result: GateReport,
   pairs: readonly { algorithm: string; before: MatrixRow['traits']; now: MatrixRow['traits'] }[],
+  index: string | undefined,
 ): Promise<string> {
   const lost = traitsWithJudgement(result, 'regressed');
   const sections = pairs.map(({ algorithm, before, now }) => {
@@ -115,13 +125,17 @@ export function traitsPage(
     ];
     return [flawList(`The worst changes of ${algorithm}`, flaws), traitMatrix('All traits', rows, own[0]?.trait)];
   });
-  const all = `${countWithNoun(lost.length, 'trait')} regressed`;
+  const all = regressedTraits(result);
   const headline = firstFittingHeadline(`${all}${lost.length > 1 ? ', most of all' : ':'} "${lost[0]?.trait}"`, all);
   const advice = [...weighChanges(result), ...adviceOnTraits(result)].map(capitalised);
   const body = html`<p class="answer">${headline}</p><p class="lede">${advice.join('. ')}.</p>${sections.flat()}
 <section><h2>What regressed</h2><ul>${lost.map((row) => html`<li>${describeTrait(row)}</li>`)}</ul></section>
 ${indexEntry(result, 'traits', headline)}`;
-  return traitsDocument(`Traits fail the gate against ${result.against}`, body);
+  return traitsDocument(`Traits fail the gate against ${result.against}`, body, index);
+}
+
+function regressedTraits(result: GateReport): string {
+  return `${countWithNoun(traitsWithJudgement(result, 'regressed').length, 'trait')} regressed`;
 }
 
 function indexEntry({ against }: GateReport, name: string, verdict: string): Html {

@@ -1,4 +1,4 @@
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import { sumOf } from '../../../sim/base/collections.ts';
 import { countWithNoun, formatShortList, labelInSentence } from '../../answer/format.ts';
 import type { GateReport, JudgedTrait } from '../result.ts';
@@ -54,9 +54,9 @@ function partsOf(result: GateReport, hasEveryTrait: boolean): Part[] {
   const worstTrait = traits.shown.find(isRegressed);
   return [
     ...each('always', 'changed ', changed.length === 0 ? [] : [formatShortList(changed)]),
-    ...withFirstAlways(each('failure', `${pc.red('violated')} `, violated.map(describeViolation))),
+    ...withFirstAlways(each('failure', `${styleText('red', 'violated')} `, violated.map(describeViolation))),
     ...withFirstAlways(each('failure', '', judged.filter(isRegressed).map(figureRow))),
-    ...withFirstAlways(each('failure', `${pc.red('?')} `, unjudged)),
+    ...withFirstAlways(each('failure', `${styleText('red', '?')} `, unjudged)),
     ...each('note', '', judged.filter((row) => !isRegressed(row)).map(figureRow)),
     ...each('verbose', 'accepted ', accepted),
     ...each(result.wallClock.some(isRegressed) ? 'always' : 'verbose', '', describeWallClock(result)),
@@ -114,8 +114,8 @@ function traitRows(row: JudgedTrait): string[] {
 }
 
 function colourJudgement(judgement: FigureTableRow['judgement'] | JudgedTrait['judgement']): string {
-  if (judgement === 'regressed') return pc.red(judgement);
-  return judgement === 'improved' ? pc.green(judgement) : judgement;
+  if (judgement === 'regressed') return styleText('red', judgement);
+  return judgement === 'improved' ? styleText('green', judgement) : judgement;
 }
 
 /** GitHub shows this many errors for a step, and silently drops the rest. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readSource } from '../../../sim/packed-sources.ts';
 import { type Html, html, rawHtml } from '../html.ts';
-import { topBar } from './top-bar.ts';
+import { allReportsLink, topBar } from './top-bar.ts';
 
 const SHEETS = [
   'document/style.css',
@@ -32,8 +32,8 @@ export function cspHash(text: string): string {
 }
 
 /** A self-contained page in the style of the reports, which runs no script. */
-export function staticPageWithHeader(title: string, body: Html): Promise<string> {
-  return staticDocument(title, bodyWithTitle(title, body));
+export function staticPageWithHeader(title: string, body: Html, index?: string): Promise<string> {
+  return staticDocument(title, bodyWithTitle(title, body, index));
 }
 
 export async function staticDocument(title: string, body: Html): Promise<string> {
@@ -46,6 +46,9 @@ export async function staticDocument(title: string, body: Html): Promise<string>
 `.text;
 }
 
-export function bodyWithTitle(title: string, body: Html): Html {
-  return html`${topBar(html``)}<main><p class="eyebrow"></p><h1>${title}</h1>${body}</main>`;
+/** @param index - The link to the index of all reports. */
+export function bodyWithTitle(title: string, body: Html, index?: string): Html {
+  const link = allReportsLink(index);
+  return html`${topBar(link)}<main><p class="eyebrow"></p><h1>${title}</h1>${body}</main>
+${index && html`<footer>${link}</footer>`}`;
 }

@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
+import { styleText } from 'node:util';
 import Table from 'cli-table3';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import pc from 'picocolors';
 import { formatMs, uncapitalised } from '../../../reports/answer/format.ts';
 import { describeCalibrationCpuSteal } from '../../../reports/compare/answer.ts';
 import { writeAtomically } from '../../base/files.ts';
@@ -80,7 +80,7 @@ export async function writeCalibration(setup: LiveSetup, file: string, plan: Cal
   const calibration = await calibrate({ ...setup, onProgress }, plan);
   await writeAtomically(file, machineText(calibration));
   for (const warning of calibrationWarnings(calibration.machine))
-    process.stderr.write(`${pc.yellow('warning')} ${file}: ${warning}\n`);
+    process.stderr.write(`${styleText('yellow', 'warning')} ${file}: ${warning}\n`);
   return calibration.machine;
 }
 

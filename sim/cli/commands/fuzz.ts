@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
+import { styleText } from 'node:util';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import pc from 'picocolors';
 import { ruledTable, wrapText } from '../../../reports/export/terminal.ts';
 import { drawAudit } from '../../audit/properties/draw.ts';
 import { UserError } from '../../base/errors.ts';
@@ -127,7 +127,8 @@ function printFinding(
 ): void {
   const again = ({ seed, focus, stored }: TrialKey) =>
     stored ? replayCommand(root, stored.file, stored.trial) : searchCommand(seed, isAudit ? FIGURES : focus);
-  for (const { check, detail } of failures) process.stdout.write(`${pc.red('violated')} ${check}: ${detail}\n`);
+  for (const { check, detail } of failures)
+    process.stdout.write(`${styleText('red', 'violated')} ${check}: ${detail}\n`);
   const { faults = [] } = trial.input;
   const how = minimal ? 'nothing more can be left out' : 'no more runs were allowed';
   const lines = [

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
+import { styleText } from 'node:util';
 import Table from 'cli-table3';
 import { Command, Option } from 'commander';
-import pc from 'picocolors';
 import { type LiveSummary, liveSummary } from '../../../reports/compare/answer.ts';
 import { bullet, wrapText } from '../../../reports/export/terminal.ts';
 import { UserError, withErrorPrefix } from '../../base/errors.ts';
@@ -110,7 +110,7 @@ async function prepareLiveOptions(reference: string, requested: LiveOptions, set
 }
 
 function printSummary({ answer, lines: details, tables, notes }: LiveSummary): void {
-  const lines = [pc.bold(wrapText(`${answer}.`)), ...details.map((line) => bullet(`${line}.`))];
+  const lines = [styleText('bold', wrapText(`${answer}.`)), ...details.map((line) => bullet(`${line}.`))];
   for (const { variant, rows } of tables) {
     const table = new Table({
       head: [variant, 'Simulated', 'Live', 'Error', 'Target'],
@@ -119,7 +119,13 @@ function printSummary({ answer, lines: details, tables, notes }: LiveSummary): v
       wordWrap: true,
     });
     for (const { label, simulated, live, error, interval, isWithin, verdict } of rows)
-      table.push([label, simulated, live, `${error} ${interval}`.trim(), (isWithin ? pc.green : pc.red)(verdict)]);
+      table.push([
+        label,
+        simulated,
+        live,
+        `${error} ${interval}`.trim(),
+        styleText(isWithin ? 'green' : 'red', verdict),
+      ]);
     lines.push(table.toString());
   }
   process.stdout.write(`${[...lines, ...notes.map((note) => bullet(`${note}.`))].join('\n')}\n`);

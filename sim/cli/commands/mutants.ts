@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import { styleText } from 'node:util';
 import { Command, Option } from 'commander';
-import pc from 'picocolors';
 import { ruledTable } from '../../../reports/export/terminal.ts';
 import { type HuntLimits, hunt, TRIAL_LIMIT_MS } from '../../fuzz/mutation/hunt.ts';
 import { HuntCache } from '../../fuzz/mutation/hunt-cache.ts';
@@ -89,7 +89,7 @@ function describeHunt({ trials, seconds, violated, unsound }: MutantResult['hunt
 function printTable(rows: readonly MutantResult[], trials: number): void {
   const lines = rows.map(({ mutant, hunt: result }) => {
     const by = result.violated.map(({ check }) => check).join(' ');
-    const foundBy = by === '' ? pc.red(`nothing (${mutant.expects.join(' ')})`) : by;
+    const foundBy = by === '' ? styleText('red', `nothing (${mutant.expects.join(' ')})`) : by;
     return [mutant.id, mutant.description, foundBy, `${result.trials} of ${trials}`, result.seconds];
   });
   const head = ['mutant', 'defect', 'found by', 'at trial', 'seconds'];

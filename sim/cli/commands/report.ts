@@ -1,10 +1,10 @@
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { indexLink, writeIndex } from '../../../reports/page/index-page.ts';
 import { findPlaygroundLink } from '../../../reports/page/playground-link.ts';
 import { writeReport } from '../../../reports/page/report.ts';
 import type { ComparisonResult } from '../../studies/compare/run.ts';
 import { readStoredResult } from '../../studies/compare/stored-result.ts';
+import { findReportIndex } from '../../studies/report-index.ts';
 import { verboseOption } from '../options.ts';
 import { comparisonText, printComparisonsAsJson } from '../output/comparison.ts';
 import { openOption, openReport } from '../output/open-report.ts';
@@ -24,10 +24,10 @@ export function reportCommand(): Command {
         const folder = resolve(root, path);
         const { comparison, records } = await readStoredResult(folder);
         const report = join(folder, 'report.html');
-        const out = resolve(folder, '..');
-        const links = { playground: findPlaygroundLink(folder), index: indexLink(folder, out) };
+        const index = await findReportIndex(root, dirname(folder));
+        const links = { playground: findPlaygroundLink(folder), index: index.linkFrom(folder) };
         await writeReport({ comparison, records, ...links }, report);
-        await writeIndex(out);
+        await index.renew();
         const result = { comparison, records, folder, report, complete: comparison.interrupted === undefined };
         if (options.json) results.push(result);
         else if (!options.quiet) process.stdout.write(comparisonText(root, result, options));

@@ -1,5 +1,5 @@
+import { styleText } from 'node:util';
 import { Command } from 'commander';
-import pc from 'picocolors';
 import { countWithNoun } from '../../../reports/answer/format.ts';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import { hasRefusedDrain } from '../../../reports/compare/statistics/failures.ts';
@@ -61,9 +61,9 @@ async function runCatalogue(root: string, { only, seeds, ...options }: Catalogue
       unexpected.push(scorecard.scenario);
     const { name, question } = planned.loaded.scenario;
     const answer = comparisonText(root, result, { ...options, hasWarned: true, withTable: options.verbose === true });
-    process.stdout.write(`${pc.cyan(wrapText(`${name}: ${question}`))}\n${answer}\n`);
+    process.stdout.write(`${styleText('cyan', wrapText(`${name}: ${question}`))}\n${answer}\n`);
     if (!result.complete) break;
   }
   const outcome = unexpected.length === 0 ? 'nothing unexpected' : `not as expected: ${unexpected.join(', ')}`;
-  process.stdout.write(`${pc.bold(wrapText(`${countWithNoun(played, 'scenario')}, ${outcome}`))}\n`);
+  process.stdout.write(`${styleText('bold', wrapText(`${countWithNoun(played, 'scenario')}, ${outcome}`))}\n`);
 }

@@ -1,5 +1,5 @@
+import { styleText } from 'node:util';
 import { Command, InvalidArgumentError } from 'commander';
-import pc from 'picocolors';
 import { isNoSpace } from '../../live/host/file-system.ts';
 import { portSchema } from '../../live/serve/cluster-file.ts';
 import type { ServeOptions } from '../../live/serve/machine.ts';
@@ -44,7 +44,9 @@ export function serveCommand(): Command {
 }
 
 function log(source: string, line: string): void {
-  process.stdout.write(`${pc.dim(new Date().toISOString())} ${pc.bold(source.padEnd(10))} ${line}\n`);
+  process.stdout.write(
+    `${styleText('dim', new Date().toISOString())} ${styleText('bold', source.padEnd(10))} ${line}\n`,
+  );
 }
 
 function parsePort(text: string): number {

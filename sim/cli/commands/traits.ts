@@ -39,5 +39,5 @@ async function runTraits(
   const onProgress = progressLogger('traits', options);
   const figures = await interruptible((interrupt) => examineAlgorithms(family, candidates, { interrupt, onProgress }));
   const study = traitsStudy(figures, command);
-  await presentStudy(root, name, study, traitResult(figures), options, () => traitsPage(figures, study));
+  await presentStudy(root, name, study, traitResult(figures), options, (_, index) => traitsPage(figures, study, index));
 }

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { describeAccepted } from '../../../reports/gate/output/accepted.ts';
 import { describeViolation } from '../../../reports/gate/words.ts';
@@ -24,7 +23,7 @@ async function accept(root: string, options: SuiteFlags & { readonly reason: str
   const suite = await planSuite(root, options);
   const outcome = await withRunner(root, options, (runner) => acceptSuite(root, suite, options, runner));
   if (outcome.kind === 'stored') {
-    await clearEarlierFailure(resolve(root, options.out));
+    await clearEarlierFailure(root, options.out);
     process.stdout.write(describeAccepted(outcome.baselines));
   }
   if (outcome.kind !== 'violated') return;

@@ -1,4 +1,4 @@
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import type { FormattedAnswer } from '../../../reports/answer/answer.ts';
 import { countWithNoun } from '../../../reports/answer/format.ts';
 import { commandsOfNotice } from '../../../reports/answer/notices.ts';
@@ -25,13 +25,13 @@ export function answerText(answer: FormattedAnswer, evidence: AnswerDetails, ver
   const notes = verbose ? [...answer.notes, ...answer.details] : answer.notes;
   const hidden = verbose ? 0 : answer.moreNotes;
   const lines = [
-    pc.bold(wrapText(answer.headline)),
+    styleText('bold', wrapText(answer.headline)),
     ...answer.lines.map(labelledLine),
     events,
     table,
     ...always,
     ...notes.map((note) => bullet(note.text, commandsOfNotice(note))),
-    hidden > 0 ? pc.dim(`- ${countWithNoun(hidden, 'more note')}: --verbose`) : '',
+    hidden > 0 ? styleText('dim', `- ${countWithNoun(hidden, 'more note')}: --verbose`) : '',
     ...(verbose ? more : []),
     ...paths,
   ];

@@ -1,12 +1,10 @@
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import type { BatchProgressListener } from '../../experiment/runner/run-batch.ts';
 import { describeFinishedTrial, describeRunningTrial } from './describe-trial.ts';
-import { clearProgress, maxProgressLines, redrawProgress } from './progress-display.ts';
+import { clearProgress, maxProgressLines, progressBar, redrawProgress } from './progress-display.ts';
 import { TimeLeftEstimator } from './time-left.ts';
 import { variantTable } from './variant-table.ts';
-
-const BAR_WIDTH = 12;
 
 /** Shows a batch of trials on a terminal: a progress bar, and below it a results table of the finished seeds. */
 export function terminalBatchProgress(label: string): BatchProgressListener {
@@ -22,11 +20,9 @@ export function terminalBatchProgress(label: string): BatchProgressListener {
 
   const draw = () => {
     if (isOver) return;
-    const filled = Math.round((BAR_WIDTH * done) / Math.max(1, total));
-    const bar = '█'.repeat(filled) + '░'.repeat(BAR_WIDTH - filled);
     const left = clock.describe(total - done, mayGrow);
-    const status = [`${label} ${bar} ${done}/${total}`, ...left, last].join(' · ');
-    const provisional = table.length === 0 ? [] : [pc.yellow('Provisional: more trials follow'), ...table];
+    const status = [`${label} ${progressBar(done / Math.max(1, total))} ${done}/${total}`, ...left, last].join(' · ');
+    const provisional = table.length === 0 ? [] : [styleText('yellow', 'Provisional: more trials follow'), ...table];
     redrawProgress(cutToHeight([status, ...provisional]));
   };
   /**

@@ -1,4 +1,4 @@
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import { countWithNoun, formatNumber, shorten } from '../../../reports/answer/format.ts';
 import { unitOf } from '../../studies/capacity/answer.ts';
 import type { LimitRange } from '../../studies/capacity/load-limit.ts';
@@ -39,7 +39,7 @@ function progressDisplayLines(state: SearchState, search: Search): readonly stri
   const width = Math.max(...names.map(({ length }) => length));
   return [
     `capacity: ${describeStage(state, search)}`,
-    pc.yellow('Provisional:'),
+    styleText('yellow', 'Provisional:'),
     ...ranges.map((range, i) => `  ${names[i]?.padEnd(width)}  ${describeRange(range, search)}`),
   ];
 }

@@ -1,4 +1,4 @@
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import { countWithNoun } from '../../../reports/answer/format.ts';
 import { compactTable } from '../../../reports/export/terminal.ts';
 import { formatBytes } from '../../base/units.ts';
@@ -11,11 +11,11 @@ import { describeHalt } from '../../live/serve/warnings.ts';
 
 /** The most lines that `status` prints of each list; `--json` has more. */
 const MAX_LINES = 5;
-const COLOURS = { healthy: pc.green, degraded: pc.yellow, down: pc.red };
+const COLOURS = { healthy: 'green', degraded: 'yellow', down: 'red' } as const;
 
 export function formatClusterStatus(status: ClusterStatus): string {
   const { health, leader, partitions, partitionsShort, nodes, moves, hotKeys, fatalLoss } = status;
-  const verdict = pc.bold(COLOURS[health](health));
+  const verdict = styleText(['bold', COLOURS[health]], health);
   if (leader === null && nodes.every(({ state }) => state === 'unreachable')) {
     const members = nodes.filter(({ role }) => role === 'metadata').map(addressOf);
     return `${verdict}: no node answers (metadata at ${members.join(', ')}). Does evenkeel serve run with this file?`;
@@ -99,7 +99,7 @@ function addressOf({ address, port }: ServedNodeStatus): string {
 }
 
 function formatSection(title: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : [pc.bold(title), ...indentedShortList(lines)];
+  return lines.length === 0 ? [] : [styleText('bold', title), ...indentedShortList(lines)];
 }
 
 function indentedShortList(lines: readonly string[]): readonly string[] {

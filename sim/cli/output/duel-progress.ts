@@ -1,4 +1,4 @@
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import { countWithNoun, formatValue } from '../../../reports/answer/format.ts';
 import { describeCaseConditions } from '../../../reports/answer/messages/duel.ts';
 import type { DuelProgress } from '../../studies/duel/match.ts';
@@ -34,8 +34,9 @@ function progressDisplayLines(state: DuelProgress): string[] {
   const cases = worst.flatMap(({ subject, ingredients, means, seeds }) => [
     `  ${subject}: ${means.map((mean) => formatValue(mean, figure.unit)).join(' against ')} ` +
       `on ${countWithNoun(seeds, 'seed')}`,
-    pc.dim(`    ${describeCaseConditions(ingredients)}`),
+    styleText('dim', `    ${describeCaseConditions(ingredients)}`),
   ]);
-  const title = cases.length === 0 ? [] : [pc.yellow(`Provisional, the worst case so far (${figure.label}):`)];
+  const title =
+    cases.length === 0 ? [] : [styleText('yellow', `Provisional, the worst case so far (${figure.label}):`)];
   return [`duel: ${describeStage(state)}`, ...title, ...cases];
 }

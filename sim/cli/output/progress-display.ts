@@ -2,6 +2,7 @@ const NO_WRAP = '\x1b[?7l';
 const WRAP = '\x1b[?7h';
 const CLEAR_LINE_END = '\x1b[K';
 const CLEAR_BELOW = '\x1b[J';
+const BAR_WIDTH = 12;
 
 /** Whether stderr is a terminal that can redraw lines. */
 export function canRedraw(): boolean {
@@ -17,6 +18,10 @@ export function redrawProgress(lines: readonly string[]): void {
   const up = shown.length > 1 ? `\x1b[${shown.length - 1}A` : '';
   const text = shown.map((line) => `${CLEAR_LINE_END}${line}`).join('\n');
   process.stderr.write(`\r${NO_WRAP}${text}${CLEAR_BELOW}${WRAP}${up}\r`);
+}
+
+export function progressBar(share: number): string {
+  return '█'.repeat(Math.round(BAR_WIDTH * share)).padEnd(BAR_WIDTH, '░');
 }
 
 /** Clears the progress lines and restores line wrapping, since Ctrl-C may have cut off the last redraw. */

@@ -1,12 +1,11 @@
-import { Presets, SingleBar } from 'cli-progress';
 import { countWithNoun } from '../../../reports/answer/format.ts';
 import type { BatchProgressListener } from '../../experiment/runner/run-batch.ts';
 import type { SearchProgress } from '../../fuzz/search.ts';
 import { type ReadShare, readProgress } from '../../traffic/trace/read-progress.ts';
 import { terminalBatchProgress } from './batch-display.ts';
 import { describeFinishedTrial, describeRunningTrial } from './describe-trial.ts';
-import { canRedraw } from './progress-display.ts';
-import { TimeLeftEstimator } from './time-left.ts';
+import { canRedraw, clearProgress, progressBar, redrawProgress } from './progress-display.ts';
+import { formatRoughly, TimeLeftEstimator } from './time-left.ts';
 
 /** Shows a batch of trials on stderr as it runs: redrawn on a terminal, as lines elsewhere. */
 export function createBatchProgress(label: string, quiet: boolean): BatchProgressListener {
@@ -66,19 +65,23 @@ const SHOWN_AFTER_MS = 500;
 
 /** Shows a progress bar on a terminal whenever this process reads a large trace. */
 export function showTraceReadProgress(): void {
-  if (!process.stderr.isTTY) return;
-  const bar = createBar('reading the trace {bar} {percentage} % · {eta_formatted} left');
+  if (!canRedraw()) return;
   let startMs: number | undefined;
+  let shownPercent: number | undefined;
   readProgress.subscribe((message) => {
     const share = message as ReadShare;
     if (share === undefined) {
-      bar.stop();
-      startMs = undefined;
+      if (shownPercent !== undefined) clearProgress();
+      startMs = shownPercent = undefined;
       return;
     }
     startMs ??= performance.now();
-    if (!bar.isActive && share < 1 && performance.now() - startMs > SHOWN_AFTER_MS) bar.start(100, 0);
-    bar.update(Math.floor(100 * share));
+    const tookMs = performance.now() - startMs;
+    const percent = Math.floor(100 * share);
+    if (tookMs < SHOWN_AFTER_MS || percent === 0 || percent === shownPercent) return;
+    shownPercent = percent;
+    const left = formatRoughly((tookMs * (1 - share)) / share);
+    redrawProgress([`reading the trace ${progressBar(share)} ${percent} % · about ${left} left`]);
   });
 }
 
@@ -87,20 +90,32 @@ export function showTraceReadProgress(): void {
  */
 export function fuzzProgress(quiet: boolean): SearchProgress {
   if (quiet) return { onStart: () => {}, onTrial: () => {}, onShrink: () => {}, onEnd: () => {} };
-  return process.stderr.isTTY ? fuzzBar() : fuzzLines();
+  return canRedraw() ? fuzzBar() : fuzzLines();
 }
 
 function fuzzBar(): SearchProgress {
-  const bar = createBar('fuzz {bar} {value}/{total} trials · {failed} failed · {doing} · {duration_formatted}');
+  const clock = new TimeLeftEstimator();
+  let total = 0;
+  let done = 0;
   let failed = 0;
+  const draw = (doing: string) => {
+    const trials = `fuzz ${progressBar(done / Math.max(1, total))} ${done}/${total} trials`;
+    redrawProgress([[trials, `${failed} failed`, ...clock.describe(total - done, false), doing].join(' · ')]);
+  };
   return {
-    onStart: (trials) => bar.start(trials, 0, { failed, doing: 'starting' }),
-    onTrial: (seed, { failures }, done) => {
-      if (failures.length > 0) failed += 1;
-      bar.update(done, { failed, doing: `seed ${seed}` });
+    onStart(trials) {
+      total = trials;
+      clock.start();
+      draw('starting');
     },
-    onShrink: (seed, { check }) => bar.update({ failed, doing: `shrinking seed ${seed} (${check})` }),
-    onEnd: () => bar.stop(),
+    onTrial(seed, { failures }, finished) {
+      if (failures.length > 0) failed += 1;
+      done = finished;
+      clock.countTrial();
+      draw(`seed ${seed}`);
+    },
+    onShrink: (seed, { check }) => draw(`shrinking seed ${seed} (${check})`),
+    onEnd: clearProgress,
   };
 }
 
@@ -119,8 +134,4 @@ function fuzzLines(): SearchProgress {
     onShrink: (seed, { check }) => say(`shrinking seed ${seed} (${check})`),
     onEnd: () => {},
   };
-}
-
-function createBar(format: string): SingleBar {
-  return new SingleBar({ format, barsize: 12, hideCursor: true, clearOnComplete: true }, Presets.shades_classic);
 }

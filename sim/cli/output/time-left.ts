@@ -58,7 +58,7 @@ export class TimeLeftEstimator {
   }
 }
 
-function formatRoughly(ms: number): string {
+export function formatRoughly(ms: number): string {
   if (ms < 100 * SECOND_MS) return `${Math.max(1, Math.round(ms / SECOND_MS))} s`;
   return ms < 100 * MINUTE_MS ? `${Math.round(ms / MINUTE_MS)} min` : `${Math.round(ms / HOUR_MS)} h`;
 }

@@ -47,6 +47,8 @@ export async function buildProgram(home, folder, { entries = [], ...options }) {
     minifyWhitespace: true,
     legalComments: 'none',
     external: UNBUNDLED,
+    // Its main file loads the others in a way that no bundler can follow.
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     define: { BUILT_HOME: JSON.stringify(relative(folder, home)) },
     // Bundled CommonJS packages require Node's modules.
     banner: { js: "import{createRequire as $require}from'node:module';const require=$require(import.meta.url);" },

@@ -46,15 +46,11 @@ export interface ReferenceRun {
  */
 export async function withReferenceTask<T>(work: () => Promise<T>): Promise<[result: T, runs: ReferenceRun[]]> {
   const resourceLimits = { maxYoungGenerationSizeMb: YOUNG_HEAP_MB };
-  const worker = new Worker(TASK, { eval: true, execArgv: [], resourceLimits });
-  try {
-    const result = await work();
-    worker.postMessage('runs');
-    const [runs] = (await once(worker, 'message')) as [ReferenceRun[]];
-    return [result, runs];
-  } finally {
-    await worker.terminate();
-  }
+  await using worker = new Worker(TASK, { eval: true, execArgv: [], resourceLimits });
+  const result = await work();
+  worker.postMessage('runs');
+  const [runs] = (await once(worker, 'message')) as [ReferenceRun[]];
+  return [result, runs];
 }
 
 /** The mean time of the task between two moments; of all its runs, if none fell there. */

@@ -94,8 +94,7 @@ export class TimedDisk implements Disk {
 
   #timed(handler: DiskHandler, file: string, kind?: Kind, sizeBytes = 0): DiskHandler {
     const issuedMs = performance.now();
-    const ofFile = this.#changes.get(file) ?? { endedMs: 0, dueMs: 0, held: [] };
-    this.#changes.set(file, ofFile);
+    const ofFile = this.#changes.getOrInsertComputed(file, () => ({ endedMs: 0, dueMs: 0, held: [] }));
     return {
       onDisk: (tag, result) => {
         const nowMs = performance.now();

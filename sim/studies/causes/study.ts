@@ -114,9 +114,7 @@ function replayer(
   };
   return (paths, focus) => {
     const key = JSON.stringify([paths, focus]);
-    const replay = played.get(key) ?? play(paths, focus);
-    played.set(key, replay);
-    return replay;
+    return played.getOrInsertComputed(key, () => play(paths, focus));
   };
 }
 

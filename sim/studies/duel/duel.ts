@@ -188,8 +188,6 @@ function memoizePlay(play: Play): Play {
   const known = new Map<string, ReturnType<Play>>();
   return (ingredients, seed) => {
     const key = `${seed} ${caseKey(ingredients)}`;
-    const outcomes = known.get(key) ?? play(ingredients, seed);
-    known.set(key, outcomes);
-    return outcomes;
+    return known.getOrInsertComputed(key, () => play(ingredients, seed));
   };
 }

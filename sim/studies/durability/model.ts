@@ -97,9 +97,7 @@ export function domainsOf(nodes: readonly PlacementNode[], level: FailureLevel):
   const numbers = new Map<string, number>();
   return nodes.map(({ id, host, rack, zone }) => {
     const path = JSON.stringify([id, host, rack, zone].slice(LEVELS.indexOf(level)));
-    const number = numbers.get(path) ?? numbers.size;
-    numbers.set(path, number);
-    return number;
+    return numbers.getOrInsertComputed(path, () => numbers.size);
   });
 }
 

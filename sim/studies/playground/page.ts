@@ -2,7 +2,7 @@ import { formatList, formatShortList, shorten } from '../../../reports/answer/fo
 import { formatNotice } from '../../../reports/answer/notices.ts';
 import { gzipBase64 } from '../../../reports/page/document/bundle.ts';
 import { scriptedPage } from '../../../reports/page/document/scripted-page.ts';
-import { topBar } from '../../../reports/page/document/top-bar.ts';
+import { allReportsLink, topBar } from '../../../reports/page/document/top-bar.ts';
 import { html, rawHtml } from '../../../reports/page/html.ts';
 import { failureLogSpeedUpNotices, withTimeScaledRepair } from '../../experiment/faults/scaled-repair.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
@@ -18,12 +18,13 @@ export async function playgroundPage(
   plan: PlaygroundPlan,
   bundle: Bundle,
   custom: CustomCode,
+  index: string | undefined,
 ) {
   const { config } = plan;
   // If a failure log is sped up, the repair of faults that the reader adds is sped up too, so the page warns of it.
   const outages = failureLogSpeedUpNotices(withTimeScaledRepair(scenario, [])).map(formatNotice);
   const warnings = [...failureWarnings(failures), ...pageWarnings(plan, custom), ...outages];
-  const links = html`<a href="report.html">Report</a><a aria-current="true">Playground</a>`;
+  const links = html`<a href="report.html">Report</a><a aria-current="true">Playground</a>${allReportsLink(index)}`;
   const body = html`${topBar(links)}<main><p class="eyebrow"><b>${config.name}</b> · the simulator runs in this page</p>
 <h1>${scenario.question}</h1>
 <p class="answer">Select a node to crash, slow, drain or lose it</p>

@@ -8,6 +8,7 @@ import type { ReportPageFile } from '../../experiment/runner/staged-folder.ts';
 import type { ComparisonOptions } from '../compare/options.ts';
 import type { ComparisonPlan } from '../compare/plan.ts';
 import { type ComparisonTrials, runnerOptionsOf } from '../compare/run.ts';
+import { findReportIndex } from '../report-index.ts';
 import { bundleCustomCode, sharedBundle } from './bundle.ts';
 import { playgroundPage } from './page.ts';
 import { planPlayground } from './plan.ts';
@@ -18,7 +19,7 @@ export async function buildPlayground(
   root: string,
   planned: Pick<ComparisonPlan, 'loaded' | 'variants'>,
   trials: ComparisonTrials,
-  options: Pick<ComparisonOptions, 'cache'>,
+  options: Pick<ComparisonOptions, 'cache' | 'out'>,
 ): Promise<ReportPageFile[] | UnsupportedReason> {
   const { loaded } = planned;
   const { folder, comparison, records } = trials;
@@ -50,7 +51,8 @@ export async function buildPlayground(
   const custom = await bundleCustomCode(plugins, root);
   if ('kind' in custom) return custom;
   const bundle = await sharedBundle(runnerOptionsOf(root, options).cache);
-  const text = await playgroundPage(loaded.scenario, comparison.failures, plan, bundle, custom);
+  const index = (await findReportIndex(root, options.out)).linkFrom(folder);
+  const text = await playgroundPage(loaded.scenario, comparison.failures, plan, bundle, custom, index);
   return [
     ...Array.from(extracts, ([file, text]) => ({ name: basename(file), kind, text })),
     { name: PLAYGROUND_FILE, kind: 'page', text },

@@ -19,7 +19,7 @@ const METHOD =
   'state. The values show how the algorithm behaves. To see what your clients would notice, run compare.';
 
 /** The answer, the worst traits of the user's algorithm, the matrix of all grades, and the costs. */
-export function traitsPage({ algorithms }: Examination, study: StudyReport): Promise<string> {
+export function traitsPage({ algorithms }: Examination, study: StudyReport, index?: string): Promise<string> {
   const { headline, lines, notes, details } = answerOfStudy(study);
   const own = itemAt(algorithms, 0);
   const flaws = own.isOwn ? flawsOf(own, algorithms.slice(1)) : [];
@@ -31,7 +31,7 @@ ${costTables(algorithms)}</section>
 <section><h2>Method and limits</h2><p>${METHOD}</p>
 ${details.map(({ text }) => html`<p>${sentencesAsParagraph([text])}</p>`)}
 <h2>Repeat it</h2><pre class="study">${study.command}</pre></section>`;
-  return traitsDocument(study.question, body);
+  return traitsDocument(study.question, body, index);
 }
 
 function flawsOf(own: ExaminedAlgorithm, others: readonly ExaminedAlgorithm[]): Flaw[] {

@@ -87,8 +87,9 @@ function answerQuestion(
   if ('trait' in question) return measurements[question.trait]?.();
   const cost = COSTS[family].find(({ name }) => name === question.cost);
   if (cost === undefined) throw new RangeError(`there is no cost '${question.cost}'`);
-  const sample = samplers.get(cost.name) ?? costSampler(family, origin?.name ?? String(choice.name), choice, cost);
-  samplers.set(cost.name, sample);
+  const sample = samplers.getOrInsertComputed(cost.name, () =>
+    costSampler(family, origin?.name ?? String(choice.name), choice, cost),
+  );
   return sample();
 }
 

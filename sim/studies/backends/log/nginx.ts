@@ -39,8 +39,7 @@ export function nginxReader() {
   const layouts = new Map<string, Layout>();
   return (request: LoggedRequest, line: string, fields: NamedFields): ProxyEntry | undefined => {
     const key = fields.map(([name]) => name).join();
-    const layout = layouts.get(key) ?? fieldLayoutOf(fields);
-    layouts.set(key, layout);
+    const layout = layouts.getOrInsertComputed(key, () => fieldLayoutOf(fields));
     const texts = fields.map(([, text]) => text);
     const named = (column: keyof typeof NAMES) => texts[layout.columns[column] ?? texts.length];
     const [ingress, pool = named('pool'), canary = named('canary')] = INGRESS_POOL.exec(line) ?? [];

@@ -1,4 +1,4 @@
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import type { Clock } from '../../../../reports/answer/format.ts';
 import { wrapText } from '../../../../reports/export/terminal.ts';
 import type { LastAlgorithmCalls } from '../../../experiment/replay/result.ts';
@@ -35,11 +35,11 @@ export function describeMoment(subject: ReplayedTrial, moment: LastAlgorithmCall
   return [
     trialHeading(subject),
     ...caveatLines(moment, clock).map((text) => wrapText(text)),
-    pc.bold(wrapText(`The ${family} ${sentence(family)}`)),
+    styleText('bold', wrapText(`The ${family} ${sentence(family)}`)),
     ...(full[family]() ?? []),
     ...families
       .filter((each) => each !== family && moment[each] !== null)
-      .map((each) => pc.dim(fitToLine(`--algorithm ${each}: ${sentence(each)}`))),
+      .map((each) => styleText('dim', fitToLine(`--algorithm ${each}: ${sentence(each)}`))),
   ].join('\n');
 }
 

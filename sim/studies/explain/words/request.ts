@@ -1,4 +1,4 @@
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import { sum } from 'simple-statistics';
 import { countWithNoun, formatMs, shorten } from '../../../../reports/answer/format.ts';
 import { fittedTable, wrapText } from '../../../../reports/export/terminal.ts';
@@ -46,7 +46,7 @@ export function describeSlowestRequest(subject: ReplayedTrial, request: SlowestR
   ];
   return [
     trialHeading(subject),
-    pc.bold(`The slowest of ${countWithNoun(among, 'request')}${where} took ${formatMs(latencyMs)}`),
+    styleText('bold', `The slowest of ${countWithNoun(among, 'request')}${where} took ${formatMs(latencyMs)}`),
     ...caveats.map((text) => wrapText(text)),
     fitToLine(`${client} sent it ${formatMoment(atMs, replayClockOf(subject, 'balancer'))}: ${op} ${shorten(key)}`),
     fittedTable(

@@ -59,6 +59,11 @@ export function findLock(from: string, top: string): Lock | undefined {
   return undefined;
 }
 
+/** The command line that runs a script of package.json with further arguments. Only npm needs `--` before them. */
+export function scriptLine({ name }: PackageManager, script: string, words = ''): string {
+  return [name, 'run', script, name === 'npm' && words && '--', words].filter(Boolean).join(' ');
+}
+
 /** The archives of `npm pack` that the lock files of a folder name, as relative paths. */
 export function archivesOf(folder: string): string[] {
   const text = LOCK_FILES.map((file) => textOf(join(folder, file))).join('\n');

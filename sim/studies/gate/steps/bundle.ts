@@ -34,8 +34,6 @@ export class BundleSourceMap {
 
   /** The file in which the text of a function or class stands first; empty outside the bundle. */
   fileOf(code: string): string {
-    const file = this.#filesByCode.get(code) ?? this.fileAt(this.#text.indexOf(code));
-    this.#filesByCode.set(code, file);
-    return file;
+    return this.#filesByCode.getOrInsertComputed(code, () => this.fileAt(this.#text.indexOf(code)));
   }
 }

@@ -88,8 +88,7 @@ export class CensusTaker {
     if (typeof object !== 'function') {
       const maker = Object.getPrototypeOf(object)?.constructor;
       if (typeof maker !== 'function') return NO_FIELDS;
-      const file = this.#classFiles.get(maker) ?? this.#bundle.fileOf(String(maker));
-      this.#classFiles.set(maker, file);
+      const file = this.#classFiles.getOrInsertComputed(maker, () => this.#bundle.fileOf(String(maker)));
       return { file, fields: file === '' ? [] : membersOf(object, maker.name) };
     }
     const code = String(object);

@@ -175,8 +175,14 @@ class Channels {
   #get(kind: Channel['kind'], name: string, direction: Channel['direction']): Channel {
     const key = `${kind} ${direction} ${name}`;
     const capacity = kind === 'disk' ? this.#rates.diskBytesPerS : this.#rates.hostBytesPerS;
-    const channel = this.#all.get(key) ?? { name, kind, direction, capacity, bytes: 0, reserved: 0, queue: [] };
-    this.#all.set(key, channel);
-    return channel;
+    return this.#all.getOrInsertComputed(key, () => ({
+      name,
+      kind,
+      direction,
+      capacity,
+      bytes: 0,
+      reserved: 0,
+      queue: [],
+    }));
   }
 }

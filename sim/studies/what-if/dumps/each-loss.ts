@@ -80,8 +80,7 @@ export function withoutDisks(cluster: CephCluster, lost: ReadonlySet<number>): C
   const pgs = cluster.pgs.map((pg) => {
     const { pool, raw, osds, seed } = pg;
     if (pg.rule.blocks.length === 1 && !raw.some(isGone) && !osds.some(isGone)) return pg;
-    const rule = rules.get(pool.id) ?? new PoolRule(map, pool);
-    rules.set(pool.id, rule);
+    const rule = rules.getOrInsertComputed(pool.id, () => new PoolRule(map, pool));
     return { ...pg, ...mapPg(map, pool, rule, seed) };
   });
   const disks = Array.from(
