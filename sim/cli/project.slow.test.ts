@@ -111,7 +111,7 @@ it('keeps one index for all commands that write below the configured folder', as
   await write('built/runs/index.html', await read('other/index.html'));
   await evenkeel('compare', 'a.yaml', '--playground');
   await evenkeel('run', 'a.yaml');
-  await evenkeel('what-if', '--cluster', 'disks.csv', '--lose', 'a');
+  await evenkeel('what-if', '--cluster', 'disks.csv', '--lose', 'a', '--out', join(root, 'built/what-if'));
   const links = [...(await read('built/index.html')).matchAll(/href="([^"]+)"/g)].map(([, link]) => link);
   expect(links).toEqual([
     expect.stringMatching(/^what-if/),
