@@ -20,8 +20,8 @@ const ENTRIES = [
   'sim/live/serve/node.ts',
 ];
 
-/** These packages start programs, threads or native code from their own files. */
-const UNBUNDLED = ['esbuild', 'tsx', 'piscina', 'open', '@node-rs/crc32'];
+/** These packages start programs, threads or native code from their own files, or hide their imports. */
+const UNBUNDLED = ['esbuild', 'tsx', 'piscina', 'open', '@node-rs/crc32', 'jsonc-parser'];
 
 /** Zod's translations are half of its code, and evenkeel shows none of them. */
 const withoutLocales = {
@@ -47,8 +47,6 @@ export async function buildProgram(home, folder, { entries = [], ...options }) {
     minifyWhitespace: true,
     legalComments: 'none',
     external: UNBUNDLED,
-    // Its main file loads the others in a way that no bundler can follow.
-    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     define: { BUILT_HOME: JSON.stringify(relative(folder, home)) },
     // Bundled CommonJS packages require Node's modules.
     banner: { js: "import{createRequire as $require}from'node:module';const require=$require(import.meta.url);" },

@@ -30,6 +30,6 @@ it.each([
   expect([added.name, JSON.parse(added.text).scripts]).toEqual([name, { ...scripts, [name]: 'evenkeel gate' }]);
 });
 
-it.each(['{"a": 1', '[]', '{"scripts": "a"}'])('refuses %s', (text) => {
+it.each(['{"a": 1', '[]', '{"scripts": "a"}', '{"scripts": null}'])('refuses %s', (text) => {
   expect(() => withGate(text)).toThrow('package.json can’t be read');
 });

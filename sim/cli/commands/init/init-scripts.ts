@@ -33,7 +33,7 @@ export function withScript(text: string, script: Script): { readonly text: strin
   // A blank in place of a byte order mark keeps all positions.
   const plain = text.replace(/^\uFEFF/, ' ');
   const manifest: unknown = parse(plain, errors);
-  if (errors.length > 0 || !isObject(manifest) || !isObject(manifest['scripts'] ?? {}))
+  if (errors.length > 0 || !isObject(manifest) || ('scripts' in manifest && !isObject(manifest['scripts'])))
     throw new UserError('init: package.json can’t be read; accepted: a JSON object, whose `scripts` is an object too');
   const scripts = propertiesOf(manifest['scripts']);
   const line = `evenkeel ${script.command}`;

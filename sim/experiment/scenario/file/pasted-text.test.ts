@@ -22,5 +22,6 @@ it('leaves them alone in values', () => {
 });
 
 it('keeps the parser’s words for another error', () => {
+  expect(() => read('{\n\t"a": "b"\n\t"c": 1\n}')).toThrow(/Missing ,/);
   expect(() => read('question: within 5_ms\ncluster: {\n')).toThrow(/^a.yaml:3:1: Flow map/);
 });

@@ -13,15 +13,19 @@ const NO_BREAK_SPACE = {
   message: 'found a no-break space, as text from a web page has; accepted: ordinary spaces',
 };
 
-const LEFTOVERS = [
-  { pattern: /^(?:```|~~~)/m, message: 'found a Markdown fence; accepted: only the lines between the two fences' },
-  { pattern: /(?<=^[ -]*)\t(?=\s*[^\s#])/m, message: 'found a tab in the indentation; accepted: spaces' },
-  NO_BREAK_SPACE,
-];
+const FENCE = {
+  pattern: /^(?:```|~~~)/m,
+  message: 'found a Markdown fence; accepted: only the lines between the two fences',
+};
 
-/** All of these are valid within a text value, so they count only after a syntax error, or in the name of a field. */
+/** All of these are valid in other places, so they count only with a syntax error, or in the name of a field. */
 export function findLeftover(text: string, document: Document): Leftover | undefined {
-  const found = document.errors.length === 0 ? [] : LEFTOVERS.flatMap((each) => findIn(text, 0, each));
+  const found = document.errors.slice(0, 1).flatMap(({ code, pos: [at] }): Leftover[] => {
+    if (code === 'TAB_AS_INDENT') return [{ at, message: 'found a tab in the indentation; accepted: spaces' }];
+    const start = text.slice(0, at).lastIndexOf('\n') + 1;
+    const [line = ''] = text.slice(start).split('\n', 1);
+    return [...findIn(text, 0, FENCE), ...findIn(line, start, NO_BREAK_SPACE)];
+  });
   visit(document, {
     Scalar(role, { type, range }) {
       if (role === 'value' || typeof role === 'number' || type !== 'PLAIN' || !range) return;

@@ -55,7 +55,7 @@ export function checkCrossFieldRules(file: string, scenario: Scenario, raw?: unk
   const lacksUnit =
     valueAt(raw, 'duration') === duration &&
     late.some(({ path }) => typeof valueAt(raw, path) === 'string') &&
-    ofTimes({ ...scenario, duration: SECOND_MS * duration }).length < late.length;
+    (duration < SECOND_MS || ofTimes({ ...scenario, duration: SECOND_MS * duration }).length < late.length);
   const issues = [
     ...clusterIssues(scenario),
     ...backfillIssues(scenario),
