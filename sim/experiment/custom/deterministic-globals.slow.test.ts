@@ -47,9 +47,9 @@ const GLOBALS = {
     decodeURI decodeURIComponent encodeURI encodeURIComponent escape unescape atob btoa TextDecoder TextEncoder URL
     URLPattern URLSearchParams Headers FormData Blob structuredClone DisposableStack WebAssembly EventTarget
     AbortController console clearImmediate clearInterval clearTimeout ByteLengthQueuingStrategy CountQueuingStrategy`,
-  answerOnlyAfterTheTrial: `Promise AsyncDisposableStack AbortSignal FinalizationRegistry fetch Request Response WebSocket
-    BroadcastChannel MessageChannel MessagePort PerformanceObserver PerformanceObserverEntryList Crypto CryptoKey
-    SubtleCrypto CompressionStream DecompressionStream TextDecoderStream TextEncoderStream TransformStream
+  answerOnlyAfterTheTrial: `Promise AsyncDisposableStack AbortSignal FinalizationRegistry fetch Request Response
+    WebSocket BroadcastChannel MessageChannel MessagePort PerformanceObserver PerformanceObserverEntryList Crypto
+    CryptoKey SubtleCrypto CompressionStream DecompressionStream TextDecoderStream TextEncoderStream TransformStream
     TransformStreamDefaultController WritableStream WritableStreamDefaultController WritableStreamDefaultWriter
     ReadableStream ReadableByteStreamController ReadableStreamBYOBReader ReadableStreamBYOBRequest
     ReadableStreamDefaultController ReadableStreamDefaultReader`,
