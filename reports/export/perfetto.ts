@@ -1,5 +1,6 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { nodeStateSpans } from '../charts/data/node-states.ts';
+import { viewOf } from '../run/view.ts';
 
 /** An event of the Trace Event Format, which Perfetto and Chrome's tracing open. Times are µs. */
 interface TraceEvent {
@@ -26,8 +27,8 @@ const CLUSTER_PID = 1;
 export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; displayTimeUnit: 'ms' } {
   const pids = new Map(record.nodes.map(({ id }, i) => [id, CLUSTER_PID + 1 + i]));
   const endMs = record.scenario.durationMs;
-  const { longRun } = record;
-  const zeroMs = longRun?.windowAtMs ?? 0;
+  const { measured, script } = viewOf(record);
+  const zeroMs = measured.atMs;
   const events: TraceEvent[] = [];
   const timeOf = (bucket: number) => zeroMs + bucket * record.buckets.widthMs;
   let spans = 0;
@@ -46,8 +47,8 @@ export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; d
   };
 
   track(CLUSTER_PID, `${record.scenario.name}, ${record.variant.name}, seed ${record.seed}`);
-  if (longRun) span(CLUSTER_PID, 'window', 'measured window', 0, endMs, {});
-  for (const { atMs, what } of longRun?.events ?? []) moment(what, atMs, {});
+  if (!measured.isWhole) span(CLUSTER_PID, 'window', 'measured window', 0, endMs, {});
+  for (const { startMs, line } of measured.isWhole ? [] : script) moment(line, startMs, {});
   for (const { line, startMs, endMs: toMs, effects } of record.faults)
     span(CLUSTER_PID, 'fault', line, startMs, toMs, { effects });
   for (const { level, startMs, endMs: toMs, peakPartitions } of record.durability.spans)

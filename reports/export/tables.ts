@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { requireReplaceable, writeAtomically } from '../../sim/base/files.ts';
-import { type LongRunRecord, NODE_STATES, type RunRecord } from '../../sim/record/schema.ts';
+import { NODE_STATES, type RunRecord } from '../../sim/record/schema.ts';
 import { qualifiedFigureLabel } from '../compare/statistics/evenness.ts';
+import { viewOf } from '../run/view.ts';
 import { csvOf } from './csv.ts';
 
 export type Cell = string | number | null;
@@ -136,15 +137,13 @@ export const TABLES: readonly ExportTable[] = [
     columns: ['at_ms', 'under_replicated', 'unavailable', 'lost'],
     // A long run simulates only a short window in full, whose redundancy is artificial. The table `course` has the real
     // values.
-    rows: ({ durability, buckets, longRun }) =>
-      longRun
-        ? []
-        : durability.underReplicated.map((under, i) => [
-            i * buckets.widthMs,
-            under,
-            durability.unavailable[i] ?? null,
-            durability.lost[i] ?? null,
-          ]),
+    rows: (record) =>
+      (viewOf(record).measured.isWhole ? record.durability.underReplicated : []).map((under, i) => [
+        i * record.buckets.widthMs,
+        under,
+        record.durability.unavailable[i] ?? null,
+        record.durability.lost[i] ?? null,
+      ]),
   },
   {
     name: 'phases',
@@ -185,13 +184,12 @@ export const TABLES: readonly ExportTable[] = [
     clock: 'run',
     row: 'a fault',
     columns: ['from_ms', 'to_ms', 'kind', 'targets', 'line', 'effects'],
-    rows: ({ faults, longRun }) =>
-      longRun?.events.map(({ atMs, what }) => [atMs, null, null, null, what, null]) ??
-      faults.map(({ startMs, endMs, kind, targets, line, effects }) => [
+    rows: (record) =>
+      viewOf(record).script.map(({ startMs, endMs, kind, targets, line, effects = null }) => [
         startMs,
         endMs,
-        kind,
-        targets.join(' '),
+        kind || null,
+        kind ? targets.join(' ') : null,
         line,
         effects,
       ]),
@@ -233,24 +231,8 @@ export const TABLES: readonly ExportTable[] = [
       'stored_peak_to_mean_before',
       'stored_peak_to_mean_after',
     ],
-    omitted: ({ ledger, longRun }) => (longRun?.moves ?? ledger).omitted,
-    rows: ({ ledger, longRun }) =>
-      longRun
-        ? longRunMoveRows(longRun)
-        : ledger.entries.map((move) => [
-            move.startMs,
-            move.endMs,
-            move.cause,
-            move.partition,
-            move.from,
-            move.to,
-            move.bytes,
-            move.blocks,
-            move.outcome,
-            move.why,
-            move.helped?.before ?? null,
-            move.helped?.after ?? null,
-          ]),
+    omitted: (record) => viewOf(record).moves.omitted,
+    rows: moveRows,
   },
   {
     name: 'flows',
@@ -334,42 +316,45 @@ export const TABLES: readonly ExportTable[] = [
     clock: 'run',
     row: 'a moment of a long run',
     columns: ['at_ms', 'left_bytes', 'under_replicated'],
-    rows: ({ longRun }) =>
-      longRun?.course.map(({ atMs, leftBytes, underReplicated }) => [atMs, leftBytes, underReplicated]) ?? [],
+    rows: (record) =>
+      viewOf(record).moves.course.map(({ atMs, leftBytes, underReplicated }) => [atMs, leftBytes, underReplicated]),
   },
   {
     name: 'fills',
     row: 'a disk of a long run, with the share of it in use',
     columns: ['node', 'name', 'host', 'before', 'after'],
-    rows: ({ longRun }) =>
-      longRun?.disks.map(({ id, name, host, before, after }) => [id, name, host, before, after]) ?? [],
+    rows: (record) =>
+      viewOf(record).fill.disks.map(({ id, name, host, before, after }) => [id, name, host, before, after]),
   },
   {
     name: 'clocks',
     row: 'a table of a long run, with the clock of its times',
     columns: ['table', 'clock', 'zero_at_ms'],
-    rows: ({ longRun }) =>
-      TABLES.flatMap(({ name, clock }) =>
-        longRun && clock ? [[name, clock, clock === 'window' ? longRun.windowAtMs : 0]] : [],
-      ),
+    rows: (record) => {
+      const { isWhole, atMs } = viewOf(record).measured;
+      return TABLES.flatMap(({ name, clock }) =>
+        clock && !isWhole ? [[name, clock, clock === 'window' ? atMs : 0]] : [],
+      );
+    },
   },
 ];
 
-function longRunMoveRows({ moves, disks }: LongRunRecord): Cell[][] {
-  const names = new Map(disks.map(({ id, name }) => [id, name]));
-  return (moves?.entries ?? []).map(({ startMs, endMs, cause, partition, from, to, bytes, isDone }) => [
-    startMs,
-    endMs,
-    cause,
-    partition,
-    names.get(from) ?? from,
-    names.get(to) ?? to,
-    bytes,
-    null,
-    isDone ? 'done' : 'cancelled',
-    null,
-    null,
-    null,
+function moveRows(record: RunRecord): Cell[][] {
+  const { moves, fill } = viewOf(record);
+  const names = new Map(fill.disks.map(({ id, name }) => [id, name]));
+  return moves.transfers.map((move) => [
+    move.startMs,
+    move.endMs,
+    move.cause,
+    move.partition,
+    names.get(move.from) ?? move.from,
+    names.get(move.to) ?? move.to,
+    move.bytes,
+    move.blocks ?? null,
+    move.outcome === 'unfinished' ? 'cancelled' : move.outcome,
+    move.why ?? null,
+    move.helped?.before ?? null,
+    move.helped?.after ?? null,
   ]);
 }
 
@@ -384,7 +369,8 @@ export async function writeTables(records: readonly RunRecord[], folder: string,
   for (const table of TABLES) {
     const file = fileOf(table);
     const omitted = records.reduce((sum, record) => sum + (table.omitted?.(record) ?? 0), 0);
-    const clock = table.clock && records.some(({ longRun }) => longRun) ? `, on the ${table.clock}’s clock` : '';
+    const clock =
+      table.clock && records.some((record) => viewOf(record).model) ? `, on the ${table.clock}’s clock` : '';
     written.push({ file, omitted, row: `${table.row}${clock}`, rows: await writeTable(table, records, file, format) });
   }
   return written;

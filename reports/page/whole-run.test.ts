@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { formatRunMoment } from '../answer/messages/hotspot.ts';
 import { parseEventFilter } from '../charts/data/event-filter.ts';
 import { listRunEvents } from '../charts/data/events.ts';
-import { momentOfRun } from '../compare/statistics/long-runs.ts';
+import { momentOfRun } from '../run/time.ts';
 import { HOUR, hours, MODELLED_DAY, modelledDisk } from '../testdata/modelled-day.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
 import { hotspotsSection } from './sections/hotspot-table.ts';
@@ -26,7 +26,7 @@ it('names the busiest disk if none was hot', () => {
 });
 
 it('names the moments of a run', () => {
-  const names = [0, 5 * HOUR, 24 * HOUR].map((atMs) => formatRunMoment(momentOfRun(atMs, MODELLED_DAY)));
+  const names = [0, 5 * HOUR, 24 * HOUR].map((atMs) => formatRunMoment(momentOfRun(atMs, { longRun: MODELLED_DAY })));
   expect(names).toEqual(['at the start', 'on day 1, 05:00', 'after the moves']);
 });
 

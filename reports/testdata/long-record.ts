@@ -1,6 +1,5 @@
 import { longRun } from '../../sim/experiment/long-run/testdata/runs.ts';
-import { FIGURES } from '../../sim/record/schema.ts';
-import type { RecordWithLongRun } from '../compare/statistics/long-runs.ts';
+import { FIGURES, type LongRunRecord, type RunRecord } from '../../sim/record/schema.ts';
 import { syntheticRecord } from './synthetic.ts';
 
 /** A real long run in a made-up window. */
@@ -9,7 +8,7 @@ export async function longRecord(
   variant: string,
   seed: number,
   settings = {},
-): Promise<RecordWithLongRun> {
+): Promise<RunRecord & { longRun: LongRunRecord }> {
   const run = await longRun(scenario, settings);
   const figures = Object.fromEntries(
     (

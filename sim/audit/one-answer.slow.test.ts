@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { highestFinalDiskFill, longRunRecords } from '../../reports/compare/statistics/long-runs.ts';
+import { viewOf } from '../../reports/run/view.ts';
 import { HOUR_MS, MINUTE_MS } from '../base/units.ts';
 import { longRun } from '../experiment/long-run/testdata/runs.ts';
 import { overrides } from '../experiment/scenario/file/override.ts';
@@ -70,7 +70,7 @@ describe('the commands agree on small-24', () => {
   it('on an estimate for a listing, for which they name no disk', async () => {
     const listed = await study('what-if --lose host05 --backfill-rate 60', LISTING);
     const { said, records } = await compare('rack-loss', '--set faults.0.target=host05 --seeds 1', LISTING);
-    const fullest = 100 * Math.max(...longRunRecords(records).map((record) => highestFinalDiskFill(record.longRun)));
+    const fullest = 100 * Math.max(...records.map((record) => viewOf(record).fill.highest));
     expect(listed.fullest.percent).toBeCloseTo(fullest, 1);
     const range = listed.fullestRange.map(Math.round).join(' to ');
     expect(said).toContain(`may not fit result the fullest disk would reach ${range} %, against`);

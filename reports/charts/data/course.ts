@@ -1,10 +1,10 @@
-import type { LongRunRecord } from '../../../sim/record/schema.ts';
+import type { Moves } from '../../run/moves.ts';
 
 /**
  * Cuts the course of a long run at the given times. For each step it gives the bytes left to move at its end, the bytes
  * moved in it, and the peak counts of damaged partitions.
  */
-export function courseBetween(course: LongRunRecord['course'], edgesMs: readonly number[]) {
+export function courseBetween(course: Moves['course'], edgesMs: readonly number[]) {
   const pointAt = (atMs: number) => {
     const i = course.findLastIndex((point) => point.atMs <= atMs);
     const last = course[i] ?? { atMs, leftBytes: 0, underReplicated: 0 };

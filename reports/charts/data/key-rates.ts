@@ -1,6 +1,7 @@
 import { sumOf } from '../../../sim/base/collections.ts';
 import { SECOND_MS } from '../../../sim/base/units.ts';
 import type { KeyRangeHeatMap, RunRecord } from '../../../sim/record/schema.ts';
+import { viewOf } from '../../run/view.ts';
 import { roundSeries } from './bins.ts';
 
 const MAX_HASHED_KEYS = 10;
@@ -16,7 +17,7 @@ export interface KeyRates {
 export function keyRatesOfRuns(records: readonly RunRecord[]): (KeyRates | null)[] {
   const isAnyHot = records.some(hasHotKey);
   return records.map((record) => {
-    if (record.longRun !== undefined) return null;
+    if (!viewOf(record).measured.isWhole) return null;
     if (record.keyMap?.rows.length) return ratesOfRanges(record.keyMap);
     return isAnyHot && record.heat?.length ? ratesOfBusiestKeys(record) : null;
   });

@@ -1,7 +1,6 @@
 import { sumOf } from '../../../sim/base/collections.ts';
 import { SECOND_MS } from '../../../sim/base/units.ts';
 import {
-  type LongRunRecord,
   NEARLY_FULL,
   type PartialRecord,
   type RunRecord,
@@ -15,12 +14,12 @@ import {
   outcomesOfTally,
   sumOutcomes,
 } from '../../compare/statistics/harm/outcomes.ts';
-import { hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
+import { bytesInService } from '../../run/holdings.ts';
+import type { Moves } from '../../run/moves.ts';
+import { viewOf } from '../../run/view.ts';
 import { type Bins, ratePerBin, reduceBins } from './bins.ts';
 import { courseBetween } from './course.ts';
-import { latencySeries, measuredLatencies } from './latency-series.ts';
-import { bytesInService } from './ownership.ts';
-import { longRunEndMs } from './time-axis.ts';
+import { latencySeries } from './latency-series.ts';
 
 /** The series that the run map draws above and below its rows, from the top. */
 export const LANE_KINDS = ['fullest', 'copying', 'latency', 'failed', 'unavailable'] as const;
@@ -46,8 +45,12 @@ export interface LaneFigures {
   readonly availability: string;
 }
 
-/** The lanes of an ordinary run. Requests count at the time at which they were sent. */
-export function measuredLanes(record: RunRecord, bins: Bins, figures: LaneFigures): Lanes {
+export function lanesOf(record: RunRecord, bins: Bins, figures: LaneFigures): Lanes {
+  return viewOf(record).measured.isWhole ? lanesOfSeries(record, bins, figures) : lanesOfCourse(record, figures);
+}
+
+/** Requests count at the time at which they were sent. */
+function lanesOfSeries(record: RunRecord, bins: Bins, figures: LaneFigures): Lanes {
   const widthMs = bins.merged * record.buckets.widthMs;
   const points = (values: readonly (number | null)[]) =>
     values.flatMap((value, i) => (value === null ? [] : point(i * widthMs, (i + 1) * widthMs, value)));
@@ -68,31 +71,33 @@ export function measuredLanes(record: RunRecord, bins: Bins, figures: LaneFigure
   };
 }
 
-/** The lanes of a long run. Requests were played only in its windows. */
-export function modelledLanes(record: RunRecord, run: LongRunRecord, figures: LaneFigures): Lanes {
-  const endMs = longRunEndMs(run);
+/** Requests were played only in short stretches, which are points on this axis. */
+function lanesOfCourse(record: RunRecord, figures: LaneFigures): Lanes {
+  const { endMs, script, moves, stretches, service } = viewOf(record);
   // A step begins at each event, so that no bar rises before its cause.
-  const events = run.events.length < LONG_RUN_STEPS ? run.events.map(({ atMs }) => atMs) : [];
+  const events = script.length < LONG_RUN_STEPS ? script.map(({ startMs }) => startMs) : [];
   const even = Array.from({ length: LONG_RUN_STEPS + 1 }, (_, i) => (i * endMs) / LONG_RUN_STEPS);
   const edgesMs = [...new Set([...even, ...events.filter((ms) => ms < endMs)])].sort((a, b) => a - b);
-  const steps = courseBetween(run.course, edgesMs);
-  const { leastAvailableAtMs: worstMs } = run;
+  const steps = courseBetween(moves.course, edgesMs);
+  const { leastAvailableAtMs: worstMs } = service;
   const leastAvailable = record.figures['worstAvailability']?.value ?? 1;
   return {
     copying: steps.flatMap(({ fromMs, toMs, movedBytes }) =>
-      sharesOfCauses(run, fromMs, toMs)
+      sharesOfCauses(moves, fromMs, toMs)
         .filter(() => movedBytes >= 1)
         .map(({ cause, share }) => ({
           ...point(fromMs, toMs, (share * movedBytes * SECOND_MS) / (toMs - fromMs)),
           cause,
         })),
     ),
-    latency: measuredLatencies(record, run, figures.latency).map(({ atMs, ms }) => point(atMs, atMs, ms)),
+    latency: stretches.flatMap(({ atMs, latencies: { [figures.latency]: ms } }) =>
+      ms === undefined ? [] : point(atMs, atMs, ms),
+    ),
     failed: worstMs === undefined || leastAvailable === 1 ? [] : [point(worstMs, worstMs, 1 - leastAvailable)],
     unavailable: steps.flatMap(({ fromMs, toMs, unavailable }) =>
       unavailable > 0 ? point(fromMs, toMs, unavailable) : [],
     ),
-    fullest: fullestDisk(record, run),
+    fullest: fullestDisk(record),
   };
 }
 
@@ -110,13 +115,14 @@ function failedShares(record: PartialRecord, bins: Bins, figure: string): (numbe
 }
 
 /** Divides the copying of a time among the causes of its moves. A record may list only the first moves. */
-function sharesOfCauses({ moves }: LongRunRecord, fromMs: number, toMs: number) {
-  const running = (moves?.entries ?? []).flatMap(({ cause, bytes, startMs, endMs }) => {
+function sharesOfCauses({ transfers, omitted }: Moves, fromMs: number, toMs: number) {
+  const running = transfers.flatMap(({ cause, bytes, startMs, endMs: doneMs }) => {
+    const endMs = doneMs ?? toMs;
     const sharedMs = Math.min(toMs, endMs) - Math.max(fromMs, startMs);
     return sharedMs > 0 && bytes > 0 ? { cause, bytes: (bytes * sharedMs) / (endMs - startMs) } : [];
   });
   const bytesOf = (some: typeof running) => sumOf(some, ({ bytes }) => bytes);
-  if (running.length === 0 && moves?.omitted !== 0) return [{ cause: 'moves', share: 1 }];
+  if (running.length === 0 && (omitted > 0 || transfers.length === 0)) return [{ cause: 'moves', share: 1 }];
   return Array.from(
     Map.groupBy(running, ({ cause }) => cause),
     ([cause, own]) => ({ cause, share: bytesOf(own) / bytesOf(running) }),
@@ -127,11 +133,13 @@ function sharesOfCauses({ moves }: LongRunRecord, fromMs: number, toMs: number) 
  * The fill of whichever disk is fullest, if data grows or room is short. It is left out if the answer takes its fills
  * from the real store's placement, which the simulated course would contradict.
  */
-function fullestDisk({ scenario }: RunRecord, run: LongRunRecord): LanePoint[] {
-  const { holdings, endState, addedBytes = 0, obstacle, peak } = run;
-  const isShort = obstacle?.kind === 'space' || (peak?.fill ?? 0) >= NEARLY_FULL;
-  const isAsked = scenario.slo.some(({ figure }) => figure === 'fullestDisk');
-  if (!holdings || endState || !hasMeaningfulFills(run) || !(addedBytes > 0 || isShort || isAsked)) return [];
+function fullestDisk(record: RunRecord): LanePoint[] {
+  const { fill, moves, model, endMs } = viewOf(record);
+  const { endState, addedBytes = 0, peak } = fill;
+  const holdings = model?.holdings;
+  const isShort = moves.obstacle?.kind === 'space' || (peak?.fill ?? 0) >= NEARLY_FULL;
+  const isAsked = record.scenario.slo.some(({ figure }) => figure === 'fullestDisk');
+  if (!holdings || endState || !fill.isMeaningful || !(addedBytes > 0 || isShort || isAsked)) return [];
   const disks = holdings.nodes.map((node) => ({ bytes: bytesInService(node), capacity: node.capacityBytes ?? 1 }));
   const samples = holdings.atMs.map((atMs, i) => {
     const fills = disks.map(({ bytes, capacity }) => (bytes[i] ?? 0) / capacity);
@@ -139,7 +147,7 @@ function fullestDisk({ scenario }: RunRecord, run: LongRunRecord): LanePoint[] {
   });
   // The samples end with the last change of the data, and the traffic may last longer.
   const last = samples.at(-1);
-  const end = last && point(longRunEndMs(run), longRunEndMs(run), last.value);
+  const end = last && point(endMs, endMs, last.value);
   if (end && end.fromMs > last.fromMs) samples.push(end);
   if (!peak) return samples;
   // The peak that the answer names mostly lies between two samples.

@@ -1,6 +1,6 @@
 import type { Device } from '../../../sim/record/hotspots/devices.ts';
 import type { PartialRecord } from '../../../sim/record/schema.ts';
-import { hotSpellsOf } from '../../compare/answer.ts';
+import { hotSpellsOf } from '../../run/spells.ts';
 
 /** The links and uplinks that got hot. */
 export function hotLinksOf(record: PartialRecord): Device[] {

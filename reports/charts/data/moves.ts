@@ -1,13 +1,10 @@
 import { itemAt, sumOf } from '../../../sim/base/collections.ts';
-import {
-  isOperatorQuery,
-  lastByteMsOf,
-  type MoveStep,
-  mergeArrivals,
-  type RunRecord,
-} from '../../../sim/record/schema.ts';
+import { lastByteMsOf, type MoveStep, mergeArrivals, type RunRecord } from '../../../sim/record/schema.ts';
 import { countWithNoun, formatBytes, formatMs, formatNames, formatWhen, shorten } from '../../answer/format.ts';
-import { describeStepLimit, nameSteps, placementCaveat } from '../../compare/answer.ts';
+import { describeStepLimit, placementCaveat } from '../../compare/answer.ts';
+import { nameSteps } from '../../run/move-steps.ts';
+import { trafficEndMs } from '../../run/time.ts';
+import { viewOf } from '../../run/view.ts';
 import { shareRows } from './heat-rows.ts';
 import type { NodeLoad } from './node-loads.ts';
 
@@ -31,18 +28,17 @@ export function movePanels(record: RunRecord, nodes: readonly NodeLoad[], blocks
 }
 
 function stepsOf(record: RunRecord): NamedStep[] {
-  const { moveSteps, figures, faults, longRun } = record;
+  const { moveSteps, figures } = record;
+  const { clock, events } = viewOf(record);
   if (moveSteps === undefined) return listedMovesOf(record);
   const ofFaults = nameSteps(record).map((step, _, all) => {
     // One event may have many steps, as a rolling restart has.
     const isRepeated = all.some((other) => other !== step && other.what === step.what);
-    const what = isRepeated
-      ? `${shorten(step.what, 50)}, ${formatWhen(longRun ? 'run' : 'trial', step.atMs)}`
-      : step.what;
+    const what = isRepeated ? `${shorten(step.what, 50)}, ${formatWhen(clock, step.atMs)}` : step.what;
     return { ...step, what, timedFromMs: step.atMs };
   });
   const { value, atLeast = false } = figures['timeToBalanceMs'] ?? {};
-  const hasFaults = longRun ? longRun.events.length > 0 : !faults.every(isOperatorQuery);
+  const hasFaults = events.some(({ isTraffic }) => !isTraffic);
   const others = moveSteps.flatMap((step) => {
     if (step.atMs !== null) return [];
     // Without faults, the time to balance is that of these moves, unless later ones follow writes or growth.
@@ -53,14 +49,15 @@ function stepsOf(record: RunRecord): NamedStep[] {
 }
 
 /** An older record does not say which event caused a transfer, nor which disks a repair read. */
-function listedMovesOf({ longRun, ledger, scenario }: RunRecord): NamedStep[] {
-  const { entries, omitted } = longRun?.moves ?? ledger;
+function listedMovesOf(record: RunRecord): NamedStep[] {
+  const { ledger, scenario } = record;
+  const { transfers: entries, omitted } = viewOf(record).moves;
   const moves = entries.filter(({ bytes }) => bytes > 0);
   const arrivals = moves.map(({ to, cause, startMs, endMs, bytes }) => {
     return { to, cause, startMs, endMs: endMs ?? Math.max(startMs, scenario.durationMs), bytes, transfers: 1 };
   });
   const what = omitted > 0 ? `The first ${entries.length} of ${entries.length + omitted} transfers` : 'All moves';
-  const sources = longRun || omitted > 0 ? [] : ledger.flows;
+  const sources = viewOf(record).measured.isWhole && omitted === 0 ? ledger.flows : [];
   const step = { atMs: null, endMs: lastByteMsOf(arrivals), bytes: total(moves), arrivals };
   return moves.length === 0 ? [] : [{ ...step, sources, what, timedFromMs: null, isUnfinished: omitted > 0 }];
 }
@@ -135,10 +132,10 @@ function total(amounts: Amounts): number {
   return sumOf(amounts, ({ bytes }) => bytes);
 }
 
-function describeStep(step: NamedStep, last: string, { longRun, scenario }: RunRecord) {
+function describeStep(step: NamedStep, last: string, record: RunRecord) {
   const { what, arrivals, bytes, atMs, endMs, timedFromMs, limit, isUnfinished } = step;
   const receivers = Map.groupBy(arrivals, ({ to }) => to);
-  const when = (ms: number) => formatWhen(longRun ? 'run' : 'trial', ms);
+  const when = (ms: number) => formatWhen(viewOf(record).clock, ms);
   const time = timedFromMs === null ? '' : isUnfinished ? '; did not finish' : ` in ${formatMs(endMs - timedFromMs)}`;
   const lastBytes = formatBytes(total(receivers.get(last) ?? []));
   const tied = [...receivers].flatMap(([to, own]) => (to !== last && lastByteMsOf(own) === endMs ? to : []));
@@ -147,9 +144,9 @@ function describeStep(step: NamedStep, last: string, { longRun, scenario }: RunR
     !isUnfinished && `The last to finish is ${shorten(last, 32)}, ${when(endMs)}, with ${lastBytes}.`,
     !isUnfinished && tied.length > 0 && `${formatNames(tied, 3)} ${tied.length === 1 ? 'ends' : 'end'} with it.`,
     limit && `The speed is limited by ${describeStepLimit(limit)}.`,
-    !longRun && endMs > scenario.durationMs && `The traffic ends ${when(scenario.durationMs)}.`,
+    endMs > trafficEndMs(record) && `The traffic ends ${when(trafficEndMs(record))}.`,
   ];
-  const caveat = longRun ? placementCaveat(longRun) : '';
+  const caveat = placementCaveat(record);
   return {
     title: `${shorten(what, 80)}: ${formatBytes(bytes)} to ${countWithNoun(receivers.size, 'disk')}${time}${caveat}`,
     note: notes.filter(Boolean).join(' '),

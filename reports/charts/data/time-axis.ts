@@ -1,7 +1,7 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/base/units.ts';
-import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
+import type { RunRecord } from '../../../sim/record/schema.ts';
 import { type Clock, formatNumber, formatRunClock } from '../../answer/format.ts';
-import { seriesClockOf } from '../../compare/statistics/long-runs.ts';
+import { viewOf } from '../../run/view.ts';
 import { type Bins, binAxis, chooseBins, MAX_TIME_BINS } from './bins.ts';
 
 /** The distances between ticks that read well on a clock. */
@@ -41,18 +41,14 @@ function timeAxis(
 
 /** The axis of a record's own series. Those of a long run cover only its worst window. */
 export function seriesAxis(record: RunRecord): TimeAxis {
-  return timeAxis(record, chooseBins(record.buckets.count, MAX_TIME_BINS), seriesClockOf(record));
+  return timeAxis(record, chooseBins(record.buckets.count, MAX_TIME_BINS), viewOf(record).measured.clock);
 }
 
 /** The axis over the whole of these long runs. */
-export function longRunAxis(runs: readonly LongRunRecord[]): TimeAxis {
-  const durationMs = Math.max(...runs.map(longRunEndMs));
+export function wholeRunAxis(records: readonly RunRecord[]): TimeAxis {
+  const durationMs = Math.max(...records.map((record) => viewOf(record).endMs));
   const buckets = { widthMs: durationMs / MAX_TIME_BINS };
   return timeAxis({ scenario: { durationMs, warmupMs: 0 }, buckets }, { count: MAX_TIME_BINS, merged: 1 }, 'run');
-}
-
-export function longRunEndMs({ load, endMs, servedMs = 0 }: LongRunRecord): number {
-  return load?.endMs ?? Math.max(SECOND_MS, endMs, servedMs);
 }
 
 /** As many ticks as fit between two times. A label begins at its tick, so `day 3` stands over that day. */

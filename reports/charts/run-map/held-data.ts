@@ -1,6 +1,6 @@
 import { formatBytes, formatPercent } from '../../answer/format.ts';
+import type { HeldData } from '../../run/holdings.ts';
 import type { PageData } from '../data/model.ts';
-import type { HeldData } from '../data/ownership.ts';
 import { type Frame, SIDE_GAP_PX } from './frame.ts';
 import type { Block } from './layout.ts';
 import { joinMarks, type Marks, text } from './marks.ts';

@@ -9,7 +9,8 @@ import {
   type RunRecord,
 } from '../../../sim/record/schema.ts';
 import { explainNotPlayed } from '../../answer/notices.ts';
-import { findFirstOverLimit, violationClockOf } from './long-runs.ts';
+import { violationClockOf } from '../../run/time.ts';
+import { findFirstOverLimit } from './fill.ts';
 import type { Trials } from './trials.ts';
 import { describeFirstViolation } from './witness.ts';
 

@@ -6,6 +6,7 @@ import {
   WAIT_REASONS,
   type WaitReason,
 } from '../../../sim/record/schema.ts';
+import { viewOf } from '../../run/view.ts';
 import { bytesMovedDuringTraffic } from './rebalancing.ts';
 
 export const MOVE_TIME_PHASES = ['detecting', 'waiting', 'copying'] as const;
@@ -63,10 +64,10 @@ function exceedsTimeToBalance({ moveTime, figures }: RunRecord): boolean {
  */
 export function meanBytesMovedByTrafficEnd(runs: readonly RunRecord[]): number | null {
   const isCut = runs.some(
-    ({ figures, ledger, longRun }) =>
-      longRun === undefined &&
-      figures['timeToBalanceMs']?.atLeast &&
-      bytesMovedDuringTraffic(ledger) < (1 - MAX_ROUNDING_SHARE) * (figures['bytesMoved']?.value ?? 0),
+    (run) =>
+      viewOf(run).measured.isWhole &&
+      run.figures['timeToBalanceMs']?.atLeast &&
+      bytesMovedDuringTraffic(run.ledger) < (1 - MAX_ROUNDING_SHARE) * (run.figures['bytesMoved']?.value ?? 0),
   );
   return isCut ? mean(runs.map(({ ledger }) => bytesMovedDuringTraffic(ledger))) : null;
 }

@@ -4,6 +4,7 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings } from '../../answer/findings.ts';
 import { markVariant } from '../../answer/lines.ts';
 import { describeWhyIdentical } from '../../answer/messages/comparison.ts';
+import { viewOf } from '../../run/view.ts';
 import { rankableHeadlineRows } from '../decision/deciding-figure.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import { differingSettings } from '../statistics/reference-variants.ts';
@@ -70,7 +71,7 @@ function findIdenticalForClients(runs: readonly RunRecord[], scorecard: Scorecar
     .filter(({ variant: { name } }) => !exact.includes(name))
     .filter(({ variant: { name } }) => rankableHeadlineRows(scorecard).every((row) => hasEqualMean(row, name)))
     .filter(
-      ({ longRun, operations }) => !longRun && JSON.stringify(operations) === JSON.stringify(baseline?.operations),
+      (run) => viewOf(run).measured.isWhole && JSON.stringify(run.operations) === JSON.stringify(baseline?.operations),
     )
     .map(({ variant }) => variant.name);
 }
@@ -90,7 +91,7 @@ function explainIdentical(duplicate: RunRecord, first: RunRecord): WhyIdentical 
     const telling = decisions.find(({ subject }) => subject === 'plan') ?? decisions.at(-1);
     if (telling !== undefined && decisions.every(({ move }) => move === undefined)) {
       const { atMs, chose, why } = telling;
-      return { variant, kind: 'rebalancer', atMs, ...(run.longRun && { isLongRun: true }), chose, why };
+      return { variant, kind: 'rebalancer', atMs, ...(viewOf(run).clock === 'run' && { isLongRun: true }), chose, why };
     }
   }
   if (areAllOf('cluster.settings.metadata.transfers') && run.ledger.entries.length === 0)

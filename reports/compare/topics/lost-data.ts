@@ -49,11 +49,11 @@ const finding = defineFindings({
 
 /** Reports data that any variant lost or left unreadable on any seed. Such a fact needs no significance test. */
 export function summariseLostData(compared: DecidedComparison): TopicFindings | undefined {
-  const { scorecard, featuredLongRun } = compared;
+  const { scorecard, worstRun } = compared;
   const losses = findLosses(compared);
   const isAlone = scorecard.variants.length === 1;
   // The long run that a comparison describes has an alarm of its own.
-  const unsaid = losses.filter(({ variant }) => isAlone || variant !== featuredLongRun?.variant.name);
+  const unsaid = losses.filter(({ variant }) => isAlone || variant !== worstRun?.variant.name);
   const unreadable = findLosses(compared, partitionsLeftUnreadable);
   const findings = [
     ...(unsaid.length > 0 ? [finding('lost-data', { losses: unsaid, isAlone })] : []),

@@ -2,6 +2,7 @@ import { sum } from 'simple-statistics';
 import { formatCallTime } from '../../../sim/base/units.ts';
 import { type Notice, notice, type Severity } from '../../../sim/notices/notice.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
+import { viewOf } from '../../run/view.ts';
 
 /** The refused moves of a variant, on the seed with the most. */
 export interface VariantRefusals {
@@ -26,8 +27,9 @@ export function refusalNotice(
   { record, total, commonest: { count, rule } }: VariantRefusals,
   severity: Severity,
 ): Notice {
-  const { variant, seed, longRun } = record;
-  return notice('moves-refused', severity, { variant: variant.name, seed, total, count, rule, isLongRun: !!longRun });
+  const { variant, seed } = record;
+  const isLongRun = viewOf(record).model !== undefined;
+  return notice('moves-refused', severity, { variant: variant.name, seed, total, count, rule, isLongRun });
 }
 
 /** The command that shows the first plan which broke the commonest rule. */

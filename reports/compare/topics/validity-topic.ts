@@ -3,7 +3,7 @@ import { notice } from '../../../sim/notices/notice.ts';
 import { defineFindings } from '../../answer/findings.ts';
 import { shorten } from '../../answer/format.ts';
 import { markVariantList } from '../../answer/lines.ts';
-import { lacksRoom, longRunRecords } from '../statistics/long-runs.ts';
+import { viewOf } from '../../run/view.ts';
 import type { DecidedComparison, TopicFindings } from './topic.ts';
 import { findValidityWarnings, type ValidityWarning } from './validity-warnings.ts';
 
@@ -40,14 +40,13 @@ export function summariseValidityWarnings({
   scorecard,
   seed,
   shortlist,
-  featuredLongRun,
+  worstRun,
 }: DecidedComparison): TopicFindings[] {
-  const isMisfitOfAll = featuredLongRun !== undefined && longRunRecords(records).every(lacksRoom);
-  const isOfLongRun = ({ kind, variants }: ValidityWarning) =>
+  const isMisfitOfAll = records.every((record) => viewOf(record).fill.lacksRoom);
+  const isToldByEnding = ({ kind, variants }: ValidityWarning) =>
     (kind === 'stuck' && isMisfitOfAll) ||
-    (['stuck', 'without-fault'].includes(kind) &&
-      variants.every((variant) => variant === featuredLongRun?.variant.name));
-  const all = findValidityWarnings(records, scorecard, seed).filter((warning) => !isOfLongRun(warning));
+    (['stuck', 'without-fault'].includes(kind) && variants.every((variant) => variant === worstRun?.variant.name));
+  const all = findValidityWarnings(records, scorecard, seed).filter((warning) => !isToldByEnding(warning));
   const noticeOf = ({ isUrgent, ...warning }: ValidityWarning) => {
     const matters =
       isUrgent || (!MINOR_KINDS.includes(warning.kind) && warning.variants.some((each) => shortlist.includes(each)));

@@ -6,7 +6,8 @@ import { indexTrials } from '../../compare/statistics/trials.ts';
 import { SIDE_BY_SIDE_COLOUR_INDEXES } from '../../page/colours.ts';
 import { staticRunMapFigure } from '../../page/figures/figure.ts';
 import { type Html, html } from '../../page/html.ts';
-import { withUserNodeNames } from '../../page/node-names.ts';
+import { withUserNodeNames } from '../../run/node-names.ts';
+import { viewOf } from '../../run/view.ts';
 import type { WorstTrial } from '../worst-first.ts';
 
 /** This run's trials, and those of the other revision. A stored baseline has records only if its commit was played. */
@@ -24,10 +25,10 @@ function isOf({ variant, seed }: WorstTrial, record: RunRecord): boolean {
 function sidesOfTrial(worst: WorstTrial, { comparison, before, now }: Runs) {
   const { seed, figure } = worst;
   // A long run and an ordinary one have no axis in common.
-  const isLong = now.some((record) => isOf(worst, record) && record.longRun);
+  const clock = now.some((record) => isOf(worst, record) && viewOf(record).clock === 'run') ? 'run' : 'trial';
   const records = Object.entries({ before, now }).flatMap(([name, side]) =>
     side
-      .filter((record) => isOf(worst, record) && isLong === (record.longRun !== undefined))
+      .filter((record) => isOf(worst, record) && viewOf(record).clock === clock)
       .map((record) => ({
         ...withUserNodeNames(record),
         // The scenario may have had another name.

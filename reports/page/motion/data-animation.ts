@@ -1,7 +1,7 @@
 import { NODE_STATES, type OwnershipSeries, type PartialRecord } from '../../../sim/record/schema.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
 import { naturalOrder, zoneName } from '../../charts/data/names.ts';
-import { estimateDataPerNode } from '../../charts/data/ownership.ts';
+import { estimateDataPerNode } from '../../run/holdings.ts';
 import type { AnimationClip } from './clip.ts';
 
 /** The bytes that each node holds in each frame. Only the playground shows them. */

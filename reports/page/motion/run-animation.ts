@@ -13,9 +13,9 @@ import {
 import { hotLinksOf } from '../../charts/data/link-series.ts';
 import { trafficPhaseLabel } from '../../charts/data/names.ts';
 import { nodeStateSpans } from '../../charts/data/node-states.ts';
-import { hotSpellsOf } from '../../compare/answer.ts';
 import type { Incident } from '../../compare/statistics/harm/incident.ts';
 import { type MainOperation, mainOperationOf } from '../../compare/statistics/main-operation.ts';
+import { hotSpellsOf } from '../../run/spells.ts';
 import { clientSeries } from './client-series.ts';
 import { type AnimatedNodes, type AnimationClip, type ClipSpan, truncateMoves } from './clip.ts';
 import { dataAnimationOf } from './data-animation.ts';

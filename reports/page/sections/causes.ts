@@ -17,7 +17,7 @@ import {
   eventsThatStartMoves,
   figureLabelAndFormat,
   harmedRequestsLabel,
-  isOfLongRun,
+  isOfValues,
   nameFaultsAndPhases,
   nameOmittedFaultsAndPhases,
   tellingFindings,
@@ -54,7 +54,7 @@ export async function causesSection(parts: ReportContent): Promise<Html | null> 
   const besideRemedies = remedyCurvesOf(parts).map(({ cause }) => cause?.finding);
   const findings = tellingFindings(replays).map(async (finding) => {
     const table = replayTable(finding, replays, parts);
-    if (isOfLongRun(finding)) return html`${longRunHeading(finding, replays, parts)}${table}`;
+    if (isOfValues(finding)) return html`${longRunHeading(finding, replays, parts)}${table}`;
     if (besideRemedies.includes(finding))
       return html`<h3>${titleOf(finding)}</h3>
 <p>The same run was played again without each fault or phase.</p>${table}`;
@@ -113,7 +113,7 @@ function describeRole(effect: OmissionEffect, replays: CauseReplays): string {
 
 function replayTable(finding: CauseFinding, replays: CauseReplays, { scorecard }: ReportContent): Html {
   const { label, format } = figureLabelAndFormat(finding, scorecard);
-  const counted = isOfLongRun(finding) ? [] : [capitalised(harmedRequestsLabel(finding))];
+  const counted = isOfValues(finding) ? [] : [capitalised(harmedRequestsLabel(finding))];
   const row = (played: string, harm: MeasuredHarm | null, verdict = '', isCause = false) =>
     tableRow(
       rowHeading(played, 'text'),

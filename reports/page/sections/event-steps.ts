@@ -22,7 +22,7 @@ export function eventStepsSection(parts: ReportContent): Html | null {
 function stepsOfVariant(record: RunRecord, index: number, { answer, page }: ReportContent): Html | null {
   const table = eventsOfRun(record, answer);
   if (table === null) return null;
-  const steps = listEventSteps(record, page.isProxy);
+  const steps = listEventSteps(record);
   const { rows, spans } = formatEventTable(table, answer, MAX_ROWS);
   const items = spans.map((span, i) => {
     const [when, event = ''] = rows[i] ?? [];

@@ -1,9 +1,9 @@
-import type { LongRunRecord } from '../../../sim/record/schema.ts';
+import type { RunRecord } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatRunClock, formatRunPeriod, NO_SAMPLE, shorten } from '../../answer/format.ts';
-import { latencyInWindow, measuredWindows } from '../../charts/data/latency-series.ts';
 import { defaultViewSelection } from '../../charts/data/model.ts';
 import { closedLoopWarning } from '../../compare/answer.ts';
-import { longRunRecords } from '../../compare/statistics/long-runs.ts';
+import { incidentsOf } from '../../run/incidents.ts';
+import { viewOf } from '../../run/view.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
 import { latencyTable } from './latency-table.ts';
@@ -37,16 +37,16 @@ ${folded.length > 0 && html`<details><summary>${summary}</summary>${folded}</det
 
 /** A row for each moment at which a long run played requests. */
 function windowsTable({ shown, page }: Content): Html {
-  const records = longRunRecords(shown);
-  const named = records.flatMap(
-    ({ longRun }) => longRun.windows?.flatMap((each) => Object.keys(each.latencies ?? {})) ?? [],
+  const records = shown.filter((record) => viewOf(record).model);
+  const named = records.flatMap((record) =>
+    viewOf(record).stretches.flatMap(({ latencies }) => Object.keys(latencies)),
   );
   const figures = named.length > 0 ? [...new Set(named)] : ['getP99Ms', 'putP99Ms'];
   const labelOf = (figure: string) => records.map((record) => record.figures[figure]?.label).find(Boolean) ?? figure;
   // A window may be measured after the run, at the next peak of the traffic. The map draws it at the end.
   const onAxis = (ms: number) => Math.min(ms, page.time.end * page.time.msPerUnit);
   const rows = records
-    .flatMap((record) => periodsOf(record.longRun, figures).map((period) => ({ record, ...period })))
+    .flatMap((record) => periodsOf(record).map((period) => ({ record, ...period })))
     .sort((a, b) => a.window.atMs - b.window.atMs)
     .map(({ record, window, endMs, remarks }) => {
       const { atMs, requestsPerS } = window;
@@ -55,8 +55,8 @@ function windowsTable({ shown, page }: Content): Html {
         page.variants.length > 1 && tableCell(shorten(record.variant.name, 40), 'text name'),
         labelledCell('Requests/s', requestsPerS === undefined ? '–' : formatNumber(requestsPerS)),
         figures.map((figure) => {
-          const ms = latencyInWindow(record, window, figure);
-          return labelledCell(labelOf(figure), ms === null ? NO_SAMPLE : formatMs(ms));
+          const ms = window.latencies[figure];
+          return labelledCell(labelOf(figure), ms === undefined ? NO_SAMPLE : formatMs(ms));
         }),
         tableCell(remarks.filter(Boolean).join('; '), 'long'),
       ]);
@@ -70,16 +70,18 @@ function windowsTable({ shown, page }: Content): Html {
 }
 
 /** The windows of a run, and the events whose latencies come from a window that lies at another time. */
-function periodsOf(run: LongRunRecord, figures: string[]) {
-  const windows = measuredWindows(run, figures).map((window) => {
+function periodsOf(record: RunRecord) {
+  const { stretches, measured } = viewOf(record);
+  const windows = stretches.map((window) => {
     const { atMs, onsetMs, isCopying } = window;
     const kind =
       onsetMs === undefined
-        ? atMs === run.windowAtMs && 'the worst window'
+        ? atMs === measured.atMs && 'the worst window'
         : `the first ${formatMs(onsetMs)} of an event`;
     return { window, endMs: atMs, remarks: [kind, isCopying && 'data is being copied'] };
   });
-  const borrowed = (run.incidents ?? []).flatMap(({ atMs, endMs, latencies }): typeof windows => {
+  const borrowed = incidentsOf(record).flatMap(({ atMs, endMs, recorded }): typeof windows => {
+    const { latencies = {} } = recorded ?? {};
     const hasOwn = windows.some(({ window }) => !window.onsetMs && window.atMs >= atMs && window.atMs <= endMs);
     if (hasOwn || Object.keys(latencies).length === 0) return [];
     const remarks = ['not played: the figures are those of a window with like conditions'];

@@ -6,13 +6,13 @@ import {
   plottedMetricForRemedy,
   plottedMetricLabel,
 } from '../../charts/data/curves.ts';
-import { isOfLongRun, nameOmittedFaultsAndPhases } from '../../compare/answer.ts';
+import { isOfValues, nameOmittedFaultsAndPhases } from '../../compare/answer.ts';
 import type { ReportContent } from '../parts.ts';
 
 /** The curve of the replay without a finding's cause, and what it measures. Undefined if none was stored. */
 export function causeCurveOf(finding: CauseFinding, replays: CauseReplays) {
   const { figure, limitMs, curve, effects, withoutAll } = finding;
-  if (curve === undefined || isOfLongRun(finding)) return undefined;
+  if (curve === undefined || isOfValues(finding)) return undefined;
   const [first] = effects;
   const omitted =
     withoutAll === undefined && first !== undefined

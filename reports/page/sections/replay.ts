@@ -10,6 +10,7 @@ import {
 } from '../../answer/format.ts';
 import { recordsToPlot } from '../../charts/data/page-data.ts';
 import type { Trials } from '../../compare/statistics/trials.ts';
+import { viewOf } from '../../run/view.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
 import { numericColumnHeadings, rowHeading, scrollingTable, tableCell, tableRow, textColumnHeadings } from './table.ts';
@@ -49,11 +50,11 @@ ${formatNumber(events, 4)} kernel events</dd>
 ${fingerprintTable(comparison)}</details>`;
 }
 
-function describeLength({ scenario, longRun }: RunRecord): string {
-  const length = formatMs(scenario.durationMs);
-  if (longRun === undefined) return `${length} virtual`;
-  const whole = formatMs(longRun.servedMs ?? longRun.endMs);
-  return `${whole} virtual; the window ${formatWhen('run', longRun.windowAtMs)} has ${length}`;
+function describeLength(record: RunRecord): string {
+  const { measured, service, endMs, model } = viewOf(record);
+  const whole = `${formatMs(service.servedMs ?? model?.endMs ?? endMs)} virtual`;
+  const window = `; the window ${formatWhen('run', measured.atMs)} has ${formatMs(record.scenario.durationMs)}`;
+  return measured.isWhole ? whole : whole + window;
 }
 
 /** The faults of each variant. Variants with the same faults share a list, which is the baseline's if it is one. */
@@ -67,9 +68,12 @@ function faultsByVariant(baseline: RunRecord, records: readonly RunRecord[]): Ht
   });
 }
 
-/** The `faults` of a long run's record are only those that its window stages. */
-function faultsOf({ faults, longRun }: RunRecord): { line: string; effects?: number }[] {
-  return longRun?.events.map(({ atMs, what }) => ({ line: `${formatRunClock(atMs)}: ${what}` })) ?? faults;
+/** The lines of an ordinary run have their time in them. */
+function faultsOf(record: RunRecord) {
+  const { script, clock } = viewOf(record);
+  return script.map((each) =>
+    clock === 'run' ? { ...each, line: `${formatRunClock(each.startMs)}: ${each.line}` } : each,
+  );
 }
 
 function faultLine({ line, effects }: ReturnType<typeof faultsOf>[number], i: number): Html {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lacksRoom, longRunRecords } from '../../../reports/compare/statistics/long-runs.ts';
+import { viewOf } from '../../../reports/run/view.ts';
 import { judgeObjective } from '../../record/schema.ts';
 import { planComparison } from '../../studies/compare/plan.ts';
 import { storedBytesOf } from '../cluster/stored-bytes.ts';
@@ -52,7 +52,7 @@ describe('the variants of a long run', () => {
     const scenario = { ...SCENARIO, variants: { coded: { code: '4+2' }, three: {} }, slo: { getP99Ms: '1s' } };
     const record = await playScenario(scenario, 'three');
     expect(record.figures['fullestDisk']?.value).toBeGreaterThanOrEqual(1.2);
-    expect(longRunRecords([record]).some(lacksRoom)).toBe(true);
+    expect(viewOf(record).fill.lacksRoom).toBe(true);
     expect(judgeObjective(record.figures['getP99Ms'], { max: 1_000 })).toBe('not-judged');
   });
 });

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { lacksRoom } from '../../../reports/compare/statistics/long-runs.ts';
+import { viewOf } from '../../../reports/run/view.ts';
 import { mapValues } from '../../base/collections.ts';
 import { UserError } from '../../base/errors.ts';
 import type { ClusterSource } from '../../experiment/cluster/source.ts';
@@ -74,8 +74,7 @@ export async function correctFinalDiskFills(
 }
 
 function withOtherClassesNamed(record: RunRecord, { warnings = [] }: LoadedScenario): RunRecord {
-  const { longRun } = record;
-  const fits = longRun === undefined || !lacksRoom({ ...record, longRun });
+  const fits = !viewOf(record).fill.lacksRoom;
   const raised = warnings.flatMap(({ notice: each }) => (raisedForMisfit(each) === each ? [] : raisedForMisfit(each)));
   return fits || raised.length === 0 ? record : { ...record, notices: [...(record.notices ?? []), ...raised] };
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { answerComparison, hotSpellsOf } from '../../../reports/compare/answer.ts';
+import { answerComparison } from '../../../reports/compare/answer.ts';
 import { hotspotsSection } from '../../../reports/page/sections/hotspot-table.ts';
+import { hotSpellsOf } from '../../../reports/run/spells.ts';
 import { comparisonOf } from '../../audit/in-process.ts';
 import { propertiesOf } from '../../base/collections.ts';
 import { HOUR_MS, playScenario, TB } from '../../experiment/long-run/testdata/runs.ts';

@@ -44,3 +44,12 @@ export function copyingSpans({ ledger, buckets: { widthMs } }: RunRecord): TimeS
     series.flatMap((bytes, i) => (bytes > 0 ? around((i + 0.5) * widthMs) : [])),
   );
 }
+
+/** A p99 that rises by this factor needs an explanation, even if it misses no objective. */
+const MIN_STEEP_RISE = 5;
+
+export function hasSteepLatencyRise({ figures }: RunRecord): boolean {
+  return ['get', 'put'].some(
+    (op) => (figures[`${op}P99Ms`]?.value ?? 0) >= MIN_STEEP_RISE * (figures[`${op}P99BeforeMs`]?.value ?? Infinity),
+  );
+}

@@ -8,7 +8,7 @@ import {
   requestScopeOf,
   suspectsAmong,
 } from '../../../../sim/record/schema.ts';
-import { defineFindings, type Finding, type TrialLabel } from '../../../answer/findings.ts';
+import { defineFindings, type Finding, type FindingText, type TrialLabel } from '../../../answer/findings.ts';
 import {
   countWithNoun,
   formatList,
@@ -16,21 +16,62 @@ import {
   formatPercent,
   formatShortList,
   formatValue,
+  formatWhen,
+  labelAsSubject,
 } from '../../../answer/format.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
+import { trialLabelOf } from '../topic.ts';
 import { isTrafficPhase, nameFaultOrPhase } from './entry-names.ts';
 import { formatHarmedCount, harmedRequestsLabel } from './harm-findings.ts';
-import { wasReplayedAlone } from './measured.ts';
+import { isOfMoves, isOfValues, wasReplayedAlone } from './measured.ts';
 
 /** A fault or phase is a necessary part of a combined cause if omitting it lowers the harm by this share. */
 const MIN_NEEDED_SHARE = 0.9;
 const ORDINALS = ['the first', 'the second', 'the third', 'the fourth'];
 
-/**
- * The replays' result for one figure. The evidence counts requests, since the answer gives the figure only as a mean.
- */
+/** The replays' result for one figure. */
 interface Replayed extends CauseFinding, Pick<CauseReplays, 'entries'> {
   readonly trial: TrialLabel;
+  readonly evidence: Evidence;
+}
+
+/** How a line gives the harm of a replay. */
+interface Evidence {
+  /** What is explained: `the slow reads`. */
+  readonly subject: string;
+  /** The harm as a clause, and as a bare number. */
+  state(harm: Replay): string;
+  amount(harm: Replay): string;
+  /** The harm of a replay, against that of the run. */
+  against(harm: Replay, real: MeasuredHarm): string;
+}
+
+type Replay = MeasuredHarm | null | undefined;
+
+/** Harmed requests are counted where they can be, since the answer gives the figure only as a mean. */
+function evidenceOf(measured: CauseFinding, scorecard: Scorecard): Evidence {
+  if (isOfValues(measured)) {
+    const { label, unit, format } = figureLabelAndFormat(measured, scorecard);
+    const subject = labelAsSubject(label, unit);
+    const amount = (harm: Replay) => (harm?.value == null ? 'within your limit' : format(harm));
+    const state = (harm: Replay) => `${subject} is ${amount(harm)}`;
+    const against = (harm: Replay, real: MeasuredHarm) =>
+      `${state(harm)} instead of ${format(real)}${whenOf(measured)}${harm?.excess ? ', but still misses your objective' : ''}`;
+    return { subject, state, amount, against };
+  }
+  const state = (harm: Replay) => formatHarmedCount(harm?.harmed ?? 0, measured);
+  return {
+    subject: `the ${harmedRequestsLabel(measured)}`,
+    state,
+    amount: (harm) => formatNumber(harm?.harmed ?? 0, 9),
+    against(harm, real) {
+      if (!harm?.harmed) return state(harm);
+      // Give a percentage, because this seed's original count would clash with the mean that the answer prints.
+      const proof = `${state(harm)}, ${formatPercent(Math.min(0.99, 1 - harm.harmed / real.harmed))} fewer`;
+      // Say so if the objective is met: a median can be within its limit despite hundreds of slow requests.
+      return harmBeyondObjective(harm) === 0 ? `${proof}, and the objective is met` : proof;
+    },
+  };
 }
 
 const finding = defineFindings({
@@ -43,8 +84,8 @@ const finding = defineFindings({
           ? ''
           : `, once ${nameFaultsAndPhases(alsoMuted, facts)} ${alsoMuted.length > 1 ? 'are' : 'is'} left out`;
       const omitted = `${entries.length > 1 ? 'them' : 'it'}${describeDependents(cause, facts)}`;
-      const proof = describeProof(without, { ...facts, real: (alsoMuted && cause.with) ?? facts.real });
-      return [`${nameCauses([cause], facts)}${hidden}: without ${omitted}, ${proof}`, facts.trial];
+      const proof = facts.evidence.against(without, (alsoMuted && cause.with) ?? facts.real);
+      return withOtherMiss(`${nameCauses([cause], facts)}${hidden}: without ${omitted}, ${proof}`, facts);
     },
   },
   'harms-others': {
@@ -67,35 +108,36 @@ const finding = defineFindings({
   together: {
     label: 'cause',
     format: ({ needed, ...facts }: Replayed & { needed: readonly OmissionEffect[] }) => {
-      const counts = needed.map(({ without }) => formatHarmedCount(without?.harmed ?? 0, facts));
-      const proof = describeEach(counts, (which, count) => `without ${which}, ${count}`);
-      return [`${nameCauses(needed, facts)} together: ${proof}`, facts.trial];
+      const { state, amount } = facts.evidence;
+      const left = needed.map(({ without }) => state(without));
+      const proof = describeEach(left, (which, harm) => `without ${which}, ${harm}`);
+      const real = `; with ${needed.length > 2 ? 'all' : 'both'}, it is ${amount(facts.real)}${whenOf(facts)}`;
+      return withOtherMiss(`${nameCauses(needed, facts)} together: ${proof}${isOfValues(facts) ? real : ''}`, facts);
     },
   },
   'each-alone': {
     label: 'cause',
     format: ({ alone, ...facts }: Replayed & { alone: readonly OmissionEffect[] }) => {
-      const counts = alone.map(
-        (cause) =>
-          `${formatHarmedCount(cause.with?.harmed ?? 0, facts)}, ` +
-          `and ${formatNumber(cause.without?.harmed ?? 0, 9)} without it`,
-      );
-      const proof = describeEach(counts, (which, count) => `with ${which} alone, ${count}`);
-      return [`${nameCauses(alone, facts)}: ${proof}`, facts.trial];
+      const { state, amount } = facts.evidence;
+      const harms = alone.map((each) => `${state(each.with)}${whenOf(facts)}, and ${amount(each.without)} without it`);
+      const proof = describeEach(harms, (which, harm) => `with ${which} alone, ${harm}`);
+      return withOtherMiss(`${nameCauses(alone, facts)}: ${proof}`, facts);
     },
   },
   spread: {
     label: 'cause',
     format: (facts: Replayed) => [
-      `no single ${entryNoun(facts)}, but all together: without any, ${describeProof(facts.withoutAll, facts)}`,
+      `no single ${entryNoun(facts)}, but all together: without any, ${facts.evidence.against(facts.withoutAll, facts.real)}`,
       facts.trial,
     ],
   },
   load: {
     label: 'cause',
     format: (facts: Replayed) => {
-      const { harmed = 0, requestsPerS = 0 } = facts.withoutAll ?? {};
-      const proof = `${formatHarmedCount(harmed, facts)} at ${formatNumber(requestsPerS)} requests/s`;
+      // Nothing is left out if all events come after the moment that is explained.
+      const { withoutAll, real, evidence } = facts;
+      const rate = withoutAll?.requestsPerS ? ` at ${formatNumber(withoutAll.requestsPerS)} requests/s` : '';
+      const proof = evidence.state(withoutAll ?? real) + (whenOf(facts) || rate);
       return [
         `no ${entryNoun(facts)}: even ${facts.entries.length > 1 ? 'without any' : withoutAny(facts)}, ${proof}`,
         facts.trial,
@@ -104,33 +146,38 @@ const finding = defineFindings({
   },
   'too-few': {
     label: 'cause',
-    format: (facts: Replayed) => [
-      `the ${harmedRequestsLabel(facts)} are too few to show a cause: ${facts.real.harmed} as it ran, ` +
-        `and ${facts.withoutAll?.harmed} ${withoutAny(facts)}`,
-      facts.trial,
-    ],
+    format: (facts: Replayed) => {
+      const { subject, amount } = facts.evidence;
+      const lack = isOfValues(facts) ? 'changes too little' : 'are too few';
+      const proof = `${amount(facts.real)} as it ran, and ${amount(facts.withoutAll)} ${withoutAny(facts)}`;
+      return [`${subject} ${lack} to show a cause: ${proof}`, facts.trial];
+    },
   },
   unproven: {
     label: 'cause',
-    format: (facts: Replayed) => `the cause of the ${harmedRequestsLabel(facts)} is not known, because a replay failed`,
+    format: (facts: Replayed) => `the cause of ${facts.evidence.subject} is not known, because a replay failed`,
   },
 });
 
 /** The replays' findings on a figure, the largest cause first. Empty if there was no fault or phase to omit. */
-export function findingsOfReplays(measured: CauseFinding, replays: CauseReplays, trial: TrialLabel): Finding[] {
+export function findingsOfReplays(measured: CauseFinding, replays: CauseReplays, scorecard: Scorecard): Finding[] {
   const entries = suspectsAmong(replays.entries, measured.lateLoads);
   if (entries.length === 0) return [];
-  const facts = { ...measured, entries, trial };
+  const trial = trialLabelOf(scorecard, replays.variant, replays.seed);
+  const facts = { ...measured, entries, trial, evidence: evidenceOf(measured, scorecard) };
   const { verdict } = measured;
   const causes = measured.effects.filter(({ role }) => role === 'cause');
-  if (verdict !== 'caused' && verdict !== 'together' && verdict !== 'each-alone') return [finding(verdict, facts)];
+  if (verdict !== 'caused' && verdict !== 'together' && verdict !== 'each-alone')
+    // If no fault has held the moves up, the line on the moves names what limits them.
+    return isOfMoves(measured.figure) ? [] : [finding(verdict, facts)];
   const alone = causes.filter((cause) => wasReplayedAlone(cause, measured) && entries.length > 1);
   const needed = causes.filter(
     (cause) => verdict === 'together' && !cause.alsoMuted && shareOf(cause, measured) >= MIN_NEEDED_SHARE,
   );
   return causes.flatMap((cause) => {
     if (alone.includes(cause)) return cause === alone[0] ? finding('each-alone', { ...facts, alone }) : [];
-    if (needed.includes(cause)) return cause === needed[0] ? finding('together', { ...facts, needed }) : [];
+    if (needed.length > 1 && needed.includes(cause))
+      return cause === needed[0] ? finding('together', { ...facts, needed }) : [];
     const load = measured.lateLoads?.find(({ entry }) => entry === cause.entries.join());
     // Omitting a load trivially removes the harm to that load's own figure, so other evidence is needed.
     if (load !== undefined && load.role !== 'suffers' && requestScopeOf(measured.figure).load !== '')
@@ -160,18 +207,17 @@ function describeOutcome({ limitMs }: Replayed): string {
   return limitMs === null ? 'failed' : 'slow or failed';
 }
 
-function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed): string {
-  const harmed = replay?.harmed ?? 0;
-  // Give a percentage, because this seed's original count would clash with the mean that the answer prints.
-  const fewer = formatPercent(Math.min(0.99, 1 - harmed / facts.real.harmed));
-  const proof = formatHarmedCount(harmed, facts) + (harmed > 0 ? `, ${fewer} fewer` : '');
-  // Say so if the objective is met: a median can be within its limit despite hundreds of slow requests.
-  const isAllowed = harmed > 0 && replay != null && harmBeyondObjective(replay) === 0;
-  return isAllowed ? `${proof}, and the objective is met` : proof;
+function whenOf({ atMs }: CauseFinding): string {
+  return atMs === undefined ? '' : ` ${formatWhen('run', atMs)}`;
+}
+
+function withOtherMiss(clause: string, { alsoAtMs, trial }: Replayed): FindingText {
+  const other = alsoAtMs === undefined ? '' : `; the event ${formatWhen('run', alsoAtMs)} misses the objective too`;
+  return [clause + other, trial];
 }
 
 /** Names causes. Each is one fault or phase, or a group of consecutive ones that too few replays were left to split. */
-export function nameCauses(causes: readonly OmissionEffect[], script: Pick<CauseReplays, 'entries'>): string {
+function nameCauses(causes: readonly OmissionEffect[], script: Pick<CauseReplays, 'entries'>): string {
   const names = causes.map(({ entries: [first = '', ...more] }) =>
     more.length === 0 ? nameFaultOrPhase(first, script) : `the group of ${first} to ${more.at(-1)}`,
   );
@@ -182,7 +228,7 @@ export function nameCauses(causes: readonly OmissionEffect[], script: Pick<Cause
  * Gives the result of each cause's own replay, in the order of {@link nameCauses}. Causes share a clause only if their
  * results read the same, since one value for all would overstate what some of them do.
  */
-export function describeEach(results: readonly string[], clause: (which: string, result: string) => string): string {
+function describeEach(results: readonly string[], clause: (which: string, result: string) => string): string {
   const [first = ''] = results;
   if (new Set(results).size === 1) return clause(['it', 'either'][results.length - 1] ?? 'any one', first);
   return results.map((result, i) => clause(ORDINALS[i] ?? `number ${i + 1}`, result)).join('; ');

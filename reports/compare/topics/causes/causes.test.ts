@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { partial } from '../../../../sim/experiment/long-run/testdata/made-up.ts';
 import type { CauseFinding, CauseReplays, OmissionEffect } from '../../../../sim/record/schema.ts';
 import { findingAsLine } from '../../../answer/findings.ts';
 import { comparing, type Values } from '../../../testdata/comparing.ts';
 import { comparingLong, withOutlays } from '../../../testdata/comparing-long.ts';
 import { answerComparison } from '../../answer.ts';
-import { buildScorecard } from '../../statistics/scorecard.ts';
+import { buildScorecard, type Scorecard } from '../../statistics/scorecard.ts';
 import { findingsOfReplays } from './cause-findings.ts';
-import { findingsOfLongReplays } from './long-run-findings.ts';
 import { areHarmless, listCauses, tellingFindings } from './measured.ts';
 import { chooseHarmedTrial } from './subject.ts';
 
@@ -107,9 +107,14 @@ describe('a finding', () => {
     entries,
     findings: [{ figure: 'getP99Ms', limitMs: 100, real, verdict, effects, ...more }],
   });
+  const rows = [
+    { figure: 'getP99Ms', label: 'Get, p99', unit: 'ms' },
+    { figure: 'fullestDisk', label: 'Fullest disk', unit: 'fraction' },
+  ] as const;
+  const scorecard = partial<Scorecard>({ variants: ['base'], seeds: [1], rows });
   const wordsOf = (replays: CauseReplays) =>
     replays.findings
-      .flatMap((each) => findingsOfReplays(each, replays, { variant: null, seed: null }))
+      .flatMap((each) => findingsOfReplays(each, replays, scorecard))
       .map((finding) => findingAsLine(finding).text);
   const withoutAll = (value: number, harmed: number) => ({ withoutAll: { value, harmed, requestsPerS: 800 } });
 
@@ -157,31 +162,59 @@ describe('a finding', () => {
   });
 
   it.each([
-    ['getP99Ms', 'Get, p99', 'ms', [900, 30, 95], 'get p99 is 30 ms; without the second, get p99 is 95 ms', '900 ms'],
+    ['getP99Ms', [900, 30, 95], 'get p99 is 30 ms; without the second, get p99 is 95 ms', '900 ms'],
+    ['fullestDisk', [0.9, 0.8, 0.6], 'is 80 %; without the second, fullest disk is 60 %', '90 %'],
+  ] as const)('of a long run gives %s without each of two causes', (figure, [value, ...left], each, both) => {
+    const harm = { value, harmed: 0, excess: 1 };
+    const effects = left.map((own, i) => ({
+      ...cause(i, own, 0),
+      with: harm,
+      without: { value: own, harmed: 0, excess: 0 },
+    }));
+    const said = wordsOf(replaysOf('together', effects, { figure, real: harm }));
+    expect(said.map((text) => text.replace(/\s/g, ' '))).toEqual([
+      expect.stringContaining(`${each}; with both, it is ${both}`),
+    ]);
+  });
+
+  const worth = (value: number, excess = 0) => ({ value, harmed: 0, excess });
+  const replayed = (i: number, without: number, more = {}) => ({
+    ...cause(i, 0, 0),
+    with: worth(900, 800),
+    without: worth(without, Math.max(0, without - 100)),
+    ...more,
+  });
+  it.each([
+    ['caused', [replayed(0, 40)], {}, 'at 4 s: without it, get p99 is 40 ms instead of 900 ms on day 1, 01:00'],
+    ['caused', [replayed(0, 300)], {}, 'instead of 900 ms on day 1, 01:00, but still misses your objective'],
+    ['together', [replayed(0, 40)], { alsoAtMs: 7.2e6 }, '01:00; the event on day 1, 02:00 misses the objective too'],
     [
-      'fullestDisk',
-      'Fullest disk',
-      'fraction',
-      [0.9, 0.8, 0.6],
-      'is 80 %; without the second, fullest disk is 60 %',
-      '90 %',
+      'each-alone',
+      [replayed(0, 40, { isAlone: true }), replayed(1, 40, { isAlone: true })],
+      {},
+      'at 9 s: with either alone, get p99 is 900 ms on day 1, 01:00, and 40 ms without it',
     ],
-  ] as const)(
-    'of a long run gives %s without each of two causes',
-    (figure, label, unit, [value, ...left], each, both) => {
-      const harm = { value, harmed: 0, excess: 1 };
-      const effects = left.map((own, i) => ({
-        ...cause(i, own, 0),
-        with: harm,
-        without: { value: own, harmed: 0, excess: 0 },
-      }));
-      const facts = { figure, label, unit, limitMs: null, real: harm, effects, entries };
-      const found = findingsOfLongReplays({ ...facts, verdict: 'together', trial: { variant: null, seed: null } });
-      expect(found.map((finding) => findingAsLine(finding).text.replace(/\s/g, ' '))).toEqual([
-        expect.stringContaining(`${each}; with both, it is ${both}`),
-      ]);
-    },
-  );
+    [
+      'spread',
+      [],
+      { withoutAll: worth(40) },
+      'all together: without any, get p99 is 40 ms instead of 900 ms on day 1, 01:00',
+    ],
+    [
+      'too-few',
+      [],
+      { withoutAll: worth(800, 700) },
+      'to show a cause: 900 ms as it ran, and 800 ms without any fault or phase of traffic',
+    ],
+    // All events come after the moment, so nothing was replayed.
+    ['load', [], {}, 'no fault or phase of traffic: even without any, get p99 is 900 ms on day 1, 01:00'],
+    ['unproven', [], {}, 'the cause of get p99 is not known, because a replay failed'],
+  ] as const)('of a long run gives the verdict %s by the figure’s values', (verdict, effects, more, end) => {
+    const [said = '', ...others] = wordsOf(
+      replaysOf(verdict, [...effects], { real: worth(900, 800), atMs: 3.6e6, ...more }),
+    );
+    expect([said.replace(/\s/g, ' ').slice(-end.length), ...others]).toEqual([end]);
+  });
 
   describe('beside one with another cause', () => {
     const bystander = (position: number, ms: number): OmissionEffect => ({

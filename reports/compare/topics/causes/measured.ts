@@ -75,8 +75,8 @@ function raisesLatency(effect: OmissionEffect, limitMs: number): boolean {
   return (effect.with?.value ?? 0) > Math.max(limitMs, MIN_HARMFUL_RATIO * (effect.without?.value ?? Infinity));
 }
 
-/** Whether the replays are of a long run, whose harm is a figure's value and no count of requests. */
-export function isOfLongRun({ real }: CauseFinding): boolean {
+/** Whether the harm of the replays is a figure's value. A long run counts no requests. */
+export function isOfValues({ real }: CauseFinding): boolean {
   return real.excess !== undefined;
 }
 
@@ -103,7 +103,7 @@ export function eventsThatStartMoves<T extends ScriptEntry>(figure: string, entr
  */
 export function tellingFindings({ findings, entries }: CauseReplays): CauseFinding[] {
   return findings.flatMap((finding) => {
-    if (!isOfLongRun(finding)) return finding;
+    if (!isOfValues(finding)) return finding;
     const starts = eventsThatStartMoves(finding.figure, entries).map(({ path }) => path);
     const keepsStarts = ({ entries: omitted, dependents, alsoMuted = [] }: OmissionEffect) =>
       ![...omitted, ...dependents, ...alsoMuted].some((path) => starts.includes(path));

@@ -1,9 +1,10 @@
 import { itemAt, sumOf } from '../../../../sim/base/collections.ts';
 import { DECISION_BY_OPERATOR, lastByteMsOf, type RunRecord } from '../../../../sim/record/schema.ts';
 import { countWithNoun, formatNames } from '../../../answer/format.ts';
-import type { RecordWithLongRun } from '../../statistics/long-runs.ts';
-import { type EventMoves, movesOfIncidents } from './moves.ts';
-import { findTrialIncidents, type TrialIncident } from './of-trial.ts';
+import { type Incident, incidentsOf } from '../../../run/incidents.ts';
+import type { EventMoves } from '../../../run/move-steps.ts';
+import { trafficEndMs } from '../../../run/time.ts';
+import { viewOf } from '../../../run/view.ts';
 
 /** A step in the course of an event. `decisions` is null if the record cannot tell. */
 export type EventStep = { readonly atMs: number } & (
@@ -16,15 +17,10 @@ export type EventStep = { readonly atMs: number } & (
 const MAX_STARTS = 3;
 
 /** The steps of each row of a run, in order of time, by the time at which the row begins. */
-export function listEventSteps(record: RunRecord, isProxy: boolean): Map<number, EventStep[]> {
-  const { longRun } = record;
-  const all = longRun
-    ? stepsOfLongRun({ ...record, longRun })
-    : findTrialIncidents(record, isProxy).map((each, i, incidents) => ({
-        atMs: each.atMs,
-        steps: stepsOfTrial(each, incidents[i + 1]?.atMs ?? Infinity, record),
-      }));
-  return new Map(all.map(({ atMs, steps }) => [atMs, steps.sort((a, b) => a.atMs - b.atMs)]));
+export function listEventSteps(record: RunRecord): Map<number, EventStep[]> {
+  return new Map(
+    incidentsOf(record).map((each, i, all) => [each.atMs, stepsOf(each, all[i + 1]?.atMs ?? Infinity, record)]),
+  );
 }
 
 export function describeEventStep(step: EventStep): string {
@@ -47,8 +43,10 @@ export function describeEventStep(step: EventStep): string {
   }
 }
 
-function stepsOfTrial({ events, atMs }: TrialIncident, nextMs: number, record: RunRecord): EventStep[] {
-  const { nodes, epochs, durability, buckets } = record;
+function stepsOf({ events, atMs, moves, redundantMs }: Incident, nextMs: number, record: RunRecord): EventStep[] {
+  const { nodes } = record;
+  // A long run models no failure detector, and so has no step before the repair.
+  const epochs = viewOf(record).measured.isWhole ? record.epochs : [];
   const targets = nodes.filter(({ id }) => events.some((event) => event.targets.includes(id)));
   const endMs = Math.max(...events.map((event) => event.endMs ?? Infinity));
   const detection = (kind: 'suspected' | 'down', liveness: string): EventStep[] => {
@@ -60,49 +58,16 @@ function stepsOfTrial({ events, atMs }: TrialIncident, nextMs: number, record: R
     }
     return [];
   };
-  const arrivals = events.flatMap(({ moves }) => moves.steps ?? []).flatMap((step) => step.arrivals);
-  const repairMs = arrivals.find(({ cause }) => cause === 'repair')?.startMs;
-  // A rolling restart costs redundancy once for each node.
-  const lastBlowMs = Math.min(nextMs, Number.isFinite(endMs) && endMs > atMs ? endMs : atMs + buckets.widthMs);
-  const reduced = durability.spans.findLast(
-    ({ level, startMs, endMs: backMs }) =>
-      level === 'under-replicated' &&
-      (repairMs === undefined
-        ? targets.length > 0 && startMs >= atMs && startMs < lastBlowMs
-        : startMs <= repairMs && repairMs <= (backMs ?? Infinity)),
-  );
   const steps = [
     ...detection('suspected', 'suspect'),
     ...detection('down', 'down'),
-    ...events.flatMap(({ moves }) => stepsOfMoves(record, moves.steps ?? [], moves.isUnfinished, nextMs)),
-    ...stepAt('redundancy', reduced?.endMs),
-    ...stepAt('end', endMs > atMs && endMs < record.scenario.durationMs ? endMs : null),
+    ...moves.flatMap((each) => stepsOfMoves(record, each.steps ?? [], each.isUnfinished, nextMs)),
+    ...stepAt('redundancy', redundantMs),
+    ...stepAt('end', endMs > atMs && endMs < trafficEndMs(record) ? endMs : null),
   ];
   // The times of unfinished work after the traffic are not those that it would have had under load.
-  const isUnfinished = events.some(({ moves }) => moves.isUnfinished);
-  return steps.filter((step) => !isUnfinished || step.atMs <= record.scenario.durationMs);
-}
-
-/** A long run models no failure detector, and so has no step before the repair. */
-function stepsOfLongRun(record: RecordWithLongRun) {
-  const { incidents = [], events, course } = record.longRun;
-  const moves = movesOfIncidents(record);
-  return incidents.map((incident) => {
-    const { atMs, isUnfinished = false, events: positions } = incident;
-    const own = moves.get(incident) ?? [];
-    const repairs = own.flatMap(({ arrivals }) => arrivals.filter(({ cause }) => cause === 'repair'));
-    const repairedMs = isUnfinished || repairs.length === 0 ? null : lastByteMsOf(repairs);
-    // The course is a sample: it says whether redundancy came back, and the moves say when.
-    const after = course.findIndex((point) => point.atMs >= (repairedMs ?? Infinity));
-    const isBack = course[after]?.underReplicated === 0 && Boolean(course[after - 1]?.underReplicated);
-    const undoneMs = Math.max(...positions.map((position) => itemAt(events, position).fault?.endMs ?? Infinity));
-    const steps = [
-      ...stepsOfMoves(record, own, isUnfinished, Infinity),
-      ...stepAt('redundancy', isBack ? repairedMs : null),
-      ...stepAt('end', Number.isFinite(undoneMs) ? undoneMs : null),
-    ];
-    return { atMs, steps };
-  });
+  const isUnfinished = moves.some((each) => each.isUnfinished);
+  return steps.filter((step) => !isUnfinished || step.atMs <= trafficEndMs(record)).sort((a, b) => a.atMs - b.atMs);
 }
 
 /** The moves of each step, and the decisions up to its last move, fold into one entry. The last byte follows. */

@@ -14,8 +14,8 @@ import {
 } from '../../../../sim/record/schema.ts';
 import type { HotSpan } from '../../../answer/messages/hotspot.ts';
 import type { ResourcesWithOwners } from '../../../answer/messages/resources.ts';
+import type { Period } from '../../../run/spells.ts';
 import { groupSpells, spellsOfTrial } from './groups.ts';
-import type { Period } from './spells.ts';
 
 /** Busy resources of one kind in a run. The answer, the page, `capacity` and `--remedies` all report these values. */
 

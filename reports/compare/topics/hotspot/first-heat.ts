@@ -1,16 +1,15 @@
 import { itemAt, sumOf } from '../../../../sim/base/collections.ts';
 import type { Resource } from '../../../../sim/notices/resources.ts';
-import { measuredDevices, modelledDevices } from '../../../../sim/record/hotspots/devices.ts';
 import { findPeak, HOT_UTILISATION, hotBucketCount } from '../../../../sim/record/hotspots/spells.ts';
 import { isSameCause, ResourcesByNode, type RunRecord } from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, type TrialLabel } from '../../../answer/findings.ts';
 import { type Clock, countWithNoun, formatMs, formatPercent, formatTimeOn, shorten } from '../../../answer/format.ts';
 import { describeCause, describeUtilisation } from '../../../answer/messages/hotspot.ts';
 import { nameNodeResources } from '../../../answer/messages/resources.ts';
-import { usesSubstitutePlacement } from '../../statistics/long-runs.ts';
+import { hotSpellsOf } from '../../../run/spells.ts';
+import { viewOf } from '../../../run/view.ts';
 import { type DecidedComparison, trialLabelOf } from '../topic.ts';
 import { groupSpells, hotDevicesOf, type SpellGroup } from './groups.ts';
-import { hotSpellsOf } from './spells.ts';
 
 /** The device with the highest mean utilisation over the time that would have made it hot. */
 export interface BusiestDevice {
@@ -88,14 +87,14 @@ export function findFirstHeat(compared: DecidedComparison): Finding[] {
   const [variant = scorecard.baseline] = decision.front?.leaders ?? decision.leaders;
   const record = records.find((each) => each.variant.name === variant && each.seed === seed);
   if (record === undefined || comparison.backends !== undefined || comparison.sweep !== undefined) return [];
-  const { longRun } = record;
+  const { loads, moves } = viewOf(record);
   // An older long run has only its window.
-  if (longRun && longRun.load === undefined) return [];
+  if (loads.clock === 'window') return [];
   const [group, ...others] = groupSpells(record).filter(({ isInWarmUp }) => !isInWarmUp);
   const isAlone = scorecard.variants.length === 1;
   const trial = trialLabelOf(scorecard, variant, seed);
   // Another store would put the load on other disks than those that the run could name.
-  const isSubstitute = longRun !== undefined && usesSubstitutePlacement(longRun);
+  const { isSubstitute } = moves;
   if (group && isSubstitute) return [finding('some-spells', { groups: [group, ...others], trial })];
   if (group) {
     const isAlike = ({ role, resource, isOverload, cause }: SpellGroup) =>
@@ -111,10 +110,10 @@ export function findFirstHeat(compared: DecidedComparison): Finding[] {
 
 /** Undefined if all devices were idle after warm-up. */
 export function findBusiestDevice(record: RunRecord): BusiestDevice | undefined {
-  const { longRun, scenario } = record;
-  const loads = longRun?.load ? modelledDevices(longRun.load, longRun.holdings) : measuredDevices(record);
+  const { loads } = viewOf(record);
+  const isModelled = loads.clock === 'run';
   const length = hotBucketCount(loads);
-  const first = longRun?.load ? 0 : Math.ceil(scenario.warmupMs / loads.widthMs);
+  const first = isModelled ? 0 : Math.ceil(record.scenario.warmupMs / loads.widthMs);
   const [most] = loads.devices
     .map((device) => ({ device, ...findPeak(device.busy.slice(first), length) }))
     .sort((a, b) => b.mean - a.mean);
@@ -123,15 +122,15 @@ export function findBusiestDevice(record: RunRecord): BusiestDevice | undefined 
   const span = { from: first + most.from, to: first + most.from + length };
   const resources = new ResourcesByNode(record.resources);
   const shareOf = (resource: Resource) => resources.busyShare(device.nodes, resource, span);
-  const own = !longRun?.load && shareOf('cpu') > shareOf('disk') ? 'cpu' : 'disk';
+  const own = !isModelled && shareOf('cpu') > shareOf('disk') ? 'cpu' : 'disk';
   return {
     name: device.name,
-    resource: device.kind === 'node' ? (longRun?.load ?? record.resources) && own : device.kind,
+    resource: device.kind === 'node' ? (isModelled || record.resources ? own : undefined) : device.kind,
     // Rounding must not make it look hot.
     busyShare: Math.floor(100 * mean + 1e-6) / 100,
     atMs: span.from * loads.widthMs,
     forMs: length * loads.widthMs,
     wasWarmUpHot: hotSpellsOf(record).some(({ isInWarmUp }) => isInWarmUp),
-    clock: longRun ? (longRun.load ? 'run' : 'window') : 'trial',
+    clock: loads.clock,
   };
 }

@@ -2,8 +2,9 @@ import { itemAt, meanOf, sumOf } from '../../../../sim/base/collections.ts';
 import { HOT_UTILISATION, overlapMs } from '../../../../sim/record/hotspots/spells.ts';
 import { type BucketSpan, type HarmSpan, isSameCause, type PartialRecord } from '../../../../sim/record/schema.ts';
 import type { HotDeviceCount, HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
-import { placeInRun } from '../../statistics/long-runs.ts';
-import { type ExplainedSpell, hotSpellsOf, type Period } from './spells.ts';
+import { type ExplainedSpell, hotSpellsOf, type Period } from '../../../run/spells.ts';
+import { placeInRun } from '../../../run/time.ts';
+import { viewOf } from '../../../run/view.ts';
 
 /** Heat or harm is reported as "on and off" if it pauses for more than this share of its span. */
 export const INTERMITTENT_PAUSE_SHARE = 0.25;
@@ -47,7 +48,7 @@ export function groupSpells(record: PartialRecord, spells = hotSpellsOf(record),
     return found.map((each) => describeGroup(each.spells, each.span, record));
   });
   const harmOf = (group: SpellGroup) =>
-    record.longRun ? 0 : sumOf(group.spells, ({ recorded }) => recorded?.harm?.requests ?? 0);
+    viewOf(record).measured.isWhole ? sumOf(group.spells, ({ recorded }) => recorded?.harm?.requests ?? 0) : 0;
   const hotMsOf = (group: SpellGroup) => sumOf(group.spells, ({ startMs, endMs }) => endMs - startMs);
   // One sync serves all waiting writes, so disks that are hot from syncs still have room.
   const rankOf = ({ isInWarmUp, cause }: SpellGroup) => (isInWarmUp ? 2 : Number(cause?.kind === 'syncs'));

@@ -8,6 +8,7 @@ import {
   type RunRecord,
 } from '../../../../sim/record/schema.ts';
 import type { HotNodeLoad } from '../../../answer/messages/hotspot.ts';
+import { viewOf } from '../../../run/view.ts';
 import { timeBucketRange } from './bottlenecks.ts';
 import { groupHotspots, spanOfPeriods } from './groups.ts';
 
@@ -114,7 +115,7 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
           busyShare: group.busyShare,
           span: group.span,
           resource,
-          othersBusyShare: othersIn(record.longRun ? span : group.span, group.names),
+          othersBusyShare: othersIn(viewOf(record).measured.isWhole ? group.span : span, group.names),
         }
       : null,
   };

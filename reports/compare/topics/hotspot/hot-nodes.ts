@@ -3,9 +3,9 @@ import { measuredDevices } from '../../../../sim/record/hotspots/devices.ts';
 import { findHotSpells, overlapMs } from '../../../../sim/record/hotspots/spells.ts';
 import { type Hotspot, isSameCause, type RunRecord } from '../../../../sim/record/schema.ts';
 import type { HeatCause, HotDeviceCount, HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
-import { placeInRun } from '../../statistics/long-runs.ts';
+import { hotSpellsOf } from '../../../run/spells.ts';
+import { placeInRun } from '../../../run/time.ts';
 import { groupHotspots, groupSpells, otherHeatOf, spanOfPeriods } from './groups.ts';
-import { hotSpellsOf } from './spells.ts';
 
 /** Data nodes that are hot, or far over their share of the requests, for one cause. */
 export interface WorstHotNodeGroup {

@@ -7,6 +7,7 @@ import {
   type RunRecord,
   requestScopeOf,
 } from '../../../../sim/record/schema.ts';
+import { viewOf } from '../../../run/view.ts';
 import type { RequestScope } from '../../statistics/harm/slow-limits.ts';
 import { explainsSymptom, findBottlenecks } from './bottlenecks.ts';
 import { groupSpells, isMostlyHotDuring, type SpellGroup } from './groups.ts';
@@ -25,7 +26,7 @@ export interface HotspotTableRow extends SpellGroup {
  */
 export function hotspotTableRows(record: RunRecord): HotspotTableRow[] {
   const rows = groupSpells(record).map((group) => ({ ...group, harmed: 0, maybeHarmed: 0 }));
-  if (record.longRun?.load) return rows;
+  if (viewOf(record).loads.clock === 'run') return rows;
   const measured = rows.filter(({ isInWarmUp }) => !isInWarmUp);
   const bottlenecks = findBottlenecks(record);
   for (const symptom of distinctHarm(record).flatMap(({ causes }) => causes)) {

@@ -1,4 +1,5 @@
 import { isLatency, type Overload, type RunRecord } from '../../../../sim/record/schema.ts';
+import { viewOf } from '../../../run/view.ts';
 import { differingSettings } from '../../statistics/reference-variants.ts';
 import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
 import { spellsOfTrial } from './groups.ts';
@@ -36,7 +37,9 @@ export function findLongestOverload(
 
 /** A long run's window may be overloaded for seconds, while its flows are not. */
 function isOverloadedAtWindow(run: RunRecord): boolean {
-  return run.longRun === undefined || spellsOfTrial(run).some(({ device, isOverload }) => isOverload && device.hasData);
+  return (
+    viewOf(run).measured.isWhole || spellsOfTrial(run).some(({ device, isOverload }) => isOverload && device.hasData)
+  );
 }
 
 /**

@@ -7,14 +7,13 @@ import {
   readBuiltInFigure,
   requestScopeOf,
 } from '../../../../sim/record/schema.ts';
+import { viewOf } from '../../../run/view.ts';
 import { hasRebuiltOnSharedHosts, lacksHosts } from '../../statistics/crowding.ts';
+import { findBadEnding, findLastCopy, type LastCopy, pickWorstRun } from '../../statistics/ending.ts';
 import { isMetOnEverySeed } from '../../statistics/failures.ts';
 import type { TimeSpan } from '../../statistics/harm/incident.ts';
 import { doOnlyWritesFail } from '../../statistics/harm/outcomes.ts';
 import { failedReadsIn, harmedRequests, isHarmedRequestsFigure } from '../../statistics/harmed-requests.ts';
-import { isHeldByCapacity } from '../../statistics/kept-data.ts';
-import { findLastCopy, findLongRunFailure, type LastCopy } from '../../statistics/long-run-ending.ts';
-import { lacksRoomByChoice, longRunRecords, pickWorstRun } from '../../statistics/long-runs.ts';
 import { type EventRow, worstLatencyOf } from '../events/rows.ts';
 import { severalEventsOfLongRun } from '../events/table.ts';
 import type { DecidedComparison } from '../topic.ts';
@@ -81,11 +80,11 @@ export function rankProblems(variant: string, compared: DecidedComparison): Prob
   if (runs.length === 0) return [];
   const unreadable = findUnreadableData(runs);
   // The window of a long run is too short to measure an outage.
-  const stop = runs[0]?.longRun ? undefined : findLongOutage(runs);
+  const stop = areWhole(runs) ? findLongOutage(runs) : undefined;
   const outage = stop && ({ kind: 'outage', ...stop } as const);
   const slow = countSlowRequests(variant, runs, compared);
   const failed = findFailedRequests(runs, slow, compared);
-  const lastCopy = findLastCopy(longRunRecords(runs));
+  const lastCopy = findLastCopy(runs);
   return [
     findLostData(runs),
     ...(outage && unreadable && !explains(outage, unreadable) ? [unreadable, outage] : [outage, unreadable]),
@@ -151,6 +150,11 @@ function explains(outage: LongOutage, { ms, readBack }: Problem<'data-unreadable
   return outage.atLeast || (outage.ms >= MIN_OUTAGE_SHARE * ms && readBack === undefined);
 }
 
+/** Whether the requests of these runs were counted from start to end. */
+function areWhole(runs: readonly RunRecord[]): boolean {
+  return runs.every((run) => viewOf(run).measured.isWhole);
+}
+
 function figureOf(run: RunRecord, name: string): number {
   return readBuiltInFigure(run, name)?.value ?? 0;
 }
@@ -161,15 +165,14 @@ function countSeeds(runs: readonly RunRecord[], isHit: (run: RunRecord) => boole
 }
 
 function findLackOfRoom(variant: string, runs: readonly RunRecord[]): Problem | undefined {
-  const seeds = longRunRecords(runs);
-  const worst = pickWorstRun(seeds, [variant]);
-  const { kind, isSure = false } = (worst && findLongRunFailure(worst, seeds)) ?? {};
-  if (kind === 'full') return { kind: 'no-room', isSure, fullAtMs: worst?.longRun.firstFull?.atMs };
+  const worst = pickWorstRun(runs, [variant]);
+  const { kind, isSure = false } = (worst && findBadEnding(worst, runs)) ?? {};
+  if (worst && kind === 'full') return { kind: 'no-room', isSure, fullAtMs: viewOf(worst).fill.firstFull?.atMs };
   if (kind === 'misfit' || kind === 'misplaced') return { kind: 'no-room', isSure, isMisfit: kind === 'misfit' };
-  const isMisfit = !runs.some(({ longRun, workLeft }) =>
-    longRun ? lacksRoomByChoice(longRun) : workLeft?.hasOtherRoom,
-  );
-  if (runs.some(isHeldByCapacity)) return { kind: 'no-room', isSure: runs.every(isHeldByCapacity), isMisfit };
+  const fills = runs.map((run) => viewOf(run).fill);
+  const held = fills.filter(({ isHeld }) => isHeld).length;
+  if (held > 0)
+    return { kind: 'no-room', isSure: held === runs.length, isMisfit: !fills.some((each) => each.hasOtherRoom) };
   return runs.some(lacksHosts) ? { kind: 'too-few-hosts', isSure: runs.every(lacksHosts) } : undefined;
 }
 
@@ -190,7 +193,7 @@ function duringEvent(requests: 'slow' | 'failed', variant: string, compared: Dec
 
 function shareOfWindow(requests: number, runs: readonly RunRecord[]): { worstShare?: number } {
   const sentIn = ({ operations }: RunRecord) => operations.find(({ op }) => op === 'all')?.requests ?? requests;
-  return runs[0]?.longRun ? { worstShare: Math.min(1, requests / mean(runs.map(sentIn))) } : {};
+  return areWhole(runs) ? {} : { worstShare: Math.min(1, requests / mean(runs.map(sentIn))) };
 }
 
 function findLostData(runs: readonly RunRecord[]): Problem | undefined {
@@ -231,7 +234,7 @@ function findFailedRequests(
 ): Problem<'requests-failed'> | undefined {
   const countIn = (run: RunRecord) => harmedRequests(run, 'availability');
   const shareIn = (run: RunRecord) => 1 - (readBuiltInFigure(run, 'worstAvailability')?.value ?? 1);
-  const seeds = countSeeds(runs, (run) => (run.longRun ? shareIn(run) : countIn(run)) > 0);
+  const seeds = countSeeds(runs, (run) => (areWhole(runs) ? countIn(run) : shareIn(run)) > 0);
   const requests = mean(runs.map(countIn));
   const isOutnumbered = requests > 0 && slow >= SLOW_PER_FAILURE * requests;
   return (
@@ -239,10 +242,11 @@ function findFailedRequests(
       kind: 'requests-failed',
       ...seeds,
       requests,
-      ...(runs[0]?.longRun && {
-        worstShare: mean(runs.map(shareIn)),
-        ...duringEvent('failed', runs[0].variant.name, compared),
-      }),
+      ...(runs[0] &&
+        !areWhole(runs) && {
+          worstShare: mean(runs.map(shareIn)),
+          ...duringEvent('failed', runs[0].variant.name, compared),
+        }),
       isOfWrites: doOnlyWritesFail(runs),
       isMinor: isOutnumbered || areFailuresAllowed(runs, compared),
     }
@@ -278,6 +282,6 @@ function findUnfinishedRepair(runs: readonly RunRecord[]): Problem | undefined {
   const lacksCopy = ({ durability: { spans } }: RunRecord) =>
     spans.some(({ level, endMs }) => level === 'under-replicated' && endMs === null);
   // The answer of a long run says so itself.
-  const seeds = countSeeds(runs, (run) => lacksCopy(run) || (!run.longRun && hasRebuiltOnSharedHosts(run)));
+  const seeds = countSeeds(runs, (run) => lacksCopy(run) || (areWhole(runs) && hasRebuiltOnSharedHosts(run)));
   return seeds && { kind: 'under-replicated', ...seeds };
 }

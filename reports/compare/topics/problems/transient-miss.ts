@@ -6,17 +6,18 @@ import {
   splitFigureName,
   underStressName,
 } from '../../../../sim/record/schema.ts';
+import type { RunEvent } from '../../../run/events.ts';
+import { viewOf } from '../../../run/view.ts';
 import { isMetOnEverySeed, type SloOutcome } from '../../statistics/failures.ts';
 import { bucketsInSpan, requestTalliesIn, type TimeSpan } from '../../statistics/harm/incident.ts';
 import { copyingSpans, MIN_JUDGED_SPAN_MS } from '../../statistics/harm/stress.ts';
 import { cellOf, meanOfFigure, rowOf, type Scorecard } from '../../statistics/scorecard.ts';
-import { listScriptedEvents, type ScriptedEvent } from '../events/script.ts';
 
 /** An objective is far missed if the latency, or the share of lost requests, is this many times what it allows. */
 const MIN_MISS_RATIO = 2;
 
 export interface Stress {
-  readonly events: readonly Pick<ScriptedEvent, 'what' | 'kind' | 'targets'>[];
+  readonly events: readonly Pick<RunEvent, 'what' | 'kind' | 'targets'>[];
   readonly isCopying: boolean;
 }
 
@@ -47,7 +48,7 @@ export function findTransientSloMiss(
 }
 
 function stressOf(run: RunRecord): Stress {
-  const events = listScriptedEvents(run, false).map(({ what, kind, targets }) => ({ what, kind, targets }));
+  const events = viewOf(run).events.map(({ what, kind, targets }) => ({ what, kind, targets }));
   return { events, isCopying: copyingSpans(run).length > 0 };
 }
 

@@ -1,6 +1,6 @@
 import { findIncident } from '../../../../reports/compare/statistics/harm/incident.ts';
 import { initialPlayerPosition, peakMoveRateAtMs } from '../../../../reports/page/motion/moments.ts';
-import { withUserNodeNames } from '../../../../reports/page/node-names.ts';
+import { withUserNodeNames } from '../../../../reports/run/node-names.ts';
 import { isUserError } from '../../../base/errors.ts';
 import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import './without-eval.ts';

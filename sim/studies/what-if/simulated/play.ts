@@ -230,7 +230,7 @@ function withBalanceGoal(start: InitialClusterState, { balance, reweight }: What
 }
 
 function explainBlocker(blocker: MoveBlocker, summary: LongRunRecord, fit: Fit, { balance }: WhatIfQuestion): string {
-  if (blocker.kind !== 'space') return describeBlocker(blocker, summary);
+  if (blocker.kind !== 'space') return describeBlocker(blocker, summary.assumed);
   const { neededFill } = blocker;
   const limit = fit.limitPercent / 100;
   const advice = neededFill < limit && fit.bytesMissing === 0 && !balance ? ': try --balance' : '';

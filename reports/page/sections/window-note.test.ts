@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { longRecord } from '../../testdata/long-record.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { selectReportContent } from '../parts.ts';
-import { longRunWindowNote } from './long-run.ts';
+import { windowNote } from './window-note.ts';
 
 const variants = ['random', 'p2c'];
 const { comparison, records } = syntheticComparison({ variants, seeds: 1, buckets: 20 });
 
 it('has no note for ordinary trials', () => {
-  expect(longRunWindowNote(selectReportContent({ comparison, records }))).toBeNull();
+  expect(windowNote(selectReportContent({ comparison, records }))).toBeNull();
 });
 
 it('shows the seed of its picture in the charts too', async () => {
@@ -31,6 +31,6 @@ it.each([
   const run = await longRecord('heal-a-terabyte.yaml', 'random', 1);
   const operations = run.operations.map((each) => ({ ...each, requests: each.latency.count + failed }));
   const record = { ...run, operations, longRun: { ...run.longRun, leastAvailableAtMs: 7_200_000 } };
-  const note = longRunWindowNote(selectReportContent({ comparison, records: [record] }));
+  const note = windowNote(selectReportContent({ comparison, records: [record] }));
   expect(note?.text.includes('most of all on day 1, 02:00')).toBe(isSaid);
 });

@@ -1,6 +1,7 @@
-import { sumOf } from '../../../../sim/base/collections.ts';
-import { type Arrival, hasTag, lastByteMsOf, type MoveStep, type RunRecord } from '../../../../sim/record/schema.ts';
-import { listScriptedEvents, type ScriptedEvent } from './script.ts';
+import { sumOf } from '../../sim/base/collections.ts';
+import { type Arrival, hasTag, lastByteMsOf, type MoveStep, type RunRecord } from '../../sim/record/schema.ts';
+import type { RunEvent } from './events.ts';
+import { viewOf } from './view.ts';
 
 /** A fault's planned time and that of its step may differ by a rounding. */
 const ROUNDING_MS = 1;
@@ -16,7 +17,7 @@ export interface MovesOfEvent {
 }
 
 /** Gives each event of an ordinary trial its steps. */
-export function movesOfEvents(record: RunRecord, events: readonly ScriptedEvent[]): Map<ScriptedEvent, MovesOfEvent> {
+export function movesOfEvents(record: RunRecord, events: readonly RunEvent[]): Map<RunEvent, MovesOfEvent> {
   const { figures, scenario, ledger } = record;
   const movers = events.filter((event) => canMoveData(event, record));
   const steps = record.moveSteps ?? stepsOfOlderTrial(record, movers);
@@ -58,7 +59,7 @@ export function nameSteps(record: RunRecord): (EventMoves & { what: string; isUn
         return { ...step, what, isUnfinished: incident?.isUnfinished === true && step.endMs === lastByteMsOf(steps) };
       }),
     );
-  const events = listScriptedEvents(record, false).filter(({ isTraffic }) => !isTraffic);
+  const events = viewOf(record).events.filter(({ isTraffic }) => !isTraffic);
   return [...movesOfEvents(record, events)].flatMap(([event, { steps, isUnfinished }]) =>
     (steps ?? []).map((step, i, all) => {
       const together = events.filter((other) => isAt(step, other.startMs) && canMoveData(other, record));
@@ -74,8 +75,8 @@ function stepsOfFaults(steps: readonly MoveStep[]): EventMoves[] {
 }
 
 /** The fault that began or ended at this time, or else the latest, such as a rolling restart at a node's turn. */
-function causeAt(atMs: number, events: readonly ScriptedEvent[], movers: readonly ScriptedEvent[]) {
-  const isAt = ({ startMs, endMs }: ScriptedEvent) =>
+function causeAt(atMs: number, events: readonly RunEvent[], movers: readonly RunEvent[]) {
+  const isAt = ({ startMs, endMs }: RunEvent) =>
     [startMs, endMs ?? startMs].some((ms) => Math.abs(ms - atMs) <= ROUNDING_MS);
   const begun = movers.filter(({ startMs }) => startMs <= atMs);
   return (
@@ -87,14 +88,14 @@ function causeAt(atMs: number, events: readonly ScriptedEvent[], movers: readonl
 }
 
 /** The moves for heat that began during each phase of the traffic. */
-function movesForHeat(steps: readonly MoveStep[], events: readonly ScriptedEvent[]) {
+function movesForHeat(steps: readonly MoveStep[], events: readonly RunEvent[]) {
   const all = steps.flatMap(({ atMs, arrivals }) => arrivals.filter(({ cause }) => atMs === null && cause === 'heat'));
   // A rebalancer that followed the heat before a phase began would have gone on without it.
   const phases = events.filter(({ isTraffic, startMs }) => isTraffic && startMs <= (all[0]?.startMs ?? 0));
   const phaseOf = ({ startMs }: Arrival) =>
     phases.findLast((phase) => phase.startMs <= startMs && startMs <= (phase.endMs ?? Infinity));
   return new Map(
-    Array.from(Map.groupBy(all, phaseOf), ([phase, arrivals]): [ScriptedEvent | undefined, EventMoves[]] => {
+    Array.from(Map.groupBy(all, phaseOf), ([phase, arrivals]): [RunEvent | undefined, EventMoves[]] => {
       const bytes = sumOf(arrivals, (each) => each.bytes);
       return [phase, [{ atMs: phase?.startMs ?? 0, endMs: lastByteMsOf(arrivals), bytes, arrivals, sources: [] }]];
     }),
@@ -102,22 +103,19 @@ function movesForHeat(steps: readonly MoveStep[], events: readonly ScriptedEvent
 }
 
 /** The figures of a record without steps are those of its event, if only one can have moved data, and only once. */
-function stepsOfOlderTrial(
-  { figures }: RunRecord,
-  [only, ...others]: readonly ScriptedEvent[],
-): MoveStep[] | undefined {
+function stepsOfOlderTrial({ figures }: RunRecord, [only, ...others]: readonly RunEvent[]): MoveStep[] | undefined {
   const { value: ms, atLeast } = figures['timeToBalanceMs'] ?? {};
   const bytes = (figures['bytesMoved']?.value ?? 0) - (figures['bytesMovedWithoutFault']?.value ?? 0);
   if (only?.endMs !== null || others.length > 0 || !ms || atLeast) return undefined;
   return [{ atMs: only.startMs, endMs: only.startMs + ms, bytes, arrivals: [], sources: [] }];
 }
 
-function canMoveData(event: ScriptedEvent, record: RunRecord): boolean {
+function canMoveData(event: RunEvent, record: RunRecord): boolean {
   return !event.isTraffic && (!hasTag(event.kind, 'slows', 'clock', 'operation') || changesLayout(event, record));
 }
 
 /** Whether an event gives partitions other owners: by order, for lack of space, or because a data node is lost. */
-function changesLayout({ kind, targets, startMs, endMs }: ScriptedEvent, { nodes, epochs }: RunRecord): boolean {
+function changesLayout({ kind, targets, startMs, endMs }: RunEvent, { nodes, epochs }: RunRecord): boolean {
   if (hasTag(kind, 'rebalances', 'takes-space')) return true;
   if (hasTag(kind, 'stops', 'cuts')) return nodes.some(({ id, role }) => role === 'data' && targets.includes(id));
   return epochs.some(
@@ -126,7 +124,7 @@ function changesLayout({ kind, targets, startMs, endMs }: ScriptedEvent, { nodes
 }
 
 /** The event whose work was left at the end: that which cost redundancy for good, or else the last change. */
-function findUnfinished(record: RunRecord, movers: readonly ScriptedEvent[]): ScriptedEvent | undefined {
+function findUnfinished(record: RunRecord, movers: readonly RunEvent[]): RunEvent | undefined {
   const { workLeft, durability } = record;
   if (workLeft === undefined || workLeft.kind === 'possible') return undefined;
   const changes = movers.filter((event) => changesLayout(event, record));

@@ -1,17 +1,21 @@
 import { formatMs, formatNames, formatWhen } from '../../answer/format.ts';
-import { longRunRecords } from '../../compare/statistics/long-runs.ts';
+import { viewOf } from '../../run/view.ts';
 import { type Html, html } from '../html.ts';
 import type { ReportContent } from '../parts.ts';
 
 /** Says which seconds of a long run the measured charts show. */
-export function longRunWindowNote({ record: { longRun, scenario, operations }, shown }: ReportContent): Html | null {
-  if (longRun === undefined) return null;
-  const { leastAvailableAtMs } = longRun;
+export function windowNote({ record, shown }: ReportContent): Html | null {
+  const { scenario, operations } = record;
+  if (viewOf(record).measured.isWhole) return null;
+  const { leastAvailableAtMs } = viewOf(record).service;
   const elsewhere =
     leastAvailableAtMs !== undefined &&
     operations.every(({ requests, latency }) => requests === latency.count) &&
     `Requests fail at other times, most of all ${formatWhen('run', leastAvailableAtMs)}.`;
-  const byTime = Map.groupBy(longRunRecords(shown), (record) => formatWhen('run', record.longRun.windowAtMs));
+  const byTime = Map.groupBy(
+    shown.filter((each) => viewOf(each).model),
+    (each) => formatWhen('run', viewOf(each).measured.atMs),
+  );
   const times = Array.from(byTime, ([when, records]) =>
     byTime.size === 1 ? when : `${when} with ${formatNames(records.map(({ variant }) => variant.name))}`,
   );

@@ -1,26 +1,26 @@
-import { meanOf } from '../../../../sim/base/collections.ts';
-import type { Resource } from '../../../../sim/notices/resources.ts';
+import { meanOf } from '../../sim/base/collections.ts';
+import type { Resource } from '../../sim/notices/resources.ts';
 import {
   type Device,
   isModelledByFlows,
   type ModelledDevice,
   measuredDevices,
   modelledDevices,
-} from '../../../../sim/record/hotspots/devices.ts';
-import { findHotSpells, type HotSpell, overlapMs } from '../../../../sim/record/hotspots/spells.ts';
+} from '../../sim/record/hotspots/devices.ts';
+import { findHotSpells, type HotSpell, overlapMs } from '../../sim/record/hotspots/spells.ts';
 import {
-  type FaultRecord,
   type Hotspot,
   type HotspotCause,
   type KeyAccessPattern,
   keyRangesOverlap,
-  type LongRunRecord,
   type ModelledLoad,
   type PartialRecord,
   ResourcesByNode,
   slows,
-} from '../../../../sim/record/schema.ts';
-import type { HeatCause } from '../../../answer/messages/hotspot.ts';
+} from '../../sim/record/schema.ts';
+import type { HeatCause } from '../answer/messages/hotspot.ts';
+import type { RunEvent } from './events.ts';
+import { viewOf } from './view.ts';
 
 /** Clients or copying count as the sole cause from this share of a device's load on. */
 const MIN_SOLE_SHARE = 0.75;
@@ -65,14 +65,14 @@ function explainSpells(record: PartialRecord): ExplainedSpell[] {
   if (longRun?.load === undefined) return measured;
   const { load, holdings } = longRun;
   return [
-    ...findHotSpells(modelledDevices(load, holdings)).map((spell) => explainModelled(spell, record, longRun, load)),
+    ...findHotSpells(modelledDevices(load, holdings)).map((spell) => explainModelled(spell, record, load)),
     ...measured.filter(({ device, resource, isInWarmUp }) => !isInWarmUp && !isModelledByFlows(device, resource)),
   ];
 }
 
 function explainMeasured(spell: HotSpell, record: PartialRecord, resources: ResourcesByNode): ExplainedSpell {
   const { device, startMs, endMs, isOverload } = spell;
-  const { longRun, scenario, overloads, faults } = record;
+  const { scenario, overloads, faults } = record;
   const resource = device.kind === 'node' ? resources.busiestOwn(device.nodes, spell) : device.kind;
   const recorded = isOverload ? undefined : recordedAt(device, spell, record);
   const causeOf = (): HeatCause | undefined => {
@@ -84,7 +84,8 @@ function explainMeasured(spell: HotSpell, record: PartialRecord, resources: Reso
     const [disk] = resource === 'disk' ? resources.of(device.id, resource) : [];
     return disk?.isMostlySyncing && { kind: 'syncs' };
   };
-  const offsetMs = longRun ? Math.min(longRun.windowAtMs, longRun.load?.endMs ?? Infinity) : 0;
+  const { measured, model } = viewOf(record);
+  const offsetMs = Math.min(measured.atMs, model?.load?.endMs ?? Infinity);
   return {
     ...spell,
     startMs: offsetMs + startMs,
@@ -97,25 +98,20 @@ function explainMeasured(spell: HotSpell, record: PartialRecord, resources: Reso
   };
 }
 
-function explainModelled(
-  spell: HotSpell<ModelledDevice>,
-  record: PartialRecord,
-  { events, windowAtMs }: LongRunRecord,
-  load: ModelledLoad,
-): ExplainedSpell {
+function explainModelled(spell: HotSpell<ModelledDevice>, record: PartialRecord, load: ModelledLoad): ExplainedSpell {
   const { device, from, to, startMs, endMs, busyShare, peersShare } = spell;
+  const { events, measured } = viewOf(record);
   const resource = device.kind === 'node' ? 'disk' : device.kind;
   const during = (series: readonly number[]) => meanOf(series.slice(from, to)) ?? 0;
   // A window may begin just before the first step of its spell, or after the run.
-  const atMs = Math.min(windowAtMs, load.endMs);
+  const atMs = Math.min(measured.atMs, load.endMs);
   const hasWindow = startMs - load.widthMs <= atMs && atMs <= endMs;
   const inTrial = hasWindow ? { startMs: 0, endMs: record.scenario.durationMs } : undefined;
   const recorded = inTrial && recordedAt(device, inTrial, record);
   const clientShare = Math.min(busyShare, during(device.clients));
   const requestsPerS = during(load.requestsPerS);
-  const faults = events.flatMap((event) => (event.fault ? { ...event.fault, startMs: event.atMs } : []));
   const causeOf = (): HeatCause => {
-    if (isSlowedDuring(spell, resource, faults)) return { kind: 'slow-device' };
+    if (isSlowedDuring(spell, resource, events)) return { kind: 'slow-device' };
     if (clientShare <= (1 - MIN_SOLE_SHARE) * busyShare) return { kind: 'repair' };
     if (clientShare < MIN_SOLE_SHARE * busyShare) return { kind: 'repair-and-requests' };
     // Flows know that clients heat a device, and the window knows with which requests.
@@ -137,13 +133,13 @@ function recordedAt({ kind, nodes }: Device, period: Period, { hotspots = [], un
     .sort((a, b) => overlapMs(b, period) - overlapMs(a, period))[0];
 }
 
-type Slowdown = Pick<FaultRecord, 'kind' | 'targets' | 'startMs'> & { readonly endMs?: number | null | undefined };
+type Slowdown = Pick<RunEvent, 'kind' | 'targets' | 'startMs' | 'endMs'>;
 
 /** Whether a fault slowed a device for most of a spell. */
 function isSlowedDuring(spell: HotSpell, resource: Resource | undefined, faults: readonly Slowdown[]): boolean {
   if (resource === undefined || resource === 'uplink') return false;
   return faults.some(
-    ({ kind, targets, startMs, endMs = null }) =>
+    ({ kind, targets, startMs, endMs }) =>
       slows(kind, resource === 'link' ? 'network' : resource) &&
       spell.device.nodes.some((id) => targets.includes(id)) &&
       2 * overlapMs(spell, { startMs, endMs }) >= spell.endMs - spell.startMs,

@@ -7,17 +7,10 @@ import { longRecord } from '../../../testdata/long-record.ts';
 import { HOUR } from '../../../testdata/modelled-day.ts';
 import { answerComparison } from '../../answer.ts';
 import { decide } from '../../decision/decide.ts';
-import { pickWorstRun } from '../../statistics/long-runs.ts';
+import { pickWorstRun } from '../../statistics/ending.ts';
 import { buildScorecard } from '../../statistics/scorecard.ts';
 import { findRefusedMoves, refusalNotice } from '../refusals.ts';
-import {
-  describeAssumptions,
-  describeAvailability,
-  describeBlocker,
-  describeClientLatency,
-  describeFirstFullDisk,
-  formatFaultsClause,
-} from './sentences.ts';
+import { describeBlocker } from './findings.ts';
 
 const onSubstitute = await longRecord('heal-a-terabyte.yaml', 'a', 1);
 /** The same run as if the listing were of evenkeel's own store, so that its disks are the user's. */
@@ -34,6 +27,13 @@ function withListing(listing: typeof onSubstitute.longRun.assumed.listing): type
 function answerTo(...seeds: (typeof healed)[]): string {
   const { comparison } = comparing({ getP99Ms: { a: seeds.map(() => 1) } });
   return answerComparison({ comparison, records: seeds.map((record, i) => ({ ...record, seed: i + 1 })) }).sentence;
+}
+
+/** What a topic says about this run, in its line or on the page. */
+function saidBy(topic: string, record: typeof healed): string {
+  const { comparison } = comparing({ getP99Ms: { a: [1] } });
+  const { leads } = answerComparison({ comparison, records: [record] });
+  return `${leads.find(({ kind }) => kind === topic)?.sentences.join('\n')}`.replace(/[^\S\n]/g, ' ');
 }
 
 it.each([
@@ -56,6 +56,8 @@ it('says nothing of growth or moves if a hot key is all that happens', () => {
   expect(answerTo({ ...calm, scenario })).not.toMatch(/grows|no data moves/);
 });
 
+const INCIDENT = { endMs: 0, movedBytes: 0, latencies: {}, worstAvailability: 1 };
+
 const figuresOf = (values: Record<string, number>) =>
   mapValues(values, (value) => ({ label: '', unit: 'ms', better: 'lower', value }) as const);
 
@@ -70,11 +72,16 @@ describe('the latency of a long run', () => {
         ...healed.longRun,
         hasChanged: true,
         events: firstMs.map((_, i) => crashAt(i * HOUR)),
-        incidents: firstMs.map((getP99Ms, i) => ({ atMs: i * HOUR, events: [i], onset: { latencies: { getP99Ms } } })),
+        incidents: firstMs.map((getP99Ms, i) => ({
+          ...INCIDENT,
+          atMs: i * HOUR,
+          events: [i],
+          onset: { latencies: { getP99Ms }, availabilityAfter: 1 },
+        })),
         windows: [{ atMs: 60_000, requestsPerS: healed.longRun.assumed.requestsPerS, worstIn: ['getP99Ms'] }],
       },
     });
-    return describeClientLatency(record, [record]).replace(/\s/g, ' ');
+    return saidBy('harm', record);
   };
 
   it.each([
@@ -87,7 +94,7 @@ describe('the latency of a long run', () => {
 
   it('is set against nothing if the run has no other p99', () => {
     const record = partial<typeof healed>({ ...healed, figures: figuresOf({ getP99Ms: 257 }) });
-    expect(describeClientLatency(record, [record])).not.toContain('against');
+    expect(saidBy('harm', record)).toBe('Get p99 is up to 257 ms');
   });
 
   it('has no "after" without events', () => {
@@ -124,7 +131,8 @@ it.each([
     what: 'data-1 lost',
     fault: { kind: 'crash', targets: ['data-1'] },
   }));
-  expect(formatFaultsClause(partial({ events, incidents: events }))).toBe(clause);
+  const incidents = events.map(({ atMs }) => ({ ...INCIDENT, atMs, events: [atMs] }));
+  expect(saidBy('moves', { ...healed, longRun: { ...healed.longRun, events, incidents } }).split(', ')[0]).toBe(clause);
 });
 
 describe('a long run that stands in for another store', () => {
@@ -165,7 +173,7 @@ describe('a long run that stands in for another store', () => {
 describe('the answer of a long run', () => {
   it('gives bytes, time, heat and assumptions by the names of the user', () => {
     expect(answerTo(healed)).toMatch(/back after 2.49.h.* The disk of osd.0 is hot from copying.* 1.2.TB move/);
-    expect(describeAssumptions(healed.longRun)).toContain('9.6 TB on the disks, as 3 replicas of 50 GB');
+    expect(saidBy('long-run', healed)).toContain('9.6 TB on the disks, as 3 replicas of 50 GB');
   });
 
   it('names the size of the blocks in which missed writes move', () => {
@@ -173,9 +181,9 @@ describe('the answer of a long run', () => {
       const assumed = { ...healed.longRun.assumed, movedBlockBytes: { least, most } };
       return { ...healed, longRun: { ...healed.longRun, assumed } };
     };
-    expect(describeAssumptions(healed.longRun)).toContain('blocks of 8.39 MB on average');
-    expect(describeAssumptions(moving(64_000, 64_001).longRun)).toMatch(/in their own size, so 64 kB(?! to)/);
-    expect(describeAssumptions(moving(64_000, 8e6).longRun)).toContain('in their own size, so 64 kB to 8 MB');
+    expect(saidBy('long-run', healed)).toContain('blocks of 8.39 MB on average');
+    expect(saidBy('long-run', moving(64_000, 64_001))).toMatch(/in their own size, so 64 kB(?! to)/);
+    expect(saidBy('long-run', moving(64_000, 8e6))).toContain('in their own size, so 64 kB to 8 MB');
   });
 
   it.each([
@@ -189,7 +197,9 @@ describe('the answer of a long run', () => {
     ],
   ])('says what comes of the writes to a full disk: %j', (facts, outcome) => {
     const longRun = { ...healed.longRun, firstFull: { atMs: 0, disk: 'a', ...facts } };
-    expect(describeFirstFullDisk(longRun)).toEqual([`The disk a takes no writes from the start, ${outcome}`]);
+    expect(saidBy('long-run', { ...healed, longRun }).split('\n')).toContain(
+      `The disk a takes no writes from the start, ${outcome}`,
+    );
   });
 
   it.each([
@@ -330,7 +340,7 @@ describe('the answer of a long run', () => {
     const figure = { label: 'Availability', value: 0.9, unit: 'fraction', better: 'higher' } as const;
     const figures = { availability: figure, worstAvailability: figure };
     const longRun = { ...healed.longRun, servedMs: 1_000, availabilityAfter: { availability: 0.9 }, addedBytes: 1e9 };
-    expect(describeAvailability({ ...healed, figures, longRun })[0]).toMatch(/; it is 90.% when the run ends$/);
+    expect(saidBy('harm', { ...healed, figures, longRun })).toMatch(/; it is 90.% when the run ends$/);
   });
 
   it('says when a disk first passed a missed limit, on the earliest seed', () => {
@@ -347,8 +357,10 @@ describe('the answer of a long run', () => {
 
   it('names the limit where it does not fit', () => {
     const { obstacle } = stuck.longRun;
-    expect(answerTo(stuck)).toMatch(/With host store4 \(2 disks\) drained, 2.4.TB move, and 4.TB are left/);
-    expect(obstacle && describeBlocker(obstacle, stuck.longRun)).toContain('107 % full, above Ceph’s backfill-full');
+    expect(answerTo(stuck)).toMatch(/never ends; with host store4 \(2 disks\) drained, 2.4.TB move, and 4.TB are left/);
+    expect(obstacle && describeBlocker(obstacle, stuck.longRun.assumed)).toContain(
+      '107 % full, above Ceph’s backfill-full',
+    );
   });
 
   it('judges an imported cluster by its own limit, on the fullest seed and not the slowest', () => {

@@ -2,12 +2,11 @@ import { sumSimple } from 'simple-statistics';
 import {
   hasTag,
   isOperatorQuery,
-  type LongRunRecord,
   NODE_STATES,
   type OwnershipSeries,
   type PartialRecord,
-} from '../../../sim/record/schema.ts';
-import { hasMeaningfulFills } from '../../compare/statistics/long-runs.ts';
+} from '../../sim/record/schema.ts';
+import { viewOf } from './view.ts';
 
 /** The data of each node over time. It is estimated for older records and those of real processes. */
 
@@ -16,15 +15,10 @@ const UP = NODE_STATES.indexOf('up');
 /** A node's data when the run starts, when it ends, and at its highest: in bytes, or as shares of its capacity. */
 export type HeldData = Readonly<Record<'start' | 'end' | 'peak', number>>;
 
-/** Whether {@link heldData} gives shares of each disk's capacity. */
-export function hasFills({ longRun }: PartialRecord): boolean {
-  return longRun !== undefined && hasMeaningfulFills(longRun);
-}
-
-/** The data of each node, by its id. It is empty if the nodes store nothing. */
+/** The data of each node, by its id: in shares if the run's fills mean anything. Empty if nodes store nothing. */
 export function heldData(record: PartialRecord): Map<string, HeldData> {
-  const { longRun, holdings } = record;
-  const { nodes = [] } = (longRun ? longRun.holdings : (holdings ?? estimateDataPerNode(record))) ?? {};
+  const { model, fill } = viewOf(record);
+  const { nodes = [] } = (model ? model.holdings : (record.holdings ?? estimateDataPerNode(record))) ?? {};
   const inBytes = nodes.map((node) => {
     const bytes = bytesHeld(node);
     return [
@@ -32,29 +26,28 @@ export function heldData(record: PartialRecord): Map<string, HeldData> {
       { start: bytes[0] ?? 0, end: bytes.at(-1) ?? 0, peak: Math.max(...bytesInService(node)) },
     ] as const;
   });
-  if (!longRun || !hasFills(record)) return new Map(inBytes.some(([, { peak }]) => peak > 0) ? inBytes : []);
+  if (!fill.isMeaningful) return new Map(inBytes.some(([, { peak }]) => peak > 0) ? inBytes : []);
   // The simulated course says nothing about the way to an end that the real store's placement gives.
   const peaks = new Map(
-    (longRun.endState ? [] : nodes).map((node) => [
+    (fill.endState ? [] : nodes).map((node) => [
       node.id,
       Math.max(...bytesInService(node)) / (node.capacityBytes ?? 1),
     ]),
   );
   return new Map(
-    longRun.disks.map(({ id, before, after }) => [
-      id,
-      { start: before ?? 0, end: after ?? 0, peak: peaks.get(id) ?? 0 },
-    ]),
+    fill.disks.map(({ id, before, after }) => [id, { start: before ?? 0, end: after ?? 0, peak: peaks.get(id) ?? 0 }]),
   );
 }
 
 /** The disk fill limit that the answer names. Only evenkeel's own repair may fill a disk beyond `noBackfill`. */
-export function diskFillLimit({ disks, obstacle, endState, assumed: { capacity, listing } }: LongRunRecord): number {
-  if (endState) return endState.limit;
-  if (listing?.limitName) return capacity.noBackfill;
-  if (obstacle?.kind === 'space') return obstacle.limit;
-  const isPassed = disks.some(({ before, after }) => (after ?? 0) > Math.max(before ?? 0, capacity.noBackfill));
-  return isPassed ? capacity.repair : capacity.noBackfill;
+export function diskFillLimit(record: PartialRecord): number | null {
+  const { fill, moves, model } = viewOf(record);
+  const { disks, endState, limit } = fill;
+  if (!model || !fill.isMeaningful) return null;
+  if (endState || fill.limitName) return endState?.limit ?? limit;
+  if (moves.obstacle?.kind === 'space') return moves.obstacle.limit;
+  const isPassed = disks.some(({ before, after }) => (after ?? 0) > Math.max(before ?? 0, limit));
+  return isPassed ? model.assumed.capacity.repair : limit;
 }
 
 type OwnedData = OwnershipSeries['nodes'][number];

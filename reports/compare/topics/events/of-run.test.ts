@@ -3,8 +3,9 @@ import { type Delivery, summariseSteps } from '../../../../sim/record/moves/step
 import { binOf, type FaultRecord, type MoveCause, type RunRecord } from '../../../../sim/record/schema.ts';
 import { eventTables } from '../../../page/first-screen/events.ts';
 import { selectReportContent } from '../../../page/parts.ts';
+import { HOUR, MEASURED_DAY } from '../../../testdata/modelled-day.ts';
 import { syntheticComparison, syntheticRecord } from '../../../testdata/synthetic.ts';
-import { rowsOfTrial } from './of-trial.ts';
+import { rowsOfRun } from './of-run.ts';
 import { describeEventStep, listEventSteps } from './steps.ts';
 
 const OPTIONS = { variants: ['p2c'], seeds: 1, buckets: 20, durationMs: 20_000, calm: true };
@@ -56,7 +57,7 @@ function trialOf({ faults, moves = [], latencyMs = {}, lost = {}, busy = {}, per
   };
 }
 
-const rowsOf = (record: RunRecord) => rowsOfTrial(record, ['getP99Ms'], false);
+const rowsOf = (record: RunRecord) => rowsOfRun(record, ['getP99Ms'], false);
 
 const CRASH_AND_SLOW_DISK = trialOf({
   faults: [fault('crash', 'data-3', 2), fault('slow-disk', 'data-5', 4, 6)],
@@ -101,7 +102,7 @@ describe('the events of an ordinary trial', () => {
       moves: [move('drain', 2, 3), move('load', 15, 15)],
     });
     expect(rowsOf(record)).toMatchObject([{ movedBytes: 2 * MB, tookMs: 3_000 }]);
-    const kinds = listEventSteps(record, false)
+    const kinds = listEventSteps(record)
       .get(2_000)
       ?.map(({ kind }) => kind);
     expect(kinds).toEqual(['moves', 'last-byte', 'moves', 'end', 'last-byte']);
@@ -166,7 +167,7 @@ describe('the events of an ordinary trial', () => {
         spans: [{ level: 'under-replicated', startMs: 2000, endMs: 9100, peakPartitions: 2 }],
       },
     };
-    const steps = [...listEventSteps(record, false).values()];
+    const steps = [...listEventSteps(record).values()];
     expect(steps.map((own) => own.map((step) => `${step.atMs} ${describeEventStep(step)}`))).toEqual([
       [
         '3000 osd.3 suspected',
@@ -187,7 +188,7 @@ describe('the events of an ordinary trial', () => {
       peakPartitions: 1,
     }));
     const record = trialOf({ faults: [fault('rolling-restart', 'data-1', 2, 6)] });
-    const steps = listEventSteps({ ...record, durability: { ...CALM.durability, spans } }, false);
+    const steps = listEventSteps({ ...record, durability: { ...CALM.durability, spans } });
     expect(steps.get(2000)?.[0]).toEqual({ kind: 'redundancy', atMs: 4300 });
   });
 
@@ -198,4 +199,11 @@ describe('the events of an ordinary trial', () => {
       '<a href="#from-ms=2000&amp;to-ms=9000" data-event>' + 'crash of osd.3</a>',
     );
   });
+});
+
+it.each([HOUR, HOUR / 20])('names the busiest disk of the step of a long run’s event of %i ms', (forMs) => {
+  const incidents = MEASURED_DAY.incidents.map((incident) => ({ ...incident, endMs: incident.atMs + forMs }));
+  expect(rowsOf({ ...CALM, longRun: { ...MEASURED_DAY, incidents } })[0]?.busiest).toEqual([
+    { node: 'data-3', utilisation: 0.4, isHot: false },
+  ]);
 });
