@@ -29,6 +29,7 @@ export type ScriptLine = Pick<FaultRecord, 'kind' | 'line' | 'targets' | 'startM
   readonly effects?: number;
 };
 
+/** All that a run's script did, in the words of a log. */
 export function listScript({ longRun, faults }: PartialRecord): readonly ScriptLine[] {
   return longRun?.events.map(lineOf) ?? faults;
 }
@@ -38,6 +39,7 @@ function lineOf({ atMs, what, fault }: LongRunRecord['events'][number]): ScriptL
   return { kind, line: what, targets, startMs: atMs, endMs };
 }
 
+/** A run's faults and phases of traffic, in order of time. */
 export function listEvents(record: PartialRecord): readonly RunEvent[] {
   const { longRun, faults, scenario, nodes } = record;
   if (longRun) {

@@ -47,15 +47,14 @@ export function movesOfIncidents({ moveSteps = [], longRun }: RunRecord) {
 
 /** Names the event of each step that a fault caused, in both engines. */
 export function nameSteps(record: RunRecord): (EventMoves & { what: string; isUnfinished: boolean })[] {
-  const { longRun, moveSteps } = record;
-  if (moveSteps === undefined) return [];
+  const { script, model } = viewOf(record);
   const isAt = (step: EventMoves, ms: number | null) => ms !== null && Math.abs(ms - step.atMs) <= ROUNDING_MS;
-  if (longRun !== undefined)
+  if (model)
     return [...movesOfIncidents(record)].flatMap(([incident, steps]) =>
       steps.map((step) => {
-        const before = longRun.events.filter(({ atMs }) => atMs <= step.atMs + ROUNDING_MS);
-        const own = before.filter(({ atMs }) => isAt(step, atMs));
-        const what = (own.length > 0 ? own : before.slice(-1)).map((event) => event.what).join(', ');
+        const before = script.filter(({ startMs }) => startMs <= step.atMs + ROUNDING_MS);
+        const own = before.filter(({ startMs }) => isAt(step, startMs));
+        const what = (own.length > 0 ? own : before.slice(-1)).map(({ line }) => line).join(', ');
         return { ...step, what, isUnfinished: incident?.isUnfinished === true && step.endMs === lastByteMsOf(steps) };
       }),
     );

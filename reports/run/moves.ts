@@ -6,9 +6,8 @@ export type Transfer = Omit<TransferRecord, 'blocks' | 'why' | 'helped' | 'outco
 
 /** A run's repair and rebalancing. Only a long run has their course, and the reason why they end. */
 export interface Moves
-  extends Pick<LongRunRecord, 'obstacle' | 'restless' | 'restsShort' | 'largerPlans' | 'repairedBytes'>,
-    Partial<Pick<LongRunRecord, 'leftBytes' | 'hasChanged'>>,
-    Pick<LongRunRecord, 'course' | 'bounds'> {
+  extends Pick<LongRunRecord, 'course' | 'bounds' | 'obstacle' | 'restless' | 'restsShort' | 'largerPlans'>,
+    Partial<Pick<LongRunRecord, 'leftBytes' | 'repairedBytes' | 'hasChanged'>> {
   /** The first transfers, in order of start, and the number of the others. */
   readonly transfers: readonly Transfer[];
   readonly omitted: number;

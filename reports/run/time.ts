@@ -9,16 +9,15 @@ type Window = Partial<Recorded> & Pick<Recorded, 'atMs' | 'worstIn'>;
 /** A time in which requests were played. An ordinary run has one, which covers it all. A long run has its windows. */
 export type Stretch = Window & { readonly latencies: Readonly<Record<string, number>> };
 
-export interface Measured {
-  readonly clock: 'trial' | 'window';
-  /** When it begins, on the run's clock. */
-  readonly atMs: number;
-  /** If it is not the whole run, its counts of requests, its faults and its moves only stage one moment. */
-  readonly isWhole: boolean;
-}
-
-export function measuredOf({ longRun }: PartialRecord): Measured {
-  return { clock: longRun ? 'window' : 'trial', atMs: longRun?.windowAtMs ?? 0, isWhole: longRun === undefined };
+/** The stretch that a record's series, requests and hotspots cover. */
+export function measuredOf({ longRun }: PartialRecord) {
+  return {
+    clock: longRun ? ('window' as const) : ('trial' as const),
+    /** When it begins, on the run's clock. */
+    atMs: longRun?.windowAtMs ?? 0,
+    /** If it is not the whole run, the record's counts of requests, its faults and its moves only stage one moment. */
+    isWhole: longRun === undefined,
+  };
 }
 
 /** An older long run lists no windows, so its worst stands for all, as the one stretch of an ordinary run does. */

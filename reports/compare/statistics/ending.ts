@@ -20,7 +20,7 @@ function lostPartitionsOf({ figures }: RunRecord): number {
 /** @param seeds - The variant's runs on all seeds. The first argument is the worst of them. */
 export function findBadEnding(record: RunRecord, seeds: readonly RunRecord[]): BadEnding | undefined {
   const { fill, moves } = viewOf(record);
-  const { endState, isFitCertain = false } = fill;
+  const { endState, isFitCertain } = fill;
   const runs = seeds.map(viewOf);
   const allLackRoom = runs.every((run) => run.fill.lacksRoom);
   if (lostPartitionsOf(record)) return { kind: 'lost', isSure: seeds.every(lostPartitionsOf) };

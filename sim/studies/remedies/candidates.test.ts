@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { MODELLED_DAY } from '../../../reports/testdata/modelled-day.ts';
 import { parseSetting } from '../../experiment/scenario/file/set-path.ts';
 import { applySettings } from '../../experiment/scenario/variant.ts';
 import { type ScenarioInput, scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
@@ -117,6 +118,6 @@ it.each([
   ['fills through its one event', { bounds: [{}] }, ['no-room']],
   ['grows without moves', { addedBytes: 1e9 }, ['no-room']],
 ])('tries faster moves for a full disk only if they can help: a cluster that %s', (_, facts, symptoms) => {
-  const longRun = { events: [{}], bounds: [], ...facts } as never;
+  const longRun = { ...MODELLED_DAY, events: [{}], bounds: [], ...facts } as never;
   expect(symptomsOf({ ...harmed, longRun }, ['fullestDisk'])).toEqual(symptoms);
 });

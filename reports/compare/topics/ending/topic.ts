@@ -86,7 +86,7 @@ export function summariseEnding(compared: DecidedComparison): TopicFindings | un
 }
 
 function lacksRoom(record: RunRecord): boolean {
-  return viewOf(record).fill.lacksRoom === true;
+  return viewOf(record).fill.lacksRoom;
 }
 
 /** The times that a headline can give. Like the `result`, it has the means of the table of variants. */
