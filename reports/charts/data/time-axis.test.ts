@@ -20,3 +20,19 @@ it.each([
 ] as const)('labels the %s clock from %i to %i ms', (clock, fromMs, toMs, labels) => {
   expect(clockTicks(clock, fromMs, toMs, 260).map(({ label }) => label)).toEqual(labels);
 });
+
+it('gives every zoomed axis of a phone two ticks, whose labels do not touch', () => {
+  for (let spanMs = 10 * MINUTE_MS; spanMs < 20 * DAY_MS; spanMs *= 1.3)
+    for (const fromMs of [2, 31.5, 47.9, 76, 1_000].map((hours) => hours * HOUR_MS)) {
+      const ticks = clockTicks('run', fromMs, fromMs + spanMs, 200);
+      expect(ticks.length, `${spanMs} ms from ${fromMs}`).toBeGreaterThan(1);
+      expect(ticks[0]?.label).toMatch(/^day/);
+      const edges = ticks.flatMap(({ atMs, label }) => [atMs, atMs + (6.4 * label.length * spanMs) / 200]);
+      expect(edges).toEqual(edges.toSorted((a, b) => a - b));
+    }
+});
+
+it('names a day once on a crowded axis', () => {
+  const labels = clockTicks('run', 31.5 * HOUR_MS, 40 * HOUR_MS, 225).map(({ label }) => label);
+  expect(labels).toEqual(['day 2, 08:00', '12:00', '14:00']);
+});

@@ -67,11 +67,25 @@ export function clockTicks(clock: Clock, fromMs: number, toMs: number, widthPx: 
     [stepMs, toMs].every((atMs) => lengthMs(labelOf(atMs, stepMs)) + TICK_LABEL_PX.gap * msPerPx <= stepMs);
   // A long run's clock shows no seconds after its first hour.
   const finestMs = clock !== 'run' ? 0 : toMs <= HOUR_MS ? SECOND_MS : MINUTE_MS;
-  const stepMs = [...SUBSECOND_STEPS_MS, ...CLOCK_STEPS_MS].find((ms) => ms >= finestMs && fits(ms)) ?? toMs;
-  const first = Math.ceil(fromMs / stepMs);
-  return Array.from({ length: Math.ceil(toMs / stepMs) - first }, (_, i) => (first + i) * stepMs)
-    .map((atMs) => ({ atMs, label: labelOf(atMs, stepMs) }))
-    .filter(({ atMs, label }) => atMs + lengthMs(label) <= toMs);
+  const steps = [...SUBSECOND_STEPS_MS, ...CLOCK_STEPS_MS].filter((ms) => ms >= finestMs);
+  const ticksEvery = (stepMs: number) => {
+    const ticks: { atMs: number; label: string }[] = [];
+    let freeMs = fromMs;
+    let day = '';
+    for (let atMs = stepMs * Math.ceil(fromMs / stepMs); atMs < toMs; atMs += stepMs) {
+      const label = labelOf(atMs, stepMs).replace(day, '');
+      if (atMs < freeMs || atMs + lengthMs(label) > toMs) continue;
+      ticks.push({ atMs, label });
+      if (fits(stepMs)) continue;
+      freeMs = atMs + lengthMs(label) + TICK_LABEL_PX.gap * msPerPx;
+      day = /^day \d+, /.exec(label)?.[0] ?? day;
+    }
+    return ticks;
+  };
+  // One tick gives no scale. A finer step then names each day once, and skips the ticks that have no room.
+  const roomyMs = steps.find(fits) ?? toMs;
+  const finestFirst = [...steps.filter((ms) => ms < roomyMs).slice(-5), roomyMs];
+  return ticksEvery(finestFirst.findLast((ms) => ticksEvery(ms).length > 1) ?? roomyMs);
 }
 
 /** A time in the largest unit in which the distance between ticks is a whole number, or else in seconds. */
