@@ -1,6 +1,6 @@
 import { sumOf } from '../../../sim/base/collections.ts';
 import { countLatencies, mergeHistograms, type RunRecord } from '../../../sim/record/schema.ts';
-import { requestTalliesIn } from '../../compare/statistics/harm/incident.ts';
+import { longestLatencyMs, requestTalliesIn } from '../../compare/statistics/harm/incident.ts';
 import { type Bins, reduceBins } from './bins.ts';
 
 export const TABLE_QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
@@ -9,12 +9,13 @@ export const TABLE_QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 type RequestBin = readonly [requests: number, failed: number, ...histogram: number[]];
 
 /** The stored totals of each operation. The latencies are the mean, {@link TABLE_QUANTILES} and the longest. */
-export function requestTotals({ operations }: RunRecord) {
+export function requestTotals(record: RunRecord) {
   return Object.fromEntries(
-    operations.map(({ op, requests, failed, unknown, latency }) => {
+    record.operations.map(({ op, requests, failed, unknown, latency }) => {
       const percentiles = new Map(latency.percentiles);
       const all = [latency.meanMs, ...TABLE_QUANTILES.map((each) => percentiles.get(each) ?? null), latency.maxMs];
-      return [op, { requests, failed: failed + unknown, latenciesMs: latency.count > 0 ? all : [] }];
+      const longestEverMs = longestLatencyMs(record, op, true);
+      return [op, { requests, failed: failed + unknown, latenciesMs: latency.count > 0 ? all : [], longestEverMs }];
     }),
   );
 }

@@ -39,8 +39,9 @@ export function latencyTable(page: PageData, op: string, choice: ViewSelection):
     const { windowAtMs } = variant;
     return windowAtMs === null ? tableRow(cells) : timedRow(windowAtMs, windowAtMs, cells);
   });
+  const afterWarmup = !bins && page.time.warmup > 0 ? ', after warm-up' : '';
   const head = [
-    textColumnHeadings(`${op === 'all' ? 'All operations' : op} (seed ${page.seed})`),
+    textColumnHeadings(`${op === 'all' ? 'All operations' : op} (seed ${page.seed}${afterWarmup})`),
     numericColumnHeadings('Requests', 'Failed', ...titles),
   ];
   const warmup = bins?.hasWarmup && ', including warm-up';
@@ -66,8 +67,8 @@ function sumBins({ binned, totals }: VariantData, op: string, window: NonNullabl
   );
   const histograms = bins.map(([, , ...histogram]) => histogram);
   const answered = sumOf(histograms, (histogram) => countLatencies(histogram));
-  // Interpolation within a bin of the histogram could pass the longest latency, which leaves out the warm-up.
-  const longestMs = (!window.hasWarmup && totals[op]?.latenciesMs.at(-1)) || Infinity;
+  // Interpolation within a bin of the histogram could pass the longest latency.
+  const longestMs = (window.hasWarmup ? totals[op]?.longestEverMs : totals[op]?.latenciesMs.at(-1)) ?? Infinity;
   return {
     requests: sumOf(bins, ([requests]) => requests),
     failed: sumOf(bins, ([, failed]) => failed),

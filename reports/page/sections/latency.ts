@@ -76,7 +76,7 @@ function periodsOf(run: LongRunRecord, figures: string[]) {
     const kind =
       onsetMs === undefined
         ? atMs === run.windowAtMs && 'the worst window'
-        : `the first ${formatMs(onsetMs)} of an event`;
+        : `the worst moment in the first ${formatMs(onsetMs)} of an event`;
     return { window, endMs: atMs, remarks: [kind, isCopying && 'data is being copied'] };
   });
   const borrowed = (run.incidents ?? []).flatMap(({ atMs, endMs, latencies }): typeof windows => {

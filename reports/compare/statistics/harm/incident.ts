@@ -186,8 +186,14 @@ export function latencyQuantileMs(
   if (valueMs === null || sum(histograms.map((histogram) => countLatencies(histogram))) < minRequests) return null;
   // Latencies cluster just above a round timeout, and interpolation would spread them over the whole bin.
   const hasWarmUp = buckets.some((bucket) => bucket * run.buckets.widthMs < run.scenario.warmupMs);
-  const longestMs = hasWarmUp ? null : run.operations.find(({ op }) => op === scope.op)?.latency.maxMs;
-  return Math.min(Number(valueMs.toPrecision(2)), longestMs ?? Infinity);
+  return Math.min(Number(valueMs.toPrecision(2)), longestLatencyMs(run, scope.op, hasWarmUp) ?? Infinity);
+}
+
+/** The latency of an operation's longest request. The totals leave out the warm-up, which only the series have. */
+export function longestLatencyMs({ operations }: RunRequestStats, op: string, withWarmUp: boolean): number | null {
+  const { latency, series } = operations.find((each) => each.op === op) ?? {};
+  const all = [latency?.maxMs, ...(withWarmUp && series ? series.maxMs : [])];
+  return all.reduce<number>((most, ms) => Math.max(most, ms ?? 0), 0) || null;
 }
 
 /** The indexes of the time buckets that begin after a span. */
