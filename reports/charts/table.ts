@@ -1,4 +1,4 @@
-import type { Cell, Chart, ChartRow } from './chart.ts';
+import { type Cell, type Chart, type ChartRow, chartPeriod } from './chart.ts';
 import type { PageData, ViewSelection } from './data/model.ts';
 
 /** A chart's data in the zoomed time window, as the page shows it and as it is saved. */
@@ -10,7 +10,7 @@ export interface ChartTable {
 /** The fields that are on the time axis of a timed chart. */
 const TIME_FIELDS = ['t', 'from', 'to'];
 
-/** Each row names its scenario, variant and seed, so that a saved table stands alone. */
+/** Each row names its scenario, variant, seed and time, so that a saved table stands alone. */
 export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): ChartTable {
   const hasOperation = page.operations.length > 1 && chart.switches(page).some(({ name }) => name === 'operation');
   const titles = {
@@ -18,6 +18,7 @@ export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): Ch
     variant: 'variant',
     seed: 'seed',
     ...(hasOperation && { operation: 'operation' }),
+    ...(!chart.timed && !chart.isOfWholeRun && { period: 'period' }),
     ...chart.table.columns,
   };
   const columns = Object.entries(titles).map(([field, title]) => {
@@ -26,10 +27,11 @@ export function tableOf(chart: Chart, page: PageData, choice: ViewSelection): Ch
   });
   const isShown = ({ kind = 'point', t, from = t, to = t }: ChartRow) =>
     kind === 'point' && (!chart.timed || typeof from !== 'number' || (Number(to) >= choice.from && from <= choice.to));
+  const period = chartPeriod(chart, page, choice);
   const rows = (chart.data(page, { ...choice, isTable: true })[chart.table.from] ?? []).filter(isShown).map((row) => {
     const own = page.variants.find(({ name }) => name === row['variant']) ?? page.variants[choice.variant];
     const seed = chart.isOfAllSeeds && page.seeds > 1 ? 'all' : own?.seed;
-    const cells = { scenario: page.scenario, variant: own?.name, seed, operation: choice.operation, ...row };
+    const cells = { scenario: page.scenario, variant: own?.name, seed, operation: choice.operation, period, ...row };
     return columns.map(({ field }) => withoutRoundingError(cells[field as keyof typeof cells] ?? null));
   });
   return { columns, rows };

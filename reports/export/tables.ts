@@ -68,7 +68,7 @@ export const TABLES: readonly ExportTable[] = [
   },
   {
     name: 'latencies',
-    row: 'a quantile of an operation’s latency, after warm-up',
+    row: 'a quantile of an operation’s latency, after warm-up; of a long run, in its worst window',
     columns: ['op', 'quantile', 'latency_ms'],
     rows: ({ operations }) =>
       operations.flatMap(({ op, latency }) => latency.percentiles.map(([quantile, ms]) => [op, quantile, ms])),

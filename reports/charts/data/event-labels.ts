@@ -1,4 +1,5 @@
 import { shorten } from '../../answer/format.ts';
+import type { EventBand } from './model.ts';
 
 const GAP_PX = 8;
 const MIN_LENGTH = 8;
@@ -14,6 +15,13 @@ export interface PlacedLabel {
   readonly row: number;
   /** `left` if the text begins at its event, and `right` if it ends there. */
   readonly align: 'left' | 'right';
+}
+
+/** The events that begin in the zoomed time, and those that are undone in it or later. These stand at its edge. */
+export function bandsIn(bands: readonly EventBand[], { from, to }: { from: number; to: number }): EventBand[] {
+  return bands
+    .filter(({ start, end, isUndone }) => start <= to && (start >= from || (isUndone && end > from)))
+    .map((band) => (band.start < from ? { ...band, label: `${band.label} (began earlier)` } : band));
 }
 
 /**

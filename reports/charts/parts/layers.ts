@@ -5,7 +5,7 @@ import type { LayerSpec, UnitSpec } from 'vega-lite/types_unstable/spec/index.js
 import type { TopLevelParameter } from 'vega-lite/types_unstable/spec/toplevel.js';
 import type { ChartRow } from '../chart.ts';
 import { binStart } from '../data/bins.ts';
-import { placeLabels } from '../data/event-labels.ts';
+import { bandsIn, placeLabels } from '../data/event-labels.ts';
 import type { EventBand, PageData, ViewSelection } from '../data/model.ts';
 import type { TimeAxis } from '../data/time-axis.ts';
 
@@ -177,8 +177,7 @@ const MAX_LANES = 4;
  */
 export function placeEventLabels(bands: readonly EventBand[], choice: ViewSelection): ChartRow[] {
   const { from, to, widthPx } = choice;
-  const shown = bands
-    .filter(({ start, end }) => end > from && start < to)
+  const shown = bandsIn(bands, choice)
     .map(({ start, label }) => ({ label, x: Math.max(start, from) }))
     .map((band) => ({ ...band, xPx: (widthPx * (band.x - from)) / (to - from) }));
   const labels = placeLabels(shown, { widthPx, rows: MAX_LANES, characterPx: CHARACTER_WIDTH_PX });

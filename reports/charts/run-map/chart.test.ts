@@ -7,8 +7,12 @@ import { indexTrials } from '../../compare/statistics/trials.ts';
 import { longRecord } from '../../testdata/long-record.ts';
 import { HOUR, hours, MEASURED_DAY, modelledDisk } from '../../testdata/modelled-day.ts';
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
+import { chartFileName } from '../chart.ts';
 import { defaultViewSelection, type ViewSelection } from '../data/model.ts';
 import { pageData } from '../data/page-data.ts';
+import { latencyByPercentile } from '../latency-by-percentile.ts';
+import { placeEventLabels } from '../parts/layers.ts';
+import { tableOf } from '../table.ts';
 import { runMap } from './chart.ts';
 import { layOutMap } from './layout.ts';
 import { type Marks, widthOf } from './marks.ts';
@@ -163,6 +167,34 @@ describe('the map of a long run', () => {
     ).toHaveLength(1);
   });
 
+  it('makes a name bold only while it is hot in the chosen time, and says so', () => {
+    const { page, choose, marks } = dayOf();
+    const bold = (from: number, to: number) =>
+      marks({ from, to }).texts.flatMap(({ text, weight }) => (weight > 400 && /^data-\d$/.test(text) ? text : []));
+    expect([bold(0, 24), bold(0, 8), bold(15, 24)]).toEqual([['data-1', 'data-2'], ['data-2'], []]);
+    expect(runMap.look(page, choose())).toContain('A bold name is hot');
+  });
+
+  it('labels no event at a false time, as the other time charts', () => {
+    const crash = { atMs: HOUR, what: 'data-2 lost', fault: { kind: 'crash', targets: ['data-2'] } };
+    const { page, choose, texts } = dayOf({ events: [crash, ...MEASURED_DAY.events] });
+    const expected = {
+      0: ['data-2 lost', 'data-3 slow'],
+      17: ['data-3 slow'],
+      19: ['data-3 slow (began earlier)'],
+      21: [],
+    };
+    for (const [from, labels] of Object.entries(expected)) {
+      const inChart = placeEventLabels(page.variants[0]?.bands ?? [], choose({ from: Number(from) }));
+      expect(inChart.map(({ label }) => label)).toEqual(labels);
+      expect(texts({ from: Number(from) }).filter((text) => /^data-\d (lost|slow)/.test(text))).toEqual(labels);
+    }
+  });
+
+  it('says on a phone too that the bars ignore the chosen time', () => {
+    expect(dayOf().texts({ from: 3, widthPx: 368 })).toContain('fill, whole run');
+  });
+
   it('writes the asked latency at each window, and no other', () => {
     const { table, texts } = dayOf();
     expect(table(/p99/).map(({ from, value }) => [from, value])).toEqual([
@@ -271,5 +303,24 @@ describe('the map of a long run', () => {
     expect(texts()).toEqual(expect.arrayContaining(['data-3 slow', '50 % → 60 %', '240 ms']));
     expect(runMap.look(page, choose())).toContain('holds no load');
     expect(JSON.stringify(marks())).not.toContain('null');
+  });
+});
+
+describe('a saved file', () => {
+  it('is named after the variants, the switches and the time, without a path', () => {
+    const { page, choose } = mapOf({ variants: ['a', '../b:c', 'größe'] });
+    const nameOf = (more: Partial<ViewSelection>) => chartFileName(runMap, { ...page, scenario: 's' }, choose(more));
+    expect([nameOf({ variant: 1 }), nameOf({ variant: 2, heat: 'queue', from: 1.5, to: 9 })]).toEqual([
+      's_heatmap_a_-b-c_utilisation_data_whole-run',
+      's_heatmap_a_größe_queue_data_1-5-s-to-9-s',
+    ]);
+  });
+
+  it('says which time its percentiles cover, whatever is chosen', () => {
+    const periods = [mapOf({}), dayOf()].map(({ page, choose }) => {
+      const { columns, rows } = tableOf(latencyByPercentile, page, choose({ from: 3 }));
+      return rows[0]?.[columns.findIndex(({ title }) => title === 'period')];
+    });
+    expect(periods).toEqual(['whole run', 'worst window']);
   });
 });

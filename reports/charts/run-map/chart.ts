@@ -91,8 +91,10 @@ function describeMap(page: PageData, choice: ViewSelection): string {
   const { level = null, nodes = 0, rows = [], width = 0 } = page.variants[choice.variant]?.heat[choice.role] ?? {};
   const noun = isProxy ? 'backend' : time.clock === 'run' ? 'disk' : 'node';
   const hasLoad = rows.some(({ load }) => load.utilisation.length > 0);
+  const isAnyHot = sideBySideVariants(page, choice.variant).some((i) => page.variants[i]?.heat[choice.role]?.hot[0]);
   return [
     hasLoad && `A row is a ${noun}; its colour shows ${MEASURES[choice.heat].meaning}.`,
+    isAnyHot && 'A bold name is hot in the time shown.',
     !hasLoad && 'This older record holds no load over time.',
     level !== null &&
       `Of ${countWithNoun(nodes, noun)}, the hottest, the fullest and some that a fault hit have their own rows. ` +

@@ -1,6 +1,6 @@
 import type { Clock } from '../../answer/format.ts';
 import { countWithNoun } from '../../answer/format.ts';
-import { placeLabels } from '../data/event-labels.ts';
+import { bandsIn, placeLabels } from '../data/event-labels.ts';
 import type { EventBand } from '../data/model.ts';
 import { clockTicks, type TimeAxis } from '../data/time-axis.ts';
 import { type Frame, xOf } from './frame.ts';
@@ -34,11 +34,6 @@ export function placeEvents(bands: readonly EventBand[], frame: Frame): EventLab
     const label = labels[i];
     return label ? { band, text: label.text, align: label.align, line: label.row } : [];
   });
-}
-
-/** The events that begin in the zoomed time, or that began earlier and end before the run does. */
-function bandsIn(bands: readonly EventBand[], { from, to }: Frame): EventBand[] {
-  return bands.filter(({ start, end, isUndone }) => start <= to && (start >= from || (isUndone && end > from)));
 }
 
 /** The label of each event with a bar for its duration, and a line through the block where it begins. */

@@ -63,13 +63,15 @@ export function heldDataMarks(page: PageData, block: Block, frame: Frame, scale:
     ];
   });
   if (bars.length === 0) return {};
-  return joinMarks([{ texts: [text(left, dataHeadingY, headingOf(page, block, frame))] }, ...bars]);
+  const place = frame.isNarrow && ({ x: right, align: 'right' } as const);
+  return joinMarks([{ texts: [text(left, dataHeadingY, headingOf(page, block, frame), { ...place })] }, ...bars]);
 }
 
 function headingOf({ hasFills, time }: PageData, { heat, variant }: Block, frame: Frame): string {
-  if (frame.isNarrow) return hasFills ? 'fill' : 'data';
+  const isZoomed = frame.from > 0 || frame.to < time.end;
+  if (frame.isNarrow) return `${hasFills ? 'fill' : 'data'}${isZoomed ? ', whole run' : ''}`;
   const noun = hasFills ? 'disk fill' : 'data held';
   if (variant.lateBytes >= 1) return `${noun}, before the late copying`;
   if (heat.rows.every(({ data }) => data === null || data.start === data.end)) return `${noun}, unchanged`;
-  return frame.from > 0 || frame.to < time.end ? `${noun} over the whole run` : `${noun}, start → end`;
+  return isZoomed ? `${noun} over the whole run` : `${noun}, start → end`;
 }

@@ -32,7 +32,7 @@ export function rowMarks(block: Block, frame: Frame, metric: HeatMetric, steps: 
   const states = placed.flatMap(({ row, y, y2 }) =>
     row.states.map(({ from, to, state }) => ({ from, to, y, y2, fill: STATE_FILL[state] ?? 'var(--page)' })),
   );
-  const hot = new Set(heat.hot.map(({ row }) => heat.rows[row]));
+  const hot = new Set(heat.hot.filter((each) => isInFrame(frame, each)).map(({ row }) => heat.rows[row]));
   const length = Math.floor(nameRoomPx(frame) / CHARACTER_PX);
   // The hosts stand in a column of their own before the names, if both fit.
   const nameLength = Math.max(0, ...heat.rows.map(({ name, showsHost }) => (showsHost ? name.length : 0)));

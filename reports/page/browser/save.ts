@@ -16,7 +16,7 @@ export async function exportChart(
   choice: ViewSelection,
 ): Promise<void> {
   const { chart, widthPx } = live;
-  const name = chartFileName(chart, page);
+  const name = chartFileName(chart, page, choice);
   if (form === 'svg' || form === 'png') {
     // The line that marks the selected moment would need explaining.
     live.hover(-1);

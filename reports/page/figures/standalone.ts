@@ -1,6 +1,6 @@
-import { formatPeriodOn, formatShortList, shorten } from '../../answer/format.ts';
-import { type Chart, chartTitle } from '../../charts/chart.ts';
-import { chosenWindow, type PageData, type ViewSelection } from '../../charts/data/model.ts';
+import { formatShortList, shorten } from '../../answer/format.ts';
+import { type Chart, chartPeriod, chartTitle } from '../../charts/chart.ts';
+import type { PageData, ViewSelection } from '../../charts/data/model.ts';
 import { CHARACTER_SHARE, wrapText } from '../../charts/parts/wrap.ts';
 import { NODE_STATE_DEFINITIONS, swatchOf } from '../chart-legend.ts';
 import { type Html, html, rawHtml } from '../html.ts';
@@ -60,11 +60,10 @@ ${legend.some(({ text }) => text.includes('url(#state-')) && NODE_STATE_DEFINITI
 function describeSource({ chart, page, choice }: Subject): string {
   const drawn = chart.variants?.(page, choice).flatMap((index) => page.variants[index] ?? []) ?? page.variants;
   const seeds = [...new Set(drawn.map(({ seed }) => seed))];
-  const window = (chart.timed || chart.windowed) && chosenWindow(page, choice);
   return [
     `Scenario ${page.scenario}`,
     `${drawn.length > 1 ? 'variants' : 'variant'} ${formatShortList(drawn.map(({ name }) => shorten(name)))}`,
     chart.isOfAllSeeds && page.seeds > 1 ? `all ${page.seeds} seeds` : `seed ${seeds.join(', ')}`,
-    ...(window ? [formatPeriodOn(page.time.clock, window.startMs, window.endMs)] : []),
+    chartPeriod(chart, page, choice),
   ].join(' · ');
 }
