@@ -67,6 +67,10 @@ it.skipIf(!HAS_CHROMIUM).each([ordinaryRun, longRun])(
       const inTable = marked('#hotspots tr:not([hidden]) [data-hot]');
       expect(await hotIn(`hotspots&window=0-${0.4 * end}`, inTable)).toEqual(['data-1']);
       expect(await hotIn(`hotspots&window=${0.5 * end}-${end}`, inTable)).toEqual(['data-2']);
+      // The spell began before this window.
+      const late = `window=${0.7 * end}-${0.8 * end}`;
+      expect(await hotIn(`answer&${late}`, bold)).toEqual(['data-2']);
+      expect(await hotIn(`events&events=kind:hotspot&${late}`, marked('#events [data-hot]'))).toEqual(['data-2']);
     } finally {
       await browser.close();
     }

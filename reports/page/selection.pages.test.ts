@@ -172,6 +172,52 @@ describe.skipIf(!HAS_CHROMIUM).each(Object.entries(RECORDS))('the report of %s',
     }
   });
 
+  it('keeps the chosen window on the way from Moves to the log', async () => {
+    await go({ view: 'moves', window: '0.1-0.9' });
+    await page.click('#moved a[href*="events="]');
+    await expect.poll(address).toEqual({ view: 'events', window: '0.1-0.9', events: 'kind:move' });
+  });
+
+  once('lists the rest of a long log when asked', async () => {
+    await page.evaluate(`for (const { events } of evenkeel.page.variants)
+      events.events.push(...Array(200).fill({ atMs: 0, kind: 'decision', nodes: [], text: 'wait' }))`);
+    await go({ view: 'events', variant: 'random', heat: 'queue' });
+    const rows = page.locator('#happened tbody tr');
+    expect(await rows.count()).toBe(200);
+    await page.click('[data-act="all-events"]');
+    expect(await rows.count()).toBe(await page.evaluate('evenkeel.page.variants[0].events.events.length'));
+    expect(await page.isVisible('[data-act="all-events"]')).toBe(false);
+  });
+
+  once('folds only the hotspots in the chosen window, and opens them', async () => {
+    // The first variant gets a row in each of the first 20 seconds.
+    await page.evaluate(`{
+      const row = document.querySelector('#hot tbody tr');
+      row.parentElement.replaceChildren(...Array.from({ length: 20 }, (_, i) => {
+        const copy = row.cloneNode(true);
+        Object.assign(copy.dataset, { fromMs: 1000 * i + 1, toMs: 1000 * i + 999 });
+        return copy;
+      }));
+    }`);
+    const shown = () => page.locator('#hot tbody tr:visible').count();
+    await go({ view: 'hotspots', window: '10-20' });
+    expect([await shown(), await page.isVisible('#hot button')]).toEqual([10, false]);
+    await go({ view: 'hotspots', window: '5-20' });
+    expect([await shown(), await page.textContent('#hot button')]).toEqual([12, '3 further rows']);
+    await page.click('#hot button');
+    expect(await shown()).toBe(15);
+  });
+
+  once('widens the ranking for its columns', async () => {
+    await page.setViewportSize({ width: 1280, height: 900 });
+    const cutOffPx = await page.evaluate(`{
+      const ranks = document.querySelector('.ranks');
+      for (const cell of ranks.querySelectorAll('.value')) cell.append(' → 59.8 % → 40.3 %');
+      ranks.firstChild.getBoundingClientRect().right - ranks.getBoundingClientRect().right;
+    }`);
+    expect(cutOffPx).toBe(0);
+  });
+
   once('shows the map and the chosen time after a tap on an event on a phone', async () => {
     await page.setViewportSize({ width: 400, height: 500 });
     await page.locator('#answer a[data-event]:visible').last().click();

@@ -14,9 +14,9 @@ function tableOf(load: typeof MODELLED_DAY.load | undefined) {
   return hotspotsSection({ shown: [{ ...calm, longRun }] })?.text.replace(/(<[^>]+>)+/g, '|');
 }
 
-it('says what was hot, when and why', () => {
+it('says what was hot, when and why, the hottest first', () => {
   expect(tableOf(MODELLED_DAY.load)).toMatch(
-    /copying\|disk of data-2.*peak traffic\|disk of data-1\|day 1, 10:00 to 14:00\|90 % \(clients 90/,
+    /uplink.*peak traffic\|disk of data-1\|day 1, 10:00 to 14:00\|90 % \(clients 90.*copying\|disk of data-2/,
   );
 });
 

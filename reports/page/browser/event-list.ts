@@ -2,7 +2,7 @@ import { formatNumber, formatTimeOn, shorten } from '../../answer/format.ts';
 import { parseEventFilter } from '../../charts/data/event-filter.ts';
 import type { PageController } from './page-controls.ts';
 
-/** The maximum number of events listed without a filter. With a filter, every match is listed. */
+/** More rows slow the page down, so they are listed only with a filter or when the reader asks for all. */
 const MAX_ROWS = 200;
 
 /** The list of events, filtered by the chosen variant, time window and node, and by the reader's search text. */
@@ -10,12 +10,14 @@ export class EventList {
   readonly #app: PageController;
   readonly #section: HTMLElement;
   readonly #input: HTMLInputElement;
+  readonly #more = document.querySelector<HTMLElement>('[data-act="all-events"]');
 
   private constructor(app: PageController, section: HTMLElement, input: HTMLInputElement) {
     this.#app = app;
     this.#section = section;
     this.#input = input;
     input.addEventListener('input', () => app.change({ filter: input.value }));
+    this.#more?.addEventListener('click', () => this.show(true));
     section.addEventListener('click', ({ target }) => {
       const at = target instanceof HTMLElement ? target.dataset['at'] : undefined;
       if (at === undefined) return;
@@ -31,7 +33,7 @@ export class EventList {
     return section && input ? new EventList(app, section, input) : null;
   }
 
-  show(): void {
+  show(listsAll = false): void {
     const { choice, filter } = this.#app.view;
     const { msPerUnit, end, clock } = this.#app.page.time;
     if (this.#input.value !== filter) this.#input.value = filter;
@@ -47,10 +49,12 @@ export class EventList {
     const toMs = choice.to >= end ? Number.POSITIVE_INFINITY : choice.to * msPerUnit;
     const timeCell = (atMs: number) => timeButton(formatTimeOn(clock, atMs), Math.min(atMs / msPerUnit, end));
     const picked = events
-      .filter(({ atMs }) => atMs === null || (atMs >= fromMs && atMs <= toMs))
+      .filter(({ atMs, endMs }) => atMs === null || ((endMs ?? atMs) >= fromMs && atMs <= toMs))
       .filter(({ nodes }) => node === '' || nodes.includes(node))
       .filter(parseEventFilter(filter));
-    const listed = filter === '' ? picked.slice(0, MAX_ROWS) : picked;
+    const listed = filter !== '' || listsAll ? picked : picked.slice(0, MAX_ROWS);
+    this.#more?.toggleAttribute('hidden', listed.length === picked.length);
+    this.#more?.replaceChildren(`Show all ${formatNumber(picked.length, 9)} events`);
     const body = this.#section.querySelector('tbody');
     const output = this.#section.querySelector('output');
     if (output)

@@ -4,6 +4,9 @@ import { chosenWindow, type PageData, sideBySideVariants, type ViewSelection } f
 import { latencyTable } from '../sections/latency-table.ts';
 import { eventInFragment, isZoomedTo } from './link.ts';
 
+/** The table of hotspots folds a variant's further rows in the chosen window. */
+const MAX_OPEN_ROWS = 12;
+
 /** Makes the controls, tables and lists of the page follow the reader's selection. */
 export function showSelection(page: PageData, choice: ViewSelection): void {
   const { variant, node } = choice;
@@ -41,6 +44,13 @@ export function showSelection(page: PageData, choice: ViewSelection): void {
     const shown = rows.filter(({ hidden }) => !hidden).length;
     const caption = `The chosen time (${period}) has ${shown} of ${countWithNoun(rows.length, 'row')}.`;
     table.createCaption().textContent = window ? caption : '';
+  }
+  const byVariant = Map.groupBy(all('#hot tbody tr:not([hidden])'), (row) => row.firstChild?.textContent);
+  const folded = [...byVariant.values()].flatMap((rows) => rows.slice(MAX_OPEN_ROWS));
+  for (const row of all('#hot tr')) row.classList.toggle('folded', folded.includes(row));
+  for (const button of all('[data-act="unfold"]')) {
+    button.hidden = folded.length === 0;
+    button.textContent = countWithNoun(folded.length, 'further row');
   }
 }
 

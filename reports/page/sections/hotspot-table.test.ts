@@ -49,11 +49,20 @@ it('gives separate spells a row each, and lists those of the warm-up last', () =
   expect(hotspotsSection({ shown: [record] }).text).toMatch(/data-from-ms="0" data-to-ms="2500".*during warm-up/);
 });
 
-it('folds the rows beyond the twelfth into one, which still has their nodes', () => {
-  const hotspots = Array.from({ length: 14 }, (_, i) => hot(`n${i}`, 4_000 * i, 4_000 * i + 3_000));
+it('gives each spell a row with its time, the hottest first', () => {
+  const hotspots = Array.from({ length: 14 }, (_, i) =>
+    hot(`n${i}`, 4_000 * i, 4_000 * i + 3_000, busy(0.86 + i / 100)),
+  );
   const { text } = hotspotsSection({ shown: [run({ hotspots }, { durationMs: 60_000 })] });
-  expect(text).toContain('>3 more spells<');
-  expect(text.match(/data-hot=/g)).toHaveLength(14);
+  const nodes = Array.from(text.matchAll(/data-from-ms=.*?data-hot="(\w+)"/g), ([, id]) => id);
+  expect(nodes).toEqual(hotspots.map(({ id }) => id).reverse());
+});
+
+it('says how many rows it leaves out to keep the page small', () => {
+  const hotspots = Array.from({ length: 14 }, (_, i) => hot(`n${i}`, 4_000 * i, 4_000 * i + 3_000));
+  const { text } = hotspotsSection({ shown: new Array(25).fill(run({ hotspots }, { durationMs: 60_000 })) });
+  expect(text.match(/data-hot=/g)).toHaveLength(300);
+  expect(text).toContain('leaves out 2 further rows');
 });
 
 it('names the busiest device if nothing is hot', () => {
