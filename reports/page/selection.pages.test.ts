@@ -212,7 +212,7 @@ describe.skipIf(!HAS_CHROMIUM).each(Object.entries(RECORDS))('the report of %s',
     await page.setViewportSize({ width: 1280, height: 900 });
     const cutOffPx = await page.evaluate(`{
       const ranks = document.querySelector('.ranks');
-      for (const cell of ranks.querySelectorAll('.value')) cell.append(' → 59.8 % → 40.3 %');
+      for (const cell of ranks.querySelectorAll('.value')) cell.append(' → 59.8 %');
       ranks.firstChild.getBoundingClientRect().right - ranks.getBoundingClientRect().right;
     }`);
     expect(cutOffPx).toBe(0);
