@@ -77,7 +77,7 @@ function periodsOf(record: RunRecord) {
     const kind =
       onsetMs === undefined
         ? atMs === measured.atMs && 'the worst window'
-        : `the first ${formatMs(onsetMs)} of an event`;
+        : `the worst moment in the first ${formatMs(onsetMs)} of an event`;
     return { window, endMs: atMs, remarks: [kind, isCopying && 'data is being copied'] };
   });
   const borrowed = incidentsOf(record).flatMap(({ atMs, endMs, recorded }): typeof windows => {
