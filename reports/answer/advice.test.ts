@@ -26,11 +26,8 @@ it.each(["Bob's rack of old disks", 'a "b" c', 'plain words $& more'])('is never
 });
 
 it('is spelt out in a later sentence of a notice too', () => {
-  const [, ...later] = noticeSentences({
-    kind: 'sole-metadata-struck',
-    severity: 'decisive',
-    facts: { domains: ['zone a'], variants: [] },
-  });
+  const facts = { files: ['a.json'], command: adviseSet('cluster.metadata.count=3') };
+  const [, ...later] = noticeSentences(notice('foreign-records', 'voids', facts));
   expect(later.join()).toContain('--set cluster.metadata.count=3');
 });
 

@@ -56,6 +56,8 @@ const MESSAGES: Messages<NoticeFacts> = {
 };
 
 const KINDS: readonly string[] = Object.keys(MESSAGES);
+/** Retired and unknown kinds come after these, in the order in which they were stored. */
+const RANKED = KINDS.filter((kind) => !Object.hasOwn(RETIRED_MESSAGES, kind));
 
 /** A notice as `--json` gives it. */
 export type FormattedNotice = Notice & {
@@ -82,9 +84,9 @@ export function adviceOf(notice: Notice): string[][] {
   return messageOf(notice).flatMap((each) => (typeof each === 'string' ? adviceIn(each) : []));
 }
 
-function messageOf<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): NoticeSentences {
-  // A record from a later release may have a kind of notice that this release does not know.
-  if (!KINDS.includes(kind)) return [`${kind}: ${JSON.stringify(facts)}`];
+function messageOf<Kind extends NoticeKind>({ kind, facts, text }: Notice<Kind>): NoticeSentences {
+  // A result from an earlier or a later release may have a kind of notice that this release does not know.
+  if (!KINDS.includes(kind)) return [text ?? `${kind}: ${JSON.stringify(facts)}`];
   const words: string | NoticeSentences = MESSAGES[kind](facts);
   return typeof words === 'string' ? [words] : words;
 }
@@ -101,8 +103,9 @@ export function formatNotice(notice: Notice): string {
 /** Removes duplicate notices, adds each notice's text, and sorts the most important first. */
 export function formatAndRankNotices(notices: readonly Notice[]): FormattedNotice[] {
   const severityOf = ({ severity }: Notice) => SEVERITIES.indexOf(severity);
+  const rankOf = ({ kind }: Notice) => (RANKED.includes(kind) ? RANKED.indexOf(kind) : RANKED.length);
   return distinctNotices(notices)
-    .sort((a, b) => severityOf(a) - severityOf(b) || KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
+    .sort((a, b) => severityOf(a) - severityOf(b) || rankOf(a) - rankOf(b))
     .map((notice) => {
       const advice = adviceOf(notice);
       return { ...notice, text: asNote(notice), ...(advice.length > 0 && { advice }) };

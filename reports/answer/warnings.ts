@@ -12,7 +12,7 @@ export function toStoredWarnings(warnings: readonly { readonly path: string; rea
 
 /** The notice of a stored warning. Earlier releases stored only the message, which becomes a text notice. */
 export function noticeOfWarning({ path, message, notice: stored }: Stored[number]): Notice {
-  return stored ?? notice('text', 'decisive', { text: `${path}: ${message}` });
+  return stored ? { ...stored, text: message } : notice('text', 'decisive', { text: `${path}: ${message}` });
 }
 
 /**

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { notice, textNotices } from '../../sim/notices/notice.ts';
-import type { RunRecord } from '../../sim/record/schema.ts';
+import { comparisonSchema, type RunRecord } from '../../sim/record/schema.ts';
 import { toStoredWarnings, warningsToPrintBeforeRun } from '../answer/warnings.ts';
 import { comparisonJunit } from '../export/junit.ts';
 import { comparisonMarkdown } from '../export/markdown.ts';
+import { sentenceHtml } from '../page/first-screen/lines.ts';
 import { comparing, type Values } from '../testdata/comparing.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { answerComparison } from './answer.ts';
@@ -162,6 +163,20 @@ describe('the notes', () => {
     const { why, notes, notices } = answerTo({ records, comparison: { ...comparison, warnings } });
     expect(why).toContainEqual(expect.stringContaining('--seeds'));
     expect([notes, notices[0]?.kind]).toEqual([[], 'one-seed']);
+  });
+
+  it('show the stored message of a warning of an unknown kind, as text and after the known kinds', () => {
+    const unknown = { kind: 'no-blocks', severity: 'decisive', facts: {} };
+    const warnings = comparisonSchema.shape.warnings.parse([
+      { path: 'traffic', message: 'no request reads <b>a block</b>', notice: unknown },
+      { path: 'traffic', message: 'outdated words', notice: notice('closed-loop', 'decisive', {}) },
+    ]);
+    const { notes } = answerTo({ ...clear, comparison: { ...clear.comparison, warnings } });
+    expect(notes).toMatchObject([
+      { text: expect.stringMatching(/^Closed loop/) },
+      { ...unknown, text: 'No request reads <b>a block</b>' },
+    ]);
+    expect(notes.map(({ text }) => sentenceHtml(text).text).join()).toContain('&lt;b&gt;a block&lt;/b&gt;');
   });
 
   it('show the texts of an older comparison and its records', () => {

@@ -44,7 +44,13 @@ export type IssuedKind = Exclude<NoticeKind, keyof RetiredFacts>;
 
 /** A warning, assumption or limitation of an answer, as data. `reports/answer/` ranks and words notices. */
 export type Notice<Kind extends NoticeKind = NoticeKind> = {
-  [Each in Kind]: { readonly kind: Each; readonly severity: Severity; readonly facts: Readonly<NoticeFacts[Each]> };
+  [Each in Kind]: {
+    readonly kind: Each;
+    readonly severity: Severity;
+    readonly facts: Readonly<NoticeFacts[Each]>;
+    /** What is shown if this release does not know the kind. */
+    readonly text?: string;
+  };
 }[Kind];
 
 export function notice<Kind extends IssuedKind>(
