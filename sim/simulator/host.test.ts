@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../host.ts';
-import { hostConformance } from './host.conformance.ts';
 import { Kernel } from './kernel/kernel.ts';
+import { hostConformance } from './testdata/host.conformance.ts';
 import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from './testdata/host-bench.ts';
 import { smallDisk, smallNetwork, smallNode } from './testdata/simulator.ts';
 import { World } from './world.ts';

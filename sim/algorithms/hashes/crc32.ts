@@ -39,17 +39,8 @@ export function crc32OfText(text: string): number {
   return crc32Final(crc32Text(CRC32_START, text));
 }
 
-/** CRC-32 of the first `length` of `bytes`, unsigned. */
-export function crc32(bytes: Uint8Array, length = bytes.length): number {
-  return crc32Final(crc32Bytes(CRC32_START, bytes, length));
-}
-
 function crc32Utf8(register: number, text: string): number {
   const { bytes, length } = utf8(text);
-  return crc32Bytes(register, bytes, length);
-}
-
-function crc32Bytes(register: number, bytes: Uint8Array, length: number): number {
   let crc = register;
   for (let at = 0; at < length; at++) crc = crc32Byte(crc, bytes[at] ?? 0);
   return crc;

@@ -2,13 +2,14 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { vectors } from '../testdata/vectors.ts';
-import { crc32 } from './crc32.ts';
+import { word64 } from '../testdata/word64.ts';
+import { crc32OfText } from './crc32.ts';
 import { fnv1a64 } from './fnv1a64.ts';
 import { crc32cWord } from './hash.ts';
 import { type Hash64, hashText } from './hash64.ts';
 import { siphash24 } from './siphash24.ts';
 import { splitMix64 } from './splitmix64.ts';
-import { Word64, word64 } from './word64.ts';
+import { Word64 } from './word64.ts';
 import { xxh64 } from './xxh64.ts';
 
 const runs = { seed: 1, numRuns: 200 };
@@ -131,7 +132,7 @@ describe('recorded from the references', () => {
 
   it('CRC-32 of 62 texts', () => {
     for (const { input, crc32_ieee: expected } of recorded.strings) {
-      expect(crc32(new TextEncoder().encode(input)), input).toBe(expected);
+      expect(crc32OfText(input), input).toBe(expected);
     }
   });
 

@@ -103,8 +103,3 @@ function upperProduct(a: number, b: number): number {
   const carry = (Math.imul(aLow, bHigh) >>> 0) + (middle & 0xffff);
   return (Math.imul(aHigh, bHigh) + (middle >>> 16) + (carry >>> 16)) | 0;
 }
-
-/** The number as two halves; for tables and tests, not for the hot path. */
-export function word64(value: bigint): Word64 {
-  return new Word64(Number((value >> 32n) & 0xffffffffn), Number(value & 0xffffffffn));
-}

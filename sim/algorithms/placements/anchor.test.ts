@@ -2,8 +2,9 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { splitMix64 } from '../hashes/splitmix64.ts';
-import { Word64, word64 } from '../hashes/word64.ts';
+import { Word64 } from '../hashes/word64.ts';
 import { vectors } from '../testdata/vectors.ts';
+import { word64 } from '../testdata/word64.ts';
 import { Anchor, CrcSequence } from './anchor.ts';
 import type { HashSequence } from './shared/partition-hashes.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { word64 } from '../hashes/word64.ts';
 import recorded from '../testdata/fliphash.json' with { type: 'json' };
+import { word64 } from '../testdata/word64.ts';
 import { flip } from './flip.ts';
 
 describe('flip', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { word64 } from '../hashes/word64.ts';
 import { vectors } from '../testdata/vectors.ts';
+import { word64 } from '../testdata/word64.ts';
 import { jump } from './jump.ts';
 import { jumpBack } from './jump-back.ts';
 

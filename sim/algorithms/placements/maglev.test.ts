@@ -5,8 +5,9 @@ import { fnv1a64 } from '../hashes/fnv1a64.ts';
 import { hashText } from '../hashes/hash64.ts';
 import { envoyEntrant, type MaglevEntrant, maglevTable } from '../hashes/maglev-table.ts';
 import { siphash24 } from '../hashes/siphash24.ts';
-import { Word64, word64 } from '../hashes/word64.ts';
+import { Word64 } from '../hashes/word64.ts';
 import { vectors } from '../testdata/vectors.ts';
+import { word64 } from '../testdata/word64.ts';
 import { createPlacement } from './registry.ts';
 
 const table = z.array(z.number());

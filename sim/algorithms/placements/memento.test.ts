@@ -3,9 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { crc32cWord } from '../hashes/hash.ts';
 import { hashText } from '../hashes/hash64.ts';
-import { Word64, word64 } from '../hashes/word64.ts';
+import { Word64 } from '../hashes/word64.ts';
 import { xxh64 } from '../hashes/xxh64.ts';
 import { vectors } from '../testdata/vectors.ts';
+import { word64 } from '../testdata/word64.ts';
 import { Memento } from './memento.ts';
 
 const recorded = vectors(

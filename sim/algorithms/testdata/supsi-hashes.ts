@@ -1,4 +1,4 @@
-import { crc32 } from '../hashes/crc32.ts';
+import { crc32 } from 'node:zlib';
 import { murmur3Bytes } from '../hashes/hash.ts';
 import { md5 } from '../hashes/md5.ts';
 

@@ -1,12 +1,13 @@
 import { join } from 'node:path';
 import type { Boot, NodeId, TraceEvent } from '../../host.ts';
-import { hostConformance } from '../../simulator/host.conformance.ts';
+import { hostConformance } from '../../simulator/testdata/host.conformance.ts';
 import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from '../../simulator/testdata/host-bench.ts';
 import { folderForTest } from '../../testdata/folders.ts';
 import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
 import { limitFileSystem } from '../testdata/small-file-system.ts';
+import { startLive } from '../testdata/start-live.ts';
 import type { Address } from './connection.ts';
-import { type LiveHost, startLive } from './host.ts';
+import type { LiveHost } from './host.ts';
 
 hostConformance('live host', liveHarness);
 

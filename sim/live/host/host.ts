@@ -1,18 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type {
-  Boot,
-  Clock,
-  Disk,
-  Host,
-  Network,
-  NodeId,
-  Random,
-  Service,
-  Timers,
-  Trace,
-  TraceEvent,
-} from '../../host.ts';
+import type { Clock, Disk, Host, Network, NodeId, Random, Service, Timers, Trace, TraceEvent } from '../../host.ts';
 import { LiveClock, LiveTimers } from './clock.ts';
 import type { Address } from './connection.ts';
 import { LiveDisk } from './disk.ts';
@@ -62,7 +50,7 @@ export class LiveHost implements Host {
   readonly #disk: LiveDisk;
   #closing: Promise<void> | undefined;
 
-  /** Counts the incarnation and opens the disk; nothing runs yet. See {@link startLive}. */
+  /** Counts the incarnation and opens the disk; nothing runs yet. */
   constructor(options: LiveHostOptions) {
     this.#options = options;
     this.id = options.id;
@@ -103,13 +91,6 @@ export class LiveHost implements Host {
     this.#closing ??= Promise.all([this.#network.close(), this.#disk.close()]).then(() => {});
     return this.#closing;
   }
-}
-
-/** Starts a process: builds its host and boots the component on it. @throws Error if its directory is of no use. */
-export function startLive(options: LiveHostOptions, boot: Boot): LiveHost {
-  const host = new LiveHost(options);
-  boot(host);
-  return host;
 }
 
 /** Beside the disk, not on it: a wiped disk does not reset the count. */

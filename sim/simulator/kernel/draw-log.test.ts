@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type DrawLog, DrawsDifferError, expectRepeatableDraws } from './draw-log.ts';
+import { type DrawLog, DrawsDifferError, expectRepeatableDraws } from '../testdata/draw-log.ts';
 import { type EventHandler, Kernel } from './kernel.ts';
 
 /** Draws at every event; at event `oddAt` it draws from whatever `odd` says. */

@@ -1,9 +1,8 @@
 import { Digest } from './digest.ts';
-import type { DrawLog } from './draw-log.ts';
 import type { EventHandler, EventId } from './event.ts';
 import { EventQueue } from './event-queue.ts';
 import { type EventRecord, EventRecordPool } from './event-records.ts';
-import { type RandomStream, SeededStream } from './random-stream.ts';
+import { type DrawRecorder, type RandomStream, SeededStream } from './random-stream.ts';
 import { TimeoutQueues } from './timeout-queues.ts';
 
 export type { EventHandler, EventId } from './event.ts';
@@ -51,7 +50,7 @@ export class Kernel {
 
   private readonly seed: string;
   private readonly streams = new Map<string, SeededStream>();
-  private drawLog: DrawLog | undefined;
+  private drawLog: DrawRecorder | undefined;
   private readonly digest = new Digest();
 
   private observer: TickObserver | undefined;
@@ -161,7 +160,7 @@ export class Kernel {
   }
 
   /** Writes every later draw of every stream into `log`; `undefined` ends it. */
-  traceDraws(log: DrawLog | undefined): void {
+  traceDraws(log: DrawRecorder | undefined): void {
     this.drawLog = log;
     for (const stream of this.streams.values()) stream.log = log;
   }

@@ -1,8 +1,12 @@
 import seedrandom from 'seedrandom';
 import { exp, ln } from '../../base/math.ts';
 import type { Digest } from './digest.ts';
-import type { DrawLog } from './draw-log.ts';
 import { EXPONENTIAL_TABLES, NORMAL_TABLES } from './ziggurat.ts';
+
+/** Receives every value that a stream draws, so that a test can compare two runs. */
+export interface DrawRecorder {
+  record(stream: string, method: string, value: number): void;
+}
 
 /** A sequence of random draws with a name of its own. */
 export interface RandomStream {
@@ -43,7 +47,7 @@ export class SeededStream implements RandomStream {
   readonly name: string;
   draws = 0;
   /** The log that gets every value while draws are traced. */
-  log: DrawLog | undefined;
+  log: DrawRecorder | undefined;
   private readonly generator: seedrandom.StatefulPRNG<seedrandom.State.Tychei>;
   private readonly int32: () => number;
 

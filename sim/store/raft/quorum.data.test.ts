@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { needsShared } from '../../testdata/shared-data.ts';
-import { committedIndex, jointCommittedIndex, jointVoteResult, voteResult } from './core/quorum.ts';
+import { committedIndex, voteResult } from './core/quorum.ts';
+import { jointCommittedIndex, jointVoteResult } from './testdata/joint-quorum.ts';
 import { type Block, option, parseTranscript } from './testdata/transcript.ts';
 
 const folder = needsShared('external/etcd-raft/quorum/testdata');

@@ -3,8 +3,9 @@ import { z } from 'zod';
 import { hashText } from '../../hashes/hash64.ts';
 import { siphash24 } from '../../hashes/siphash24.ts';
 import { splitMix64 } from '../../hashes/splitmix64.ts';
-import { Word64, word64 } from '../../hashes/word64.ts';
+import { Word64 } from '../../hashes/word64.ts';
 import { vectors } from '../../testdata/vectors.ts';
+import { word64 } from '../../testdata/word64.ts';
 import { ProbeRing } from './probe-ring.ts';
 
 const owner_shard_number = z.array(z.number());

@@ -37,20 +37,3 @@ export function voteResult(voters: readonly NodeId[], ballot: Ballot): VoteResul
   if (yes >= needed) return 'won';
   return yes + missing >= needed ? 'pending' : 'lost';
 }
-
-/** Commitment while two sets of voters must both agree (Ongaro and Ousterhout, 2014, §6). */
-export function jointCommittedIndex(
-  incoming: readonly NodeId[],
-  outgoing: readonly NodeId[],
-  acknowledged: Acknowledged,
-): number {
-  return Math.min(committedIndex(incoming, acknowledged), committedIndex(outgoing, acknowledged));
-}
-
-/** Election while two sets of voters must both agree. */
-export function jointVoteResult(incoming: readonly NodeId[], outgoing: readonly NodeId[], ballot: Ballot): VoteResult {
-  const first = voteResult(incoming, ballot);
-  const second = voteResult(outgoing, ballot);
-  if (first === second) return first;
-  return first === 'lost' || second === 'lost' ? 'lost' : 'pending';
-}

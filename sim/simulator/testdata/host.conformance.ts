@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { byName } from '../base/names.ts';
-import { CONFORMANCE_CAPACITY_BYTES, HostBench, type HostHarness } from './testdata/host-bench.ts';
-import { body, readBack, text } from './testdata/probe.ts';
+import { byName } from '../../base/names.ts';
+import { CONFORMANCE_CAPACITY_BYTES, HostBench, type HostHarness } from './host-bench.ts';
+import { body, readBack, text } from './probe.ts';
 
 /** The contract of host.ts, one test per guarantee. The simulated and the live host pass the same suite. */
 export function hostConformance(name: string, makeHarness: () => Promise<HostHarness>): void {
