@@ -20,6 +20,10 @@ export function sumOf<T>(items: readonly T[], amountOf: (item: T) => number): nu
   return items.reduce((total, item) => total + amountOf(item), 0);
 }
 
+export function addTo<Key>(sums: Map<Key, number>, key: Key, more: number): void {
+  sums.set(key, (sums.get(key) ?? 0) + more);
+}
+
 export function recordOf<Key extends string, T>(keys: readonly Key[], make: (key: Key) => T): Record<Key, T> {
   return Object.fromEntries(keys.map((key) => [key, make(key)])) as Record<Key, T>;
 }

@@ -1,16 +1,16 @@
-import { sum } from 'simple-statistics';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { isForBalance } from '../../algorithms/cluster-map.ts';
+import { addTo } from '../../base/collections.ts';
 import type { NodeId } from '../../host.ts';
 import type { TransferBottleneckTimes } from '../../record/moves/move-time.ts';
 import type { NodeLossRepair } from '../../record/moves/timeline.ts';
 import type { Recorder } from '../../record/recorder.ts';
-import { roundValue } from '../../record/round.ts';
-import { isLimitOfEachDisk, type StepLimit, type TransferBottleneck } from '../../record/schema.ts';
+import type { TransferBottleneck } from '../../record/schema.ts';
 import type { World } from '../../simulator/world.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { type MetadataSettings, metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
+import { BottleneckLedger, type DiskWork } from './bottleneck-ledger.ts';
 import { type TransferPathResource, transferPathResources } from './copy-devices.ts';
 
 type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
@@ -43,16 +43,8 @@ interface OpenCopy {
   readonly sources: Set<NodeId>;
   lastByte: Progress;
   bytes: number;
-  /** The step that its latest bytes were part of. */
-  step?: StepTimes;
-}
-
-/** What the transfers of one event were limited by, also after the traffic. */
-interface StepTimes {
-  readonly limitedMs: Map<TransferBottleneck, number>;
-  /** By a disk's device: its busy time while the step's transfers used it, and its total busy time by then. */
-  readonly disks: Map<unknown, { readonly node: NodeId; readonly ms: number; readonly countedMs: number }>;
-  readonly bytesByNode: Map<NodeId, number>;
+  /** The time of the event that its latest bytes were for; null if no fault caused them. */
+  eventMs: number | null;
 }
 
 /** Finds the bottleneck of each data transfer in an ordinary trial: its rate limit, or else its busiest device. */
@@ -64,7 +56,10 @@ export class TransferBottleneckTracker {
   readonly #open = new Map<number, OpenCopy>();
   readonly #limitedMs = new Map<TransferBottleneck, number>();
   readonly #byLoss = new Map<NodeLossRepair, Map<TransferBottleneck, number>>();
-  readonly #byStep = new Map<number | null, StepTimes>();
+  /** What the transfers of each event were limited by, also after the traffic. */
+  readonly #ledger = new BottleneckLedger<TransferBottleneck>();
+  /** The disk's total busy time when this work was last added to. */
+  readonly #countedMs = new Map<DiskWork, number>();
   /** For each device, the minimum time that it needs for all blocks copied through it. */
   readonly #leastMs = new Map<unknown, number>();
   #now: Progress = { atMs: 0, allowedBytes: 0, sharedMs: 0, sharedInTrafficMs: 0 };
@@ -97,7 +92,7 @@ export class TransferBottleneckTracker {
       boundMs: Math.max(0, ...this.#leastMs.values()),
       untilMs: this.#recorder.trafficEndMs,
       byLoss: this.#byLoss,
-      byStep: new Map([...this.#byStep].flatMap(([eventMs, times]) => limitOf(times).map((limit) => [eventMs, limit]))),
+      byStep: this.#ledger.longestByStep(),
     };
   }
 
@@ -124,17 +119,16 @@ export class TransferBottleneckTracker {
     const pool = cause === 'repair' ? 'repairs' : 'moves';
     const loss = this.#recorder.openTransfer(transferId)?.loss;
     const copy = { pool, isRebalance: isForBalance(cause), to, loss, start, paths } as const;
-    this.#open.set(transferId, { ...copy, sources: new Set(), lastByte: start, bytes: 0 });
+    this.#open.set(transferId, { ...copy, sources: new Set(), lastByte: start, bytes: 0, eventMs: null });
   }
 
   #onCopied({ transferId, from, sizeBytes, readBytes }: EventOf<'copied'>, nowMs: number): void {
     const copy = this.#open.get(transferId);
     const eventMs = this.#recorder.openTransfer(transferId)?.delivery?.eventMs;
     if (copy === undefined || eventMs === undefined) return;
-    const step = this.#byStep.get(eventMs) ?? { limitedMs: new Map(), disks: new Map(), bytesByNode: new Map() };
-    this.#byStep.set(eventMs, step);
-    copy.step = step;
-    for (const node of [from, copy.to]) addTo(step.bytesByNode, node, sizeBytes);
+    copy.eventMs = eventMs;
+    this.#ledger.workOf(eventMs, from).sentBytes += sizeBytes;
+    this.#ledger.workOf(eventMs, copy.to).receivedBytes += sizeBytes;
     copy.lastByte = this.#advance(nowMs);
     copy.bytes += sizeBytes;
     // The event for a rebuilt shard names only one of its sources, so all possible sources count.
@@ -144,8 +138,8 @@ export class TransferBottleneckTracker {
   }
 
   /** In a run with faults, the time to balance leaves out the transfers that no fault caused. */
-  #isTimed({ step }: OpenCopy): boolean {
-    return !this.#recorder.timeline.hasFaults || step !== this.#byStep.get(null);
+  #isTimed({ eventMs }: OpenCopy): boolean {
+    return !this.#recorder.timeline.hasFaults || eventMs !== null;
   }
 
   #end(transferId: number, nowMs: number): void {
@@ -157,7 +151,7 @@ export class TransferBottleneckTracker {
 
   #charge(copy: OpenCopy): void {
     const { start, lastByte, bytes } = copy;
-    addBusyTimes(copy);
+    this.#addBusyTimes(copy);
     const usedShareAt = ({ allowedBytes }: Progress) => Math.min(1, bytes / (allowedBytes - start.allowedBytes));
     if (usedShareAt(lastByte) < MIN_PACED_SHARE) {
       this.#addShare(copy, this.#saturatedDevice(copy) ?? 'round-trips', 1);
@@ -169,15 +163,26 @@ export class TransferBottleneckTracker {
   }
 
   #addShare(copy: OpenCopy, by: TransferBottleneck, share: number): void {
-    const { start, loss, step } = copy;
+    const { start, loss, eventMs } = copy;
     const ms = share * (this.#now.sharedMs - start.sharedMs);
-    if (step !== undefined) addTo(step.limitedMs, by, ms);
+    this.#ledger.book(eventMs, ms, { by });
     if (!this.#isTimed(copy)) return;
     addTo(this.#limitedMs, by, share * (this.#now.sharedInTrafficMs - start.sharedInTrafficMs));
     if (loss === undefined) return;
     const limitedMs = this.#byLoss.get(loss) ?? new Map<TransferBottleneck, number>();
     addTo(limitedMs, by, ms);
     this.#byLoss.set(loss, limitedMs);
+  }
+
+  /** Adds the time for which the disks of an ended transfer were busy. Transfers that overlap count it once. */
+  #addBusyTimes({ eventMs, sources, paths }: OpenCopy): void {
+    for (const { device, busyMs } of [...sources].flatMap((source) => paths.get(source) ?? [])) {
+      if (device.kind !== 'disk' || device.node === undefined) continue;
+      const work = this.#ledger.workOf(eventMs, device.node, device.key);
+      const nowBusyMs = device.busyMs();
+      work.busyMs = work.busyMs + nowBusyMs - Math.max(busyMs, this.#countedMs.get(work) ?? 0);
+      this.#countedMs.set(work, nowBusyMs);
+    }
   }
 
   #saturatedDevice({ start, paths, sources }: OpenCopy): TransferBottleneck | undefined {
@@ -200,28 +205,4 @@ export class TransferBottleneckTracker {
     const openAt = (node: NodeId) => open.filter((other) => other.to === node || other.sources.has(node)).length;
     return [to, ...sources].some((node) => openAt(node) >= limits.perNode) ? 'perNode' : 'bytesPerSecond';
   }
-}
-
-/** Adds the time for which the disks of an ended transfer were busy. Transfers that overlap count it once. */
-function addBusyTimes({ step, sources, paths }: OpenCopy): void {
-  for (const { device, busyMs } of [...sources].flatMap((source) => paths.get(source) ?? [])) {
-    const { kind, key, node } = device;
-    if (step === undefined || kind !== 'disk' || node === undefined) continue;
-    const { ms = 0, countedMs = 0 } = step.disks.get(key) ?? {};
-    const nowBusyMs = device.busyMs();
-    step.disks.set(key, { node, ms: ms + nowBusyMs - Math.max(busyMs, countedMs), countedMs: nowBusyMs });
-  }
-}
-
-/** The longest limit of a step. If it is one that each disk has, the disk that transfers keep busy longest is named. */
-function limitOf({ limitedMs, disks, bytesByNode }: StepTimes): StepLimit[] {
-  const [[by, ms] = []] = [...limitedMs].sort((a, b) => b[1] - a[1]);
-  if (by === undefined || !ms) return [];
-  const loads = by === 'disk' ? Array.from(disks.values(), ({ node, ms }) => [node, ms] as const) : [...bytesByNode];
-  const [[where] = []] = isLimitOfEachDisk(by) ? loads.sort((a, b) => b[1] - a[1]) : [];
-  return [{ by, share: roundValue(ms / sum([...limitedMs.values()])), ...(where && { where }) }];
-}
-
-function addTo<Key>(sums: Map<Key, number>, key: Key, more: number): void {
-  sums.set(key, (sums.get(key) ?? 0) + more);
 }

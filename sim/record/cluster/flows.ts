@@ -1,5 +1,6 @@
 import type { ClusterMap, PartitionEntry } from '../../algorithms/cluster-map.ts';
 import { changedPartitions } from '../../algorithms/map-changes.ts';
+import { addTo } from '../../base/collections.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { RunRecord } from '../schema.ts';
@@ -85,8 +86,4 @@ export class TransferFlowTracker {
     for (const [node, received] of this.#receivedBytes) bytes += Math.min(received, this.#givenBytes.get(node) ?? 0);
     return bytes;
   }
-}
-
-function addTo<Key>(sums: Map<Key, number>, key: Key, more: number): void {
-  sums.set(key, (sums.get(key) ?? 0) + more);
 }
