@@ -80,13 +80,16 @@ function tileSvg(name: string, members: readonly FrameNode[], box: Box, selected
   const isHot = hot !== undefined;
   const isOneNode = isHot && hot.role !== 'shared' && !isLink(hot);
   const isLeader = members.length === 1 && lead.isLeader;
-  const fault = members.flatMap(({ faults }) => faults).at(-1)?.kind;
+  const latest = members.flatMap(({ faults }) => faults).at(-1)?.kind;
+  const struck = members.filter(({ faults }) => faults.some(({ kind }) => kind === latest)).length;
+  const part = latest && struck < members.length && `${struck}/${members.length}`;
+  const fault = part ? `${part} ${latest}` : latest;
   const label = [`${shorten(name)}: ${describeStateAndLoad(lead)}`, isLeader && 'leader', isHot && 'hot', fault]
     .filter(Boolean)
     .join(', ');
   const kind = isRunning(lead) ? isHot && ' hot' : ` off ${lead.state}`;
   const isStrong = isRunning(lead) && members.every((node) => levelOf(node) >= FIRST_STRONG_LEVEL);
-  const tag = hot?.hotspot?.cause || fault;
+  const tag = hot?.hotspot?.cause || (part && `${fault}`.length * CHARACTER_PX > width ? part : fault);
   const inset = width < 64 ? 3 : 7;
   return html`<g class="tile${kind}${isStrong && ' strong'}${members.some(({ id }) => id === selected) && ' selected'}"
  data-node="${lead.id}"${isOneNode && html` data-hot="${hot.id}"`} transform="translate(${x},${y})">

@@ -46,6 +46,22 @@ describe('the picture of the cluster', () => {
     expect(drawn(2_500, animation)).not.toContain(': down');
   });
 
+  it('marks a host as crashed only if all its disks are', () => {
+    const large = recorded({ dataNodes: 48, buckets: 16 });
+    const nodes = large.nodes.map((node) => ({
+      ...node,
+      zone: 'a',
+      rack: 'r1',
+      host: `h${Number(node.id.slice(5)) >> 1}`,
+    }));
+    const crashed = (...targets: string[]) => {
+      const faults = record.faults.filter(({ kind }) => kind === 'crash').map((each) => ({ ...each, targets }));
+      return drawn(72_500, animationOf({ ...large, nodes, faults }));
+    };
+    expect(crashed('data-2')).toMatch(/<title>h1: [^<]*, 1\/2 crash</);
+    expect(crashed('data-2', 'data-3')).toMatch(/<title>h1: [^<]*, crash</);
+  });
+
   it.each([
     [12, 'node', 12],
     [96, 'host', 24],

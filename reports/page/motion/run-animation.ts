@@ -1,7 +1,7 @@
 import { type FaultRecord, isOperatorQuery, type NodeRecord, type PartialRecord } from '../../../sim/record/schema.ts';
 import { shorten } from '../../answer/format.ts';
 import { formatKey, labelHeat } from '../../answer/messages/hotspot.ts';
-import { nameFault, nameKindOfFault } from '../../answer/messages/script.ts';
+import { nameFault, nameKindOfFault, nameTargets } from '../../answer/messages/script.ts';
 import {
   type Bins,
   chooseBins,
@@ -122,9 +122,7 @@ function recordedNodes(record: PartialRecord, { frameMs }: AnimationClip): Anima
       ...nodes.map(({ id, name = id, role, series }) => {
         return { id, name, role, busyPercent: means(series.utilisation, 100), queue: means(series.queueMean) };
       }),
-      ...links.map(({ busy, ...link }) => {
-        return { ...link, busyPercent: means(busy, 100), queue: [] };
-      }),
+      ...links.map(({ busy, ...link }) => ({ ...link, busyPercent: means(busy, 100), queue: [] })),
     ],
     ...groupNodesIntoTiles(nodes, links),
     states: nodeStateSpans(nodes, bins).map(({ row, from, to, state }) => {
@@ -143,13 +141,11 @@ function spanOf({ startMs, endMs }: { startMs: number; endMs: number | null }, r
 
 function describeFault(fault: FaultRecord, nodes: readonly NodeRecord[]) {
   const refused = fault.refused === undefined ? '' : ', refused';
-  const targeted = nodes.filter(({ id }) => fault.targets.includes(id));
-  const targets = fault.targets.map((target) => targeted.find(({ id }) => id === target)?.name ?? target);
   return {
     kind: `${nameKindOfFault(fault.kind)}${refused}`,
-    label: `${nameFault({ ...fault, targets })}${refused}`,
+    label: `${nameFault({ ...fault, targets: nameTargets(fault.targets, nodes) })}${refused}`,
     line: shorten(fault.line, 160),
-    nodes: targeted.map(({ id }) => id),
+    nodes: nodes.map(({ id }) => id).filter((id) => fault.targets.includes(id)),
   };
 }
 
