@@ -6,6 +6,7 @@ import { type Notice, noticeKey } from '../../../notices/notice.ts';
 import { type Comparison, RECORD_VERSION, type RunRecord } from '../../../record/schema.ts';
 import type { AddedFault } from './config.ts';
 import { durationForMoves } from './repair.ts';
+import { linesWithoutOptions, withoutOptions } from './without-options.ts';
 
 /** The metadata service takes about this long to declare a node down. */
 const FAILURE_DETECTION_MS = 5_000;
@@ -40,15 +41,15 @@ export function summarizeRuns(
   const late = `A fault begins in the last ${formatMs(FAILURE_DETECTION_MS)} of the traffic: move it earlier to see its effect`;
   const neededMs = durationForMoves(records);
   return {
-    headline,
-    lines,
+    headline: withoutOptions(headline, comparison.variants),
+    lines: linesWithoutOptions(lines, comparison.variants),
     warnings: [
       unreached.length === 0 ? [] : `The run ends before ${formatShortList(unreached)}: raise Duration`,
       neededMs === undefined
         ? []
         : `Data still moves after the picture ends: set Duration to ${neededMs / 1_000} s to see it`,
       added.some(({ at }) => at < warmupMs) ? early : [],
-      doubts.filter(isWarning).map(({ text }) => text),
+      doubts.filter(isWarning).flatMap(({ text }) => withoutOptions(text, comparison.variants) || []),
       added.some(({ at }) => at > endMs - FAILURE_DETECTION_MS) ? late : [],
     ].flat(),
     rows: rows.map((row) => ({
