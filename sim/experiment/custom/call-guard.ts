@@ -59,6 +59,7 @@ let lastViolation: string | undefined;
 const callers: Caller[] = [];
 
 interface Caller {
+  readonly guard: PluginCallGuard;
   readonly call: number;
   readonly violation: string | undefined;
   readonly globals: DeterministicGlobals | undefined;
@@ -67,6 +68,13 @@ interface Caller {
 /** Makes this thread report its calls of custom code in `shared`, which the watchdog reads. */
 export function publishWatchdogStateTo(shared: Int32Array): void {
   watchdogState = shared;
+}
+
+let onPluginRuns: ((plugin: string) => void) | undefined;
+
+/** Names each plugin to `listener` as it gets control. A page in a browser has no shared memory for a watchdog. */
+export function reportRunningPluginsTo(listener: typeof onPluginRuns): void {
+  onPluginRuns = listener;
 }
 
 /** Signals progress to the watchdog, during a call that has its own time limit. */
@@ -135,6 +143,7 @@ function allowedAlternatives(kind: PluginKind): string {
 export class PluginCallGuard {
   readonly #kind: PluginKind;
   readonly #name: string;
+  readonly #label: string;
   readonly #globals: DeterministicGlobals;
   /** The methods that have returned at least once. */
   readonly #returned = new Set<PluginMethod>();
@@ -142,14 +151,21 @@ export class PluginCallGuard {
   constructor(kind: PluginKind, name: string, globals = NO_GLOBALS) {
     this.#kind = kind;
     this.#name = name;
+    this.#label = `${kind} "${name}"`;
     this.#globals = globals;
   }
 
   /** Marks the start of a call into custom code. Must be paired with {@link leave}. */
   enter(call: PluginMethod, globals = this.#globals): void {
-    callers.push({ call: Atomics.load(watchdogState, CALL_SLOT), violation, globals: swapGlobals(globals) });
+    callers.push({
+      guard: this,
+      call: Atomics.load(watchdogState, CALL_SLOT),
+      violation,
+      globals: swapGlobals(globals),
+    });
     violation = undefined;
     Atomics.store(watchdogState, CALL_SLOT, PLUGIN_METHODS.indexOf(call));
+    onPluginRuns?.(this.#label);
     if (callers.length === 1) Atomics.add(watchdogState, PROGRESS_COUNTER_SLOT, 1);
   }
 
@@ -159,7 +175,9 @@ export class PluginCallGuard {
     violation = caller?.violation;
     swapGlobals(caller?.globals);
     Atomics.store(watchdogState, CALL_SLOT, caller?.call ?? 0);
-    if (callers.length === 0) Atomics.add(watchdogState, PROGRESS_COUNTER_SLOT, 1);
+    const outer = callers.at(-1);
+    if (outer === undefined) Atomics.add(watchdogState, PROGRESS_COUNTER_SLOT, 1);
+    else onPluginRuns?.(outer.guard.#label);
   }
 
   /** Checks a call that returned normally. @throws PluginError if the call used a forbidden global. */

@@ -185,7 +185,7 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     expect(await page.innerText('#trials')).toMatch(/broken failed: .*pick threw: no pick/);
   });
 
-  it('stops a trial that hangs, says why one fails, and marks the picture as outdated meanwhile', {
+  it('names an algorithm that hangs, stops it, says why one fails, and marks the picture as outdated meanwhile', {
     tags: 'full',
   }, async () => {
     const file = join(out, 'fragile.mjs');
@@ -199,7 +199,7 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     await fingerprintsOn(page);
     await enter(page, 'load', '1500');
     expect(await page.innerText('#trials .failed')).toContain('pick threw: too many');
-    await page.getByRole('progressbar').waitFor();
+    await page.getByText('may hang in balancer "hanging"').waitFor();
     await page.getByRole('button', { name: 'Stop' }).click();
     expect(await page.innerText('#trials .stopped')).toBe('hanging stopped');
     expect(await page.getByText('those of an earlier run').isVisible()).toBe(true);

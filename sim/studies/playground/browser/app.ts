@@ -126,10 +126,15 @@ class Playground {
   }
 
   get #isRunning(): boolean {
-    return [...this.#trials.values()].some(({ kind }) => kind === 'running');
+    return this.#hasTrial('running') || this.#hasTrial('stalled');
+  }
+
+  #hasTrial(kind: PlaygroundTrialState['kind']): boolean {
+    return [...this.#trials.values()].some((state) => state.kind === kind);
   }
 
   #onMessage(edits: Edits, side: string, message: WorkerMessage): void {
+    if (message.kind === 'alive') return;
     if (message.kind === 'copy') {
       this.#unreached = message.copy.unreached;
       return this.#copyBox.show(message.copy);
@@ -137,7 +142,8 @@ class Playground {
     if (message.kind === 'partial-record') return this.#showPartialRecord(side, message);
     this.#trials.set(side, message);
     if (!this.#isRunning && this.#lengthenForRepair()) return this.#runEdited();
-    if (!this.#isRunning) this.#showResults(edits);
+    // A stalled side does not hold back the results of the other.
+    if (!this.#hasTrial('running')) this.#showResults(edits);
     else if (message.kind === 'done' && !this.#hasResults)
       this.#showPartialRecord(side, { partialRecord: message.record, untilMs: Infinity });
     this.#showTrials();
@@ -211,12 +217,13 @@ class Playground {
       this.#colourOf(side),
     ).text;
     this.#hasResults = true;
+    this.#isStale = false;
+    if (this.#isRunning) return;
     this.#nextMs = undefined;
     this.#repair = undefined;
-    this.#isStale = false;
   }
 
-  #actionButtons({ side, id, name, atMs }: NodeSelectEvent): Node {
+  #actionButtons({ side, id, atMs }: NodeSelectEvent): Node {
     const buttons = document.createDocumentFragment();
     const animation = this.#animations[side];
     // The picture identifies a node by the user's name for it, but a fault needs the node's id.

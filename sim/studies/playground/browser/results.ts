@@ -4,6 +4,7 @@ import { type Html, html } from '../../../../reports/page/html.ts';
 import type { RunRecord } from '../../../record/schema.ts';
 import type { summarizeRuns } from '../model/outcome.ts';
 import type { PlaygroundTrialState } from '../model/simulator.ts';
+import { STALLED_AFTER_MS } from './trial-worker.ts';
 
 export function trialStatusLine(side: string, state: PlaygroundTrialState, colour: number): Html {
   return html`<li class="${state.kind} ${colourClass(colour)}"><b>${side}</b> ${describeState(state)}</li>`;
@@ -15,6 +16,8 @@ function describeState(state: PlaygroundTrialState): Html | string {
       const value = state.share !== undefined && html`value="${state.share}"`;
       return html`<progress aria-label="Progress" ${value}></progress> ${state.activity}`;
     }
+    case 'stalled':
+      return `may hang in ${state.plugin}: no progress for ${STALLED_AFTER_MS / 1_000} s. Stop or any edit ends it`;
     case 'done':
       return 'done';
     case 'failed':

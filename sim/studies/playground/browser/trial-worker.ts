@@ -1,9 +1,13 @@
 import type { TrialRequest, WorkerMessage } from '../model/simulator.ts';
 
+/** A trial that is silent for this long counts as stalled. It is not ended, since the machine may only be slow. */
+export const STALLED_AFTER_MS = 4_000;
+
 /** Runs one trial at a time in a Web Worker. An idle worker is reused, since its code is already compiled. */
 export class TrialWorker {
   readonly #script: string;
   #worker: Worker | undefined;
+  #stallTimer: ReturnType<typeof setTimeout> | undefined;
   #listener: ((message: WorkerMessage) => void) | undefined;
 
   /** @param script - The URL of the simulator's script. */
@@ -38,6 +42,9 @@ export class TrialWorker {
 
   #onMessage(message: WorkerMessage): void {
     const listener = this.#listener;
+    clearTimeout(this.#stallTimer);
+    const plugin = message.kind === 'alive' && message.plugin;
+    if (plugin) this.#stallTimer = setTimeout(() => listener?.({ kind: 'stalled', plugin }), STALLED_AFTER_MS);
     if (['done', 'failed', 'stopped'].includes(message.kind)) this.#listener = undefined;
     listener?.(message);
   }

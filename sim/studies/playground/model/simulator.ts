@@ -2,6 +2,7 @@ import { LRUCache } from 'lru-cache';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { propertiesOf } from '../../../base/collections.ts';
 import { messageOf } from '../../../base/errors.ts';
+import { isInPluginCall, reportRunningPluginsTo } from '../../../experiment/custom/call-guard.ts';
 import { guardedPlugin } from '../../../experiment/custom/plugins.ts';
 import type { TrialProgressLabel } from '../../../experiment/observation/activity.ts';
 import type { TrialWatcher } from '../../../experiment/observation/watcher.ts';
@@ -27,12 +28,16 @@ export type PlaygroundTrialState =
       readonly activity: TrialProgressLabel | 'starting';
       readonly share?: number | undefined;
     }
+  /** The trial still runs, but has been silent since it called this plugin. */
+  | { readonly kind: 'stalled'; readonly plugin: string }
   | { readonly kind: 'done'; readonly record: RunRecord }
   | { readonly kind: 'failed'; readonly why: string }
   | { readonly kind: 'stopped' };
 
 export type WorkerMessage =
   | PlaygroundTrialState
+  /** Names the plugin that has just got control. Without one, it is only a sign of life. */
+  | { readonly kind: 'alive'; readonly plugin?: string }
   | { readonly kind: 'copy'; readonly copy: EditedScenario }
   | { readonly kind: 'partial-record'; readonly partialRecord: PartialRecord; readonly untilMs: number };
 
@@ -49,9 +54,16 @@ const recordCache = new LRUCache<string, RunRecord>({ max: 4 });
 export async function runSide(
   request: TrialRequest,
   modules: CustomModules,
-  send: (message: WorkerMessage) => void,
+  post: (message: WorkerMessage) => void,
 ): Promise<void> {
   const { config, edits, side } = request;
+  // A call that hangs can send nothing, so the latest message must name its plugin beforehand.
+  let named: string | undefined;
+  const send = (message: WorkerMessage) => {
+    named = message.kind === 'alive' ? message.plugin : undefined;
+    post(message);
+  };
+  reportRunningPluginsTo((plugin) => plugin !== named && send({ kind: 'alive', plugin }));
   try {
     const copy = editedScenarioOf(config, edits);
     send({ kind: 'copy', copy });
@@ -67,16 +79,24 @@ export async function runSide(
     send({ kind: 'done', record });
   } catch (error) {
     send({ kind: 'failed', why: messageOf(error) });
+  } finally {
+    reportRunningPluginsTo(undefined);
   }
 }
 
 /** Partial recordings are costly to copy to the page, so one is sent only each time the run advances by this share. */
 const PARTIAL_RECORD_INTERVAL_SHARE = 0.04;
+/** Some activities report no progress for a long time, which must not pass for a hang. */
+const EVENTS_PER_SIGN_OF_LIFE = 1_000;
 
 function progressWatcher({ wantsPartialRecords }: TrialRequest, send: (message: WorkerMessage) => void): TrialWatcher {
   let partialRecord: (() => PartialRecord | undefined) | undefined;
   let sentShare = 0;
+  let events = 0;
   return {
+    onEvent() {
+      if (++events % EVENTS_PER_SIGN_OF_LIFE === 0 && !isInPluginCall()) send({ kind: 'alive' });
+    },
     onStage(stage, state) {
       if (stage === 'filled' && wantsPartialRecords) partialRecord = state.partialRecord;
     },
