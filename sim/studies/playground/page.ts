@@ -29,7 +29,8 @@ export async function playgroundPage(
 <h1>${scenario.question}</h1>
 <p class="answer">Select a node to crash, slow, drain or lose it</p>
 <p class="lede">Two variants run side by side on the same traffic. A fault that you add strikes both, at the moment
-shown. An algorithm from the menus takes its other settings from ${shorten(config.choices[0]?.variant ?? '')}.
+shown. It can also strike the node's host, rack or zone.
+An algorithm from the menus takes its other settings from ${shorten(config.choices[0]?.variant ?? '')}.
 One seed names no winner: for that, see <a href="report.html">the report</a>.</p>
 ${warnings.map((warning) => html`<p class="warnings">${warning}.</p>`)}
 <p class="warnings" id="address" role="alert" hidden></p>

@@ -16,7 +16,8 @@ import { families } from '../../experiment/schema/scenario-schema.ts';
 import { commandLine } from '../../installation.ts';
 import { loadProfile } from '../../traffic/profile/profile-file.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
-import type { MenuChoice, PlaygroundConfig, PlaygroundNode, TimingSettings } from './model/config.ts';
+import type { FaultTarget, MenuChoice, PlaygroundConfig, TimingSettings } from './model/config.ts';
+import { targetsAround } from './model/fault-actions.ts';
 import {
   toYaml,
   trialInputKey,
@@ -80,7 +81,7 @@ export async function planPlayground(question: PlaygroundRequest): Promise<Playg
     profiles: await profilesOf(needed, root),
     parts: files.pluginInfos,
     choices: [...offered.map((name) => ({ name, shellWord: quoteForShell(name), variant: name })), ...others],
-    nodes: nodesOf(compared),
+    targets: targetsOf(compared),
     pilot: pilot?.name,
     hasImportedBytes: needed.some(({ scenario }) => importedUsedBytes(scenario.cluster) > 0),
     initialEdits: { sides: offered.slice(0, 2), seed, loadFactor: 1, faults: [] },
@@ -132,11 +133,15 @@ function survivesYamlRoundTrip(variant: ResolvedVariant, readBack: (name: string
   }
 }
 
-function nodesOf(variants: readonly ResolvedVariant[]): PlaygroundNode[] {
-  const nodes = variants.flatMap(({ scenario: { cluster } }) =>
-    layOutClusterNodes(cluster).map(({ id, role }) => ({ id, name: cluster.data.overrides[id]?.name ?? id, role })),
-  );
-  return [...Map.groupBy(nodes, ({ id }) => id).values()].flatMap((same) => same.slice(0, 1));
+function targetsOf(variants: readonly ResolvedVariant[]): FaultTarget[] {
+  const targets = variants.flatMap(({ scenario: { cluster } }) => {
+    const nodes = layOutClusterNodes(cluster).map((node) => ({ ...cluster.data.overrides[node.id], ...node }));
+    return [...new Map(nodes.flatMap((node) => targetsAround(node, nodes).map((each) => [each.id, each]))).values()];
+  });
+  return [...Map.groupBy(targets, ({ id }) => id).values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    return others.every(({ drained }) => String(drained) === String(first.drained)) ? first : { ...first, drained: [] };
+  });
 }
 
 function timingOf(variants: readonly ResolvedVariant[]): TimingSettings {

@@ -158,10 +158,10 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     await page.goBack();
     await page.reload();
     expect(await fingerprintsOn(page)).toEqual(edited);
-    expect(await page.innerText('#faults b')).toBe('Slow the disk of data-2');
+    expect(await page.innerText('#faults b')).toBe('Slow disk on data-2');
 
     for (const [fragment, problem] of [
-      ['seed=7&crash=data-99&at=1', 'this cluster has no node “data-99”'],
+      ['seed=7&crash=data-99&at=1', 'this cluster has no node, host, rack or zone “data-99”'],
       ['seed=7&crash=data-1&at=9', '“at” is 9, but must be a number from 0 to 2.999'],
     ]) {
       await page.goto(address.replace(/#.*/, `#${fragment}`));
@@ -171,6 +171,12 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     await page.goto(address);
     await page.getByRole('alert').waitFor({ state: 'hidden' });
     expect(await fingerprintsOn(page)).toEqual(edited);
+    await page.locator('.tile[data-node="data-2"]').first().click();
+    await page.getByRole('button', { name: 'Crash old-1' }).click();
+    await fingerprintsOn(page);
+    expect(page.url()).toContain('&crash=host%3Aold-1&at=');
+    expect(await page.locator('#faults b').last().innerText()).toBe('Crash of old-1');
+    expect(await page.innerText('.clock')).toContain('crash of old-1');
     expect(complaints).toEqual([]);
   });
 

@@ -12,7 +12,7 @@ import { animationOf, type RunAnimation } from '../../../../reports/page/motion/
 import type { AnimationPanel } from '../../../../reports/page/motion/scene.ts';
 import { addressOf, formInAddress, UNCHANGED_FORM } from '../model/address.ts';
 import type { Edits, PlaygroundConfig } from '../model/config.ts';
-import { actionsFor } from '../model/fault-actions.ts';
+import { actionsFor, targetsAround } from '../model/fault-actions.ts';
 import { summarizeRuns } from '../model/outcome.ts';
 import { durationForMoves, isMachineLoss } from '../model/repair.ts';
 import type { PlaygroundTrialState, WorkerMessage } from '../model/simulator.ts';
@@ -230,16 +230,21 @@ class Playground {
     const nodes = this.#records[side]?.nodes ?? [];
     const node = nodes.find((each) => each.name === id) ?? nodes.find((each) => each.id === id);
     if (animation === undefined || node === undefined) return buttons;
-    for (const action of actionsFor(node)) {
-      const button = Object.assign(document.createElement('button'), { textContent: `${action.verb} ${name}` });
-      onSingleClick(button, () => {
-        this.#form.addFault(action, { id: node.id, name, role: node.role }, Math.min(atMs, animation.durationMs - 1));
-        if (isMachineLoss(action)) this.#repair = 'unmeasured';
-        // Jump one frame ahead, to the first frame that lies wholly after the fault.
-        this.#nextMs = Math.min(atMs + animation.frameMs, animation.durationMs - 1);
-        this.#keepsPlayerTime = true;
-      });
-      buttons.append(button, ' ');
+    const around = targetsAround(node, nodes);
+    for (const target of around.flatMap((own) => this.#config.targets.find((each) => each.id === own.id) ?? [])) {
+      buttons.append(Object.assign(document.createElement('b'), { textContent: target.name }));
+      for (const action of actionsFor(target)) {
+        const labels = { textContent: action.verb, ariaLabel: `${action.verb} ${target.name}` };
+        const button = Object.assign(document.createElement('button'), labels);
+        onSingleClick(button, () => {
+          this.#form.addFault(action, target, Math.min(atMs, animation.durationMs - 1));
+          if (isMachineLoss(action)) this.#repair = 'unmeasured';
+          // Jump one frame ahead, to the first frame that lies wholly after the fault.
+          this.#nextMs = Math.min(atMs + animation.frameMs, animation.durationMs - 1);
+          this.#keepsPlayerTime = true;
+        });
+        buttons.append(button);
+      }
     }
     return buttons;
   }

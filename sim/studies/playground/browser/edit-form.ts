@@ -1,8 +1,10 @@
+import { capitalised } from '../../../../reports/answer/format.ts';
+import { nameFault } from '../../../../reports/answer/messages/script.ts';
 import { type Html, html } from '../../../../reports/page/html.ts';
 import { UserError } from '../../../base/errors.ts';
 import { type FilledFault, type FilledForm, fieldsOf, RUN_FIELDS } from '../model/address.ts';
-import type { Edits, PlaygroundNode, TimingSettings } from '../model/config.ts';
-import type { FaultAction } from '../model/fault-actions.ts';
+import type { Edits, FaultTarget, TimingSettings } from '../model/config.ts';
+import { type FaultAction, writtenFault } from '../model/fault-actions.ts';
 import { durationForLoss, isMachineLoss, minReplaceAfterMs } from '../model/repair.ts';
 import { findElement, onSingleClick } from './elements.ts';
 
@@ -42,8 +44,8 @@ export class EditForm {
       loadFactor: runField('load').valueAsNumber / 100,
       durationMs: numbers.duration && toMs(numbers.duration),
       replaceAfterMs: numbers.replace && toMs(numbers.replace),
-      faults: faults.map(({ action: { kind, mode }, node, numbers: { at = 0, for: lasting, factor } }) => {
-        return { kind, mode, target: node.id, at: toMs(at), duration: lasting && toMs(lasting), factor };
+      faults: faults.map(({ action, target, numbers: { at = 0, for: lasting, factor } }) => {
+        return { ...writtenFault(action, target), at: toMs(at), duration: lasting && toMs(lasting), factor };
       }),
     };
   }
@@ -85,11 +87,11 @@ export class EditForm {
    * Adds a fault to the form, unless it has that fault already. Losing a machine also shortens the wait before repair,
    * unless the reader has set it, and lengthens the run so that the repair is seen.
    */
-  addFault(action: FaultAction, node: PlaygroundNode, atMs: number): void {
+  addFault(action: FaultAction, target: FaultTarget, atMs: number): void {
     const at = Math.min(Math.round(atMs), toMs(this.#duration.valueAsNumber) - 1) / 1_000;
     const { numbers, faults } = this.filled;
-    if (!faults.some((fault) => fault.action === action && fault.node.id === node.id && fault.numbers.at === at))
-      this.#addRow({ action, node, numbers: { at, factor: SLOW_FACTOR.usual } });
+    if (!faults.some((fault) => fault.action === action && fault.target.id === target.id && fault.numbers.at === at))
+      this.#addRow({ action, target, numbers: { at, factor: SLOW_FACTOR.usual } });
     if (isMachineLoss(action)) {
       const wait = this.#replaceAfter;
       if (numbers.replace === undefined) wait.valueAsNumber = minReplaceAfterMs(this.#timing) / 1_000;
@@ -106,8 +108,7 @@ export class EditForm {
     return true;
   }
 
-  #addRow({ action, node, numbers }: FilledFault): void {
-    const { verb, slowed } = action;
+  #addRow({ action, target, numbers }: FilledFault): void {
     const field = (name: keyof typeof numbers, limits: Html) =>
       html`<input name="${name}" type="number" step="any" value="${numbers[name]}" ${limits}>`;
     const labels = {
@@ -116,16 +117,16 @@ export class EditForm {
       for: html`for ${field('for', html`min="0.001" max="3600" placeholder="∞"`)} s`,
     };
     const row = document.createElement('li');
-    row.innerHTML = html`<b>${verb} ${slowed && `the ${slowed} of `}${node.name}</b>
+    row.innerHTML = html`<b>${capitalised(nameFault({ kind: action.kind, targets: [target.name] }))}</b>
 ${fieldsOf(action).map((name) => html`<label>${labels[name]}</label>`)}
-${isMachineLoss(action) && html`<span>for good</span>`}`.text;
+${isMachineLoss(action) && html`<span>for good, with its data</span>`}`.text;
     const remove = Object.assign(document.createElement('button'), { type: 'button', textContent: 'Remove' });
     onSingleClick(remove, () => {
       this.#removeRow(row);
       this.#onChange();
     });
     row.append(remove);
-    this.#faults.set(row, { action, node });
+    this.#faults.set(row, { action, target });
     findElement('#faults', HTMLElement).append(row);
   }
 

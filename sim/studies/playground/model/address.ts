@@ -1,6 +1,6 @@
 import { formatList, shorten } from '../../../../reports/answer/format.ts';
 import { UserError } from '../../../base/errors.ts';
-import type { PlaygroundConfig, PlaygroundNode } from './config.ts';
+import type { FaultTarget, PlaygroundConfig } from './config.ts';
 import { actionsFor, type FaultAction } from './fault-actions.ts';
 import { isMachineLoss } from './repair.ts';
 
@@ -14,7 +14,7 @@ const FAULT_FIELDS = ['factor', 'at', 'for'] as const;
 
 export interface FilledFault {
   readonly action: FaultAction;
-  readonly node: PlaygroundNode;
+  readonly target: FaultTarget;
   readonly numbers: { [field in (typeof FAULT_FIELDS)[number]]?: number };
 }
 
@@ -31,7 +31,7 @@ export function addressOf({ sides, numbers, faults }: FilledForm): string {
   const parts = [
     ...sides.map((side) => ['side', side]),
     ...Object.entries(numbers),
-    ...faults.flatMap((fault) => [[wordOf(fault.action), fault.node.id], ...Object.entries(fault.numbers)]),
+    ...faults.flatMap((fault) => [[wordOf(fault.action), fault.target.id], ...Object.entries(fault.numbers)]),
   ];
   return new URLSearchParams(parts.map(([name, value]): [string, string] => [String(name), String(value)])).toString();
 }
@@ -41,7 +41,7 @@ export function addressOf({ sides, numbers, faults }: FilledForm): string {
  *
  * @throws UserError if the address is damaged, or names something that this page does not have
  */
-export function formInAddress(fragment: string, config: Pick<PlaygroundConfig, 'choices' | 'nodes'>): FilledForm {
+export function formInAddress(fragment: string, config: Pick<PlaygroundConfig, 'choices' | 'targets'>): FilledForm {
   const sides: string[] = [];
   const numbers: FilledForm['numbers'] = {};
   const faults: FilledFault[] = [];
@@ -55,16 +55,16 @@ export function formInAddress(fragment: string, config: Pick<PlaygroundConfig, '
     // The script that all pages share reads the theme.
     else if (name !== 'theme') faults.push(faultOf(name, value, config));
   }
-  for (const { action, node, numbers: given } of faults) {
+  for (const { action, target, numbers: given } of faults) {
     const missing = fieldsOf(action).filter((field) => field !== 'for' && given[field] === undefined);
-    if (missing.length > 0) throw new UserError(`its fault on ${node.name} lacks ${formatList(missing.map(quoted))}`);
+    if (missing.length > 0) throw new UserError(`its fault on ${target.name} lacks ${formatList(missing.map(quoted))}`);
   }
   return { sides, numbers, faults };
 }
 
 /** The numbers that a fault has. Only `for` may be left empty. */
 export function fieldsOf(action: FaultAction) {
-  return FAULT_FIELDS.filter((field) => ({ factor: action.slowed, at: true, for: !isMachineLoss(action) })[field]);
+  return FAULT_FIELDS.filter((field) => ({ factor: action.hasFactor, at: true, for: !isMachineLoss(action) })[field]);
 }
 
 function wordOf({ verb }: FaultAction): string {
@@ -76,12 +76,12 @@ function checkedSide(side: string, { choices }: Pick<PlaygroundConfig, 'choices'
   throw new UserError(`this page has no variant or algorithm ${quoted(side)}`);
 }
 
-function faultOf(word: string, id: string, { nodes }: Pick<PlaygroundConfig, 'nodes'>): FilledFault {
-  const node = nodes.find((each) => each.id === id);
-  const action = actionsFor(node ?? { role: 'data' }).find((each) => wordOf(each) === word);
+function faultOf(word: string, id: string, { targets }: Pick<PlaygroundConfig, 'targets'>): FilledFault {
+  const target = targets.find((each) => each.id === id);
+  const action = actionsFor(target ?? { role: 'data' }).find((each) => wordOf(each) === word);
   if (action === undefined) throw new UserError(`${quoted(id === '' ? word : `${word}=${id}`)} is no edit`);
-  if (node === undefined) throw new UserError(`this cluster has no node ${quoted(id)}`);
-  return { action, node, numbers: {} };
+  if (target === undefined) throw new UserError(`this cluster has no node, host, rack or zone ${quoted(id)}`);
+  return { action, target, numbers: {} };
 }
 
 function numberIn(name: string, text: string): number {

@@ -10,8 +10,8 @@ export interface PlaygroundConfig {
   readonly profiles: Readonly<Record<string, Profile>>;
   readonly parts: readonly PluginInfo[];
   readonly choices: readonly MenuChoice[];
-  /** The nodes of all variants, which a fault in the address may name. */
-  readonly nodes: readonly PlaygroundNode[];
+  /** The nodes, hosts, racks and zones of all variants, which a fault in the address may name. */
+  readonly targets: readonly FaultTarget[];
   /** The variant whose run decided, in the comparison, which nodes the fault target `hottest` stands for. */
   readonly pilot: string | undefined;
   /** True if the cluster has imported data, so that a drain would start a long run, which the page cannot play. */
@@ -24,11 +24,17 @@ export interface PlaygroundConfig {
   readonly runCommand: string;
 }
 
-export interface PlaygroundNode {
+export interface FaultTarget {
+  /** The target as a scenario writes it: `data-6`, `host:host-1`, `rack:a/r1` or `zone:a`. */
   readonly id: string;
-  /** The user's name for the node, or else its id. */
   readonly name: string;
+  /** A host, rack or zone has the role `data`. */
   readonly role: string;
+  /**
+   * What a drain names in place of `id`, which may include gateways and nodes on standby. Metadata refuses to drain
+   * those. Empty if the variants differ in it.
+   */
+  readonly drained?: readonly string[];
 }
 
 /** The timing settings of the first variant, except `downAfterMs`, which is the longest of all variants. */
@@ -69,7 +75,7 @@ export interface Edits {
 export interface AddedFault {
   readonly kind: 'crash' | 'slow-disk' | 'slow-cpu' | 'drain';
   readonly mode?: 'machine' | undefined;
-  readonly target: string;
+  readonly target: string | readonly string[];
   readonly at: number;
   readonly duration?: number | undefined;
   readonly factor?: number | undefined;
