@@ -205,7 +205,7 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     await fingerprintsOn(page);
     await enter(page, 'load', '1500');
     expect(await page.innerText('#trials .failed')).toContain('pick threw: too many');
-    await page.getByText('may hang in balancer "hanging"').waitFor();
+    await page.getByText('hanging may hang in balancer "fragile"').waitFor();
     await page.getByRole('button', { name: 'Stop' }).click();
     expect(await page.innerText('#trials .stopped')).toBe('hanging stopped');
     expect(await page.getByText('those of an earlier run').isVisible()).toBe(true);
