@@ -12,7 +12,7 @@ import { animationOf, type RunAnimation } from '../../../../reports/page/motion/
 import type { AnimationPanel } from '../../../../reports/page/motion/scene.ts';
 import { addressOf, formInAddress, UNCHANGED_FORM } from '../model/address.ts';
 import type { Edits, PlaygroundConfig } from '../model/config.ts';
-import { actionsFor } from '../model/fault-actions.ts';
+import { actionsFor, targetsAround } from '../model/fault-actions.ts';
 import { summarizeRuns } from '../model/outcome.ts';
 import { durationForMoves, isMachineLoss } from '../model/repair.ts';
 import type { PlaygroundTrialState, WorkerMessage } from '../model/simulator.ts';
@@ -126,10 +126,15 @@ class Playground {
   }
 
   get #isRunning(): boolean {
-    return [...this.#trials.values()].some(({ kind }) => kind === 'running');
+    return this.#hasTrial('running') || this.#hasTrial('stalled');
+  }
+
+  #hasTrial(kind: PlaygroundTrialState['kind']): boolean {
+    return [...this.#trials.values()].some((state) => state.kind === kind);
   }
 
   #onMessage(edits: Edits, side: string, message: WorkerMessage): void {
+    if (message.kind === 'alive') return;
     if (message.kind === 'copy') {
       this.#unreached = message.copy.unreached;
       return this.#copyBox.show(message.copy);
@@ -137,7 +142,8 @@ class Playground {
     if (message.kind === 'partial-record') return this.#showPartialRecord(side, message);
     this.#trials.set(side, message);
     if (!this.#isRunning && this.#lengthenForRepair()) return this.#runEdited();
-    if (!this.#isRunning) this.#showResults(edits);
+    // A stalled side does not hold back the results of the other.
+    if (!this.#hasTrial('running')) this.#showResults(edits);
     else if (message.kind === 'done' && !this.#hasResults)
       this.#showPartialRecord(side, { partialRecord: message.record, untilMs: Infinity });
     this.#showTrials();
@@ -211,28 +217,34 @@ class Playground {
       this.#colourOf(side),
     ).text;
     this.#hasResults = true;
+    this.#isStale = false;
+    if (this.#isRunning) return;
     this.#nextMs = undefined;
     this.#repair = undefined;
-    this.#isStale = false;
   }
 
-  #actionButtons({ side, id, name, atMs }: NodeSelectEvent): Node {
+  #actionButtons({ side, id, atMs }: NodeSelectEvent): Node {
     const buttons = document.createDocumentFragment();
     const animation = this.#animations[side];
     // The picture identifies a node by the user's name for it, but a fault needs the node's id.
     const nodes = this.#records[side]?.nodes ?? [];
     const node = nodes.find((each) => each.name === id) ?? nodes.find((each) => each.id === id);
     if (animation === undefined || node === undefined) return buttons;
-    for (const action of actionsFor(node)) {
-      const button = Object.assign(document.createElement('button'), { textContent: `${action.verb} ${name}` });
-      onSingleClick(button, () => {
-        this.#form.addFault(action, { id: node.id, name, role: node.role }, Math.min(atMs, animation.durationMs - 1));
-        if (isMachineLoss(action)) this.#repair = 'unmeasured';
-        // Jump one frame ahead, to the first frame that lies wholly after the fault.
-        this.#nextMs = Math.min(atMs + animation.frameMs, animation.durationMs - 1);
-        this.#keepsPlayerTime = true;
-      });
-      buttons.append(button, ' ');
+    const around = targetsAround(node, nodes);
+    for (const target of around.flatMap((own) => this.#config.targets.find((each) => each.id === own.id) ?? [])) {
+      buttons.append(Object.assign(document.createElement('b'), { textContent: target.name }));
+      for (const action of actionsFor(target)) {
+        const labels = { textContent: action.verb, ariaLabel: `${action.verb} ${target.name}` };
+        const button = Object.assign(document.createElement('button'), labels);
+        onSingleClick(button, () => {
+          this.#form.addFault(action, target, Math.min(atMs, animation.durationMs - 1));
+          if (isMachineLoss(action)) this.#repair = 'unmeasured';
+          // Jump one frame ahead, to the first frame that lies wholly after the fault.
+          this.#nextMs = Math.min(atMs + animation.frameMs, animation.durationMs - 1);
+          this.#keepsPlayerTime = true;
+        });
+        buttons.append(button);
+      }
     }
     return buttons;
   }
