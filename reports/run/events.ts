@@ -22,6 +22,9 @@ export interface RunEvent {
   /** Null if it lasts to the end of the run. */
   readonly endMs: number | null;
   readonly drain?: DrainEnd | undefined;
+  /** An ordinary run's fault in the words of a log, and why metadata refused it. */
+  readonly line?: string;
+  readonly refused?: string | undefined;
 }
 
 /** A fault or an operator's query. A long run counts no effects, and gives the end of a fault a line of its own. */
@@ -51,10 +54,10 @@ export function listEvents(record: PartialRecord): readonly RunEvent[] {
   }
   const ofFaults = faults
     .filter((fault) => !isOperatorQuery(fault))
-    .map(({ kind, targets, startMs, endMs, refused, emptyMs }) => {
-      const name = nameFault({ kind, targets: nameTargets(targets, nodes) });
-      const what = refused === undefined ? name : `refused ${name}`;
-      return { what, kind, isTraffic: false, targets, startMs, endMs, drain: drainEndOf(emptyMs, record) };
+    .map((fault) => {
+      const name = nameFault({ kind: fault.kind, targets: nameTargets(fault.targets, nodes) });
+      const what = fault.refused === undefined ? name : `refused ${name}`;
+      return { ...fault, what, isTraffic: false, drain: drainEndOf(fault.emptyMs, record) };
     });
   const ofTraffic = (scenario.trafficPhases ?? []).map(({ kind, load, startMs, endMs }) => ({
     what:

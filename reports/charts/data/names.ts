@@ -1,5 +1,4 @@
 import { byName } from '../../../sim/base/names.ts';
-import { nameKindOfPhase } from '../../answer/messages/script.ts';
 
 /** Compares names by the value of their numbers, so that `data-2` sorts before `data-10`. */
 export function naturalOrder(a: string, b: string): number {
@@ -13,17 +12,6 @@ function padNumbers(name: string): string {
 /** The display name of a zone: `a` becomes `zone a`. */
 export function zoneName(zone: string): string {
   return /^zone/i.test(zone) || zone.length > 3 ? zone : `zone ${zone}`;
-}
-
-/** A short label for a phase of the traffic, such as `traffic: flash crowd` or `sale: rate step`. */
-export function trafficPhaseLabel({
-  kind,
-  load,
-}: {
-  readonly kind: string;
-  readonly load?: string | undefined;
-}): string {
-  return `${load === undefined ? 'traffic' : load}: ${nameKindOfPhase(kind)}`;
 }
 
 /** The label that says whether a chart bins requests by send time or, as older records do, by response time. */

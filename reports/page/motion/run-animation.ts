@@ -1,7 +1,7 @@
-import { type FaultRecord, isOperatorQuery, type NodeRecord, type PartialRecord } from '../../../sim/record/schema.ts';
+import type { NodeRecord, PartialRecord } from '../../../sim/record/schema.ts';
 import { shorten } from '../../answer/format.ts';
 import { formatKey, labelHeat } from '../../answer/messages/hotspot.ts';
-import { nameFault, nameKindOfFault, nameTargets } from '../../answer/messages/script.ts';
+import { nameKindOfFault } from '../../answer/messages/script.ts';
 import {
   type Bins,
   chooseBins,
@@ -11,11 +11,12 @@ import {
   meanPerBin,
 } from '../../charts/data/bins.ts';
 import { hotLinksOf } from '../../charts/data/link-series.ts';
-import { trafficPhaseLabel } from '../../charts/data/names.ts';
 import { nodeStateSpans } from '../../charts/data/node-states.ts';
 import type { Incident } from '../../compare/statistics/harm/incident.ts';
 import { type MainOperation, mainOperationOf } from '../../compare/statistics/main-operation.ts';
+import type { RunEvent } from '../../run/events.ts';
 import { hotSpellsOf } from '../../run/spells.ts';
+import { viewOf } from '../../run/view.ts';
 import { clientSeries } from './client-series.ts';
 import { type AnimatedNodes, type AnimationClip, type ClipSpan, truncateMoves } from './clip.ts';
 import { dataAnimationOf } from './data-animation.ts';
@@ -85,6 +86,7 @@ export function filmOf(record: PartialRecord, options: AnimationOptions, ofLongR
 function recordedClip(record: PartialRecord, options: AnimationOptions, maxMoves: number): AnimationClip {
   const { figure = '', incident = null, operation = mainOperationOf([record]) } = options;
   const { scenario, buckets, ledger = NONE } = record;
+  const { events } = viewOf(record);
   const bins = chooseBins(buckets.count, MAX_TIME_BINS);
   return {
     clock: 'trial',
@@ -92,13 +94,10 @@ function recordedClip(record: PartialRecord, options: AnimationOptions, maxMoves
     frames: bins.count,
     frameMs: bins.merged * buckets.widthMs,
     clients: clientSeries(record, figure, bins, incident, operation),
-    faults: record.faults
-      .filter((fault) => !isOperatorQuery(fault))
-      .map((fault) => ({ ...spanOf(fault, scenario), ...describeFault(fault, record.nodes) })),
-    phases: (scenario.trafficPhases ?? []).map((phase) => ({
-      ...spanOf(phase, scenario),
-      label: trafficPhaseLabel(phase),
-    })),
+    faults: events.filter(({ isTraffic }) => !isTraffic).map((fault) => describeFault(fault, record)),
+    phases: events
+      .filter(({ isTraffic }) => isTraffic)
+      .map((phase) => ({ ...spanOf(phase, scenario), label: phase.what })),
     ...truncateMoves(ledger, maxMoves, scenario.durationMs),
     movedBytesPerS: movedBytesPerS(record, bins),
     degraded: fillGapsWithZero(maxPerBin(record.durability?.underReplicated ?? [], bins)),
@@ -139,12 +138,12 @@ function spanOf({ startMs, endMs }: { startMs: number; endMs: number | null }, r
   return { startMs: Math.round(startMs), endMs: Math.round(endMs ?? run.durationMs) };
 }
 
-function describeFault(fault: FaultRecord, nodes: readonly NodeRecord[]) {
-  const refused = fault.refused === undefined ? '' : ', refused';
+function describeFault(fault: RunEvent, { nodes, scenario }: PartialRecord) {
   return {
-    kind: `${nameKindOfFault(fault.kind)}${refused}`,
-    label: `${nameFault({ ...fault, targets: nameTargets(fault.targets, nodes) })}${refused}`,
-    line: shorten(fault.line, 160),
+    ...spanOf(fault, scenario),
+    kind: `${nameKindOfFault(fault.kind)}${fault.refused === undefined ? '' : ', refused'}`,
+    label: fault.what,
+    line: shorten(fault.line ?? fault.what, 160),
     nodes: nodes.map(({ id }) => id).filter((id) => fault.targets.includes(id)),
   };
 }
