@@ -112,7 +112,7 @@ describe('the picture of the cluster', () => {
   it('names the phases of the traffic on the timeline', () => {
     const trafficPhases = [{ kind: 'flash-crowd', load: 'sale', startMs: 30_000, endMs: 45_000 }];
     const page = drawn(0, animationOf({ ...record, faults: [], scenario: { ...record.scenario, trafficPhases } }));
-    expect(page).toMatch(/class="phase"><rect class="band" x="10.00%" width="5.00%".*>sale: flash crowd</s);
+    expect(page).toMatch(/class="phase"><rect class="band" x="10.00%" width="5.00%".*>flash crowd of sale</s);
   });
 
   it('draws gateways only if something happens to one', () => {
