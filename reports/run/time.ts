@@ -26,13 +26,15 @@ export function stretchesOf({ longRun, scenario, figures = {} }: PartialRecord):
   const shown = [...new Set(['getP99Ms', 'putP99Ms', ...named.filter(wholeRunQuantileLevelOf)])];
   const windows: Window[] = longRun?.windows ?? [{ atMs: longRun?.windowAtMs ?? 0, worstIn: shown }];
   // The latencies of an event's first seconds are stored with its incident, whose time may differ by a rounding.
-  const onsetAt = (ms: number) => longRun?.incidents?.findLast(({ atMs }) => atMs <= ms + 1)?.onset?.latencies;
+  // Moves for heat begin outside any incident.
+  const onsetAt = (ms: number) =>
+    longRun?.incidents?.findLast(({ atMs, endMs }) => atMs <= ms + 1 && ms - 1 <= Math.max(atMs, endMs))?.onset;
   return windows.map((window) => {
     const worst = shown.flatMap((name) => {
       const ms = figures[name]?.value;
       return ms != null && window.worstIn.includes(name) ? [[name, ms] as const] : [];
     });
-    const own = window.onsetMs ? onsetAt(window.atMs) : window.latencies;
+    const own = window.onsetMs ? onsetAt(window.atMs)?.latencies : window.latencies;
     return { ...window, latencies: { ...Object.fromEntries(worst), ...own } };
   });
 }
