@@ -21,14 +21,18 @@ type NamedNode = Pick<NodeRecord, 'id' | 'name' | 'host' | 'group'>;
 /** The user's names for these nodes. All disks of a group or host go by its name, unless they have their own. */
 export function nameTargets(targets: readonly string[], nodes: readonly NamedNode[]): string[] {
   const hit = new Set(targets);
-  const spared = nodes.filter(({ id }) => !hit.has(id));
-  const partGroups = new Set(spared.map(({ group }) => group));
-  const partHosts = new Set(spared.map(({ host }) => host));
-  const nameOf = ({ id, name, host, group }: NamedNode) => {
-    if (group !== undefined && !partGroups.has(group)) return `group ${group}`;
-    return name ?? (host !== undefined && !partHosts.has(host) ? host : id);
+  const struck = nodes.filter(({ id }) => hit.has(id));
+  const wholeOf = (part: 'group' | 'host') => {
+    const whole = new Set(struck.map((node) => node[part]));
+    for (const node of nodes) if (whole.has(node[part]) && !hit.has(node.id)) whole.delete(node[part]);
+    return whole;
   };
-  const names = new Map(nodes.map((node) => [node.id, nameOf(node)]));
+  const [groups, hosts] = [wholeOf('group'), wholeOf('host')];
+  const nameOf = ({ id, name, host, group }: NamedNode) => {
+    if (group !== undefined && groups.has(group)) return `group ${group}`;
+    return name ?? (host !== undefined && hosts.has(host) ? host : id);
+  };
+  const names = new Map(struck.map((node) => [node.id, nameOf(node)]));
   return [...new Set(targets.map((id) => names.get(id) ?? id))];
 }
 
