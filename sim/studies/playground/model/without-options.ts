@@ -2,8 +2,9 @@ import { type Line, line } from '../../../../reports/answer/lines.ts';
 
 /** Answers are worded for the terminal. The playground has no command line, and no field for most settings. */
 
-/** A flag, a command in backticks, an order to write a setting, or the mode of a crash. */
-const OPTION = /(?<![\w-])--[a-z]|`[a-z-]+ [a-z-]|\b(?:set|write) `?[a-z]+[A-Z.:]\S|\bwrite `|\bmode: machine/;
+/** A flag, a command in backticks, an order to write a setting, an assignment, or the mode of a crash. */
+const OPTION =
+  /(?:^|; )cluster\.[\w.]+=|(?<![\w-])--[a-z]|`[a-z-]+ [a-z-]|\b(?:set|write) `?[a-z]+[A-Z.:]\S|\bwrite `|\bmode: machine/;
 
 /**
  * A text without the brackets and clauses that name an option. What stands before a colon is a finding, and stays.
