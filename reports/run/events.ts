@@ -42,7 +42,7 @@ function lineOf({ atMs, what, fault }: LongRunRecord['events'][number]): ScriptL
   return { kind, line: what, targets, startMs: atMs, endMs };
 }
 
-/** A run's faults and phases of traffic, in order of time. */
+/** A run's faults and an ordinary run's phases of traffic, in order of time. */
 export function listEvents(record: PartialRecord): readonly RunEvent[] {
   const { longRun, faults, scenario, nodes } = record;
   if (longRun) {

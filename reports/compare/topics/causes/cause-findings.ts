@@ -56,7 +56,8 @@ function evidenceOf(measured: CauseFinding, scorecard: Scorecard): Evidence {
     const amount = (harm: Replay) => (harm?.value == null ? 'within your limit' : format(harm));
     const state = (harm: Replay) => `${subject} is ${amount(harm)}`;
     const against = (harm: Replay, real: MeasuredHarm) =>
-      `${state(harm)} instead of ${format(real)}${whenOf(measured)}${harm?.excess ? ', but still misses your objective' : ''}`;
+      `${state(harm)} instead of ${format(real)}${whenOf(measured)}` +
+      (harm?.excess ? ', but still misses your objective' : '');
     return { subject, state, amount, against };
   }
   const state = (harm: Replay) => formatHarmedCount(harm?.harmed ?? 0, measured);
@@ -127,7 +128,8 @@ const finding = defineFindings({
   spread: {
     label: 'cause',
     format: (facts: Replayed) => [
-      `no single ${entryNoun(facts)}, but all together: without any, ${facts.evidence.against(facts.withoutAll, facts.real)}`,
+      `no single ${entryNoun(facts)}, but all together: without any, ` +
+        facts.evidence.against(facts.withoutAll, facts.real),
       facts.trial,
     ],
   },
