@@ -1,9 +1,18 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { HOUR, MEASURED_DAY } from '../testdata/modelled-day.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
 import { viewOf } from './view.ts';
 
 const CALM = syntheticRecord('a', 1, { buckets: 2, calm: true });
+
+it('names the events of a run only once, and only if they are asked for', () => {
+  const faults = [{ kind: 'crash', line: 'crash', targets: ['data-1'], startMs: 0, endMs: null, effects: 1 }];
+  const read = vi.spyOn(faults, 'filter');
+  const view = viewOf({ ...CALM, faults });
+  expect(read).not.toHaveBeenCalled();
+  expect(view.events[0]?.what).toContain('data-1');
+  expect(view.events).toBe(view.events);
+});
 
 it('does not give the start of later moves the latencies of an event that is over', () => {
   const onset = { latencies: { getP99Ms: 1_030, putP99Ms: 900 }, availabilityAfter: 1 };

@@ -1,7 +1,7 @@
 import { type DeviceLoads, measuredDevices, modelledDevices } from '../../sim/record/hotspots/devices.ts';
 import { type LongRunRecord, NODE_STATES, type PartialRecord } from '../../sim/record/schema.ts';
 import type { Clock } from '../answer/format.ts';
-import { listEvents, listScript } from './events.ts';
+import { listEvents, listScript, type RunEvent } from './events.ts';
 import { fillOf } from './fill.ts';
 import { movesOf } from './moves.ts';
 import { measuredOf, runEndMs, stretchesOf } from './time.ts';
@@ -32,13 +32,18 @@ function readRun(record: PartialRecord) {
   const moves = movesOf(record);
   const measured = measuredOf(record);
   const service: Service = longRun ?? {};
+  let events: readonly RunEvent[] | undefined;
   return {
     /** The clock of its events, moves and decisions. */
     clock: longRun ? ('run' as const) : ('trial' as const),
     endMs: runEndMs(record),
     measured,
     stretches: stretchesOf(record),
-    events: listEvents(record),
+    /** Naming many events in a large cluster is slow, and most seeds never need it. */
+    get events() {
+      events ??= listEvents(record);
+      return events;
+    },
     script: listScript(record),
     disks: listDisks(record),
     fill: fillOf(record, moves),
