@@ -56,7 +56,8 @@ function evidenceOf(measured: CauseFinding, scorecard: Scorecard): Evidence {
     const amount = (harm: Replay) => (harm?.value == null ? 'within your limit' : format(harm));
     const state = (harm: Replay) => `${subject} is ${amount(harm)}`;
     const against = (harm: Replay, real: MeasuredHarm) =>
-      `${state(harm)} instead of ${format(real)}${whenOf(measured)}${harm?.excess ? ', but still misses your objective' : ''}`;
+      `${state(harm)} instead of ${format(real)}${whenOf(measured)}` +
+      (harm?.excess ? ', but still misses your objective' : '');
     return { subject, state, amount, against };
   }
   const state = (harm: Replay) => formatHarmedCount(harm?.harmed ?? 0, measured);
@@ -127,7 +128,8 @@ const finding = defineFindings({
   spread: {
     label: 'cause',
     format: (facts: Replayed) => [
-      `no single ${entryNoun(facts)}, but all together: without any, ${facts.evidence.against(facts.withoutAll, facts.real)}`,
+      `no single ${entryNoun(facts)}, but all together: without any, ` +
+        facts.evidence.against(facts.withoutAll, facts.real),
       facts.trial,
     ],
   },
@@ -171,9 +173,7 @@ export function findingsOfReplays(measured: CauseFinding, replays: CauseReplays,
     // If no fault has held the moves up, the line on the moves names what limits them.
     return isOfMoves(measured.figure) ? [] : [finding(verdict, facts)];
   const alone = causes.filter((cause) => wasReplayedAlone(cause, measured) && entries.length > 1);
-  const needed = causes.filter(
-    (cause) => verdict === 'together' && !cause.alsoMuted && shareOf(cause, measured) >= MIN_NEEDED_SHARE,
-  );
+  const needed = causes.filter((cause) => verdict === 'together' && isNeeded(cause, measured));
   return causes.flatMap((cause) => {
     if (alone.includes(cause)) return cause === alone[0] ? finding('each-alone', { ...facts, alone }) : [];
     if (needed.length > 1 && needed.includes(cause))
@@ -258,6 +258,8 @@ function describeDependents({ dependents }: OmissionEffect, facts: Replayed): st
   );
 }
 
-function shareOf({ without }: OmissionEffect, { real }: CauseFinding): number {
-  return 1 - harmBeyondObjective(without ?? real) / harmBeyondObjective(real);
+/** A cause without which a figure's value still misses its objective gets its own sentence, which says so. */
+function isNeeded({ without, alsoMuted }: OmissionEffect, { real }: CauseFinding): boolean {
+  const share = 1 - harmBeyondObjective(without ?? real) / harmBeyondObjective(real);
+  return !alsoMuted && !without?.excess && share >= MIN_NEEDED_SHARE;
 }

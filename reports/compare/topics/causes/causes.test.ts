@@ -184,6 +184,11 @@ describe('a finding', () => {
     without: worth(without, Math.max(0, without - 100)),
     ...more,
   });
+  it('of a long run says that the objective is still missed, also if two causes act together', () => {
+    const effects = [replayed(0, 120), replayed(1, 40)];
+    expect(wordsOf(replaysOf('together', effects, { real: worth(900, 800) }))[0]).toContain('but still misses');
+  });
+
   it.each([
     ['caused', [replayed(0, 40)], {}, 'at 4 s: without it, get p99 is 40 ms instead of 900 ms on day 1, 01:00'],
     ['caused', [replayed(0, 300)], {}, 'instead of 900 ms on day 1, 01:00, but still misses your objective'],
