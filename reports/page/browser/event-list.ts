@@ -61,7 +61,7 @@ export class EventList {
       output.textContent = [
         `${formatNumber(picked.length, 9)} of ${formatNumber(events.length, 9)} events`,
         ...(picked.length > listed.length ? [`the first ${MAX_ROWS} are listed`] : []),
-        ...(omitted > 0 ? [`${formatNumber(omitted, 9)} more are not on this page`] : []),
+        ...(omitted > 0 ? [`the run had ${formatNumber(omitted, 9)} more, too many to keep`] : []),
       ].join('; ');
     body?.replaceChildren(
       ...listed.map(({ atMs, kind, text, hot }) => {

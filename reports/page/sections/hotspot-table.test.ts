@@ -49,6 +49,15 @@ it('gives separate spells a row each, and lists those of the warm-up last', () =
   expect(hotspotsSection({ shown: [record] }).text).toMatch(/data-from-ms="0" data-to-ms="2500".*during warm-up/);
 });
 
+it('ranks a row by its hottest spell, and gives that beside the mean', () => {
+  const hotspots = [
+    hot('a', 1_000, 4_000, busy(0.98)),
+    hot('b', 1_000, 4_000, busy(0.86)),
+    hot('c', 6_000, 9_000, busy(0.95)),
+  ];
+  expect(hotspotsSection({ shown: [run({ hotspots })] }).text).toMatch(/>92.%; one spell 98.%<.*>95.%</s);
+});
+
 it('gives each spell a row with its time, the hottest first', () => {
   const hotspots = Array.from({ length: 14 }, (_, i) =>
     hot(`n${i}`, 4_000 * i, 4_000 * i + 3_000, busy(0.86 + i / 100)),

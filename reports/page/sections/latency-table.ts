@@ -30,11 +30,12 @@ export function latencyTable(page: PageData, op: string, choice: ViewSelection):
       failed = 0,
       latenciesMs = [],
     } = (bins ? sumBins(variant, op, bins) : variant.totals[op]) ?? {};
+    const lack = requests > failed ? 'too few requests' : NO_SAMPLE;
     const cells = [
       rowHeading(shorten(variant.name, 40)),
       labelledCell('Requests', formatNumber(requests, 9)),
       labelledCell('Failed', formatNumber(failed, 9), failed > 0 && 'bad'),
-      titles.map((title, i) => labelledCell(title, latenciesMs[i] == null ? NO_SAMPLE : formatMs(latenciesMs[i]))),
+      titles.map((title, i) => labelledCell(title, latenciesMs[i] == null ? lack : formatMs(latenciesMs[i]))),
     ];
     const { windowAtMs } = variant;
     return windowAtMs === null ? tableRow(cells) : timedRow(windowAtMs, windowAtMs, cells);

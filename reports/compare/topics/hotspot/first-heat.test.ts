@@ -30,7 +30,7 @@ it.each([
 
 it('counts the devices that one cause makes hot at different times, and gives the longest', () => {
   const hotspots = [copying('a', 1_000, 6_000), copying('b', 12_000, 15_000), copying('a', 17_000, 19_000)];
-  expect(placeOf({ hotspots })).toBe('2 devices are hot from copying, for up to 7 s (a)');
+  expect(placeOf({ hotspots })).toBe('2 devices are hot from copying, for up to 7 s in all (a)');
 });
 
 it('names the busiest device if nothing is hot, but not in a comparison', () => {

@@ -63,13 +63,13 @@ function describeLongestHeat(groups: readonly SpellGroup[]): string {
   const spells = groups.flatMap((group) => group.spells);
   const times = Array.from(
     Map.groupBy(spells, ({ device }) => device),
-    ([{ name }, own]) => ({ name, ms: sumOf(own, ({ startMs, endMs }) => endMs - startMs) }),
+    ([{ name }, own]) => ({ name, isOnce: own.length === 1, ms: sumOf(own, ({ startMs, endMs }) => endMs - startMs) }),
   );
-  const { name, ms } = itemAt(
+  const { name, isOnce, ms } = itemAt(
     times.sort((a, b) => b.ms - a.ms),
     0,
   );
-  return `for up to ${formatMs(ms)} (${shorten(name, 24)})`;
+  return `for up to ${formatMs(ms)}${isOnce ? '' : ' in all'} (${shorten(name, 24)})`;
 }
 
 export function describeBusiest(busiest: BusiestDevice): string {
