@@ -5,7 +5,8 @@ import { Check } from '../check.ts';
 import type { EndOfRunReachability } from '../reachability.ts';
 import type { ConvergenceDeadline } from './deadline.ts';
 
-type Redundancy = Pick<ActualReplicaState, 'replication' | 'underReplicated' | 'lost' | 'degradedPartitions'>;
+type Redundancy = Pick<ActualReplicaState, 'replication' | 'underReplicated' | 'lost' | 'degradedPartitions'> &
+  Partial<Pick<ActualReplicaState, 'offWidth'>>;
 
 /** Checks invariant I8: after the faults, the store restores full redundancy in time. */
 export class ConvergenceCheck extends Check {
@@ -63,6 +64,8 @@ export class ConvergenceCheck extends Check {
       this.#notJudged = 'there was no cluster map';
     } else if (dataNodes < n) {
       this.#notJudged = `${dataNodes} data nodes are left running and in reach, too few for ${n} replicas`;
+    } else if (this.#whole && this.#truth.offWidth) {
+      this.#notJudged = `${this.#truth.offWidth} partitions do not have the ${n} owners that were ordered`;
     } else if (this.#whole && this.#wholeSinceMs <= dueMs) {
       this.tally.pass();
       const healedMs = Math.max(0, this.#wholeSinceMs - lastMs);

@@ -35,9 +35,9 @@ export class ZoneSpreadCheck extends Check {
     let wanted = 0;
     for (const [partition, { replicas }] of map.partitions.entries()) {
       const apart = new Set(replicas.map((id) => zoneOf.get(id))).size;
-      if (apart >= mostApart) continue;
+      if (apart >= Math.min(mostApart, replicas.length)) continue;
       const zones = new Set(map.nodes.filter((node) => canTake(node, partition)).map(({ zone }) => zone));
-      const possible = Math.min(map.replication, zones.size);
+      const possible = Math.min(map.replication, replicas.length, zones.size);
       if (apart >= possible) continue;
       wanted = Math.max(wanted, possible);
       crowded.push(partition);

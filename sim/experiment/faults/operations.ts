@@ -9,6 +9,7 @@ import {
   defineDrain,
   defineGracefulLeave,
   defineRemoveMetadataMember,
+  defineSetReplication,
   defineSetWeight,
   defineTransferLeader,
 } from './operations/membership.ts';
@@ -21,6 +22,7 @@ const OPERATIONS = [
   defineDisableBackends,
   defineAddNodes,
   defineDrain,
+  defineSetReplication,
   defineSetWeight,
   defineTransferLeader,
   defineGracefulLeave,

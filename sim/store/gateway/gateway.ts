@@ -143,7 +143,7 @@ export class Gateway implements GatewayContext, Service, MapListener, GatewayVie
 
   onMap(map: ClusterMap): void {
     const { writeQuorum } = this.config;
-    if (writeQuorum > map.replication)
+    if (map.quorums === undefined && writeQuorum > map.replication)
       throw new RangeError(
         `writeQuorum: found ${writeQuorum}, accepted: at most the replication of the map, ${map.replication}`,
       );

@@ -72,6 +72,7 @@ export const OTHER_KINDS = [
   'admin.status',
   'admin.lost',
   'admin.space',
+  'admin.replication',
   'admin.done',
   'admin.refused',
   'admin.state',

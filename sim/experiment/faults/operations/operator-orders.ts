@@ -133,6 +133,8 @@ function subjectOf(request: MetadataRequest): string | undefined {
       return `stay of ${request.node}`;
     case 'admin.weight':
       return `weight of ${request.node}`;
+    case 'admin.replication':
+      return 'copies';
     case 'admin.pause':
       return `pause of ${request.what}`;
     default:

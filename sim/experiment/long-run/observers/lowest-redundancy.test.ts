@@ -7,7 +7,7 @@ it.each([
   ['all of one that widens', { 0: [2, 3], 50: [2, 2], 60: [3, 3] }, { sinceMs: 0, atMs: 50, partitions: 2 }],
   ['one that never ends', { 0: [0, 0], 50: [3, 3], 60: [0, 3] }, { sinceMs: 60, partitions: 1 }],
 ])('the closest call is %s', (_, shardsByTime, worst) => {
-  const call = new LowestRedundancyTracker(new Map(), 3);
+  const call = new LowestRedundancyTracker(new Map());
   for (const [ms, shards] of Object.entries(shardsByTime)) {
     for (const [partition, left] of shards.entries()) call.set(partition, left);
     call.tick(Number(ms), () => []);

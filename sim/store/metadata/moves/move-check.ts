@@ -19,6 +19,8 @@ export function refusalOf(leader: Leader, move: PlannedMove, reservations: Reser
   if (partition.joining.length > 0) return refused('oneAtATime', `partition ${move.partition} is moving already`);
   if (!partition.replicas.includes(move.from))
     return refused('possible', `${move.from} does not own partition ${move.partition}`);
+  if (move.cause === 'new-copy' && partition.replicas.length >= state.replication)
+    return refused('possible', `partition ${move.partition} has all its copies`);
   if (move.asReader && partition.readers.includes(move.to))
     return refused('possible', `${move.to} serves reads of it already`);
   const to = state.nodes.get(move.to);

@@ -7,6 +7,7 @@ import {
   MAX_COMPOSED_BLOCKS,
   type ObjectVersion,
 } from '../../model.ts';
+import { quorumForCommit } from './apply-copies.ts';
 import type { CommandOf, CommandResult } from './commands.ts';
 import { refused } from './commands.ts';
 import type { MetadataState } from './state.ts';
@@ -180,7 +181,6 @@ function conflictInBlocks(state: MetadataState, upload: Upload): CommandResult |
 }
 
 function faultInBlocks(state: MetadataState, upload: Upload): CommandResult | undefined {
-  const { writeQuorum } = state.options;
   for (const [position, block] of upload.blocks.entries()) {
     const partition = state.partition(block.partition);
     if (partition === undefined)
@@ -196,6 +196,7 @@ function faultInBlocks(state: MetadataState, upload: Upload): CommandResult | un
       return refused(`blocks[${position}].stripe: found another code, accepted: ${state.code.name}`);
     const acked = upload.acked[position] ?? [];
     const durable = partition.distinct(acked.filter((node) => partition.isHolder(node)));
+    const writeQuorum = quorumForCommit(state, partition);
     if (durable.length < writeQuorum) {
       return refused(
         `acked[${position}]: found ${acked.join(', ')}, accepted: at least ${writeQuorum} of the holders ` +

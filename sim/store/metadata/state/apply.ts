@@ -1,5 +1,6 @@
 import type { BlockAt } from '../../model.ts';
 import { FIRST_LOG_VERSION, type StateMachine } from '../../raft/replicated-log.ts';
+import { applySetReplication } from './apply-copies.ts';
 import {
   applyCondition,
   applyLiveness,
@@ -107,6 +108,8 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
         return applyMembership(this.state, command);
       case 'node.weight':
         return applyWeight(this.state, command);
+      case 'replication.set':
+        return applySetReplication(this.state, command);
       case 'node.replace':
         return applyReplace(this.state, command);
       case 'map.create':

@@ -42,6 +42,12 @@ export interface PlacementOrigin {
   readonly before?: PlacementTable | undefined;
 }
 
+/** The owners that a partition keeps after N was lowered. The others become former owners. */
+export interface Trim {
+  readonly partition: number;
+  readonly keep: readonly NodeId[];
+}
+
 /** An object of a bulk load. Rows take a third of the log that commits would. */
 export type ObjectRow = readonly [key: string, blocks: readonly BlockRow[]];
 export type BlockRow = readonly [
@@ -152,6 +158,13 @@ export type Command = At &
         readonly epoch: number | 'any';
       }
     | { readonly kind: 'node.weight'; readonly node: NodeId; readonly weight: number; readonly epoch: number | 'any' }
+    /** Changes N and W. No partition's owners change by it: the planner adds and trims them afterwards. */
+    | {
+        readonly kind: 'replication.set';
+        readonly replication: number;
+        readonly writeQuorum: number;
+        readonly epoch: number | 'any';
+      }
     /** A node that is down is given up for now: placement no longer counts on it. */
     | { readonly kind: 'node.replace'; readonly node: NodeId }
     /** Replaces the configuration, if that still has `version`. */
@@ -173,6 +186,7 @@ export type Command = At &
         /** Set only for a stateful placement, with the first moves after a change of members. */
         readonly placedBy?: PlacementOrigin | undefined;
         readonly serving?: readonly ServingChange[] | undefined;
+        readonly trim?: readonly Trim[] | undefined;
       }
   );
 
