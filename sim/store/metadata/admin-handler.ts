@@ -1,11 +1,12 @@
 import { byName } from '../../base/names.ts';
-import type { AdminLosses, AdminState } from '../messages/admin.ts';
+import type { AdminLosses, AdminState, CopiesStatus } from '../messages/admin.ts';
 import { type MetadataReply, type MetadataRequest, mapBytes } from '../messages/metadata.ts';
 import { traceKey } from './key-trace.ts';
 import type { Leader } from './leader/leader.ts';
 import { nodeStatuses } from './node-status.ts';
 import type { Planner } from './planner.ts';
 import { refused } from './replies.ts';
+import { WITH_CHANGING_COPIES } from './state/log-version.ts';
 import { staleEpoch } from './state/state.ts';
 
 /** Operator requests that do not change the state, and so need no log entry. */
@@ -68,6 +69,7 @@ export class AdminHandler {
       safeMode: safeMode.active ? safeMode.describe() : '',
       nodesAhead: [...state.lineage.ahead.keys()].sort(byName),
       olderMembers: versions.olderThan(),
+      copies: this.#copies(),
       map: state.map,
       partitionsLacking: this.#partitionsLacking(),
       transfers: this.#planner.control.transfers
@@ -82,6 +84,21 @@ export class AdminHandler {
       paused: state.paused,
       nodes,
       controlBytes: mapBytes(state.map) + 128 * nodes.length,
+    };
+  }
+
+  #copies(): CopiesStatus {
+    const { state, versions } = this.#leader;
+    const { replication, writeQuorum } = state;
+    const offWidth = state.offWidth();
+    const partitionsBelow = offWidth.filter(({ replicas }) => replicas.length < replication).length;
+    return {
+      replication,
+      writeQuorum,
+      partitionsBelow,
+      partitionsAbove: offWidth.length - partitionsBelow,
+      waitsFor: offWidth.length > 0 && state.paused.rebalance ? 'paused by an operator' : '',
+      olderMembers: versions.olderThan(WITH_CHANGING_COPIES),
     };
   }
 
