@@ -1,3 +1,5 @@
+import { AlgorithmError } from '../algorithm.ts';
+
 /** The store that a placement is to serve. */
 interface Store {
   readonly partitions: number;
@@ -26,4 +28,22 @@ export function fittedOptions(name: unknown, store: Store): Readonly<Record<stri
     default:
       return undefined;
   }
+}
+
+interface SizedTable {
+  readonly replicas: number;
+}
+
+/** A table that fitted the first number of copies follows a change. A size that was chosen otherwise stays. */
+export function followCopies({ replicas }: SizedTable, first: number, copies: number): number | undefined {
+  return replicas === first ? Math.min(MAX_REPLICAS, copies) : undefined;
+}
+
+/** Larger copysets would move the existing copies, and a copy outside its set would forfeit the purpose of sets. */
+export function refuseCopiesBeyondSets(algorithm: string) {
+  return ({ replicas }: SizedTable, first: number, copies: number): undefined => {
+    if (copies <= replicas || first > replicas) return undefined;
+    const accepted = `at least the ${copies} copies from the first start on, since copysets cannot grow later`;
+    throw new AlgorithmError({ family: 'placement', algorithm, path: 'replicas', found: replicas, accepted });
+  };
 }

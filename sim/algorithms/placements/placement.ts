@@ -89,6 +89,13 @@ export interface PlacementDefinition<Options>
   create(nodes: readonly PlacementNode[], options: Options, before?: PlacementTable): Placement;
   /** Whether these options define how far apart replicas are, so that they may share zones. Never, if absent. */
   setsDomains?(options: Options): boolean;
+  /**
+   * Only for a table that an option `replicas` sizes: the value of that option after a running store has gone from
+   * `first` copies to `copies`. Undefined if it stays.
+   *
+   * @throws AlgorithmError if the table cannot serve that many copies.
+   */
+  replicasFor?(options: Options, first: number, copies: number): number | undefined;
 }
 
 /**

@@ -22,6 +22,23 @@ describe('a write through the gateway', () => {
     expect(rig.data.every(({ blocks }) => blocks.has('b1'))).toBe(true);
   });
 
+  it.each([
+    ['the ordered quorum once it has N replicas', 3, undefined, 3],
+    ['the former quorum until then', 4, undefined, 1],
+    ['its own former quorum after a second order', 4, 2, 2],
+  ])('uses in a partition %s', (_, replication, formerQuorum, acks) => {
+    const entries = partitions.map((entry) => ({ ...entry, formerQuorum }));
+    const rig = new Rig({ map: { replication, quorums: { ordered: 3, former: 1 }, partitions: entries } });
+    for (const position of [2, 3]) rig.node(position).delayMs = 20 * position;
+    expect(rig.ask(ask)).toMatchObject({ acked: ['data-1', 'data-2', 'data-3'].slice(0, acks) });
+  });
+
+  it('needs only the one replica that is left after a change, whatever the gateway’s own quorum', () => {
+    const entries = partitions.map(() => ({ replicas: ['data-2'], joining: [] }));
+    const rig = new Rig({ map: { replication: 1, quorums: { ordered: 1, former: 2 }, partitions: entries } });
+    expect(rig.ask(ask)).toMatchObject({ kind: 'gateway.stored', acked: ['data-2'] });
+  });
+
   it('confirms stragglers to metadata, long enough after its answer for the commit to come first', () => {
     const rig = new Rig({ gateway: { confirmEveryMs: 300 } });
     rig.node(3).delayMs = 20;

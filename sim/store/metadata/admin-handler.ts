@@ -97,7 +97,7 @@ export class AdminHandler {
       writeQuorum,
       partitionsBelow,
       partitionsAbove: offWidth.length - partitionsBelow,
-      waitsFor: offWidth.length > 0 && state.paused.rebalance ? 'paused by an operator' : '',
+      waitsFor: this.#planner.whyCopiesWait() ?? '',
       olderMembers: versions.olderThan(WITH_CHANGING_COPIES),
     };
   }
@@ -111,7 +111,8 @@ export class AdminHandler {
       const good = partition.replicas.filter(
         (node) => state.nodes.get(node)?.liveness === 'up' && partition.incompleteSince(node, nowMs) === undefined,
       );
-      const lacking = Math.max(0, wanted - good.length);
+      const owed = state.created ? Math.min(wanted, partition.replicas.length) : wanted;
+      const lacking = Math.max(0, owed - good.length);
       counts[lacking] = (counts[lacking] ?? 0) + 1;
     }
     return counts;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { refuseCopiesBeyondSets } from '../fitted-options.ts';
 import type { PlacementDefinition } from '../placement.ts';
 import { CopysetPlacement } from '../shared/copyset-placement.ts';
 import { checkEqualWeights, unequalWeights } from '../shared/equal-weights.ts';
@@ -35,6 +36,7 @@ export const copysets: PlacementDefinition<z.infer<typeof options>> = {
     'Ignores weights; a loss is rarer but larger; repair has few sources. Built from scratch for other nodes all groups change, evolved few do.',
   disruption: 2.5,
   options,
+  replicasFor: refuseCopiesBeyondSets('copysets'),
   create: (nodes, { replicas, scatterWidth, unequalWeights: choice }, before) => {
     checkEqualWeights('copysets', nodes, choice);
     const permutations = Math.ceil(scatterWidth / (replicas - 1));

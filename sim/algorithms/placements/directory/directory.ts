@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { followCopies } from '../fitted-options.ts';
 import type { PlacementDefinition } from '../placement.ts';
 import { PreferredFirst } from '../shared/preferred-first.ts';
 import { DirectoryTable } from './directory-table.ts';
@@ -33,6 +34,7 @@ export const directory: PlacementDefinition<z.infer<typeof options>> = {
     'The table must be kept and agreed on. Built from scratch for other nodes it moves nearly everything; evolved from the last one it moves the least.',
   disruption: 1.25,
   options,
+  replicasFor: followCopies,
   create(nodes, { partitions, replicas }, before) {
     const table = new DirectoryTable(nodes, partitions, replicas, before);
     const picker = new PreferredFirst(nodes);

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { murmur3, murmur3Word } from '../../hashes/hash.ts';
+import { followCopies } from '../fitted-options.ts';
 import type { Placement, PlacementDefinition, PlacementNode, PlacementTable } from '../placement.ts';
 import { PreferredFirst } from '../shared/preferred-first.ts';
 import { type RingBefore, rebalance } from './ring-builder.ts';
@@ -89,5 +90,6 @@ export const swiftRing: PlacementDefinition<SwiftRingOptions> = {
     'The ring must be kept and agreed on. Built from scratch for other nodes it moves nearly everything; evolved it moves little, but each rebalance only one replica of a partition.',
   disruption: 3,
   options,
+  replicasFor: followCopies,
   create,
 };

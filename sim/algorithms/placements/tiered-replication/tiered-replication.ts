@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { refuseCopiesBeyondSets } from '../fitted-options.ts';
 import type { PlacementDefinition } from '../placement.ts';
 import { CopysetPlacement } from '../shared/copyset-placement.ts';
 import { checkEqualWeights, unequalWeights } from '../shared/equal-weights.ts';
@@ -31,6 +32,7 @@ export const tieredReplication: PlacementDefinition<z.infer<typeof options>> = {
     'Ignores weights; a loss is rarer but larger; repair has few sources. A node may be in more sets than another, and then has up to half more data than its share.',
   disruption: 2.5,
   options,
+  replicasFor: refuseCopiesBeyondSets('tiered-replication'),
   create: (nodes, { replicas, scatterWidth, unequalWeights: choice }, before) => {
     checkEqualWeights('tiered-replication', nodes, choice);
     return new CopysetPlacement(new GreedyCopysets(nodes, replicas, scatterWidth, before), replicas);

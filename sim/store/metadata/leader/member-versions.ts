@@ -52,10 +52,12 @@ export class MemberVersions {
   }
 }
 
+const WHAT_MAY_WAIT = 'any change of the number of copies (before release 0.9.0, also any repair past a bad sector)';
+
 /** What waits for members of an older release, and the way out. */
-export function describeOlderMembers(nodes: readonly NodeId[]): string {
+export function describeOlderMembers(nodes: readonly NodeId[], what = WHAT_MAY_WAIT): string {
   return (
-    `any repair past a bad sector waits for the upgrade of ${nodes.join(', ')}; ` +
+    `${what} waits for the upgrade of ${nodes.join(', ')}; ` +
     "if a member's disk is lost, start the new release on an empty one"
   );
 }

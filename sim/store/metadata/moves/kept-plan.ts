@@ -49,13 +49,13 @@ export class KeptPlan {
     return open.moves + open.repairs === 0 && (state.revision !== this.#revision || ageMs >= hysteresisMs);
   }
 
-  /** A plan is kept only while it or repair keeps the transfers busy, so that none idles until the next one. */
+  /** A plan is kept only while it, repair or new copies keep the transfers busy, so that none idles. */
   #defaultLifeMs(open: TransferTable): number {
     const { state, settings, clock } = this.#leader;
     if (settings.partitions <= MAX_PARTITIONS_PLANNED_EACH_ROUND || state.nodes.all() !== this.#nodes) return 0;
     const hasWork = this.#hasBegun
       ? this.waiting.some(({ notBeforeMs = 0 }) => notBeforeMs <= clock.nowMs())
-      : open.repairs > 0;
+      : open.repairs > 0 || (state.offWidthCount > 0 && open.moves > 0);
     return hasWork ? KEPT_MS_PER_PARTITION * settings.partitions : 0;
   }
 }

@@ -1,115 +1,275 @@
+import { SAME_HOST } from '../../../algorithms/placements/shared/nearness.ts';
 import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts';
+import { minBy } from '../../../algorithms/rebalancers/shared/layout.ts';
 import type { NodeId } from '../../../host.ts';
 import type { Leader } from '../leader/leader.ts';
-import { mayKeep } from '../state/apply-copies.ts';
-import type { Move, Trim } from '../state/commands.ts';
-import { isMember } from '../state/node-table.ts';
+import type { Move, PartitionCopy, Trim } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
-import { refusalOf } from './move-check.ts';
+import { CopyQueue } from './copy-queue.ts';
+import { type Claims, OwnerChoice } from './owner-choice.ts';
 import type { PlacementTargets } from './placement-targets.ts';
 import type { Reservations } from './reservations.ts';
 import type { TransferControl } from './transfer-control.ts';
-
-const LEVELS = ['zone', 'rack', 'host', 'id'] as const;
+import { MOVE_RULES, type MoveRejection } from './verdict.ts';
 
 /** So that one command stays small. */
 const MAX_TRIMS = 256;
 
-/** Brings partitions to N owners after N has changed. It is no rebalancer's job, or a custom one could leave it undone. */
+/** A round stops looking at the partitions that wait when it has found this many that still must. */
+const MAX_RETRIES = 64;
+
+/** The next copy of a partition, and why it cannot begin; undefined if it waits only for its turn. */
+export interface NextCopy {
+  readonly move: PlannedMove;
+  readonly refusal: MoveRejection | undefined;
+}
+
+/**
+ * Brings partitions to N owners after N has changed. It is no rebalancer's job, or a custom one could leave it undone.
+ *
+ * Each such partition is in one of four lists, and is looked at again only when its turn comes or its move ends. All
+ * are sorted anew only after an order, a change of the targets, or a change of a node's health.
+ */
 export class Resizing {
   readonly #leader: Leader;
   readonly #control: TransferControl;
   readonly #targets: PlacementTargets;
+  readonly #choice: OwnerChoice;
+  #queue = new CopyQueue();
+  readonly #toTrim = new Set<Partition>();
+  /** A move in them is open, or a change of their owners is on its way through the log. */
+  readonly #changing = new Set<Partition>();
+  /** The one that was looked at longest ago first. */
+  readonly #waiting = new Map<Partition, MoveRejection>();
+  readonly #reportedWaits = new Set<string>();
+  /** What the lists were sorted for. */
+  #sortedFor: readonly unknown[] = [];
+  #health: { readonly nodes: object; readonly text: string } | undefined;
+  #claims: Claims | undefined;
+  #isAdvancing = false;
 
   constructor(leader: Leader, control: TransferControl, targets: PlacementTargets) {
     this.#leader = leader;
     this.#control = control;
     this.#targets = targets;
+    this.#choice = new OwnerChoice(leader, control, targets);
   }
 
-  /** The next copy of each partition that can get one, those with the fewest live owners first. */
-  plan(reservations: Reservations): PlannedMove[] {
+  /** Whether some partition is getting closer to N owners, or waits only for its turn, as of the last update. */
+  get isAdvancing(): boolean {
+    return this.#leader.state.offWidthCount > 0 && this.#isAdvancing;
+  }
+
+  /** Brings the lists up to date. Each round calls it before {@link trims} and {@link start}. */
+  update(reservations: Reservations): void {
     const { state } = this.#leader;
-    const live = ({ replicas }: Partition) => replicas.filter((node) => state.nodes.isUp(node)).length;
-    return state
-      .offWidth()
-      .filter(({ replicas, joining }) => replicas.length < state.replication && joining.length === 0)
-      .sort((a, b) => live(a) - live(b))
-      .flatMap((partition) => this.#newCopy(partition, reservations) ?? []);
+    if (state.copies === undefined) return;
+    const claims = this.#claimsOf(reservations);
+    const basis = state.offWidthCount === 0 ? [] : [state.copies, this.#targets.current(), this.#healthOfNodes()];
+    if (basis.length !== this.#sortedFor.length || basis.some((each, at) => each !== this.#sortedFor[at])) {
+      this.#sortedFor = basis;
+      this.#sortAll(claims);
+    } else this.#sortChanged(claims);
+    const isCopying = () => state.moves.values().some(({ cause }) => cause === 'new-copy');
+    this.#isAdvancing = this.#queue.size + this.#toTrim.size > 0 || isCopying();
   }
 
-  /** Starts as many moves of a plan as the limits on open transfers allow. */
-  start(plan: readonly PlannedMove[], reservations: Reservations, busy: ReadonlySet<number>): Move[] {
-    const { state, ids } = this.#leader;
-    const moves: Move[] = [];
-    for (const planned of plan) {
-      const { partition, from, to, cause, why } = planned;
-      if (busy.has(partition) || !this.#control.hasTokens(cause, [from], to)) continue;
-      if (refusalOf(this.#leader, planned, reservations) !== undefined) continue;
-      const transferId = ids.next();
-      this.#control.open(transferId, 'move', partition, from, to, cause);
-      reservations.add(to, state.partitions[partition]?.lackedBytes(to) ?? 0);
-      const subject = `partition ${partition}`;
-      this.#leader.decide({ by: 'placement', subject, partition, chose: `one more copy on ${to}`, why });
-      moves.push({ transferId, partition, from, to, cause, why });
+  #sortChanged(claims: Claims): void {
+    for (const partition of [...this.#changing]) {
+      if (partition.joining.length > 0) continue;
+      this.#changing.delete(partition);
+      this.#sort(partition, claims);
     }
-    return moves;
+    let retries = Math.min(MAX_RETRIES, this.#waiting.size);
+    for (const partition of this.#waiting.keys()) {
+      if (retries === 0) break;
+      this.#waiting.delete(partition);
+      this.#sort(partition, claims);
+      if (this.#waiting.has(partition)) retries -= 1;
+    }
   }
 
-  /** A partition waits until N of its owners are up, complete and readable, and then keeps only such. */
-  trims(busy: ReadonlySet<number>): Trim[] {
-    const { state, clock, unreadable } = this.#leader;
+  /** The trims of this round, whose partitions are now in `busy`. */
+  trims(reservations: Reservations, busy: Set<number>): Trim[] {
     const trims: Trim[] = [];
-    for (const partition of state.offWidth()) {
-      const { number, replicas, joining } = partition;
-      if (replicas.length < state.replication || joining.length > 0 || busy.has(number)) continue;
-      const fit = replicas.filter(
-        (node) => mayKeep(state, partition, node, clock.nowMs()) && unreadable.sinceMs(partition, node) === undefined,
-      );
-      if (fit.length < state.replication) continue;
-      const keep: NodeId[] = [];
-      while (keep.length < state.replication) keep.push(...this.#bestFirst(fit, keep, number).slice(0, 1));
-      if (trims.push({ partition: number, keep }) === MAX_TRIMS) break;
+    for (const partition of this.#toTrim) {
+      if (trims.length === MAX_TRIMS) break;
+      const keep = this.#choice.keepers(partition);
+      this.#toTrim.delete(partition);
+      if (partition.joining.length > 0 || keep.length < this.#leader.state.replication) {
+        this.#sort(partition, this.#claimsOf(reservations));
+        continue;
+      }
+      this.#changing.add(partition);
+      busy.add(partition.number);
+      trims.push({ partition: partition.number, keep });
     }
     return trims;
   }
 
-  #newCopy(partition: Partition, reservations: Reservations): PlannedMove | undefined {
-    const { state, clock } = this.#leader;
-    const { number, replicas } = partition;
-    const { transfers } = this.#control;
-    const [from] = replicas
-      .filter((node) => mayKeep(state, partition, node, clock.nowMs()))
-      .sort((a, b) => transfers.load(a) - transfers.load(b));
-    if (from === undefined) return undefined;
-    const members = state.nodes.all().flatMap((record) => (isMember(record) ? record.description.id : []));
-    const ranked = this.#bestFirst(members, replicas, number);
-    const nearest = this.#sharedDomains(ranked[0] ?? from, replicas);
-    const why = `it has ${replicas.length} of ${state.replication} copies`;
-    for (const to of ranked) {
-      const planned = { partition: number, from, to, cause: 'new-copy', why } as const;
-      if (this.#sharedDomains(to, replicas) > nearest) break;
-      const refusal = refusalOf(this.#leader, planned, reservations);
-      if (refusal === undefined && this.#control.whyBackedOff(number, to) === undefined) return planned;
-      // Only a lack of room is a reason to pass over a node. Any other ends soon, and the copy would move twice.
-      if (refusal?.rule !== 'room') return undefined;
+  /** Starts as many new copies as the limits on open transfers allow; none in `busy` partitions. */
+  start(reservations: Reservations, busy: ReadonlySet<number>): Move[] {
+    const { settings } = this.#leader;
+    const hasTokens = () => this.#control.transfers.moves < settings.transfers.moves;
+    const isFree = (node: NodeId) => this.#control.hasTokens('new-copy', [], node);
+    const moves: Move[] = [];
+    if (this.#queue.size === 0 || !hasTokens()) return moves;
+    for (const { partition, replicas, to } of this.#queue.take(isFree)) {
+      if (busy.has(partition.number) || partition.joining.length > 0) {
+        this.#changing.add(partition);
+        continue;
+      }
+      const from = this.#leastBusy(this.#choice.sources(partition).filter(isFree));
+      const isStale = replicas !== partition.replicas || this.#choice.refusal(partition, to, reservations) !== undefined;
+      if (from === undefined || isStale) {
+        this.#sort(partition, this.#claimsOf(reservations));
+        continue;
+      }
+      moves.push(this.#begin(partition, from, to, reservations));
+      if (!hasTokens()) break;
     }
-    const subject = `one more copy of partition ${number}`;
-    this.#leader.decideOnce({ by: 'capacity', subject, partition: number, chose: 'wait', why: 'no node has room' });
-    return undefined;
+    return moves;
   }
 
-  /** The nodes furthest from the chosen ones first, and among equals those that the placement names. */
-  #bestFirst(nodes: readonly NodeId[], chosen: readonly NodeId[], partition: number): NodeId[] {
-    const target = this.#targets.current()[partition] ?? [];
-    const rank = (node: NodeId) => 2 * this.#sharedDomains(node, chosen) + Number(!target.includes(node));
-    return nodes.filter((node) => !chosen.includes(node)).sort((a, b) => rank(a) - rank(b));
+  /** A dry run: the next copy of each partition that has too few and is not moving, the most urgent first. */
+  nextCopies(reservations: Reservations): NextCopy[] {
+    const { state } = this.#leader;
+    const planned = new Map<NodeId, number>();
+    const claims: Claims = { reservations, queuedBytes: (node) => planned.get(node) ?? 0 };
+    const short = state
+      .offWidth()
+      .filter(({ replicas, joining }) => replicas.length < state.replication && joining.length === 0)
+      .map((partition) => ({ partition, sources: this.#choice.sources(partition) }))
+      .sort((a, b) => a.sources.length - b.sources.length);
+    return short.flatMap(({ partition, sources }) => {
+      const receiver = this.#choice.receiver(partition, claims);
+      const to = typeof receiver === 'string' ? receiver : this.#choice.named(partition)[0];
+      const from = this.#leastBusy(sources) ?? partition.replicas[0];
+      if (from === undefined || to === undefined) return [];
+      planned.set(to, claims.queuedBytes(to) + partition.bytes);
+      return { move: this.#planned(partition, from, to), refusal: typeof receiver === 'string' ? undefined : receiver };
+    });
   }
 
-  #sharedDomains(node: NodeId, others: readonly NodeId[]): number {
-    const placeOf = (id: NodeId) => this.#leader.state.nodes.get(id)?.description;
-    const sharedWith = (other: NodeId) =>
-      LEVELS.findIndex((level) => placeOf(other)?.[level] !== placeOf(node)?.[level]);
-    return Math.max(0, ...others.map(sharedWith));
+  /** The reason for which most of the waiting partitions wait; undefined if none does. */
+  commonestWait(): MoveRejection | undefined {
+    const byReason = Map.groupBy(this.#waiting.values(), ({ why }) => why);
+    return minBy([...byReason.values()], ({ length }) => -length)?.[0];
+  }
+
+  /** Why one of the partitions waits, without a look at the others. */
+  anyWait(): MoveRejection | undefined {
+    return this.#waiting.values().next().value;
+  }
+
+  /** The N owners that a rebalancer is shown. */
+  expectedOwners(partition: Partition): readonly NodeId[] {
+    return this.#choice.expectedOwners(partition);
+  }
+
+  /**
+   * Whether a rebalancer's move is not due yet. It was planned for the expected owners, so it may name a copy that is
+   * not made yet, or one that is not trimmed yet. A move that evens out bytes waits as long as the change advances,
+   * since the disks' usage is in flux until then.
+   */
+  postpones({ partition: number, from, to, cause }: PlannedMove): boolean {
+    const { state } = this.#leader;
+    if ((cause === 'load' || cause === 'join') && this.isAdvancing) return true;
+    const partition = state.partitions[number];
+    if (state.offWidthCount === 0 || partition === undefined) return false;
+    const { replicas, joining } = partition;
+    if (replicas.length === state.replication) return false;
+    if (joining.length > 0 || !replicas.includes(from) || replicas.includes(to)) return true;
+    return replicas.length > state.replication && cause !== 'drain' && cause !== 'leave';
+  }
+
+  /** Whether a former owner is to be an owner again, as when N was raised soon after it was lowered. */
+  wantsBack({ partition: number, node }: PartitionCopy): boolean {
+    const { state } = this.#leader;
+    const partition = state.partitions[number];
+    if (partition === undefined || partition.replicas.length >= state.replication) return false;
+    return this.#choice.named(partition).includes(node);
+  }
+
+  #sortAll(claims: Claims): void {
+    this.#queue = new CopyQueue();
+    for (const list of [this.#toTrim, this.#changing, this.#waiting, this.#reportedWaits]) list.clear();
+    for (const partition of this.#leader.state.offWidth()) this.#sort(partition, claims);
+  }
+
+  /** Puts a partition that is in no list into the one where it belongs. */
+  #sort(partition: Partition, claims: Claims): void {
+    const { replication } = this.#leader.state;
+    const { replicas, joining, bytes } = partition;
+    if (replicas.length === replication) return;
+    if (joining.length > 0) this.#changing.add(partition);
+    else if (replicas.length > replication) {
+      const keep = this.#choice.keepers(partition);
+      if (keep.length === replication) this.#toTrim.add(partition);
+      else this.#wait(partition, this.#choice.whyUnfit(partition, keep));
+    } else {
+      const to = this.#choice.receiver(partition, claims);
+      if (typeof to !== 'string') this.#wait(partition, to);
+      else this.#queue.add({ partition, replicas, sources: this.#choice.sources(partition), to, bytes });
+    }
+  }
+
+  /** Thousands of partitions may wait for one reason, so each reason is one decision. */
+  #wait(partition: Partition, refusal: MoveRejection): void {
+    const { rule, why } = refusal;
+    this.#waiting.set(partition, refusal);
+    if (this.#reportedWaits.has(why)) return;
+    this.#reportedWaits.add(why);
+    this.#leader.decide({
+      by: rule === MOVE_RULES.room ? 'capacity' : 'placement',
+      subject: `change of the number of copies to ${this.#leader.state.replication}`,
+      partition: partition.number,
+      chose: 'wait',
+      why,
+    });
+  }
+
+  #begin(partition: Partition, from: NodeId, to: NodeId, reservations: Reservations): Move {
+    const { number } = partition;
+    const { cause, why } = this.#planned(partition, from, to);
+    const transferId = this.#leader.ids.next();
+    this.#control.open(transferId, 'move', number, from, to, cause);
+    reservations.add(to, partition.lackedBytes(to));
+    this.#changing.add(partition);
+    this.#leader.decide({
+      by: 'placement',
+      subject: `partition ${number}`,
+      partition: number,
+      chose: `one more copy on ${to}`,
+      move: { partition: number, from, to },
+      why,
+    });
+    return { transferId, partition: number, from, to, cause, why };
+  }
+
+  #planned({ number, replicas }: Partition, from: NodeId, to: NodeId): PlannedMove {
+    const { nodes, replication } = this.#leader.state;
+    const neighbour = replicas.find((node) => nodes.sharedDomains(to, [node]) === SAME_HOST);
+    const warning = neighbour === undefined ? '' : `; warning: it shares a host with ${neighbour}`;
+    const why = `it has ${replicas.length} of ${replication} copies${warning}`;
+    return { partition: number, from, to, cause: 'new-copy', why };
+  }
+
+  #leastBusy(nodes: readonly NodeId[]): NodeId | undefined {
+    return minBy(nodes, (node) => this.#control.transfers.load(node));
+  }
+
+  #claimsOf(reservations: Reservations): Claims {
+    if (this.#claims?.reservations !== reservations)
+      this.#claims = { reservations, queuedBytes: (node) => this.#queue.bytesFor(node) };
+    return this.#claims;
+  }
+
+  /** Disks cross a level of fullness all through a change, which is no reason to sort all partitions again. */
+  #healthOfNodes(): string {
+    const nodes = this.#leader.state.nodes.all();
+    if (this.#health?.nodes !== nodes)
+      this.#health = { nodes, text: nodes.map(({ liveness, gray }) => `${liveness} ${gray}`).join() };
+    return this.#health.text;
   }
 }

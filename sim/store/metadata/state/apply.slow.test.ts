@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { itemAt } from '../../../base/collections.ts';
 import { history, options } from '../testdata/random-commands.ts';
-import { faultsInPartition, faultsInReferences } from '../testdata/state-audit.ts';
+import { faultsInCopies, faultsInPartition, faultsInReferences } from '../testdata/state-audit.ts';
 import { MetadataMachine } from './apply.ts';
 import type { Command } from './commands.ts';
 import type { Partition } from './partition.ts';
@@ -58,7 +59,7 @@ describe('the state machine', () => {
           const before = state.map;
           const result = machine.apply(index + 1, one);
           const wrong = state.created
-            ? [...state.partitions.flatMap(faultsInPartition), ...faultsInReferences(state)]
+            ? [...state.partitions.flatMap(faultsInPartition), ...faultsInReferences(state), ...faultsInCopies(state)]
             : [];
           if (state.map.epoch - before.epoch !== (state.map === before ? 0 : 1)) wrong.push(`epoch ${state.map.epoch}`);
           if (result.kind === 'object.committed' && result.generation === index + 1) {
@@ -90,7 +91,7 @@ describe('the state machine', () => {
             for (const [id, count] of copies(partition)) {
               const kept = before[number]?.get(id) ?? 0;
               // A drop gives up a surplus copy only while every owner has the block.
-              if (count < Math.min(kept, options.replication))
+              if (count < Math.min(kept, partition.replicas.length))
                 expect.fail(`${id}: ${count} copies of ${kept} are left`);
             }
           });
@@ -98,6 +99,36 @@ describe('the state machine', () => {
       }),
       { seed: 1, numRuns: 400 },
     );
+  });
+
+  it('changes widths only towards N, and a quorum only at N', async () => {
+    const seen = { copies: 0, trims: 0 };
+    await fc.assert(
+      fc.property(history, (commands) => {
+        const machine = replay(commands.slice(0, 5));
+        const { state } = machine;
+        commands.slice(5).forEach((one, index) => {
+          const before = state.partitions.map((each) => ({ width: each.replicas.length, quorum: state.quorumIn(each) }));
+          machine.apply(index + 6, one);
+          for (const partition of state.partitions) {
+            const { number, replicas } = partition;
+            const { width, quorum } = itemAt(before, number);
+            if (state.quorumIn(partition) !== quorum) expect(replicas).toHaveLength(state.replication);
+            if (replicas.length > width) {
+              seen.copies += 1;
+              expect(replicas.length).toBeLessThanOrEqual(state.replication);
+            } else if (replicas.length < width) {
+              seen.trims += 1;
+              const isFit = (node: string) =>
+                state.nodes.isUp(node) && partition.needs(node, state.timeMs).length === 0;
+              expect(replicas.filter(isFit)).toHaveLength(state.replication);
+            }
+          }
+        });
+      }),
+      { seed: 1, numRuns: 400 },
+    );
+    expect(Math.min(seen.copies, seen.trims)).toBeGreaterThan(10);
   });
 
   it('answers a repeated token as at first, and refuses it after tokenRevisions', async () => {

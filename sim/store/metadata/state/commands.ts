@@ -40,6 +40,8 @@ export interface PlacementOrigin {
   readonly nodes: readonly PlacementNode[];
   /** The previous placement's table; absent for the first. */
   readonly before?: PlacementTable | undefined;
+  /** Replaces the placement's option of this name, once its table has followed a change of N. */
+  readonly replicas?: number | undefined;
 }
 
 /** The owners that a partition keeps after N was lowered. The others become former owners. */

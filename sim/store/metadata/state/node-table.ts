@@ -1,4 +1,5 @@
 import type { Fullness, Liveness, MapNode, Membership } from '../../../algorithms/cluster-map.ts';
+import { sharedDomains } from '../../../algorithms/placements/shared/nearness.ts';
 import { byName } from '../../../base/names.ts';
 import type { NodeId } from '../../../host.ts';
 import type { NodeDescription } from '../../messages/node.ts';
@@ -102,6 +103,12 @@ export class NodeTable {
   canGiveUpCopies(id: NodeId): boolean {
     const record = this.#byId.get(id);
     return record?.liveness === 'up' || record?.membership === 'left';
+  }
+
+  /** How many failure domains a node shares with the nearest of the others. It is 0 in another zone. */
+  sharedDomains(id: NodeId, others: readonly NodeId[]): number {
+    const placeOf = (node: NodeId) => this.#byId.get(node)?.description;
+    return sharedDomains(placeOf(id), others.map(placeOf));
   }
 
   toMap(): MapNode[] {

@@ -63,7 +63,7 @@ const command: fc.Arbitrary<Command> = (() => {
     partition,
     from: node,
     to: node,
-    cause: fc.constantFrom('join' as const, 'repair' as const),
+    cause: fc.constantFrom('join' as const, 'repair' as const, 'new-copy' as const),
     why: fc.constant(''),
     asReader: fc.constantFrom(undefined, undefined, true as const),
   });
@@ -199,6 +199,16 @@ const command: fc.Arbitrary<Command> = (() => {
     },
     { weight: 1, arbitrary: fc.record({ kind: fc.constant('node.replace' as const), atMs, node }) },
     {
+      weight: 3,
+      arbitrary: fc.record({
+        kind: fc.constant('replication.set' as const),
+        atMs,
+        replication: fc.integer({ min: 1, max: 5 }),
+        writeQuorum: fc.integer({ min: 1, max: 3 }),
+        epoch: fc.constant('any' as const),
+      }),
+    },
+    {
       weight: 6,
       arbitrary: fc.record({
         kind: fc.constant('moves.change' as const),
@@ -206,6 +216,7 @@ const command: fc.Arbitrary<Command> = (() => {
         begin: some(move),
         end: some(end),
         drop: some(fc.record({ partition, node })),
+        trim: some(fc.record({ partition, keep: fc.subarray([...nodes]) })),
         placedBy: fc.option(placedBy, { nil: undefined }),
         serving: some(
           fc.record({

@@ -1,7 +1,8 @@
+import { quorumOf } from '../../../algorithms/cluster-map.ts';
 import { blockDigest } from '../../messages/block-digest.ts';
 import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
-import { nodes, options } from './random-commands.ts';
+import { nodes } from './random-commands.ts';
 
 /** For tests: compares what the state maintains with each change with the same computed from scratch. */
 
@@ -34,13 +35,31 @@ export function faultsInReferences(state: MetadataState): string[] {
   return wrong;
 }
 
+/** Widths and quorums that do not fit the last order, or differ from those by which gateways write. */
+export function faultsInCopies(state: MetadataState): string[] {
+  const { map, options, partitions, replication, writeQuorum } = state;
+  const wrong: string[] = [];
+  const offWidth = partitions.filter(({ replicas }) => replicas.length !== replication).map(({ number }) => number);
+  const listed = state.offWidth().map(({ number }) => number);
+  if (offWidth.join() !== listed.join()) wrong.push(`off width: ${offWidth.join()}, listed: ${listed.join()}`);
+  for (const partition of partitions) {
+    const { number, replicas } = partition;
+    const quorum = state.quorumIn(partition);
+    const entry = map.partitions[number];
+    if (quorum > replicas.length || (replicas.length === replication && quorum !== writeQuorum))
+      wrong.push(`quorum ${quorum} of ${replicas.length}, ordered: ${writeQuorum} of ${replication}`);
+    if (entry === undefined || (quorumOf(map, entry) ?? options.writeQuorum) !== quorum)
+      wrong.push(`the map gives partition ${number} another quorum than ${quorum}`);
+  }
+  return wrong;
+}
+
 /** The violated invariants of a partition. */
 export function faultsInPartition(partition: Partition): string[] {
-  const { blocks, missing, lost, garbage, dropping, replicas } = partition;
+  const { blocks, missing, lost, garbage, dropping } = partition;
   const holders = partition.holders();
   const wrong: string[] = [];
   if (new Set(holders).size !== holders.length) wrong.push(`holds twice: ${holders.join(', ')}`);
-  if (replicas.length !== options.replication) wrong.push(`${replicas.length} replicas`);
   for (const node of dropping) if (holders.includes(node)) wrong.push(`${node} drops what it holds`);
   for (const [node, ids] of missing) {
     if (!holders.includes(node)) wrong.push(`${node} lacks blocks and is no holder`);
