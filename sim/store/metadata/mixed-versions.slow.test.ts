@@ -64,7 +64,7 @@ function start(old = new Set<string>(), rewrite = (text: string) => text) {
   store.ask({ kind: 'admin.lead', to: 'metadata-1', epoch: 'any' });
   fill();
   const newEntries = () => appended.filter((text) => text.includes('\\"unreadable\\":'));
-  return { store, status, fill, stop, loseOwner, newEntries, aborts };
+  return { store, status, fill, stop, loseOwner, newEntries, appended, aborts };
 }
 
 describe('a repair past a bad sector', () => {
@@ -116,6 +116,42 @@ describe('a repair past a bad sector', () => {
   });
 });
 
+describe('a change of the number of copies', () => {
+  const order = { kind: 'admin.replication', copies: 3, epoch: 'any' } as const;
+
+  it('is refused until every member understands it, and leaves the log as it was', () => {
+    const old = new Set([third]);
+    const { store, status, appended } = start(old);
+    const detail = expect.stringContaining(`a change of the number of copies waits for the upgrade of ${third}`);
+    expect(store.ask(order)).toMatchObject({ kind: 'admin.refused', detail });
+    expect(status().copies).toMatchObject({ replication: 2, olderMembers: [third] });
+    old.clear();
+    store.run(1_000);
+    expect(store.ask({ ...order, writeQuorum: 4 })).toMatchObject({ kind: 'admin.refused' });
+    expect(appended.filter((text) => text.includes('replication.set'))).toEqual([]);
+    expect(store.ask(order)).toMatchObject({ kind: 'admin.done' });
+  });
+
+  it('is finished by a member that learnt of it from a snapshot', () => {
+    const { store, status, fill, stop } = start();
+    const pause = (paused: boolean) => store.ask({ kind: 'admin.pause', what: 'rebalance', paused, epoch: 'any' });
+    stop(third);
+    pause(true);
+    store.ask(order);
+    for (let round = 0; round < 6; round++) fill();
+    store.world.wipeDisk(third);
+    store.world.start(third);
+    store.run(10_000);
+    store.ask({ kind: 'admin.lead', to: third, epoch: 'any' });
+    store.run(5_000);
+    expect(status()).toMatchObject({ leader: third, copies: { replication: 3, partitionsBelow: 1 } });
+    pause(false);
+    store.run(30_000);
+    expect(status()).toMatchObject({ partitionsLacking: [1, 0, 0, 0], copies: { partitionsBelow: 0 } });
+    expect(store.read('key-7')).toBeDefined();
+  });
+});
+
 it('stops a member at an entry that is too new, and again at its next start', () => {
   const tooNew = (text: string) => text.replace('\\"key\\":\\"late\\"', '$&,\\"logVersion\\":99');
   const { store, aborts } = start(new Set(), tooNew);
@@ -123,7 +159,7 @@ it('stops a member at an entry that is too new, and again at its next start', ()
   for (let starts = 0; starts < 2; starts++) {
     store.run(3_000);
     expect(store.world.node(third).state).toBe('down');
-    expect(aborts.splice(0)[0]).toContain('version: found 99, accepted: up to 2');
+    expect(aborts.splice(0)[0]).toContain('version: found 99, accepted: up to 3');
     store.world.start(third);
   }
   expect(store.read('late')).toBeDefined();
