@@ -2,7 +2,7 @@ import type { NodeId } from '../../../host.ts';
 import type { Partition } from '../state/partition.ts';
 
 /** A new copy that waits only for its turn. */
-export interface QueuedCopy {
+interface QueuedCopy {
   readonly partition: Partition;
   /** The owners for which the receiver was chosen. */
   readonly replicas: readonly NodeId[];

@@ -62,7 +62,8 @@ describe('a change of the number of copies', () => {
     for (const copies of [3, 2]) {
       order(made, copies);
       made.run(30_000);
-      expect(owners(made).map((nodes) => [nodes.length, zonesOf(made, nodes)])).toEqual(Array(8).fill([copies, copies]));
+      const spread = owners(made).map((nodes) => [nodes.length, zonesOf(made, nodes)]);
+      expect(spread).toEqual(Array(8).fill([copies, copies]));
     }
   });
 

@@ -19,7 +19,7 @@ const MAX_TRIMS = 256;
 const MAX_RETRIES = 64;
 
 /** The next copy of a partition, and why it cannot begin; undefined if it waits only for its turn. */
-export interface NextCopy {
+interface NextCopy {
   readonly move: PlannedMove;
   readonly refusal: MoveRejection | undefined;
 }
@@ -120,7 +120,8 @@ export class Resizing {
         continue;
       }
       const from = this.#leastBusy(this.#choice.sources(partition).filter(isFree));
-      const isStale = replicas !== partition.replicas || this.#choice.refusal(partition, to, reservations) !== undefined;
+      const isStale =
+        replicas !== partition.replicas || this.#choice.refusal(partition, to, reservations) !== undefined;
       if (from === undefined || isStale) {
         this.#sort(partition, this.#claimsOf(reservations));
         continue;

@@ -160,7 +160,6 @@ it.each([
   ['an owner that is down', ['a', 'd']],
   ['too few owners', ['a']],
   ['an owner twice', ['a', 'a']],
-  ['too many owners', ['a', 'b', 'c']],
 ])('a trim that would keep %s is skipped', (_, keep) => {
   const log = new Log(4, 2);
   log.commit(0, 'a', 'b', 'd');

@@ -108,7 +108,10 @@ describe('the state machine', () => {
         const machine = replay(commands.slice(0, 5));
         const { state } = machine;
         commands.slice(5).forEach((one, index) => {
-          const before = state.partitions.map((each) => ({ width: each.replicas.length, quorum: state.quorumIn(each) }));
+          const before = state.partitions.map((each) => ({
+            width: each.replicas.length,
+            quorum: state.quorumIn(each),
+          }));
           machine.apply(index + 6, one);
           for (const partition of state.partitions) {
             const { number, replicas } = partition;
