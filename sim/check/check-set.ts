@@ -19,10 +19,12 @@ import { SurvivingCopyReadCheck } from './consistency/last-copy.ts';
 import { ResurrectionCheck } from './consistency/resurrection.ts';
 import { FaultsFiredCheck } from './faults-fired.ts';
 import { GatewayCheck } from './gateway.ts';
+import { GuaranteedCopies } from './guaranteed-copies.ts';
 import { CopyLossTracker } from './missing-copies.ts';
 import { OperationCheckDispatcher } from './operation-checks.ts';
 import { CapacityCheck } from './redundancy/capacity.ts';
 import { ConvergenceCheck } from './redundancy/convergence.ts';
+import { CopyChangeCheck } from './redundancy/copy-change.ts';
 import { CorruptionDetectionCheck } from './redundancy/corruption.ts';
 import { ConvergenceDeadline } from './redundancy/deadline.ts';
 import { HealingActivity } from './redundancy/healing-activity.ts';
@@ -47,6 +49,7 @@ const HYSTERESIS_MS = 10_000;
 export class CheckSet {
   readonly stored: PartitionSizeTracker;
   readonly model: SampledKeyHistories;
+  readonly guaranteed: GuaranteedCopies;
   readonly missing: CopyLossTracker;
   readonly deadline: ConvergenceDeadline;
   /**
@@ -78,6 +81,7 @@ export class CheckSet {
   readonly lastCopy: SurvivingCopyReadCheck;
   /** The check of shards; undefined unless the cluster uses an erasure code. */
   readonly shards: ShardPositionCheck | undefined;
+  readonly copyChange: CopyChangeCheck;
   readonly lease: LeaseCheck;
   readonly watch: MapWatchCheck;
   readonly corruption: CorruptionDetectionCheck;
@@ -89,7 +93,9 @@ export class CheckSet {
 
   constructor(input: CheckerConfig) {
     const { writeQuorum, dataShards = 1, blocksOn = () => [] } = input;
-    this.missing = new CopyLossTracker(writeQuorum, dataShards, input.damage ?? NO_DAMAGE, input.noLoss);
+    this.guaranteed = new GuaranteedCopies(writeQuorum, input.writeLagMs ?? (() => 0));
+    this.copyChange = new CopyChangeCheck(writeQuorum);
+    this.missing = new CopyLossTracker(this.guaranteed, dataShards, input.damage ?? NO_DAMAGE, input.noLoss);
     this.shards = dataShards > 1 ? new ShardPositionCheck(writeQuorum) : undefined;
     this.model = new SampledKeyHistories(input.mostKeys ?? MAX_CHECKED_KEYS);
     this.stored = new PartitionSizeTracker(input.blocksOf, dataShards);
@@ -138,6 +144,7 @@ export class CheckSet {
       ...(this.shards === undefined ? [] : [this.shards]),
       this.fencing,
       this.mapAgreement,
+      ...(this.copyChange.applies ? [this.copyChange] : []),
       this.convergence,
       this.zones,
       this.leftovers,
@@ -163,9 +170,9 @@ export class CheckSet {
 /** Caches the check ids: building the checks is costly, and every variant of every scenario asks for the ids. */
 let allIds: readonly string[] | undefined;
 
-/** Returns the ids of all checks that a record may hold, including I17, which compares repeated runs. */
+/** Returns the ids of all checks that a record may hold, including those that only some runs have. */
 export function allCheckIds(): readonly string[] {
   const nowhere = { writeQuorum: 3, dataShards: 2, convergeWithinMs: 0, blocksOf: () => [] };
-  allIds ??= [...new CheckSet(nowhere).inOrder().map(({ id }) => id), 'I17'];
+  allIds ??= [...new CheckSet(nowhere).inOrder().map(({ id }) => id), 'I7-copies', 'I17'];
   return allIds;
 }

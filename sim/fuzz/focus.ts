@@ -2,6 +2,7 @@ import type { ParsedScenarioFault, Scenario, ScenarioInput } from '../experiment
 import type { FocusName } from '../mutants/mutant.ts';
 import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { withDrawnCode } from './draw-code.ts';
+import { asMoreCopiesTrial, TRIM_AFTER_MISSED_WRITES, withMoreCopiesFirst } from './draw-copies.ts';
 import { asLongTrial, withLongFaults } from './draw-long.ts';
 import { asOldShardsTrial, withOldShards } from './draw-old-shards.ts';
 import { OLDER_DISK, withOlderMetadata } from './draw-rollback.ts';
@@ -45,6 +46,8 @@ export interface Focus {
   readonly faults?: readonly FaultSource[];
   /** The mode of every trial; by default most have mode `all`. */
   readonly mode?: Mode;
+  /** Whether every trial changes its number of copies, among its other faults. */
+  readonly changesCopies?: true;
   /** Changes the scenario before its faults are drawn. */
   shape?(input: ScenarioInput, seed: number): ScenarioInput;
   /** Arranges the drawn faults in a sequence that random draws would rarely produce. */
@@ -390,6 +393,19 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
       // Unknown blocks count only after the grace of orphans, so the run ends after that, while data still moves.
       return { ...filled, checks: { rest: 7_000 } };
     },
+  },
+  copies: { about: 'the number of copies goes up or down, up to three times, under all kinds of faults', changesCopies: true },
+  'more-copies': {
+    about: 'one copy becomes three, and then come faults that only the higher quorum survives',
+    faults: [],
+    mode: 'all',
+    shape: asMoreCopiesTrial,
+    script: withMoreCopiesFirst,
+  },
+  'fewer-copies': {
+    about: 'the number of copies goes down while some replicas lack the writes that they missed',
+    faults: [TRIM_AFTER_MISSED_WRITES],
+    shape: (input) => withManyKeys(asSmallTrial(input)),
   },
   codes: { about: 'an erasure code from 2+1 to 8+3, under all kinds of faults', shape: withDrawnCode },
   'rot-and-rebuilds': {

@@ -39,7 +39,7 @@ describe('drawn trials', () => {
   });
 
   it('end every fault that a quorum could not survive', () => {
-    const lasting = new Set(['crash', 'drain', 'leave', 'add-nodes', 'set-weight', 'transfer-leader']);
+    const lasting = new Set(['crash', 'drain', 'leave', 'add-nodes', 'set-weight', 'set-replication', 'transfer-leader']);
     for (const rot of ['bit-rot', 'bad-sectors', 'misdirected-write', 'roll-back-disk', 'read-errors'])
       lasting.add(rot);
     for (const { mode, input, seed } of trials) {
@@ -48,6 +48,16 @@ describe('drawn trials', () => {
         if (duration === undefined) expect(lasting, `seed ${seed}: ${kind}`).toContain(kind);
       }
     }
+  });
+
+  it('change the number of copies in some trials: up, down, and more than once', () => {
+    const steps = trials.map(({ input }) => {
+      const orders = (input.faults ?? []).filter(({ kind }) => kind === 'set-replication');
+      const counts = [input.cluster.replication, ...orders.map(({ copies }) => copies)].map(Number);
+      return counts.slice(1).map((count, at) => (count > (counts[at] ?? 0) ? 'up' : 'down'));
+    });
+    for (const wanted of ['', 'up', 'down', 'up,down', 'down,up'])
+      expect(steps.filter((each) => each.join() === wanted).length, wanted).toBeGreaterThan(2);
   });
 
   it('let single disks fail for good', () => {

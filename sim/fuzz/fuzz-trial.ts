@@ -11,6 +11,7 @@ import type { FocusName } from '../mutants/mutant.ts';
 import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { withReadCache } from './draw-cache.ts';
 import { drawCluster } from './draw-cluster.ts';
+import { withCopyChanges } from './draw-copies.ts';
 import { drawFaults } from './draw-faults.ts';
 import { withHotspotSettings } from './draw-hotspots.ts';
 import { withNewDataPolicy } from './draw-new-data.ts';
@@ -39,9 +40,12 @@ const SAFETY_SHARE = 0.2;
 /** Share of the trials that are played three times to check determinism. */
 const REPEATED_SHARE = 0.05;
 
+/** Share of the trials without a focus that change their number of copies. */
+const COPY_CHANGE_SHARE = 0.25;
+
 /** Draws the cluster, traffic and faults of a trial. The same seed and focus always give the same trial. */
 export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
-  const { faults: sources, mode: only, shape, script } = focus === undefined ? {} : FOCI[focus];
+  const { faults: sources, mode: only, shape, script, changesCopies } = focus === undefined ? {} : FOCI[focus];
   const random = new RandomChoices(seed, 'trial');
   const drawnMode: Mode = random.flipCoin(SAFETY_SHARE) ? 'safety' : 'all';
   const mode = only ?? drawnMode;
@@ -70,7 +74,10 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
       : shaped;
   const { cluster, duration: durationMs } = scenarioSchema.parse(bare);
   const faults = drawFaults(seed, cluster, durationMs, mode, sources);
-  return { seed, mode, input: { ...bare, faults: script?.(faults, seed, cluster) ?? faults } };
+  const input = { ...bare, faults: script?.(faults, seed, cluster) ?? faults };
+  const hasChanges =
+    focus === undefined ? new RandomChoices(seed, 'has-copy-changes').flipCoin(COPY_CHANGE_SHARE) : changesCopies;
+  return { seed, mode, input: hasChanges ? withCopyChanges(input, seed, mode) : input };
 }
 
 /**

@@ -9,15 +9,20 @@ import { hasTag } from '../record/schema.ts';
  */
 export type DataLossAllowance = 'promise' | 'no limit' | 'nothing';
 
+/** The time that a drawn cluster needs to change its number of copies, if nothing disturbs it. */
+export const CHANGE_OF_COPIES_MS = 14_000;
+
 /** Tracks how much of a cluster the remaining faults of a trial may destroy or remove permanently. */
 export class Tolerance {
   readonly #allowance: DataLossAllowance;
-  readonly #replication: number;
+  readonly #dataShards: number;
+  /** The highest N and the lowest W that a partition may have. Faults can hold up a change for any time. */
+  #replication: number;
+  #writeQuorum: number;
   readonly #zoneOf: ReadonlyMap<string, number>;
   readonly #gone = new Set<string>();
   readonly #rotten = new Set<string>();
   readonly #damaged = new Set<string>();
-  readonly #maxDamaged: number;
   readonly #members: readonly string[];
   /** Members of the metadata group that may still lose their logs. */
   #logLossesLeft: number;
@@ -31,12 +36,13 @@ export class Tolerance {
     this.#replication = replication;
     this.#zoneOf = new Map(ids.slice(0, data.count).map((id, i) => [id, i % zones.length]));
     this.#standby = ids.slice(data.count);
-    this.#maxDamaged = allowance === 'nothing' ? 0 : writeQuorum - redundancySchemeOf(cluster).dataShards;
+    this.#writeQuorum = writeQuorum;
+    this.#dataShards = redundancySchemeOf(cluster).dataShards;
     this.#members = Array.from({ length: metadata.count }, (_, i) => `metadata-${i + 1}`);
     // A member that lost its disk rejoins as a new one. Until then the others must be a majority.
     this.#logLossesLeft = (metadata.count - 1) >> 1;
     // Metadata replaces no more than a third of the nodes at once.
-    this.#leavesLeft = Math.min(data.count - replication, Math.floor(data.count / 3));
+    this.#leavesLeft = Math.floor(data.count / 3);
   }
 
   /** The data nodes that have not been lost or drained, in numerical order. */
@@ -97,8 +103,23 @@ export class Tolerance {
     return this.#mayLeave(id) && this.#markGone(id);
   }
 
+  /**
+   * Charges a change of N and W. Earlier damage counts against a lower quorum, since it may still be unknown.
+   *
+   * @param writeQuorum - Undefined for the store's default, which lowers W no further than to N.
+   * @param isUndisturbed - Whether the change is over before the first fault, so that only the new values count.
+   */
+  tryChangeCopies(copies: number, writeQuorum: number | undefined, isUndisturbed: boolean): boolean {
+    const ordered = writeQuorum ?? Math.min(copies, this.#writeQuorum);
+    if (copies > this.dataNodes.length || this.#damaged.size > ordered - this.#dataShards) return false;
+    this.#replication = isUndisturbed ? copies : Math.max(this.#replication, copies);
+    this.#writeQuorum = isUndisturbed ? ordered : Math.min(this.#writeQuorum, ordered);
+    return true;
+  }
+
   #tryDamage(id: string, unlimited: boolean): boolean {
-    if (!this.#damaged.has(id) && !unlimited && this.#damaged.size >= this.#maxDamaged) return false;
+    const maxDamaged = this.#allowance === 'nothing' ? 0 : this.#writeQuorum - this.#dataShards;
+    if (!this.#damaged.has(id) && !unlimited && this.#damaged.size >= maxDamaged) return false;
     this.#damaged.add(id);
     return true;
   }
@@ -122,7 +143,13 @@ export function withinTolerance(input: ScenarioInput): boolean {
   if (!parsed.success) return false;
   const { cluster, faults } = parsed.data;
   const tolerance = new Tolerance(cluster, 'promise');
-  return faults.every(({ kind, target, duration }) => {
+  return faults.every(({ kind, target, duration, at, copies, writeQuorum }, position) => {
+    if (kind === 'set-replication') {
+      const isUndisturbed = faults.every(
+        (other, index) => index === position || Number(other['at']) >= Number(at) + CHANGE_OF_COPIES_MS,
+      );
+      return tolerance.tryChangeCopies(Number(copies), Number(writeQuorum) || undefined, isUndisturbed);
+    }
     const charge = chargeFor(tolerance, kind, duration === undefined);
     if (charge === undefined) return true;
     const targets: readonly unknown[] = Array.isArray(target) ? target : [target];

@@ -1,4 +1,5 @@
 import { CHECK_MUTANTS } from './check-mutants.ts';
+import { COPIES_MUTANTS } from './copies-mutants.ts';
 import { DATA_NODE_MUTANTS } from './data-node-mutants.ts';
 import { LEASE_MUTANTS } from './lease-mutants.ts';
 import { METADATA_MUTANTS } from './metadata-mutants.ts';
@@ -13,6 +14,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...METADATA_MUTANTS,
   ...LEASE_MUTANTS,
   ...PLACEMENT_MUTANTS,
+  ...COPIES_MUTANTS,
   ...DATA_NODE_MUTANTS,
   ...PATH_MUTANTS,
   ...SHARD_MUTANTS,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mapOf } from '../testdata/check-events.ts';
+import { mapOf, orderedMapOf } from '../testdata/check-events.ts';
 import { ABC, checkerFixture } from '../testdata/checker-fixture.ts';
 
 describe('I7 one map', () => {
@@ -8,6 +8,12 @@ describe('I7 one map', () => {
     map(100, 1, [ABC, ABC]);
     map(200, 1, [ABC, ['a', 'b', 'd']], 'metadata-1');
     expect(verdict('I7')).toContain('metadata-1 installed a map for epoch 1 that differs');
+  });
+
+  it('catches two maps of one epoch that differ only in a quorum', () => {
+    const { install, verdict } = checkerFixture();
+    for (const former of [1, 2]) install(100, orderedMapOf(1, [ABC], 3, { former, ordered: 2 }));
+    expect(verdict('I7')).toContain('installed a map for epoch 1 that differs');
   });
 
   it('catches epochs that go back, but not after a restart', () => {

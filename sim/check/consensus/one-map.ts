@@ -90,9 +90,9 @@ export class MapDigestsByEpoch {
 }
 
 /** Serialises a map's nodes with a fixed field order, since maps restored from a snapshot order fields differently. */
-function textOfNodes({ replication, nodes }: ClusterMap): string {
+function textOfNodes({ replication, quorums, nodes }: ClusterMap): string {
   const places = nodes.map(({ id, zone, rack, host, weight, liveness, membership, gray, fullness }) =>
     [id, zone, rack, host, weight, liveness, membership, gray, fullness].join(),
   );
-  return `${replication};${places.join(' ')}`;
+  return `${replication},${quorums?.ordered},${quorums?.former};${places.join(' ')}`;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { FinishedRunFacts } from '../checker-input.ts';
+import type { CheckerConfig, FinishedRunFacts } from '../checker-input.ts';
+import { mapOf, orderedMapOf } from '../testdata/check-events.ts';
 import { ABC, checkerFixture, crash } from '../testdata/checker-fixture.ts';
 
 describe('I8 convergence', () => {
@@ -79,5 +80,50 @@ describe('I8 convergence', () => {
       'repairs need no gateway',
     ).toContain('violated');
     expect(run(() => {}, { faults: [crash, { ...crash, kind: 'isolate', targets: ['c'] }] })).toContain('violated');
+  });
+});
+
+describe('I8 after a change of the number of copies', () => {
+  const quorums = { former: 2, ordered: 2 };
+  const AB = ['a', 'b'];
+  /** Orders `copies` at 20 s for a partition on these owners. */
+  function stage(owners: readonly string[], copies: number, change: Partial<CheckerConfig> = {}) {
+    const { install, checker, verdict } = checkerFixture(change);
+    install(0, mapOf(1, [owners], owners.length));
+    install(20_000, orderedMapOf(2, [owners], copies, quorums));
+    const faults = [{ ...crash, kind: 'set-replication', targets: [], endMs: null }];
+    return { install, checker, verdict: (nowMs = 200_000) => verdict('I8', { faults, faultsPlanned: 1, nowMs }) };
+  }
+  const full = (...nodes: string[]): Partial<CheckerConfig> => ({
+    diskOf: (id) => ({ usedBytes: nodes.includes(id) ? 10 : 0, reservedBytes: 0, capacityBytes: 10 }),
+  });
+
+  it.each([
+    [50_000, 'held: whole 30 s after'],
+    [90_000, 'violated: all partitions had 3 owners only 70 s after'],
+  ])('judges a change that ends at %i ms by the deadline', (endMs, expected) => {
+    const { install, verdict } = stage(AB, 3);
+    install(endMs, orderedMapOf(3, [ABC], 3, quorums));
+    expect(verdict()).toContain(expected);
+  });
+
+  it('catches copies that are never made or never given up', () => {
+    expect(stage(AB, 3).verdict()).toContain('violated: 1 partitions do not have the 3 owners that were ordered 180 s');
+    expect(stage(ABC, 2).verdict()).toContain('violated: 1 partitions do not have the 2 owners');
+  });
+
+  it('does not judge without time, nodes, room or moves', () => {
+    expect(stage(AB, 3).verdict(50_000)).toContain('not-judged: the run ended 30 s after');
+    expect(stage(AB, 5).verdict()).toMatch(/^not-judged: .* too few for 5 replicas/);
+    expect(stage(AB, 3, full('c', 'd')).verdict()).toMatch(/^not-judged: .* no node has room/);
+    expect(stage(AB, 3, { holdsMoves: true }).verdict()).toMatch(/^not-judged: .* moves are paused/);
+  });
+
+  it('takes no excuse that does not explain the delay', () => {
+    expect(stage(AB, 3, full('c')).verdict()).toMatch(/^violated/);
+    expect(stage(ABC, 2, full('a', 'b', 'c', 'd')).verdict()).toMatch(/^violated/);
+    const paused = stage(AB, 3, { holdsMoves: true });
+    paused.checker.onEvent('metadata-0', { kind: 'replica', partition: 0, node: 'b', complete: false }, 21_000);
+    expect(paused.verdict()).toContain('violated: 1 partitions lack replicas');
   });
 });

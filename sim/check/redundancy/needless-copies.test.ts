@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { MoveCause } from '../../algorithms/cluster-map.ts';
 import type { Disruption } from '../../algorithms/placements/placement.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { verdictLine } from '../testdata/check-events.ts';
+import { mapOf, orderedMapOf, verdictLine } from '../testdata/check-events.ts';
 import { MinimalMovementCheck } from './needless-copies.ts';
 import { type KeyBlocksLookup, PartitionSizeTracker } from './partition-bytes.ts';
 
@@ -76,6 +76,25 @@ describe('I9 needless copies', () => {
     expect(verdict(moves(1_301), 1_000, { disruption })).toContain('2.30 times are accepted');
     const faults = [{ ...join, kind: 'set-weight' }];
     expect(verdict(moves(2_301), 1_000, { disruption, faults })).toContain('3.30 times are accepted');
+  });
+
+  it('does not count new copies', () => {
+    expect(verdict([...moves(0), ['new-copy', 9_000]], 1_000)).toBe('held: 1.00 times the least of 1000 bytes');
+  });
+
+  it.each([
+    ['a', '2.00'],
+    ['b', '1.00'],
+  ])('allows one move back only if a trim keeps an owner that placement does not name: %s', (kept, ratio) => {
+    const check = new MinimalMovementCheck(inventory());
+    check.onMap(mapOf(1, [['a', 'b']], 2), () => ['a', 'b']);
+    check.onMap(orderedMapOf(2, [[kept]], 1, { former: 1, ordered: 1 }), () => ['a']);
+    for (const transferId of [1, 2]) {
+      check.onCopied({ kind: 'copied', id: 'b', transferId, cause: 'load', partition: 0, from: kept, sizeBytes: 1_000 });
+      check.onEnded({ kind: 'move-ended', transferId, outcome: 'done', bytes: 1_000, blocks: 1, why: '' });
+    }
+    check.close(1_000, [join]);
+    expect(verdictLine(check)).toContain(`${ratio} times the least`);
   });
 
   it('catches more than that', () => {

@@ -92,6 +92,24 @@ describe('I12 rebalance progress', () => {
     expect(verdict()).toMatch(/^held/);
   });
 
+  it('takes no move to the source of a new copy for a move back', () => {
+    const { move, verdict } = stage([], 60_000);
+    move(1_000, 3, 'b', 'c', 'new-copy');
+    move(2_000, 3, 'c', 'b', 'heat');
+    expect(verdict()).toMatch(/^held/);
+  });
+
+  it.each([
+    [1, /^violated/],
+    [2, /^held/],
+  ])('judges a round of moves only if the number of copies stays at 1: %i', (replication, expected) => {
+    const { check, move, verdict } = stage();
+    move(1_000, 3, 'b', 'a');
+    check.setMap(mapOf(2, [['a'], ['a'], ['a'], ['b']], replication), 1_050);
+    check.setMap(mapOf(3, [['a'], ['a'], ['a'], ['a']]), 1_100);
+    expect(verdict()).toMatch(expected);
+  });
+
   it('grants the leader a clock that runs a little fast', () => {
     const { move, verdict } = stage();
     move(1_000, 3, 'b', 'a', 'heat');

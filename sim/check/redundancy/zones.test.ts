@@ -29,6 +29,18 @@ describe('I8 zones', () => {
     expect(verdict((id) => id > 'b')).toBe('held: 2 partitions');
   });
 
+  it.each([
+    [['a'], /^held/],
+    [['a', 'b'], /^held/],
+    [['a', 'd'], /^violated: 1 partitions are in fewer than 2 zones/],
+  ])('judges the owners %j of a partition that waits for its third copy', (owners, expected) => {
+    const map = mapOf(1, [owners], 3);
+    const nodes = map.nodes.map((node) => (node.id === 'd' ? { ...node, zone: 'zone-a' } : node));
+    const check = new ZoneSpreadCheck();
+    check.close({ ...map, nodes }, () => true, undefined, 0);
+    expect(verdictLine(check)).toMatch(expected);
+  });
+
   it('does not judge where there was no time to set it right', () => {
     expect(verdict(() => true, 'the run ended')).toBe(
       'not-judged: 1 partitions are in fewer than 2 zones, but the run ended',

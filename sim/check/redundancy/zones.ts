@@ -35,6 +35,7 @@ export class ZoneSpreadCheck extends Check {
     let wanted = 0;
     for (const [partition, { replicas }] of map.partitions.entries()) {
       const apart = new Set(replicas.map((id) => zoneOf.get(id))).size;
+      // That a partition has too few owners is for I8 to judge.
       if (apart >= Math.min(mostApart, replicas.length)) continue;
       const zones = new Set(map.nodes.filter((node) => canTake(node, partition)).map(({ zone }) => zone));
       const possible = Math.min(map.replication, replicas.length, zones.size);

@@ -1,4 +1,4 @@
-import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import type { ClusterMap, WriteQuorums } from '../../algorithms/cluster-map.ts';
 import type { OperationEndEvent } from '../../record/operations.ts';
 import type { Check } from '../check.ts';
 
@@ -47,4 +47,14 @@ export function mapOf(epoch: number, partitions: readonly (readonly string[])[],
     })),
     partitions: partitions.map((replicas) => ({ replicas, joining: [] })),
   };
+}
+
+/** Like {@link mapOf}, after an order to change the number of copies. */
+export function orderedMapOf(
+  epoch: number,
+  partitions: readonly (readonly string[])[],
+  replication: number,
+  quorums: WriteQuorums,
+): ClusterMap {
+  return { ...mapOf(epoch, partitions, replication), quorums };
 }

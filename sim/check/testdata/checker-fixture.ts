@@ -1,3 +1,4 @@
+import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { CheckResult, FaultRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { Checker } from '../checker.ts';
@@ -70,6 +71,8 @@ export function checkerFixture(change: Partial<CheckerConfig> = {}) {
       },
       nowMs,
     );
+  const install = (nowMs: number, installed: ClusterMap) =>
+    checker.onEvent('metadata-0', { kind: 'epoch', why: 'test', map: installed }, nowMs);
   const finish = (facts: Partial<FinishedRunFacts> = {}): Map<string, CheckResult> => {
     const all = {
       nowMs: 200_000,
@@ -88,7 +91,7 @@ export function checkerFixture(change: Partial<CheckerConfig> = {}) {
     const result = finish(facts).get(id);
     return `${result?.verdict}: ${result?.detail}`;
   };
-  return { checker, operation, put, get, remove, map, finish, verdict };
+  return { checker, operation, put, get, remove, map, install, finish, verdict };
 }
 
 export const ABC = ['a', 'b', 'c'];
