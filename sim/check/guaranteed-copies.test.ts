@@ -76,6 +76,16 @@ describe('I1 after a change of the number of copies', () => {
     expect(verdictOnLoss(staged)).toBe('held');
   });
 
+  it('takes no repair for a write by an old map', () => {
+    const staged = afterMoreCopies();
+    const copied = { kind: 'copied', transferId: 1, cause: 'repair', partition: 1, id: 'k', from: 'b' } as const;
+    renewLease(staged, 7_000);
+    staged.checker.diskDestroyed('a', 8_000);
+    staged.checker.onEvent('a', { ...copied, sizeBytes: 1 }, 9_000);
+    staged.checker.onEvent('a', { ...written, writerEpoch: 0 }, 9_001);
+    expect(verdictOnLoss(staged)).toBe('violated');
+  });
+
   it('still excuses a loss from before the rise', () => {
     const staged = afterMoreCopies();
     staged.checker.diskDestroyed('a', 2_000);

@@ -1,6 +1,9 @@
 import { type ClusterMap, quorumOf } from '../algorithms/cluster-map.ts';
 import { changedPartitions } from '../algorithms/map-changes.ts';
 import type { NodeId } from '../host.ts';
+import type { StoreEvent } from '../store/events.ts';
+
+type BlockAccepted = Extract<StoreEvent, { kind: 'block-accepted' }>;
 
 /** A partition whose quorum has risen. */
 interface Rise {
@@ -24,6 +27,8 @@ export class GuaranteedCopies {
   readonly #rises = new Map<number, Rise>();
   /** The partitions that guarantee fewer copies than their quorum. */
   readonly #behind = new Set<number>();
+  /** The blocks that a transfer is about to store, each as node and id. */
+  readonly #arriving = new Set<string>();
   #map: ClusterMap | undefined;
   #interruptedMs = Number.NEGATIVE_INFINITY;
 
@@ -55,10 +60,15 @@ export class GuaranteedCopies {
     }
   }
 
-  /** A gateway with an old map still writes with the old quorum. */
-  onWritten(partition: number, writerEpoch: number, nowMs: number): void {
+  onCopied(node: NodeId, id: string): void {
+    if (this.#map?.quorums !== undefined) this.#arriving.add(`${node} ${id}`);
+  }
+
+  /** A gateway with an old map still writes with the old quorum. The epoch of a transfer's copy says nothing. */
+  onStored(node: NodeId, { partition, id, writerEpoch }: BlockAccepted, nowMs: number): void {
+    const isCopy = this.#arriving.size > 0 && this.#arriving.delete(`${node} ${id}`);
     const rise = this.#rises.get(partition);
-    if (rise === undefined || writerEpoch >= rise.epoch) return;
+    if (isCopy || rise === undefined || writerEpoch >= rise.epoch) return;
     rise.lastMs = nowMs;
     this.#copies[partition] = rise.from;
     this.#behind.add(partition);
