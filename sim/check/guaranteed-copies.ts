@@ -79,7 +79,7 @@ export class GuaranteedCopies {
     this.#interruptedMs = nowMs;
   }
 
-  /** The partitions whose blocks are now all on as many replicas as their quorum. Ask only while metadata has a leader. */
+  /** The partitions whose blocks are now all on a quorum of replicas. Ask only while metadata has a leader. */
   caughtUp(isComplete: (partition: number, node: NodeId) => boolean, nowMs: number): number[] {
     if (this.#behind.size === 0) return [];
     const settledMs = nowMs - this.#lagMs();

@@ -14,8 +14,8 @@ const TRIES = 8;
 const FAULTY_MS = 6_000;
 
 /**
- * Adds one to three changes of the number of copies to a trial, as far as its other faults allow. It has a random stream
- * of its own, so these faults stay as they are.
+ * Adds one to three changes of the number of copies to a trial, as far as its other faults allow. It has a random
+ * stream of its own, so these faults stay as they are.
  */
 export function withCopyChanges(input: ScenarioInput, seed: number, mode: Mode): ScenarioInput {
   const random = new RandomChoices(seed, 'copy-changes');

@@ -22,12 +22,12 @@ export const COPIES_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'sim/store/metadata/state/apply-copies.ts',
-        find: 'quorums: { ordered: writeQuorum, former }',
-        replace: 'quorums: { ordered: writeQuorum, former: writeQuorum }',
+        find: 'if (partition.replicas.length !== state.replication) return;\n  state.onWidthReached(partition);',
+        replace: 'if (partition.replicas.length === state.replication) state.onWidthReached(partition);',
       },
     ],
     expects: ['I7-copies'],
-    because: 'a partition with two of three owners then needs both for a write',
+    because: 'a partition with one owner then takes no writes, and one with two needs both',
     focus: 'more-copies',
   },
 ];

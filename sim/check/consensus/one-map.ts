@@ -83,8 +83,8 @@ export class MapDigestsByEpoch {
 
   #toggle(number: number, entry: PartitionEntry | undefined): void {
     if (entry === undefined) return;
-    const { replicas, joining, joiningPosition, readers = [] } = entry;
-    const text = `${number}:${replicas.join()}+${joining.join()}@${joiningPosition}+${readers.join()}`;
+    const { replicas, joining, joiningPosition, readers = [], formerQuorum } = entry;
+    const text = `${number}:${replicas.join()}+${joining.join()}@${joiningPosition}+${readers.join()}/${formerQuorum}`;
     this.#hashes = this.#hashes.map((hash, seed) => hash ^ murmur3(text, seed));
   }
 }

@@ -17,7 +17,7 @@ describe('I7-copies', () => {
 
   it.each([
     [1, 'held: 1 trims and rises of a quorum'],
-    [2, 'violated: 3 s: the quorum of partition 0 rose from 1 to 2 with 2 of 3 owners'],
+    [2, 'violated: 2 s: the quorum of partition 0 rose from 1 to 2 with 1 of 3 owners'],
   ])('judges one copy that becomes three, with a quorum of %i on the way', (former, expected) => {
     const check = new CopyChangeCheck(1);
     check.onMap(mapOf(1, [['a']]), 0);
