@@ -1,4 +1,9 @@
-import { type ParsedScenarioFault, type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/schema/scenario-schema.ts';
+import {
+  type ParsedScenarioFault,
+  type Scenario,
+  type ScenarioInput,
+  scenarioSchema,
+} from '../experiment/schema/scenario-schema.ts';
 import { hasTag } from '../record/schema.ts';
 import { RandomChoices } from '../simulator/kernel/random-choices.ts';
 import { drawFaults } from './draw-faults.ts';
@@ -14,27 +19,36 @@ const TRIES = 8;
 const FAULTY_MS = 6_000;
 
 /**
- * Adds one to three changes of the number of copies to a trial, as far as its other faults allow. It has a random
- * stream of its own, so these faults stay as they are.
+ * Adds one to three changes of the number of copies to the faults of a trial, as far as these allow. It has a random
+ * stream of its own, so the other faults stay as they are.
  */
-export function withCopyChanges(input: ScenarioInput, seed: number, mode: Mode): ScenarioInput {
+export function withCopyChanges(
+  others: readonly ParsedScenarioFault[],
+  input: ScenarioInput,
+  seed: number,
+  mode: Mode,
+): ParsedScenarioFault[] {
   const random = new RandomChoices(seed, 'copy-changes');
-  const { cluster, duration, faults: others } = scenarioSchema.parse(input);
+  const { cluster, duration } = scenarioSchema.parse(input);
   // A trial of safety may lose any number of disks, but no more to silent damage than the store must survive.
   const limited = mode === 'all' ? others : others.filter(damagesSilently);
   const times = Array.from({ length: random.pick([1, 1, 2, 2, 3]) }, () => random.integer(0, 0.75 * duration));
   const counts = Array.from({ length: Math.min(MAX_COPIES, cluster.data.count) }, (_, i) => i + 1);
   const changes: ParsedScenarioFault[] = [];
+  const isTolerated = (change: ParsedScenarioFault) =>
+    withinTolerance({ ...input, faults: inOrder([...limited, ...changes, change]) });
   for (const at of times.sort((a, b) => a - b)) {
     const current = changes.at(-1)?.['copies'] ?? cluster.replication;
-    const candidates = Array.from({ length: TRIES }, () => {
-      const [copies = 1] = random.sample(counts.filter((count) => count !== current), 1);
-      return { kind: 'set-replication', copies, ...(random.flipCoin() && { writeQuorum: random.integer(1, copies) }), at };
-    });
-    const change = candidates.find((each) => withinTolerance({ ...input, faults: inOrder([...limited, ...changes, each]) }));
+    const choices = counts.filter((count) => count !== current);
+    const change = Array.from({ length: TRIES }, () => drawChange(random, choices, at)).find(isTolerated);
     if (change !== undefined) changes.push(change);
   }
-  return { ...input, faults: inOrder([...(input.faults ?? []), ...changes]) };
+  return inOrder([...others, ...changes]);
+}
+
+function drawChange(random: RandomChoices, choices: readonly number[], at: number): ParsedScenarioFault {
+  const [copies = 1] = random.sample(choices, 1);
+  return { kind: 'set-replication', copies, ...(random.flipCoin() && { writeQuorum: random.integer(1, copies) }), at };
 }
 
 /** A single copy of keys that are seldom written, and time for faults after a change of copies. */
@@ -78,6 +92,6 @@ function damagesSilently({ kind, duration }: ParsedScenarioFault): boolean {
   return hasTag(kind, 'corrupts') || kind === 'lying-sync' || (kind === 'bad-sectors' && duration === undefined);
 }
 
-function inOrder<Fault extends Readonly<Record<string, unknown>>>(faults: Fault[]): Fault[] {
+function inOrder(faults: ParsedScenarioFault[]): ParsedScenarioFault[] {
   return faults.sort((a, b) => Number(a['at']) - Number(b['at']));
 }

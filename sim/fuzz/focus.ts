@@ -394,7 +394,10 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
       return { ...filled, checks: { rest: 7_000 } };
     },
   },
-  copies: { about: 'the number of copies goes up or down, up to three times, under all kinds of faults', changesCopies: true },
+  copies: {
+    about: 'the number of copies goes up or down, up to three times, under all kinds of faults',
+    changesCopies: true,
+  },
   'more-copies': {
     about: 'one copy becomes three, and then come faults that only the higher quorum survives',
     faults: [],

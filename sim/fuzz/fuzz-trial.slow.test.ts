@@ -39,7 +39,8 @@ describe('drawn trials', () => {
   });
 
   it('end every fault that a quorum could not survive', () => {
-    const lasting = new Set(['crash', 'drain', 'leave', 'add-nodes', 'set-weight', 'set-replication', 'transfer-leader']);
+    const lasting = new Set(['crash', 'drain', 'leave', 'add-nodes', 'set-weight', 'transfer-leader']);
+    lasting.add('set-replication');
     for (const rot of ['bit-rot', 'bad-sectors', 'misdirected-write', 'roll-back-disk', 'read-errors'])
       lasting.add(rot);
     for (const { mode, input, seed } of trials) {

@@ -73,11 +73,12 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
       ? [withHotspotSettings, withReadCache, withNewDataPolicy].reduce((input, change) => change(input, seed), shaped)
       : shaped;
   const { cluster, duration: durationMs } = scenarioSchema.parse(bare);
-  const faults = drawFaults(seed, cluster, durationMs, mode, sources);
-  const input = { ...bare, faults: script?.(faults, seed, cluster) ?? faults };
+  const unscripted = drawFaults(seed, cluster, durationMs, mode, sources);
+  const others = script?.(unscripted, seed, cluster) ?? unscripted;
   const hasChanges =
     focus === undefined ? new RandomChoices(seed, 'has-copy-changes').flipCoin(COPY_CHANGE_SHARE) : changesCopies;
-  return { seed, mode, input: hasChanges ? withCopyChanges(input, seed, mode) : input };
+  const faults = hasChanges ? withCopyChanges(others, bare, seed, mode) : others;
+  return { seed, mode, input: { ...bare, faults } };
 }
 
 /**

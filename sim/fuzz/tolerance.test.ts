@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { ParsedScenarioFault } from '../experiment/schema/scenario-schema.ts';
 import { CHANGE_OF_COPIES_MS, withinTolerance } from './tolerance.ts';
 
-const order = (at: number, copies: number, writeQuorum?: number) => ({ kind: 'set-replication', at, copies, writeQuorum });
+const order = (at: number, copies: number, writeQuorum?: number) => ({
+  kind: 'set-replication',
+  at,
+  copies,
+  writeQuorum,
+});
 const wipe = (at: number) => ({ kind: 'wipe-disk', target: 'data-1', at, duration: 100 });
 const drain = (at: number) => ({ kind: 'drain', target: 'data-1', at });
 const pause = { kind: 'pause-moves', at: 1, duration: 100 };

@@ -5,7 +5,10 @@ import { Check } from '../check.ts';
 import type { EndOfRunReachability } from '../reachability.ts';
 import type { ConvergenceDeadline } from './deadline.ts';
 
-type Redundancy = Pick<ActualReplicaState, 'replication' | 'underReplicated' | 'offWidth' | 'lost' | 'degradedPartitions'>;
+type Redundancy = Pick<
+  ActualReplicaState,
+  'replication' | 'underReplicated' | 'offWidth' | 'lost' | 'degradedPartitions'
+>;
 
 /** Checks invariant I8: after the faults, the store restores full redundancy and ends a change of N in time. */
 export class ConvergenceCheck extends Check {
@@ -91,9 +94,10 @@ export class ConvergenceCheck extends Check {
     } else if (nowMs < dueMs) {
       this.#notJudged = `the run ended ${afterCalm(nowMs - lastMs)}; it has ${allowed}`;
     } else if (isRepaired) {
+      const { offWidth } = this.#truth;
       const found = this.#resized
         ? `all partitions had ${n} owners only ${afterCalm(this.#resizedSinceMs - lastMs)}`
-        : `${this.#truth.offWidth} partitions do not have the ${n} owners that were ordered ${afterCalm(nowMs - lastMs)}`;
+        : `${offWidth} partitions do not have the ${n} owners that were ordered ${afterCalm(nowMs - lastMs)}`;
       this.tally.fail(`${found}; ${allowed} are accepted (convergeWithin)`, { timeMs: dueMs, event: 'epoch' });
     } else if (this.#whole) {
       this.tally.fail(

@@ -17,7 +17,7 @@ describe('I7-copies', () => {
 
   it.each([
     [1, 'held: 1 trims and rises of a quorum'],
-    [2, 'violated: 2 s: the quorum of partition 0 rose from 1 to 2 with 1 of 3 owners'],
+    [2, 'violated: 2 s: partition 0 raised its quorum from 1 to 2 with 1 of 3 owners'],
   ])('judges one copy that becomes three, with a quorum of %i on the way', (former, expected) => {
     const check = new CopyChangeCheck(1);
     check.onMap(mapOf(1, [['a']]), 0);
@@ -42,7 +42,7 @@ describe('I7-copies', () => {
 
   it('catches a trim that keeps an incomplete replica', () => {
     expect(trim(lacks('b', 5_000))).toBe(
-      'violated: 10 s: partition 0 gave up owners and kept b, which has lacked blocks since 5 s',
+      'violated: 10 s: partition 0 gave up owners and kept b, which lacks blocks since 5 s',
     );
     expect(trim(lacks('c', 5_000))).toMatch(/^held/);
     const repaired = (check: CopyChangeCheck) => {
@@ -54,15 +54,16 @@ describe('I7-copies', () => {
 
   it('catches a trim that keeps a node that is not up, or too few', () => {
     const nodes = trimmed.nodes.map((node) => (node.id === 'b' ? { ...node, liveness: 'suspect' as const } : node));
-    for (const after of [{ ...trimmed, nodes }, { ...trimmed, partitions: [{ replicas: ['a'], joining: [] }] }])
-      expect(trim(() => {}, [], after)).toBe('violated: 10 s: partition 0 gave up owners and kept 1 that are up; N is 2');
+    const single = { ...trimmed, partitions: [{ replicas: ['a'], joining: [] }] };
+    for (const after of [{ ...trimmed, nodes }, single])
+      expect(trim(() => {}, [], after)).toMatch(/^violated: 10 s: .* kept 1 that are up; N is 2$/);
   });
 
   it('excuses only a report that may have come while the trim was in the log', () => {
-    const slow = (target: string, endMs: number) => [{ ...crash, kind: 'slow-disk', targets: [target], startMs: 0, endMs }];
+    const down = (target: string, endMs: number) => [{ ...crash, targets: [target], startMs: 0, endMs }];
     expect(trim(lacks('b', 9_500))).toMatch(/^held/);
-    expect(trim(lacks('b', 5_000), slow('m', 9_000))).toMatch(/^held/);
-    expect(trim(lacks('b', 5_000), slow('m', 4_000))).toMatch(/^violated/);
-    expect(trim(lacks('b', 5_000), slow('b', 9_000))).toMatch(/^violated/);
+    expect(trim(lacks('b', 5_000), down('m', 9_000))).toMatch(/^held/);
+    expect(trim(lacks('b', 5_000), down('m', 4_000))).toMatch(/^violated/);
+    expect(trim(lacks('b', 5_000), down('b', 9_000))).toMatch(/^violated/);
   });
 });

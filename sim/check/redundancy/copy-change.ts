@@ -67,13 +67,13 @@ export class CopyChangeCheck extends Check {
       if (isExcused) continue;
       this.tally.failAt(
         witnessOf(partition, trimmedMs),
-        (at) => `partition ${partition} gave up owners and kept ${node}, which has lacked blocks since ${at(reportedMs)}`,
+        (at) => `partition ${partition} gave up owners and kept ${node}, which lacks blocks since ${at(reportedMs)}`,
       );
     }
   }
 
   protected details(): [string, string] {
-    return [`${this.tally.evaluated} trims and rises of a quorum`, 'no partition gave up an owner or raised its quorum'];
+    return [`${this.tally.evaluated} trims and rises of a quorum`, 'no partition was trimmed or raised its quorum'];
   }
 
   #judgeQuorum(partition: number, former: number, map: ClusterMap, entry: PartitionEntry, nowMs: number): void {
@@ -83,7 +83,7 @@ export class CopyChangeCheck extends Check {
     if (owners === map.replication) return this.tally.pass();
     this.tally.failAt(
       witnessOf(partition, nowMs),
-      `the quorum of partition ${partition} rose from ${former} to ${quorum} with ${owners} of ${map.replication} owners`,
+      `partition ${partition} raised its quorum from ${former} to ${quorum} with ${owners} of ${map.replication} owners`,
     );
   }
 

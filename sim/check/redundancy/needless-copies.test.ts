@@ -89,8 +89,9 @@ describe('I9 needless copies', () => {
     const check = new MinimalMovementCheck(inventory());
     check.onMap(mapOf(1, [['a', 'b']], 2), () => ['a', 'b']);
     check.onMap(orderedMapOf(2, [[kept]], 1, { former: 1, ordered: 1 }), () => ['a']);
+    const copied = { kind: 'copied', id: 'b', cause: 'load', partition: 0, from: kept } as const;
     for (const transferId of [1, 2]) {
-      check.onCopied({ kind: 'copied', id: 'b', transferId, cause: 'load', partition: 0, from: kept, sizeBytes: 1_000 });
+      check.onCopied({ ...copied, transferId, sizeBytes: 1_000 });
       check.onEnded({ kind: 'move-ended', transferId, outcome: 'done', bytes: 1_000, blocks: 1, why: '' });
     }
     check.close(1_000, [join]);
