@@ -83,16 +83,16 @@ export class MapDigestsByEpoch {
 
   #toggle(number: number, entry: PartitionEntry | undefined): void {
     if (entry === undefined) return;
-    const { replicas, joining, joiningPosition, readers = [] } = entry;
-    const text = `${number}:${replicas.join()}+${joining.join()}@${joiningPosition}+${readers.join()}`;
+    const { replicas, joining, joiningPosition, readers = [], formerQuorum } = entry;
+    const text = `${number}:${replicas.join()}+${joining.join()}@${joiningPosition}+${readers.join()}/${formerQuorum}`;
     this.#hashes = this.#hashes.map((hash, seed) => hash ^ murmur3(text, seed));
   }
 }
 
 /** Serialises a map's nodes with a fixed field order, since maps restored from a snapshot order fields differently. */
-function textOfNodes({ replication, nodes }: ClusterMap): string {
+function textOfNodes({ replication, quorums, nodes }: ClusterMap): string {
   const places = nodes.map(({ id, zone, rack, host, weight, liveness, membership, gray, fullness }) =>
     [id, zone, rack, host, weight, liveness, membership, gray, fullness].join(),
   );
-  return `${replication};${places.join(' ')}`;
+  return `${replication},${quorums?.ordered},${quorums?.former};${places.join(' ')}`;
 }
