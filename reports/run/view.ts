@@ -48,6 +48,8 @@ function readRun(record: PartialRecord) {
     disks: listDisks(record),
     fill: fillOf(record, moves),
     moves,
+    /** The copies at the end, if the run has changed their number. */
+    copies: record.copies,
     service,
     model: longRun && modelOf(longRun),
     /** The load of each device. An older long run has only that of its window. */

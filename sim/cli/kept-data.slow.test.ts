@@ -3,6 +3,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { adviceIn } from '../../reports/answer/advice.ts';
 import { describeOmission } from '../../reports/answer/messages/omissions.ts';
+import { safetyOf } from '../../reports/compare/statistics/outlay.ts';
+import { overheadOf } from '../../reports/compare/statistics/space.ts';
+import { viewOf } from '../../reports/run/view.ts';
+import { itemAt } from '../base/collections.ts';
 import type { RunRecord } from '../record/schema.ts';
 import { evenkeel } from '../testdata/command-line.ts';
 import { folderForTest } from '../testdata/folders.ts';
@@ -18,9 +22,11 @@ async function play(scenario: object, ...options: string[]) {
   const { code, stdout, stderr } = await evenkeel('compare', file, ...words);
   expect(stdout, stderr).not.toBe('');
   const { headline, answer, scorecard, folder, comparison } = JSON.parse(stdout);
-  const record: RunRecord = JSON.parse(readFileSync(join(folder, comparison.trials[0].file), 'utf8'));
+  const read = ({ file }: { file: string }): RunRecord => JSON.parse(readFileSync(join(folder, file), 'utf8'));
+  const records: RunRecord[] = comparison.trials.map(read);
+  const record = itemAt(records, 0);
   const failsData = /name="data"[^>]*>\s*<failure/.test(readFileSync(junit, 'utf8'));
-  return { code, headline, answer, scorecard, record, failsData, repair: record.figures['timeToFullRedundancyMs'] };
+  return { code, headline, answer, scorecard, record, records, failsData, repair: record.figures['timeToFullRedundancyMs'] };
 }
 
 const ENGINES = {
@@ -92,6 +98,48 @@ describe.each(Object.entries(ENGINES))('in the %s engine', (_, { unit, unitMs, s
   it.each(['crash', 'drain'])('exits with 1 if the data of a %s does not fit', async (kind) => {
     const { code, headline, failsData } = await play(on({ count: 4 }, [lose('data-3', kind)]));
     expect([code, headline, failsData]).toEqual([1, 'The data does not fit', true]);
+  });
+
+  const order = (copies: number, more = {}) => ({ kind: 'set-replication', copies, at: `1${unit}`, ...more });
+  const FROM_TWO = { replication: 2, ...('stored' in cluster && { stored: '210GB' }) };
+
+  it('makes a third copy by moving the data once, and names the event', async () => {
+    const { code, answer, record } = await play(on({ count: 6 }, [order(3)], { ...FROM_TWO, code: 2 }));
+    expect([code, record.crowding, record.workLeft]).toEqual([0, undefined, undefined]);
+    expect(record.scenario).toMatchObject({ replication: 2, code: '2' });
+    expect(record.copies).toEqual({ ordered: 3, fewest: 3, mean: 3, writeQuorum: 2 });
+    expect(record.figures['storageOverhead']?.value).toBe(3);
+    expect(record.figures['bytesMovedOverLeast']?.value).toBeCloseTo(1, 1);
+    expect(viewOf(record).events.map(({ what }) => what)).toEqual(['change to 3 copies']);
+    expect(JSON.stringify(answer)).not.toContain('no-spare-copy');
+  });
+
+  it('exits with 1 if a third copy lacks room or a host', async () => {
+    const tight = await play(on({ count: 3 }, [order(3)], FROM_TWO));
+    expect([tight.code, tight.headline, tight.failsData]).toEqual([1, 'The data does not fit', true]);
+    expect(tight.record.copies).toMatchObject({ ordered: 3, fewest: 2 });
+    const { code, headline } = await play(on({ hosts: 2, disksPerHost: 3 }, [order(3)], FROM_TWO));
+    expect([code, headline]).toEqual([1, 'Too few hosts remain to keep the copies apart']);
+  });
+
+  it('says that one crash stops writes to two copies, unless the quorum is lower', async () => {
+    const answerTo = async (fault: object) => JSON.stringify((await play(on({ count: 6 }, [fault]))).answer);
+    expect(await answerTo(order(2))).toMatch(/one crash now stops writes/i);
+    expect(await answerTo(order(2, { writeQuorum: 1 }))).not.toMatch(/one crash/i);
+  });
+
+  it('counts the space and safety of the copies at the end', async () => {
+    const variants = { stay: {}, third: { faults: [order(3)] } };
+    const { records } = await play({ ...on({ count: 6 }, [], FROM_TWO), variants });
+    expect(records.map(overheadOf)).toEqual([2, 3]);
+    expect(records.map((record) => safetyOf(record).disks)).toEqual([1, 2]);
+  });
+
+  it('reports an order that metadata refuses, and no broken check', async () => {
+    const faults = [lose('data-4', 'drain'), order(4, { at: `9${unit}` })];
+    const { code, record } = await play(on({ count: 4, disk: { kind: 'ssd', capacity: '1TB' } }, faults));
+    expect([code, record.workLeft?.cause, record.copies]).toEqual([0, 'refused', undefined]);
+    expect(viewOf(record).events.at(-1)?.what).toBe('refused change to 4 copies');
   });
 
   it('exits with 1 if data is lost, unless an objective or `expect` allows that', async () => {

@@ -23,6 +23,8 @@ export type StoreFacts = {
     weightShare: number;
     replicaShare: number;
   };
+  /** After a change of copies, a write needs every one of them. */
+  'no-spare-copy': Under & { copies: number };
   'all-left-out': Lifted & { fromMs: number };
   'errors-ignored': AtNodes & { errors: number };
   'tried-anyway': Under & { reads: number };

@@ -72,6 +72,8 @@ export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
     `it is a share of the disks, so your options also change the data, from ${formatBytes(writtenBytes)} to ` +
     `${formatBytes(bytes)}; for equal data, use ${adviseSet(`cluster.stored=${formatSizeSetting(writtenBytes)}`)}`,
   'unused-standby': ({ fault }) => `standby nodes are never started; add ${fault} to \`faults\`, or leave them out`,
+  'unchanged-copies': ({ copies }) =>
+    `it is ${copies} from the start, so set-replication changes nothing; set it to the number that you have today`,
   'many-requests': ({ requests, shorterMs, canRunLong, isScripted }) =>
     `a trial plays about ${formatNumber(requests / 1e6)} million requests, which takes long to compute; ` +
     (isScripted

@@ -66,6 +66,15 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
       : `To let weight decide, give all nodes the same ${level} ` +
         `(cluster.${level === 'zone' ? 'zones' : 'racksPerZone'})`,
   ],
+  'no-spare-copy': ({ copies, ...under }) => [
+    withVariantsAndSeed(
+      { ...under, seed: null },
+      copies === 1
+        ? 'one crash now stops reads and writes of that node’s data, and one lost disk loses data'
+        : `one crash now stops writes to that node’s partitions, since a write needs all ${copies} copies`,
+    ),
+    ...(copies === 1 ? [] : ['A lower `writeQuorum` in set-replication avoids that, but leaves new data fewer copies']),
+  ],
   'all-left-out': ({ fromMs, ...proof }) =>
     withProof(`passive health left out every replica, first at ${formatMs(fromMs)}`, proof),
   'errors-ignored': ({ errors, nodes, moreNodes, ...under }) => [

@@ -8,6 +8,7 @@ const NAMES: Readonly<Record<string, string>> = {
   drain: 'moves off drained disks',
   load: 'moves to even out data',
   heat: 'moves off hot disks',
+  'new-copy': 'new copies',
 };
 const CAUSES = Object.keys(NAMES);
 

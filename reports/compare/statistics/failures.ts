@@ -1,7 +1,8 @@
 import {
   type CheckResult,
   hasNothingToJudge,
-  isRefusedDeparture,
+  hasTag,
+  isRefusedChange,
   isUnexpectedViolation,
   judgedValue,
   judgeRun,
@@ -60,16 +61,16 @@ export function isPassed(slo: SloOutcome): boolean {
 
 /** Whether the metadata service permanently refused a drain that the scenario ordered. */
 export function hasRefusedDrain({ faults }: RunRecord): boolean {
-  return faults.some((fault) => fault.effects === 0 && isRefusedDeparture(fault));
+  return faults.some((fault) => fault.effects === 0 && isRefusedChange(fault) && hasTag(fault.kind, 'departs'));
 }
 
 /**
- * A run's check results, with `faults-fired` not judged if only refused drains violated it. A gate must fail on such a
- * drain, but an answer reports the refusal as a finding, not as a bug in the store.
+ * A run's check results, with `faults-fired` not judged if only refused changes violated it. A gate must fail on such a
+ * change, but an answer reports the refusal as a finding, not as a bug in the store.
  */
 export function checkResultsToReport(record: RunRecord): readonly CheckResult[] {
   const idle = record.faults.filter(({ effects }) => effects === 0);
-  if (idle.length === 0 || !idle.every(isRefusedDeparture)) return record.checks;
+  if (idle.length === 0 || !idle.every(isRefusedChange)) return record.checks;
   return record.checks.map((check) =>
     check.id === 'faults-fired' && isUnexpectedViolation(check) ? { ...check, verdict: 'not-judged' } : check,
   );

@@ -1,4 +1,5 @@
 import { FIGURES, type RunRecord, readBuiltInFigure } from '../../../sim/record/schema.ts';
+import { viewOf } from '../../run/view.ts';
 import type { Trials } from './trials.ts';
 
 export const STORAGE_OVERHEAD_FIGURE_NAME = 'storageOverhead';
@@ -14,7 +15,8 @@ export function storageOverheadSamples(trials: Trials) {
   };
 }
 
-/** A run's storage overhead. Only erasure-coded scenarios record it; otherwise it is the replication factor. */
+/** A run's storage overhead. Only erasure-coded scenarios record it; otherwise it is the copies at the end. */
 export function overheadOf(record: RunRecord): number {
-  return readBuiltInFigure(record, STORAGE_OVERHEAD_FIGURE_NAME)?.value ?? record.scenario.replication;
+  const copies = viewOf(record).copies?.mean ?? record.scenario.replication;
+  return readBuiltInFigure(record, STORAGE_OVERHEAD_FIGURE_NAME)?.value ?? copies;
 }

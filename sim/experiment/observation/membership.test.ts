@@ -61,6 +61,29 @@ describe('the minimum that a membership change must move', () => {
   });
 });
 
+describe('the minimum under a change of the number of copies', () => {
+  const withCopies = (map: ClusterMap, replication: number) => ({ ...map, epoch: map.epoch + 10, replication });
+  const twoCopies = {
+    ...withCopies(three, 2),
+    partitions: three.partitions.map(({ replicas }) => ({ replicas: [...replicas, 'other'], joining: [] })),
+  };
+
+  it('is the data once for each added copy, and the data of a node that leaves', () => {
+    expect(followed(three, withCopies(three, 3)).least()).toBe(240);
+    expect(followed(three, aLeaves, aLeft, withCopies(aLeft, 2)).least()).toBe(160);
+  });
+
+  it('counts the share of a new node among the added copies', () => {
+    const joining = mapOf(2, { a: 'active', b: 'active', c: 'active', d: 'joining' }, ['a', 'b', 'c']);
+    expect(followed(three, joining, withCopies(joining, 2)).least()).toBe(120);
+  });
+
+  it('is nothing for fewer copies, even if a node leaves', () => {
+    expect(followed(twoCopies, three).least()).toBe(null);
+    expect(followed(twoCopies, aLeaves, aLeft).least()).toBe(null);
+  });
+});
+
 it.each([
   [4, false],
   [3, true],

@@ -121,6 +121,29 @@ describe('a variant that is nested like the scenario', () => {
   });
 });
 
+describe('a change of the number of copies', () => {
+  const order = (copies: number, more = {}) => [{ kind: 'set-replication', copies, at: '1s', ...more }];
+
+  it.each([
+    [{ cluster: { code: '4+2' }, faults: order(3) }, /faults\.0\.kind: .*erasure code, 4\+2.*--code 4\+2,3/],
+    [{ faults: order(2, { writeQuorum: 3 }) }, /faults\.0\.writeQuorum: found 3; accepted: at most its copies, 2/],
+    [{ cluster: { data: { count: 3 } }, faults: order(4) }, /faults\.0\.copies: found 4; accepted: at most 3/],
+  ])('is refused in %j', async (scenario, message) => {
+    await expect(warningsOf(scenario)).rejects.toThrow(message);
+  });
+
+  it('may count on nodes that are added', async () => {
+    const faults = [{ kind: 'add-nodes', count: 1, at: 0 }, ...order(4)];
+    expect(await warningsOf({ cluster: { data: { count: 3 } }, faults })).not.toContain('unchanged-copies');
+  });
+
+  it('is pointed out if it changes nothing in any variant', async () => {
+    expect(await warningsOf({ faults: order(3) })).toContain('unchanged-copies');
+    const variants = { three: {}, two: { cluster: { replication: 2 } } };
+    expect(await warningsOf({ faults: order(3), variants })).not.toContain('unchanged-copies');
+  });
+});
+
 describe('a percentage of failed requests', () => {
   it.each([
     [{ failed: '10%' }, { availability: { min: 0.9 } }],

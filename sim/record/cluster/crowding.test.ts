@@ -38,6 +38,25 @@ it.each([
   expect([found?.isForced, found?.unrepaired]).toEqual([isForced, 1]);
 });
 
+/** One partition whose copies go from the first disks to the second, on hosts of two disks in this many zones. */
+function crowdingOfCopies(zones: number, first: number[], last: number[]) {
+  const mapOf = (disks: number[]): ClusterMap => ({
+    ...stripeOn(...disks),
+    nodes: APART.nodes.map((node, i) => ({ ...node, zone: `z${Math.floor(i / 2) % zones}` })),
+    replication: disks.length,
+    dataShards: undefined,
+  });
+  return findDomainCrowding(mapOf(first), mapOf(last)).map(({ level }) => level);
+}
+
+it('lets an added copy share a zone only if the zones are too few', () => {
+  expect(crowdingOfCopies(1, [0, 2], [0, 2, 4])).toEqual([]);
+  expect(crowdingOfCopies(2, [0, 2], [0, 2, 4])).toEqual([]);
+  expect(crowdingOfCopies(2, [0, 2], [0, 4, 8])).toEqual(['zone', 'rack']);
+  expect(crowdingOfCopies(3, [0, 2], [0, 2, 6])).toEqual(['zone', 'rack']);
+  expect(crowdingOfCopies(1, [0, 2], [0, 2, 3])).toEqual(['host']);
+});
+
 it('finds nothing if a shard only changes its disk', () => {
   expect(findDomainCrowding(APART, stripeOn(1, 2, 4, 6, 8, 10))).toEqual([]);
 });

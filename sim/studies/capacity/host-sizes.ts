@@ -1,3 +1,4 @@
+import { mostCopiesOf } from '../../experiment/schema/ordered-copies.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { propertiesOf } from '../../base/collections.ts';
 import { targetsIn } from '../../experiment/cluster/fault-targets.ts';
@@ -53,5 +54,5 @@ function fewestHosts({ scenario: { cluster, faults }, raw }: Resizable, counted:
     .flatMap((name) => [hostNumberOf(name, counted), hosts - Math.floor((lastDisk - numberOf(name)) / disksPerHost)])
     .filter((number) => number <= hosts);
   const racks = cluster.zones.length * cluster.racksPerZone;
-  return Math.max(cluster.replication, racks, others.hosts + Math.max(1, ...named));
+  return Math.max(mostCopiesOf({ cluster, faults }), racks, others.hosts + Math.max(1, ...named));
 }

@@ -1,3 +1,4 @@
+import { mostCopiesOf } from '../../experiment/schema/ordered-copies.ts';
 import { formatList } from '../../../reports/answer/format.ts';
 import { propertiesOf, sumOf } from '../../base/collections.ts';
 import { mergeMachineSpec } from '../../experiment/cluster/machines.ts';
@@ -53,7 +54,7 @@ export function largerSizesOf(variant: Resizable, course?: Course): ClusterSize[
 function hostsThatEven({ scenario, raw }: Resizable, course: Course, leastDisks: number): AddedHosts {
   const { cluster } = scenario;
   const hosts = hostsAtEnd(cluster, course, isWrittenAsHosts(raw));
-  const domainOf = bindingDomainOf(hosts, cluster.replication);
+  const domainOf = bindingDomainOf(hosts, mostCopiesOf(scenario));
   const domains = Array.from(Map.groupBy(hosts, domainOf).values(), (own) => ({
     hosts: own,
     bytes: sumOf(own, ({ bytes }) => bytes),

@@ -41,10 +41,10 @@ export function findModelDetails(run: Facts, seeds: number): Finding[] {
 function describeLowestRedundancy(model: Model, { scenario }: RunRecord): string[] {
   const { outages, assumed, closestCall = outages?.closestCall } = model;
   if (closestCall === undefined) return [];
-  const { atMs, forMs, shardsLeft, partitions, down } = closestCall;
+  const { atMs, forMs, shardsLeft, partitions, down, copies } = closestCall;
   const [k = 1, m] = assumed.code.split('+').map(Number);
   const left =
-    m === undefined ? `${shardsLeft} of ${k} copies` : `${shardsLeft} of ${k + m} shards (a read needs ${k})`;
+    m === undefined ? `${shardsLeft} of ${copies ?? k} copies` : `${shardsLeft} of ${k + m} shards (a read needs ${k})`;
   const when = formatRunMoment({ atMs });
   const some = `${formatNumber(partitions, 6)} of ${countWithNoun(scenario.partitions, 'partition')}`;
   const cause = down && `, with ${shorten(down, 120)} away`;

@@ -85,6 +85,7 @@ function describeRecovery(record: RunRecord, events: EventTable | null, means: R
   if (repair) return `redundancy is back after ${repair}`;
   if (restless) return 'the rebalancer never rests';
   if (balance) return `the moves take ${balance}`;
+  if (run.copies) return 'the change of copies moves no data';
   // Without an event, the user did not ask about repairs.
   if (run.events.length === 0 && addedBytes > 0) return `the data on the disks grows by ${formatBytes(addedBytes)}`;
   return 'nothing needs repair';

@@ -9,7 +9,7 @@ import type {
   RebalancePartition,
   RebalanceView,
 } from '../../../algorithms/rebalancers/rebalancer.ts';
-import { MOVE_CAUSES } from '../../../record/schema.ts';
+import { REBALANCER_CAUSES } from '../../../record/schema.ts';
 import { families } from '../../schema/scenario-schema.ts';
 
 /**
@@ -98,7 +98,7 @@ const move = z.strictObject({
   partition: whole,
   from: text,
   to: text,
-  cause: z.enum(MOVE_CAUSES),
+  cause: z.enum(REBALANCER_CAUSES),
   notBeforeMs: optional(number),
   asReader: optional(z.boolean().transform((is) => is || undefined)),
   why: text,

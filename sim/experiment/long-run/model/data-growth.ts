@@ -11,12 +11,11 @@ const STEP_SHARE = 0.005;
 export class DataGrowth {
   /** The mean size of a replica. */
   meanReplicaBytes: number;
-  /** The further bytes on the disks, if every put that may add data did, and no generated delete found any. */
-  unknownBytes = 0;
   readonly #cluster: ModelCluster;
   readonly #start: InitialClusterState;
   readonly #takesWrites = (partition: number) => this.#cluster.outages.takesWrites(partition);
   #countedMs = 0;
+  #unknownReplicaBytes = 0;
 
   constructor(cluster: ModelCluster, start: InitialClusterState) {
     this.meanReplicaBytes = start.replicaBytes;
@@ -26,8 +25,12 @@ export class DataGrowth {
 
   /** The net change of the bytes of all replicas, with those that full disks have missed. */
   get addedBytes(): number {
-    const { replicaBytes, settings } = this.#start;
-    return Math.round((this.meanReplicaBytes - replicaBytes) * settings.partitions * settings.replication);
+    return Math.round((this.meanReplicaBytes - this.#start.replicaBytes) * this.#cluster.replicaCount);
+  }
+
+  /** The further bytes on the disks, if every put that may add data did, and no generated delete found any. */
+  get unknownBytes(): number {
+    return this.#unknownReplicaBytes * this.#cluster.replicaCount;
   }
 
   /** When the sizes are next out of date, or the next disk is full. */
@@ -61,11 +64,11 @@ export class DataGrowth {
   advanceTo(nowMs: number): void {
     const ms = nowMs - this.#countedMs;
     if (ms <= 0) return;
-    const { partitions, replication } = this.#start.settings;
+    const { partitions } = this.#start.settings;
     const unknownPerS = this.#cluster.step.growthPerS.ifDeletesMiss - this.#certainPerS;
     const bytes = ms * this.#toReplicaPerMs(this.#certainPerS);
     this.#countedMs = nowMs;
-    this.unknownBytes += ms * this.#toReplicaPerMs(unknownPerS) * partitions * replication;
+    this.#unknownReplicaBytes += ms * this.#toReplicaPerMs(unknownPerS);
     if (bytes === 0) return;
     this.#cluster.grow(bytes, bytes > 0 ? this.#takesWrites : () => true);
     this.meanReplicaBytes = this.#cluster.replicaBytes.reduce((sum, each) => sum + each, 0) / partitions;

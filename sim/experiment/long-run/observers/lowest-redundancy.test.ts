@@ -9,7 +9,7 @@ it.each([
 ])('the closest call is %s', (_, shardsByTime, worst) => {
   const call = new LowestRedundancyTracker(new Map());
   for (const [ms, shards] of Object.entries(shardsByTime)) {
-    for (const [partition, left] of shards.entries()) call.set(partition, left);
+    for (const [partition, left] of shards.entries()) call.set(partition, left, 3);
     call.tick(Number(ms), () => []);
   }
   expect(call.worst).toMatchObject(worst);

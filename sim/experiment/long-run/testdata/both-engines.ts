@@ -127,6 +127,8 @@ export const ROWS: Record<string, object> = {
   'op/leave': { faults: [at(3, 'leave', 'data-5')] },
   'op/join': join,
   'op/set-weight': { faults: [at(3, 'set-weight', 'data-5', { weight: 2 })] },
+  'op/fourth-copy': { ...writes, faults: [at(3, 'set-replication', '', { copies: 4 })] },
+  'op/two-copies': { ...writes, faults: [at(3, 'set-replication', '', { copies: 2 })] },
   'op/pause-moves': { faults: [...drain, at(7, 'pause-moves', '', { duration: '15s' })] },
   'op/ask': { faults: [...drain, at(7, 'ask-status'), at(8, 'ask-plan')] },
   'op/missed-deadline': {

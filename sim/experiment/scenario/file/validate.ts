@@ -31,6 +31,7 @@ import { isLongRun, longRunIssues } from '../../real-size.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
 import { hasNewDataPolicy } from '../../schema/new-data.ts';
+import { copyOrdersOf } from '../../schema/ordered-copies.ts';
 import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
 import { erasureCodeIssues } from './erasure-code-issues.ts';
 import { unknownFigureIssues } from './figure-names.ts';
@@ -58,6 +59,7 @@ export function checkCrossFieldRules(file: string, scenario: Scenario, raw?: unk
     (duration < SECOND_MS || ofTimes({ ...scenario, duration: SECOND_MS * duration }).length < late.length);
   const issues = [
     ...clusterIssues(scenario),
+    ...copyOrderIssues(scenario),
     ...backfillIssues(scenario),
     ...uploadIssues(scenario),
     ...keyLayoutIssues(scenario),
@@ -128,6 +130,25 @@ function redundancyIssues(cluster: Scenario['cluster']): FieldIssue[] {
       accepted: `at most cluster.replication, ${replication}`,
     });
   return issues;
+}
+
+function* copyOrderIssues(scenario: Scenario): Generator<FieldIssue> {
+  const { name, striped } = redundancySchemeOf(scenario.cluster);
+  const { count, standby } = scenario.cluster.data;
+  const nodes = count + (scenario.faults.some(({ kind }) => kind === 'add-nodes') ? standby : 0);
+  for (const { position, copies, writeQuorum = 1 } of copyOrdersOf(scenario)) {
+    const path = `faults.${position}`;
+    if (striped)
+      yield {
+        path: `${path}.kind`,
+        found: `set-replication, but a running store cannot change its erasure code, ${name}`,
+        advice: `to compare the two end states, remove this fault and run \`compare\` with \`--code ${name},${copies}\``,
+      };
+    else if (copies > nodes)
+      yield { path: `${path}.copies`, found: copies, accepted: `at most ${nodes}, one for each data node` };
+    if (copies > 0 && writeQuorum > copies)
+      yield { path: `${path}.writeQuorum`, found: writeQuorum, accepted: `at most its copies, ${copies}` };
+  }
 }
 
 /** A backfill rate is what the disks achieve. Above an assumed bandwidth, that assumption would decide the answer. */

@@ -3,6 +3,7 @@ import { definitionOf, likelySubject } from '../../../record/schema.ts';
 import { dataMachines, hasReadCache } from '../../cluster/machines.ts';
 import { isLongRun } from '../../real-size.ts';
 import { redundancySchemeOf } from '../../schema/cluster-code.ts';
+import { mostCopiesOf } from '../../schema/ordered-copies.ts';
 import { type Warning, warning } from '../../warning.ts';
 import { isAtOrBelow } from '../file/override.ts';
 import { valueAt } from '../file/set-path.ts';
@@ -59,7 +60,7 @@ const IS_MET: Record<SettingNeed, (variant: VariantWithLoadEstimate) => boolean>
     );
     return latencies.length === 0 || !latencies.every((figure) => definitionOf(figure).op === 'put');
   },
-  'second-replica': ({ scenario }) => scenario.cluster.replication > 1,
+  'second-replica': ({ scenario }) => mostCopiesOf(scenario) > 1,
   'long-run': ({ scenario }) => isLongRun(scenario),
   'read-cache': ({ scenario }) => hasReadCache(scenario.cluster),
   'erasure-code': ({ scenario }) => redundancySchemeOf(scenario.cluster).striped,
