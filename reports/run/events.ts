@@ -1,4 +1,11 @@
-import { type FaultRecord, faultLineWithoutTimes, hasTag, isOperatorQuery, type LongRunRecord, type PartialRecord } from '../../sim/record/schema.ts';
+import {
+  type FaultRecord,
+  faultLineWithoutTimes,
+  hasTag,
+  isOperatorQuery,
+  type LongRunRecord,
+  type PartialRecord,
+} from '../../sim/record/schema.ts';
 import { nameFault, nameKindOfPhase, nameTargets } from '../answer/messages/script.ts';
 import { trafficEndMs } from './time.ts';
 
@@ -55,7 +62,9 @@ export function listEvents(record: PartialRecord): readonly RunEvent[] {
   const ofFaults = faults
     .filter((fault) => !isOperatorQuery(fault))
     .map((fault) => {
-      const name = hasTag(fault.kind, 'sets-copies') ? faultLineWithoutTimes(fault) : nameFault({ kind: fault.kind, targets: nameTargets(fault.targets, nodes) });
+      const name = hasTag(fault.kind, 'sets-copies')
+        ? faultLineWithoutTimes(fault)
+        : nameFault({ kind: fault.kind, targets: nameTargets(fault.targets, nodes) });
       const what = fault.refused === undefined ? name : `refused ${name}`;
       return { ...fault, what, isTraffic: false, drain: drainEndOf(fault.emptyMs, record) };
     });

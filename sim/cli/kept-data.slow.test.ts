@@ -26,7 +26,8 @@ async function play(scenario: object, ...options: string[]) {
   const records: RunRecord[] = comparison.trials.map(read);
   const record = itemAt(records, 0);
   const failsData = /name="data"[^>]*>\s*<failure/.test(readFileSync(junit, 'utf8'));
-  return { code, headline, answer, scorecard, record, records, failsData, repair: record.figures['timeToFullRedundancyMs'] };
+  const repair = record.figures['timeToFullRedundancyMs'];
+  return { code, headline, answer, scorecard, record, records, failsData, repair };
 }
 
 const ENGINES = {

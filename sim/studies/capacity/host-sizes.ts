@@ -1,4 +1,3 @@
-import { mostCopiesOf } from '../../experiment/schema/ordered-copies.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { propertiesOf } from '../../base/collections.ts';
 import { targetsIn } from '../../experiment/cluster/fault-targets.ts';
@@ -6,6 +5,7 @@ import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { baselineNameOf, type LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
 import { rawVariantScenario } from '../../experiment/scenario/variant.ts';
+import { mostCopiesOf } from '../../experiment/schema/ordered-copies.ts';
 import { overlaps } from '../changed-variant.ts';
 import { type HostCount, hostCountOf, hostNumberOf } from '../host-count.ts';
 import { numberOf, type Resizable, resizedToHosts, sameDataOn } from '../resize.ts';

@@ -1,10 +1,10 @@
-import { mostCopiesOf } from '../../experiment/schema/ordered-copies.ts';
 import { formatList } from '../../../reports/answer/format.ts';
 import { propertiesOf, sumOf } from '../../base/collections.ts';
 import { mergeMachineSpec } from '../../experiment/cluster/machines.ts';
 import { placeInTurn, placesOfDataNodes } from '../../experiment/cluster/places.ts';
 import { isWrittenAsHosts } from '../../experiment/scenario/file/hosts.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
+import { mostCopiesOf } from '../../experiment/schema/ordered-copies.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
 import type { LongRunRecord } from '../../record/schema.ts';
 import type { Settings } from '../changed-variant.ts';

@@ -142,7 +142,7 @@ function* copyOrderIssues(scenario: Scenario): Generator<FieldIssue> {
       yield {
         path: `${path}.kind`,
         found: `set-replication, but a running store cannot change its erasure code, ${name}`,
-        advice: `to compare the two end states, remove this fault and run \`compare\` with \`--code ${name},${copies}\``,
+        advice: `to compare the two end states, remove this fault and use \`compare --code ${name},${copies}\``,
       };
     else if (copies > nodes)
       yield { path: `${path}.copies`, found: copies, accepted: `at most ${nodes}, one for each data node` };
