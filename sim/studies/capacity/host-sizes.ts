@@ -5,6 +5,7 @@ import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { baselineNameOf, type LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
 import { rawVariantScenario } from '../../experiment/scenario/variant.ts';
+import { mostCopiesOf } from '../../experiment/schema/ordered-copies.ts';
 import { overlaps } from '../changed-variant.ts';
 import { type HostCount, hostCountOf, hostNumberOf } from '../host-count.ts';
 import { numberOf, type Resizable, resizedToHosts, sameDataOn } from '../resize.ts';
@@ -53,5 +54,5 @@ function fewestHosts({ scenario: { cluster, faults }, raw }: Resizable, counted:
     .flatMap((name) => [hostNumberOf(name, counted), hosts - Math.floor((lastDisk - numberOf(name)) / disksPerHost)])
     .filter((number) => number <= hosts);
   const racks = cluster.zones.length * cluster.racksPerZone;
-  return Math.max(cluster.replication, racks, others.hosts + Math.max(1, ...named));
+  return Math.max(mostCopiesOf({ cluster, faults }), racks, others.hosts + Math.max(1, ...named));
 }

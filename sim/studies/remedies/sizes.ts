@@ -4,6 +4,7 @@ import { mergeMachineSpec } from '../../experiment/cluster/machines.ts';
 import { placeInTurn, placesOfDataNodes } from '../../experiment/cluster/places.ts';
 import { isWrittenAsHosts } from '../../experiment/scenario/file/hosts.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
+import { mostCopiesOf } from '../../experiment/schema/ordered-copies.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
 import type { LongRunRecord } from '../../record/schema.ts';
 import type { Settings } from '../changed-variant.ts';
@@ -53,7 +54,7 @@ export function largerSizesOf(variant: Resizable, course?: Course): ClusterSize[
 function hostsThatEven({ scenario, raw }: Resizable, course: Course, leastDisks: number): AddedHosts {
   const { cluster } = scenario;
   const hosts = hostsAtEnd(cluster, course, isWrittenAsHosts(raw));
-  const domainOf = bindingDomainOf(hosts, cluster.replication);
+  const domainOf = bindingDomainOf(hosts, mostCopiesOf(scenario));
   const domains = Array.from(Map.groupBy(hosts, domainOf).values(), (own) => ({
     hosts: own,
     bytes: sumOf(own, ({ bytes }) => bytes),
