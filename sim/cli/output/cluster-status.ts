@@ -4,6 +4,7 @@ import { compactTable } from '../../../reports/export/terminal.ts';
 import { formatBytes } from '../../base/units.ts';
 import { hostAndPort } from '../../live/host/connection.ts';
 import { printable } from '../../live/serve/monitoring/access-log.ts';
+import { describeCopiesChange } from '../../live/serve/monitoring/copies-change.ts';
 import { describeFatalLoss } from '../../live/serve/monitoring/fatal-loss.ts';
 import { describeNeededAgain } from '../../live/serve/monitoring/needed-again.ts';
 import type { ClusterStatus, Problem, ServedNodeStatus } from '../../live/serve/monitoring/status.ts';
@@ -14,7 +15,7 @@ const MAX_LINES = 5;
 const COLOURS = { healthy: 'green', degraded: 'yellow', down: 'red' } as const;
 
 export function formatClusterStatus(status: ClusterStatus): string {
-  const { health, leader, partitions, partitionsShort, nodes, moves, hotKeys, fatalLoss } = status;
+  const { health, leader, partitions, partitionsShort, nodes, moves, hotKeys, fatalLoss, copiesChange } = status;
   const verdict = styleText(['bold', COLOURS[health]], health);
   if (leader === null && nodes.every(({ state }) => state === 'unreachable')) {
     const members = nodes.filter(({ role }) => role === 'metadata').map(addressOf);
@@ -39,6 +40,7 @@ export function formatClusterStatus(status: ClusterStatus): string {
     `${verdict}: ${summary.join('; ')}`,
     ...indentedShortList(status.problems.map((problem) => describeProblem(problem, status))),
     ...indentedShortList(fatalLoss?.isAvoidable === false ? [`with these nodes, ${describeFatalLoss(fatalLoss)}`] : []),
+    ...indentedShortList(copiesChange === null ? [] : [describeCopiesChange(copiesChange, partitions)]),
     compactTable(['node', 'address', 'zone', 'state', 'used', 'fill', 'disk free', 'partitions'], nodes.map(nodeRow)),
     ...formatSection('Reasons', notes),
     ...formatSection('Moves', transfers),

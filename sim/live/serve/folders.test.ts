@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { UserError } from '../../base/errors.ts';
 import { folderForTest } from '../../testdata/folders.ts';
 import { configOf, parseClusterFile } from './cluster-file.ts';
+import { componentFor } from './config.ts';
 import { checkOwner, claimFolder, readOwner, readRemembered } from './folders.ts';
 import { readMachine } from './machine.ts';
 
@@ -60,6 +61,25 @@ describe.each([
     for (const part of [`${join(folder, file)}: `, cause, 'If the file is removed, it is written again'])
       await expect(used).rejects.toThrow(part);
   });
+});
+
+it('opens a folder and starts every role with a configuration that has the fields of a newer release', async () => {
+  const later = { later: 1 };
+  const newer = {
+    ...config,
+    ...later,
+    nodes: config.nodes.map((node) => ({ ...node, ...later })),
+    balancer: { ...config.balancer, ...later },
+    placement: { ...config.placement, ...later },
+    rebalancer: { ...config.rebalancer, ...later },
+    settings: { ...config.settings, ...later },
+  };
+  const folder = folderForTest();
+  claimFolder(folder, 'data-1', { ...newer, settings: { ...newer.settings, metadata: later } });
+  expect(() => checkOwner(folder, 'data-1', config)).not.toThrow();
+  for (const node of newer.nodes)
+    for (const role of [node.role, 'client'] as const)
+      expect(await componentFor(role, node, newer, 'a.yaml')).toEqual(await componentFor(role, node, config, 'a.yaml'));
 });
 
 it.each([

@@ -3,12 +3,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../base/errors.ts';
 import { PluginError } from '../../experiment/custom/plugin-error.ts';
 import type { StoreEvent } from '../../store/events.ts';
+import { LOG_VERSION } from '../../store/metadata/state/log-version.ts';
 import type { Address } from '../host/connection.ts';
 import { LiveHost } from '../host/host.ts';
 import type { Access } from '../s3/access.ts';
 import type { S3Options } from '../s3/endpoint.ts';
-import { addressIn, type ClusterConfig, type NodeConfig } from './config.ts';
-import { claimFolder, lockFolder } from './folders.ts';
+import { addressIn, type ClusterConfig, fixedDifferences, type NodeConfig, shown, withFirstCopies } from './config.ts';
+import { claimFolder, lockFolder, readOwner, writeOwner } from './folders.ts';
 import { MetadataLink, POLL_MS } from './metadata-link.ts';
 import { AccessLogWriter } from './monitoring/access-log.ts';
 import { answeringProbes, type ProcessStatusReply } from './monitoring/query-cluster.ts';
@@ -60,19 +61,23 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
   const log = (line: string) => parent.report({ kind: 'log', line });
   const link = new MetadataLink(name, start.members, secret);
   await lockFolder(folder, 'node');
-  let current = assignmentIn(start.bootstrap, name, 0) ?? (await nextAssignment(link, name));
-  claimFolder(folder, name, current.config);
+  const bootstrap = start.bootstrap && withFirstCopies(start.bootstrap, readOwner(folder)?.config);
+  let current = assignmentIn(bootstrap, name, 0) ?? (await nextAssignment(link, name));
+  const startedWith = current.config;
+  claimFolder(folder, name, startedWith);
   closeToOthers(folder);
 
   if (!(await loadNativeChecksum())) log('has no native CRC-32C for this machine, so large objects are slower');
   const { meter, accessLog, onAccess } = await startMonitoring(start, log);
   const stateNow = async (): Promise<ProcessStatusReply> => {
     const { usedBytes, capacityBytes, fileSystem } = host.disk;
-    return { kind: 'process.state', name, usedBytes, capacityBytes, fileSystem, requests: await meter?.counts() };
+    const requests = await meter?.counts();
+    return { kind: 'process.state', name, logVersion: LOG_VERSION, usedBytes, capacityBytes, fileSystem, requests };
   };
 
   const notices = new Notices(log);
   const progress = new EventEmitter();
+  let whyRestart: string | undefined;
   const host = new LiveHost({
     id: name,
     listen,
@@ -88,8 +93,8 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
       notices.onEvent(event as StoreEvent);
     },
     onAborted(reason) {
-      log(`failed: ${reason}`);
-      parent.exit(1);
+      log(whyRestart ?? `failed: ${reason}`);
+      parent.exit(whyRestart === undefined ? 1 : 0);
     },
   });
   process.on('uncaughtException', (error) =>
@@ -101,6 +106,10 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
     s3: s3 && { ...s3, onAccess, onError: (error) => log(`S3: ${messageOf(error)}`) },
     listening: once(progress, 'listening'),
     registered: once(progress, 'lease'),
+    checkConfig(text) {
+      whyRestart = learnFirstValues(start, startedWith, JSON.parse(text));
+      return whyRestart;
+    },
   });
   void role.ready.then(() => parent.report({ kind: 'ready' }));
 
@@ -119,6 +128,19 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
       notices.flush();
     },
   };
+}
+
+/**
+ * A member with an empty folder has only its machine's file, which may have been edited since the cluster's first
+ * start. The log begins with the first values, so the member notes them in its folder and starts again.
+ *
+ * @returns a line for the log, or undefined if the member runs with the first values.
+ */
+function learnFirstValues({ name, folder }: NodeStart, running: ClusterConfig, logged: ClusterConfig) {
+  const values = fixedDifferences(logged, running).map(({ path, before }) => `${path} ${shown(before)}`);
+  if (values.length === 0) return undefined;
+  writeOwner(folder, name, logged);
+  return `starts again, to read the log with the values of the cluster's first start: ${values.join(', ')}`;
 }
 
 /** Starts the request meter of an S3 endpoint and the access log, if the node has them. */

@@ -7,6 +7,8 @@ import { StoreClient } from '../../store/client/client.ts';
 import type { ClientConfig } from '../../store/client/config.ts';
 import { DataNode } from '../../store/datanode/data-node.ts';
 import type { GatewayView } from '../../store/gateway/gateway.ts';
+import type { ConfigCheck } from '../../store/metadata/guarded-machine.ts';
+import { metadataNode } from '../../store/metadata/metadata-node.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
 import type { S3Options } from '../s3/endpoint.ts';
 import { type ClusterConfig, componentFor, type NodeConfig } from './config.ts';
@@ -21,6 +23,8 @@ export interface RoleContext {
   readonly listening: Promise<unknown>;
   /** Resolves when metadata has admitted a data node. */
   readonly registered: Promise<unknown>;
+  /** Called when a member of metadata finds the cluster's configuration in its log. */
+  readonly checkConfig: ConfigCheck;
 }
 
 export interface RunningRole {
@@ -35,11 +39,10 @@ type StartRole = (node: NodeConfig, config: ClusterConfig, context: RoleContext)
 const IDLE_LIMIT_MS = 3_000;
 
 export const ROLES: Readonly<Record<NodeConfig['role'], StartRole>> = {
-  async metadata(node, config, { host, file, listening }) {
+  async metadata(node, config, { host, file, listening, checkConfig }) {
     let view: MetadataView;
-    bootFunctionOf(await componentFor('metadata', node, config, file), { metadata: (started) => (view = started) })(
-      host,
-    );
+    const { config: settings } = await componentFor('metadata', node, config, file);
+    metadataNode(settings, (started) => (view = started), checkConfig)(host);
     return {
       ready: listening,
       reconfigure: async (...next) => view.reconfigure((await componentFor('metadata', ...next, file)).config),

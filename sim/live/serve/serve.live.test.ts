@@ -5,12 +5,17 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { buildSync } from 'esbuild';
 import { beforeAll, describe, expect, it, type TestContext } from 'vitest';
+import type { Message } from '../../host.ts';
 import { HOME } from '../../installation.ts';
 import { folderForTest } from '../../testdata/folders.ts';
 import { EVENKEEL, eventually, SERVE, Serving } from '../testdata/serving.ts';
 import { freePorts } from './free-ports.ts';
+import { readContact } from './machine.ts';
+import { callingNetwork } from './metadata-link.ts';
+import { askStatus } from './monitoring/ask-status.ts';
+import type { ClusterStatus } from './monitoring/status.ts';
 
-const ports = await freePorts(100);
+const ports = await freePorts(120);
 const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
 
 // Builds the program once for all.
@@ -45,44 +50,95 @@ describe.concurrent('evenkeel serve', () => {
     const first = project.serve();
     await first.prints(/ready; S3/);
     await project.answers(200, 'PUT', '');
-    const acknowledged: number[] = [];
-    let next = 0;
-    let writing = true;
-    const write = async () => {
-      while (writing && !context.signal.aborted) {
-        const number = next++;
-        const answer = await project.s3('PUT', `/${number}`, bodyOf(number)).catch(() => undefined);
-        if (answer?.status === 200) acknowledged.push(number);
-        else await sleep(100);
-      }
-    };
-    const writers = [write(), write(), write()];
-    const moreWrites = (count = acknowledged.length) =>
-      eventually(() => expect(acknowledged.length).toBeGreaterThan(count + 20));
+    const writes = new Writes(project, context);
     try {
-      await moreWrites();
+      await writes.more();
       const leader = [...first.output.matchAll(/(metadata-\d) leads/g)].at(-1)?.[1];
       const victims = [String(leader), 'data-2', 'gateway-1'];
       for (const name of victims) for (const pid of first.pids(name)) process.kill(pid, 'SIGKILL');
       await eventually(() => expect(victims.map((name) => first.pids(name).length)).toEqual([2, 2, 2]));
-      await moreWrites();
+      await writes.more();
       // The gateway is left to notice that its supervisor is gone.
       for (const pid of first.pids('data-\\d').filter(isRunning)) process.kill(pid, 'SIGKILL');
       first.child.kill('SIGKILL');
     } finally {
-      writing = false;
+      await writes.stop();
     }
-    await Promise.all(writers);
     await eventually(() => expect(first.pids().filter(isRunning)).toEqual([]));
 
     rmSync(join(project.folder, 'evenkeel-data/gateway-1'), { recursive: true });
     const second = project.serve();
     await second.prints(/ready; S3/);
-    await project.answers(200, 'PUT', `/${next}`, bodyOf(next));
-    for (const number of [...acknowledged, next])
-      expect((await project.answers(200, 'GET', `/${number}`)) === bodyOf(number), `object ${number}`).toBe(true);
+    await project.answers(200, 'PUT', '/later', 'later');
+    expect(await project.answers(200, 'GET', '/later')).toBe('later');
+    await writes.verify();
     expect(await second.stop('SIGINT')).toBe(0);
     expect(second.pids().filter(isRunning)).toEqual([]);
+  });
+
+  it('changes its number of copies, and a member on a new machine reads the log with the first', async (context) => {
+    const project = new Project(context, { metadata: nodes(3), dataNodes: nodes(2), replication: 1, ...SHARED });
+    writeFileSync(join(project.folder, 'secret'), 's'.repeat(32));
+    const here = project.serve('cluster.yaml', '--only', 'metadata-1,metadata-2,data-1,data-2,gateway-1');
+    const serveThird = (data: string) => project.serve('cluster.yaml', '--data', data, '--only', 'metadata-3');
+    const old = serveThird('old');
+    await here.prints(/ready; S3/);
+    await project.answers(200, 'PUT', '');
+    await project.answers(200, 'PUT', '/first', 'first');
+
+    project.save({ replication: 2 });
+    await here.prints(/replication: 1 → 2.*one crash of a data node now stops writes.*every partition has 2 copies/s);
+    await old.stop('SIGTERM');
+    const replaced = serveThird('new');
+    await replaced.prints(/metadata-3 +starts again, .*: replication 1, writeQuorum 1\n/);
+    await eventually(async () => expect(await project.memberHas('metadata-3', 'first')).toBe(true));
+    expect(replaced.output).not.toMatch(/differs|failed/);
+
+    project.save({ replication: 1 });
+    await here.prints(/not applied: .*confirmFewerCopies: 1/);
+    expect(await project.status()).toMatchObject({ replication: 2, copiesChange: null });
+    project.save({ replication: 1, confirmFewerCopies: 1 });
+    await here.prints(/every partition has 1 copy/);
+    expect(await project.answers(200, 'GET', '/first')).toBe('first');
+  });
+
+  it('loses nothing on its way to three copies, though its leader is killed and then each machine is replaced', {
+    tags: 'full',
+  }, async (context) => {
+    // Small logs make a new member start from a snapshot, and single moves make the change last.
+    const settings = { metadata: { snapshotBytes: 20_000, settleMs: 100, transfers: { moves: 1 } } };
+    const cluster = { metadata: nodes(3), dataNodes: nodes(3), replication: 1, partitions: 32, ...SHARED, settings };
+    const project = new Project(context, cluster);
+    writeFileSync(join(project.folder, 'secret'), 's'.repeat(32));
+    const serveMachine = (n: number, data: string) =>
+      project.serve('cluster.yaml', '--data', `${data}-${n}`, '--only', `metadata-${n},data-${n}`);
+    const machines = [1, 2, 3].map((n) => serveMachine(n, 'old'));
+    await project.serve('cluster.yaml', '--only', 'gateway-1').prints(/ready; S3/);
+    await project.answers(200, 'PUT', '');
+    const writes = new Writes(project, context);
+    const comesTo = (status: object) => eventually(async () => expect(await project.status()).toMatchObject(status));
+    try {
+      await writes.more();
+      project.save({ replication: 3 });
+      await machines[0]?.prints(/is done for \d+ of 32 partitions/);
+      const { leader, copiesChange } = await project.status();
+      expect(copiesChange).toMatchObject({ stage: 'under-way' });
+      const pids = machines.flatMap((machine) => machine.pids(String(leader)));
+      expect(pids).toHaveLength(1);
+      for (const pid of pids) process.kill(pid, 'SIGKILL');
+      await comesTo({ health: 'healthy', replication: 3, copiesChange: null });
+      await writes.more();
+    } finally {
+      await writes.stop();
+    }
+    for (const [position, machine] of machines.entries()) {
+      await machine.stop('SIGTERM');
+      await serveMachine(position + 1, 'new').prints(/starts again.*serves at/s);
+      const last = String(writes.acknowledged.at(-1));
+      await eventually(async () => expect(await project.memberHas(`metadata-${position + 1}`, last)).toBe(true));
+      await eventually(async () => expect(await project.status()).toMatchObject({ health: 'healthy', moves: [] }));
+    }
+    await writes.verify();
   });
 
   it('repairs around a dead disk, which gives back its last copies when it recovers', {
@@ -444,6 +500,9 @@ describe.concurrent('evenkeel serve', () => {
   });
 });
 
+/** For a cluster that several `serve` processes run. */
+const SHARED = { secretFile: 'secret' };
+
 const CLOSED_LAYER = `export default { name: 'closed', create: () => ({
   handle: (context, next) => context.request.kind === 'gateway.get' ? context.refuse('overloaded', 0, 0, 1) : next(context),
 }) };`;
@@ -460,6 +519,44 @@ function isRunning(pid: number): boolean {
     return process.platform !== 'linux' || !readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z');
   } catch {
     return false;
+  }
+}
+
+/** Three clients that put numbered objects until they are stopped. */
+class Writes {
+  readonly acknowledged: number[] = [];
+  readonly #project: Project;
+  readonly #writers: readonly Promise<void>[];
+  #next = 0;
+  #isStopped = false;
+
+  constructor(project: Project, { signal }: TestContext) {
+    this.#project = project;
+    this.#writers = [1, 2, 3].map(() => this.#write(signal));
+  }
+
+  async more(): Promise<void> {
+    const { length } = this.acknowledged;
+    await eventually(() => expect(this.acknowledged.length).toBeGreaterThan(length + 20));
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.all(this.#writers);
+  }
+
+  async verify(): Promise<void> {
+    for (const number of this.acknowledged)
+      expect((await this.#project.answers(200, 'GET', `/${number}`)) === bodyOf(number), `object ${number}`).toBe(true);
+  }
+
+  async #write(signal: AbortSignal): Promise<void> {
+    while (!this.#isStopped && !signal.aborted) {
+      const number = this.#next++;
+      const answer = await this.#project.s3('PUT', `/${number}`, bodyOf(number)).catch(() => undefined);
+      if (answer?.status === 200) this.acknowledged.push(number);
+      else await sleep(100);
+    }
   }
 }
 
@@ -523,6 +620,23 @@ class Project {
   async run(...words: string[]) {
     const command = new Serving(this.folder, words, EVENKEEL);
     return { code: await command.ended, output: command.output };
+  }
+
+  status(): Promise<ClusterStatus> {
+    return askStatus({ file: join(this.folder, 'cluster.yaml') });
+  }
+
+  /** Whether this member of metadata finds the object in its own state, whichever member leads. */
+  async memberHas(member: string, key: string): Promise<boolean> {
+    const { config, secret } = await readContact({ file: join(this.folder, 'cluster.yaml') });
+    const network = callingNetwork('test', config.nodes, secret);
+    const lookup = { kind: 'object.lookup', key: `bucket/${key}` };
+    const reply = await new Promise<Message | undefined>((resolve) => {
+      const handler = { onReply: (_: number, each: Message) => resolve(each), onCallFailed: () => resolve(undefined) };
+      network.call(member, lookup, 2_000, handler, 0);
+    });
+    await network.close();
+    return reply?.kind === 'object.found';
   }
 
   serveByShell(script: string): Serving {

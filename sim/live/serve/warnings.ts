@@ -1,5 +1,6 @@
 import type { AdminState } from '../../store/messages/admin.ts';
-import { type ClusterConfig, withRole } from './config.ts';
+import { type ClusterConfig, copiesOf, withRole } from './config.ts';
+import { type CopiesChange, describeCopies, describeCopiesChange } from './monitoring/copies-change.ts';
 import { describeFatalLoss, fatalLossIn } from './monitoring/fatal-loss.ts';
 import { describeNeededAgain, nodesNeededAgain } from './monitoring/needed-again.ts';
 
@@ -10,6 +11,7 @@ export class Warnings {
   #epoch = 0;
   #fatalLoss = '';
   #neededAgain: readonly string[] = [];
+  #copiesChange = '';
 
   constructor(log: (line: string) => void) {
     this.#log = log;
@@ -29,6 +31,15 @@ export class Warnings {
     const line = loss === null ? '' : `warning: ${describeFatalLoss(loss)}`;
     if (line !== this.#fatalLoss) this.#log(line || 'data is placed to survive the loss of any zone again');
     this.#fatalLoss = line;
+  }
+
+  /** Logs what a change of copies waits for, and its end. `status` has the progress between. */
+  onCopiesChange(change: CopiesChange | null, config: ClusterConfig): void {
+    const stage = change === null ? '' : JSON.stringify({ ...change, partitionsLeft: undefined });
+    if (stage === this.#copiesChange) return;
+    this.#copiesChange = stage;
+    if (change === null) this.#log(`every partition has ${describeCopies(copiesOf(config))}`);
+    else if (change.stage !== 'not-ordered') this.#log(describeCopiesChange(change, config.partitions));
   }
 
   #reportNeededAgain(nodes: readonly string[]): void {

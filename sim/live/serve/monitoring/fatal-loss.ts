@@ -21,13 +21,15 @@ export interface FatalLoss {
 
 /** Null if any zone may be lost, and for a single copy, which promises nothing. */
 export function fatalLossIn(map: ClusterMap, configured: readonly Place[]): FatalLoss | null {
-  const { parityShards, width } = codeIn(map);
+  const { dataShards, parityShards, width } = codeIn(map);
   if (parityShards === 0) return null;
   const nodes = new Map(map.nodes.map((node) => [node.id, node]));
   const owners = map.partitions.map(({ replicas }) => replicas.flatMap((id) => nodes.get(id) ?? []));
   for (const level of DOMAIN_LEVELS.toReversed()) {
+    // While the number of copies changes, a partition has more or fewer owners than the map's code.
     const crowded = owners
-      .map((all) => all.filter((one) => all.filter((other) => shareDomain(level, one, other)).length > parityShards))
+      .filter(({ length }) => length > dataShards)
+      .map((all) => all.filter((one) => all.filter((other) => !shareDomain(level, one, other)).length < dataShards))
       .filter((some) => some.length > 0);
     if (crowded.length === 0) continue;
     const places = [...new Set(crowded.flat())];

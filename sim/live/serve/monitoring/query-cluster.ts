@@ -14,6 +14,8 @@ const PROBE_LIMIT_MS = 2_000;
 export interface ProcessStatusReply {
   readonly kind: 'process.state';
   readonly name: string;
+  /** The version of the metadata log that its release knows. Releases before 0.12.0 send none. */
+  readonly logVersion?: number;
   readonly usedBytes: number;
   readonly capacityBytes: number;
   readonly fileSystem?: FileSystemSpace | undefined;

@@ -1,8 +1,10 @@
 import { cpSync, existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { UserError } from '../../../base/errors.ts';
 import { ScratchFolder } from '../../../base/files.ts';
 import type { DiskHandler, DiskResult } from '../../../host.ts';
 import type { MetadataSettings } from '../../../store/metadata/config.ts';
+import { type ConfigCheck, GuardedMachine } from '../../../store/metadata/guarded-machine.ts';
 import { MetadataMachine } from '../../../store/metadata/state/apply.ts';
 import type { Command } from '../../../store/metadata/state/commands.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
@@ -19,11 +21,17 @@ export interface MemberFolder {
   readonly state: MetadataState;
 }
 
-/** Reads it as a start would. @returns why it is of no use, if so. */
+/**
+ * Reads it as a start would.
+ *
+ * @returns why it is of no use, if so.
+ * @throws UserError if the log was written with other settings.
+ */
 export async function readMember(
   name: string,
   folder: string,
   settings: MetadataSettings,
+  checkConfig: ConfigCheck,
 ): Promise<MemberFolder | string> {
   if (!existsSync(join(folder, 'disk'))) return `no log in ${folder}`;
   const disk = new LiveDisk(join(folder, 'disk'), Infinity, new Lifeline());
@@ -33,7 +41,10 @@ export async function readMember(
   await disk.close();
   if (typeof found === 'string') return `damaged: ${found}`;
   const machine = new MetadataMachine(settings);
-  const log = found.bootstrap && new Survivor(found.bootstrap, found, machine);
+  const stop = (why: string) => {
+    throw new UserError(`${folder}: ${why}`);
+  };
+  const log = found.bootstrap && new Survivor(found.bootstrap, found, new GuardedMachine(machine, stop, checkConfig));
   if (log === undefined || !machine.state.created) return `no log in ${folder}`;
   return log.node === name ? { folder, log, state: machine.state } : `${folder} holds the log of ${log.node}`;
 }

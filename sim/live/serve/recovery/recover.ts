@@ -3,8 +3,8 @@ import type { Server } from 'node:net';
 import { resolve } from 'node:path';
 import { messageOf, UserError } from '../../../base/errors.ts';
 import type { AdminState } from '../../../store/messages/admin.ts';
-import { type ClusterConfig, componentFor, withRole } from '../config.ts';
-import { checkOwner, lockFolder } from '../folders.ts';
+import { type ClusterConfig, componentFor, describeFixed, fixedDifferences, withFirstCopies, withRole } from '../config.ts';
+import { checkOwner, lockFolder, readOwner } from '../folders.ts';
 import { AS_FOR_SERVE, readContact, type ServeOptions } from '../machine.ts';
 import { MetadataLink } from '../metadata-link.ts';
 import { queryCluster } from '../monitoring/query-cluster.ts';
@@ -79,7 +79,10 @@ async function fromSurvivor({ config, data, file }: Contact, isAccepted: boolean
     const folder = resolve(data, node.folder);
     if (existsSync(folder)) locks.push(await lockFolder(folder, 'node'));
     checkOwner(folder, node.name, config);
-    const found = await readMember(node.name, folder, (await componentFor('metadata', node, config, file)).config);
+    const first = withFirstCopies(config, readOwner(folder)?.config);
+    const { config: settings } = await componentFor('metadata', node, first, file);
+    const checkConfig = (text: string) => fixedDifferences(JSON.parse(text), first).map(describeFixed)[0];
+    const found = await readMember(node.name, folder, settings, checkConfig);
     if (typeof found === 'string') others.set(node.name, found);
     else whole.push(found);
   }
