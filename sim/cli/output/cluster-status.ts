@@ -48,7 +48,7 @@ export function formatClusterStatus(status: ClusterStatus): string {
   ].join('\n');
 }
 
-function describeProblem(problem: Problem, { replication, code }: ClusterStatus): string {
+function describeProblem(problem: Problem, { replication, code, copiesChange }: ClusterStatus): string {
   switch (problem.kind) {
     case 'no-leader':
       return 'metadata has no leader: a majority of its nodes must run and reach each other';
@@ -69,6 +69,9 @@ function describeProblem(problem: Problem, { replication, code }: ClusterStatus)
     case 'lost-blocks':
       return `${countWithNoun(problem.blocks, 'block')} lost`;
     case 'short-partitions': {
+      // Partitions differ in their number of copies then, so only the lack is known.
+      if (copiesChange?.stage === 'under-way')
+        return `${countWithNoun(problem.partitions, 'partition')} with ${problem.lacking} of their copies missing`;
       const left = `${replication - problem.lacking} of ${replication} ${code === null ? 'copies' : 'shards'}`;
       return `${countWithNoun(problem.partitions, 'partition')} with ${left}`;
     }

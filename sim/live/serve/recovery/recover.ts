@@ -3,7 +3,14 @@ import type { Server } from 'node:net';
 import { resolve } from 'node:path';
 import { messageOf, UserError } from '../../../base/errors.ts';
 import type { AdminState } from '../../../store/messages/admin.ts';
-import { type ClusterConfig, componentFor, describeFixed, fixedDifferences, withFirstCopies, withRole } from '../config.ts';
+import {
+  type ClusterConfig,
+  componentFor,
+  describeFixed,
+  fixedDifferences,
+  withFirstCopies,
+  withRole,
+} from '../config.ts';
 import { checkOwner, lockFolder, readOwner } from '../folders.ts';
 import { AS_FOR_SERVE, readContact, type ServeOptions } from '../machine.ts';
 import { MetadataLink } from '../metadata-link.ts';
