@@ -4,6 +4,7 @@ import { compactTable } from '../../../reports/export/terminal.ts';
 import { formatBytes } from '../../base/units.ts';
 import { hostAndPort } from '../../live/host/connection.ts';
 import { printable } from '../../live/serve/monitoring/access-log.ts';
+import { describeCopiesChange } from '../../live/serve/monitoring/copies-change.ts';
 import { describeFatalLoss } from '../../live/serve/monitoring/fatal-loss.ts';
 import { describeNeededAgain } from '../../live/serve/monitoring/needed-again.ts';
 import type { ClusterStatus, Problem, ServedNodeStatus } from '../../live/serve/monitoring/status.ts';
@@ -14,7 +15,7 @@ const MAX_LINES = 5;
 const COLOURS = { healthy: 'green', degraded: 'yellow', down: 'red' } as const;
 
 export function formatClusterStatus(status: ClusterStatus): string {
-  const { health, leader, partitions, partitionsShort, nodes, moves, hotKeys, fatalLoss } = status;
+  const { health, leader, partitions, partitionsShort, nodes, moves, hotKeys, fatalLoss, copiesChange } = status;
   const verdict = styleText(['bold', COLOURS[health]], health);
   if (leader === null && nodes.every(({ state }) => state === 'unreachable')) {
     const members = nodes.filter(({ role }) => role === 'metadata').map(addressOf);
@@ -39,6 +40,7 @@ export function formatClusterStatus(status: ClusterStatus): string {
     `${verdict}: ${summary.join('; ')}`,
     ...indentedShortList(status.problems.map((problem) => describeProblem(problem, status))),
     ...indentedShortList(fatalLoss?.isAvoidable === false ? [`with these nodes, ${describeFatalLoss(fatalLoss)}`] : []),
+    ...indentedShortList(copiesChange === null ? [] : [describeCopiesChange(copiesChange, partitions)]),
     compactTable(['node', 'address', 'zone', 'state', 'used', 'fill', 'disk free', 'partitions'], nodes.map(nodeRow)),
     ...formatSection('Reasons', notes),
     ...formatSection('Moves', transfers),
@@ -46,7 +48,7 @@ export function formatClusterStatus(status: ClusterStatus): string {
   ].join('\n');
 }
 
-function describeProblem(problem: Problem, { replication, code }: ClusterStatus): string {
+function describeProblem(problem: Problem, { replication, code, copiesChange }: ClusterStatus): string {
   switch (problem.kind) {
     case 'no-leader':
       return 'metadata has no leader: a majority of its nodes must run and reach each other';
@@ -67,6 +69,9 @@ function describeProblem(problem: Problem, { replication, code }: ClusterStatus)
     case 'lost-blocks':
       return `${countWithNoun(problem.blocks, 'block')} lost`;
     case 'short-partitions': {
+      // Partitions differ in their number of copies then, so only the lack is known.
+      if (copiesChange?.stage === 'under-way')
+        return `${countWithNoun(problem.partitions, 'partition')} with ${problem.lacking} of their copies missing`;
       const left = `${replication - problem.lacking} of ${replication} ${code === null ? 'copies' : 'shards'}`;
       return `${countWithNoun(problem.partitions, 'partition')} with ${left}`;
     }
