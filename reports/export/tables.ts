@@ -185,14 +185,12 @@ export const TABLES: readonly ExportTable[] = [
     row: 'a fault',
     columns: ['from_ms', 'to_ms', 'kind', 'targets', 'line', 'effects'],
     rows: (record) =>
-      viewOf(record).script.map(({ startMs, endMs, kind, targets, line, effects = null }) => [
-        startMs,
-        endMs,
-        kind || null,
-        kind ? targets.join(' ') : null,
-        line,
-        effects,
-      ]),
+      viewOf(record).script.map(({ startMs, endMs, kind, targets, line, effects }) =>
+        // A long run has a row for each start and each end.
+        effects === undefined
+          ? [startMs, null, null, null, line, null]
+          : [startMs, endMs, kind, targets.join(' '), line, effects],
+      ),
   },
   {
     name: 'hotspots',
