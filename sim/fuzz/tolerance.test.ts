@@ -27,6 +27,6 @@ describe('the tolerance', () => {
   ])('judges %s', (_, replication, faults, expected) => {
     const cluster = { zones: ['a', 'b', 'c'], data: { count: 4 }, replication, writeQuorum: Math.min(2, replication) };
     const input = { name: 'x', question: 'x?', duration: 20_000, cluster, traffic: { rate: 1 }, faults };
-    expect(withinTolerance(input)).toBe(expected);
+    expect(withinTolerance(input as never)).toBe(expected);
   });
 });

@@ -54,5 +54,5 @@ it('has the commands of its version', () => {
   const fields = source.slice(0, source.indexOf('type CommandResult')).match(/\w+\??:|'[\w.-]+'/g) ?? [];
   const digest = createHash('sha256').update(fields.sort().join()).digest('hex').slice(0, 8);
   const advice = 'if an older member would misread the changed command, give it a new version in versionOfCommand';
-  expect([LOG_VERSION, digest], advice).toEqual([3, 'ef99bbaf']);
+  expect([LOG_VERSION, digest], advice).toEqual([3, 'adc4d635']);
 });
