@@ -1,6 +1,6 @@
 import { SECOND_MS } from '../../sim/base/units.ts';
 import type { RunMoment } from '../../sim/notices/comparison.ts';
-import { type LongRunRecord, type PartialRecord, wholeRunQuantileLevelOf } from '../../sim/record/schema.ts';
+import { type LongRunRecord, type PartialRecord, percentilesToRecord } from '../../sim/record/schema.ts';
 import type { Clock } from '../answer/format.ts';
 
 type Recorded = NonNullable<LongRunRecord['windows']>[number];
@@ -23,7 +23,7 @@ export function measuredOf({ longRun }: PartialRecord) {
 /** An older long run lists no windows, so its worst stands for all, as the one stretch of an ordinary run does. */
 export function stretchesOf({ longRun, scenario, figures = {} }: PartialRecord): Stretch[] {
   const named = [...scenario.slo.map(({ figure }) => figure), ...(scenario.answeredBy ?? [])];
-  const shown = [...new Set(['getP99Ms', 'putP99Ms', ...named.filter(wholeRunQuantileLevelOf)])];
+  const shown = percentilesToRecord(named);
   const windows: Window[] = longRun?.windows ?? [{ atMs: longRun?.windowAtMs ?? 0, worstIn: shown }];
   // The latencies of an event's first seconds are stored with its incident, whose time may differ by a rounding.
   // Moves for heat begin outside any incident.

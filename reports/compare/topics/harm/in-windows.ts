@@ -119,7 +119,8 @@ function describeAvailability(record: RunRecord): string[] {
   const ending = endsInFinalState(record) ? `; it stays at ${last} for good` : `; it is ${last} when the run ends`;
   const lasting = after < 1 ? ending : '';
   const when = leastAvailableAtMs === undefined ? '' : ` (${formatRunMoment(momentOfRun(leastAvailableAtMs, record))})`;
-  const [mean, least] = [whole, worst].map((share) => formatValue(share, 'fraction'));
+  const mean = formatValue(whole, 'fraction');
+  const least = formatValue(worst, 'fraction');
   return [`Availability is ${mean} over the run's ${formatMs(servedMs)}, and ${least} at its worst${when}${lasting}`];
 }
 

@@ -2,9 +2,15 @@ import { type Line, line } from '../../../../reports/answer/lines.ts';
 
 /** Answers are worded for the terminal. The playground has no command line, and no field for most settings. */
 
-/** A flag, a command in backticks, an order to write a setting, an assignment, or the mode of a crash. */
-const OPTION =
-  /(?:^|; )cluster\.[\w.]+=|(?<![\w-])--[a-z]|`[a-z-]+ [a-z-]|\b(?:set|write) `?[a-z]+[A-Z.:]\S|\bwrite `|\bmode: machine/;
+/** An assignment, a flag, a command in backticks, an order to write a setting, or the mode of a crash. */
+const FORMS = [
+  /(?:^|; )cluster\.[\w.]+=/,
+  /(?<![\w-])--[a-z]/,
+  /`[a-z-]+ [a-z-]/,
+  /\b(?:set|write) `?[a-z]+[A-Z.:]\S|\bwrite `/,
+  /\bmode: machine/,
+];
+const OPTION = new RegExp(FORMS.map(({ source }) => source).join('|'));
 
 /**
  * A text without the brackets and clauses that name an option. What stands before a colon is a finding, and stays.
