@@ -21,13 +21,13 @@ async function play(scenario: object, ...options: string[]) {
   const words = ['--jobs', '1', '--no-causes', '--json', '--out', out, '--junit', junit, ...options];
   const { code, stdout, stderr } = await evenkeel('compare', file, ...words);
   expect(stdout, stderr).not.toBe('');
-  const { headline, answer, scorecard, folder, comparison } = JSON.parse(stdout);
+  const { headline, answer, notices, scorecard, folder, comparison } = JSON.parse(stdout);
   const read = ({ file }: { file: string }): RunRecord => JSON.parse(readFileSync(join(folder, file), 'utf8'));
   const records: RunRecord[] = comparison.trials.map(read);
   const record = itemAt(records, 0);
   const failsData = /name="data"[^>]*>\s*<failure/.test(readFileSync(junit, 'utf8'));
   const repair = record.figures['timeToFullRedundancyMs'];
-  return { code, headline, answer, scorecard, record, records, failsData, repair };
+  return { code, headline, answer, notices, scorecard, record, records, failsData, repair };
 }
 
 const ENGINES = {
@@ -102,21 +102,23 @@ describe.each(Object.entries(ENGINES))('in the %s engine', (_, { unit, unitMs, s
   });
 
   const order = (copies: number, more = {}) => ({ kind: 'set-replication', copies, at: `1${unit}`, ...more });
+  const ROOMY = { kind: 'ssd', capacity: '1TB' };
   const FROM_TWO = { replication: 2, ...('stored' in cluster && { stored: '210GB' }) };
 
   it('makes a third copy by moving the data once, and names the event', async () => {
-    const { code, answer, record } = await play(on({ count: 6 }, [order(3)], { ...FROM_TWO, code: 2 }));
+    const { code, notices, record } = await play(on({ count: 6, disk: ROOMY }, [order(3)], { ...FROM_TWO, code: 2 }));
     expect([code, record.crowding, record.workLeft]).toEqual([0, undefined, undefined]);
     expect(record.scenario).toMatchObject({ replication: 2, code: '2' });
     expect(record.copies).toEqual({ ordered: 3, fewest: 3, mean: 3, writeQuorum: 2 });
     expect(record.figures['storageOverhead']?.value).toBe(3);
     expect(record.figures['bytesMovedOverLeast']?.value).toBeCloseTo(1, 1);
     expect(viewOf(record).events.map(({ what }) => what)).toEqual(['change to 3 copies']);
-    expect(JSON.stringify(answer)).not.toContain('no-spare-copy');
+    expect(JSON.stringify(notices)).not.toContain('no-spare-copy');
   });
 
   it('exits with 1 if a third copy lacks room or a host', async () => {
-    const tight = await play(on({ count: 3 }, [order(3)], FROM_TWO));
+    const small = { kind: 'ssd', capacity: unit === 's' ? '110MB' : '100GB' };
+    const tight = await play(on({ count: 3, disk: small }, [order(3)], FROM_TWO));
     expect([tight.code, tight.headline, tight.failsData]).toEqual([1, 'The data does not fit', true]);
     expect(tight.record.copies).toMatchObject({ ordered: 3, fewest: 2 });
     const { code, headline } = await play(on({ hosts: 2, disksPerHost: 3 }, [order(3)], FROM_TWO));
@@ -124,7 +126,7 @@ describe.each(Object.entries(ENGINES))('in the %s engine', (_, { unit, unitMs, s
   });
 
   it('says that one crash stops writes to two copies, unless the quorum is lower', async () => {
-    const answerTo = async (fault: object) => JSON.stringify((await play(on({ count: 6 }, [fault]))).answer);
+    const answerTo = async (fault: object) => JSON.stringify((await play(on({ count: 6 }, [fault]))).notices);
     expect(await answerTo(order(2))).toMatch(/one crash now stops writes/i);
     expect(await answerTo(order(2, { writeQuorum: 1 }))).not.toMatch(/one crash/i);
   });
@@ -136,10 +138,10 @@ describe.each(Object.entries(ENGINES))('in the %s engine', (_, { unit, unitMs, s
     expect(records.map((record) => safetyOf(record).disks)).toEqual([1, 2]);
   });
 
-  it('reports an order that metadata refuses, and no broken check', async () => {
+  it('exits with 3 if metadata refuses the order, and blames no drain', async () => {
     const faults = [lose('data-4', 'drain'), order(4, { at: `9${unit}` })];
-    const { code, record } = await play(on({ count: 4, disk: { kind: 'ssd', capacity: '1TB' } }, faults));
-    expect([code, record.workLeft?.cause, record.copies]).toEqual([0, 'refused', undefined]);
+    const { code, headline, record } = await play(on({ count: 4, disk: ROOMY }, faults));
+    expect([code, headline, record.copies]).toEqual([3, 'Metadata refused an order of the scenario', undefined]);
     expect(viewOf(record).events.at(-1)?.what).toBe('refused change to 4 copies');
   });
 

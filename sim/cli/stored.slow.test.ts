@@ -33,6 +33,7 @@ const CHECKS: Record<string, (folder: string) => Promise<void>> = {
   'access-log-1': checkAccessLog,
   'serve-1': checkDataFolder,
   'serve-2': checkDataFolder,
+  'serve-3': checkDataFolder,
 };
 
 it('has a check for every format, and a sample for every check', () => {

@@ -26,7 +26,8 @@ describe('the tolerance', () => {
     ['more copies than nodes are left', 1, [drain(0), order(1, 4)], false],
   ])('judges %s', (_, replication, faults, expected) => {
     const cluster = { zones: ['a', 'b', 'c'], data: { count: 4 }, replication, writeQuorum: Math.min(2, replication) };
-    const input = { name: 'x', question: 'x?', duration: 20_000, cluster, traffic: { rate: 1 }, faults };
-    expect(withinTolerance(input as never)).toBe(expected);
+    const about = { name: 'x', question: 'x?', hypothesis: 'x', variants: { only: {} } };
+    const input = { ...about, duration: 20_000, cluster, traffic: { rate: 1 }, faults };
+    expect(withinTolerance(input)).toBe(expected);
   });
 });

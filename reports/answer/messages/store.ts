@@ -70,8 +70,8 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
     withVariantsAndSeed(
       { ...under, seed: null },
       copies === 1
-        ? 'one crash now stops reads and writes of that node’s data, and one lost disk loses data'
-        : `one crash now stops writes to that node’s partitions, since a write needs all ${copies} copies`,
+        ? 'one crash now stops reads and writes of the crashed node’s data, and one lost disk loses data'
+        : 'one crash now stops writes to the crashed node’s partitions, since a write needs every copy',
     ),
     ...(copies === 1 ? [] : ['A lower `writeQuorum` in set-replication avoids that, but leaves new data fewer copies']),
   ],

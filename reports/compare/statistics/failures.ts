@@ -59,9 +59,10 @@ export function isPassed(slo: SloOutcome): boolean {
   return slo.failedSeeds.length === 0 && countOpenSeeds(slo) === 0;
 }
 
-/** Whether the metadata service permanently refused a drain that the scenario ordered. */
-export function hasRefusedDrain({ faults }: RunRecord): boolean {
-  return faults.some((fault) => fault.effects === 0 && isRefusedChange(fault) && hasTag(fault.kind, 'departs'));
+/** What the scenario ordered and the metadata service refused for good, if anything. */
+export function refusedChangeOf({ faults }: RunRecord): 'drain' | 'change of copies' | undefined {
+  const refused = faults.find((fault) => fault.effects === 0 && isRefusedChange(fault));
+  return refused && (hasTag(refused.kind, 'departs') ? 'drain' : 'change of copies');
 }
 
 /**

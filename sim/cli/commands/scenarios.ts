@@ -2,7 +2,7 @@ import { styleText } from 'node:util';
 import { Command } from 'commander';
 import { countWithNoun } from '../../../reports/answer/format.ts';
 import { answerComparison } from '../../../reports/compare/answer.ts';
-import { hasRefusedDrain } from '../../../reports/compare/statistics/failures.ts';
+import { refusedChangeOf } from '../../../reports/compare/statistics/failures.ts';
 import { wrapText } from '../../../reports/export/terminal.ts';
 import { seedsUpTo } from '../../experiment/runner/batch-plan.ts';
 import { scenarioNames } from '../../experiment/scenario/file/find.ts';
@@ -57,7 +57,7 @@ async function runCatalogue(root: string, { only, seeds, ...options }: Catalogue
     const result = await runComparison(root, planned, wanted);
     const { scorecard, failures, records } = answerComparison(result);
     played++;
-    if (failures.some(({ kind }) => kind !== 'missed') || records.some(hasRefusedDrain))
+    if (failures.some(({ kind }) => kind !== 'missed') || records.some(refusedChangeOf))
       unexpected.push(scorecard.scenario);
     const { name, question } = planned.loaded.scenario;
     const answer = comparisonText(root, result, { ...options, hasWarned: true, withTable: options.verbose === true });

@@ -18,7 +18,7 @@ function scenarioWith(faults: object[], more: object = {}) {
       partitions: 64,
       backfillRate: '50MB/s',
     },
-    traffic: { rate: 20, sizes: '64KiB', mix: { put: 1 } },
+    traffic: { rate: 5, sizes: '1MiB', mix: { put: 1 } },
     faults,
     ...more,
   };

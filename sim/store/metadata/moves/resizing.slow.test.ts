@@ -131,7 +131,7 @@ describe('beside a change', () => {
   });
 
   it('a repair runs although the change is paused', () => {
-    const made = start(2, { replaceAfterMs: 1_000 });
+    const made = start(2, { replaceAfterMs: 15_000 });
     const [[node = ''] = []] = owners(made);
     made.ask({ kind: 'admin.pause', what: 'rebalance', paused: true, epoch: 'any' });
     order(made, 3);
