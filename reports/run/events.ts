@@ -34,8 +34,8 @@ export interface RunEvent {
   readonly refused?: string | undefined;
 }
 
-/** A fault or an operator's query. A long run counts no effects, and gives the end of a fault a line of its own. */
-export type ScriptLine = Pick<FaultRecord, 'kind' | 'line' | 'targets' | 'startMs' | 'endMs'> & {
+/** A fault or an operator's query. A long run knows only a refusal's effects, and gives a fault's end its own line. */
+export type ScriptLine = Pick<FaultRecord, 'kind' | 'line' | 'targets' | 'startMs' | 'endMs' | 'refused'> & {
   readonly effects?: number;
 };
 
@@ -45,8 +45,8 @@ export function listScript({ longRun, faults }: PartialRecord): readonly ScriptL
 }
 
 function lineOf({ atMs, what, fault }: LongRunRecord['events'][number]): ScriptLine {
-  const { kind = '', targets = [], endMs = null } = fault ?? {};
-  return { kind, line: what, targets, startMs: atMs, endMs };
+  const { kind = '', targets = [], endMs = null, refused } = fault ?? {};
+  return { kind, line: what, targets, startMs: atMs, endMs, ...(refused !== undefined && { refused, effects: 0 }) };
 }
 
 /** A run's faults and an ordinary run's phases of traffic, in order of time. */

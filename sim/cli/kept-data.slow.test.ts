@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { adviceIn } from '../../reports/answer/advice.ts';
 import { describeOmission } from '../../reports/answer/messages/omissions.ts';
+import { refusedChangeOf } from '../../reports/compare/statistics/failures.ts';
 import { safetyOf } from '../../reports/compare/statistics/outlay.ts';
 import { overheadOf } from '../../reports/compare/statistics/space.ts';
 import { viewOf } from '../../reports/run/view.ts';
@@ -140,8 +141,10 @@ describe.each(Object.entries(ENGINES))('in the %s engine', (_, { unit, unitMs, s
 
   it('exits with 3 if metadata refuses the order, and blames no drain', async () => {
     const faults = [lose('data-4', 'drain'), order(4, { at: `9${unit}` })];
-    const { code, headline, record } = await play(on({ count: 4, disk: ROOMY }, faults));
-    expect([code, headline, record.copies]).toEqual([3, 'Metadata refused an order of the scenario', undefined]);
+    const { code, headline, answer, record } = await play(on({ count: 4, disk: ROOMY }, faults));
+    expect([code, refusedChangeOf(record), record.copies]).toEqual([3, 'change of copies', undefined]);
+    expect(headline).toMatch(/^(Repair or rebalancing never finishes|The moves do not finish)$/);
+    expect(JSON.stringify(answer.lines)).toMatch(/metadata refuse.*found 4, accepted: at most the 3 members/);
     expect(viewOf(record).events.at(-1)?.what).toBe('refused change to 4 copies');
   });
 

@@ -190,7 +190,9 @@ async function checkTrial(folder: string): Promise<void> {
 
 async function checkStatus(folder: string): Promise<void> {
   const file = join(folder, 'status.json');
-  const { nodes, replication, code, writeQuorum, partitions } = jsonAt(file);
+  const { nodes, replication, code: written, writeQuorum, partitions } = jsonAt(file);
+  // A cluster with copies writes null.
+  const code = written ?? undefined;
   const devices = nodes
     .filter(({ role }: { role: string }) => role === 'data')
     .map(({ name, zone, rack, host, weight, usedBytes, capacityBytes }: Record<string, unknown>) => ({
@@ -203,7 +205,8 @@ async function checkStatus(folder: string): Promise<void> {
       capacityBytes,
     }));
   expectNothingLost({ devices, settings: { replication, code, writeQuorum, partitions } }, await readCluster(file));
-  for (const record of await play(smallScenario(), '--cluster', file)) expect(record).toContain(code);
+  for (const record of await play(smallScenario(), '--cluster', file))
+    expect(record).toContain(code ?? `"replication":${replication}`);
 }
 
 async function checkAccessLog(folder: string): Promise<void> {

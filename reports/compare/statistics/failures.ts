@@ -11,6 +11,7 @@ import {
 } from '../../../sim/record/schema.ts';
 import { explainNotPlayed } from '../../answer/notices.ts';
 import { violationClockOf } from '../../run/time.ts';
+import { viewOf } from '../../run/view.ts';
 import { findFirstOverLimit } from './fill.ts';
 import type { Trials } from './trials.ts';
 import { describeFirstViolation } from './witness.ts';
@@ -60,8 +61,8 @@ export function isPassed(slo: SloOutcome): boolean {
 }
 
 /** What the scenario ordered and the metadata service refused for good, if anything. */
-export function refusedChangeOf({ faults }: RunRecord): 'drain' | 'change of copies' | undefined {
-  const refused = faults.find((fault) => fault.effects === 0 && isRefusedChange(fault));
+export function refusedChangeOf(record: RunRecord): 'drain' | 'change of copies' | undefined {
+  const refused = viewOf(record).script.find((fault) => fault.effects === 0 && isRefusedChange(fault));
   return refused && (hasTag(refused.kind, 'departs') ? 'drain' : 'change of copies');
 }
 
@@ -70,7 +71,7 @@ export function refusedChangeOf({ faults }: RunRecord): 'drain' | 'change of cop
  * change, but an answer reports the refusal as a finding, not as a bug in the store.
  */
 export function checkResultsToReport(record: RunRecord): readonly CheckResult[] {
-  const idle = record.faults.filter(({ effects }) => effects === 0);
+  const idle = viewOf(record).script.filter(({ effects }) => effects === 0);
   if (idle.length === 0 || !idle.every(isRefusedChange)) return record.checks;
   return record.checks.map((check) =>
     check.id === 'faults-fired' && isUnexpectedViolation(check) ? { ...check, verdict: 'not-judged' } : check,
