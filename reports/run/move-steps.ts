@@ -23,7 +23,9 @@ export function movesOfEvents(record: RunRecord, events: readonly RunEvent[]): M
   const steps = record.moveSteps ?? stepsOfOlderTrial(record, movers);
   const ofFaults = Map.groupBy(stepsOfFaults(steps ?? []), ({ atMs }) => causeAt(atMs, events, movers));
   const ofPhases = movesForHeat(steps ?? [], events);
-  const stuck = findUnfinished(record, movers);
+  const isResized = record.copies?.mean === record.copies?.ordered;
+  const order = isResized ? undefined : movers.findLast(({ kind }) => hasTag(kind, 'sets-copies'));
+  const stuck = [findUnfinished(record, movers), order];
   // Without traffic, copying is faster. Only the time to repair says whether a later end still holds.
   const isRepairTimed = figures['timeToFullRedundancyMs']?.value != null && !figures['timeToFullRedundancyMs'].atLeast;
   const isLate = ({ endMs, arrivals }: MoveStep) =>
@@ -32,7 +34,7 @@ export function movesOfEvents(record: RunRecord, events: readonly RunEvent[]): M
     events.map((event) => {
       const own = ofFaults.get(event) ?? ofPhases.get(event) ?? [];
       const isKnown = steps !== undefined || !movers.includes(event) || ledger.flows.length === 0;
-      return [event, { steps: isKnown ? own : null, isUnfinished: event === stuck || own.some(isLate) }];
+      return [event, { steps: isKnown ? own : null, isUnfinished: stuck.includes(event) || own.some(isLate) }];
     }),
   );
 }

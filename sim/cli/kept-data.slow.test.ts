@@ -114,7 +114,10 @@ describe.each(Object.entries(ENGINES))('in the %s engine', (_, { unit, unitMs, s
     expect(record.figures['storageOverhead']?.value).toBe(3);
     expect(record.figures['bytesMovedOverLeast']?.value).toBeCloseTo(1, 1);
     expect(viewOf(record).events.map(({ what }) => what)).toEqual(['change to 3 copies']);
-    expect(JSON.stringify(notices)).not.toContain('no-spare-copy');
+    expect(JSON.stringify(notices)).toMatch(
+      /3 copies in place of 2, takes (1.5 times the space|315 GB in place of 210)/,
+    );
+    expect(JSON.stringify(notices)).not.toMatch(/one crash/i);
   });
 
   it('exits with 1 if a third copy lacks room or a host', async () => {
@@ -126,6 +129,12 @@ describe.each(Object.entries(ENGINES))('in the %s engine', (_, { unit, unitMs, s
     expect([code, headline]).toEqual([1, 'Too few hosts remain to keep the copies apart']);
   });
 
+  it('exits with 1 if a lost node leaves too few for the new copies', async () => {
+    const { code, notices } = await play(on({ count: 4, disk: ROOMY }, [lose('data-1'), order(4)]));
+    expect(code).toBe(1);
+    expect(JSON.stringify(notices)).toMatch(/3\.\d+ copies on average, and not the 4/);
+  });
+
   it('says that one crash stops writes to two copies, unless the quorum is lower', async () => {
     const answerTo = async (fault: object) => JSON.stringify((await play(on({ count: 6 }, [fault]))).notices);
     expect(await answerTo(order(2))).toMatch(/one crash now stops writes/i);
@@ -134,7 +143,8 @@ describe.each(Object.entries(ENGINES))('in the %s engine', (_, { unit, unitMs, s
 
   it('counts the space and safety of the copies at the end', async () => {
     const variants = { stay: {}, third: { faults: [order(3)] } };
-    const { records } = await play({ ...on({ count: 6 }, [], FROM_TWO), variants });
+    const { headline, records } = await play({ ...on({ count: 6 }, [], FROM_TWO), variants, slo: { getP99Ms: '2s' } });
+    expect(headline).toMatch(/^A trade-off: third survives more losses, and stay needs less space/);
     expect(records.map(overheadOf)).toEqual([2, 3]);
     expect(records.map((record) => safetyOf(record).disks)).toEqual([1, 2]);
   });

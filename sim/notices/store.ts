@@ -23,8 +23,9 @@ export type StoreFacts = {
     weightShare: number;
     replicaShare: number;
   };
-  /** After a change of copies, a write needs every one of them. */
-  'no-spare-copy': Under & { copies: number };
+  /** The copies at the start and at the end. Only a long run has real `storedBytes`, which are those of the start. */
+  'copies-changed': Pick<Under, 'variants'> &
+    Record<'first' | 'ordered' | 'fewest' | 'mean' | 'writeQuorum', number> & { storedBytes: number | null };
   'all-left-out': Lifted & { fromMs: number };
   'errors-ignored': AtNodes & { errors: number };
   'tried-anyway': Under & { reads: number };

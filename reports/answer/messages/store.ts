@@ -1,6 +1,7 @@
 import type { Lifted, Safeguard, StoreFacts, Under } from '../../../sim/notices/store.ts';
 import {
   countWithNoun,
+  formatBytes,
   formatList,
   formatMs,
   formatName,
@@ -66,15 +67,10 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
       : `To let weight decide, give all nodes the same ${level} ` +
         `(cluster.${level === 'zone' ? 'zones' : 'racksPerZone'})`,
   ],
-  'no-spare-copy': ({ copies, ...under }) => [
-    withVariantsAndSeed(
-      { ...under, seed: null },
-      copies === 1
-        ? 'one crash now stops reads and writes of the crashed node’s data, and one lost disk loses data'
-        : 'one crash now stops writes to the crashed node’s partitions, since a write needs every copy',
-    ),
-    ...(copies === 1 ? [] : ['A lower `writeQuorum` in set-replication avoids that, but leaves new data fewer copies']),
-  ],
+  'copies-changed': (facts) => {
+    const [first = '', ...others] = describeChangedCopies(facts);
+    return [withVariantsAndSeed({ variants: facts.variants, seed: null }, first), ...others];
+  },
   'all-left-out': ({ fromMs, ...proof }) =>
     withProof(`passive health left out every replica, first at ${formatMs(fromMs)}`, proof),
   'errors-ignored': ({ errors, nodes, moreNodes, ...under }) => [
@@ -119,4 +115,23 @@ export function withVariantsAndSeed({ variants, seed }: Under, finding: string):
   );
   const sentence = variants.length > 0 ? `Under ${names}, ${finding}` : finding;
   return seed === null ? sentence : `${sentence} (seed ${seed})`;
+}
+
+function describeChangedCopies(facts: StoreFacts['copies-changed']): string[] {
+  const { first, ordered, fewest, mean, writeQuorum, storedBytes } = facts;
+  if (fewest !== ordered || mean !== ordered)
+    return [`the run ends with ${formatNumber(mean)} copies on average, and not the ${ordered} that were ordered`];
+  const space =
+    storedBytes === null
+      ? `${formatNumber(ordered / first)} times the space`
+      : `${formatBytes((storedBytes * ordered) / first)} in place of ${formatBytes(storedBytes)}`;
+  const survived = ordered === 1 ? 'no lost disk' : countWithNoun(ordered - 1, 'lost disk');
+  const outcome =
+    ordered === first
+      ? `the run ends with a write quorum of ${writeQuorum}`
+      : `the data ends with ${ordered === 1 ? '1 copy' : `${ordered} copies`} in place of ${first}, takes ${space}, ` +
+        `and survives ${survived}`;
+  if (writeQuorum < ordered) return [outcome];
+  const risk = 'One crash now stops writes to that node’s partitions';
+  return [outcome, ordered === 1 ? `${risk}, and reads too` : `${risk}, unless set-replication lowers \`writeQuorum\``];
 }

@@ -1,8 +1,8 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
 
-/** Whether a run ends with copies together on a host, because too few hosts remain to keep them apart. */
-export function lacksHosts({ crowding = [] }: RunRecord): boolean {
-  return crowding.some(({ isForced }) => isForced);
+/** Whether too few hosts remain for a run's copies, so that some share a host or are never made. */
+export function lacksHosts({ crowding = [], copies }: RunRecord): boolean {
+  return crowding.some(({ isForced }) => isForced) || copies?.lacksNodes === true;
 }
 
 /** Whether a run ends before the copies that it has rebuilt are apart again. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { trafficOf } from '../trial.ts';
 import { LongRun } from './long-run.ts';
 import { longRunInput } from './long-trial.ts';
-import { HOUR_MS, longRun, TB, trialOf, withScenarioFile } from './testdata/runs.ts';
+import { HOUR_MS, longRun, playScenario, TB, trialOf, withScenarioFile } from './testdata/runs.ts';
 import { playTrafficWindow } from './windows/window.ts';
 
 /** Long runs that change the number of copies. */
@@ -39,6 +39,14 @@ it('takes one lost copy of two for no close call, although three are ordered lat
   expect((await play(scenarioWith([away(['data-1'], '1min'), order(3)]))).closestCall).toBeUndefined();
   const { closestCall } = await play(scenarioWith([order(3), away(['data-1', 'data-2'], '2d')]));
   expect(closestCall).toMatchObject({ shardsLeft: 1, copies: 3 });
+});
+
+it('counts the wait for room as part of a change that a later join lets finish', async () => {
+  const scenario = scenarioWith([order(3), { kind: 'add-nodes', count: 3, at: '3d' }]);
+  const file = { ...scenario, cluster: { ...scenario.cluster, stored: '17TB' } };
+  const { incidents = [] } = (await playScenario(file)).longRun ?? {};
+  expect(incidents.map(({ events }) => events)).toEqual([[0, 1]]);
+  expect(incidents[0]?.tookMs).toBeGreaterThan(71 * HOUR_MS);
 });
 
 it('names a pause that keeps partitions from giving up a copy', async () => {

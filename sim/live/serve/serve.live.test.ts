@@ -87,7 +87,7 @@ describe.concurrent('evenkeel serve', () => {
     await project.answers(200, 'PUT', '/first', 'first');
 
     project.save({ replication: 2 });
-    await here.prints(/replication: 1 → 2.*one crash of a data node now stops writes.*every partition has 2 copies/s);
+    await here.prints(/replication: 1 → 2.*one crash of a data node stops writes.*every partition has 2 copies/s);
     await old.stop('SIGTERM');
     const replaced = serveThird('new');
     await replaced.prints(/metadata-3 +starts again, .*: replication 1, writeQuorum 1\n/);

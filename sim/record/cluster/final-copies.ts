@@ -8,10 +8,14 @@ export function finalCopiesOf(map: ClusterMap): FinalCopies | undefined {
   const { partitions, replication } = map;
   if (map.quorums === undefined) return undefined;
   const narrowest = partitions.reduce((a, b) => (b.replicas.length < a.replicas.length ? b : a));
+  const members = map.nodes.filter(
+    ({ membership, liveness }) => ['active', 'joining'].includes(membership) && liveness !== 'down',
+  );
   return {
     ordered: replication,
     fewest: narrowest.replicas.length,
     mean: roundValue(sumOf(partitions, ({ replicas }) => replicas.length) / partitions.length),
     writeQuorum: quorumOf(map, narrowest) ?? map.quorums.ordered,
+    ...(narrowest.replicas.length < replication && members.length < replication && { lacksNodes: true }),
   };
 }

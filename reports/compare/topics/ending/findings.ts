@@ -82,7 +82,8 @@ function describeRecovery(record: RunRecord, events: EventTable | null, means: R
   const hasSum = record.moveSteps && balance && sumOf(rows, ({ tookMs, times }) => (tookMs === null ? 0 : times)) > 1;
   if (hasSum) return `the moves take ${balance} in all`;
   if (longest) return `with ${nameEvents(longest)}, the moves take ${formatTimeOfMoves(longest)}`;
-  if (repair) return `redundancy is back after ${repair}`;
+  // After a change of copies, "redundancy is back" would pass for the end of that change.
+  if (repair && !(run.copies && balance)) return `redundancy is back after ${repair}`;
   if (restless) return 'the rebalancer never rests';
   if (balance) return `the moves take ${balance}`;
   if (run.copies) return 'the change of copies moves no data';

@@ -62,6 +62,6 @@ export function describeCopies({ replication, writeQuorum }: Copies): string {
 /** Undefined if a write can do without one of the copies. */
 export function describeQuorumRisk(copies: Copies): string | undefined {
   if (copies.writeQuorum < copies.replication) return undefined;
-  const risk = `at ${describeCopies(copies)}, one crash of a data node now stops writes to its partitions`;
+  const risk = `at ${describeCopies(copies)}, one crash of a data node stops writes to its partitions`;
   return copies.replication === 1 ? `${risk}, and one lost disk loses data` : risk;
 }
