@@ -31,7 +31,8 @@ export const LAWS_OF_PLANS = {
     const bytesAt = (time: 'before' | 'after') => sumOf(disks, (disk) => (disk[time] ?? 0) * disk.capacityBytes);
     const dueBytes = bytesAt('before') + addedBytes;
     // An imported disk holds up to one replica more or less than its whole replicas, and that remainder never moves.
-    const remainders = scenario.cluster.stored === 'imported' ? scenario.cluster.data.count * assumed.replicaBytes : 0;
+    const largestBytes = assumed.largestReplicaBytes ?? assumed.replicaBytes;
+    const remainders = scenario.cluster.stored === 'imported' ? scenario.cluster.data.count * largestBytes : 0;
     const slack = BYTES_TOLERANCE * assumed.storedBytes + remainders;
     const mayLack = obstacle || firstFull || course.at(-1)?.underReplicated || record.figures['lostPartitions']?.value;
     return [
@@ -66,9 +67,13 @@ export const LAWS_OF_PLANS = {
     const { limit } = obstacle;
     const { partitions } = plan.record.scenario;
     const width = scenario.cluster.replication;
-    const replicaBytes = (assumed.storedBytes + addedBytes) / (partitions * width);
+    const meanBytes = (assumed.storedBytes + addedBytes) / (partitions * width);
+    // Unequal replicas are sure to fit only if each disk can leave the room of the largest unused.
+    const unusedBytes = assumed.largestReplicaBytes ?? 0;
+    const replicaBytes = meanBytes + Math.max(0, unusedBytes - assumed.replicaBytes);
     const staying = disksThatStay(plan);
-    const replicasOn = ({ capacityBytes }: Disk) => Math.floor(((limit - FILL_SLACK) * capacityBytes) / replicaBytes);
+    const replicasOn = ({ capacityBytes }: Disk) =>
+      Math.max(0, Math.floor(((limit - FILL_SLACK) * capacityBytes - unusedBytes) / meanBytes));
     if (roomApart(staying, DOMAIN_LEVELS, width, partitions, replicasOn) < partitions * width) return [];
     const isAtLimit = ({ after, capacityBytes }: Disk) =>
       (after ?? 0) + replicaBytes / capacityBytes > limit - FILL_SLACK;

@@ -1,6 +1,6 @@
 import { formatMs } from '../../../sim/base/units.ts';
 import type { RecordFacts } from '../../../sim/notices/record.ts';
-import { formatPercent } from '../format.ts';
+import { formatBytes, formatPercent, formatValue, shorten } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeOmission } from './omissions.ts';
 import { describeDomainShortage } from './scenario.ts';
@@ -57,6 +57,11 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
       : `Blocks reported as lost${isRetracted ? ' until a replaced node returned with them' : ''}: ${blocks}`,
   'blocks-corrupt': ({ blocks, foundBy }) => `Corrupt blocks found by ${foundBy}: ${blocks}`,
   'copies-together': describeCopiesTogether,
+  'large-partition': ({ partition, shard, bytes, shareBytes, imbalance }) => [
+    `${shard === null ? `Partition ${partition}` : `The shard ${shorten(shard)}`} alone forces a data imbalance of ` +
+      `${formatValue(imbalance, 'ratio')}: a replica has ${formatBytes(bytes)}, and a disk’s share is ${formatBytes(shareBytes)}`,
+    'No rebalancer evens that out; split it',
+  ],
   'repair-prolonged': () =>
     'Rebuilt copies shared a host at first, so the time to repair lasts until they were moved apart',
   exposed: (exposure) => `As placed at the end, ${describeDomainShortage(exposure)}`,

@@ -120,7 +120,7 @@ export function findLastCopy(seeds: readonly RunRecord[]): LastCopy | undefined 
     const needed = isCoded ? Number.parseInt(assumed.code, 10) : 1;
     if (closestCall?.shardsLeft !== needed) return [];
     return {
-      bytes: closestCall.partitions * assumed.replicaBytes * needed,
+      bytes: (closestCall.replicaBytes ?? closestCall.partitions * assumed.replicaBytes) * needed,
       forMs: closestCall.isLasting ? null : closestCall.forMs,
       isCoded,
     };

@@ -30,7 +30,7 @@ export function drawAudit(seed: number): FuzzTrial {
     duration,
     warmup: random.pick([0, 0, duration / 4]),
     fill: random.pick(['bulk', 'bulk', 'clients']),
-    cluster,
+    cluster: isLong ? { ...cluster, ...drawPartitionSizes(seed) } : cluster,
     traffic: {
       rate: 30,
       keys: { count: 80 },
@@ -45,6 +45,12 @@ export function drawAudit(seed: number): FuzzTrial {
     seeds: 1,
   };
   return { seed, mode: 'safety', input };
+}
+
+/** A third of the long runs have unequal partitions. They are drawn apart, so that all else stays as it is drawn. */
+function drawPartitionSizes(seed: number) {
+  const random = new RandomChoices(seed, 'partition-sizes');
+  return random.flipCoin(1 / 3) ? { partitionSizes: [1, 1, 1, random.pick([0.1, 2, 4])] } : {};
 }
 
 export function drawRebalancer(random: RandomChoices, code = ''): string {

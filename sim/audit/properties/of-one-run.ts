@@ -91,10 +91,10 @@ export const PROPERTIES_OF_ONE_RUN: readonly Property[] = [
     judge({ record: { longRun }, scenario: { cluster }, truth }) {
       // An imported disk also holds a remainder of bytes that belong to no replica, and inserts make replicas unequal.
       if (longRun === undefined || cluster.stored === 'imported' || longRun.addedBytes) return undefined;
-      const share = longRun.assumed.replicaBytes / mergeMachineSpec('data', cluster.data).disk.capacityBytes;
+      const { capacityBytes } = mergeMachineSpec('data', cluster.data).disk;
+      const bytesOn = (id: string) => sum(Array.from(truth.held.get(id) ?? [], (at) => truth.partitionBytes[at] ?? 0));
       return longRun.disks.map(
-        ({ id, after }) =>
-          after !== null && checkEqual(`fill of ${id}`, after, (truth.held.get(id)?.size ?? 0) * share),
+        ({ id, after }) => after !== null && checkEqual(`fill of ${id}`, after, bytesOn(id) / capacityBytes),
       );
     },
   },

@@ -172,7 +172,7 @@ export class TruthWatcher implements LongRunWatcher {
       this.#long = { run, atMs: 0, writtenBytes: 0 };
       this.truth = new Truth();
       this.truth.maps = { first: map, start: map, last: map };
-      this.truth.partitionBytes = map.partitions.map(() => run.start.replicaBytes);
+      this.truth.partitionBytes = run.start.sizes.all;
     }
     const { truth } = this;
     const before = this.#long;

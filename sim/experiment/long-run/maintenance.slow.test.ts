@@ -34,7 +34,7 @@ describe('a node that returns', () => {
     ['reads', { get: 1 }, {}, 0],
   ])('copies its partitions’ share of the %s that it has missed', async (_name, mix, cluster, allBytes) => {
     const { bytesMoved, held, run, obstacle } = await flows({ faults: [REBOOT], traffic: { mix }, cluster });
-    const missedBytes = (allBytes * held('data-2')) / run.start.replicaBytes / 64;
+    const missedBytes = (allBytes * held('data-2')) / run.start.sizes.meanBytes / 64;
     expect(Math.abs(Number(bytesMoved.value) - missedBytes)).toBeLessThanOrEqual(0.05 * missedBytes);
     expect(obstacle).toBeUndefined();
   });
@@ -47,7 +47,7 @@ describe('a node that returns', () => {
     const cluster = { data: { count: 9, disk: { kind, capacity: 40 * TB } } };
     const traffic = { rate, sizes: 64_000, mix: { put: 1 }, keys: { count } };
     const { bytesMoved, held, run } = await flows({ faults: [REBOOT], traffic, cluster });
-    const missedBytes = (written * 64_000 * held('data-2')) / run.start.replicaBytes / 64;
+    const missedBytes = (written * 64_000 * held('data-2')) / run.start.sizes.meanBytes / 64;
     expect(Number(bytesMoved.value) / missedBytes).toBeCloseTo(1, 1.3);
   });
 
@@ -65,7 +65,7 @@ describe('a node that returns', () => {
       const traffic = { trace: `${file}.csv`, timeScale: 1 };
       return withScenarioFile({ ...scenario({ faults: [REBOOT] }), traffic }, (draft) => longRun(draft));
     });
-    const missedBytes = (((20 * 60 * 50) / period) * 1_000 * held('data-2')) / run.start.replicaBytes / 64;
+    const missedBytes = (((20 * 60 * 50) / period) * 1_000 * held('data-2')) / run.start.sizes.meanBytes / 64;
     expect(Number(bytesMoved.value) / missedBytes).toBeCloseTo(1, 1);
   });
 
@@ -109,7 +109,7 @@ describe('a node that returns', () => {
     };
     const { bytesMoved, held, run } = await flows({ faults: [REBOOT], traffic });
     // A range begins anywhere and ends anywhere after that, so on average it is a quarter of its object.
-    const missedBytes = (20 * 60 * 5 * MB * held('data-2')) / run.start.replicaBytes / 64;
+    const missedBytes = (20 * 60 * 5 * MB * held('data-2')) / run.start.sizes.meanBytes / 64;
     expect(Number(bytesMoved.value) / missedBytes).toBeCloseTo(1, 1);
     expect([...run.cluster.pieceSizes]).toEqual([expect.closeTo((20 * MB) / 3, -1)]);
   });

@@ -45,7 +45,7 @@ describe('data', () => {
   it('fills the first disk when arithmetic says, and the others go on', async () => {
     const { firstFull, held, run, fullestDisk, disks } = await flows(writing({ insert: 1 }, 100));
     const bytes = Math.max(...disks.map(({ id }) => held(id)));
-    const perMs = ((bytes / run.start.replicaBytes) * 100 * 1e6) / 64 / 1_000;
+    const perMs = ((bytes / run.start.sizes.meanBytes) * 100 * 1e6) / 64 / 1_000;
     expect(Number(firstFull?.atMs) / ((0.95 * 4 * TB - bytes) / perMs)).toBeCloseTo(1, 5);
     expect(fullestDisk.value).toBe(0.95);
     expect(disks.filter(({ after }) => after === 0.95).length).toBeGreaterThan(1);

@@ -7,7 +7,7 @@ import type { FigureValue } from '../figure-value.ts';
 import { roundValue } from '../round.ts';
 
 /** A forced imbalance below this shows as 1.00. */
-const MIN_FORCED = 1.005;
+export const MIN_FORCED = 1.005;
 const ROUNDING = 1e-9;
 const RECORD_PRECISION = 1e-5;
 const BISECTIONS = 50;

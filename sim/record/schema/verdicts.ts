@@ -18,7 +18,7 @@ export const figureSchema = z.strictObject({
   bestPossible: z
     .number()
     .optional()
-    .describe('the lowest imbalance that failure domains allow, if they force one; absent in older records'),
+    .describe('the lowest imbalance, if failure domains or one large partition force one; absent in older records'),
   afterMoves: z.number().optional().describe('in a long run, the value once a heat rebalancer has worked'),
   onTheWay: z.number().optional().describe('in a long run, a worse value that a final figure had for a while'),
   isCustom: z.literal(true).optional().describe("the scenario's own figure; absent in older records"),

@@ -17,7 +17,8 @@ export function isStretched({ stretch_mode, pools }: Dumps['osdDump']): boolean 
  * of shards.
  */
 export function storageOf(dumps: Pick<Dumps, 'osdDump' | 'crushDump'> & Partial<Dumps>): Partial<Listing> {
-  const { osdDump, crushDump, df } = dumps;
+  const { osdDump, crushDump, df, pgDump = [] } = dumps;
+  const pgsByPool = Map.groupBy(pgDump, ([pgid]) => Number.parseInt(pgid, 10));
   const hasData = [...(df?.values() ?? [])].some(({ stored }) => stored > 0);
   const map = osdMapOf(dumps);
   const pools = map.pools.map((pool): ListedPool => {
@@ -34,6 +35,7 @@ export function storageOf(dumps: Pick<Dumps, 'osdDump' | 'crushDump'> & Partial<
         ...(tops.length > 1 ? tops.map(({ type_name }) => type_name).filter((type) => type !== 'root') : []),
         ...steps.flatMap(({ type }) => type ?? []),
       ],
+      pgSizes: (pgsByPool.get(id) ?? []).map(([name, { bytes = 0 }]) => ({ name, bytes: (bytes * size) / dataShards })),
       placements: () => mapPgs({ ...map, pools: [pool] }).map(({ osds }) => osds.map(osdName)),
     };
   });

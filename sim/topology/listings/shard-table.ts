@@ -12,6 +12,7 @@ import { eachLine } from './lines.ts';
 /** Reads which of Elasticsearch's nodes hold each shard from the output of `_cat/shards`. */
 
 export interface ListedShard {
+  readonly name: string;
   /** The size of its largest copy. Replicas may lag behind, but a new copy gets all that the primary has. */
   readonly bytes: number;
   /** For each copy, the node that it is assigned to; undefined for an unassigned one. */
@@ -92,13 +93,17 @@ export function parseShardTable(pasted: string, nodes: readonly Device[]): reado
     eachRow(text, nodes, (row) => copies.push(copyOf(row)));
   else return undefined;
   requireMatch(copies, nodes);
-  return Array.from(Map.groupBy(copies, ({ shard }) => shard).values(), (own) => ({
-    // Without sizes, all shards count alike.
-    bytes: Math.max(1, ...own.map(({ bytes }) => bytes)),
-    nodes: own.map(({ node }) => node),
-    primary: own.find(({ role }) => role === 'p')?.node,
-    replicas: own.flatMap(({ role, node }) => (role === 'r' && node ? node : [])),
-  }));
+  return Array.from(
+    Map.groupBy(copies, ({ shard }) => shard),
+    ([name, own]) => ({
+      name,
+      // Without sizes, all shards count alike.
+      bytes: Math.max(1, ...own.map(({ bytes }) => bytes)),
+      nodes: own.map(({ node }) => node),
+      primary: own.find(({ role }) => role === 'p')?.node,
+      replicas: own.flatMap(({ role, node }) => (role === 'r' && node ? node : [])),
+    }),
+  );
 }
 
 function copyOf(row: Row): Copy {

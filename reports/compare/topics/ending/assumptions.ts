@@ -72,11 +72,14 @@ function describeAssumptions({ assumed, outages }: Model): string {
   const moved = assumed.movedBlockBytes;
   const sizes = new Set(moved ? [formatBytes(moved.least), formatBytes(moved.most)] : []);
   const form = code.includes('+') ? `${code} shards` : countWithNoun(Number(code), 'replica');
+  const largest = assumed.largestReplicaBytes
+    ? ` on average, and up to ${formatBytes(assumed.largestReplicaBytes)}`
+    : '';
   const uplinks = uplinkBytesPerS === undefined ? '' : `, rack uplinks of ${formatByteRate(uplinkBytesPerS)}`;
   const own = assumed.listing ? '; evenkeel’s throttles (--backfill-rate sets yours)' : '';
   const pace = assumed.backfillRate ? `; a disk copies ${formatByteRate(assumed.backfillRate)} (--backfill-rate)` : own;
   return (
-    `Assumed: ${formatBytes(storedBytes)} on the disks, as ${form} of ${formatBytes(replicaBytes)} a partition; ` +
+    `Assumed: ${formatBytes(storedBytes)} on the disks, as ${form} of ${formatBytes(replicaBytes)} a partition${largest}; ` +
     `${describeDisks(assumed)}, host links of ${formatByteRate(linkBytesPerS)}${uplinks}${pace}` +
     (assumed.blockBytes ? `; blocks of ${formatBytes(assumed.blockBytes)} on average (cluster.meanBlockBytes)` : '') +
     (moved ? `, but missed writes in their own size, so ${[...sizes].join(' to ')}` : '') +

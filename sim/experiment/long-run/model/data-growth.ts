@@ -7,7 +7,10 @@ import type { ModelNode } from './model-node.ts';
 /** Sizes are brought up to date whenever the data has changed by this share. */
 const STEP_SHARE = 0.005;
 
-/** Lets inserts and deletes change the size of all partitions alike. One that takes no writes does not grow. */
+/**
+ * Lets inserts add the same to each partition that takes writes, as hashing spreads new keys. Deletes hit the objects
+ * that are there, so they take from each partition by its size at the start.
+ */
 export class DataGrowth {
   /** The mean size of a replica. */
   meanReplicaBytes: number;
@@ -18,14 +21,14 @@ export class DataGrowth {
   #unknownReplicaBytes = 0;
 
   constructor(cluster: ModelCluster, start: InitialClusterState) {
-    this.meanReplicaBytes = start.replicaBytes;
+    this.meanReplicaBytes = start.sizes.meanBytes;
     this.#cluster = cluster;
     this.#start = start;
   }
 
   /** The net change of the bytes of all replicas, with those that full disks have missed. */
   get addedBytes(): number {
-    return Math.round((this.meanReplicaBytes - this.#start.replicaBytes) * this.#cluster.replicaCount);
+    return Math.round((this.meanReplicaBytes - this.#start.sizes.meanBytes) * this.#cluster.replicaCount);
   }
 
   /** The further bytes on the disks, if every put that may add data did, and no generated delete found any. */
@@ -39,7 +42,7 @@ export class DataGrowth {
     const isEmpty = perMs < 0 && this.meanReplicaBytes <= 1;
     const isFull = perMs > 0 && !this.#cluster.replicaBytes.some((_, partition) => this.#takesWrites(partition));
     if (perMs === 0 || isEmpty || isFull) return Infinity;
-    let bytes = STEP_SHARE * Math.max(this.meanReplicaBytes, this.#start.replicaBytes);
+    let bytes = STEP_SHARE * Math.max(this.meanReplicaBytes, this.#start.sizes.meanBytes);
     for (const node of perMs > 0 ? this.#cluster.nodes.values() : []) {
       const room = this.#cluster.roomOn(node);
       if (node.process === 'serving' && room > 0 && room < bytes * node.held.size)
@@ -70,7 +73,9 @@ export class DataGrowth {
     this.#countedMs = nowMs;
     this.#unknownReplicaBytes += ms * this.#toReplicaPerMs(unknownPerS);
     if (bytes === 0) return;
-    this.#cluster.grow(bytes, bytes > 0 ? this.#takesWrites : () => true);
+    this.#cluster.grow((partition) =>
+      bytes > 0 ? bytes * Number(this.#takesWrites(partition)) : bytes * this.#start.sizes.shareOf(partition),
+    );
     this.meanReplicaBytes = this.#cluster.replicaBytes.reduce((sum, each) => sum + each, 0) / partitions;
   }
 

@@ -6,7 +6,7 @@ import { timeStepsOf } from './time-steps.ts';
 function steps(partitions: number, bytesPerSecond: number, pace?: number) {
   const disks = [10, 100].map((bandwidthBytesPerS) => ({ spec: { bandwidthBytesPerS } }));
   const settings = { partitions, replication: 3, transfers: { bytesPerSecond } };
-  return timeStepsOf(partial({ settings, disks, replicaBytes: 1_000 }), pace);
+  return timeStepsOf(partial({ settings, disks, sizes: { meanBytes: 1_000 } }), pace);
 }
 
 it('times a transfer by the lowest of limit, pace and fastest disk', () => {

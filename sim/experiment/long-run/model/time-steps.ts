@@ -14,10 +14,11 @@ const FULL_BATCH_REPLICAS = 30_000;
 const SHORT_PLAN_SHARE = 0.1;
 
 /** How coarsely a cluster is played, by the time that one transfer takes at this pace. */
-export function timeStepsOf({ settings, replicaBytes, disks }: InitialClusterState, paceBytesPerS = Infinity) {
+export function timeStepsOf({ settings, sizes, disks }: InitialClusterState, paceBytesPerS = Infinity) {
   const replicas = settings.partitions * settings.replication;
   const fastest = Math.max(...disks.map(({ spec }) => spec.bandwidthBytesPerS));
-  const transferMs = (SECOND_MS * replicaBytes) / Math.min(settings.transfers.bytesPerSecond, paceBytesPerS, fastest);
+  const transferMs =
+    (SECOND_MS * sizes.meanBytes) / Math.min(settings.transfers.bytesPerSecond, paceBytesPerS, fastest);
   const batchMs = transferMs * MAX_BATCH_SHARE * Math.min(1, replicas / FULL_BATCH_REPLICAS);
   const lifeMs = (transferMs * replicas) / REPLICAS_PER_PLAN_LIFE;
   return {

@@ -56,7 +56,7 @@ export class DiskUsageSampler implements PeriodObserver {
       const weight = this.#state.nodes.get(node.disk.id)?.weight ?? 0;
       return { ...keptGainedGivenBytes(this.#firstBytes[i] ?? 0, usedBytes), weight, state };
     });
-    return { atMs, nodes, peakToMean: peakToMeanOf(this.#nodes, this.#state, ({ held }) => held.size) };
+    return { atMs, nodes, peakToMean: peakToMeanOf(this.#nodes, this.#state, (node) => node.sizeOf()) };
   }
 
   #stateOf({ disk, process }: ModelNode): NodeState {

@@ -10,7 +10,7 @@ it.each([
   const call = new LowestRedundancyTracker(new Map());
   for (const [ms, shards] of Object.entries(shardsByTime)) {
     for (const [partition, left] of shards.entries()) call.set(partition, left, 3);
-    call.tick(Number(ms), () => []);
+    call.tick(Number(ms), () => ({ replicas: [], bytes: 1 }));
   }
   expect(call.worst).toMatchObject(worst);
 });

@@ -6,13 +6,14 @@ import type { LongRunSnapshot } from '../moment.ts';
 export function withoutWindowArtefacts(
   record: RunRecord,
   { owners }: LongRunSnapshot,
-  replicaBytes: number,
+  replicaBytesOf: (partition: number) => number,
 ): RunRecord {
   const { workLeft, crowding, forcedSpread, refusals, holdings, moveSteps, moveTime, ...rest } = record;
   const { nodes, buckets, imbalance, ledger } = record;
   const constant = <T>(value: T) => new Array<T>(buckets.count).fill(value);
   const owned = new Map<NodeId, number>();
-  for (const id of owners.flat()) owned.set(id, (owned.get(id) ?? 0) + replicaBytes);
+  for (const [partition, ids] of owners.entries())
+    for (const id of ids) owned.set(id, (owned.get(id) ?? 0) + replicaBytesOf(partition));
   return {
     ...rest,
     ...(rest.notices && { notices: rest.notices.filter(({ kind }) => kind !== 'copies-together') }),

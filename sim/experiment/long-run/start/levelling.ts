@@ -1,7 +1,9 @@
 import type { RandomStream } from '../../../host.ts';
 import type { LongRunDisk } from './disks.ts';
+import { packLargestFirst } from './packing.ts';
 import { reassignReplicasToQuotas } from './reassign.ts';
-import { LayoutFill, replicasAt } from './room.ts';
+import type { ReplicaSizes } from './replica-sizes.ts';
+import { bytesAt, LayoutFill } from './room.ts';
 
 /** Where not all disks get below a fill, the next try is for one that is this much higher. */
 const FILL_STEP = 0.005;
@@ -13,13 +15,15 @@ const FILL_STEP = 0.005;
 export function levelDisks(
   disks: readonly LongRunDisk[],
   owners: readonly LongRunDisk[][],
-  replicaBytes: number,
+  sizes: ReplicaSizes,
   nearFull: number,
   random: RandomStream,
 ): void {
-  const fills = () => new LayoutFill(disks, owners, replicaBytes);
+  const fills = () => new LayoutFill(disks, owners, sizes.all);
   for (let fill = Math.max(nearFull, fills().mean); fill < fills().fullest.fill; fill += FILL_STEP) {
-    const quotas = disks.map((disk) => ({ disk, min: 0, max: Math.floor(replicasAt(fill, disk, replicaBytes)) }));
-    reassignReplicasToQuotas(owners, quotas, random);
+    if (sizes.areEqual) {
+      const quotas = disks.map((disk) => ({ disk, min: 0, max: Math.floor(bytesAt(fill, disk) / sizes.meanBytes) }));
+      reassignReplicasToQuotas(owners, quotas, random);
+    } else packLargestFirst(owners, sizes, new Map(disks.map((disk) => [disk, bytesAt(fill, disk)])));
   }
 }

@@ -1,21 +1,27 @@
 import { DOMAIN_LEVELS, domainNameOf } from '../../../algorithms/codes/domain-limit.ts';
-import { sumOf } from '../../../base/collections.ts';
+import { itemAt, sumOf } from '../../../base/collections.ts';
 import type { LongRunDisk } from './disks.ts';
 
-/** How full a layout of equal replicas makes disks and failure domains. */
+/** How full a layout of replicas makes disks and failure domains. */
 export class LayoutFill {
   readonly #disks: readonly LongRunDisk[];
-  readonly #replicaBytes: number;
-  readonly #held: ReadonlyMap<LongRunDisk, readonly unknown[]>;
+  readonly #held = new Map<LongRunDisk, number>();
 
-  constructor(disks: readonly LongRunDisk[], owners: readonly (readonly LongRunDisk[])[], replicaBytes: number) {
+  /** @param sizes - Of each partition's replicas. */
+  constructor(disks: readonly LongRunDisk[], owners: readonly (readonly LongRunDisk[])[], sizes: ArrayLike<number>) {
     this.#disks = disks;
-    this.#replicaBytes = replicaBytes;
-    this.#held = Map.groupBy(owners.flat(), (disk) => disk);
+    for (const [partition, own] of owners.entries())
+      for (const disk of own) this.#held.set(disk, this.bytesOn(disk) + itemAt(sizes, partition));
   }
 
-  replicasOn(disk: LongRunDisk): number {
-    return this.#held.get(disk)?.length ?? 0;
+  bytesOn(disk: LongRunDisk): number {
+    return this.#held.get(disk) ?? 0;
+  }
+
+  /** The fill that so many replicas of one partition give some disk, even if they have the best disks to themselves. */
+  leastFillWith(bytes: number, replicas: number): number {
+    const fills = this.#disks.map(({ spec, otherBytes }) => (otherBytes + bytes) / spec.capacityBytes);
+    return fills.sort((a, b) => a - b)[replicas - 1] ?? 0;
   }
 
   get mean(): number {
@@ -42,12 +48,12 @@ export class LayoutFill {
   }
 
   #fillOf(disks: readonly LongRunDisk[]): number {
-    const usedBytes = sumOf(disks, (disk) => disk.otherBytes + this.replicasOn(disk) * this.#replicaBytes);
+    const usedBytes = sumOf(disks, (disk) => disk.otherBytes + this.bytesOn(disk));
     return usedBytes / sumOf(disks, ({ spec }) => spec.capacityBytes);
   }
 }
 
-/** The replicas that a disk holds at a fill, with their fraction. */
-export function replicasAt(fill: number, { spec, otherBytes }: LongRunDisk, replicaBytes: number): number {
-  return Math.max(0, (fill * spec.capacityBytes - otherBytes) / replicaBytes);
+/** The bytes of replicas that a disk holds at a fill. */
+export function bytesAt(fill: number, { spec, otherBytes }: LongRunDisk): number {
+  return Math.max(0, fill * spec.capacityBytes - otherBytes);
 }

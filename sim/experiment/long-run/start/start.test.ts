@@ -96,7 +96,7 @@ describe('the first layout', () => {
   it('names a rack with its zone if there are several', () => {
     const disks = disksOf(smallCluster({ zones: ['a', 'b'], racksPerZone: 2, data: { count: 4, disk } }));
     const oneZone = disks.filter(({ zone }) => zone === 'a');
-    const above = (all: typeof disks) => new LayoutFill(all, [disks.slice(0, 1)], 95 * GB).domainAbove(0.9);
+    const above = (all: typeof disks) => new LayoutFill(all, [disks.slice(0, 1)], [95 * GB]).domainAbove(0.9);
     expect([above(disks), above(oneZone)]).toEqual(['rack a/r1', 'rack r1']);
   });
 

@@ -34,7 +34,8 @@ export async function longRun(...choice: Parameters<typeof trialOf>) {
   const input = longRunInput(trial, await trafficOf(trial.root, trial.variant, trial.seed));
   const run = new LongRun(input).play();
   const summary = longRunSchema.parse(buildLongRunRecord(run, input));
-  const held = (id: string) => input.start.owners.filter((ids) => ids.includes(id)).length * input.start.replicaBytes;
+  const held = (id: string) =>
+    input.start.owners.filter((ids) => ids.includes(id)).length * input.start.sizes.meanBytes;
   return { run, held, ...summary, ...longRunFigures(run, summary) };
 }
 

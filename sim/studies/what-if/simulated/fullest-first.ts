@@ -20,7 +20,7 @@ export function withFullestFirst(start: InitialClusterState, goalPercent: number
   // A listed fill is not a whole number of shards, which leaves a remainder. A negative remainder fades as shards
   // leave, so it is ignored.
   const rests = new Map(start.usedBytes);
-  for (const id of start.owners.flat()) rests.set(id, (rests.get(id) ?? 0) - start.replicaBytes);
+  for (const id of start.owners.flat()) rests.set(id, (rests.get(id) ?? 0) - start.sizes.meanBytes);
   const fillOf: FillOf = (node, moreBytes = 0) => fullPercent(node, Math.max(0, rests.get(node.id) ?? 0) + moreBytes);
   const definition: RebalancerDefinition<{ holdMs?: number | undefined }> = {
     name: 'fullest-first',

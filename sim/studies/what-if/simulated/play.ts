@@ -217,7 +217,7 @@ function missingByDomain(
   if (system.name === SYSTEMS.evenkeel.name) return 0;
   const { partitions, replication: shards } = start.settings;
   const placed = devices.flatMap((device, i) => (disks[i] ? { ...device, ...disks[i] } : []));
-  const bytes = partitions * shards * start.replicaBytes;
+  const bytes = partitions * shards * start.sizes.meanBytes;
   const inService = placed.filter(({ isIn }) => isIn);
   return missingRoom(domainTree(inService, system.levels, shards), { bytes, isByRule: false }, roomShare);
 }
@@ -299,7 +299,7 @@ function movesOf({ start, metadata: { state } }: LongRun): readonly ShardMove[] 
       const old = start.owners[number]?.[position] ?? id;
       const from = names.get(old) ?? null;
       const to = names.get(id) ?? id;
-      return old === id ? [] : { partition: String(number), from, to, bytes: start.replicaBytes };
+      return old === id ? [] : { partition: String(number), from, to, bytes: start.sizes.meanBytes };
     }),
   );
 }
