@@ -189,10 +189,13 @@ describe('the notes', () => {
   });
 
   it.each([
-    ['least', 'decisive'],
-    ['slow', 'detail'],
-  ])('take a doubt about %s as %s', (name, severity) => {
-    const input = comparing({ getP99Ms: { random: around(800), least: around(20), slow: around(900) } });
+    ['least', 1, 'decisive'],
+    ['slow-1', 1, 'decisive'],
+    ['least', 9, 'decisive'],
+    ['slow-1', 9, 'detail'],
+  ])('take a policy that was off in %s, among %i more losers, as %s', (name, losers, severity) => {
+    const slow = Array.from({ length: losers }, (_, i) => [`slow-${i + 1}`, around(900)]);
+    const input = comparing({ getP99Ms: { random: around(800), least: around(20), ...Object.fromEntries(slow) } });
     const switchedOff = [{ policy: 'zone-aware', why: 'one zone', nodes: [] }];
     expect(
       noticeIn(

@@ -84,11 +84,14 @@ const judgedTrait = z.strictObject({
   unit: z.enum(['fraction', 'ratio', 'count', 'ms', 'bytes']).describe('ms and bytes are costs; lower is better'),
   meaning: z.string().describe('what the value is, to follow it'),
   judgement: z
-    .enum(['same', 'improved', 'regressed', 'accepted', 'noted'])
-    .describe('`accepted` is worse on purpose; `noted` is worse, but outweighed, or traits are not turned on'),
+    .enum(['same', 'improved', 'regressed', 'accepted', 'noted', 'new'])
+    .describe(
+      '`accepted` is worse on purpose; `noted` is worse, but outweighed, or traits are not turned on; ' +
+        '`new` is not in the baseline',
+    ),
   isOutweighed: z.literal(true).optional().describe('a slight loss, in a change that raises the grade of a trait'),
   hadNoSample: z.literal(true).optional().describe('the runs of the earlier version gave nothing to measure'),
-  base: number.describe('null if that version failed in the run, or gave no sample'),
+  base: number.describe('null if that version failed in the run or gave no sample, and for a new trait'),
   head: number.describe('null if this version failed in the run'),
   example: z.string().describe('what this version did on a typical seed, or how it failed'),
 });

@@ -52,7 +52,7 @@ describe('Checker', () => {
     get(700, 0, 0, { missing: true });
     checker.onEvent(
       'gateway-0',
-      { kind: 'attempt', backend: 'b', partition: 1, outcome: 'ok', latencyMs: 1, retry: false },
+      { kind: 'attempt', op: 'read', backend: 'b', partition: 1, outcome: 'ok', latencyMs: 1, retry: false },
       700,
     );
     checker.disk('a', 800);

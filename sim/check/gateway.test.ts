@@ -7,6 +7,7 @@ describe('I15 gateways', () => {
   it('catches a pick that is not eligible, but allows for a map that was replaced lately', () => {
     const attempt = (backend: string): StoreEvent => ({
       kind: 'attempt',
+      op: 'read',
       backend,
       partition: 0,
       outcome: 'ok',
@@ -33,7 +34,7 @@ describe('I15 gateways', () => {
     map(0, 2, [ABC, ABC]);
     checker.onEvent(holder, { kind: 'map-seen', epoch, via: 'refresh', map: mapOf(epoch, [['d'], ABC]) }, 1);
     const attempt = { backend: 'd', partition: 0, outcome: 'ok', latencyMs: 1, retry: false } as const;
-    checker.onEvent('gateway-0', { kind: 'attempt', ...attempt }, 80_000);
+    checker.onEvent('gateway-0', { kind: 'attempt', op: 'read', ...attempt }, 80_000);
     expect(finish().get('I15')?.verdict).toBe(expected);
   });
 
@@ -47,7 +48,7 @@ describe('I15 gateways', () => {
       const retry = i >= 20;
       retrying.checker.onEvent(
         'gateway-0',
-        { kind: 'attempt', backend: 'a', partition: 0, outcome: 'ok', latencyMs: 1, retry },
+        { kind: 'attempt', op: 'read', backend: 'a', partition: 0, outcome: 'ok', latencyMs: 1, retry },
         i,
       );
     }
@@ -55,7 +56,7 @@ describe('I15 gateways', () => {
     for (let i = 0; i < 2; i++) {
       retrying.checker.onEvent(
         'gateway-0',
-        { kind: 'attempt', backend: 'a', partition: 0, outcome: 'ok', latencyMs: 1, retry: true },
+        { kind: 'attempt', op: 'read', backend: 'a', partition: 0, outcome: 'ok', latencyMs: 1, retry: true },
         99,
       );
     }
@@ -73,7 +74,7 @@ describe('I15 gateways', () => {
       const attempt = (retry: boolean) =>
         checker.onEvent(
           'gateway-0',
-          { kind: 'attempt', backend: 'a', partition: 0, outcome: 'ok', latencyMs: 1, retry },
+          { kind: 'attempt', op: 'read', backend: 'a', partition: 0, outcome: 'ok', latencyMs: 1, retry },
           1,
         );
       for (let i = 0; i < 24; i++) attempt(i >= 20);
@@ -90,6 +91,7 @@ describe('I15 gateways', () => {
       for (const ms of [0, 1, 1_000, 1_001]) {
         const event = {
           kind: 'attempt',
+          op: 'read',
           backend: 'a',
           partition: 0,
           outcome: 'ok',
@@ -121,7 +123,14 @@ describe('I15 gateways', () => {
       const { checker, verdict } = checkerFixture({ limits: { gatewayAttempts: (owners) => 2 * owners } });
       checker.onEvent('m', { kind: 'epoch', map: mapOf(1, [['a', 'b']]), why: '' }, 0);
       for (let i = 0; i < 5; i++) {
-        const attempt = { kind: 'attempt', backend: 'a', partition: 0, outcome: 'ok', latencyMs: 1 } as const;
+        const attempt = {
+          kind: 'attempt',
+          op: 'read',
+          backend: 'a',
+          partition: 0,
+          outcome: 'ok',
+          latencyMs: 1,
+        } as const;
         checker.onEvent('g', { ...attempt, retry: i === 4 }, 1);
       }
       const counted = { node: 'g', requests: 4, answers: 4, attempts: 5, retries: 1, ...counts };

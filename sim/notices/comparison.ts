@@ -41,7 +41,6 @@ export type ComparisonFacts = {
   misfit: Variants & { seed?: number };
   /** The time of the moves, and the longest that it may be. */
   'throttle-sampled': { ms: number; upToMs: number };
-  'switched-off': { variant: string; policy: string; why: string };
   'expected-violation': { variant: string; check: string; seeds: readonly number[]; detail: string };
   'ends-before-moves': Record<never, never>;
   'outlasts-traffic': Variants;

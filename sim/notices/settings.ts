@@ -12,6 +12,14 @@ export type SettingNeed =
 
 /** The facts of each kind of notice about a setting that the user gave, and that does nothing, or more than it says. */
 export type SettingFacts = {
+  /** `others` are further variants in which the same happened. `isPartial`: the policy was on for a part of the run. */
+  'switched-off': {
+    variant: string;
+    others?: readonly string[];
+    policy: string;
+    why: string;
+    isPartial?: true | undefined;
+  };
   /** `option` gave the value, or else the scenario's file. `by` is the path that the variants set. */
   'replaced-by-variant': { setting: string; option: string | null; by: string; variants: readonly string[] };
   /** A variant has its own `faults`, and so lacks the scenario's faults of these kinds. */

@@ -82,6 +82,7 @@ describe('results of client operations', () => {
     const { at, finish } = stage();
     const retry = {
       kind: 'attempt',
+      op: 'read',
       backend: 'data-0',
       partition: 0,
       outcome: 'ok',

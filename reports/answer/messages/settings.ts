@@ -22,6 +22,11 @@ function wayOn(setting: string): string {
 }
 
 export const SETTING_MESSAGES: Messages<SettingFacts> = {
+  'switched-off': ({ variant, others = [], policy, why, isPartial }) => {
+    const names = formatShortList([variant, ...others], 3);
+    const when = isPartial ? ' for a part of the run' : '';
+    return `${names === policy ? policy : `${names}: ${policy}`} switched itself off${when}: ${why}`;
+  },
   'replaced-by-variant': ({ setting, option, by, variants }) => {
     const names = `the ${variants.length === 1 ? 'variant' : 'variants'} ${formatShortList(variants, 3)}`;
     const given = option === '--set' ? `--set ${setting}` : (option ?? `the scenario's ${setting}`);

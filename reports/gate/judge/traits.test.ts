@@ -69,6 +69,9 @@ describe('a change', () => {
     ['becomes like another start', { a: [0.3, 0.2] }, { a: [0.3, 0.3] }, 'regressed'],
     ['does so beside a raised grade', { a: [0.3, 0.2], b: [0.6] }, { a: [0.3, 0.3], b: [0] }, 'noted'],
     ['gains from one start what it loses from another', { a: [0.4, 0] }, { a: [0.2, 0.2] }, 'regressed'],
+    ['is not in the baseline', { b: [0] }, { a: [0.9], b: [0] }, 'new'],
+    ['is still done well beside a new one', { a: [0] }, { a: [0.08], b: [0] }, 'regressed'],
+    ['has a new start', { a: [0] }, { a: [0, 0.9] }, 'same'],
     ['has no sample now', { a: [0.3] }, { a: [undefined] }, undefined],
   ])('judges a trait that %s', (_what, before, now, judgement) => {
     expect(rowsOf(before, now).find(({ trait }) => trait === 'a')?.judgement).toBe(judgement);

@@ -29,8 +29,9 @@ type Judgement = 'same' | 'improved' | 'regressed';
 
 interface StartChange {
   readonly start: MeasuredStart;
-  readonly before: TraitValues;
-  readonly judgement: Judgement;
+  /** Undefined if the trait or the start was added after the earlier values were stored. */
+  readonly before: TraitValues | undefined;
+  readonly judgement: Judgement | 'new';
   /** How far the mean has moved, as a part of the value that counts as bad. */
   readonly size: number;
   readonly raisesGrade: boolean;
@@ -77,18 +78,21 @@ export function judgeTraits(
 /** A trait is reported by its most urgent start. */
 function urgencyOf({ judgement, isTolerable }: StartChange): number {
   if (judgement === 'regressed') return isTolerable ? 2 : 3;
+  if (judgement === 'new') return -1;
   return judgement === 'improved' ? 1 : 0;
 }
 
 /** Leaves out the starts that give no sample now. */
 function startChanges(stored: StoredValues, trait: MeasuredTrait): StartChange[] {
   const { scale } = trait;
-  const earlierValues = trait.starts.map((start) => stored[storageKey(trait, start)] ?? null);
-  return trait.starts.flatMap((start, at) => {
-    const before = earlierValues[at] ?? null;
-    const earlier = gradeOf(scale, before);
+  const earlierValues = trait.starts.map((start) => stored[storageKey(trait, start)]);
+  return trait.starts.flatMap((start, at): StartChange | [] => {
+    const before = earlierValues[at];
     const grade = gradeOf(scale, start.values);
     if (grade === undefined) return [];
+    if (before === undefined)
+      return { start, before, judgement: 'new', size: 0, raisesGrade: false, isTolerable: true };
+    const earlier = gradeOf(scale, before);
     const judgement = judgeValues(before, start.values, scale);
     const distance = Math.abs((meanOf(start.values ?? []) ?? 0) - (meanOf(before ?? []) ?? 0));
     return {
@@ -103,7 +107,7 @@ function startChanges(stored: StoredValues, trait: MeasuredTrait): StartChange[]
   });
 }
 
-function isNoWorse(values: TraitValues, others: TraitValues, { unit, allowance }: TraitScale): boolean {
+function isNoWorse(values: TraitValues, others: TraitValues | undefined, { unit, allowance }: TraitScale): boolean {
   const mean = meanOf(values ?? []);
   const limit = meanOf(others ?? []);
   return mean !== null && limit !== null && mean <= limit + allowance * (unit === 'ratio' ? limit : 1);

@@ -8,9 +8,13 @@ function formatValueOrFailure(value: number | null, { unit }: JudgedTrait): stri
   return value === null ? 'fails' : formatTraitValue(value, unit);
 }
 
+function formatEarlierValue(row: JudgedTrait): string {
+  if (row.judgement === 'new') return 'not in the baseline';
+  return row.hadNoSample ? 'no sample' : formatValueOrFailure(row.base, row);
+}
+
 export function formatValues(row: JudgedTrait): string {
-  const before = row.hadNoSample ? 'no sample' : formatValueOrFailure(row.base, row);
-  return `${before} → ${formatValueOrFailure(row.head, row)}`;
+  return `${formatEarlierValue(row)} → ${formatValueOrFailure(row.head, row)}`;
 }
 
 /** Describes a trait with its old and its new value. */
@@ -41,7 +45,7 @@ export function summariseTraits(result: Pick<GateReport, 'traits'>, hasEveryTrai
     (row) => `${row.scenario} ${row.variant} ${row.family}`,
   ).values()) {
     const counts: string[] = [];
-    for (const judgement of ['regressed', 'noted', 'accepted', 'improved', 'same'] as const) {
+    for (const judgement of ['regressed', 'noted', 'accepted', 'improved', 'new', 'same'] as const) {
       const rows = traitsWithJudgement({ traits }, judgement);
       const distinct = rows.filter((row) => row.head !== null || row === rows.find(({ head }) => head === null));
       if (judgement !== 'same') shown.push(...(hasEveryTrait ? distinct : firstOfEachGroup(distinct)));
@@ -75,6 +79,7 @@ const JUDGEMENT_LABELS = {
   noted: 'worse',
   accepted: 'accepted',
   improved: 'improved',
+  new: 'new',
   same: 'the same',
 };
 
@@ -83,10 +88,11 @@ export function adviceOnTraits(result: Pick<GateReport, 'traits'>, asCode = (tex
   if (traitsWithJudgement(result, 'noted').some((row) => !row.isOutweighed))
     return ['they fail no gate until the configuration (evenkeel.config.json) has "traits": true'];
   const regressed = traitsWithJudgement(result, 'regressed');
-  if (regressed.length === 0) return [];
-  const costs = regressed.filter(isCost);
   const command = asCode(`${commandLine('gate', 'gate')} accept --reason "…"`);
   const accepting = `run ${command} and commit the baseline`;
+  if (regressed.length === 0)
+    return traitsWithJudgement(result, 'new').length === 0 ? [] : [`to have the new traits judged, ${accepting}`];
+  const costs = regressed.filter(isCost);
   const excepting = (rows: readonly JudgedTrait[]) => `name it in the configuration: ${asCode(exceptionOf(rows))}`;
   if (costs.length === regressed.length) return [`if a change is intended, ${excepting(costs)}`];
   // A baseline holds no costs.

@@ -3,7 +3,6 @@ import type { ConservationEquation } from '../../check/conservation.ts';
 import type { GatewayCounts } from '../../check/gateway.ts';
 import type { FinalNodeBlocks, OrphanedBlock, PendingDataMovement } from '../../check/redundancy/leftovers.ts';
 import type { NodeId } from '../../host.ts';
-import type { RunRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { World } from '../../simulator/world.ts';
 import type { Backlog, MetadataView } from '../../store/metadata/view.ts';
@@ -131,17 +130,4 @@ function nodeInventoriesOf({ world }: Cluster, inventories: readonly Inventory[]
   return inventories
     .filter(({ node }) => world.node(node).state === 'up')
     .map(({ node, blocks, unknown }) => ({ node, blocks, unknown, hasOrders: waiting.has(node) }));
-}
-
-/** The gateway policies that currently have no effect, with the affected nodes; undefined if there are none. */
-export function inactiveGatewayPolicies({ gatewayViews }: Pick<Cluster, 'gatewayViews'>): RunRecord['switchedOff'] {
-  const found = new Map<string, { policy: string; why: string; nodes: string[] }>();
-  for (const [node, processes] of gatewayViews) {
-    for (const { policy, why } of processes.at(-1)?.switchedOff() ?? []) {
-      const entry = found.get(`${policy}: ${why}`) ?? { policy, why, nodes: [] };
-      found.set(`${policy}: ${why}`, entry);
-      entry.nodes.push(node);
-    }
-  }
-  return found.size === 0 ? undefined : [...found.values()];
 }

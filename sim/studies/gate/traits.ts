@@ -260,9 +260,15 @@ function storedTraitValues(baseline: Baseline | undefined, use: AlgorithmUse) {
   return baseline?.traits?.version === TRAITS_VERSION ? baseline.traits.algorithms[baselineKey(use)] : undefined;
 }
 
-/** A baseline has no examples. It does not say which groups its version attempted, so today's stand in. */
+/**
+ * A baseline has no examples. It does not say which groups its version attempted, so today's stand in. A trait that it
+ * lacks has no sample.
+ */
 function withStoredValues(trait: MeasuredTrait, stored: StoredValues): MeasuredTrait {
-  const valuesOf = (start: MeasuredStart) => stored[storageKey(trait, start)] ?? null;
+  const valuesOf = (start: MeasuredStart) => {
+    const values = stored[storageKey(trait, start)];
+    return values === undefined ? [] : values;
+  };
   const starts = trait.starts.map((start) => ({ name: start.name, values: valuesOf(start), example: '' }));
   return { ...trait, starts };
 }

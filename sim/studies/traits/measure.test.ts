@@ -2,10 +2,11 @@ import { expect, it } from 'vitest';
 import { traitVerdictOf } from '../../../reports/traits/grade.ts';
 import type { BalancerDefinition } from '../../algorithms/balancers/balancer.ts';
 import { primaryFirst } from '../../algorithms/balancers/primary-first.ts';
+import { highest } from '../../algorithms/traits/trait.ts';
 import { itemAt } from '../../base/collections.ts';
 import { traitResult, traitsStudy } from './answer.ts';
 import { COSTS } from './costs.ts';
-import { measureOne } from './testdata/bugs.ts';
+import { judgeOne, measureOne } from './testdata/bugs.ts';
 
 it.each([
   ['balancer', 'primary-first', 'a slow backend is avoided at light load', 'not attempted'],
@@ -15,11 +16,29 @@ it.each([
   ['balancer', 'round-robin', 'close weights are told apart', 'not attempted'],
   ['balancer', 'ring-hash', 'the busier of two backends is avoided', 'not attempted'],
   ['balancer', 'power-of-two', 'close weights are told apart', 'badly'],
+  ['balancer', 'deterministic-aperture', 'the only local replica is preferred', 'not attempted'],
   ['rebalancer', 'none', 'it empties a leaving node', 'not attempted'],
   ['rebalancer', 'none', 'zones are honoured in a drain', 'does not apply'],
   ['rebalancer', 'none', 'it finishes when no layout is even', 'does not apply'],
 ] as const)('says of the %s %s and "%s": %s', (family, algorithm, trait, verdict) => {
   expect(traitVerdictOf(measureOne(family, algorithm, trait))).toBe(verdict);
+});
+
+it('sees a preference for the own zone that shrinks to a rule for ties, although idle backends hide that', () => {
+  const withPenalty = (penalty: number): BalancerDefinition<unknown> => ({
+    ...primaryFirst,
+    name: 'near',
+    create: ({ seat }) => ({
+      update() {},
+      pick: (eligible) => highest(eligible, ({ inFlight, zone }) => -inFlight - (zone === seat?.zone ? 0 : penalty)),
+      onDone() {},
+    }),
+  });
+  const judge = (trait: string) =>
+    judgeOne(measureOne('balancer', withPenalty(4), trait), measureOne('balancer', withPenalty(0.5), trait));
+  expect(judge("requests stay in the gateway's zone")).toBe('same');
+  expect(judge('the local replica is preferred under load')).toBe('regressed');
+  expect(measureOne('balancer', withPenalty(0.5), 'the only local replica is preferred').isAttempted).toBe(true);
 });
 
 it('leads with a flaw that is attempted, and gives programs the grades that have a sample', () => {

@@ -24,7 +24,10 @@ import { sumOf } from '../../base/collections.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 
-/** Raise this version when a trait's run or scale changes, so that the gate never compares incompatible values. */
+/**
+ * Raise this version when a trait's run or scale changes, so that the gate never compares incompatible values. A new
+ * trait keeps it: the gate shows that trait as new, and goes on judging the others.
+ */
 export const TRAITS_VERSION = 3;
 
 export const SEEDS = 8;

@@ -31,10 +31,14 @@ describe('zone shares', () => {
     expect(zoneShares(zones, [2, 4, 2], gateways, 'c', 6).local).toBe(10_000);
   });
 
+  const FEW_NODES = 'there are 5 data nodes, and zone routing needs 6 (set its option minClusterSize to 1)';
+  const ONE_ZONE = 'all gateways are in one zone (raise cluster.gateways.count to have one in each)';
+
   it.each([
-    ['there are 5 data nodes, and zone routing needs 6', { a: 3, b: 2 }, ['a', 'b']],
-    ['all gateways are in one zone', { a: 4, b: 4, c: 3 }, ['a']],
-    ['all data nodes are in one zone', { a: 9 }, ['a', 'b']],
+    [FEW_NODES, { a: 3, b: 2 }, ['a', 'b']],
+    [ONE_ZONE, { a: 4, b: 4, c: 3 }, ['a']],
+    [`${ONE_ZONE}; ${FEW_NODES}`, { a: 3, b: 2 }, ['a']],
+    ['all data nodes are in one zone (list several in cluster.zones)', { a: 9 }, ['a', 'b']],
     [undefined, { a: 4, b: 4 }, ['a', 'b']],
   ])('explain why they are ignored: %s', (why, counts, gatewayZones) => {
     const seat = { zone: 'a', position: 0, zones: gatewayZones };

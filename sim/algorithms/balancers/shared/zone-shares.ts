@@ -31,10 +31,15 @@ export function zoneShares(
 ): ZoneShares {
   const total = backends.reduce((sum, count) => sum + count, 0);
   const off = (offBecause: string) => ({ local: undefined, residual: [], offBecause });
-  if (zones.length < 2) return off('all data nodes are in one zone');
-  if (new Set(gateways).size < 2) return off('all gateways are in one zone');
+  if (zones.length < 2) return off('all data nodes are in one zone (list several in cluster.zones)');
   if (!gateways.includes(own)) return off('the zone of the gateway is not among those of the gateways');
-  if (total < minClusterSize) return off(`there are ${total} data nodes, and zone routing needs ${minClusterSize}`);
+  // Both reasons are given, or the user would remove one only to meet the other.
+  const reasons = [
+    new Set(gateways).size < 2 && 'all gateways are in one zone (raise cluster.gateways.count to have one in each)',
+    total < minClusterSize &&
+      `there are ${total} data nodes, and zone routing needs ${minClusterSize} (set its option minClusterSize to 1)`,
+  ].filter((reason) => reason !== false);
+  if (reasons.length > 0) return off(reasons.join('; '));
   const upstream = backends.map((count) => Math.floor((WHOLE * count) / total));
   const local = zones.map((zone) =>
     Math.floor((WHOLE * gateways.filter((other) => other === zone).length) / gateways.length),

@@ -277,6 +277,6 @@ function requestOf(key: string): PickRequest {
   return { key, keyHash: hashKey(key) };
 }
 
-function zoneAt(position: number): string {
+export function zoneAt(position: number): string {
   return `zone-${position % 3}`;
 }

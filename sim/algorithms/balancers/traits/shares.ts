@@ -16,7 +16,7 @@ import { MISPLACED, SHORTFALL } from './scales.ts';
 import { COLD } from './starts.ts';
 
 /** A load so light that hardly any request is open, and only the rule for ties decides. */
-const IDLE = 0.03;
+export const IDLE = 0.03;
 
 export const EVEN_SHARES: TraitGroup<BalancerSubject> = {
   title: 'Shares',
@@ -56,24 +56,6 @@ export const EVEN_SHARES: TraitGroup<BalancerSubject> = {
       const keyAt = (i: number) => `/backups/${seed}/${'deep/'.repeat(12)}${8 * i}/${'part/'.repeat(8)}index.html`;
       return pool.shares(400, IDLE, (i) => pool.send(keyAt(i))).misplaced('with long keys that differ in the middle');
     }),
-    trait(
-      "requests stay in the gateway's zone",
-      {
-        meaning: 'of the requests cross zones',
-        unit: 'fraction',
-        allowance: 0.05,
-        good: 0.2,
-        poor: 0.55,
-        isOptional: true,
-      },
-      (subject, seed) => {
-        const pool = new BackendTestBed(subject, seed, equalWeights(6), { gateways: 3 });
-        const shares = pool.shares(200, IDLE, () => pool.send(undefined, pool.gateways[seed % 3]));
-        const own = `zone-${seed % 3}`;
-        const zones = shares.grouped(['zone-0', 'zone-1', 'zone-2'], (position) => position % 3);
-        return zones.reading(1 - zones.of(own).got / zones.count, `from a gateway in ${own}`, own);
-      },
-    ),
   ],
 };
 
