@@ -47,6 +47,6 @@ it('the page on checks lists each of them with its kind', () => {
     mark !== undefined,
   ]);
   const checks = new CheckSet({ writeQuorum: 3, dataShards: 2, convergeWithinMs: 0, blocksOf: () => [] }).inOrder();
-  const expected = [...checks.map(({ id, kind }) => [id, kind === 'liveness']), ['I17', false]];
+  const expected = [...checks.map(({ id, kind }) => [id, kind === 'liveness']), ['I7-copies', false], ['I17', false]];
   expect(listed.sort()).toEqual(expected.sort());
 });

@@ -37,8 +37,9 @@ export class CopyChangeCheck extends Check {
   }
 
   onReplica(partition: number, node: NodeId, isComplete: boolean, nowMs: number): void {
-    if (isComplete) this.#incomplete.get(partition)?.delete(node);
-    else this.#incomplete.getOrInsertComputed(partition, () => new Map()).getOrInsert(node, nowMs);
+    const since = this.#incomplete.get(partition);
+    if (isComplete) since?.delete(node);
+    else if (!since?.has(node)) this.#incomplete.set(partition, (since ?? new Map()).set(node, nowMs));
   }
 
   onMap(map: ClusterMap, nowMs: number): void {

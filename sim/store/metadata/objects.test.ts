@@ -46,7 +46,7 @@ describe('objects', () => {
     const owners = made.map().partitions[0]?.replicas ?? [];
     const foreign = [...made.nodes.keys()].find((id) => !owners.includes(id)) ?? '';
     expect(made.put('k', { on: owners.slice(0, 1) })).toMatchObject({
-      detail: expect.stringMatching(/^acked\[0\]: found 1 nodes/),
+      detail: expect.stringMatching(/^acked\[0\]: found data-\d, accepted: at least 2 of the holders/),
     });
     expect(made.put('k', { on: [owners[0] ?? '', foreign] })).toMatchObject({
       detail: expect.stringMatching(/^acked\[0\].*at least 2 of the holders/),

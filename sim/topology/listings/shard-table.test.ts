@@ -17,10 +17,10 @@ old   0     r      UNASSIGNED
 `;
 const TABLE = `${HEADER}\n${ROWS}`;
 const SHARDS = [
-  { bytes: 2048, nodes: ['b', 'Iron Man'], primary: 'Iron Man', replicas: ['b'] },
-  { bytes: 3072, nodes: ['7', 'Iron Man'], primary: '7', replicas: [] },
-  { bytes: 1, nodes: ['Iron Man', undefined], primary: 'Iron Man', replicas: [] },
-  { bytes: 208, nodes: ['b'], primary: 'b', replicas: [] },
+  { name: 'logs/0', bytes: 2048, nodes: ['b', 'Iron Man'], primary: 'Iron Man', replicas: ['b'] },
+  { name: 'logs/1', bytes: 3072, nodes: ['7', 'Iron Man'], primary: '7', replicas: [] },
+  { name: 'old/0', bytes: 1, nodes: ['Iron Man', undefined], primary: 'Iron Man', replicas: [] },
+  { name: '2027/0', bytes: 208, nodes: ['b'], primary: 'b', replicas: [] },
 ];
 const ENTRIES = [
   ['logs', '0', 'r', 'STARTED', '1kb', 'b'],
