@@ -26,6 +26,8 @@ export type StoreFacts = {
   /** The copies at the start and at the end. Only a long run has real `storedBytes`, which are those of the start. */
   'copies-changed': Pick<Under, 'variants'> &
     Record<'first' | 'ordered' | 'fewest' | 'mean' | 'writeQuorum', number> & { storedBytes: number | null };
+  /** What crosses zones in a month of the run's requests, and in all its moves. A list is empty if variants agree. */
+  'bytes-between-zones': Record<'requests' | 'moves', readonly { variant: string; bytes: number; atLeast: boolean }[]>;
   'all-left-out': Lifted & { fromMs: number };
   'errors-ignored': AtNodes & { errors: number };
   'tried-anyway': Under & { reads: number };

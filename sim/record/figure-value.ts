@@ -1,5 +1,5 @@
 import { roundNullable } from './round.ts';
-import type { Figure, FigureDefinition } from './schema.ts';
+import type { Figure } from './schema.ts';
 
 /**
  * A run's measurement of a figure: an exact value, a lower bound, or no value. Bounds and missing values carry a
@@ -10,7 +10,10 @@ export type FigureValue = Omit<Figure, 'label' | 'unit' | 'better'>;
 export const ONGOING_LOWER_BOUND_REASON = 'it went on when the traffic ended';
 
 /** Combines a figure's definition and value into the form that a record stores. */
-export function toStoredFigure({ label, unit, better }: FigureDefinition, figureValue: FigureValue): Figure {
+export function toStoredFigure(
+  { label, unit, better }: Pick<Figure, 'label' | 'unit' | 'better'>,
+  figureValue: FigureValue,
+): Figure {
   return { label, unit, better, ...figureValue };
 }
 

@@ -106,6 +106,8 @@ export class SimulatedNode {
   bytesOut = 0;
   messagesIn = 0;
   messagesOut = 0;
+  /** The bodies that have arrived, in either direction, in this node's calls to other zones. */
+  bodyBytesBetweenZones = 0;
 
   constructor(kernel: Kernel, spec: NodeSpec, boot: Boot, place: NetworkLocation, host?: SharedHost) {
     this.#kernel = kernel;

@@ -8,6 +8,7 @@ import {
   formatNumber,
   formatPercent,
   formatShortList,
+  formatValue,
   shorten,
 } from '../format.ts';
 import { GATEWAY } from '../setting-paths.ts';
@@ -71,6 +72,11 @@ export const STORE_MESSAGES: Messages<StoreFacts> = {
     const [first = '', ...others] = describeChangedCopies(facts);
     return [withVariantsAndSeed({ variants: facts.variants, seed: null }, first), ...others];
   },
+  'bytes-between-zones': ({ requests, moves }) =>
+    [
+      ...(requests.length > 0 ? [`a month of such requests sends ${describeVolumes(requests)}`] : []),
+      ...(moves.length > 0 ? [`the moves send ${describeVolumes(moves)}`] : []),
+    ].join('; '),
   'all-left-out': ({ fromMs, ...proof }) =>
     withProof(`passive health left out every replica, first at ${formatMs(fromMs)}`, proof),
   'errors-ignored': ({ errors, nodes, moreNodes, ...under }) => [
@@ -115,6 +121,14 @@ export function withVariantsAndSeed({ variants, seed }: Under, finding: string):
   );
   const sentence = variants.length > 0 ? `Under ${names}, ${finding}` : finding;
   return seed === null ? sentence : `${sentence} (seed ${seed})`;
+}
+
+function describeVolumes(volumes: StoreFacts['bytes-between-zones']['moves']): string {
+  return formatList(
+    volumes.map(({ variant, bytes, atLeast }, i) => {
+      return `${formatValue(bytes, 'bytes', atLeast)}${i === 0 ? ' between zones' : ''} with ${formatName(variant)}`;
+    }),
+  );
 }
 
 function describeChangedCopies(facts: StoreFacts['copies-changed']): string[] {

@@ -21,6 +21,8 @@ const TOLERANCE: Record<string, [ratio: number, difference: number]> = {
   getP99Ms: [1.5, 10],
   putP99Ms: [1.5, 10],
   cacheHitRatio: [1, 0.1],
+  bytesBetweenZonesPerOp: [1.1, 0],
+  bytesMovedBetweenZones: [1.1, 0],
 };
 
 /** The short run of CI plays these rows. */
@@ -33,6 +35,7 @@ const SAMPLE = [
   'traffic/closed-loop',
   'heat/hot-keys',
   'slow-disk/small-blocks',
+  'zones/4+2-near-loss',
   ...Object.keys(DRAWN).slice(0, 3),
 ];
 

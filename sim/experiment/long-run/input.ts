@@ -25,6 +25,7 @@ export interface LongRunInput {
   readonly traffic: ClientTraffic;
   readonly routing: ReadRouting;
   readonly throttle?: Throttle;
+  readonly measuresZones?: boolean | undefined;
   readonly hottest?: Trial['hottest'];
   readonly ablation?: Trial['ablation'];
 }

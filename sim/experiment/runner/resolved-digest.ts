@@ -3,10 +3,23 @@ import type { ResolvedVariant } from '../scenario/loaded-scenario.ts';
 
 /** A digest of the whole resolved variant, including its prose, since all of that may appear in the record. */
 export function resolvedVariantDigest(variant: ResolvedVariant): string {
-  const { name, settings, scenario, unwritten, defect, expect, pilot, budgets, easings } = variant;
+  const { name, settings, scenario, unwritten, defect, expect, pilot, budgets, easings, measuresZones } = variant;
   const piloted = pilot ? [pilot.name, pilot.scenario] : [];
   return createHash('sha256')
-    .update(JSON.stringify([name, settings, scenario, unwritten, defect, expect, ...piloted, budgets, easings]))
+    .update(
+      JSON.stringify([
+        name,
+        settings,
+        scenario,
+        unwritten,
+        defect,
+        expect,
+        ...piloted,
+        budgets,
+        easings,
+        measuresZones,
+      ]),
+    )
     .digest('hex');
 }
 

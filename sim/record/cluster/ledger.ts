@@ -27,9 +27,12 @@ export class TransferLedger {
   readonly #flows = new TransferFlowTracker();
   /** Bytes that repairs have read. Rebuilding a shard counts the reads from all its sources. */
   readonly #repairReads = { inTraffic: 0, later: 0 };
+  readonly #betweenZones = { inTraffic: 0, later: 0 };
+  readonly #zoneOf: (node: NodeId) => string;
 
   /** @param measureImbalance - Returns the current data imbalance, which shows whether a move helped. */
-  constructor(buckets: TimeBuckets, measureImbalance: () => number | null) {
+  constructor(buckets: TimeBuckets, measureImbalance: () => number | null, zoneOf: (node: NodeId) => string) {
+    this.#zoneOf = zoneOf;
     this.#buckets = buckets;
     this.#measureImbalance = measureImbalance;
   }
@@ -67,12 +70,20 @@ export class TransferLedger {
       : exactOrLowerBound(inTraffic + later, lowerBoundReason);
   }
 
+  /** Covers the same transfers as `bytesMoved`, so it is a lower bound for the same reason. */
+  bytesMovedBetweenZones({ why }: FigureValue, hasRaced: boolean): FigureValue {
+    const { inTraffic, later } = this.#betweenZones;
+    return exactOrLowerBound(hasRaced ? inTraffic : inTraffic + later, why);
+  }
+
   /** Records that a transfer has delivered bytes to node `to`. */
   copied(event: Copied, to: NodeId, nowMs: number): void {
     this.#flows.copied(event, to);
     const isLate = nowMs >= this.#buckets.count * this.#buckets.widthMs;
-    if (event.cause === 'repair')
-      this.#repairReads[isLate ? 'later' : 'inTraffic'] += event.readBytes ?? event.sizeBytes;
+    const when = isLate ? 'later' : 'inTraffic';
+    if (event.cause === 'repair') this.#repairReads[when] += event.readBytes ?? event.sizeBytes;
+    for (const sender of event.senders ?? [event.from])
+      if (this.#zoneOf(sender) !== this.#zoneOf(to)) this.#betweenZones[when] += event.sizeBytes;
     const open = this.#open.get(event.transferId);
     if (open !== undefined) open.entry.bytes += event.sizeBytes;
     if (isLate) return;

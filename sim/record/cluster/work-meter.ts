@@ -1,8 +1,16 @@
 import { itemAt } from '../../base/collections.ts';
-import { exactOrAbsent } from '../figure-value.ts';
-import { type Figure, IO_PER_OP_FIGURES, type RunRecord } from '../schema.ts';
+import { exactOrAbsent, toStoredFigure } from '../figure-value.ts';
+import { FIGURES, type Figure, IO_PER_OP_FIGURES, type RunRecord } from '../schema.ts';
 import type { GaugeSource } from './gauges.ts';
 import type { NodeInfo } from './node-table.ts';
+
+/** Gateways exchange bodies only with data nodes in their own calls, since clients call them. */
+const BETWEEN_ZONES = {
+  name: 'bytesBetweenZonesPerOp',
+  role: 'gateway',
+  counter: 'bodyBytesBetweenZones',
+  about: FIGURES.bytesBetweenZonesPerOp,
+} as const;
 
 /**
  * Measures each role's network and disk work per client operation, from the end of warm-up to the end of the traffic.
@@ -11,11 +19,18 @@ export class IoPerOperationMeter {
   readonly #nodes: readonly NodeInfo[];
   readonly #gauges: GaugeSource;
   readonly #snapshotTimesMs: readonly number[];
-  /** The counter totals at each snapshot time that has passed, in the order of {@link IO_PER_OP_FIGURES}. */
+  readonly #counted: readonly ((typeof IO_PER_OP_FIGURES)[number] | typeof BETWEEN_ZONES)[];
+  /** The counter totals at each snapshot time that has passed, in the order of `#counted`. */
   readonly #snapshots: (readonly number[])[] = [];
   #operations = 0;
 
-  constructor({ warmupMs, durationMs }: RunRecord['scenario'], nodes: readonly NodeInfo[], gauges: GaugeSource) {
+  constructor(
+    { warmupMs, durationMs }: RunRecord['scenario'],
+    nodes: readonly NodeInfo[],
+    gauges: GaugeSource,
+    measuresZones = false,
+  ) {
+    this.#counted = [...(measuresZones ? [BETWEEN_ZONES] : []), ...IO_PER_OP_FIGURES];
     this.#nodes = nodes;
     this.#gauges = gauges;
     this.#snapshotTimesMs = gauges.work === undefined ? [] : [warmupMs, durationMs];
@@ -28,7 +43,7 @@ export class IoPerOperationMeter {
   read(): void {
     const nodes = this.#nodes.map(({ id, role }) => ({ role, work: this.#gauges.work?.(id) }));
     this.#snapshots.push(
-      IO_PER_OP_FIGURES.map(({ role, counter }) =>
+      this.#counted.map(({ role, counter }) =>
         nodes.filter((node) => node.role === role).reduce((sum, { work }) => sum + (work?.[counter] ?? 0), 0),
       ),
     );
@@ -42,10 +57,10 @@ export class IoPerOperationMeter {
     const [first, last] = this.#snapshots;
     if (first === undefined || last === undefined) return {};
     return Object.fromEntries(
-      IO_PER_OP_FIGURES.map(({ name, about }, i) => {
+      this.#counted.map(({ name, about }, i) => {
         const total = itemAt(last, i) - itemAt(first, i);
         const value = this.#operations === 0 ? null : total / this.#operations;
-        return [name, { ...about, ...exactOrAbsent(value, 'no operation ended during the traffic') }];
+        return [name, toStoredFigure(about, exactOrAbsent(value, 'no operation ended during the traffic'))];
       }),
     );
   }

@@ -22,7 +22,7 @@ const ROLES = [
 ] as const;
 
 /** A node's network and disk counters since its first start. */
-export type NodeIoCounters = Readonly<Record<(typeof WORK_KINDS)[number]['counter'], number>>;
+export type NodeIoCounters = Readonly<Record<(typeof WORK_KINDS)[number]['counter'] | 'bodyBytesBetweenZones', number>>;
 
 /** The per-operation work figures: one for each role and each kind of network or disk work that it does. */
 export const IO_PER_OP_FIGURES = ROLES.flatMap(({ role, title, kinds }) =>

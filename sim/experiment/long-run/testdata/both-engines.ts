@@ -72,6 +72,24 @@ const repairBesideSlowDisk = (blockBytes: number, keys: number, disk = 'data-2')
   faults: [at(1, 'slow-disk', disk, { factor: 10 }), at(3, 'crash', 'data-5')],
 });
 
+const ZONE_EVENTS = { loss: { faults: [lose(3, 'data-5')] }, drain: { faults: drain }, join };
+/** A loss, a drain and a join in three written zones, each of which has a gateway. */
+const inZones = (group: string, more: object) =>
+  Object.fromEntries(
+    Object.entries(ZONE_EVENTS).map(([name, event]) => [
+      `zones/${group}-${name}`,
+      {
+        'cluster.zones': 3,
+        'cluster.gateways.count': 3,
+        'cluster.balancer': 'zone-aware',
+        'traffic.mix': { get: 0.8, put: 0.2 },
+        ...event,
+        ...more,
+      },
+    ]),
+  );
+const nearSenders = { [`${TRANSFERS}.sender`]: 'same-zone' };
+
 /** Each row changes `BASE`, by the paths of its settings. */
 export const ROWS: Record<string, object> = {
   'fault/none': {},
@@ -281,6 +299,10 @@ export const ROWS: Record<string, object> = {
   'code/4+2-lost': { 'cluster.code': '4+2', 'traffic.rate': 10, faults: [lose(3, 'data-5')] },
   'code/4+2-drain': { 'cluster.code': '4+2', 'traffic.rate': 10, faults: drain },
   'code/4+2-three-lost': { 'cluster.code': '4+2', 'traffic.rate': 10, faults: [lose(3, THREE)] },
+  ...inZones('copies', {}),
+  ...inZones('4+2', { 'cluster.code': '4+2' }),
+  ...inZones('copies-near', nearSenders),
+  ...inZones('4+2-near', { 'cluster.code': '4+2', ...nearSenders }),
   'throttle/backfill-rate': { [TRANSFERS]: undefined, 'cluster.backfillRate': 4e6, faults: drain },
   'throttle/latency': {
     ...slow,

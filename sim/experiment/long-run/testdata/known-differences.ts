@@ -21,6 +21,10 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'drawn/drain on ssd, 30 % busy, 80 % gets, round-robin': { getP99Ms: 1.8 },
   'drawn/drain on hdd, 80 % busy, 100 % gets, power-of-two': { getP99Ms: 1.9 },
 
+  // A move's sender depends on which other transfers are open just then. The engines differ by one or two replicas.
+  'zones/copies-join': { bytesMovedBetweenZones: 1.11 },
+  'zones/copies-near-join': { bytesMovedBetweenZones: { difference: 15e6 } },
+
   // The drawn rows on hard disks mix blocks of 64 KiB and 4 MiB. A long run copies their mean at the full rate, whereas
   // a real transfer slows down on the small ones. So a window's disks are busier, and can saturate.
   'drawn/loss on hdd, 30 % busy, 100 % gets, round-robin': { getP99Ms: 3.1 },

@@ -119,7 +119,7 @@ export class Resizing {
         this.#changing.add(partition);
         continue;
       }
-      const from = this.#leastBusy(this.#choice.sources(partition).filter(isFree));
+      const from = this.#senderAmong(this.#choice.sources(partition).filter(isFree), to);
       const isStale =
         replicas !== partition.replicas || this.#choice.refusal(partition, to, reservations) !== undefined;
       if (from === undefined || isStale) {
@@ -145,7 +145,7 @@ export class Resizing {
     return short.flatMap(({ partition, sources }) => {
       const receiver = this.#choice.receiver(partition, claims);
       const to = typeof receiver === 'string' ? receiver : this.#choice.named(partition)[0];
-      const from = this.#leastBusy(sources) ?? partition.replicas[0];
+      const from = (to && this.#senderAmong(sources, to)) ?? partition.replicas[0];
       if (from === undefined || to === undefined) return [];
       planned.set(to, claims.queuedBytes(to) + partition.bytes);
       return { move: this.#planned(partition, from, to), refusal: typeof receiver === 'string' ? undefined : receiver };
@@ -256,8 +256,9 @@ export class Resizing {
     return { partition: number, from, to, cause: 'new-copy', why };
   }
 
-  #leastBusy(nodes: readonly NodeId[]): NodeId | undefined {
-    return minBy(nodes, (node) => this.#control.transfers.load(node));
+  #senderAmong(nodes: readonly NodeId[], to: NodeId): NodeId | undefined {
+    const preferred = nodes.filter((node) => this.#control.prefers(node, to));
+    return minBy(preferred.length > 0 ? preferred : nodes, (node) => this.#control.transfers.load(node));
   }
 
   #claimsOf(reservations: Reservations): Claims {

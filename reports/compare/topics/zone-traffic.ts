@@ -1,0 +1,40 @@
+import { DAY_MS, SECOND_MS } from '../../../sim/base/units.ts';
+import { type Notice, notice } from '../../../sim/notices/notice.ts';
+import type { StoreFacts } from '../../../sim/notices/store.ts';
+import { hasGapThatMatters, meanOfFigure, rowOf, type Scorecard } from '../statistics/scorecard.ts';
+import type { DecidedComparison } from './topic.ts';
+
+const MONTH_S = (30 * DAY_MS) / SECOND_MS;
+
+type Volumes = StoreFacts['bytes-between-zones']['moves'];
+
+/** The bytes between zones as a bill shows them, where variants differ: a month of the requests, and all moves. */
+export function zoneTrafficNotices({ scorecard, decision }: DecidedComparison): Notice[] {
+  const told = [...(decision.front?.leaders ?? decision.leaders).slice(0, 1), scorecard.baseline];
+  const requests = volumesOf(scorecard, 'bytesBetweenZonesPerOp', told, (variant) => {
+    const [goodput, availability] = ['goodputPerS', 'availability'].map((of) => meanOfFigure(scorecard, of, variant));
+    return goodput && availability ? (MONTH_S * goodput) / availability : undefined;
+  });
+  const moves = volumesOf(scorecard, 'bytesMovedBetweenZones', told, () => 1);
+  return requests.length + moves.length > 0 ? [notice('bytes-between-zones', 'decisive', { requests, moves })] : [];
+}
+
+/** The volumes of the lowest and the highest variant and of those that are `told`, the lowest first. */
+function volumesOf(
+  scorecard: Scorecard,
+  figure: string,
+  told: readonly string[],
+  timesOf: (variant: string) => number | undefined,
+): Volumes {
+  const row = rowOf(scorecard, figure);
+  if (row === undefined || !hasGapThatMatters(row)) return [];
+  const all = row.cells
+    .flatMap(({ variant, mean, atLeast }) => {
+      const times = timesOf(variant);
+      return mean === null || times === undefined ? [] : { variant, bytes: mean * times, atLeast };
+    })
+    .sort((a, b) => a.bytes - b.bytes);
+  return all.length < 2
+    ? []
+    : all.filter(({ variant }, i) => i === 0 || i === all.length - 1 || told.includes(variant));
+}
