@@ -83,7 +83,7 @@ function raiseLowerBounds(head: MeasuredFigure, base: MeasuredFigure, seeds: rea
 
 function isCostOfMoving(figure: string): boolean {
   const { subject, better, needs, isPart } = definitionOf(figure);
-  return subject === 'moves' && better === 'lower' && !needs && !isPart;
+  return subject === 'moves' && better === 'lower' && (!needs || needs === 'zones') && !isPart;
 }
 
 /**

@@ -745,9 +745,10 @@ export type SettingHints = {
           rebalances?: number;
           /** transfers open at once per node, in and out counted together @default 4 */
           perNode?: number;
-          /** which holder sends a replica that moves; in Cassandra a leaving node sends all of its own @default
-           * "least-busy" */
-          sender?: "least-busy" | "former-owner";
+          /** which holder sends a replica that moves; in Cassandra a leaving node sends all of its own.
+           * `same-zone` prefers holders in the receiver's zone that are below `perNode`, also for repairs
+           * @default "least-busy" */
+          sender?: "least-busy" | "former-owner" | "same-zone";
           /** rate limit of each transfer @default 33554432 */
           bytesPerSecond?: number | string;
           /** times that a transfer is tried before it has failed @default 3 */

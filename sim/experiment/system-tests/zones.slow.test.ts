@@ -19,6 +19,20 @@ it.each([
   expect(values.map((value) => value > 0)).toEqual(areAboveZero);
 });
 
+it('gives a lower bound for moves that outlast the traffic, whose senders might have been others', async () => {
+  const settings = { metadata: { transfers: { bytesPerSecond: 1e5 } } };
+  const cluster = { zones: 3, data: { count: 6 }, partitions: 16, stored: 'none', settings };
+  const faults = [{ kind: 'drain', target: 'data-1', at: '0.1s' }];
+  const { figures } = await playScenario({
+    duration: '3s',
+    traffic: { rate: 20, keys: { count: 50 } },
+    cluster,
+    faults,
+  });
+  expect(figures['bytesMoved']?.value).toBeGreaterThan(0);
+  expect([figures['bytesMoved']?.atLeast, figures['bytesMovedBetweenZones']?.atLeast]).toEqual([undefined, true]);
+});
+
 describe('the sender in the receiver’s zone', () => {
   const LOSS = { kind: 'crash', mode: 'machine', target: 'data-1', at: '1s' };
 

@@ -2,7 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { TimeBuckets } from '../buckets.ts';
-import { exactOrLowerBound, type FigureValue } from '../figure-value.ts';
+import { exactOrLowerBound, type FigureValue, ONGOING_LOWER_BOUND_REASON } from '../figure-value.ts';
 import { TRANSFER_RACE_REASON } from '../moves/late-race.ts';
 import { roundTime, roundValue } from '../round.ts';
 import { MOVE_CAUSES, type MoveCause, type RunRecord, type TransferRecord } from '../schema.ts';
@@ -27,7 +27,8 @@ export class TransferLedger {
   readonly #flows = new TransferFlowTracker();
   /** Bytes that repairs have read. Rebuilding a shard counts the reads from all its sources. */
   readonly #repairReads = { inTraffic: 0, later: 0 };
-  readonly #betweenZones = { inTraffic: 0, later: 0 };
+  #bytesBetweenZones = 0;
+  #hasCopiedLate = false;
   readonly #zoneOf: (node: NodeId) => string;
 
   /** @param measureImbalance - Returns the current data imbalance, which shows whether a move helped. */
@@ -70,23 +71,24 @@ export class TransferLedger {
       : exactOrLowerBound(inTraffic + later, lowerBoundReason);
   }
 
-  /** Covers the same transfers as `bytesMoved`, so it is a lower bound for the same reason. */
-  bytesMovedBetweenZones({ why }: FigureValue, hasRaced: boolean): FigureValue {
-    const { inTraffic, later } = this.#betweenZones;
-    return exactOrLowerBound(hasRaced ? inTraffic : inTraffic + later, why);
+  /** Counts only while the traffic runs. Later transfers go at another pace, and so would get other senders. */
+  bytesMovedBetweenZones(lowerBoundReason: string | undefined): FigureValue {
+    const whyLate = this.#hasCopiedLate ? ONGOING_LOWER_BOUND_REASON : undefined;
+    return exactOrLowerBound(this.#bytesBetweenZones, lowerBoundReason ?? whyLate);
   }
 
   /** Records that a transfer has delivered bytes to node `to`. */
   copied(event: Copied, to: NodeId, nowMs: number): void {
     this.#flows.copied(event, to);
     const isLate = nowMs >= this.#buckets.count * this.#buckets.widthMs;
-    const when = isLate ? 'later' : 'inTraffic';
-    if (event.cause === 'repair') this.#repairReads[when] += event.readBytes ?? event.sizeBytes;
-    for (const sender of event.senders ?? [event.from])
-      if (this.#zoneOf(sender) !== this.#zoneOf(to)) this.#betweenZones[when] += event.sizeBytes;
+    if (event.cause === 'repair')
+      this.#repairReads[isLate ? 'later' : 'inTraffic'] += event.readBytes ?? event.sizeBytes;
     const open = this.#open.get(event.transferId);
     if (open !== undefined) open.entry.bytes += event.sizeBytes;
+    this.#hasCopiedLate ||= isLate;
     if (isLate) return;
+    for (const sender of event.senders ?? [event.from])
+      if (this.#zoneOf(sender) !== this.#zoneOf(to)) this.#bytesBetweenZones += event.sizeBytes;
     const series = this.#movedBytes.get(event.cause) ?? this.#buckets.zeros();
     const bucket = this.#buckets.at(nowMs);
     series[bucket] = (series[bucket] ?? 0) + event.sizeBytes;
