@@ -2,7 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { TimeBuckets } from '../buckets.ts';
-import { exactOrLowerBound, type FigureValue } from '../figure-value.ts';
+import { exactOrLowerBound, type FigureValue, ONGOING_LOWER_BOUND_REASON } from '../figure-value.ts';
 import { TRANSFER_RACE_REASON } from '../moves/late-race.ts';
 import { roundTime, roundValue } from '../round.ts';
 import { MOVE_CAUSES, type MoveCause, type RunRecord, type TransferRecord } from '../schema.ts';
@@ -27,9 +27,13 @@ export class TransferLedger {
   readonly #flows = new TransferFlowTracker();
   /** Bytes that repairs have read. Rebuilding a shard counts the reads from all its sources. */
   readonly #repairReads = { inTraffic: 0, later: 0 };
+  #bytesBetweenZones = 0;
+  #hasCopiedLate = false;
+  readonly #zoneOf: (node: NodeId) => string;
 
   /** @param measureImbalance - Returns the current data imbalance, which shows whether a move helped. */
-  constructor(buckets: TimeBuckets, measureImbalance: () => number | null) {
+  constructor(buckets: TimeBuckets, measureImbalance: () => number | null, zoneOf: (node: NodeId) => string) {
+    this.#zoneOf = zoneOf;
     this.#buckets = buckets;
     this.#measureImbalance = measureImbalance;
   }
@@ -67,6 +71,12 @@ export class TransferLedger {
       : exactOrLowerBound(inTraffic + later, lowerBoundReason);
   }
 
+  /** Counts only while the traffic runs. Later transfers go at another pace, and so would get other senders. */
+  bytesMovedBetweenZones(lowerBoundReason: string | undefined): FigureValue {
+    const whyLate = this.#hasCopiedLate ? ONGOING_LOWER_BOUND_REASON : undefined;
+    return exactOrLowerBound(this.#bytesBetweenZones, lowerBoundReason ?? whyLate);
+  }
+
   /** Records that a transfer has delivered bytes to node `to`. */
   copied(event: Copied, to: NodeId, nowMs: number): void {
     this.#flows.copied(event, to);
@@ -75,7 +85,10 @@ export class TransferLedger {
       this.#repairReads[isLate ? 'later' : 'inTraffic'] += event.readBytes ?? event.sizeBytes;
     const open = this.#open.get(event.transferId);
     if (open !== undefined) open.entry.bytes += event.sizeBytes;
+    this.#hasCopiedLate ||= isLate;
     if (isLate) return;
+    for (const sender of event.senders ?? [event.from])
+      if (this.#zoneOf(sender) !== this.#zoneOf(to)) this.#bytesBetweenZones += event.sizeBytes;
     const series = this.#movedBytes.get(event.cause) ?? this.#buckets.zeros();
     const bucket = this.#buckets.at(nowMs);
     series[bucket] = (series[bucket] ?? 0) + event.sizeBytes;

@@ -14,12 +14,20 @@ export const KNOWN_DIFFERENCES: Record<string, Record<string, Bound>> = {
   'time/diurnal': { getP99Ms: 2.9 },
   'time/load-ends': { getP99Ms: 2.3 },
   'code/4+2-drain': { getP99Ms: 2.2 },
+  'zones/4+2-loss': { putP99Ms: 2.7 },
+  'zones/4+2-drain': { getP99Ms: 2.2 },
+  'zones/4+2-near-loss': { putP99Ms: 3 },
+  'zones/4+2-near-drain': { getP99Ms: 2.2 },
   'throttle/latency': { getP99Ms: 5.2 },
   'throttle/link': { getP99Ms: 1.9 },
   'slow-disk/writes': { getP99Ms: 1.9, putP99Ms: 3.7 },
   'drawn/drain on ssd, 50 % busy, 100 % gets, round-robin': { getP99Ms: 2.1 },
   'drawn/drain on ssd, 30 % busy, 80 % gets, round-robin': { getP99Ms: 1.8 },
   'drawn/drain on hdd, 80 % busy, 100 % gets, power-of-two': { getP99Ms: 1.9 },
+
+  // A move's sender depends on which other transfers are open just then. The engines differ by one or two replicas.
+  'zones/copies-join': { bytesMovedBetweenZones: 1.11 },
+  'zones/copies-near-join': { bytesMovedBetweenZones: { difference: 15e6 } },
 
   // The drawn rows on hard disks mix blocks of 64 KiB and 4 MiB. A long run copies their mean at the full rate, whereas
   // a real transfer slows down on the small ones. So a window's disks are busier, and can saturate.
