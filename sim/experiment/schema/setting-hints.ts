@@ -249,6 +249,75 @@ export type SettingHints = {
      * objective is about moves, repair or fill. The bytes are those under the baseline variant; the
      * others hold the same users’ data */
     stored?: number | string;
+    /** in a long run, the relative sizes of the partitions: a list that repeats over them, or a
+     * distribution as in `traffic.sizes`. By default they are equal, or as an imported listing gives them */
+    partitionSizes?: Array<ByteSize> | {
+      kind?: "fixed";
+      /** size of every object */
+      bytes?: ByteSize;
+    } | {
+      kind?: "lognormal";
+      /** median size */
+      medianBytes?: ByteSize;
+      /** standard deviation of the natural logarithm: 0 is fixed, 1 spans about ×7 either way in 95 % */
+      sigma?: number;
+      /** smallest size */
+      minBytes?: ByteSize;
+      /** larger sizes are cut to it */
+      maxBytes?: ByteSize;
+    } | {
+      kind?: "pareto";
+      /** smallest size */
+      minBytes?: ByteSize;
+      /** tail exponent: at twice the size there are 2^shape times fewer objects */
+      shape?: number;
+      /** larger sizes are cut to it */
+      maxBytes?: ByteSize;
+    } | {
+      kind?: "bimodal";
+      /** median size of the small objects */
+      smallBytes?: ByteSize;
+      /** median size of the large objects */
+      largeBytes?: ByteSize;
+      /** share of the objects that are large */
+      largeShare?: number | string;
+      /** spread of each class around its median, as in `lognormal` @default 0 */
+      sigma?: number;
+    } | {
+      kind?: "correlated";
+      /** Spearman's rank correlation of size and popularity: below 0 hot objects are small, as on the web */
+      correlation?: number;
+      /** the distribution of sizes */
+      sizes?: {
+        kind?: "lognormal";
+        /** median size */
+        medianBytes?: ByteSize;
+        /** standard deviation of the natural logarithm: 0 is fixed, 1 spans about ×7 either way in 95 % */
+        sigma?: number;
+        /** smallest size */
+        minBytes?: ByteSize;
+        /** larger sizes are cut to it */
+        maxBytes?: ByteSize;
+      } | {
+        kind?: "pareto";
+        /** smallest size */
+        minBytes?: ByteSize;
+        /** tail exponent: at twice the size there are 2^shape times fewer objects */
+        shape?: number;
+        /** larger sizes are cut to it */
+        maxBytes?: ByteSize;
+      } | {
+        kind?: "bimodal";
+        /** median size of the small objects */
+        smallBytes?: ByteSize;
+        /** median size of the large objects */
+        largeBytes?: ByteSize;
+        /** share of the objects that are large */
+        largeShare?: number | string;
+        /** spread of each class around its median, as in `lognormal` @default 0 */
+        sigma?: number;
+      };
+    } | null;
     /** in a long run, the stored bytes divided by the stored blocks; a transfer pays a seek for each
      * block. By default it follows from the traffic’s `sizes`, and without them all blocks are full */
     meanBlockBytes?: ByteSize;
@@ -822,6 +891,11 @@ export type SettingHints = {
     isCrowded?: true;
     /** what the run leaves out, and may overturn its answer */
     cautions?: Array<string>;
+    /** the size of each partition, from the largest down, and the name of the largest */
+    shards?: {
+      sizes?: Array<number>;
+      largest?: string;
+    };
   };
   traffic?: Load | {
     /** several loads at once, by name, each with the fields of traffic */
