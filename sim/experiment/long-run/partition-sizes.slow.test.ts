@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { sumOf } from '../../base/collections.ts';
 import { folderForTest } from '../../testdata/folders.ts';
 import { longRun, playScenario, TB, trialOf, withScenarioFile } from './testdata/runs.ts';
 
@@ -25,7 +26,7 @@ describe('unequal partitions', () => {
   it('move with their own bytes, which are also the least that a drain must move', async () => {
     const { run, bytesMoved, bytesMovedOverLeast } = await play(scenarioWith({}, DRAIN));
     const held = run.start.owners.flatMap((ids, at) => (ids.includes('data-1') ? (at % 4 === 3 ? 900 : 100) : []));
-    expect(bytesMoved.value).toBe(GB * held.reduce((a, b) => a + b));
+    expect(bytesMoved.value).toBe(GB * sumOf(held, (gb) => gb));
     expect(bytesMovedOverLeast.value).toBeCloseTo(1, 3);
   });
 
@@ -84,7 +85,7 @@ describe('a listing with _cat/shards in its folder', () => {
   function scenarioOf(cluster: object = {}, shards: readonly (typeof SHARDS)[number][] = SHARDS) {
     const folder = folderForTest();
     const nodes = ['n1', 'n2', 'n3', 'n4'].map((node) => {
-      const own = SHARDS.filter((shard) => shard.slice(2).includes(node));
+      const own = SHARDS.filter(([, , ...on]) => on.some((each) => each === node));
       const gb = own.reduce((sum, [, size]) => sum + size, 0);
       return `${own.length} ${gb}gb ${gb}gb ${200 - gb}gb 200gb ${gb / 2} ${node} 192.0.2.1 ${node}`;
     });
