@@ -22,7 +22,7 @@ export type StoreRule =
 export type RuleFacts = {
   /** `assumedBytes` is null if the disks were given unlimited room. */
   'no-capacities': { assumedBytes: number | null };
-  'shard-sizes-unused': Record<never, never>;
+  'shard-sizes-unused': { why: 'unusable' | 'own-partitions' };
   'evenly-spread': Record<never, never>;
   'crush-scatters': Record<never, never>;
   'shares-kept': Record<never, never>;

@@ -3,8 +3,11 @@ import { formatBytes, formatMs, formatName, formatNames, formatPercent } from '.
 import type { Messages } from './messages.ts';
 
 export const IMPORT_ASSUMPTION_MESSAGES: Messages<RuleFacts> = {
-  'shard-sizes-unused': () =>
-    'The _cat/shards in the listing’s folder cannot be used, so all partitions have one size; `what-if` says why',
+  'shard-sizes-unused': ({ why }) =>
+    'All partitions have one size, and not those of the listed shards, because ' +
+    (why === 'unusable'
+      ? 'the _cat/shards in the listing’s folder cannot be used; `what-if` says why'
+      : 'the scenario or one of its variants sets cluster.partitions'),
   'no-capacities': ({ assumedBytes }) =>
     (assumedBytes === null
       ? 'The file gives no capacities, so bytes and times are as if there were room, and it may not fit'

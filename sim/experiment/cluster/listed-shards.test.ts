@@ -5,11 +5,12 @@ const shardsOf = (...sizes: number[]) => sizes.map((bytes, at) => ({ name: `logs
 
 it('gives each shard a partition, the largest first, and leaves the rest empty', () => {
   expect(partitionsOfShards(shardsOf(2, 9, 3), 2)).toEqual({ sizes: [9, 3, 2, 0], largest: 'logs/1' });
-  expect(partitionsOfShards(shardsOf(2, 9, 3), 8)?.sizes).toHaveLength(8);
+  expect(partitionsOfShards(shardsOf(2, 9, 3), 256)?.sizes).toHaveLength(4);
 });
 
 it('does not double the partitions for the last percent of the bytes', () => {
   expect(partitionsOfShards(shardsOf(50, 49, 1), 1)?.sizes).toEqual([50, 49]);
+  expect(partitionsOfShards(shardsOf(50, 49, 1), 4)?.sizes).toEqual([50, 49, 1, 0]);
 });
 
 it('has no sizes for a listing without any, or with more shards than a run has partitions', () => {

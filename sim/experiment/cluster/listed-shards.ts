@@ -10,13 +10,14 @@ const KEPT_SHARE = 0.99;
  * Gives each of a listing's shards a partition, the largest first. The number of partitions is a power of two, so the
  * last ones are empty. Undefined if the listing has no sizes, or more shards than a run has partitions.
  *
- * @param leastPartitions - Requests are spread over at least as many, as they are without sizes.
+ * @param usualPartitions - The number without sizes. No shard is left out to get below it.
  */
-export function partitionsOfShards(shards: readonly ShardSize[], leastPartitions: number) {
+export function partitionsOfShards(shards: readonly ShardSize[], usualPartitions: number) {
   const sorted = shards.toSorted((a, b) => b.bytes - a.bytes);
   const bytesIn = (count: number) => sumOf(sorted.slice(0, count), ({ bytes }) => bytes);
-  let length = leastPartitions;
-  while (bytesIn(length) < KEPT_SHARE * bytesIn(Infinity)) length *= 2;
+  let length = 1;
+  while (length < Math.min(usualPartitions, shards.length) || bytesIn(length) < KEPT_SHARE * bytesIn(Infinity))
+    length *= 2;
   const [largest] = sorted;
   if (!largest?.bytes || length > MAX_PARTITIONS) return undefined;
   return { sizes: Array.from({ length }, (_, at) => sorted[at]?.bytes ?? 0), largest: largest.name };

@@ -57,6 +57,39 @@ describe('unequal partitions', () => {
     expect(shrunk.large / shrunk.small).toBeCloseTo(9);
   });
 
+  it('lose nothing with an empty one', async () => {
+    const sized = {
+      replication: 1,
+      partitions: 4,
+      stored: '300GB',
+      placement: 'directory',
+      partitionSizes: ['100GB', '100GB', '100GB', 1],
+    };
+    const { owners } = (await play(scenarioWith(sized))).run.start;
+    const lostWith = async (partition: number) => {
+      const faults = [{ kind: 'wipe-disk', target: owners[partition], at: '1min', duration: '1min' }];
+      return (await play(scenarioWith(sized, { faults }))).lostPartitions.value;
+    };
+    expect([await lostWith(0), await lostWith(3)]).toEqual([1, 0]);
+  });
+
+  it('miss as many overwrites as equal ones, although some are nearly empty', async () => {
+    const cluster = { data: { count: 3 }, stored: '24GB', replaceAfterMs: '1h' };
+    const traffic = { rate: 2, sizes: '1MB', mix: { put: 1 }, keys: { count: 8_000 } };
+    const faults = [{ kind: 'crash', target: 'data-1', at: '1min', duration: '10min' }];
+    const movedWith = async (partitionSizes: number[]) =>
+      (await play(scenarioWith({ ...cluster, partitionSizes }, { traffic, faults }))).bytesMoved.value ?? 0;
+    const equal = await movedWith([1]);
+    expect(equal).toBeGreaterThan(0.2 * GB);
+    expect((await movedWith([1, 1, 1, 1e6])) / equal).toBeCloseTo(1, 1);
+  });
+
+  it('start unlevelled on disks of assumed size, however large one is', async () => {
+    const cluster = { data: { count: 12 }, replication: 1, stored: '40TB', partitionSizes: [1, 1, 1, 1, 1, 1, 1, 900] };
+    const { start } = (await play(scenarioWith(cluster))).run;
+    expect([start.assumedRoom, start.levelled]).toEqual(['unwritten', undefined]);
+  });
+
   it('name the one that forces an imbalance, which is then the best possible', async () => {
     const cluster = { replication: 1, partitions: 4, stored: '1200GB', rebalancer: 'watermarks' };
     const { figures, notices } = await playScenario(scenarioWith(cluster));
@@ -105,7 +138,7 @@ describe('a listing with _cat/shards in its folder', () => {
 
   it('gives a long run the sizes of its shards, and names the largest', async () => {
     const { all } = await sizesIn(scenarioOf());
-    expect(all.slice(0, 5).map((bytes) => Math.round(bytes / 2 ** 30))).toEqual([60, 20, 10, 10, 0]);
+    expect(all.map((bytes) => Math.round(bytes / 2 ** 30))).toEqual([60, 20, 10, 10]);
     const { notices = [], longRun } = await playScenario(scenarioOf());
     expect(notices.find(({ kind }) => kind === 'large-partition')?.facts).toMatchObject({ shard: 'big/0' });
     expect(longRun?.assumed.unmatched).toEqual([]);

@@ -15,7 +15,10 @@ interface Sent extends WrittenObjects {
   writtenBytes: number;
 }
 
-/** Counts what clients write while a node is away or full. Like new data, that spreads evenly over the partitions. */
+/**
+ * Counts what clients write while a node is away or full. New data spreads evenly over the partitions. Overwrites hit
+ * the objects that are there, so they spread by size.
+ */
 export class Absence {
   readonly #replicaBytes: Float64Array;
   /** For each of the node's partitions: its first size, and the part of `#writtenBytes` that it has not missed. */
@@ -59,8 +62,16 @@ export class Absence {
       if (!outages.takesWrites(partition)) each.sparedBytes += seconds * writtenBytesPerS;
   }
 
-  /** The partitions that have missed a whole block at least. Fractions carry over to the next partition. */
-  missedWrites(traffic: ClientTraffic, dataShards: number): Map<number, MissedWrites> {
+  /**
+   * The partitions that have missed a whole block at least. Fractions carry over to the next partition.
+   *
+   * @param shareOf - A partition's size divided by the mean.
+   */
+  missedWrites(
+    traffic: ClientTraffic,
+    dataShards: number,
+    shareOf = (_partition: number) => 1,
+  ): Map<number, MissedWrites> {
     const missed = new Map<number, MissedWrites>();
     const loads = [...this.#sentByLoad].flatMap(([load, sent]) => {
       if (sent.bytes === 0) return [];
@@ -76,7 +87,8 @@ export class Absence {
     for (const [partition, { firstBytes, sparedBytes }] of this.#held) {
       const sizeBytes = itemAt(this.#replicaBytes, partition);
       const written = ((1 - sparedBytes / this.#writtenBytes) * blocks) / this.#replicaBytes.length;
-      owed += Math.max(written, (sizeBytes - firstBytes) / pieceBytes);
+      const added = Math.max(0, sizeBytes - firstBytes) / pieceBytes;
+      owed += Math.max(written, added) + Math.max(0, written - added) * (shareOf(partition) - 1);
       const pieces = Math.floor(owed);
       owed -= pieces;
       if (pieces > 0) missed.set(partition, { bytes: Math.min(pieces * pieceBytes, Math.ceil(sizeBytes)), pieceBytes });
