@@ -43,6 +43,8 @@ const saying = (plan: Plan, text: string): Plan => ({ ...plan, headline: text, t
 const peak = (fill: number) => withRun(roomy, { peak: { atMs: 0, disk: 'data-2', fill } });
 const full = withRun(roomy, { firstFull: { atMs: 0, disk: 'data-2', meanFill: 0.123 } });
 const stuck = withRun(roomy, { obstacle: { kind: 'space', setting: 'noBackfill', limit: 0.9, neededFill: 0.48 } });
+const withLargest = (largestReplicaBytes: number) =>
+  withRun(withLastDisk(stuck, 0.89), { assumed: { ...stuck.longRun.assumed, largestReplicaBytes } });
 const endless = (...disks: string[]) => {
   const entries = disks.slice(1).map((to, i): LongRunMove => {
     return {
@@ -73,6 +75,7 @@ const PAIRS: Record<Law, readonly (readonly [Plan, Plan])[]> = {
   'endless-returns': [[endless('a', 'b', 'c', 'a'), endless('a', 'b', 'c', 'd')]],
   'lack-of-room': [
     [withLastDisk(stuck, 0.89), stuck],
+    [saying(withLargest(2e12), 'The data does not fit'), saying(withLargest(1e11), 'The data does not fit')],
     [saying(smallRack, 'The data does not fit'), saying(withLastDisk(stuck, 0.89), 'The data does not fit')],
   ],
   'fill-said': [[saying(peak(0.912), 'data-2 is 91 % full'), saying(peak(0.912), 'data-2 ends 70 % full')]],

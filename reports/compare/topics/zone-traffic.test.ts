@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { changing, comparing, type Input } from '../../testdata/comparing.ts';
+import { longRecord } from '../../testdata/long-record.ts';
 import { answerComparison } from '../answer.ts';
 
 const each = (near: number, far: number) => ({ far: Array(5).fill(far), near: Array(5).fill(near) });
@@ -22,6 +23,13 @@ it.each([
 ])('prefers the variant whose %s send less between zones, and gives the volumes', (_, input, text) => {
   expect(answerComparison(input).decision.best).toEqual(['near']);
   expect(notesOf(input).map((note) => note.text)).toEqual([text]);
+});
+
+it('takes a long run’s month from the rate that clients send, and not from its worst window', async () => {
+  const { longRun } = await longRecord('heal-a-terabyte.yaml', 'near', 1);
+  const load = longRun.load && { ...longRun.load, requestsPerS: [100, 300] };
+  const input = changing(inZones(2e5, 4e9), () => ({ longRun: { ...longRun, load } }));
+  expect(notesOf(input)[0]?.text).toMatch(/^A month of such requests sends 104 TB/);
 });
 
 it('says nothing of a small gap', () => {

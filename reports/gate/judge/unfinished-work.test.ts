@@ -86,6 +86,7 @@ it('takes a time within the traffic as exact', () => {
 it.each([
   ['bytesMoved', 1.02, 0.5, 'regressed'],
   ['timeToBalanceMs', 1.02, 0.9, 'regressed'],
+  ['bytesMovedBetweenZones', 1.02, 0.5, 'regressed'],
   ['bytesMoved', 1.02, null, 'regressed'],
   ['bytesMoved', 2, 0.98, 'improved'],
   ['timeToBalanceMs', 0.8, 0.8, 'improved'],

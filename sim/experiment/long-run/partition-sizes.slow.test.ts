@@ -85,7 +85,7 @@ describe('unequal partitions', () => {
   });
 
   it('start unlevelled on disks of assumed size, however large one is', async () => {
-    const cluster = { data: { count: 12 }, replication: 1, stored: '40TB', partitionSizes: [1, 1, 1, 1, 1, 1, 1, 900] };
+    const cluster = { data: { count: 30 }, replication: 1, stored: '40TB', partitionSizes: [1, 1, 1, 1, 1, 1, 1, 900] };
     const { start } = (await play(scenarioWith(cluster))).run;
     expect([start.assumedRoom, start.levelled]).toEqual(['unwritten', undefined]);
   });
