@@ -152,8 +152,8 @@ export const REGRESSIONS: readonly Regression[] = [
       },
       {
         file: 'sim/store/datanode/block-fetch.ts',
-        find: '#readBytes = 0;',
-        replace: '#readBytes = 0;\n  #again = false;',
+        find: '#senders: NodeId[] = [];',
+        replace: '#senders: NodeId[] = [];\n  #again = false;',
       },
     ],
   },
