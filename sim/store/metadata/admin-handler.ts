@@ -6,7 +6,7 @@ import type { Leader } from './leader/leader.ts';
 import { nodeStatuses } from './node-status.ts';
 import type { Planner } from './planner.ts';
 import { refused } from './replies.ts';
-import { WITH_CHANGING_COPIES } from './state/log-version.ts';
+import { WITH_CHANGING_COPIES, WITH_UNREADABLE_BLOCKS } from './state/log-version.ts';
 import { staleEpoch } from './state/state.ts';
 
 /** Operator requests that do not change the state, and so need no log entry. */
@@ -68,7 +68,7 @@ export class AdminHandler {
       leader: host.id,
       safeMode: safeMode.active ? safeMode.describe() : '',
       nodesAhead: [...state.lineage.ahead.keys()].sort(byName),
-      olderMembers: versions.olderThan(),
+      olderMembers: versions.olderThan(WITH_UNREADABLE_BLOCKS),
       copies: this.#copies(),
       map: state.map,
       partitionsLacking: this.#partitionsLacking(),

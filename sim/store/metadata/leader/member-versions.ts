@@ -2,7 +2,7 @@ import type { NodeId } from '../../../host.ts';
 import { addressOf } from '../../raft/identity.ts';
 import { FIRST_LOG_VERSION, type ReplicatedLog } from '../../raft/replicated-log.ts';
 import type { Command, MemberVersion } from '../state/commands.ts';
-import { LOG_VERSION, versionOfCommand } from '../state/log-version.ts';
+import { versionOfCommand } from '../state/log-version.ts';
 import type { MetadataState } from '../state/state.ts';
 
 type Group = Pick<ReplicatedLog<unknown, unknown>, 'statedVersions'>;
@@ -21,7 +21,7 @@ export class MemberVersions {
   }
 
   /** The nodes whose members are not known to understand this version. */
-  olderThan(wanted = LOG_VERSION): NodeId[] {
+  olderThan(wanted: number): NodeId[] {
     return this.#current().flatMap(([member, version]) => (version < wanted ? addressOf(member) : []));
   }
 
@@ -52,10 +52,8 @@ export class MemberVersions {
   }
 }
 
-const WHAT_MAY_WAIT = 'any change of the number of copies (before release 0.9.0, also any repair past a bad sector)';
-
 /** What waits for members of an older release, and the way out. */
-export function describeOlderMembers(nodes: readonly NodeId[], what = WHAT_MAY_WAIT): string {
+export function describeOlderMembers(nodes: readonly NodeId[], what = 'any repair past a bad sector'): string {
   return (
     `${what} waits for the upgrade of ${nodes.join(', ')}; ` +
     "if a member's disk is lost, start the new release on an empty one"

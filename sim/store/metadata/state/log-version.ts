@@ -8,7 +8,7 @@ import type { Command, MoveEnd } from './commands.ts';
 export const LOG_VERSION = 3;
 
 /** Since this version, a repair may end without the blocks that no holder can read. */
-const WITH_UNREADABLE_BLOCKS = 2;
+export const WITH_UNREADABLE_BLOCKS = 2;
 
 /**
  * Since this version, the number of copies may change. New copies and trims need no version of their own, since they
