@@ -292,3 +292,14 @@ describe('a full cluster', () => {
     expect([code, headline]).toEqual([1, 'Some data is lost with every variant']);
   });
 });
+
+it('gives the space of a third copy as a ratio if the data grows meanwhile', async () => {
+  const cluster = { zones: 1, data: { count: 3, disk: { kind: 'ssd', capacity: '1TB' } }, partitions: 4 };
+  const { notices } = await play({
+    duration: '2h',
+    cluster: { ...cluster, replication: 2, stored: '20GB' },
+    traffic: { rate: 2, sizes: '1MB', mix: { insert: 1 } },
+    faults: [{ kind: 'set-replication', copies: 3, at: '1min' }],
+  });
+  expect(JSON.stringify(notices)).toContain('takes 1.5 times the space');
+});

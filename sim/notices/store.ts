@@ -23,7 +23,7 @@ export type StoreFacts = {
     weightShare: number;
     replicaShare: number;
   };
-  /** The copies at the start and at the end. Only a long run has real `storedBytes`, which are those of the start. */
+  /** The copies at the start and at the end. Only a long run whose data keeps its size has `storedBytes`. */
   'copies-changed': Pick<Under, 'variants'> &
     Record<'first' | 'ordered' | 'fewest' | 'mean' | 'writeQuorum', number> & { storedBytes: number | null };
   /** What crosses zones in a month of the run's requests, and in all its moves. A list is empty if variants agree. */

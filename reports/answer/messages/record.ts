@@ -59,7 +59,8 @@ export const RECORD_MESSAGES: Messages<RecordFacts> = {
   'copies-together': describeCopiesTogether,
   'large-partition': ({ partition, shard, bytes, shareBytes, imbalance }) => [
     `${shard === null ? `Partition ${partition}` : `The shard ${shorten(shard)}`} alone forces a data imbalance of ` +
-      `${formatValue(imbalance, 'ratio')}: a replica has ${formatBytes(bytes)}, and a disk’s share is ${formatBytes(shareBytes)}`,
+      `${formatValue(imbalance, 'ratio')}: a replica has ${formatBytes(bytes)}, ` +
+      `and a disk’s share is ${formatBytes(shareBytes)}`,
     'No rebalancer evens that out; split it',
   ],
   'repair-prolonged': () =>

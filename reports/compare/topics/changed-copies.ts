@@ -5,9 +5,11 @@ import type { DecidedComparison, TopicFindings } from './topic.ts';
 /** Says what a change of the number of copies costs and gains on the pictured seed, once for variants that agree. */
 export function summariseChangedCopies({ records, scorecard, seed }: DecidedComparison): TopicFindings | undefined {
   const changes = records.flatMap((record) => {
-    const { copies, model } = viewOf(record);
+    const { copies, model, fill } = viewOf(record);
     if (record.seed !== seed || copies === undefined) return [];
-    const change = { ...copies, first: record.scenario.replication, storedBytes: model?.assumed.storedBytes ?? null };
+    // If the data grows or shrinks, the bytes of the start say nothing about the space at the end.
+    const storedBytes = fill.addedBytes ? null : (model?.assumed.storedBytes ?? null);
+    const change = { ...copies, first: record.scenario.replication, storedBytes };
     return { variant: record.variant.name, change };
   });
   const notices = [...Map.groupBy(changes, ({ change }) => JSON.stringify(change)).values()].flatMap((same) => {

@@ -26,7 +26,8 @@ export function zoneTrafficNotices({ scorecard, decision, records }: DecidedComp
 function requestRateOf(record: RunRecord): number | [] {
   const { load } = viewOf(record).model ?? {};
   if (load) return meanOf(load.requestsPerS) ?? [];
-  const [goodput, availability] = ['goodputPerS', 'availability'].map((name) => record.figures[name]?.value);
+  const goodput = record.figures['goodputPerS']?.value;
+  const availability = record.figures['availability']?.value;
   return goodput && availability ? goodput / availability : [];
 }
 

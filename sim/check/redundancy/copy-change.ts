@@ -84,7 +84,8 @@ export class CopyChangeCheck extends Check {
     if (owners === map.replication) return this.tally.pass();
     this.tally.failAt(
       witnessOf(partition, nowMs),
-      `partition ${partition} raised its quorum from ${former} to ${quorum} with ${owners} of ${map.replication} owners`,
+      `partition ${partition} raised its quorum from ${former} to ${quorum} ` +
+        `with ${owners} of ${map.replication} owners`,
     );
   }
 

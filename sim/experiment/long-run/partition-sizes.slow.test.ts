@@ -63,7 +63,7 @@ describe('unequal partitions', () => {
       partitions: 4,
       stored: '300GB',
       placement: 'directory',
-      partitionSizes: ['100GB', '100GB', '100GB', 1],
+      partitionSizes: ['100GB', '100GB', '100GB', 0],
     };
     const { owners } = (await play(scenarioWith(sized))).run.start;
     const lostWith = async (partition: number) => {
@@ -101,7 +101,7 @@ describe('unequal partitions', () => {
   it.each([
     [{ stored: 'none' }, /only a long run has it.*traffic\.keys and traffic\.sizes/],
     [{ partitions: 2 }, /found 4 sizes; accepted: at most one for each of the 2 partitions/],
-    [{ partitionSizes: [1, 0] }, /partitionSizes\.1: .*above 0/],
+    [{ partitionSizes: [1, -1] }, /partitionSizes: found \[1,-1\]; accepted: relative sizes/],
   ])('are refused with %o', async (cluster, message) => {
     await expect(withScenarioFile(scenarioWith(cluster), (file) => trialOf(file))).rejects.toThrow(message);
   });

@@ -79,7 +79,8 @@ function describeAssumptions({ assumed, outages }: Model): string {
   const own = assumed.listing ? '; evenkeel’s throttles (--backfill-rate sets yours)' : '';
   const pace = assumed.backfillRate ? `; a disk copies ${formatByteRate(assumed.backfillRate)} (--backfill-rate)` : own;
   return (
-    `Assumed: ${formatBytes(storedBytes)} on the disks, as ${form} of ${formatBytes(replicaBytes)} a partition${largest}; ` +
+    `Assumed: ${formatBytes(storedBytes)} on the disks, as ${form} of ${formatBytes(replicaBytes)} ` +
+    `a partition${largest}; ` +
     `${describeDisks(assumed)}, host links of ${formatByteRate(linkBytesPerS)}${uplinks}${pace}` +
     (assumed.blockBytes ? `; blocks of ${formatBytes(assumed.blockBytes)} on average (cluster.meanBlockBytes)` : '') +
     (moved ? `, but missed writes in their own size, so ${[...sizes].join(' to ')}` : '') +
