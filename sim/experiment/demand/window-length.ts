@@ -5,8 +5,10 @@ import { simulatedTrafficSpan } from '../real-size.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { requestRatePerS } from './demand.ts';
 
-/** The requests that a window of a long run aims for. The p99 of a short one is within some percent of a full one's. */
-export const WINDOW_REQUESTS = { short: 20_000, full: 120_000 };
+/** The most requests that a window of a long run aims for. */
+export const MAX_WINDOW_REQUESTS = 120_000;
+/** The p99 of so many requests is within some percent of that of the longest window. */
+export const PRECISE_REQUESTS = 20_000;
 /** A window goes on past a change of the traffic until it has this many requests. */
 const MIN_REQUESTS = 500;
 /** A queue that keeps growing needs this long to show as an overload. */
@@ -16,11 +18,13 @@ const MAX_RATE_CHANGE = 0.15;
 /** A window reaches only this little into heavier traffic, which is that of another moment. */
 const MAX_RISE = 1.02;
 
-export type WindowSize = keyof typeof WINDOW_REQUESTS;
-
 /** The time in which the traffic sends enough requests to measure latency, in whole seconds. */
-export function timeForEnoughRequests(scenario: TrialScenario, plan: TrafficPlan, size: WindowSize = 'full'): number {
-  return Math.max(MIN_WINDOW_MS, SECOND_MS * Math.ceil(WINDOW_REQUESTS[size] / requestRatePerS(scenario, plan)));
+export function timeForEnoughRequests(
+  scenario: TrialScenario,
+  plan: TrafficPlan,
+  requests = MAX_WINDOW_REQUESTS,
+): number {
+  return Math.max(MIN_WINDOW_MS, SECOND_MS * Math.ceil(requests / requestRatePerS(scenario, plan)));
 }
 
 /** The traffic of a window that measures one moment, with its warm-up. */
@@ -28,7 +32,7 @@ export function trafficOfWindow(
   scenario: TrialScenario,
   course: TrafficCourse,
   atMs: number,
-  size: WindowSize = 'full',
+  requests = MAX_WINDOW_REQUESTS,
 ): TrafficPart {
   const within = (limitMs: number) => {
     const { duration, warmup } = simulatedTrafficSpan(scenario, limitMs);
@@ -41,7 +45,7 @@ export function trafficOfWindow(
     return isLeadHeavier ? course.part(fromMs, lengthMs) : course.part(Math.max(0, fromMs - leadMs), leadMs + lengthMs);
   };
   const longest = within(scenario.duration);
-  const enoughMs = timeForEnoughRequests(scenario, longest, size);
+  const enoughMs = timeForEnoughRequests(scenario, longest, requests);
   return enoughMs < longest.durationMs ? within(enoughMs) : longest;
 }
 

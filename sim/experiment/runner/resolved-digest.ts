@@ -3,23 +3,12 @@ import type { ResolvedVariant } from '../scenario/loaded-scenario.ts';
 
 /** A digest of the whole resolved variant, including its prose, since all of that may appear in the record. */
 export function resolvedVariantDigest(variant: ResolvedVariant): string {
-  const { name, settings, scenario, unwritten, defect, expect, pilot, budgets, easings, measuresZones } = variant;
+  const { name, settings, scenario, unwritten, defect, expect, pilot } = variant;
+  const { budgets, easings, measuresZones, judgedBy, hasRivals } = variant;
   const piloted = pilot ? [pilot.name, pilot.scenario] : [];
+  const own = [name, settings, scenario, unwritten, defect, expect];
   return createHash('sha256')
-    .update(
-      JSON.stringify([
-        name,
-        settings,
-        scenario,
-        unwritten,
-        defect,
-        expect,
-        ...piloted,
-        budgets,
-        easings,
-        measuresZones,
-      ]),
-    )
+    .update(JSON.stringify([...own, ...piloted, budgets, easings, measuresZones, judgedBy, hasRivals]))
     .digest('hex');
 }
 

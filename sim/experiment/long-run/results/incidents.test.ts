@@ -26,7 +26,7 @@ function incidents(
   for (const each of episodes) each.leastServable = 0.5;
   const moments = trackerWith({ episodes });
   const measurements = measurementsOf((atMs) => ({ getP99Ms: atMs + 1, availability: atMs === 0 ? 1 : 0.8 }));
-  measurements.cover(moments);
+  measurements.cover(moments, true);
   const timeline = {
     latestCauseMs: () => 1_000,
   };

@@ -85,13 +85,13 @@ it('counts the requests that lack a partition, and those that fail as in their w
 it('counts the failures of an onset beyond those that the run counts for its seconds', () => {
   const measurements = measurementsOf(() => ({ availability: 0.9 }));
   const moments = trackerWith({ episodes: [episodeOf(QUIET, 100)], levels: [levelOf(QUIET, 100)] });
-  measurements.cover(moments);
+  measurements.cover(moments, true);
   const judged = measurements.worst;
   const onsets = [onsetAt(0, playedOnset({ failed: 300 }))];
   const { values } = summariseRequests(
     moments,
     1,
-    partial({ measurements, onsets, judged, before: judged, after: judged }),
+    partial({ measurements, onsets, judged, ends: { before: judged, after: judged } }),
     [],
     { value: 0 },
   );

@@ -1,7 +1,7 @@
 import { mean } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { meanUtilisationOver, type RunRecord } from '../../../record/schema.ts';
-import { WINDOW_REQUESTS } from '../../demand/window-length.ts';
+import { PRECISE_REQUESTS } from '../../demand/window-length.ts';
 import { playScenario } from '../testdata/runs.ts';
 
 const MIB = 1024 * 1024;
@@ -86,5 +86,5 @@ it('disks that compaction saturates for a moment do not lengthen a window', asyn
   const cluster = { data: { count: 100, disk: { kind: 'hdd', capacity: 1e12 } }, partitions: 512 };
   const traffic = { rate: 2_000, sizes: MIB / 4, keys: { ...KEYS, count: 1e6 }, mix: { get: 7, put: 3 } };
   const { operations } = await playScenario({ ...scenarioWith({ cluster, traffic }, '10%'), duration: '1d' });
-  expect(operations[0]?.requests).toBeLessThan(1.1 * WINDOW_REQUESTS.short);
+  expect(operations[0]?.requests).toBeLessThan(1.1 * PRECISE_REQUESTS);
 });

@@ -10,7 +10,7 @@ const episodesAt = (rates: number[]) => rates.map((perS, atMs) => episodeOf(mome
 it('gives an episode an earlier window only if that is alike and as hard', () => {
   const measurements = measurementsOf(() => ({}));
   const episodes = episodesAt([100, 90, 110, 50]);
-  measurements.cover(trackerWith({ episodes }));
+  measurements.cover(trackerWith({ episodes }), true);
   expect(episodes.map((episode) => measurements.of(episode).map(({ moment }) => moment.atMs))).toEqual([
     [0],
     [0],
@@ -26,7 +26,7 @@ it.each([
 ])('lets a harder window stand in after twelve, if none of its requests failed: %d', (availability, count, bounds) => {
   const measurements = measurementsOf(() => ({ availability }));
   const episodes = episodesAt(Array.from({ length: 13 }, (_, i) => 1e6 / (1 << i)));
-  measurements.cover(trackerWith({ episodes }));
+  measurements.cover(trackerWith({ episodes }), true);
   expect([measurements.all.length, measurements.boundsOf(itemAt(episodes, 12)).length]).toEqual([count, bounds]);
 });
 
@@ -37,7 +37,7 @@ it('plays an episode of under 4 s only for a peak of the traffic', () => {
     episodeOf(momentWith({ atMs: 1, slowdown: 9 }), 3.9),
     episodeOf(momentWith({ atMs: 2, perS: 200 }), 3.9),
   ];
-  measurements.cover(trackerWith({ episodes }));
+  measurements.cover(trackerWith({ episodes }), true);
   expect(playedAt(measurements)).toEqual([0, 2]);
   expect(episodes.map((episode) => measurements.of(episode).length)).toEqual([1, 0, 0]);
 });
@@ -72,7 +72,7 @@ it.each([
 it('takes the percentiles of a throttled window from its steady state, and its first seconds once as an onset', () => {
   const measurements = measurementsOf(() => ({ getP99Ms: 2_000, worstP99Ms: 4_000 }), {}, 1);
   const moments = [0, 60_000].map((sinceMs) => momentWith({ atMs: sinceMs + 5, sinceMs }));
-  measurements.cover(trackerWith({ episodes: moments.map((moment) => episodeOf(moment)) }));
+  measurements.cover(trackerWith({ episodes: moments.map((moment) => episodeOf(moment)) }), true);
   expect(measurements.all).toMatchObject([{ figures: { getP99Ms: { value: 500 }, worstP99Ms: { value: 4_000 } } }]);
   expect(measurements.onsets).toMatchObject([
     { atMs: 5, faultsAtMs: [0] },
@@ -87,7 +87,7 @@ it.each([
   const measurements = measurementsOf(() => ({ availability: 0.98 }), {}, settled);
   const episode = episodeOf(momentWith({ atMs: 5, sinceMs: 1 }));
   episode.offer(momentWith({ atMs: 9, sinceMs: 1, perS: 900 }), conditionWith());
-  measurements.cover(trackerWith({ episodes: [episode] }));
+  measurements.cover(trackerWith({ episodes: [episode] }), true);
   expect(measurements.all).toHaveLength(2);
   expect(measurements.onsets).toMatchObject([{ atMs }]);
 });
@@ -100,7 +100,7 @@ it.each([
   const episode = episodeOf(momentWith({ atMs: 5, sinceMs: 1 }));
   const last = momentWith({ atMs: 9, sinceMs: 1 });
   episode.offer(last, conditionWith());
-  measurements.cover(trackerWith({ episodes: [episode] }));
+  measurements.cover(trackerWith({ episodes: [episode] }), true);
   const calm = momentWith({ atMs: 12, sinceMs: 1 });
   for (const moment of [last, calm, momentWith({ atMs: 20, sinceMs: 15 })]) measurements.measure(moment);
   expect(measurements.of(episode).map(({ moment }) => moment.atMs)).toEqual(times);

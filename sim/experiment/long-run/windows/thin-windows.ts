@@ -3,7 +3,7 @@ import { exact } from '../../../record/figure-value.ts';
 import { samplesNeededFor } from '../../../record/figures.ts';
 import { type RunRecord, requestScopeOf, wholeRunQuantileLevelOf } from '../../../record/schema.ts';
 import type { TrafficPart } from '../../../traffic/course/traffic-course.ts';
-import { WINDOW_REQUESTS } from '../../demand/window-length.ts';
+import { MAX_WINDOW_REQUESTS } from '../../demand/window-length.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
 import type { RepeatedRequests } from './repeated-requests.ts';
 
@@ -14,7 +14,7 @@ type Figures = RunRecord['figures'];
 /** A percentile that the scenario asks for needs this many requests that are slower. */
 export const MIN_TAIL_REQUESTS = 50;
 /** With only a few slower requests, two windows on one moment differ by up to this factor. */
-const MAX_CHANCE_RATIO = 1.5;
+export const MAX_CHANCE_RATIO = 1.5;
 /** A run may have many such windows, so each is played only this often more. */
 const MAX_NARROW_PASSES = 4;
 /** Idle time costs too, so thin traffic is repeated only this often. */
@@ -35,7 +35,7 @@ export function lengthenedFigures(
   repeat: (passes: number) => RepeatedRequests,
 ): Figures {
   const { figures } = record;
-  const affordable = Math.floor(Math.min(MAX_PASSES, WINDOW_REQUESTS.full / plan.expectedRequests));
+  const affordable = Math.floor(Math.min(MAX_PASSES, MAX_WINDOW_REQUESTS / plan.expectedRequests));
   const needs = [...Object.keys(slo), ...answeredBy].flatMap((name) => {
     const passes = passesNeededFor(
       name,
