@@ -1,3 +1,4 @@
+import { itemAt } from '../../../base/collections.ts';
 import { allSettings, type SettingDescription } from './settings.ts';
 
 const INTRODUCTION = `# Settings
@@ -36,18 +37,32 @@ const SECTIONS = {
   distribution: 'Distributions',
 };
 
+/** These distributions have the fields of `traffic.sizes`, which the page lists once. */
+const REPEATED_SIZES = /^(cluster\.partitionSizes|traffic\.sizes\.sizes)\./;
+
 /** The text of `sim/docs/reference/settings.md`. */
 export function settingsPage(): string {
-  const settings = allSettings();
+  const settings = allSettings().filter(({ path }) => !REPEATED_SIZES.test(path));
   const sectionOf = ({ path }: SettingDescription) => Object.keys(SECTIONS).findLast((start) => path.startsWith(start));
   const sections = Object.entries(SECTIONS).map(([start, title]) => {
-    const rows = settings.filter((setting) => sectionOf(setting) === start).map(rowOf);
+    const own = settings.filter((setting) => sectionOf(setting) === start);
+    const rows = [...Map.groupBy(own, contentOf).values()].map(rowOf);
     return `## ${title}\n\n| path | unit | default | meaning |\n| --- | --- | --- | --- |\n${rows.join('')}`;
   });
   return [INTRODUCTION, ...sections].join('\n');
 }
 
-function rowOf({ path, of, unit, byDefault, meaning }: SettingDescription): string {
-  const cells = [`\`${path}\`${of && ` (${of})`}`, unit, byDefault, meaning];
+/** Settings that differ only in their group or algorithm share a row. */
+function contentOf({ path, unit, byDefault, meaning }: SettingDescription): string {
+  return JSON.stringify([path.split('.').at(-1), unit, byDefault, meaning]);
+}
+
+function rowOf(alike: readonly SettingDescription[]): string {
+  const paths = [...Map.groupBy(alike, ({ path }) => path)].map(([path, settings]) => {
+    const of = settings.map((setting) => setting.of).join(', ');
+    return `\`${path}\`${of && ` (${of})`}`;
+  });
+  const { unit, byDefault, meaning } = itemAt(alike, 0);
+  const cells = [paths.join(', '), unit, byDefault, meaning];
   return `| ${cells.map((cell) => cell.replace(/[|<]/g, '\\$&')).join(' | ')} |\n`;
 }
