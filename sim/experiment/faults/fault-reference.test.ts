@@ -7,7 +7,7 @@ import { failureLogSchema } from './schema.ts';
 
 const HEAD = `# Faults and operations
 
-This page lists everything that can happen to a cluster during a run. A scenario schedules it under \`faults\`:
+A scenario schedules faults and operations under \`faults\`:
 
 \`\`\`ts
 import { at, dataNodes, gateways, some } from 'evenkeel';
@@ -24,9 +24,8 @@ network fault, and the fault's own fields. YAML and JSON give the same fields as
 \`{ at: 10s, kind: crash, target: data-3, duration: 6s }\`. Without a \`duration\`, a fault lasts to the end of the run.
 
 \`every: 1d\` repeats a fault daily, from its \`at\` until the scenario's \`duration\` ends, and at most 1,000 times. A
-random target is drawn anew each time, among the nodes that the fault has hit least often. When evenkeel reruns a
-scenario without a fault to [find a cause](../guides/causes.md), it removes all repeats of that fault together. There
-are also [limits on all faults together](commands.md#limits).
+random target is drawn anew each time, among the nodes that the fault has hit least often. All repeats together are one
+suspect for [a cause](../guides/causes.md). There are also [limits on all faults together](commands.md#limits).
 
 | target | strikes |
 | --- | --- |
@@ -44,18 +43,18 @@ are also [limits on all faults together](commands.md#limits).
 | \`{ random: 2, of: 'role:data' }\` | two random data nodes, chosen by the seed |
 | a list | all targets in the list |
 
-evenkeel resolves \`leader\`, \`replicas-of\` and \`partition\` when the fault begins. They can therefore be different
-nodes in different variants, and evenkeel's answer then says so. \`hottest\` is the same node in all variants. evenkeel
-picks that node in the baseline variant (or in the first variant without custom code).
+\`leader\`, \`replicas-of\` and \`partition\` are resolved when the fault begins, so they can differ between variants. The
+answer then says so. \`hottest\` is the same node in all variants: that of the baseline, or of the first variant
+without custom code.
 
-The run counts what each fault or operation affected, as the column "counted" shows. A fault or operation that affected
-nothing fails the run, unless you set \`checks.idleFaults\`. In the column "its own fields", defaults are in brackets.
+A fault or operation that affected nothing, by the column "counted", fails the run unless you set \`checks.idleFaults\`.
+Defaults are in brackets.
 `;
 
 const OPERATIONS = `## Operations
 
-An operation is an action of an operator, and is listed under \`faults\` too. Operations such as \`drain\` still reach
-the metadata service when a fault cuts the clients off, because evenkeel then sends them from a metadata node.
+An operation is an action of an operator, and is listed under \`faults\` too. Operations such as \`drain\` reach the
+metadata service even when a fault cuts the clients off.
 `;
 
 const LOG = `## A recorded failure log
@@ -67,8 +66,7 @@ faults. Machines lose power and return at the listed times. In a scenario, the l
 { kind: 'failure-log', file: 'outages.csv', timeScale: 'fit', repairTime: '4h' }
 \`\`\`
 
-\`timeScale: 'fit'\` speeds the log up to fit the scenario's duration. The next entry replays a month of cluster 20 from
-the public failure log of Los Alamos National Laboratory (\`lanl\`):
+This entry replays a month of cluster 20 from the public failure log of Los Alamos National Laboratory (\`lanl\`):
 
 \`\`\`ts
 { kind: 'failure-log', file: 'failures.csv.gz', only: '20/', from: '1000d', until: '1030d', timeScale: 'fit' }
@@ -79,15 +77,12 @@ the public failure log of Los Alamos National Laboratory (\`lanl\`):
 const PACE = `
 ### Speeding up a log
 
-A failure log covers weeks, but an ordinary run simulates every request and covers only minutes. \`timeScale\` therefore
-speeds the log up. \`timeScale: fit\` skips the quiet periods in which no machine fails, returns or is being repaired,
-and speeds up the rest evenly.
+A failure log covers weeks, but an ordinary run only minutes. \`timeScale: fit\` therefore skips the periods in which no
+machine fails, returns or is being repaired, and speeds up the rest evenly.
 
-evenkeel speeds up heartbeats, timeouts and repairs by the same factor as the outages. A repair then overlaps the next
-outage only if it would in your cluster. For this, evenkeel needs \`repairTime\`, the time that your cluster takes to
-copy the data of a lost machine. The default is 6 hours. To change it, add an option such as
-\`--set faults.0.repairTime=3h\`. Since \`repairTime\` sets the speed of repairs, a sped-up log refuses
-\`cluster.backfillRate\`.
+Heartbeats, timeouts and repairs are sped up by the same factor, so that a repair overlaps the next outage only if it
+would in your cluster. Give your own time to repair as in \`--set faults.0.repairTime=3h\`. Since that sets the
+speed of repairs, a sped-up log refuses \`cluster.backfillRate\`.
 
 Requests are never sped up. With \`fit\`, latencies and availability therefore describe the time around the outages, and
 not the whole period of the log.
