@@ -32,24 +32,28 @@ import type { WhatIfQuestion } from '../what-if/question.ts';
 const MAX_CAPACITY_ERROR = 0.01;
 const LASTING_FAULTS = ['crash', 'drain', 'add-nodes'];
 
+/** The answers of `what-if` by question, since a scenario's records are corrected whenever results are shown. */
+const knownEndFills = new WeakMap<LoadedScenario, Map<string, Promise<EndFills | undefined>>>();
+
 /**
- * Replaces long runs' final disk fills with those that the real store would reach, and rewrites the changed records.
+ * Replaces long runs' final disk fills with those that the real store would reach.
+ *
+ * @param stored - If given, the changed records are rewritten there.
  */
 export async function correctFinalDiskFills(
   root: string,
   loaded: LoadedScenario,
-  { folder, comparison }: Pick<BatchResult, 'folder' | 'comparison'>,
   records: readonly RunRecord[],
+  stored?: Pick<BatchResult, 'folder' | 'comparison'>,
 ): Promise<readonly RunRecord[]> {
   const source = loaded.clusterSource;
   if (!source || !records.some(({ longRun }) => longRun)) return records;
   const { endFillsOf } = await import('../what-if/end-fills.ts');
-  const known = new Map<string, EndFills | undefined>();
-  const ask = async (question: WhatIfQuestion, joining: readonly Device[]) => {
+  const known = knownEndFills.getOrInsertComputed(loaded, () => new Map());
+  const ask = (question: WhatIfQuestion, joining: readonly Device[]) => {
     const key = JSON.stringify([question, joining]);
     // `what-if` may refuse what a run can play, such as a CRUSH rule that it does not support.
-    if (!known.has(key)) known.set(key, await endFillsOf(question, root, joining).catch(ignoreUserError));
-    return known.get(key);
+    return known.getOrInsertComputed(key, () => endFillsOf(question, root, joining).catch(ignoreUserError));
   };
   const all: RunRecord[] = [];
   for (const record of records) {
@@ -66,8 +70,8 @@ export async function correctFinalDiskFills(
         ? checkRecord(withOpenObjectives(withFills(record, longRun, end), resolved), variant.name)
         : record;
     const ended = withOtherClassesNamed(filled, loaded);
-    const trial = comparison.trials.find((each) => each.variant === variant.name && each.seed === seed);
-    if (trial && ended !== record) await writePrecheckedRecord(join(folder, trial.file), ended);
+    const trial = stored?.comparison.trials.find((each) => each.variant === variant.name && each.seed === seed);
+    if (stored && trial && ended !== record) await writePrecheckedRecord(join(stored.folder, trial.file), ended);
     all.push(ended);
   }
   return all;
