@@ -1,29 +1,34 @@
 import { styleText } from 'node:util';
 import { answerComparison } from '../../../reports/compare/answer.ts';
+import { MAX_COLUMNS } from '../../../reports/export/terminal.ts';
+import type { EarlyMoves } from '../../experiment/runner/early-moves.ts';
 import type { BatchProgressListener } from '../../experiment/runner/run-batch.ts';
+import { describeEarlyMoves } from './describe-moves.ts';
 import { describeFinishedTrial, describeRunningTrial } from './describe-trial.ts';
-import { clearProgress, maxProgressLines, progressBar, redrawProgress } from './progress-display.ts';
-import { TimeLeftEstimator } from './time-left.ts';
+import { clearProgress, maxProgressLines, progressBar, progressWidth, redrawProgress } from './progress-display.ts';
 import { variantTable } from './variant-table.ts';
 
-/** Shows a batch of trials on a terminal: a progress bar, and below it a results table of the finished seeds. */
+/**
+ * Shows a batch of trials on a terminal: a progress bar, a results table of the finished seeds, and the moves of long
+ * runs that have yet to finish. It gives no time left, since trials differ too much in length.
+ */
 export function terminalBatchProgress(label: string): BatchProgressListener {
   let total = 0;
   let done = 0;
   let last = 'starting';
-  let mayGrow = false;
+  let hasPlayed = false;
   let isOver = false;
-  const clock = new TimeLeftEstimator();
+  const movesByVariant = new Map<string, EarlyMoves>();
   let table: readonly string[] = [];
   let newest: Parameters<NonNullable<BatchProgressListener['onResults']>>[0] | undefined;
   let isUpdating = false;
 
   const draw = () => {
     if (isOver) return;
-    const left = clock.describe(total - done, mayGrow);
-    const status = [`${label} ${progressBar(done / Math.max(1, total))} ${done}/${total}`, ...left, last].join(' · ');
+    const status = `${label} ${progressBar(done / Math.max(1, total))} ${done}/${total} · ${last}`;
     const provisional = table.length === 0 ? [] : [styleText('yellow', 'Provisional: more trials follow'), ...table];
-    redrawProgress(cutToHeight([status, ...provisional]));
+    const moves = describeEarlyMoves([...movesByVariant.values()], Math.min(MAX_COLUMNS, progressWidth()));
+    redrawProgress(cutToHeight([status, ...provisional, ...moves]));
   };
   /**
    * Rebuilds the provisional table from the newest results. Results that arrive during a rebuild wait for the next
@@ -43,28 +48,34 @@ export function terminalBatchProgress(label: string): BatchProgressListener {
   };
 
   return {
-    onStart(trials, isSequential = false) {
+    onStart(trials) {
       total = trials;
-      mayGrow = isSequential;
-      clock.start();
       draw();
     },
     onTrial(report, finished, isCached = false) {
       done = finished;
       last = describeFinishedTrial(report);
-      if (!isCached) clock.countTrial();
+      hasPlayed ||= !isCached;
+      if (movesByVariant.get(report.variant)?.seed === report.seed) movesByVariant.delete(report.variant);
       draw();
     },
     onResults(read) {
       newest = read;
       // Skip the provisional table while all trials come from the cache: the batch would end before it is built.
-      if (clock.hasTrials) void updateTable();
+      if (hasPlayed) void updateTable();
     },
     onProgress(trial) {
       last = describeRunningTrial(trial);
-      clock.noteProgress(trial);
       draw();
       void updateTable();
+    },
+    onMoves(moves) {
+      movesByVariant.set(moves.variant, moves);
+      draw();
+    },
+    onFailure({ variant }) {
+      movesByVariant.delete(variant);
+      draw();
     },
     onNote(text) {
       clearProgress();

@@ -15,15 +15,14 @@ it('writes how far a long trial is after ten seconds of silence, then ever more 
       seed: 1,
       activity: 'playing the traffic',
       share: second / 50,
-      running: 1,
     });
   }
   progress.onTrial({ variant: 'ring', seed: 1, requests: 9, violated: [], file: '', fingerprint: '' }, 1);
   progress.onStart(3);
   expect(write.mock.calls.flat()).toEqual([
     'large: 1 trial\n',
-    'large: 0/1 playing the traffic, 20 %: ring seed 1; about 40 s left\n',
-    'large: 0/1 playing the traffic, 80 %: ring seed 1; about 10 s left\n',
+    'large: 0/1 playing the traffic, 20 %: ring seed 1\n',
+    'large: 0/1 playing the traffic, 80 %: ring seed 1\n',
     'large: 1/1 ring seed 1, 9 requests\n',
   ]);
 });

@@ -5,7 +5,7 @@ import { type ReadShare, readProgress } from '../../traffic/trace/read-progress.
 import { terminalBatchProgress } from './batch-display.ts';
 import { describeFinishedTrial, describeRunningTrial } from './describe-trial.ts';
 import { canRedraw, clearProgress, progressBar, redrawProgress } from './progress-display.ts';
-import { formatRoughly, TimeLeftEstimator } from './time-left.ts';
+import { describeTimeLeft } from './time-left.ts';
 
 /** Shows a batch of trials on stderr as it runs: redrawn on a terminal, as lines elsewhere. */
 export function createBatchProgress(label: string, quiet: boolean): BatchProgressListener {
@@ -28,34 +28,26 @@ function batchLines(label: string): BatchProgressListener {
   const write = progressLogger(label);
   let total = 0;
   let done = 0;
-  let mayGrow = false;
-  const clock = new TimeLeftEstimator();
   let lastLineMs = performance.now();
   let silenceMs = FIRST_SILENCE_MS;
   const sayIfDue = (text: string) => {
     if (performance.now() - lastLineMs < silenceMs) return;
-    write([`${done}/${total} ${text}`, ...clock.describe(total - done, mayGrow)].join('; '));
+    write(`${done}/${total} ${text}`);
     lastLineMs = performance.now();
     silenceMs = Math.min(MAX_SILENCE_MS, 3 * silenceMs);
   };
   return {
-    onStart: (trials, isSequential = false) => {
+    onStart: (trials) => {
       if (total === 0) write(countWithNoun(trials, 'trial'));
       total = trials;
-      mayGrow = isSequential;
-      clock.start();
     },
-    onTrial: (report, finished, isCached = false) => {
-      if (!isCached) clock.countTrial();
+    onTrial: (report, finished) => {
       const isFirst = done === 0;
       done = finished;
       if (isFirst) write(`${done}/${total} ${describeFinishedTrial(report)}`);
       else sayIfDue(describeFinishedTrial(report));
     },
-    onProgress: (trial) => {
-      clock.noteProgress(trial);
-      sayIfDue(describeRunningTrial(trial));
-    },
+    onProgress: (trial) => sayIfDue(describeRunningTrial(trial)),
     onNote: write,
   };
 }
@@ -80,8 +72,7 @@ export function showTraceReadProgress(): void {
     const percent = Math.floor(100 * share);
     if (tookMs < SHOWN_AFTER_MS || percent === 0 || percent === shownPercent) return;
     shownPercent = percent;
-    const left = formatRoughly((tookMs * (1 - share)) / share);
-    redrawProgress([`reading the trace ${progressBar(share)} ${percent} % · about ${left} left`]);
+    redrawProgress([`reading the trace ${progressBar(share)} ${percent} % · ${describeTimeLeft(tookMs, share)}`]);
   });
 }
 
@@ -94,24 +85,24 @@ export function fuzzProgress(quiet: boolean): SearchProgress {
 }
 
 function fuzzBar(): SearchProgress {
-  const clock = new TimeLeftEstimator();
+  let startMs = 0;
   let total = 0;
   let done = 0;
   let failed = 0;
   const draw = (doing: string) => {
     const trials = `fuzz ${progressBar(done / Math.max(1, total))} ${done}/${total} trials`;
-    redrawProgress([[trials, `${failed} failed`, ...clock.describe(total - done, false), doing].join(' · ')]);
+    const left = done === 0 ? [] : [describeTimeLeft(performance.now() - startMs, done / total)];
+    redrawProgress([[trials, `${failed} failed`, ...left, doing].join(' · ')]);
   };
   return {
     onStart(trials) {
       total = trials;
-      clock.start();
+      startMs = performance.now();
       draw('starting');
     },
     onTrial(seed, { failures }, finished) {
       if (failures.length > 0) failed += 1;
       done = finished;
-      clock.countTrial();
       draw(`seed ${seed}`);
     },
     onShrink: (seed, { check }) => draw(`shrinking seed ${seed} (${check})`),

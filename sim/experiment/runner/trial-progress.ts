@@ -7,8 +7,6 @@ export interface TrialProgress {
   readonly activity: TrialProgressLabel;
   /** The share of the activity that is done; 0 if its length is not known. */
   readonly share: number;
-  /** How many trials run at the same time, this one included. */
-  readonly running: number;
 }
 
 /** The bits for the completed share of an activity: enough that it advances within seconds even in a trial of days. */

@@ -1,4 +1,4 @@
-import type { TrialOutcome, TrialTask } from './worker.ts';
+import type { TrialOutcome, TrialTask, WorkerMessage } from './worker.ts';
 import { WORKER_ENTRY_PATH, WorkerPool } from './worker-pool.ts';
 
 /** A pool of threads that run trials. It belongs to one batch at a time. */
@@ -18,7 +18,9 @@ export async function acquireThreads(maxThreads: number): Promise<TrialThreads> 
   await threads?.destroy();
   const fresh: TrialThreads = await WorkerPool.of(WORKER_ENTRY_PATH, maxThreads);
   // Prints the console output of custom code. On a terminal it overwrites the progress display, which is redrawn.
-  fresh.on('message', (line) => process.stderr.write(`${process.stderr.isTTY ? '\r\x1b[J' : ''}${line}`));
+  fresh.on('message', (message: WorkerMessage) => {
+    if (typeof message === 'string') process.stderr.write(`${process.stderr.isTTY ? '\r\x1b[J' : ''}${message}`);
+  });
   return fresh;
 }
 
