@@ -27,8 +27,8 @@ import { type DecidedComparison, shownAmong, type TopicFindings, trialLabelOf } 
 
 /** A faster variant is named if its p99 after the change is below this share of the described variant's p99. */
 const MAX_FASTER_SHARE = 0.8;
-/** A p99 that ends within this share of where it began is not given again. */
-const MAX_UNCHANGED_SHARE = 0.1;
+/** A p99 that ends within this share of where it began is not given again, since short windows differ so by chance. */
+const MAX_UNCHANGED_SHARE = 0.25;
 
 const finding = defineFindings({
   'met-after-moves': {

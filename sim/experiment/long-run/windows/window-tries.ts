@@ -13,9 +13,9 @@ import type { TrafficWindowResult } from './window.ts';
 /** This module decides how long a window is: it starts short, and is played again longer until it is long enough. */
 
 /** Each try has this many times the requests of the one before, so the tries that fail cost little. */
-const GROWTH = 6;
+const GROWTH = 8;
 /** With fewer requests, chance would decide the p99, and which disk is the busiest. */
-const MIN_REQUESTS = { inAll: 3_000, perDisk: 100 };
+const MIN_REQUESTS = { inAll: 2_500, perDisk: 100 };
 /** A try may have to be followed by the next, so it must save some time. */
 const MAX_SHARE_OF_NEXT = 0.7;
 /** A percentile that has its margin needs only this many requests that are slower. */
@@ -40,13 +40,14 @@ export function triesOfWindow(
   // Clients' caches and what gateways know of a slow disk both build up during the window.
   const isLearning = hasClientCache(scenario) || slowDisks.length > 0;
   if (isLearning || hasRareEvents(scenario) || asksForTotals(variant)) return { shorter, longest };
-  for (let requests = MAX_WINDOW_REQUESTS / GROWTH; requests >= MIN_REQUESTS.inAll; requests /= GROWTH) {
+  for (let requests = MIN_REQUESTS.inAll; requests < MAX_WINDOW_REQUESTS; requests *= GROWTH) {
     const plan = trafficOfWindow(scenario, course, atMs, requests);
-    const savesTime = plan.durationMs <= MAX_SHARE_OF_NEXT * (shorter[0]?.plan ?? longest).durationMs;
-    if (savesTime && plan.limitMs >= 2 * scenario.hotspot.for && isLongEnough(variant, { requests, plan }))
-      shorter.unshift({ requests, plan });
+    if (plan.limitMs >= 2 * scenario.hotspot.for && isLongEnough(variant, { requests, plan }))
+      shorter.push({ requests, plan });
   }
-  return { shorter, longest };
+  const savesTime = ({ plan }: WindowTry, i: number) =>
+    plan.durationMs <= MAX_SHARE_OF_NEXT * (shorter[i + 1]?.plan ?? longest).durationMs;
+  return { shorter: shorter.filter(savesTime), longest };
 }
 
 /**
@@ -70,7 +71,7 @@ export function isLongEnough(
   const needsPrecision =
     !hasQuestion ||
     asked.some(({ hasMargin }) => !hasMargin) ||
-    MAX_CHANCE_RATIO * (result?.shareOfLimit ?? 0) > 1 ||
+    (result !== undefined && isNearLatencyLimit(result)) ||
     requests < MIN_REQUESTS.perDisk * scenario.cluster.data.count;
   if (needsPrecision && requests < PRECISE_REQUESTS) return false;
   return asked.every(({ figure, hasMargin }) => {
@@ -84,6 +85,11 @@ export function isLongEnough(
 
 function isSteady({ record, isThrottled, mayQueuesGrow }: TrafficWindowResult): boolean {
   return !isThrottled && !mayQueuesGrow && !lacksPercentile(record) && record.figures['availability']?.value === 1;
+}
+
+/** The store's latency limit acts only on transfers. */
+function isNearLatencyLimit({ copiedBytesPerS, shareOfLimit = 0 }: TrafficWindowResult): boolean {
+  return copiedBytesPerS > 0 && MAX_CHANCE_RATIO * shareOfLimit > 1;
 }
 
 /** Whether only an objective needs a percentile up to p99, and chance cannot take it to that objective's limit. */
