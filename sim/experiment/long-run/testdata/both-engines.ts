@@ -310,6 +310,15 @@ export const ROWS: Record<string, object> = {
     [TRANSFERS]: { bytesPerSecond: 4e6, clientP99LimitMs: 150, leastBytesPerSecond: 1e5, increaseBytesPerSecond: 1e5 },
     faults: [lose(3, 'data-5')],
   },
+  // The slow disk brings the rate down to its minimum, from which it needs 39 s to recover.
+  'throttle/recovery': {
+    'traffic.rate': 60,
+    [TRANSFERS]: { bytesPerSecond: 4e6, clientP99LimitMs: 40, leastBytesPerSecond: 1e5, increaseBytesPerSecond: 1e5 },
+    faults: [
+      at(1, 'slow-disk', 'data-2', { factor: 10, duration: '15s' }),
+      at(5, 'wipe-disk', 'data-5', { duration: '2s' }),
+    ],
+  },
   'throttle/link': {
     [`${TRANSFERS}.bytesPerSecond`]: 32e6,
     'traffic.rate': 3,

@@ -3,7 +3,7 @@ import type { Leader } from '../leader/leader.ts';
 import type { TransferControl } from './transfer-control.ts';
 
 /** Smaller changes of the rate, as a share, are not sent. */
-const minChange = 0.1;
+export const MIN_PACE_CHANGE = 0.1;
 
 /** Sends the rate limit to transfer targets whenever it changes. */
 export class Pacing {
@@ -43,7 +43,7 @@ export class Pacing {
   #differs(node: NodeId, rate: number, full: number): boolean {
     const sent = this.#sent.get(node) ?? (this.#leader.log.term === 1 ? full : 0);
     if (sent === rate) return false;
-    return rate === full || Math.abs(rate - sent) >= minChange * sent;
+    return rate === full || Math.abs(rate - sent) >= MIN_PACE_CHANGE * sent;
   }
 
   #send(node: NodeId, bytesPerSecond: number): void {

@@ -5,7 +5,7 @@ import { DEFAULT_CLIENT_P99_LIMIT_MS, type MetadataSettings } from '../config.ts
 /** Older reports are ignored. */
 const reportMs = 3_000;
 /** Minimum interval between changes, so that the effect of one can be measured. */
-const stepMs = 1_000;
+export const PACE_STEP_MS = 1_000;
 /** With fewer gets in a window a p99 is the slowest of a few. */
 const minGets = 20;
 /** Balance waits until p99 has been below this share of its limit for a while. */
@@ -55,7 +55,7 @@ export class TransferPace {
       this.#overLimitMs = nowMs;
       this.blocker = reason;
     } else if (nowMs - this.#overLimitMs > resumeAfterMs) this.blocker = undefined;
-    if (nowMs - this.#steppedMs < stepMs) return undefined;
+    if (nowMs - this.#steppedMs < PACE_STEP_MS) return undefined;
     const before = this.bytesPerSecond;
     if (!over && before === bytesPerSecond) return undefined;
     this.#steppedMs = nowMs;
