@@ -98,8 +98,8 @@ ${seeds.length > 0 && html`<div class="seeds">${seeds}</div><p class="key">A dot
 ${worst && (await runMapsOfWorstTrial(worst, sides.runs))}
 <section>${judged.length > 0 && studyTable(changesTable(judged))}</section>
 <h2>Find the cause</h2>${causes}
-<p>The <a href="${links.report}">report of this run</a> shows its nodes and requests. It ranks the variants against each
-other, not against the baseline.</p>${indexEntry(result, scenario, headline)}`;
+<p>The <a href="${links.report}">report of this run</a> shows its nodes and requests. It compares only the variants that
+were played, and none with the baseline.</p>${indexEntry(result, scenario, headline)}`;
   return staticPageWithHeader(title, body, links.index);
 }
 

@@ -57,7 +57,7 @@ export function gateCommand(): Command {
     .option('--bencher <file>', 'write the figures in Bencher Metric Format version 1, too')
     .option('--bencher-v0 <file>', 'the same in version 0, for older Bencher projects')
     .option('--github-benchmark <file>', 'write the figures for github-action-benchmark (customSmallerIsBetter), too')
-    .option('--report', 'write the HTML report of every scenario, not only of those that fail')
+    .option('--report', 'play every variant, and write the HTML report of every scenario, not only of those that fail')
     .addOption(shardOption().conflicts(['against', 'merge']))
     .action((options: GateOptions) => gate(process.cwd(), options))
     .addCommand(withSuiteOptions(acceptCommand()))
@@ -83,7 +83,7 @@ async function gate(root: string, options: GateOptions): Promise<void> {
       ? gateAgainstBaselines(root, suite, options, runner)
       : gateAgainstRevision(root, options.against, suite, options, runner),
   );
-  await clearEarlierFailure(root, suite, options.out);
+  await clearEarlierFailure(root, suite, options.out, judged?.runs);
   if (judged === undefined) return;
   const result = { ...judged.result, reports: await writeGateReports(root, judged, options) };
   process.exitCode = exitCodeOf({ verdict: result.verdict });

@@ -16,8 +16,10 @@ export function judgeBudgets(rows: readonly JudgedFigure[], runs: readonly Suite
     const run = runs.find(({ measurement }) => measurement.scenario === scenario);
     const budget = run?.planned.loaded.scenario.gate[figure];
     if (run === undefined || budget?.kind !== 'budget' || row.policy !== 'budget' || unit === null) return row;
+    // Only a variant that met all its budgets has the digest of its inputs in the baseline.
+    if (run.unchanged.includes(variant)) return { ...row, verdict: 'met' };
     const objective = { ...budget, figure };
-    const [worst] = run.trials.records
+    const [worst] = (run.trials?.records ?? [])
       .filter((record) => record.variant.name === variant)
       .map((record) => ({ record, verdict: judgeRun(record, objective), value: judgedValue(record, objective) }))
       .sort(

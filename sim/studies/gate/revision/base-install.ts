@@ -29,7 +29,7 @@ const IS_PNP = process.versions['pnp'] !== undefined;
 /** A scenario that has run in the working tree. */
 export interface PlayedComparison {
   readonly planned: ComparisonPlan;
-  readonly trials: ComparisonTrials;
+  readonly trials: ComparisonTrials | undefined;
 }
 
 /** The entry files of the custom code of these scenarios, and all files that it has loaded. */
@@ -40,7 +40,7 @@ export async function customFilesOf(played: readonly PlayedComparison[]) {
   const entries = [...new Set(parts.flatMap(({ file, program }) => (program ? [] : file)))];
   const modules = new Set([...(await filesInImportGraph(entries)), ...parts.map(({ file }) => file)]);
   // A module may require another one only during a trial.
-  const imports = played.flatMap(({ trials }) => trials.imports ?? []);
+  const imports = played.flatMap(({ trials }) => trials?.imports ?? []);
   for (let size = 0; size < modules.size;) {
     size = modules.size;
     for (const { parent, module } of imports) if (modules.has(parent) && existsSync(module)) modules.add(module);
