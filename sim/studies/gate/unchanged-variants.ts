@@ -19,7 +19,7 @@ import type { SuiteTrials } from './suite.ts';
 /** By variant, a digest of all that decides its figures and checks. It is the same in every folder and machine. */
 export type InputDigests = ReadonlyMap<string, string>;
 
-/** The digests of those variants whose inputs are all known. evenkeel's checkout has none, since its code is on trial. */
+/** The digests of the variants whose inputs are all known. evenkeel's checkout has none: its own code is judged. */
 export async function digestInputs(root: string, { loaded, variants, seeds }: ComparisonPlan): Promise<InputDigests> {
   const known = isCheckout(root) ? [] : variants.filter((name) => hasKnownInputs(loaded, name));
   if (known.length === 0) return new Map();
