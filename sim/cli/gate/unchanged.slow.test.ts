@@ -115,6 +115,14 @@ describe('a built-in variant is played', () => {
     expect(read('baseline/reads.json')).not.toContain('"inputs"');
   });
 
+  it('if the scenario has a custom figure', () => {
+    const create = 'create: () => ({ onEvent() {}, value: () => 1 })';
+    write('one.mjs', `export default { name: 'one', label: 'One', unit: 'count', better: 'lower', ${create} };`);
+    writeScenario({ figures: ['./one.mjs'] });
+    accept();
+    expect(read('baseline/reads.json')).not.toContain('"inputs"');
+  });
+
   it('if its baseline has no digest of inputs', async () => {
     const folder = join(root, 'baseline');
     const baseline = (await readBaseline(folder, 'reads')) ?? expect.unreachable();

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Measurement } from '../../../reports/gate/measurement.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
 import type { Base } from '../../../reports/gate/suite.ts';
-import { mapValues, sumOf } from '../../base/collections.ts';
+import { mapValues } from '../../base/collections.ts';
 import { pluginsOf } from '../../experiment/custom/plugins.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import { builtProgramDigests } from '../../experiment/runner/program.ts';
@@ -12,7 +12,6 @@ import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
 import { isCheckout, version } from '../../installation.ts';
 import type { ComparisonPlan } from '../compare/plan.ts';
-import type { SuiteTrials } from './suite.ts';
 
 /** Finds the built-in variants that would give the figures of their baseline again, and so need no trials. */
 
@@ -78,10 +77,4 @@ export async function findUnchanged(
   const digests = await digestInputs(root, planned);
   const same = stored.filter(([name, { inputs }]) => inputs === digests.get(name));
   return same.length === 0 ? undefined : { ...baseline.measurement, variants: Object.fromEntries(same) };
-}
-
-export function describeTakenTrials(runs: readonly SuiteTrials[]): string[] {
-  const taken = sumOf(runs, ({ planned, unchanged }) => unchanged.length * planned.seeds.length);
-  const all = sumOf(runs, ({ planned }) => planned.variants.length * planned.seeds.length);
-  return taken === 0 ? [] : [`${taken} of ${all} trials were taken from the baseline: built-in variants, same inputs`];
 }
