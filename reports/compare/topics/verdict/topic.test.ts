@@ -156,6 +156,11 @@ describe.each([[[]], [['a']]])('with the own algorithms %j, a variant that fails
 describe('without a winner, the headline', () => {
   const slo = [{ figure: 'getP99Ms', max: 80 }];
 
+  it('names the best of the remaining variants first', () => {
+    const means = { availability: [0.9, 1, 1], getP99Ms: [5, [20, 20, 20, 20, 120], 20] };
+    expect(answerTo(comparing(bySeed(means))).headline).toBe('No clear winner between c and b');
+  });
+
   it('is followed by the gap that is still open, and not by a variant that is out', () => {
     const means = { availability: [0.9, 1, 1], getP99Ms: [5, 20, [20, 20, 20, 20, 120]] };
     const { headline, said } = answerTo(comparing(bySeed(means)));

@@ -32,7 +32,7 @@ import { redundancySchemeOf } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
 import { hasNewDataPolicy } from '../../schema/new-data.ts';
 import { copyOrdersOf } from '../../schema/ordered-copies.ts';
-import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
+import { DEFAULT_DURATION_MS, dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
 import { erasureCodeIssues } from './erasure-code-issues.ts';
 import { unknownFigureIssues } from './figure-names.ts';
 import { plainDurationIssue } from './plain-times.ts';
@@ -55,6 +55,7 @@ export function checkCrossFieldRules(file: string, scenario: Scenario, raw?: unk
   // If the other times have units, and would fit into so many seconds, the fault lies with the duration.
   const lacksUnit =
     valueAt(raw, 'duration') === duration &&
+    duration !== DEFAULT_DURATION_MS &&
     late.some(({ path }) => typeof valueAt(raw, path) === 'string') &&
     (duration < SECOND_MS || ofTimes({ ...scenario, duration: SECOND_MS * duration }).length < late.length);
   const issues = [

@@ -40,6 +40,7 @@ it.each<[string, object, ...string[]]>([
   ['duration: found 60', { faults: [crash] }, 'duration=60'],
   ['duration: found 3600', { faults: [{ ...crash, at: '10m' }], duration: 3_600 }],
   ['faults.0.at: found 600000 ms', { faults: [{ ...crash, at: '10m' }], duration: '60s' }],
+  ['faults.0.at: found 600000 ms', { faults: [{ ...crash, at: '10m' }], duration: undefined }],
   ['different zones, then racks, then hosts', { cluster: { data, failureDomain: 'rack' } }],
   ['which has a no-break space', { duration: '2s\u00a0' }],
   ['variants.changed: duration: found 60', changed({ duration: 60 })],
