@@ -29,7 +29,7 @@ export function describeEarlyMoves(trials: readonly EarlyMoves[], width: number)
 
 function describeFigures(figures: Figures): string[] {
   // Figures of half the job would make it look quick, and the disks empty.
-  if (TOTALS.some((name) => figures[name]?.atLeast)) return ['the moves or repairs do not finish'];
+  if (TOTALS.some((name) => figures[name]?.atLeast)) return ['the moves stop short, or do not finish'];
   const totals = figures['bytesMoved']?.value
     ? TOTALS.flatMap((name) => describeTotal(name, figures))
     : ['no data moves'];

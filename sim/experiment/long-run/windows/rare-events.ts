@@ -8,6 +8,11 @@ export function hasRareEvents({ cluster, traffic }: TrialScenario): boolean {
   return machines.some(({ cpu }) => cpu?.stalls) || loadsByPath(traffic).some(([, load]) => isIrregular(load));
 }
 
+/** Whether a few requests may cost far more than the others, so that a small sample can miss them. */
+export function hasMixedRequests({ traffic }: TrialScenario): boolean {
+  return loadsByPath(traffic).some(([, load], i) => i > 0 || !('sizes' in load) || load.sizes.kind !== 'fixed');
+}
+
 function isIrregular(load: LoadSpec): boolean {
   // A log or a profile may hold anything.
   if (!('phases' in load)) return true;

@@ -1,3 +1,4 @@
+import { Histogram } from '../../../record/histogram.ts';
 import { definitionOf, type RunRecord, requestScopeOf, wholeRunQuantileLevelOf } from '../../../record/schema.ts';
 import type { TrafficCourse, TrafficPart } from '../../../traffic/course/traffic-course.ts';
 import { hasClientCache } from '../../cluster/machines.ts';
@@ -6,7 +7,7 @@ import { asksAboutDataMovement } from '../../real-size.ts';
 import type { ResolvedVariant } from '../../scenario/loaded-scenario.ts';
 import type { LongRunSnapshot } from '../moment.ts';
 import { askedOfWindows, asksForTotals } from './question.ts';
-import { hasRareEvents } from './rare-events.ts';
+import { hasMixedRequests, hasRareEvents } from './rare-events.ts';
 import { MAX_CHANCE_RATIO, MIN_TAIL_REQUESTS, shareOfLoad } from './thin-windows.ts';
 import type { TrafficWindowResult } from './window.ts';
 
@@ -18,8 +19,8 @@ const GROWTH = 8;
 const MIN_REQUESTS = { inAll: 2_500, perDisk: 100 };
 /** A try may have to be followed by the next, so it must save some time. */
 const MAX_SHARE_OF_NEXT = 0.7;
-/** A percentile that has its margin needs only this many requests that are slower. */
-const MIN_TAIL_WITH_MARGIN = 10;
+/** The count of slow requests may be too low by chance, by up to this many standard deviations. */
+const MAX_DEVIATIONS = 3;
 
 export interface WindowTry {
   /** The requests that it aims for. Light traffic sends fewer. */
@@ -62,24 +63,21 @@ export function isLongEnough(
 ): boolean {
   if (result !== undefined && !isSteady(result)) return false;
   const { scenario } = variant;
-  const asked = askedOfWindows(variant).map((figure) => ({
-    figure,
-    hasMargin: hasMargin(figure, variant, result?.record),
-  }));
+  const open = askedOfWindows(variant).filter((figure) => !hasMargin(figure, variant, result?.record));
   // A scenario that asks for nothing is answered by what clients feel.
   const hasQuestion = asksAboutDataMovement(scenario) || Object.keys(scenario.slo).length > 0;
   const needsPrecision =
     !hasQuestion ||
-    asked.some(({ hasMargin }) => !hasMargin) ||
-    (result !== undefined && isNearLatencyLimit(result)) ||
-    requests < MIN_REQUESTS.perDisk * scenario.cluster.data.count;
+    open.length > 0 ||
+    hasMixedRequests(scenario) ||
+    requests < MIN_REQUESTS.perDisk * scenario.cluster.data.count ||
+    (result !== undefined && isNearLatencyLimit(result));
   if (needsPrecision && requests < PRECISE_REQUESTS) return false;
-  return asked.every(({ figure, hasMargin }) => {
+  return open.every((figure) => {
     const { quantile } = definitionOf(figure);
     const { load, op } = requestScopeOf(figure);
-    const sent = result === undefined ? plan.expectedRequests : requestsIn(result.record, op);
-    const needed = hasMargin ? MIN_TAIL_WITH_MARGIN : MIN_TAIL_REQUESTS;
-    return quantile === undefined || (1 - quantile) * sent * shareOfLoad(load, plan) >= needed;
+    const sent = result === undefined ? plan.expectedRequests : (operationOf(result.record, op)?.requests ?? 0);
+    return quantile === undefined || (1 - quantile) * sent * shareOfLoad(load, plan) >= MIN_TAIL_REQUESTS;
   });
 }
 
@@ -92,12 +90,23 @@ function isNearLatencyLimit({ copiedBytesPerS, shareOfLimit = 0 }: TrafficWindow
   return copiedBytesPerS > 0 && MAX_CHANCE_RATIO * shareOfLimit > 1;
 }
 
-/** Whether only an objective needs a percentile up to p99, and chance cannot take it to that objective's limit. */
+/**
+ * Whether only an objective needs a percentile up to p99, and chance cannot take it to that objective's limit. Latency
+ * may jump just above the percentile, so the requests that chance could put in its place must be within the limit too.
+ */
 function hasMargin(figure: string, { scenario, judgedBy = [] }: ResolvedVariant, record?: RunRecord): boolean {
   const { min, max } = scenario.slo[figure] ?? {};
+  const quantile = wholeRunQuantileLevelOf(figure) ?? 1;
+  const { load, op } = requestScopeOf(figure);
   const isJudged = [...judgedBy, ...(scenario.answeredBy ?? [])].includes(figure);
-  if (isJudged || max === undefined || min !== undefined || (wholeRunQuantileLevelOf(figure) ?? 1) > 0.99) return false;
-  return record === undefined || MAX_CHANCE_RATIO * (record.figures[figure]?.value ?? Infinity) <= max;
+  if (isJudged || max === undefined || min !== undefined || quantile > 0.99 || load !== '') return false;
+  if (record === undefined) return true;
+  const latency = operationOf(record, op)?.latency;
+  if (latency === undefined) return false;
+  const highest = quantile + MAX_DEVIATIONS * Math.sqrt((quantile * (1 - quantile)) / latency.count);
+  const histogram = Histogram.fromSparse(latency.histogram, latency);
+  const msAt = (level: number) => (level < 1 ? histogram.quantileMs(level) : null) ?? Infinity;
+  return Math.max(MAX_CHANCE_RATIO * msAt(quantile), msAt(highest)) <= max;
 }
 
 /** Whether some operation of some load was sent, but too rarely for its p99. */
@@ -108,6 +117,6 @@ function lacksPercentile({ figures }: RunRecord): boolean {
   );
 }
 
-function requestsIn({ operations }: RunRecord, op: string): number {
-  return operations.find((each) => each.op === op)?.requests ?? 0;
+function operationOf({ operations }: RunRecord, op: string) {
+  return operations.find((each) => each.op === op);
 }
