@@ -437,7 +437,7 @@ function usualUnitMs(title: string, header: Header): number {
  */
 function methodNamed(text: string): string | undefined {
   return (
-    METHODS.get(text) ??
+    METHODS.get(text.toLowerCase()) ??
     METHODS.get(
       text
         .normalize('NFKC')
