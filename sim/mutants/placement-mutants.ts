@@ -8,8 +8,8 @@ export const PLACEMENT_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'sim/store/metadata/moves/reservations.ts',
-        find: 'return this.#byNode.get(node) ?? 0;',
-        replace: 'return 0;',
+        find: 'if (known !== undefined) return known;',
+        replace: 'if (known !== -1) return 0;',
       },
       {
         file: 'sim/store/datanode/disk/space-budget.ts',

@@ -1,3 +1,4 @@
+import { sumOf } from '../../../base/collections.ts';
 import type { NodeId } from '../../../host.ts';
 import type { MetadataState } from '../state/state.ts';
 import type { TransferTable } from './transfer-table.ts';
@@ -9,15 +10,23 @@ import type { TransferTable } from './transfer-table.ts';
  */
 export class Reservations {
   readonly #byNode = new Map<NodeId, number>();
+  readonly #state: MetadataState;
+  readonly #incoming: ReadonlyMap<NodeId, readonly { readonly partition: number }[]>;
 
   constructor(state: MetadataState, transfers: TransferTable) {
-    const reserve = (partition: number, to: NodeId) => this.add(to, state.partition(partition)?.lackedBytes(to) ?? 0);
-    for (const { partition, to } of state.moves.values()) reserve(partition, to);
-    for (const { kind, partition, to } of transfers.all()) if (kind === 'refill') reserve(partition, to);
+    const refills = [...transfers.all()].filter(({ kind }) => kind === 'refill');
+    this.#state = state;
+    this.#incoming = Map.groupBy([...state.moves.values(), ...refills], ({ to }) => to);
   }
 
+  /** The sum takes a pass over the blocks that the node lacks, and most planning rounds ask about no node. */
   bytes(node: NodeId): number {
-    return this.#byNode.get(node) ?? 0;
+    const known = this.#byNode.get(node);
+    if (known !== undefined) return known;
+    const incoming = this.#incoming.get(node) ?? [];
+    const bytes = sumOf(incoming, ({ partition }) => this.#state.partition(partition)?.lackedBytes(node) ?? 0);
+    this.#byNode.set(node, bytes);
+    return bytes;
   }
 
   add(node: NodeId, bytes: number): void {
