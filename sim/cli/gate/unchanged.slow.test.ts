@@ -99,6 +99,14 @@ describe('an unchanged built-in variant', () => {
 describe('a built-in variant is played', () => {
   const plain = { ...SCENARIO.variants.plain, expect: { figures: { getP50Ms: { max: 0.001 } } } };
 
+  it('if it is a long run of an imported cluster', () => {
+    write('suite/disks.csv', ['name,host,capacity,used', ...[1, 2, 3].map((i) => `d${i},h${i},1TB,100GB`)].join('\n'));
+    const cluster = { import: 'disks.csv', stored: 'imported', partitions: 4 };
+    writeScenario({ cluster, faults: [], variants: { plain: {} }, gate: { fullestDisk: { kind: 'exact' } } });
+    accept();
+    expect(gate()).toMatchObject({ verdict: 'passed', taken: undefined });
+  });
+
   it.each([
     ['a budget', { gate: { ...SCENARIO.gate, getP50Ms: { kind: 'budget', max: 0.001 } } }, 'regressed'],
     ['a further policy', { gate: { ...SCENARIO.gate, getP99Ms: { kind: 'exact' } } }, 'cannot-judge'],

@@ -14,7 +14,7 @@ export class Reservations {
   readonly #incoming: ReadonlyMap<NodeId, readonly { readonly partition: number }[]>;
 
   constructor(state: MetadataState, transfers: TransferTable) {
-    const refills = [...transfers.all()].filter(({ kind }) => kind === 'refill');
+    const refills = transfers.all().filter(({ kind }) => kind === 'refill');
     this.#state = state;
     this.#incoming = Map.groupBy([...state.moves.values(), ...refills], ({ to }) => to);
   }
