@@ -18,11 +18,16 @@ export function asksForTotals(variant: ResolvedVariant): boolean {
   return variant.scenario.figures !== undefined || askedOfWindows(variant).some(isWorstValue);
 }
 
-/** Whether the first and the last layout get windows. A comparison ranks its variants by the last. */
+/**
+ * Whether the first and the last layout get windows. A comparison ranks its variants by the last, and the bytes between
+ * zones are a mean over all layouts.
+ */
 export function needsBeforeAndAfter(variant: ResolvedVariant): boolean {
   return (
     variant.hasRivals === true ||
     variant.scenario.cluster.data.count <= MAX_DISKS_WITH_UNASKED_WINDOWS ||
-    askedOfWindows(variant).some((figure) => definitionOf(figure).span === 'calm')
+    askedOfWindows(variant)
+      .map(definitionOf)
+      .some(({ span, needs }) => span === 'calm' || needs === 'zones')
   );
 }
