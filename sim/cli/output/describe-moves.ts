@@ -13,11 +13,11 @@ const MAX_NAME_LENGTH = 32;
 export function describeEarlyMoves(trials: readonly EarlyMoves[], width: number): string[] {
   if (trials[0] === undefined) return [];
   const mayBeSlowed = trials.some(({ isThrottled, figures }) => !isThrottled && figures?.['bytesMoved']?.value);
-  const condition = mayBeSlowed ? '; the latency limit may still slow the moves' : '';
+  const condition = mayBeSlowed ? '; the store may still throttle the moves' : '';
   const heading = `Provisional: seed ${trials[0].seed}${condition}`;
   const paragraphs = trials.map(({ variant, isThrottled, figures }) => {
     const clauses = [
-      isThrottled ? 'the latency limit slows the moves' : [],
+      isThrottled ? 'the store throttles the moves' : [],
       figures ? describeFigures(figures) : [],
     ].flat();
     const name = styleText('bold', shorten(variant, MAX_NAME_LENGTH));
