@@ -22,8 +22,10 @@ function summarise(
     measurements,
     onsets,
     judged: itemAt(measurements.all, 0),
-    before: { figures: figuresOf({ getP99Ms: 1, putP99Ms: 2 }) },
-    after: { figures: figuresOf({ getP99Ms: 3, peakToMean: 4 }) },
+    ends: {
+      before: { figures: figuresOf({ getP99Ms: 1, putP99Ms: 2 }) },
+      after: { figures: figuresOf({ getP99Ms: 3, peakToMean: 4 }) },
+    },
   };
   const others = unplayed.map((perS) => levelOf(momentWith({ perS }), 1));
   return summariseRequests(trackerWith({ levels: [...levels, ...others] }), 150_000, partial(windows), [], {
