@@ -209,6 +209,14 @@ it('names a full link without any objective, in a closed loop', async () => {
   expect((await play(links(15e6, 9, 9, 1), { slo: {}, traffic })).where).toMatch(/^the link of client-1 is/);
 });
 
+it('names the link that moves fill, if no window before them shows whether clients feel it', async () => {
+  const join = { duration: '1d', 'cluster.stored': '30%', faults: [{ kind: 'add-nodes', count: 1, at: '1h' }] };
+  const large = { 'cluster.partitions': 512, 'traffic.rate': 50, slo: {} };
+  const { record, answer } = await play(links(15e6, 310, 9, 9), large, join);
+  expect(record.figures['getP99BeforeMs']?.value).toBeNull();
+  expect(answer.bottlenecks).toMatchObject([{ resource: 'link', names: ['data-311'] }]);
+});
+
 it('names a link that a fault has slowed', async () => {
   const faults = [{ kind: 'bandwidth-limit', target: 'gateway-1', bytesPerS: 6e6, at: 0 }];
   const { where, setup } = await play({ faults });
