@@ -44,7 +44,13 @@ describe.skipIf(!HAS_CHROMIUM).each(Object.entries(RECORDS))('the report of %s',
     browser = await launch();
     ({ page, complaints } = await open(browser, path));
   });
-  beforeEach(() => go({ view: 'answer' }));
+  // Some tests edit or resize the page. Loading it again is far cheaper than opening a new one.
+  beforeEach(async () => {
+    await page.setViewportSize({ width: 1200, height: 900 });
+    await go({ view: 'answer' });
+    await page.reload();
+    await page.waitForSelector('html[data-ready]');
+  });
   afterAll(async () => {
     await browser?.close();
     expect(complaints).toEqual([]);
