@@ -100,7 +100,7 @@ async function expectFirstStepsToWork({ root, run }: Project): Promise<void> {
   await run(`${EVENKEEL} trace describe scenarios/examples/nginx.log.gz`);
   await run('npx --no-install vitest run scenarios');
   expect(await run(`${EVENKEEL} compare my-cluster --junit junit.xml`)).toMatch(
-    /^Use mine\n.*round-robin [^\n]*ruled out/s,
+    /^Use mine or power-of-two\n +result +time lost is [^\n]*, against [^\n]* with round-robin\n/,
   );
   expect(existsSync(join(root, 'node_modules/evenkeel/.built/page-scripts.json.gz'))).toBe(true);
   expect(readFileSync(join(root, 'junit.xml'), 'utf8')).toContain('classname="my-cluster.mine"');
