@@ -44,7 +44,7 @@ describe.skipIf(!HAS_CHROMIUM).each(Object.entries(RECORDS))('the report of %s',
     browser = await launch();
     ({ page, complaints } = await open(browser, path));
   });
-  // Some tests edit or resize the page. Loading it again is far cheaper than opening a new one.
+  // Some tests edit or resize the page. Loading it again is cheaper than opening a new one.
   beforeEach(async () => {
     await page.setViewportSize({ width: 1200, height: 900 });
     await go({ view: 'answer' });
