@@ -35,6 +35,7 @@ const PARTS = `[...document.querySelectorAll('.view.shown :is(figure, table, dl)
 type Part = Record<'name' | 'text' | 'look' | 'ignores', string>;
 
 describe.skipIf(!HAS_CHROMIUM).each(Object.entries(RECORDS))('the report of %s', (name, recordsOf) => {
+  const tags = name === 'an ordinary run' ? [] : 'full';
   const folder = folderForFile();
   let browser: Browser;
   let page: Page;
@@ -87,7 +88,7 @@ describe.skipIf(!HAS_CHROMIUM).each(Object.entries(RECORDS))('the report of %s',
     expect(labelled).toEqual(expect.arrayContaining(['chart-percentiles', 'statistics']));
   });
 
-  it.each(VIEWS)('follows the window and the variant in all other parts of the view %s', async (view) => {
+  it.each(VIEWS)('follows the window and the variant in all other parts of the view %s', { tags }, async (view) => {
     const end: number = await page.evaluate('evenkeel.page.time.end');
     const unchanged = async (...selections: Record<string, string>[]) => {
       const states: Part[][] = [];
@@ -133,7 +134,7 @@ describe.skipIf(!HAS_CHROMIUM).each(Object.entries(RECORDS))('the report of %s',
     }
   });
 
-  it('saves pictures and tables that stand alone', async () => {
+  it('saves pictures and tables that stand alone', { tags }, async () => {
     for (const view of VIEWS) {
       await go({ view, variant: 'p2c' });
       for (const figure of await page.locator('[data-chart]:visible').all()) {

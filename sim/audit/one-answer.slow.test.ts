@@ -67,7 +67,7 @@ describe('the commands agree on small-24', () => {
     expect(records[0]?.longRun).not.toHaveProperty('endState');
   });
 
-  it('on an estimate for a listing, for which they name no disk', async () => {
+  it('on an estimate for a listing, for which they name no disk', { tags: 'full' }, async () => {
     const listed = await study('what-if --lose host05 --backfill-rate 60', LISTING);
     const { said, records } = await compare('rack-loss', '--set faults.0.target=host05 --seeds 1', LISTING);
     const fullest = 100 * Math.max(...records.map((record) => viewOf(record).fill.highest));
@@ -80,12 +80,16 @@ describe('the commands agree on small-24', () => {
   it.each([
     [true, 'osd.0', /Redundancy is back .* the fullest disk gets \d+ to \d+ % full/],
     [false, 'host05,host06', /does not fit result .*the fullest disk would reach \d+ to \d+ %, above/],
-  ])('on a range that lies on one side of the limit: fits is %s without %s', async (fits, lost, words) => {
-    const faults = lost.split(',').map((target) => ({ kind: 'crash', target, at: 0 }));
-    const { said } = await compare('rack-loss', `--set faults=${JSON.stringify(faults)} --seeds 1`, LISTING);
-    expect(await study(`what-if --lose ${lost} --code 3`, LISTING)).toMatchObject({ fits });
-    expect(said).toMatch(words);
-  });
+  ])(
+    'on a range that lies on one side of the limit: fits is %s without %s',
+    { tags: 'full' },
+    async (fits, lost, words) => {
+      const faults = lost.split(',').map((target) => ({ kind: 'crash', target, at: 0 }));
+      const { said } = await compare('rack-loss', `--set faults=${JSON.stringify(faults)} --seeds 1`, LISTING);
+      expect(await study(`what-if --lose ${lost} --code 3`, LISTING)).toMatchObject({ fits });
+      expect(said).toMatch(words);
+    },
+  );
 
   it('on an objective that lies within that range', { tags: 'full' }, async () => {
     const { fullest, fullestRange } = await study('what-if --lose osd.0 --code 3', LISTING);

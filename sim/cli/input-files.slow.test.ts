@@ -13,7 +13,7 @@ function file(name: string, text: string): string {
   return join(folder, name);
 }
 
-const SCENARIO = 'name: s\nduration: 2s\ncluster: { data: { count: 4 } }\ntraffic: { rate: 50 }\n';
+const SCENARIO = 'name: s\nduration: 2s\ncluster: { data: { count: 4 } }\ntraffic: { rate: 50, keys: { count: 20 } }\n';
 const DISKS = `used,name,host,capacity\n${rows(6, (i) => `${100 + i}GB,d${i},h${i},4TB`)}`;
 const requests = (keys: number) =>
   `time,op,key,size\n${rows(40, (i) => `2026-05-13T08:15:${10 + i}Z,get,k${i % keys},2048`)}\n`;
@@ -37,7 +37,7 @@ describe('a pipe', () => {
     return [1, 2].map((seed) => record(seed).fingerprint ?? expect.unreachable());
   }
 
-  it('gives the trials of the same file, and never the cached trials of other content', async () => {
+  it('gives the trials of the same file, and never the cached trials of other content', { tags: 'full' }, async () => {
     const piped = (path: string) => `<(cat ${path})`;
     const first = await fingerprints(piped, requests(7));
     expect(first).toEqual(await fingerprints(String, requests(7)));

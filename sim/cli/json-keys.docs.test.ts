@@ -128,7 +128,7 @@ it('knows the command of every table', () => {
   expect(tables.map(({ name }) => name).sort()).toEqual(Object.keys(PLACES).sort());
 });
 
-it.each(Object.entries(CALLS))('%s prints every key of its tables', async (command, calls) => {
+it.each(Object.entries(CALLS))('%s prints every key of its tables', { tags: 'full' }, async (command, calls) => {
   const outputs: unknown[] = [];
   for (const [at, words] of calls.entries()) {
     const { code, stdout, stderr } = await evenkeel(...words, '--json', '--out', join(folder, 'out'));

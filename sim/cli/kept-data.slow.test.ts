@@ -180,7 +180,7 @@ it('takes a disk that fills by growth for no misfit, unless a repair then lacks 
   expect(await play({ ...growing, faults })).toMatchObject({ code: 1 });
 });
 
-it('repairs small objects as slowly as blocks of their size, and names that size', async () => {
+it('repairs small objects as slowly as blocks of their size, and names that size', { tags: 'full' }, async () => {
   const scenario = {
     duration: '6s',
     cluster: { zones: 1, partitions: 16, stored: '60GB', data: { count: 5, disk: { kind: 'hdd', capacity: '1TB' } } },
@@ -197,7 +197,9 @@ it('repairs small objects as slowly as blocks of their size, and names that size
   expect(setupOf(full)).toContain('8 MiB blocks (cluster.meanBlockBytes)');
 });
 
-it('copies small objects from flash no faster than the processors allow, in both engines', async () => {
+it('copies small objects from flash no faster than the processors allow, in both engines', {
+  tags: 'full',
+}, async () => {
   const scenario = {
     duration: '6s',
     cluster: {
@@ -252,7 +254,9 @@ describe('a full cluster', () => {
     expect(linesOf(answer)).toMatch(/the fullest disk, data-\d, gets 8[89].\d % full/);
   });
 
-  it('leaves an objective that levelling meets to a rebalancer or the operators, and both ways work', async () => {
+  it('leaves an objective that levelling meets to a rebalancer or the operators, and both ways work', {
+    tags: 'full',
+  }, async () => {
     const joining = full('83%', {}, [{ kind: 'add-nodes', hosts: 2, at: '1h' }], { slo: { fullestDisk: '90%' } });
     const { code, answer } = await play(joining);
     expect([code, linesOf(answer)]).toEqual([1, expect.stringMatching(/starts at 8\d.\d % and not at \d+/)]);
@@ -285,7 +289,7 @@ describe('a full cluster', () => {
     expect(JSON.stringify(answer)).toContain(String(Number(percent.toFixed(1))));
   });
 
-  it('opens a comparison with lost data, and not with the repair that never ends', async () => {
+  it('opens a comparison with lost data, and not with the repair that never ends', { tags: 'full' }, async () => {
     const cluster = { racksPerZone: 3, code: '10+4', partitions: 32, data: { hosts: 18, disk: { capacity: '1TB' } } };
     const faults = [{ kind: 'crash', mode: 'machine', target: 'rack:r1', at: '1h' }];
     const { code, headline } = await play(full('20%', cluster, faults, { variants: rates }));

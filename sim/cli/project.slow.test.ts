@@ -103,9 +103,11 @@ it('installs Corepack in a workflow for pnpm, which takes arguments without `--`
   );
 });
 
+const TINY = 'duration: 1s, seeds: 2, cluster: { data: { count: 3 } }, traffic: { rate: 50, keys: { count: 20 } }';
+
 it('keeps one index for all commands that write below the configured folder', async () => {
   await write('evenkeel.config.json', '{ "out": "built", "jobs": 1 }');
-  await write('a.yaml', '{ duration: 2s, seeds: 1, cluster: { data: { count: 3 } }, traffic: { rate: 50 } }');
+  await write('a.yaml', `{ ${TINY} }`);
   await write('disks.csv', 'name,capacity,used\na,9TB,1TB\nb,9TB,1TB\nc,9TB,1TB\nd,9TB,1TB\n');
   await evenkeel('run', 'a.yaml', '--out', 'other');
   await write('built/runs/index.html', await read('other/index.html'));
@@ -127,7 +129,6 @@ it('keeps one index for all commands that write below the configured folder', as
   expect(await read('built/index.html')).toMatch(/<b>a \(runs\)<\/b>.*1 variant, 1 seed.*<b>a<\/b>/s);
 });
 
-const TINY = 'duration: 1s, seeds: 2, cluster: { data: { count: 3 } }, traffic: { rate: 50 }';
 const linksIn = async (folder: string) =>
   [...(await read(`${folder}/index.html`)).matchAll(/href="([^"]+)"/g)].map(([, link]) => link);
 
@@ -177,7 +178,7 @@ it('takes folders and result files from the configuration, unless the command li
   await expect(read('no.md')).rejects.toThrow('ENOENT');
 });
 
-it('chooses the same seeds with any number of workers, and a fixed plan for a shard', async () => {
+it('chooses the same seeds with any number of workers, and a fixed plan for a shard', { tags: 'full' }, async () => {
   await write(
     'auto.yaml',
     `{ name: auto, question: q, hypothesis: h, duration: 1s, seeds: auto, answeredBy: [getP50Ms],

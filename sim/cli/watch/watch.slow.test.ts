@@ -2,7 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { HOME } from '../../installation.ts';
 import { folderForTest } from '../../testdata/folders.ts';
 import { needsPosix } from '../../testdata/posix.ts';
@@ -53,25 +53,29 @@ beforeEach(() => {
   write('mine.ts', balancer(0));
 });
 
-it.each(['module', 'commonjs'])('keeps its process in a %s project, with the records of a new one', async (type) => {
-  write('package.json', JSON.stringify({ type }));
-  const { watcher, nextRun } = startWatching();
-  const pid = await nextRun();
-  const first = recordIn('warm');
-  write('mine.ts', balancer(1));
-  expect(await nextRun()).toBe(pid);
-  const second = recordIn('warm');
-  expect(second).toBe(coldRecord());
-  write('helper.ts', helper(1));
-  expect(await nextRun()).toBe(pid);
-  expect(recordIn('warm')).toBe(coldRecord());
-  expect(new Set([first, second, recordIn('warm')].map((text) => JSON.parse(text).fingerprint)).size).toBe(3);
-  watcher.kill('SIGINT');
-  expect(await once(watcher, 'exit')).toEqual([130, null]);
-  expect(() => process.kill(pid, 0)).toThrow('ESRCH');
+describe.each(['module', 'commonjs'])('in a %s project', (type) => {
+  it('keeps its process, with the records of a new one', { tags: type === 'module' ? [] : 'full' }, async () => {
+    write('package.json', JSON.stringify({ type }));
+    const { watcher, nextRun } = startWatching();
+    const pid = await nextRun();
+    const first = recordIn('warm');
+    write('mine.ts', balancer(1));
+    expect(await nextRun()).toBe(pid);
+    const second = recordIn('warm');
+    expect(second).toBe(coldRecord());
+    write('helper.ts', helper(1));
+    expect(await nextRun()).toBe(pid);
+    expect(recordIn('warm')).toBe(coldRecord());
+    expect(new Set([first, second, recordIn('warm')].map((text) => JSON.parse(text).fingerprint)).size).toBe(3);
+    watcher.kill('SIGINT');
+    expect(await once(watcher, 'exit')).toEqual([130, null]);
+    expect(() => process.kill(pid, 0)).toThrow('ESRCH');
+  });
 });
 
-it('starts a new process after code that uses globals, and leaves none behind if it is killed', async () => {
+it('starts a new process after code that uses globals, and leaves none behind if it is killed', {
+  tags: 'full',
+}, async () => {
   write('mine.ts', balancer(0, 'globalThis.loads = 1;'));
   const { watcher, nextRun } = startWatching();
   const first = await nextRun();
@@ -83,7 +87,7 @@ it('starts a new process after code that uses globals, and leaves none behind if
   expect(await once(watcher, 'close')).toEqual([null, 'SIGKILL']);
 });
 
-it('keeps its process after a missed objective', async () => {
+it('keeps its process after a missed objective', { tags: 'full' }, async () => {
   const { printed, nextRun } = startWatching(['--slo', 'getP50Ms=0.001ms']);
   const pid = await nextRun();
   write('mine.ts', balancer(1));
@@ -91,7 +95,7 @@ it('keeps its process after a missed objective', async () => {
   expect(printed.stdout.match(/✗\smissed/g)).toHaveLength(2);
 });
 
-it('reads a changed configuration', async () => {
+it('reads a changed configuration', { tags: 'full' }, async () => {
   write('evenkeel.config.ts', "export default { out: 'one' };");
   const { printed, nextRun } = startWatching([]);
   await nextRun();
@@ -100,7 +104,7 @@ it('reads a changed configuration', async () => {
   expect(printed.stdout.match(/(?<=^report {2})\w+/gm)).toEqual(['one', 'other']);
 });
 
-it('ends a run that an edit has outdated, without an answer', async () => {
+it('ends a run that an edit has outdated, without an answer', { tags: 'full' }, async () => {
   write('reads.yaml', SCENARIO.replace('1s', '30s'));
   const { printed, until, nextRun } = startWatching(['--seeds', '500']);
   await until(' 1/500 ');

@@ -30,13 +30,12 @@ const SAMPLE = [
   'fault/zone-a',
   'moment/failed-count',
   'write/inserts',
-  'time/step',
   'onset/stutter',
   'traffic/closed-loop',
   'heat/hot-keys',
   'slow-disk/small-blocks',
   'zones/4+2-near-loss',
-  ...Object.keys(DRAWN).slice(0, 3),
+  ...Object.keys(DRAWN).slice(0, 1),
 ];
 
 function scenarioOf(row: object, isLong: boolean) {

@@ -31,7 +31,7 @@ const hoursOf = (ms: number | null | undefined) => Number(ms) / HOUR_MS;
 const verdicts = (run: RunRecord) => run.scenario.slo.map((slo) => judgeRun(run, slo));
 
 describe('each episode', () => {
-  it('has its own pace: ten slow minutes do not throttle a drain of hours', async () => {
+  it('has its own pace: ten slow minutes do not throttle a drain of hours', { tags: 'full' }, async () => {
     const alone = await flows({ faults: [drain('data-2', '1h')] });
     const { figures, longRun: run } = await play({
       traffic: { rate: 50 },

@@ -64,7 +64,7 @@ describe('the start of a full cluster', () => {
     ['not-judged', { nearlyFullDisks: 0 }, undefined],
     ['not-judged', { ownedPeakToMean: 1.25 }, undefined],
     ['met', { ownedPeakToMean: 2 }, undefined],
-  ])('leaves an objective %s: %j, with the start %s', async (verdict, slo, start) => {
+  ])('leaves an objective %s: %j, with the start %s', { tags: 'full' }, async (verdict, slo, start) => {
     const record = await playScenario(scenario({ ...FULL, start }, { faults: join(2), slo }));
     expect(record.scenario.slo.map((each) => judgeRun(record, each))).toEqual([verdict]);
     expect(record.scenario.setup?.defaults.levelled?.fill).toBeCloseTo(1.09, 2);
@@ -91,7 +91,7 @@ describe('a cluster that grows faster than its data moves', () => {
     expect(obstacle).toMatchObject({ kind: 'space', neededFill: expect.closeTo(0.95, 1) });
   });
 
-  it('does not take catching up for an oscillation', async () => {
+  it('does not take catching up for an oscillation', { tags: 'full' }, async () => {
     const cluster = { stored: '75%', partitions: 256, backfillRate: '500kB/s' };
     expect((await growing('1TB', cluster, 20, '256KiB', '2d')).obstacle?.kind).not.toBe('endless');
   });
@@ -121,14 +121,14 @@ describe('a rebalancer that plans ten moves at once', () => {
   const UPMAP = { data: hosts(6, 4), stored: '60%', partitions: 512, backfillRate: '50MB/s' };
   const upmap = (maxChanges: number) => ({ name: 'greedy-exceptions', options: { maxChanges } });
 
-  it('is as fast as if it planned each second', async () => {
+  it('is as fast as if it planned each second', { tags: 'full' }, async () => {
     const timeWith = async (metadata: object) =>
       (await flows({ ...UPMAP, rebalancer: upmap(10), settings: { metadata } }, { faults: join(4) })).timeToBalanceMs;
     const ratio = Number((await timeWith({})).value) / Number((await timeWith({ replanEveryMs: 1000 })).value);
     expect(ratio).toBeLessThan(1.05);
   });
 
-  it('is named as the limit, with the gain that larger plans really have', async () => {
+  it('is named as the limit, with the gain that larger plans really have', { tags: 'full' }, async () => {
     const play = (size: number) => playScenario(scenario({ ...UPMAP, rebalancer: upmap(size) }, { faults: join(4) }));
     const small = await play(10);
     const large = await play(100);
@@ -148,8 +148,12 @@ it.each([
   ['would change what an objective is about', { slo: { fullestDisk: '85%' } }, 864e9],
   ['would slow the moves', { duration: '2d', faults: join(1) }, 2 * 864e9],
   ['would fill the disks', { duration: '20d' }, 20 * 864e9],
-])('says that puts only overwrite, unless inserts could not matter: they %s', async (_, more, bytes) => {
-  const traffic = { ...TRAFFIC, rate: 10, sizes: '1MB', mix: { put: 1 } };
-  const record = await playScenario(scenario({ data: hosts(9, 1, '8TB'), stored: '50%' }, { traffic, ...more }));
-  expect(record.scenario.setup?.defaults.overwrittenBytes).toBe(bytes);
-});
+])(
+  'says that puts only overwrite, unless inserts could not matter: they %s',
+  { tags: 'full' },
+  async (_, more, bytes) => {
+    const traffic = { ...TRAFFIC, rate: 10, sizes: '1MB', mix: { put: 1 } };
+    const record = await playScenario(scenario({ data: hosts(9, 1, '8TB'), stored: '50%' }, { traffic, ...more }));
+    expect(record.scenario.setup?.defaults.overwrittenBytes).toBe(bytes);
+  },
+);

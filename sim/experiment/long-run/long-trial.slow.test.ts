@@ -34,7 +34,7 @@ describe('a trial on an import with used bytes', () => {
     expect(record.checks.at(-1)).toMatchObject({ id: 'I17', verdict: 'held' });
   });
 
-  it('shares the windows without copying only among variants that are alike in them', async () => {
+  it('shares the windows without copying only among variants that are alike in them', { tags: 'full' }, async () => {
     const calmWindows = new Map();
     const sharing = async (settings: object) => runTrial({ ...(await heal(settings)), calmWindows });
     const slower = { 'cluster.settings.metadata.transfers.bytesPerSecond': 8e6 };

@@ -147,7 +147,7 @@ describe('the notices about faults', () => {
   it.each([
     [{ profile: 'cloudphysics-vm', rate: 2 }, [{ logMs: 0 }]],
     [{ rate: 10, mix: { put: 1 } }, []],
-  ])('say that a profile’s missed writes are estimated: %j', async (traffic, facts) => {
+  ])('say that a profile’s missed writes are estimated: %j', { tags: 'full' }, async (traffic, facts) => {
     expect(await noticesOf({ ...scenario({ faults: [REBOOT] }), traffic }, 'missed-writes-estimated')).toEqual(facts);
   });
 

@@ -39,7 +39,7 @@ it('shows one silent crash in the worst p99 and in its event, but not in the p99
   ]);
 });
 
-it('counts the failures of an onset once for each event, and plays alike events once', async () => {
+it('counts the failures of an onset once for each event, and plays alike events once', { tags: 'full' }, async () => {
   const zone = { ...silent, target: 'zone:a' };
   const cluster = { gateways: { count: 6 }, metadata: { count: 3 } };
   const once = await play([zone], { cluster });
@@ -74,11 +74,11 @@ describe('a zone that goes dark', () => {
       [...[1, 2, 3, 4, 5, 6, 7].map(slow), silent, { ...silent, at: 50 * 60_000 - 2_000 }],
       {},
     ],
-  ])('gets its own seconds %s', async (_name, others, changes) => {
+  ])('gets its own seconds %s', { tags: 'full' }, async (_name, others, changes) => {
     expect(figureOf(await play([...others, zone], { cluster, ...changes }), 'worstAvailability')).toBeLessThan(0.95);
   });
 
-  it('fails as many requests as its own minute has, also in a short burst', async () => {
+  it('fails as many requests as its own minute has, also in a short burst', { tags: 'full' }, async () => {
     const phases = [{ kind: 'step', at: '29min', duration: '2min', rateFactor: 5 }];
     const traffic = { rate: 40, keys: { count: 100 }, phases };
     const failedAt = async (...times: string[]) =>
@@ -140,13 +140,15 @@ it('brings a node back in the onset of the next, so that a slow round of restart
   expect([figureOf(record, 'worstAvailability'), violated(record)]).toEqual([expect.closeTo(1, 1), []]);
 });
 
-it.each([
+describe.each([
   ['a wipe of a zone', { kind: 'wipe-disk', target: 'zone:b', duration: '2s' }],
   ['a wipe of every copy', { kind: 'wipe-disk', target: ['data-1', 'data-2', 'data-3'], duration: '2s' }],
   ['a crash at the start', { ...silent, at: 0 }],
-])('plays %s, and blames the store for nothing', async (_name, fault) => {
-  const record = await play([{ at: '10min', ...fault }]);
-  expect([record.longRun?.incidents?.[0]?.onset !== undefined, violated(record)]).toEqual([true, []]);
+])('%s', (name, fault) => {
+  it('is played, and the store is blamed for nothing', { tags: name.includes('every') ? 'full' : [] }, async () => {
+    const record = await play([{ at: '10min', ...fault }]);
+    expect([record.longRun?.incidents?.[0]?.onset !== undefined, violated(record)]).toEqual([true, []]);
+  });
 });
 
 // All new copies enter one rack. The limit then overshoots about once a minute, for as long as the repair lasts.
@@ -174,7 +176,7 @@ it('fails requests throughout a repair over a thin uplink, as an ordinary run do
   expect([isWithin(2, failing), isWithin(1.5, worst), isWithin(1.25, pace)]).toEqual([true, true, true]);
 });
 
-it('runs the checks', async () => {
+it('runs the checks', { tags: 'full' }, async () => {
   const file = join(folderForTest(), 'prompt.mjs');
   writeFileSync(
     file,

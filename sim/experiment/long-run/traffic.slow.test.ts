@@ -109,7 +109,7 @@ describe('flows', () => {
     expect([run?.throttled !== undefined, run?.obstacle?.kind]).toEqual([true, obstacle]);
   });
 
-  it('are throttled only under the load that passes the latency limit', async () => {
+  it('are throttled only under the load that passes the latency limit', { tags: 'full' }, async () => {
     const transfers = { clientP99LimitMs: 900, leastBytesPerSecond: 1e5 };
     const traffic = { phases: [{ kind: 'step', at: '10m', duration: '1h', rate: 120 }] };
     const { longRun: run } = await play({
@@ -172,7 +172,7 @@ describe('windows', () => {
     expect(Math.floor(Number(run?.leastAvailableAtMs) / 30_000)).toBe(6);
   });
 
-  it('give a closed loop the rate that it usually achieves', async () => {
+  it('give a closed loop the rate that it usually achieves', { tags: 'full' }, async () => {
     const users = { arrivals: { kind: 'closed-loop', users: 2, thinkTime: '50ms' }, keys: KEYS, mix: { insert: 1 } };
     const addedBy = async (loads: object) =>
       (await playScenario({ ...scenario({}), traffic: { loads } })).longRun?.addedBytes;
@@ -206,7 +206,7 @@ describe('windows', () => {
   it.each([
     ['hot-keys', 'met-after-moves'],
     ['none', 'missed'],
-  ])('find that with %s, an objective under a late hot key is %s', async (rebalancer, verdict) => {
+  ])('find that with %s, an objective under a late hot key is %s', { tags: 'full' }, async (rebalancer, verdict) => {
     const traffic = { rate: 85, phases: [{ kind: 'hot-key', at: '5h', share: 0.9 }] };
     const data = { disk: { seek: '40ms', capacity: 4 * TB } };
     const record = await play({ traffic, data, cluster: { rebalancer }, slo: { worstAvailability: 0.99 } });

@@ -76,7 +76,9 @@ describe.concurrent('evenkeel serve', () => {
     expect(second.pids().filter(isRunning)).toEqual([]);
   });
 
-  it('changes its number of copies, and a member on a new machine reads the log with the first', async (context) => {
+  it('changes its number of copies, and a member on a new machine reads the log with the first', {
+    tags: 'full',
+  }, async (context) => {
     const project = new Project(context, { metadata: nodes(3), dataNodes: nodes(2), replication: 1, ...SHARED });
     writeFileSync(join(project.folder, 'secret'), 's'.repeat(32));
     const here = project.serve('cluster.yaml', '--only', 'metadata-1,metadata-2,data-1,data-2,gateway-1');

@@ -65,7 +65,7 @@ it('reports no figure of moves that a written latency limit may keep from starti
   expect(early.at(-1)).toEqual({ variant: 'default', seed: 1, isThrottled: true });
 });
 
-it('gives no disk usage of an imported cluster but that of its own store', async () => {
+it('gives no disk usage of an imported cluster but that of its own store', { tags: 'full' }, async () => {
   const { early, records, offered } = await watch('heal-a-terabyte.yaml', [DRAIN]);
   expect(records[0]?.longRun?.endState).toBeDefined();
   expect(early[0]?.figures?.['bytesMoved']?.value).toBe(records[0]?.figures['bytesMoved']?.value);

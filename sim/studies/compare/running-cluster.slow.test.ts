@@ -106,7 +106,7 @@ describe('a long run', () => {
     expect(figure('bytesMoved') / (5 * 40 * 60 * 16_384)).toBeCloseTo(1, 1);
   });
 
-  it('repairs two of five zones, and advises a replay on the same cluster', async () => {
+  it('repairs two of five zones, and advises a replay on the same cluster', { tags: 'full' }, async () => {
     const lost = { target: ['zone:d', 'zone:e'], mode: 'machine' };
     const { record, figure, setup } = await play(lasting({ zones: 5, data: disks(10) }, lost));
     expect(record.figures['timeToFullRedundancyMs']).not.toHaveProperty('atLeast');

@@ -128,7 +128,9 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     expect(complaints).toEqual([]);
   });
 
-  it('keeps the edits of a cluster of hosts in its address, and explains an address that it cannot use', async () => {
+  it('keeps the edits of a cluster of hosts in its address, and explains an address that it cannot use', {
+    tags: 'full',
+  }, async () => {
     const groups = { old: { hosts: 3 }, new: { hosts: 1, standby: true } };
     const faults = [{ kind: 'add-nodes', target: 'group:new', at: '1s' }];
     const hosts = sets(

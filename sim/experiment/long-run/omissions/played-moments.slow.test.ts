@@ -48,7 +48,7 @@ describe('an objective that a long run would leave open', () => {
     expect(record.longRun?.windows?.map(({ latencies }) => latencies?.['getP99Ms'])).toContain(getP99Ms?.value);
   });
 
-  it('is met once the queues have reached their limit', async () => {
+  it('is met once the queues have reached their limit', { tags: 'full' }, async () => {
     const record = await playScenario(viral(7));
     expect(judgeObjective(record.figures['getP99Ms'], { max: 20_000 })).toBe('met');
   });

@@ -40,8 +40,18 @@ const putP99Of = ({ figures }: RunRecord) => figures['putP99Ms']?.value ?? Numbe
 const errorOf = (a: number, b: number) => Math.max(a / b, b / a);
 
 describe('a window agrees with an ordinary run that has aged,', () => {
+  async function expectAgreement(changes: Changes) {
+    const ordinary = await playScenario(scenarioWith(changes, 'none'));
+    const long = await playScenario(scenarioWith(changes, '10%'));
+    // Without compaction the disks have at most 0.72 of this load, and p99 is at most 0.63 of this one.
+    expect(errorOf(diskLoadOf(long, 60_000), diskLoadOf(ordinary, 150_000))).toBeLessThan(1.2);
+    expect(errorOf(putP99Of(long), putP99Of(ordinary))).toBeLessThan(1.25);
+    expect(long.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+  }
+
+  it('under overwrites', () => expectAgreement({}));
+
   it.each<[string, Changes]>([
-    ['under overwrites', {}],
     [
       'under an erasure code',
       { cluster: { code: '4+2' }, traffic: { rate: 25, sizes: 4 * MIB, keys: { ...KEYS, count: 300 } } },
@@ -58,14 +68,7 @@ describe('a window agrees with an ordinary run that has aged,', () => {
       { traffic: { rate: undefined, arrivals: { kind: 'closed-loop', users: 3, thinkTime: '10ms' } } },
     ],
     ['with the user’s own compactor', { dataNode: { compactionLiveShare: 0.7, segmentBytes: 16 * MIB } }],
-  ])('%s', async (_name, changes) => {
-    const ordinary = await playScenario(scenarioWith(changes, 'none'));
-    const long = await playScenario(scenarioWith(changes, '10%'));
-    // Without compaction the disks have at most 0.72 of this load, and p99 is at most 0.63 of this one.
-    expect(errorOf(diskLoadOf(long, 60_000), diskLoadOf(ordinary, 150_000))).toBeLessThan(1.2);
-    expect(errorOf(putP99Of(long), putP99Of(ordinary))).toBeLessThan(1.25);
-    expect(long.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
-  });
+  ])('%s', { tags: 'full' }, (_name, changes) => expectAgreement(changes));
 });
 
 it('the old segments fill no small disk, and spoil no list or check', async () => {
@@ -82,7 +85,7 @@ it('the old segments fill no small disk, and spoil no list or check', async () =
   expect(summaryOf(aged)).toEqual(summaryOf(young));
 });
 
-it('disks that compaction saturates for a moment do not lengthen a window', async () => {
+it('disks that compaction saturates for a moment do not lengthen a window', { tags: 'full' }, async () => {
   const cluster = { data: { count: 100, disk: { kind: 'hdd', capacity: 1e12 } }, partitions: 512 };
   const traffic = { rate: 2_000, sizes: MIB / 4, keys: { ...KEYS, count: 1e6 }, mix: { get: 7, put: 3 } };
   const { operations } = await playScenario({ ...scenarioWith({ cluster, traffic }, '10%'), duration: '1d' });

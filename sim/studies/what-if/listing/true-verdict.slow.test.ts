@@ -29,25 +29,29 @@ it.each([
   ['3', 'listed'],
   ['2+1', 'listed'],
   ['3', 'purged'],
-])('Ceph’s tree agrees with its mapping at any point of a change: code %s, disks %s', async (code, kind) => {
-  const seen = new Set<boolean | null>();
-  const property = fc.property(drawnClusters, async (any) => {
-    const ofPurged = kind === 'purged' && ({ hosts: 3, change: 'out', losesHost: false } as const);
-    // CRUSH alone leaves the fullest disk far above an even spread.
-    const drawn = { ...any, endFill: any.endFill - 0.12, ...ofPurged };
-    fc.pre(disksOf(drawn).every(hasRoom));
-    const { disks, endFill, isPlaced } = await mappedByCrush(drawn, code !== '3');
-    fc.pre(isPlaced && disks.every(hasRoom));
-    const tree = cephTree(disks.filter(({ state }) => kind === 'listed' || state === 'in'));
-    const { fits, health, undecided = [] } = await ask(tree, { code, ...changeOf(drawn) });
-    // The mapping has a place for lost data too.
-    fc.pre(health.lost === 0 && undecided.every(({ about }) => about !== 'loss'));
-    if (Math.abs(endFill - 0.9) > 0.02) expect(fits).not.toBe(endFill > 0.9);
-    seen.add(fits);
-  });
-  await fc.assert(property, { seed: 148, numRuns: 50, endOnFailure: true });
-  expect(seen).toEqual(new Set([true, false, null]));
-});
+])(
+  'Ceph’s tree agrees with its mapping at any point of a change: code %s, disks %s',
+  { tags: 'full' },
+  async (code, kind) => {
+    const seen = new Set<boolean | null>();
+    const property = fc.property(drawnClusters, async (any) => {
+      const ofPurged = kind === 'purged' && ({ hosts: 3, change: 'out', losesHost: false } as const);
+      // CRUSH alone leaves the fullest disk far above an even spread.
+      const drawn = { ...any, endFill: any.endFill - 0.12, ...ofPurged };
+      fc.pre(disksOf(drawn).every(hasRoom));
+      const { disks, endFill, isPlaced } = await mappedByCrush(drawn, code !== '3');
+      fc.pre(isPlaced && disks.every(hasRoom));
+      const tree = cephTree(disks.filter(({ state }) => kind === 'listed' || state === 'in'));
+      const { fits, health, undecided = [] } = await ask(tree, { code, ...changeOf(drawn) });
+      // The mapping has a place for lost data too.
+      fc.pre(health.lost === 0 && undecided.every(({ about }) => about !== 'loss'));
+      if (Math.abs(endFill - 0.9) > 0.02) expect(fits).not.toBe(endFill > 0.9);
+      seen.add(fits);
+    });
+    await fc.assert(property, { seed: 148, numRuns: 50, endOnFailure: true });
+    expect(seen).toEqual(new Set([true, false, null]));
+  },
+);
 
 it.each([
   ['Elasticsearch', catAllocation],
@@ -133,14 +137,18 @@ it.each([
   [4, { lose: ['h1'] }, true],
   // These shards have always shared hosts.
   [3, { drain: ['h1'], code: '2+2' }, true],
-])('needs a host for each copy of a table with %i hosts: after %j, it fits: %s', async (hosts, change, fits) => {
-  const rows = Array.from({ length: hosts }, (_, host) => [1, 2, 3].map((d) => `h${host}d${d},h${host},1TB,20%`));
-  const result = await ask(['name,host,capacity,used', ...rows.flat()].join('\n'), change);
-  expect([result.fits, result.health.unplaced === 0]).toEqual([fits, fits]);
-  const { headline, lines } = headlineAndReason(result, { cluster: '' });
-  expect(headline.endsWith('does not fit: each partition needs 3 hosts, with 2 left')).toBe(!fits);
-  expect(JSON.stringify(lines)).not.toMatch(/CRUSH|the rest waits/);
-});
+])(
+  'needs a host for each copy of a table with %i hosts: after %j, it fits: %s',
+  { tags: 'full' },
+  async (hosts, change, fits) => {
+    const rows = Array.from({ length: hosts }, (_, host) => [1, 2, 3].map((d) => `h${host}d${d},h${host},1TB,20%`));
+    const result = await ask(['name,host,capacity,used', ...rows.flat()].join('\n'), change);
+    expect([result.fits, result.health.unplaced === 0]).toEqual([fits, fits]);
+    const { headline, lines } = headlineAndReason(result, { cluster: '' });
+    expect(headline.endsWith('does not fit: each partition needs 3 hosts, with 2 left')).toBe(!fits);
+    expect(JSON.stringify(lines)).not.toMatch(/CRUSH|the rest waits/);
+  },
+);
 
 it.each([
   ['even', [0.3, 0.3], {}],
