@@ -25,7 +25,8 @@ jobs:
     name: ${{ matrix.step }}
     needs: list
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    # The step `slow` can take an hour on 2 cores.
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
