@@ -13,7 +13,7 @@ function file(name: string, text: string): string {
   return join(folder, name);
 }
 
-const SCENARIO = 'name: s\nduration: 2s\ncluster: { data: { count: 4 } }\ntraffic: { rate: 50, keys: { count: 20 } }\n';
+const SCENARIO = 'name: s\nduration: 2s\ncluster: { data: { count: 4 } }\ntraffic: { rate: 50 }\n';
 const DISKS = `used,name,host,capacity\n${rows(6, (i) => `${100 + i}GB,d${i},h${i},4TB`)}`;
 const requests = (keys: number) =>
   `time,op,key,size\n${rows(40, (i) => `2026-05-13T08:15:${10 + i}Z,get,k${i % keys},2048`)}\n`;

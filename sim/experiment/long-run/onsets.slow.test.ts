@@ -176,7 +176,7 @@ it('fails requests throughout a repair over a thin uplink, as an ordinary run do
   expect([isWithin(2, failing), isWithin(1.5, worst), isWithin(1.25, pace)]).toEqual([true, true, true]);
 });
 
-it('runs the checks', { tags: 'full' }, async () => {
+it('runs the checks', async () => {
   const file = join(folderForTest(), 'prompt.mjs');
   writeFileSync(
     file,
